@@ -43,6 +43,15 @@ const SILENT_MS = 3000;
 export const isSilent = ({ fetchedAt }: Pick<QuorumNode, 'fetchedAt'>, { voters }: Pick<Quorum, 'voters'>): boolean =>
   Math.max(...voters.map((voter) => voter.fetchedAt)) - fetchedAt > SILENT_MS;
 
+/** The active controller writes a record twice a second, and a voter has it within milliseconds. */
+const BEHIND_MS = 1000;
+
+/** Whether the controller at this address has a vote, and had all of the metadata a moment ago. */
+export function isUpToDate(address: string, { voters, places }: Pick<Quorum, 'voters' | 'places'>): boolean {
+  const now = Math.max(...voters.map(({ fetchedAt }) => fetchedAt));
+  return voters.some(({ id, caughtUpAt }) => places.get(id)?.[0]?.host === address && now - caughtUpAt < BEHIND_MS);
+}
+
 const replicas = list(
   struct({ replicaId: number, replicaDirectoryId: text, logEndOffset: number, lastFetchTimestamp: number, lastCaughtUpTimestamp: number }),
 );

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { hearOfControllers, lookAtControllers, type ControllerReply } from '../../../../src/components/controller/live/quorum.js';
 import { complaintOf, NAMED, votersIn } from '../../../../src/components/controller/voters.js';
-import type { Quorum, QuorumNode } from '../../../../src/components/kafka/4/quorum.js';
+import { isUpToDate, type Quorum, type QuorumNode } from '../../../../src/components/kafka/4/quorum.js';
 import { quorumOf, stopRisks, votesOf } from '../../../../src/cluster/quorum.js';
 import type { Live } from '../../../../src/model/live.js';
 import { clusterFor } from '../../../support/facts.js';
@@ -38,6 +38,15 @@ describe('a controller', () => {
     ['reads a long log', quorum({ committed: 90_000, voters: [node(3001, { end: 90_000 }), node(3002)] }), 'has not caught up'],
   ])('%s', (_, seen, complaint) => {
     expect(complaintOf(3002, seen)).toBe(complaint);
+  });
+
+  it.each([
+    ['speaks for the cluster where it has all of the metadata', [node(3001), node(3002)], true],
+    ['does not where it still reads the log', [node(3001), node(3002, { caughtUpAt: NOW - 5000 })], false],
+    ['does not without a vote', [node(3001)], false],
+  ])('%s', (_, voters, expected) => {
+    const places = new Map([3001, 3002].map((id) => [id, [{ listener: 'CONTROLLER', host: `host-${String(id)}`, port: 9095 }]]));
+    expect(isUpToDate('host-3002', { voters, places })).toBe(expected);
   });
 });
 
