@@ -59,7 +59,7 @@ export function rulesOf(host: HostName, clients: readonly string[], { cluster, p
     members: cluster.hosts.map(({ address }) => address),
     clients,
     // Where there is no port for them alone, clients ask brokers and the ensemble as fams-ops does.
-    open: ports.filter(({ asked, page, members, clients: own }) => own ?? (asked && !page && !members)).map(single),
+    open: ports.filter(({ asked, page, internal, clients: own }) => own ?? (asked && !page && !internal)).map(single),
     closed: [
       ...ports.filter(({ name }) => name !== 'driverWeb').map(single),
       ...pages.map(pagesRange),

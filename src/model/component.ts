@@ -161,6 +161,8 @@ export interface Layout {
   readonly ports: readonly PortUse[];
   /** Components to whose ports its processes connect. */
   readonly connectsTo: readonly ComponentName[];
+  /** Programs that users submit run here. They connect as applications do. */
+  readonly runsPrograms?: true;
   /** In order of creation. */
   readonly dirs: readonly { readonly path: string; readonly mode: number }[];
   readonly dataDirs: readonly DataDir[];
@@ -190,9 +192,11 @@ export interface PortUse {
   readonly page?: true;
   /** Only other instances of the same component connect to it. */
   readonly members?: true;
+  /** Services of the cluster connect to it, and applications do not. */
+  readonly internal?: true;
   /** fams-ops itself connects to it. */
   readonly asked?: true;
-  /** Applications connect to it, and fams-ops does not. */
+  /** Applications connect to it; services of the cluster and fams-ops do not. */
   readonly clients?: true;
   /** Only the instance that leads listens on it. */
   readonly leads?: true;

@@ -13,13 +13,13 @@ export interface Neighbour {
 
 export function neighboursOf(from: HostName, resolved: Resolved): readonly Neighbour[] {
   const here = placedOn(resolved, from);
-  const runsHere = (component: ComponentName): boolean => here.some(({ instance }) => instance.component === component);
-  const isCalled = (component: ComponentName): boolean => here.some(({ layout }) => layout.connectsTo.includes(component));
+  const isCalled = (component: ComponentName, { page, members, clients }: PortUse): boolean => {
+    if (page) return false;
+    if (members) return here.some(({ instance }) => instance.component === component);
+    return here.some(({ layout }) => layout.connectsTo.includes(component) && (!clients || layout.runsPrograms));
+  };
   return resolved.placed
     .filter(({ instance }) => instance.host.name !== from)
-    .map(({ instance, layout: { ports } }) => ({
-      instance,
-      ports: ports.filter(({ page = false, members = false }) => !page && (members ? runsHere : isCalled)(instance.component)),
-    }))
+    .map(({ instance, layout: { ports } }) => ({ instance, ports: ports.filter((port) => isCalled(instance.component, port)) }))
     .filter(({ ports }) => ports.length > 0);
 }

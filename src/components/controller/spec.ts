@@ -64,7 +64,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     stopMs: 60_000,
   });
   return {
-    ports: [{ name: LISTENER.port, address: host.address, port: portOf(instance, LISTENER.port), asked: true, members: true }],
+    ports: [{ name: LISTENER.port, address: host.address, port: portOf(instance, LISTENER.port), asked: true, internal: true }],
     connectsTo: [CONTROLLER],
     dirs: placeDirs(host, places),
     dataDirs,

@@ -55,6 +55,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     ],
     // The driver of a submitted program may run here, and reads from the brokers.
     connectsTo: ['zookeeper', SPARK_WORKER, 'kafka'],
+    runsPrograms: true,
     dirs: [...placeDirs(host, places), { path: scratchOf(places), mode: 0o700 }, { path: recovery, mode: 0o700 }],
     dataDirs: [],
     // The jar of the jobs has the agent; and the driver of a submitted program may run here.

@@ -65,6 +65,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     ],
     // Executors read from the brokers.
     connectsTo: [SPARK_MASTER, 'kafka'],
+    runsPrograms: true,
     dirs: [...placeDirs(host, places), ...['', '/work', '/local'].map((part) => ({ path: `${scratch}${part}`, mode: 0o700 }))],
     dataDirs: [],
     // The jar of the jobs has the agent; and the driver of a submitted program may run here.

@@ -6,8 +6,8 @@ import { clusterFor } from '../../support/facts.js';
 
 const host = (number: number, ...roles: ComponentName[]) => ({ address: `10.0.0.${String(number)}`, roles });
 
-const portsFrom = (from: number, hosts: ReturnType<typeof host>[]): string[] =>
-  neighboursOf(`10.0.0.${String(from)}`, clusterFor({ hosts })).map(
+const portsFrom = (from: number, hosts: ReturnType<typeof host>[], kafka = '0.8.2.1'): string[] =>
+  neighboursOf(`10.0.0.${String(from)}`, clusterFor({ hosts, kafka, ...(kafka === '4.4.0' && { access: 'closed' }) })).map(
     ({ instance, ports }) => `${instance.host.name} ${ports.map(({ name }) => name).join(' ')}`,
   );
 
@@ -38,4 +38,24 @@ it('the streaming side reaches the brokers and its master, not the ensemble', ()
   expect(portsFrom(3, hosts)).toEqual(['10.0.0.1 broker', '10.0.0.2 master']);
   expect(portsFrom(4, hosts)).toEqual(['10.0.0.1 broker', '10.0.0.2 master']);
   expect(portsFrom(5, hosts)).toEqual(['10.0.0.1 broker']);
+});
+
+it('on Kafka 4, a broker reaches the controllers, also from a host that has none', () => {
+  const hosts = [host(1, 'controller', 'kafka'), host(2, 'controller'), host(3, 'controller'), host(4, 'kafka')];
+  const controllers = ['10.0.0.1 controller', '10.0.0.2 controller', '10.0.0.3 controller'];
+  expect(portsFrom(4, hosts, '4.4.0')).toEqual([...controllers, '10.0.0.1 internal']);
+  expect(portsFrom(2, hosts, '4.4.0')).toEqual(['10.0.0.1 controller', '10.0.0.3 controller']);
+});
+
+it('on Kafka 4, the streaming side reaches the internal port, and only submitted programs that of applications', () => {
+  const hosts = [
+    host(1, 'controller', 'kafka'),
+    host(2, 'spark-master'),
+    host(3, 'spark-worker'),
+    host(4, 'calculator'),
+    host(5, 'producer'),
+  ];
+  expect(portsFrom(3, hosts, '4.4.0')).toEqual(['10.0.0.1 secure internal', '10.0.0.2 master']);
+  expect(portsFrom(4, hosts, '4.4.0')).toEqual(['10.0.0.1 internal', '10.0.0.2 master']);
+  expect(portsFrom(5, hosts, '4.4.0')).toEqual(['10.0.0.1 internal']);
 });

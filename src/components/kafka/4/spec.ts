@@ -70,7 +70,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
       name: port,
       address: host.address,
       port: portOf(instance, port),
-      ...(port === INTERNAL.port ? { asked: true, members: true } : { clients: true }),
+      ...(port === INTERNAL.port ? { asked: true, internal: true } : { clients: true }),
     })),
     connectsTo: ['controller', 'kafka'],
     dirs: placeDirs(host, places),
