@@ -9,6 +9,7 @@ import { znodeAdmin } from './kafka/0.8/admin.js';
 import { accessOf } from './kafka/4/access.js';
 import { protocolAdmin } from './kafka/4/admin.js';
 import { consoleTools as toolsOfToday } from './kafka/4/console.js';
+import { readLostVote } from './kafka/4/lost-majority.js';
 import { sending as sendToday } from './kafka/4/probe.js';
 import type { Sending } from './kafka/probe.js';
 import { consoleTools } from './kafka/0.8/console.js';
@@ -23,6 +24,8 @@ interface Controls {
   readonly adminOf: AdminOf;
   /** The broker that has most of the records of each partition that only lost brokers had whole. */
   readonly chooseLeaders: ChooseLeaders;
+  /** How a blank voter gets the vote of a lost one where there is no majority to give it; null where its id is enough. */
+  readonly lostVote: typeof readLostVote | null;
   /** How a message goes through a partition and back. */
   readonly sending: Sending;
   readonly consoleTools: ConsoleTools;
@@ -38,10 +41,11 @@ const anyEpoch = (): Promise<number> => Promise.resolve(Number.MAX_SAFE_INTEGER)
 
 /** By the name of the generation. */
 const CONTROLS: Readonly<Record<string, Controls>> = {
-  '0.8': { adminOf: znodeAdmin, chooseLeaders: chooseByClient, sending, consoleTools, committedEpoch: readCommittedEpoch },
+  '0.8': { adminOf: znodeAdmin, chooseLeaders: chooseByClient, lostVote: null, sending, consoleTools, committedEpoch: readCommittedEpoch },
   '4': {
     adminOf: protocolAdmin(accessOf),
     chooseLeaders: chooseToday,
+    lostVote: readLostVote,
     sending: sendToday,
     consoleTools: toolsOfToday,
     committedEpoch: anyEpoch,
@@ -61,6 +65,9 @@ export const adminOf: AdminOf = (resolved, ...rest) => controlsOf(resolved).admi
 /** @throws AppError NOT_READY where a follower does not say how far its replica goes: the best one would not be known */
 export const chooseLeaders: Controls['chooseLeaders'] = (lost, leaderless, resolved, live) =>
   controlsOf(resolved).chooseLeaders(lost, leaderless, resolved, live);
+
+/** Null where a blank voter has the vote of the lost one by its id alone. */
+export const lostVoteReader = (resolved: Resolved): Controls['lostVote'] => controlsOf(resolved).lostVote;
 
 /**
  * A line from the console producer to the console consumer.

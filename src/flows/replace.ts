@@ -6,13 +6,14 @@ import { loadInventory } from '../inventory/load.js';
 import { readdress } from '../inventory/text/readdress.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import { replaceFile } from '../terminal/text-file.js';
-import { decideEnsemble, decideReplace, lacksQuorum } from './replace/decision.js';
+import { decideReplace } from './replace/decision.js';
+import { decideEnsemble, lacksQuorum } from './replace/ensemble.js';
 import { aheadOf, proveSide, type BroughtUp } from './reconcile/brought-up.js';
 import { connectToLook } from './run/connections.js';
 import type { ChangeOptions } from './reconcile/locked-run.js';
 import { observe } from './run/observe.js';
 import { done, type Outcome } from './run/options.js';
-import { reconcile } from './reconcile/reconcile.js';
+import { reconcile, type Verb } from './reconcile/reconcile.js';
 import { withRun, type Run } from './run/run.js';
 import { checkLimit } from './run/scope.js';
 
@@ -45,7 +46,8 @@ export async function replace(options: ReplaceOptions): Promise<Outcome<BroughtU
 async function begun(run: Run, host: HostName, options: ReplaceOptions): Promise<Outcome<BroughtUp>> {
   const prove = proveSide('storage');
   if (lacksQuorum(host, await run.observe(run.options))) {
-    const decide = decideEnsemble(host);
+    const decide: Verb<BroughtUp>['decide'] = (look, { connections, options: { signal } }) =>
+      decideEnsemble(host, look, { ...connections.live, signal });
     if (options.planOnly) return reconcile(run, { decide, prove }, options);
     await reconcile(run, { decide, prove: () => done(run.cluster.name, {}) }, options);
     return reconcile({ ...run, touched: true }, { decide: decideReplace(host), prove }, options);

@@ -54,4 +54,6 @@ export interface Founding {
   readonly clusterId: string;
   /** `ID@ADDRESS:PORT:DIRECTORY` of each, with commas; the same on all hosts. */
   readonly voters: string;
+  /** Only for one that takes the vote of a lost controller: the epoch of the quorum in which it begins. */
+  readonly epoch?: number;
 }

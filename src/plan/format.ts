@@ -3,6 +3,7 @@ import { majorityOf, votersOf } from '../cluster/voters.js';
 import { some } from '../errors/words.js';
 import type { AppError } from '../errors/app-error.js';
 import type { FactsByHost } from '../model/facts.js';
+import type { Founding } from '../model/membership.js';
 import type { Action } from '../model/plan/action.js';
 import type { Placed, Resolved } from '../model/resolved.js';
 import { holdsData } from './refusals/data.js';
@@ -47,6 +48,14 @@ export function formats(placed: readonly Placed[], facts: FactsByHost, founding:
       },
     ];
   });
+}
+
+/** The format of this voter so that it has the vote of a lost one. Any other action stays as it is. */
+export function withLostVote(action: Action, { instance, layout }: Placed, vote: Pick<Founding, 'voters' | 'epoch'>): Action {
+  const founding = layout.membership?.format.founding ?? null;
+  if (action.kind !== 'format' || action.host !== instance.host.name || founding === null) return action;
+  const format = { ...action.format, founding: { ...founding, ...vote } };
+  return { ...action, summary: `${action.summary}, with the vote of the lost one`, format };
 }
 
 /**

@@ -1,5 +1,6 @@
 // Pure: Resolved + Facts -> the stages of a provisioning. The only place that decides what is to be done.
 import { placedAs } from '../cluster/instances.js';
+import { voterAmong } from '../cluster/voters.js';
 import type { Action } from '../model/plan/action.js';
 import type { Read } from '../model/read.js';
 import type { ComponentName } from '../model/cluster.js';
@@ -10,12 +11,12 @@ import type { Risk } from '../model/plan/risk.js';
 import type { Plan, Stage } from '../model/plan/stage.js';
 import { bootStage } from './boot.js';
 import { planClusterSettings } from './cluster-settings.js';
-import { lookedAt } from './component-filter.js';
+import { lookedAt, narrowed } from './component-filter.js';
 import { formats, isFounding } from './format.js';
 import { withElection } from './leadership.js';
 import { marksStage } from './marks.js';
 import { prepareHost } from './prepare.js';
-import { refillOf } from './refill.js';
+import { hasServed, refillOf } from './refill.js';
 import { isCutOff } from './resolve/trust.js';
 import { hasOtherSecret, newlyRead, restartAction, whyRestart } from './restart.js';
 import { stopAction } from './stop-action.js';
@@ -50,9 +51,20 @@ export function planLaunch(whole: Resolved, facts: FactsByHost): Plan {
   return { stages: planServices(resolved, facts, straysOf(resolved, facts)), notes: [] };
 }
 
+/** The voters alone, of a cluster that has served: they found no new one, whatever their disks hold. */
+export function planVoters(whole: Resolved, facts: FactsByHost): readonly Stage[] {
+  const voters = narrowed(whole, (component) => component === voterAmong(whole.specs));
+  return planServices(lookedAt(voters, facts), facts, [], true);
+}
+
 /** Stages that prepare the hosts and then start or restart every service. @param strays services to stop on the way */
-function planServices(resolved: Resolved, facts: FactsByHost, strays: readonly Stray[]): readonly Stage[] {
-  const founding = isFounding(resolved, facts);
+function planServices(
+  resolved: Resolved,
+  facts: FactsByHost,
+  strays: readonly Stray[],
+  served = hasServed(resolved, facts),
+): readonly Stage[] {
+  const founding = !served && isFounding(resolved, facts);
   const prepare = resolved.cluster.hosts.flatMap((host) => {
     const known = facts.get(host.name);
     const placed = resolved.placed.filter(({ instance }) => instance.host.name === host.name);
@@ -65,7 +77,7 @@ function planServices(resolved: Resolved, facts: FactsByHost, strays: readonly S
       .filter((component) => startsOf(resolved, component, facts).length === 0)
       .toReversed()
       .map((component) => retirement(component, strays, resolved.cluster)),
-    ...resolved.components.flatMap((component) => serviceStages(resolved, component, facts, strays)),
+    ...resolved.components.flatMap((component) => serviceStages(resolved, component, facts, strays, served)),
     bootStage(running, facts),
     marksStage(running, facts),
   ];
@@ -82,7 +94,13 @@ const startsOf = (resolved: Resolved, component: ComponentName, facts: FactsByHo
  * A service that has moved starts at its new place, stops at its old one, and only then must the new one be ready. So one of the two
  * runs wherever the run is cut off.
  */
-function serviceStages(resolved: Resolved, component: ComponentName, facts: FactsByHost, strays: readonly Stray[]): readonly Stage[] {
+function serviceStages(
+  resolved: Resolved,
+  component: ComponentName,
+  facts: FactsByHost,
+  strays: readonly Stray[],
+  served: boolean,
+): readonly Stage[] {
   const placed = placedAs(resolved, component);
   const start = startsOf(resolved, component, facts);
   const restart = placed.filter((placement) => wanted(placement, facts) === 'restart');
@@ -93,7 +111,7 @@ function serviceStages(resolved: Resolved, component: ComponentName, facts: Fact
     const now = facts.get(instance.host.name)?.clockMs ?? 0;
     return resolved.trust !== null && isCutOff(running, resolved.trust, now);
   });
-  const { refilled, full, risks } = refillOf(resolved, component, start, facts);
+  const { refilled, full, risks } = refillOf(resolved, component, start, facts, served);
   return [
     {
       id: `start:${component}`,

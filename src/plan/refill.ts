@@ -1,4 +1,5 @@
 // Pure: members of an ensemble that have lost their data start last, beside those that have theirs.
+import { voterAmong } from '../cluster/voters.js';
 import type { ComponentName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { Placed, Resolved } from '../model/resolved.js';
@@ -15,16 +16,24 @@ interface Refill {
   readonly risks: readonly Risk[];
 }
 
+/** Whether an instance that needs the voters holds data: then they have served. */
+export function hasServed({ specs, placed }: Resolved, facts: FactsByHost): boolean {
+  const dependents = specs.filter(({ needs }) => needs.includes(voterAmong(specs))).map(({ name }) => name);
+  return placed.some((one) => dependents.includes(one.instance.component) && holdsData(one, facts));
+}
+
 /**
  * In an ensemble that has served, a member without data may only join a majority that serves: together with one that is behind it would
  * form a majority that has forgotten what was acknowledged.
  */
-export function refillOf(resolved: Resolved, component: ComponentName, start: readonly Placed[], facts: FactsByHost): Refill {
-  const { specs } = resolved;
-  const dependents = specs.filter(({ needs }) => needs.includes(component)).map(({ name }) => name);
-  const served = resolved.placed.some((placed) => dependents.includes(placed.instance.component) && holdsData(placed, facts));
-  const refilled =
-    specs.some(({ name, votes }) => name === component && votes) && served ? start.filter((placed) => isBlank(placed, facts)) : [];
+export function refillOf(
+  resolved: Resolved,
+  component: ComponentName,
+  start: readonly Placed[],
+  facts: FactsByHost,
+  served: boolean,
+): Refill {
+  const refilled = component === voterAmong(resolved.specs) && served ? start.filter((placed) => isBlank(placed, facts)) : [];
   if (refilled.length === 0) return { refilled, full: [], risks: [] };
   const holding = resolved.placed.filter((placed) => placed.instance.component === component && holdsData(placed, facts));
   const size = resolved.instances.filter((instance) => instance.component === component).length;
@@ -32,7 +41,8 @@ export function refillOf(resolved: Resolved, component: ComponentName, start: re
     return { refilled, full: [{ component, hosts: holding.map(({ instance }) => instance.host.name) }], risks: [] };
   const where = refilled.map(({ instance }) => instance.host.name).join(', ');
   const detail =
-    `${component} on ${where} holds no data, and only ${String(holding.length)} of ${String(size)} others can be seen to hold some: ` +
+    `${component} on ${where} holds no data, and only ${String(holding.length)} of ${String(size)} members can be seen to hold some: ` +
     'what the missing ones alone know would be forgotten';
-  return { refilled, full: [], risks: [{ name: 'quorum', detail, lasting: true }] };
+  const remedy = 'If one of the missing members can come back with its disk, bring it back first.';
+  return { refilled, full: [], risks: [{ name: 'quorum', detail, lasting: true, remedy }] };
 }

@@ -13,7 +13,7 @@ function clientsText({ serves, offline, belowMinIsr, quorum }: HostLoss): string
   return [
     ...(offline.length === 0 ? [] : [`${partitions(offline)} cannot be read or written`]),
     ...(belowMinIsr.length === 0 ? [] : [`writes to ${partitions(belowMinIsr)} stop`]),
-    ...(quorum ? [] : ['what keeps the metadata has no majority']),
+    ...(quorum ? [] : ['the quorum is lost']),
   ].join('; ');
 }
 

@@ -1,9 +1,17 @@
-# MARK LINES JAVA CLASS_PATH CONFIG CLUSTER VOTERS DIR...: gives each of these data directories of Kafka 4 its ids, where the file MARK does not
-# say that it has some. With a JAVA they are of a first controller: then Kafka's own tool also writes down who votes.
-mark=$1 lines=$2 java=$3 class_path=$4 config=$5 cluster=$6 voters=$7
-shift 7
+# MARK LINES JAVA CLASS_PATH CONFIG CLUSTER VOTERS EPOCH DIR...: gives each of these data directories of Kafka 4 its ids, where the file MARK
+# does not say that it has some. With a JAVA they are of a first controller: then Kafka's own tool also writes down who votes. With an EPOCH
+# that controller takes the vote of a lost one.
+mark=$1 lines=$2 java=$3 class_path=$4 config=$5 cluster=$6 voters=$7 epoch=$8
+shift 8
+
+# In epoch 0 it would end as soon as another controller says that the lost one leads.
+begin_in_epoch() {
+  state='{"leaderId":-1,"leaderEpoch":'$epoch',"votedId":-1,"votedDirectoryId":"AAAAAAAAAAAAAAAAAAAAAA","data_version":1}'
+  said=$({ mkdir -p -- "$1" && printf '%s' "$state" >"$1/quorum-state"; } 2>&1) || fail "$said"
+}
 
 found() {
+  [ -z "$epoch" ] || begin_in_epoch "$1/__cluster_metadata-0"
   unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
   said=$("$java" -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$class_path" kafka.tools.StorageTool format \
     "--cluster-id=$cluster" "--config=$config" "--initial-controllers=$voters" 2>&1 </dev/null)

@@ -12,9 +12,10 @@ export const formatExecutor: Executor<'format'> = {
 
 async function format({ dirs, format: { mark, lines, founding } }: ActionOf<'format'>, context: ExecutorContext): Promise<Done> {
   const { java, classPath, config, clusterId, voters } = founding ?? NOT_FOUNDING;
+  const epoch = String(founding?.epoch ?? '');
   const [done] = await runForAnswers(context, {
     scripts: ['placing', 'format'],
-    args: [mark, lines.join('\n'), java, classPath, config, clusterId, voters, ...dirs],
+    args: [mark, lines.join('\n'), java, classPath, config, clusterId, voters, epoch, ...dirs],
     deadlineMs: DEADLINE_MS,
     what: [`format ${dirs.join(' and ')}`],
   });

@@ -1,57 +1,29 @@
-// Decisions of a replacement: first the ensemble, where it does not serve without the new member, then all the rest of the storage side.
+// The decision of a replacement where the voters serve: all of the storage side, and the replicas of the new broker.
 import { KAFKA } from '../../cluster/brokers.js';
 import { registeredIds, servedTopics } from '../../cluster/topics.js';
-import { specs } from '../../components/specs.js';
-import { voterAmong, votersOf } from '../../cluster/voters.js';
 import { placedAs } from '../../cluster/instances.js';
 import type { Action } from '../../model/plan/action.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import type { Placed } from '../../model/resolved.js';
-import type { GateRef, Stage } from '../../model/plan/stage.js';
-import { narrowed, onSide } from '../../plan/component-filter.js';
+import type { Stage } from '../../model/plan/stage.js';
 import { electStage } from '../../plan/leadership.js';
-import { planProvision } from '../../plan/plan.js';
 import { claimedId, isBlank } from '../../plan/refusals/blank.js';
-import { foreignData } from '../../plan/refusals/data.js';
-import { misplacedData } from '../../plan/refusals/real-places.js';
-import { firstCause } from '../../plan/refusals/refusal.js';
+import { blankUnderData } from '../../plan/refusals/data.js';
 import { lostPartitions } from '../../plan/unclean-election.js';
 import { decideStorage } from '../provision.js';
 import { uncleanElections, type UncleanElections } from '../reconcile/unclean-election.js';
-import type { Look, Observation } from '../run/observe.js';
+import type { Look } from '../run/observe.js';
 import type { Decision } from '../reconcile/reconcile.js';
 import type { Run } from '../run/run.js';
-
-/** @returns whether there is no quorum, and the new machine has a member that could help it to */
-export function lacksQuorum(host: HostName, { resolved, facts, metadata }: Observation): boolean {
-  const member = votersOf(resolved).find(({ instance }) => instance.host.name === host);
-  return !metadata.ok && member !== undefined && isBlank(member, facts);
-}
-
-/** The members alone. The brokers that run come back to the ensemble by themselves: they are waited for, as they hold what others lack. */
-export const decideEnsemble =
-  (host: HostName) =>
-  (observation: Observation): Decision => {
-    const { resolved, facts, metadata } = withoutOtherBlanks(host, observation);
-    const voter = voterAmong(resolved.specs);
-    const ensemble = narrowed(resolved, (component) => component === voter);
-    const stages = planProvision(ensemble, facts, metadata).stages.filter(({ late }) => late === undefined);
-    const hosts = [...facts].filter(([, { services }]) => services.kafka?.state === 'running').map(([name]) => name);
-    const brokers: readonly GateRef[] = hosts.length === 0 ? [] : [{ component: KAFKA, hosts }];
-    return {
-      stages: stages.map((stage, i): Stage => (i === stages.length - 1 ? { ...stage, after: [...stage.after, ...brokers] } : stage)),
-      notes: ['the broker is planned once there is a quorum again'],
-      refusals: firstCause(
-        ensemble.placed.flatMap((placed) => foreignData(placed, facts)),
-        misplacedData(ensemble.cluster, ensemble.placed, facts),
-      ),
-    };
-  };
+import { withoutOtherBlanks } from './other-blanks.js';
 
 export const decideReplace =
   (host: HostName) =>
   async (observation: Look, run: Run, probing: boolean): Promise<Decision> => {
+    // Without the other blank machines, voters that are all empty would look like one that has lost its disk.
+    const forgotten = blankUnderData(observation.resolved, observation.facts);
+    if (forgotten.length > 0) return { stages: [], notes: [], refusals: forgotten };
     const seen = withoutOtherBlanks(host, observation);
     const { resolved, facts, metadata } = seen;
     const broker = placedAs(observation.resolved, KAFKA).find(({ instance }) => instance.host.name === host);
@@ -81,18 +53,6 @@ function isBehind({ instance: { id } }: Placed, metadata: ClusterMetadata): bool
   return servedTopics(metadata).some(({ partitions }) =>
     partitions.some(({ replicas, isr }) => replicas.includes(id) && !isr.includes(id) && isr.some((other) => registered.has(other))),
   );
-}
-
-/** Where several machines were lost, each is replaced in its turn. Until then the others count as not seen. */
-function withoutOtherBlanks<O extends Observation>(host: HostName, observation: O): O {
-  const { resolved, facts } = observation;
-  const storage = onSide(specs, 'storage');
-  const holds = ({ instance }: Placed): boolean => storage(instance.component);
-  const isOther = (name: HostName): boolean => {
-    const placed = resolved.placed.filter((candidate) => candidate.instance.host.name === name && holds(candidate));
-    return name !== host && placed.length > 0 && placed.every((candidate) => isBlank(candidate, facts));
-  };
-  return { ...observation, facts: new Map([...facts].filter(([name]) => !isOther(name))) };
 }
 
 /**

@@ -52,8 +52,7 @@ function blankUnder(resolved: Resolved, upper: ComponentName, lower: ComponentNa
       where: { host: first.instance.host.name },
       todo: [
         `An empty majority of ${lower} would forget every topic. Bring its data back (${blank.flatMap(({ layout }) => layout.dataDirs.map((d) => d.path)).at(0) ?? ''}).`,
-        // Controllers of Kafka 4 give no new vote without a majority of the old ones.
-        ...(blank.length < members.length && members.every(({ layout }) => layout.membership === undefined)
+        ...(blank.length < members.length
           ? [
               `If these machines are lost for good, replace them one by one: "fams-ops replace ${blank[0]?.instance.host.name ?? ''} --allow quorum".`,
             ]
