@@ -35,6 +35,7 @@ export const provision = (options: ProvisionOptions): Promise<Outcome<BroughtUp>
   withRun(
     {
       ...{ command: 'provision', installs: 'storage', absence: absenceOf(options), ahead: [...aheadOf(options), users] },
+      subject: (options.removeUsers ?? []).flatMap((user) => ['--remove-user', user]),
       accept: (cluster) => requireCertificates(cluster, options),
     },
     { ...options, authority: options.authority ?? 'renewed' },

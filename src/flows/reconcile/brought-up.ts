@@ -17,8 +17,7 @@ import { judgeFor, type Answered } from './answered.js';
 import type { ChangeOptions } from './locked-run.js';
 import { during } from '../run/during.js';
 import { whoeverAnswers, type Absence } from '../run/presence.js';
-import type { FlowOptions } from '../run/options.js';
-import { nextCommand } from './next-command.js';
+import { nextCommand, plannedCommand } from './next-command.js';
 import type { Verb } from './reconcile.js';
 import { judgeSettled, settle } from './settle.js';
 
@@ -56,10 +55,6 @@ export interface BroughtUp {
   readonly verify: (Verdict & { readonly sentence: string }) | null;
 }
 
-/** What a plan was asked for, its run is to do. */
-const anew = ({ newSecret, authority }: FlowOptions): string =>
-  `${newSecret === true ? ' --new-secret' : ''}${authority === 'new' ? ' --new-certificates' : ''}`;
-
 const PROOF = {
   fast: 'Checking that everything works',
   whole: 'Sending a message through the console tools, and checking the rest',
@@ -84,7 +79,7 @@ export const proveSide =
         consoles: [],
         clients: null,
         aside: null,
-        next: `fams-ops ${run.command}${anew(run.options)}`,
+        next: plannedCommand(run),
         verify: null,
       };
       return { cluster: name, ok: whole, exitCode: whole ? 0 : 3, result };

@@ -1,10 +1,12 @@
-// Pure: the command that mostly comes after a provisioning or a launch.
+// Pure: the command that mostly comes after a plan, a provisioning or a launch.
 import { CALCULATOR } from '../../cluster/jobs.js';
 import { specs } from '../../components/specs.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { Side } from '../../model/component.js';
 import type { Resolved } from '../../model/resolved.js';
 import { onSide } from '../../plan/component-filter.js';
+import type { FlowOptions } from '../run/options.js';
+import type { Run } from '../run/run.js';
 
 const LAUNCH = 'fams-ops launch';
 
@@ -25,4 +27,16 @@ export function nextCommand(
   const runs = components.some(streaming) && aside?.includes(`"${LAUNCH}"`) !== true;
   if (side === 'storage' && !runs) return LAUNCH;
   return roles.includes(CALCULATOR) ? 'fams-ops hot' : 'fams-ops status';
+}
+
+type Asked = Pick<Run, 'command' | 'subject'> & { readonly options: Pick<FlowOptions, 'limit' | 'newSecret' | 'authority'> };
+
+/** The verb with what it works on, as a person types it: `restart kafka --limit n1`. */
+export const commandOf = ({ command, subject, options: { limit } }: Asked): string =>
+  [command, ...subject, ...(limit.length === 0 ? [] : ['--limit', limit.join()])].join(' ');
+
+/** The command that does what a plan shows, and no more. */
+export function plannedCommand(run: Asked): string {
+  const { newSecret, authority } = run.options;
+  return `fams-ops ${commandOf(run)}${newSecret === true ? ' --new-secret' : ''}${authority === 'new' ? ' --new-certificates' : ''}`;
 }

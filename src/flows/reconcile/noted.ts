@@ -9,6 +9,7 @@ import { changesOf } from '../../plan/changes.js';
 import { redactor, type Redactor } from '../diag/redaction.js';
 import type { Observation } from '../run/observe.js';
 import type { Outcome } from '../run/options.js';
+import { commandOf } from './next-command.js';
 import type { Run } from '../run/run.js';
 import { secretsOf } from '../run/secrets.js';
 import { lockPlaces } from './locked-run.js';
@@ -27,7 +28,7 @@ const METADATA_MS = 5000;
 
 /** @param work carries out the stages under the cluster lock, and proves that all is as wanted */
 export async function noted<R extends object>(run: Run, decided: Decided, work: (run: Run) => Promise<Outcome<R>>): Promise<Outcome<R>> {
-  const { command, subject, cluster, connections, options, equipment } = run;
+  const { command, cluster, connections, options, equipment } = run;
   const { stages, observation } = decided;
   const { places } = lockPlaces(cluster, connections);
   const redact = redactor(secretsOf(cluster, options.env));
@@ -38,7 +39,7 @@ export async function noted<R extends object>(run: Run, decided: Decided, work: 
   const seen = observation.metadata.ok ? seenOf(observation.metadata.value, cluster, now()) : null;
   const note = await equipment.noteRun(places, {
     holder: await equipment.holder(command),
-    command: [command, ...subject, ...(options.limit.length === 0 ? [] : ['--limit', options.limit.join()])].join(' '),
+    command: commandOf(run),
     at: now(),
     changes: told(stages.flatMap(({ actions }) => actions)),
     seen,

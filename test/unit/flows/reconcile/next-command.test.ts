@@ -1,6 +1,6 @@
 // A command that is named as the next one works.
 import { expect, it } from 'vitest';
-import { nextCommand } from '../../../../src/flows/reconcile/next-command.js';
+import { nextCommand, plannedCommand } from '../../../../src/flows/reconcile/next-command.js';
 import type { ComponentName } from '../../../../src/model/cluster.js';
 import { resolvedFor } from '../../../support/cluster.js';
 
@@ -18,4 +18,12 @@ it.each([
   ['without a hot list', 'streaming', clusterOf('producer'), [...STORAGE, 'producer'], null, 'status'],
 ] as const)('%s', (_, side, cluster, components, aside, command) => {
   expect(nextCommand(side, cluster, { components }, aside)).toBe(`fams-ops ${command}`);
+});
+
+it.each([
+  [{ command: 'provision', subject: [], options: { limit: [] } }, 'fams-ops provision'],
+  [{ command: 'replace', subject: ['n3'], options: { limit: [] } }, 'fams-ops replace n3'],
+  [{ command: 'launch', subject: [], options: { limit: ['n1', 'n2'], newSecret: true } }, 'fams-ops launch --limit n1,n2 --new-secret'],
+])('after a plan comes the command that does what it shows, and no more: %#', (run, command) => {
+  expect(plannedCommand(run)).toBe(command);
 });
