@@ -85,7 +85,9 @@ describe.skipIf(!available.ok)(`a rescue${available.ok ? '' : `: ${available.rea
       5,
       expect.stringContaining(`fams-ops replace ${bed.address(2)} --allow quorum`),
     ]);
-    const commands = await documented('Most ZooKeeper members are lost');
+    const unasked = await fams.run('replace', bed.address(2));
+    expect([unasked.code, unasked.error.code], because(unasked)).toEqual([5, 'RISK_REFUSED']);
+    const commands = await documented('Most voters are lost');
     const codes: number[] = [];
     for (const command of commands) {
       const said = await runs(command);

@@ -1,5 +1,5 @@
-// Bad days of today's Kafka: a first provision that is killed again and again, a roll under load, a frozen controller, a machine that another one replaces, the last
-// broker in sync that is lost, and a host that leaves for good.
+// Bad days of today's Kafka: a first provision that is killed again and again, a roll under load, a frozen controller, a machine
+// that another one replaces, the last broker in sync that is lost, and most controllers lost at once.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bedAvailable, startBed, type Bed } from '../support/bed.js';
 import { because, Fams, type Said } from '../support/fams.js';
@@ -61,9 +61,9 @@ describe.skipIf(!available.ok)(`a cluster of today on a bad day${available.ok ? 
     expect(records(0, 20_000).filter((line) => !there.has(line))).toEqual([]);
   });
 
-  const activeController = async (): Promise<number> => {
+  const activeController = async (hosts: readonly number[] = [1, 2, 3]): Promise<number> => {
     const { checks } = (await done('verify', '--fast')).result;
-    const active = [1, 2, 3].find((host) =>
+    const active = hosts.find((host) =>
       checks.some(
         ({ id, target, message }) => id === 'controller.quorum' && target === `${bed.address(host)}/controller` && message === 'leads',
       ),
@@ -129,5 +129,27 @@ describe.skipIf(!available.ok)(`a cluster of today on a bad day${available.ok ? 
     await done('replace', bed.address(4), '--allow', 'data-loss');
     expect(await client(1, 2, 4).consume('last')).toEqual(records(0, 100));
     await whole();
+  });
+
+  it('goes on from the one controller that is left, where the active one is among the lost', async () => {
+    // The active one is replaced first: the one that is left still takes it for the leader.
+    const active = await activeController([1, 2, 4]);
+    const [lost, left] = active === 2 ? [2, 1] : [1, 2];
+    const [first, second] = active === 4 ? [4, lost] : [lost, 4];
+    for (const host of [first, second]) await bed.kill(host);
+    for (const host of [first, second]) {
+      await bed.wipe(host);
+      await bed.boot(host);
+    }
+    const unasked = await fams.run('replace', bed.address(first));
+    expect([unasked.code, unasked.error.code], because(unasked)).toEqual([5, 'RISK_REFUSED']);
+    const half = await fams.run('replace', bed.address(first), '--allow', 'quorum');
+    expect([half.code, half.error], because(half)).toEqual([1, undefined]);
+    await done('replace', bed.address(second));
+    await whole();
+    const there = new Set(await client(left).consume(TOPIC));
+    expect(records(0, 20_000).filter((line) => !there.has(line))).toEqual([]);
+    expect((await done('status')).result.services.filter(({ restarts }) => restarts > 0)).toEqual([]);
+    expect((await done('provision')).result.changes).toBe(0);
   });
 });

@@ -1,4 +1,4 @@
-// The scripts of check and diag, by each shell that a host may have.
+// The scripts of check, diag and replace, by each shell that a host may have.
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
@@ -40,6 +40,21 @@ describe.each(SHELLS)('%s', (shell) => {
     writeFileSync(join(home, 'bin', 'java'), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
     return home;
   };
+
+  it('last voters: the last record of a whole dump, and nothing of a controller without metadata', { timeout: LONG }, async () => {
+    const it = service();
+    const log = join(it.base, '__cluster_metadata-0');
+    mkdirSync(log);
+    writeFileSync(join(log, 'quorum-state'), '{"leaderEpoch":4}');
+    writeFileSync(join(log, '00000000000000000000-0000000000.checkpoint'), 'x');
+    writeFileSync(join(log, '00000000000000000000.log'), '');
+    const dump = 'echo "| offset: 2 KRaftVoters {first}"; echo "| offset: 9 KRaftVoters {last}"; echo "| offset: 10"';
+    const voters = (text: string): Promise<RunOutcome> => run(it, 'last-voters', join(java(it, text), 'bin', 'java'), 'libs/*', it.base);
+    expect(await voters(dump)).toMatchObject({ code: 0, stdout: '' });
+    writeFileSync(join(log, '00000000000000000000.log'), 'x');
+    expect(await voters(dump)).toMatchObject({ code: 0, stdout: '{"leaderEpoch":4}\n{last}\n' });
+    expect(await voters(`${dump}; exit 3`)).toMatchObject({ code: 1, stdout: '' });
+  });
 
   it('limits: files, mounts, and Java as the services run it', { timeout: LONG }, async () => {
     const it = service();
