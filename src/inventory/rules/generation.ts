@@ -27,10 +27,10 @@ export function checkGeneration(draft: Draft): void {
   if (cluster.software.spark.version !== spark)
     problems.error(['spark', 'version'], `does not run beside Kafka ${version}`, `Write ${spark}, or take the line out.`);
   else checkMasters(draft);
-  if (!logins)
+  if (logins) checkUsers(draft);
+  else
     for (const key of ['access', 'users'])
       if (source.has([key])) refuse([key], 'Take it out: its clients cannot log in. Kafka 4 has logins, rights and TLS.');
-  checkUsers(draft);
 }
 
 function checkMasters({ cluster, problems }: Draft): void {

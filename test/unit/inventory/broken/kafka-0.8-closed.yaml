@@ -2,5 +2,5 @@ cluster: fams
 hosts: [192.168.1.1]
 kafka: { ports: { secure: 9093 } }
 controller: { heap: 256m }
-access: closed
+access: open
 users: [{ name: shop }]
