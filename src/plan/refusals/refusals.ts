@@ -14,6 +14,7 @@ import { otherGeneration } from './generation.js';
 import { firstCause } from './refusal.js';
 import { unaskedMembers } from './joining.js';
 import { blankUnderMetadata } from './moved-blank.js';
+import { sharedNodeIds } from './node-ids.js';
 import { foreignSoftware } from './software.js';
 
 interface Seen {
@@ -41,6 +42,7 @@ export const refusalsOf = (
     unaskedMembers(resolved, facts, replaced),
   ),
   ...unseenNodes(part, facts),
+  ...sharedNodeIds(part),
   ...foreignSoftware(part, facts),
   ...openSecrets(part, facts),
   ...unsignable(part, facts),
