@@ -6,7 +6,8 @@ import { some } from '../errors/words.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { Resolved } from '../model/resolved.js';
 import type { Authority } from '../model/trust.js';
-import { knownBy, isReplacing } from './resolve/trust.js';
+import { hasServed } from './refill.js';
+import { heldTrust, knownBy, isReplacing } from './resolve/trust.js';
 
 export function entryNotes(resolved: Resolved, facts: FactsByHost): readonly string[] {
   const { trust } = resolved;
@@ -19,11 +20,17 @@ export function entryNotes(resolved: Resolved, facts: FactsByHost): readonly str
 }
 
 function authorityNotes(resolved: Resolved, facts: FactsByHost, authority: Authority): readonly string[] {
+  if (resolved.cluster.access !== 'open' && heldTrust(resolved, facts).authority === null && hasServed(resolved, facts))
+    return [AUTHORITY_GONE];
   const known = knownBy(resolved, facts, authority);
   if (known.nodes) return [newAuthority(authority.certificates)];
   if (known.programs) return [PROGRAMS_LEFT];
   return isReplacing(resolved, facts, authority) ? [EARLIER_ENDS] : [];
 }
+
+const AUTHORITY_GONE =
+  'The hosts have the data of a cluster, and no longer its authority for certificates. The cluster gets a new one: applications are ' +
+  'cut off until they have its certificate ("fams-ops client-config" prints it). Their passwords stay.';
 
 const EARLIER_ENDS = 'No certificate of the earlier authority is in use any more: nodes stop accepting them, and restart once for that.';
 
