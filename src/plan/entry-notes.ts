@@ -7,7 +7,7 @@ import type { FactsByHost } from '../model/facts.js';
 import type { Resolved } from '../model/resolved.js';
 import type { Authority } from '../model/trust.js';
 import { hasServed } from './refill.js';
-import { heldTrust, knownBy, isReplacing } from './resolve/trust.js';
+import { earlierOnes, heldTrust, isReplacing } from './resolve/trust.js';
 
 export function entryNotes(resolved: Resolved, facts: FactsByHost): readonly string[] {
   const { trust } = resolved;
@@ -22,9 +22,9 @@ export function entryNotes(resolved: Resolved, facts: FactsByHost): readonly str
 function authorityNotes(resolved: Resolved, facts: FactsByHost, authority: Authority): readonly string[] {
   if (resolved.cluster.access !== 'open' && heldTrust(resolved, facts).authority === null && hasServed(resolved, facts))
     return [AUTHORITY_GONE];
-  const known = knownBy(resolved, facts, authority);
-  if (known.nodes) return [newAuthority(authority.certificates)];
-  if (known.programs) return [PROGRAMS_LEFT];
+  const { nodes, programs } = earlierOnes(resolved, facts, authority);
+  if (nodes.length > 0) return [newAuthority(authority.certificates)];
+  if (programs.length > 0) return [PROGRAMS_LEFT];
   return isReplacing(resolved, facts, authority) ? [EARLIER_ENDS] : [];
 }
 

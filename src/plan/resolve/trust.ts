@@ -1,5 +1,6 @@
 // Pure: the id of a cluster of Kafka 4, its authority and the certificates of its nodes, as the hosts have them.
 import { authorityName, certificatesIn, contentOf, dayOf, readCertificate } from '../../certificates/read.js';
+import { majorityOf, votersOf } from '../../cluster/voters.js';
 import type { HostName } from '../../model/cluster.js';
 import type { Whereabouts } from '../../model/component.js';
 import type { CertificateUse } from '../../model/membership.js';
@@ -106,22 +107,35 @@ const runningIn = ({ placed, specs }: Assumed, facts: FactsByHost): readonly Whe
     return spec === undefined ? [] : (lyingOn(facts.get(instance.host.name), spec, layout).running ?? []);
   });
 
-/** Names of the authorities by which running nodes and the programs of `launch` are known, without this one. */
-const earlierOnes = (assumed: Assumed, facts: FactsByHost, { name }: Authority): ReadonlySet<string> =>
-  new Set([...ofNodes(assumed, facts), ...ofPrograms(assumed, facts)].filter((of) => of !== name));
+/** Names of the authorities that each of these nodes is to trust, by its file. */
+const trustedBy = (nodes: Pick<Resolved, 'placed'>, facts: FactsByHost): readonly (readonly string[])[] =>
+  nodesOf(nodes, facts).map(({ membership, known }) =>
+    certificatesIn(textOf(known, membership.authorities) ?? '').map((one) => contentOf(one)?.name ?? ''),
+  );
+
+/**
+ * Whether most voters trust this authority alone. Then the earlier ones have ended for good: their keys may be stolen, so a host that was away
+ * does not bring them back.
+ */
+function standsAlone(assumed: Assumed, facts: FactsByHost, { name }: Authority): boolean {
+  const voters = votersOf(assumed);
+  const alone = trustedBy({ placed: voters }, facts).filter((names) => names.length === 1 && names[0] === name);
+  return alone.length >= majorityOf(voters.length);
+}
+
+/** Names of the earlier authorities that still count, by who has a certificate of them: running nodes, and programs of `launch`. */
+export function earlierOnes(
+  assumed: Assumed,
+  facts: FactsByHost,
+  authority: Authority,
+): { readonly nodes: readonly string[]; readonly programs: readonly string[] } {
+  if (standsAlone(assumed, facts, authority)) return { nodes: [], programs: [] };
+  const isEarlier = (name: string): boolean => name !== authority.name;
+  return { nodes: ofNodes(assumed, facts).filter(isEarlier), programs: ofPrograms(assumed, facts).filter(isEarlier) };
+}
 
 const ofNodes = (assumed: Assumed, facts: FactsByHost): readonly string[] =>
   runningIn(assumed, facts).flatMap(({ certificate }) => certificate?.authority ?? []);
-
-/** Who still has certificates of an earlier authority: running nodes, or programs of `launch`. */
-export const knownBy = (
-  assumed: Assumed,
-  facts: FactsByHost,
-  { name }: Authority,
-): { readonly nodes: boolean; readonly programs: boolean } => ({
-  nodes: ofNodes(assumed, facts).some((of) => of !== name),
-  programs: ofPrograms(assumed, facts).some((of) => of !== name),
-});
 
 /** Only `launch` gives them certificates of another authority: until then the nodes must go on accepting the ones that they have. */
 const ofPrograms = ({ placed }: Assumed, facts: FactsByHost): readonly string[] =>
@@ -131,12 +145,13 @@ const ofPrograms = ({ placed }: Assumed, facts: FactsByHost): readonly string[] 
       : certificates.flatMap(({ copy }) => contentOf(textOf(facts.get(instance.host.name), copy) ?? '')?.issuer ?? []),
   );
 
-/** Whether hosts still trust, or nodes still show, an authority before this one. */
-export const isReplacing = (assumed: Assumed, facts: FactsByHost, authority: Authority): boolean =>
-  earlierOnes(assumed, facts, authority).size > 0 ||
-  nodesOf(assumed, facts).some(({ membership, known }) =>
-    certificatesIn(textOf(known, membership.authorities) ?? '').some((other) => contentOf(other)?.name !== authority.name),
-  );
+/** Whether hosts still trust, or nodes still show, an authority before this one. A host that has missed the whole change does not count. */
+export function isReplacing(assumed: Assumed, facts: FactsByHost, authority: Authority): boolean {
+  const { nodes, programs } = earlierOnes(assumed, facts, authority);
+  const ended = standsAlone(assumed, facts, authority);
+  const takingPart = trustedBy(assumed, facts).filter((names) => !ended || names.includes(authority.name));
+  return nodes.length + programs.length > 0 || takingPart.flat().some((name) => name !== authority.name);
+}
 
 /** @param now ms since 1970 */
 export function trustOf(assumed: Assumed, facts: FactsByHost, made: Pick<Trust, 'clusterId' | 'authority'>, now: number): Trust {
@@ -154,7 +169,8 @@ export function trustOf(assumed: Assumed, facts: FactsByHost, made: Pick<Trust, 
         : [there.begins, there.ends];
       certificates.set(host, { ...certificates.get(host), [use.name]: { since: dayOf(from), until: dayOf(until) } });
     }
-  const earlier = earlierOnes(assumed, facts, authority);
+  const { nodes, programs } = earlierOnes(assumed, facts, authority);
+  const earlier = new Set([...nodes, ...programs]);
   const trusted = nodesOf(assumed, facts).flatMap(({ membership, known }) => certificatesIn(textOf(known, membership.authorities) ?? ''));
   const kept = [...new Set(trusted)].filter((other) => earlier.has(contentOf(other)?.name ?? '')).toSorted();
   const open = runningIn(assumed, facts).some((running) => running.open === true);

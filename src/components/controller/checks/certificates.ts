@@ -27,11 +27,14 @@ export const kafkaCertificates = check({
     'Nodes of Kafka 4 know each other, and fams-ops, by certificates of an authority of the cluster. They hold for ten years, the ' +
     'authority for twenty. What counts is what a running node shows, and what lies on its host. warnDays before the end it is a warning, ' +
     'critDays before it is critical: "fams-ops provision" renews them, one node after the other. Once they have ended, all nodes refuse ' +
-    'each other. A node whose clock is so wrong that the certificates do not hold for it refuses the others, too.',
+    'each other. A node whose clock is so wrong that the certificates do not hold for it refuses the others, too. A node that was away ' +
+    'while the authority was replaced is refused until "fams-ops provision" gives it a new certificate.',
   judge: ({ facts, certificates }, want, placed, limits) => [
     ...placed.flatMap((placement) => {
       const host = facts.get(placement.instance.host.name);
-      return host === undefined || placement.layout.membership === undefined ? [] : [judgeNode(placement, host, certificates, limits)];
+      return host === undefined || placement.layout.membership === undefined
+        ? []
+        : [judgeNode(placement, host, certificates, trustedIn(want), limits)];
     }),
     ...judgeAuthority(want, [...facts.values()], limits),
   ],
@@ -39,12 +42,22 @@ export const kafkaCertificates = check({
 
 const RENEW = '"fams-ops provision" renews them, one node after the other.';
 
+/** Names of the authorities that nodes are to trust. */
+const trustedIn = ({ trust }: Resolved): readonly string[] =>
+  certificatesIn(trust?.authorities ?? '').flatMap((one) => contentOf(one)?.name ?? []);
+
 interface Held {
   readonly whose: string;
   readonly certificate: Certificate;
 }
 
-function judgeNode({ instance, layout }: Placed, host: HostFacts, all: readonly Shown[], limits: Limits): Finding {
+function judgeNode(
+  { instance, layout }: Placed,
+  host: HostFacts,
+  all: readonly Shown[],
+  trusted: readonly string[],
+  limits: Limits,
+): Finding {
   const target = `${host.host}/${instance.component}`;
   const { membership, certificates = [] } = layout;
   const open = [membership?.authority ?? [], certificates].flat().filter(({ path }) => isOpen(host, path));
@@ -81,6 +94,13 @@ function judgeNode({ instance, layout }: Placed, host: HostFacts, all: readonly 
       days,
       `by the clock of ${host.host} it is ${dayOf(host.clockMs)}, when no certificate holds: it refuses the other nodes`,
       `Set that clock right, see "timedatectl" there; then "fams-ops restart ${instance.component} --limit ${host.host}".`,
+    );
+  if (held.some((one) => !trusted.includes(one.certificate.issuer)))
+    return warn(
+      target,
+      days,
+      'its certificate is of an earlier authority: the other nodes refuse it',
+      '"fams-ops provision" makes a new one.',
     );
   const [readable] = open;
   if (readable !== undefined)

@@ -16,6 +16,7 @@ const day = (days: number): Date => new Date(NOW + days * DAY_MS);
 
 const OPTIONS = { kafka: '4.4.0', hosts: ['10.0.0.1'] };
 const authority = await makeAuthority(day(-1), day(7300));
+const later = await makeAuthority(day(0), day(7300));
 const lasting = (days: number): Promise<Issued> => issue(authority, { name: 'node', address: '10.0.0.1', from: day(-1), until: day(days) });
 
 interface Given {
@@ -25,11 +26,20 @@ interface Given {
   readonly key?: SecretFacts;
   readonly host?: Partial<HostFacts>;
   readonly lost?: true;
+  /** The authorities that nodes trust, as PEM. */
+  readonly trusted?: string;
 }
 
 const KEY: SecretFacts = { kind: 'there', mode: 0o600, owner: 'fams', sha256: '' };
 
-async function findings({ shown = 3600, written = shown, key = KEY, host = {}, lost }: Given): Promise<readonly string[]> {
+async function findings({
+  shown = 3600,
+  written = shown,
+  key = KEY,
+  host = {},
+  lost,
+  trusted = authority.certificate,
+}: Given): Promise<readonly string[]> {
   const { placed, ...assumed } = clusterFor(OPTIONS);
   const brokers = placed.filter(({ instance }) => instance.component === 'kafka');
   const uses = brokers.flatMap(({ layout }) => layout.certificates ?? []);
@@ -51,7 +61,7 @@ async function findings({ shown = 3600, written = shown, key = KEY, host = {}, l
     hostReading(facts, new Map([['10.0.0.1', { ok: true, value: seen }]])),
     clusterReading(certificates, { ok: true, value: [shows] }),
   ]);
-  const want = { ...assumed, placed, trust: trust === null ? null : { ...trust, authority: signer } };
+  const want = { ...assumed, placed, trust: trust === null ? null : { ...trust, authority: signer, authorities: trusted } };
   return kafkaCertificates
     .judge({ evidence, want, hosts: ['10.0.0.1'], placed: brokers })
     .map(({ status, message }) => `${status}: ${message}`);
@@ -72,6 +82,11 @@ describe('certificates', () => {
       'hold for no node whose clock is wrong by weeks',
       { host: { clockMs: NOW - 30 * DAY_MS } },
       'crit: by the clock of 10.0.0.1 it is 2026-11-24, when no certificate holds: it refuses the other nodes',
+    ],
+    [
+      'of an authority that was replaced open nothing',
+      { trusted: later.certificate },
+      'warn: its certificate is of an earlier authority: the other nodes refuse it',
     ],
     [
       'have keys that nobody else may read',

@@ -219,6 +219,31 @@ describe('a cluster', () => {
     expect(trusted(hosts)).toHaveLength(1);
   });
 
+  describe('with a host that was away while the authority was replaced', () => {
+    const AWAY = '10.0.0.3';
+    async function returned(): Promise<Hosts> {
+      const [before, hosts] = [await built(), await built()];
+      await provision(hosts, 'new');
+      for (const [place, text] of before.files) if (place.startsWith(AWAY)) hosts.files.set(place, text);
+      for (const [name, node] of before.nodes) if (name.startsWith(AWAY)) hosts.nodes.set(name, node);
+      return hosts;
+    }
+
+    it('restarts that host alone, and never trusts the earlier authority again', async () => {
+      const hosts = await returned();
+      const done = await provision(hosts, 'renewed', Infinity, false);
+      expect(done.filter((summary) => summary.startsWith('restart'))).toHaveLength(2);
+      expect([trusted(hosts).length, hosts.refusals()]).toEqual([1, []]);
+    });
+
+    it('still gets another authority where a person asks for one', async () => {
+      const hosts = await returned();
+      const before = trusted(hosts);
+      await provision(hosts, 'new', Infinity, false);
+      expect([trusted(hosts).filter((name) => before.includes(name)), hosts.refusals()]).toEqual([[], []]);
+    });
+  });
+
   // The first certificate of the authority, its keys, certificates of nodes, and the two rolls.
   it.each([
     [1, 'new'],
