@@ -18,6 +18,9 @@ const BLOCK = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n?/g;
 /** Each certificate of a PEM file, in order. */
 export const certificatesIn = (pem: string): readonly string[] => pem.match(BLOCK) ?? [];
 
+/** Common name of the owner of each certificate of a PEM file. */
+export const namesIn = (pem: string): readonly string[] => certificatesIn(pem).map((one) => contentOf(one)?.name ?? '');
+
 /** The private key of a PEM file; null where it has none. */
 export const keyIn = (pem: string): string | null => /-----BEGIN PRIVATE KEY-----[^-]+-----END PRIVATE KEY-----\n?/.exec(pem)?.[0] ?? null;
 

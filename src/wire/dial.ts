@@ -104,5 +104,7 @@ export function interrupted(signal: AbortSignal | undefined, host: string, work:
 /** `connect ECONNREFUSED ...` says it well; an aggregate of several addresses has an empty message. */
 export function describe(error: unknown): string {
   if (error instanceof AggregateError && error.message === '') return error.errors.map(describe).join(', ');
+  // The message of OpenSSL has addresses and the place in its sources.
+  if (error instanceof Error && 'library' in error && 'reason' in error) return `TLS failed (${String(error.reason)})`;
   return reasonOf(error);
 }

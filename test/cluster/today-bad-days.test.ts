@@ -1,5 +1,6 @@
 // Bad days of today's Kafka: a first provision that is killed again and again, a roll under load, a frozen controller, a machine
-// that another one replaces, the last broker in sync that is lost, and most controllers lost at once.
+// that another one replaces, the last broker in sync that is lost, most controllers lost at once, and a host
+// that misses a new authority.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bedAvailable, startBed, type Bed } from '../support/bed.js';
 import { because, Fams, type Said } from '../support/fams.js';
@@ -151,5 +152,20 @@ describe.skipIf(!available.ok)(`a cluster of today on a bad day${available.ok ? 
     expect(records(0, 20_000).filter((line) => !there.has(line))).toEqual([]);
     expect((await done('status')).result.services.filter(({ restarts }) => restarts > 0)).toEqual([]);
     expect((await done('provision')).result.changes).toBe(0);
+  });
+
+  it('tells the truth of a host that was away while the authority was replaced, and restarts no other for it', async () => {
+    const away = bed.address(1);
+    await bed.kill(1);
+    const renewed = await fams.run('provision', '--new-certificates', '--without', away, '--allow', 'min-isr,quorum,downtime');
+    expect(renewed.code, because(renewed)).toBe(3);
+    await bed.boot(1);
+    const seen = await fams.run('verify', '--fast');
+    expect(seen.result.status, because(seen)).toBe('warn');
+    const refused = seen.result.checks.filter(({ id, status }) => id === 'kafka.certificates' && status === 'warn');
+    expect(refused.map(({ target }) => target)).toEqual([`${away}/controller`, `${away}/kafka`]);
+    const { actions } = (await done('provision')).result;
+    expect(actions.filter(({ host, kind }) => host !== away && ['file', 'service-restart'].includes(kind))).toEqual([]);
+    await whole();
   });
 });

@@ -1,5 +1,5 @@
 // Pure: the id of a cluster of Kafka 4, its authority and the certificates of its nodes, as the hosts have them.
-import { authorityName, certificatesIn, contentOf, dayOf, readCertificate } from '../../certificates/read.js';
+import { authorityName, certificatesIn, contentOf, dayOf, namesIn, readCertificate } from '../../certificates/read.js';
 import { majorityOf, votersOf } from '../../cluster/voters.js';
 import type { HostName } from '../../model/cluster.js';
 import type { Whereabouts } from '../../model/component.js';
@@ -109,9 +109,7 @@ const runningIn = ({ placed, specs }: Assumed, facts: FactsByHost): readonly Whe
 
 /** Names of the authorities that each of these nodes is to trust, by its file. */
 const trustedBy = (nodes: Pick<Resolved, 'placed'>, facts: FactsByHost): readonly (readonly string[])[] =>
-  nodesOf(nodes, facts).map(({ membership, known }) =>
-    certificatesIn(textOf(known, membership.authorities) ?? '').map((one) => contentOf(one)?.name ?? ''),
-  );
+  nodesOf(nodes, facts).map(({ membership, known }) => namesIn(textOf(known, membership.authorities) ?? ''));
 
 /**
  * Whether most voters trust this authority alone. Then the earlier ones have ended for good: their keys may be stolen, so a host that was away

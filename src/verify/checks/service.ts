@@ -1,4 +1,5 @@
 // host.service: does every service run, watched over, without falling over again and again?
+import { hasEarlierAuthority } from '../../components/earlier-authority.js';
 import { ok, warn } from '../../components/findings.js';
 import { count } from '../../errors/words.js';
 import { bringsUp } from '../../components/specs.js';
@@ -21,10 +22,15 @@ export const hostService = check({
     'for steadySeconds after its supervisor started it again, and for recentMinutes where that happened warnRestarts times. A ' +
     'service that its supervisor is about to start, or that waits for something before it starts, does not run. A service that is ' +
     'off is a warning here; the other checks say what that costs the clients.',
-  judge: ({ facts }, _want, placed, limits) =>
+  judge: ({ facts }, want, placed, limits) =>
     placed.flatMap((placement) => {
       const host = facts.get(placement.instance.host.name);
-      return host === undefined ? [] : [judgeService(placement, host, limits)];
+      if (host === undefined) return [];
+      const finding = judgeService(placement, host, limits);
+      // To start it does not help: the other nodes refuse it.
+      return finding.status !== 'ok' && hasEarlierAuthority(placement, want)
+        ? [{ ...finding, fix: 'Run "fams-ops provision".' }]
+        : [finding];
     }),
 });
 

@@ -1,5 +1,5 @@
 // kafka.certificates: how long do nodes, fams-ops and the authority know each other?
-import { certificatesIn, contentOf, dayOf, type Certificate } from '../../../certificates/read.js';
+import { certificatesIn, contentOf, dayOf, namesIn, type Certificate } from '../../../certificates/read.js';
 import { check } from '../../../evidence/check.js';
 import { facts } from '../../../evidence/sources.js';
 import type { Finding } from '../../../model/check.js';
@@ -34,17 +34,13 @@ export const kafkaCertificates = check({
       const host = facts.get(placement.instance.host.name);
       return host === undefined || placement.layout.membership === undefined
         ? []
-        : [judgeNode(placement, host, certificates, trustedIn(want), limits)];
+        : [judgeNode(placement, host, certificates, namesIn(want.trust?.authorities ?? ''), limits)];
     }),
     ...judgeAuthority(want, [...facts.values()], limits),
   ],
 });
 
 const RENEW = '"fams-ops provision" renews them, one node after the other.';
-
-/** Names of the authorities that nodes are to trust. */
-const trustedIn = ({ trust }: Resolved): readonly string[] =>
-  certificatesIn(trust?.authorities ?? '').flatMap((one) => contentOf(one)?.name ?? []);
 
 interface Held {
   readonly whose: string;

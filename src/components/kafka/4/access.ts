@@ -5,27 +5,47 @@ import { reasonOf } from '../../../errors/reason.js';
 import { remoteScript } from '../../../hosts/session/scripts.js';
 import type { Cluster } from '../../../model/cluster.js';
 import type { Live } from '../../../model/live.js';
-import type { Resolved } from '../../../model/resolved.js';
+import type { Placed, Resolved } from '../../../model/resolved.js';
 import type { Access } from '../../../wire/protocol/broker.js';
+import { hasEarlierAuthority } from '../../earlier-authority.js';
 
 const READ_MS = 10_000;
 
 /** A long run, or a page that stays open, may see how the certificate is replaced. */
 const FRESH_MS = 10_000;
 
+interface Reading {
+  /** By `performance.now()`. */
+  readonly at: number;
+  readonly access: Promise<Access>;
+}
+
 /** A run resolves its cluster several times, and enters it by the same certificate. */
-const known = new WeakMap<Cluster, { readonly at: number; readonly access: Promise<Access> }>();
+const known = new WeakMap<Cluster, Map<string, Reading>>();
+
+/**
+ * The instances that have a certificate of fams-ops, in the order in which they are asked for it. A host that was away while the authority was
+ * replaced comes last: the nodes refuse what it has.
+ */
+export function keepersOf({ placed, trust }: Pick<Resolved, 'placed' | 'trust'>): readonly Placed[] {
+  const isOutdated = (keeper: Placed): boolean => hasEarlierAuthority(keeper, { trust });
+  const keepers = placed.filter(({ layout }) => layout.certificates?.some(({ name }) => name === 'fams-ops'));
+  return [...keepers.filter((keeper) => !isOutdated(keeper)), ...keepers.filter(isOutdated)];
+}
 
 /** Reads it once for all questions of a moment. Throws a plain Error where no reachable host has it. */
 export function accessOf(resolved: Resolved, live: Live): Promise<Access> {
-  const { cluster } = resolved;
-  const last = known.get(cluster);
+  const keepers = keepersOf(resolved);
+  const order = keepers.map(({ instance }) => instance.host.name).join();
+  const byOrder = known.get(resolved.cluster) ?? new Map<string, Reading>();
+  known.set(resolved.cluster, byOrder);
+  const last = byOrder.get(order);
   const now = performance.now();
   if (last !== undefined && now - last.at < FRESH_MS) return last.access;
-  const access = asBefore(last?.access, read(resolved, live));
-  known.set(cluster, { at: now, access });
+  const access = asBefore(last?.access, read(keepers, live));
+  byOrder.set(order, { at: now, access });
   // A failed read is not kept: the next call reads again.
-  access.catch(() => known.delete(cluster));
+  access.catch(() => byOrder.delete(order));
   return access;
 }
 
@@ -41,9 +61,9 @@ function isOwnIssuer(certificate: string): boolean {
   return content !== null && content.name === content.issuer;
 }
 
-async function read({ placed }: Resolved, live: Live): Promise<Access> {
+async function read(keepers: readonly Placed[], live: Live): Promise<Access> {
   const reasons: string[] = [];
-  for (const { instance, layout } of placed) {
+  for (const { instance, layout } of keepers) {
     const own = layout.certificates?.find(({ name }) => name === 'fams-ops');
     const host = instance.host.name;
     if (own === undefined || layout.membership === undefined || !live.reaches(host)) continue;

@@ -6,6 +6,7 @@ import type { Access } from '../../../wire/protocol/broker.js';
 import { instancesOf } from '../../../cluster/instances.js';
 import { brokerEndpoint, KAFKA } from '../../../cluster/brokers.js';
 import { Leaders } from '../live/leaders.js';
+import { keepersOf } from './access.js';
 import { acknowledgementMs } from './acknowledgement.js';
 import { changeSetting } from './configs.js';
 import { commitOffsets, deleteGroup, readGroups } from './groups.js';
@@ -22,11 +23,12 @@ const ASK_MS = 6000;
 /** How fams-ops enters the brokers of a cluster. */
 export type AccessOf = (resolved: Resolved, live: Live) => Promise<Access>;
 
-/** With the ids, by which each node is known: before the hosts have told them, they are assumed. */
+/** With the ids, by which each node is known: before the hosts have told them, they are assumed. So is where our certificate lies. */
 const sourceOf = (resolved: Resolved): string =>
   [
     ...instancesOf(resolved, KAFKA).map((broker) => `${String(broker.id)}@${brokerEndpoint(broker)}`),
     ...instancesOf(resolved, 'controller').map(({ id, host }) => `${String(id)}@${host.address}`),
+    ...keepersOf(resolved).map(({ instance }) => instance.host.name),
   ].join(',');
 
 export const protocolAdmin =

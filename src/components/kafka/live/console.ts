@@ -9,6 +9,7 @@ import type { HostName } from '../../../model/cluster.js';
 import type { Live } from '../../../model/live.js';
 import type { RoundTrip } from '../../../model/observed.js';
 import type { Placed, Resolved } from '../../../model/resolved.js';
+import { hasEarlierAuthority } from '../../earlier-authority.js';
 import { endOf, runTool, type ToolEnd, type ToolScript } from './tool.js';
 
 export interface ConsoleLine {
@@ -63,10 +64,11 @@ export async function sendLine(
   return trip(await (reading ?? run('consume', to, TOOL_SECONDS, live.signal)), 'consumer', to);
 }
 
-/** Two different hosts where there are two. */
+/** Two different hosts where there are two. One without files, or with a certificate that brokers refuse, is the last choice. */
 function ends(resolved: Resolved, reachable: readonly HostName[]): readonly [Placed, Placed] {
   const placed = placedAs(resolved, KAFKA).filter(({ instance }) => reachable.includes(instance.host.name));
-  const [from, to = from] = placed;
+  const able = placed.filter((broker) => broker.written !== null && !hasEarlierAuthority(broker, resolved));
+  const [from, to = from] = able.length > 0 ? able : placed;
   if (from !== undefined && to !== undefined) return [from, to];
   throw new AppError('HOST_UNREACHABLE', 'No host with a broker can be reached', { todo: ['See the check host.ssh.'] });
 }
