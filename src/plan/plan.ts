@@ -107,10 +107,8 @@ function serviceStages(
   const ready = [{ component, hosts: placed.map(({ instance }) => instance.host.name) }];
   const moved = start.length > 0 && strays.some((stray) => stray.component === component);
   const strange = restart.filter((placement) => hasOtherSecret(placement, facts));
-  const cutOff = restart.filter(({ instance, running }) => {
-    const now = facts.get(instance.host.name)?.clockMs ?? 0;
-    return resolved.trust !== null && isCutOff(running, resolved.trust, now);
-  });
+  const { trust } = resolved;
+  const cutOff = restart.filter(({ instance, running }) => trust && isCutOff(running, trust, facts.get(instance.host.name)?.clockMs ?? 0));
   const { refilled, full, risks } = refillOf(resolved, component, start, facts, served);
   return [
     {

@@ -1,6 +1,5 @@
 // Bad days of today's Kafka: a first provision that is killed again and again, a roll under load, a frozen controller, a machine
-// that another one replaces, the last broker in sync that is lost, most controllers lost at once, and a host
-// that misses a new authority.
+// that another one replaces, the last broker in sync that is lost, most controllers lost at once, and a host that misses a new authority.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bedAvailable, startBed, type Bed } from '../support/bed.js';
 import { because, Fams, type Said } from '../support/fams.js';
@@ -157,7 +156,8 @@ describe.skipIf(!available.ok)(`a cluster of today on a bad day${available.ok ? 
   it('tells the truth of a host that was away while the authority was replaced, and restarts no other for it', async () => {
     const away = bed.address(1);
     await bed.kill(1);
-    const renewed = await fams.run('provision', '--new-certificates', '--without', away, '--allow', 'min-isr,quorum,downtime');
+    const allowed = ['min-isr', 'quorum', 'downtime'].flatMap((risk) => ['--allow', risk]);
+    const renewed = await fams.run('provision', '--new-certificates', '--without', away, ...allowed);
     expect(renewed.code, because(renewed)).toBe(3);
     await bed.boot(1);
     const seen = await fams.run('verify', '--fast');

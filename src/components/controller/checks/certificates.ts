@@ -4,6 +4,7 @@ import { check } from '../../../evidence/check.js';
 import { facts } from '../../../evidence/sources.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostFacts } from '../../../model/facts.js';
+import type { CertificateUse } from '../../../model/membership.js';
 import type { Placed, Resolved } from '../../../model/resolved.js';
 import { CLUSTER, crit, ok, warn } from '../../findings.js';
 import { certificates, type Shown } from '../../kafka/4/shown.js';
@@ -47,6 +48,15 @@ interface Held {
   readonly certificate: Certificate;
 }
 
+/** @returns the path of its key where the key or the certificate is missing */
+function writtenOn({ files, secrets }: HostFacts, { name, copy, path }: CertificateUse): Held | string {
+  const file = files[copy];
+  const certificate = file?.kind === 'file' ? contentOf(file.text ?? '') : null;
+  return certificate === null || secrets[path]?.kind !== 'there'
+    ? path
+    : { whose: name === 'node' ? 'its' : `that of ${name}`, certificate };
+}
+
 function judgeNode(
   { instance, layout }: Placed,
   host: HostFacts,
@@ -57,13 +67,7 @@ function judgeNode(
   const target = `${host.host}/${instance.component}`;
   const { membership, certificates = [] } = layout;
   const open = [membership?.authority ?? [], certificates].flat().filter(({ path }) => isOpen(host, path));
-  const written = certificates.map(({ name, copy, path }): Held | string => {
-    const file = host.files[copy];
-    const certificate = file?.kind === 'file' ? contentOf(file.text ?? '') : null;
-    return certificate === null || host.secrets[path]?.kind !== 'there'
-      ? path
-      : { whose: name === 'node' ? 'its' : `that of ${name}`, certificate };
-  });
+  const written = certificates.map((use) => writtenOn(host, use));
   const missing = written.filter((one) => typeof one === 'string');
   const shown = contentOf(all.find((one) => one.host === host.host && one.component === instance.component)?.certificate ?? '');
   const held = [
