@@ -33,19 +33,26 @@ export function blankBrokers(
   const brokers = placedAs(resolved, KAFKA);
   const blank = brokers.filter((broker) => isBlank(broker, facts));
   const untouched = blank.filter((broker) => isUntouched(broker, facts));
-  if (!metadata.ok)
-    return brokers.some((broker) => holdsData(broker, facts)) ? untouched.map((broker) => askFirst(broker, metadata.reason)) : [];
+  if (!metadata.ok) {
+    if (!brokers.some((broker) => holdsData(broker, facts))) return [];
+    // "start" refuses a host on which a service was never installed.
+    const others = resolved.placed.filter(
+      (one) => holdsData(one, facts) && !untouched.some(({ instance }) => instance.host === one.instance.host),
+    );
+    const hosts = [...new Set(others.map(({ instance }) => instance.host.name))];
+    return untouched.map((broker) => askFirst(broker, metadata.reason, hosts));
+  }
   const unannounced = untouched.filter(({ instance }) => !replaced.includes(instance.host.name));
   return blank.flatMap((broker) =>
     firstCause(unannounced.includes(broker) ? otherMachine(broker, metadata.value) : [], soleReplica(broker, metadata.value)),
   );
 }
 
-const askFirst = ({ instance: { host } }: Placed, reason: string): AppError =>
+const askFirst = ({ instance: { host } }: Placed, reason: string, others: readonly HostName[]): AppError =>
   new AppError(
     'NOT_READY',
     `${host.name} is a blank machine beside brokers with data, and which replicas were there is unknown: ${reason}.`,
-    { where: { host: host.name }, todo: ['Run "fams-ops start" first, then the same command again.'] },
+    { where: { host: host.name }, todo: [`Run "fams-ops start --limit ${others.join()}" first, then the same command again.`] },
   );
 
 function otherMachine({ instance: { host, id } }: Placed, metadata: ClusterMetadata): readonly AppError[] {

@@ -42,7 +42,9 @@ describe('a blank machine where a broker had replicas', () => {
   });
 
   it('is refused while ZooKeeper does not say what was there', () => {
-    expect(refusal({ ok: false, reason: 'no member runs' }, [LOST])).toMatch(/^NOT_READY\n[^]*"fams-ops start"/);
+    expect(refusal({ ok: false, reason: 'no member runs' }, [LOST])).toMatch(
+      /^NOT_READY\n[^]*"fams-ops start --limit 10\.0\.0\.1,10\.0\.0\.2"/,
+    );
   });
 
   it('is refused while the old machine is back at its own address: both would claim the id', () => {
