@@ -9,6 +9,7 @@ import { foreignData } from './data.js';
 import { firstCause } from './refusal.js';
 import { blankStart, lostRecords, swappedData, type Subject } from './moved-data.js';
 import { droppedData } from './moved-dropped.js';
+import { movedVoters } from './moved-voters.js';
 import { otherHome } from './moved-home.js';
 import { movedEnsemble } from './moved-ensemble.js';
 import { linkedBases, misplacedData } from './real-places.js';
@@ -28,6 +29,7 @@ export function directoryRefusals(
     // All hosts share these values of the inventory: one refusal stands for all.
     otherHome(resolved, facts, judged).slice(0, 1),
     judged.flatMap((placed) => firstCause(subjects([placed]).flatMap(movedData), foreignData(placed, facts))),
+    movedVoters(resolved),
     subjects(judged)
       .flatMap((subject) => movedEnsemble(subject, names, specs))
       .slice(0, 1),

@@ -1,0 +1,35 @@
+// Controllers of Kafka 4 keep each other's addresses in their metadata: most of them cannot move in one run, whether they run or not.
+import { expect, it } from 'vitest';
+import { refusalsOf } from '../../../../src/plan/refusals/refusals.js';
+import type { Whereabouts } from '../../../../src/model/component.js';
+import { clusterFor, fresh } from '../../../support/facts.js';
+
+const HOSTS = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
+
+/** @param former `address:port` in the file of each stopped controller */
+function refusals(...former: readonly string[]): readonly string[] {
+  const assumed = clusterFor({ kafka: '4.4.0', hosts: HOSTS.slice(0, former.length) });
+  const writtenOn = (host: string): Whereabouts => {
+    const [address = '', port = ''] = former[HOSTS.indexOf(host)]?.split(':') ?? [];
+    return { id: null, address, ports: { controller: Number(port) }, dataDirs: [], ensemble: new Map(), chroot: null };
+  };
+  const placed = assumed.placed.map((one) =>
+    one.instance.component === 'controller' ? { ...one, written: writtenOn(one.instance.host.name) } : one,
+  );
+  const resolved = { ...assumed, placed };
+  return refusalsOf(resolved, { resolved, facts: fresh(resolved), metadata: { ok: false, reason: 'nothing runs' } }).map(
+    ({ message }) => message,
+  );
+}
+
+it.each([
+  ['other ports', ['10.0.0.1:9195', '10.0.0.2:9195', '10.0.0.3:9195']],
+  ['two other addresses', ['10.0.0.1:9095', '10.1.0.2:9095', '10.1.0.3:9095']],
+])('%s at once are refused', (_, former) => {
+  expect(refusals(...former)).toEqual([expect.stringContaining('would not find each other again')]);
+});
+
+it('one of three may move, and so may a single one', () => {
+  expect(refusals('10.0.0.1:9095', '10.0.0.2:9095', '10.1.0.3:9195')).toEqual([]);
+  expect(refusals('10.0.0.1:9195')).toEqual([]);
+});
