@@ -3,8 +3,6 @@ import type { AdminOf } from '../../../model/kafka-admin.js';
 import type { Live } from '../../../model/live.js';
 import type { Resolved } from '../../../model/resolved.js';
 import type { Access } from '../../../wire/protocol/broker.js';
-import { instancesOf } from '../../../cluster/instances.js';
-import { brokerEndpoint, KAFKA } from '../../../cluster/brokers.js';
 import { Leaders } from '../live/leaders.js';
 import { keepersOf } from './access.js';
 import { acknowledgementMs } from './acknowledgement.js';
@@ -23,11 +21,13 @@ const ASK_MS = 6000;
 /** How fams-ops enters the brokers of a cluster. */
 export type AccessOf = (resolved: Resolved, live: Live) => Promise<Access>;
 
-/** With the ids, by which each node is known: before the hosts have told them, they are assumed. So is where our certificate lies. */
+/** The id and the ports of each node, and where our certificate lies: before the hosts have told them, they are assumed. */
 const sourceOf = (resolved: Resolved): string =>
   [
-    ...instancesOf(resolved, KAFKA).map((broker) => `${String(broker.id)}@${brokerEndpoint(broker)}`),
-    ...instancesOf(resolved, 'controller').map(({ id, host }) => `${String(id)}@${host.address}`),
+    ...resolved.placed.flatMap(({ instance: { id, host }, layout, running }) => {
+      const asked = layout.membership === undefined ? [] : layout.ports.filter((use) => use.asked);
+      return asked.map(({ name, port }) => `${String(id)}@${host.address}:${String(running?.ports[name] ?? port)}`);
+    }),
     ...keepersOf(resolved).map(({ instance }) => instance.host.name),
   ].join(',');
 

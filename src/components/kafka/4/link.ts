@@ -39,6 +39,12 @@ const placesIn = ({ resolved }: Where): readonly Place[] =>
     return place === undefined ? [] : [{ id: runningId(broker), host: broker.instance.host.name, address: place.host, port: place.port }];
   });
 
+/** Where a node that ran with this port listens once this run has restarted it; undefined where its port stays. */
+const portAfterRestart = ({ placed }: Resolved, host: HostName, port: number): number | undefined =>
+  placed
+    .filter(({ instance }) => instance.host.name === host)
+    .flatMap(({ layout, running }) => layout.ports.filter((use) => use.port !== port && running?.ports[use.name] === port))[0]?.port;
+
 /** One set for each run, which is known by its function that dials. */
 const connections = new WeakMap<Live['dial'], BrokerConnections>();
 
@@ -59,7 +65,12 @@ async function talkTo<T>(
   const access = await where.access();
   const shared = connections.get(live.dial) ?? new BrokerConnections();
   connections.set(live.dial, shared);
-  const dial = (): Promise<Duplex> => live.dial(host, port, deadlineMs);
+  const dial = (): Promise<Duplex> =>
+    live.dial(host, port, deadlineMs).catch((error: unknown) => {
+      const next = portAfterRestart(where.resolved, host, port);
+      if (next === undefined) throw error;
+      return live.dial(host, next, deadlineMs);
+    });
   return shared.talk(`${host}:${String(port)} ${line}`, dial, { host, address, access, deadlineMs, signal }, talk);
 }
 

@@ -1,5 +1,6 @@
-// A broker answers the questions of one connection in their order, so those that wait for the active controller need another one.
+// The way to the nodes: which questions share a connection, and which port is dialled.
 import { expect, it } from 'vitest';
+import { protocolAdmin } from '../../../../../src/components/kafka/4/admin.js';
 import { askAt, askCluster, type Where } from '../../../../../src/components/kafka/4/link.js';
 import { OPEN } from '../../../../../src/wire/protocol/broker.js';
 import { clusterFor } from '../../../../support/facts.js';
@@ -28,6 +29,32 @@ it('questions for the active controller share no connection with those that the 
     const [port = 0] = ports;
     for (let i = 0; i < 2; i += 1) await askAt(where, '127.0.0.1', port, () => Promise.resolve());
     expect(ports).toEqual([port, port]);
+  } finally {
+    await server.stop();
+  }
+});
+
+it('a node is found at its new port after the run has restarted it', async () => {
+  const server = await startFakeServer((socket) => answerVersions(socket));
+  const assumed = clusterFor({ kafka: '4.4.0', hosts: ['127.0.0.1'] });
+  const running = { id: null, address: null, ports: { controller: 9195 }, dataDirs: [], ensemble: new Map<string, string>(), chroot: null };
+  const where: Where = {
+    resolved: { ...assumed, placed: assumed.placed.map((placed) => ({ ...placed, running })) },
+    deadlineMs: 10_000,
+    access: () => Promise.resolve(OPEN),
+    live: {
+      signal: new AbortController().signal,
+      reaches: () => true,
+      session: () => expect.fail('no session is needed'),
+      dial: (_host, port) => (port === 9095 ? server.dial() : Promise.reject(new Error(`nothing listens on ${String(port)}`))),
+    },
+  };
+  try {
+    expect(await askAt(where, '127.0.0.1', 9195, () => Promise.resolve('answered'))).toBe('answered');
+    // What was asked at the port of the inventory, before the host had told, does not count.
+    const adminOf = protocolAdmin(() => Promise.resolve(OPEN));
+    expect(adminOf(where.resolved, where.live).source).not.toBe(adminOf(assumed, where.live).source);
+    await expect(askAt(where, '127.0.0.1', 9094, () => Promise.resolve())).rejects.toThrow('nothing listens on 9094');
   } finally {
     await server.stop();
   }
