@@ -8,11 +8,11 @@ import { refusal } from './refusal.js';
 
 /** `address:port` of its last start, where the inventory has another one. */
 function formerPlace({ instance, layout, running, written }: Placed): string | null {
-  const before = running ?? written;
+  const { address = null, ports = {} } = running ?? written ?? {};
   const [use] = layout.ports;
-  if (before === null || before.address === null || use === undefined) return null;
-  const port = before.ports[use.name] ?? use.port;
-  return before.address === instance.host.address && port === use.port ? null : `${before.address}:${String(port)}`;
+  if (address === null || use === undefined) return null;
+  const port = ports[use.name] ?? use.port;
+  return address === instance.host.address && port === use.port ? null : `${address}:${String(port)}`;
 }
 
 export function movedVoters(resolved: Resolved): readonly AppError[] {
