@@ -27,10 +27,9 @@ export const hostService = check({
       const host = facts.get(placement.instance.host.name);
       if (host === undefined) return [];
       const finding = judgeService(placement, host, limits);
+      if (finding.status === 'ok' || !hasEarlierAuthority(placement, want)) return [finding];
       // To start it does not help: the other nodes refuse it.
-      return finding.status !== 'ok' && hasEarlierAuthority(placement, want)
-        ? [{ ...finding, fix: 'Run "fams-ops provision".' }]
-        : [finding];
+      return [{ ...finding, fix: `Run "fams-ops ${bringsUp(placement.instance.component)}".` }];
     }),
 });
 
