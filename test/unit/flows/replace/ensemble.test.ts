@@ -1,7 +1,10 @@
 // A replacement where the voters do not serve: it never founds a cluster, and a majority that may have forgotten something needs consent.
 import { describe, expect, it } from 'vitest';
 import { lostVoteOf, parseLastQuorum } from '../../../../src/components/kafka/4/lost-majority.js';
+import { decideReplace } from '../../../../src/flows/replace/decision.js';
 import { decideEnsemble } from '../../../../src/flows/replace/ensemble.js';
+import type { Look } from '../../../../src/flows/run/observe.js';
+import type { Run } from '../../../../src/flows/run/run.js';
 import type { Live } from '../../../../src/model/live.js';
 import type { Resolved } from '../../../../src/model/resolved.js';
 import type { HostSession } from '../../../../src/model/session.js';
@@ -89,4 +92,19 @@ describe('a controller that is to make a majority', () => {
     const known = [printed(3, ['10.0.0.9']), printed(9)].flatMap((text) => parseLastQuorum(text) ?? []);
     expect(blank && lostVoteOf(blank, known)).toMatchObject({ ok: true, value: { epoch: 1009 } });
   });
+});
+
+it.each([
+  ['zookeeper', '0.8.2.1'],
+  ['controller', '4.4.0'],
+] as const)('a replacement is refused where each %s is blank beside a broker with data', async (voter, kafka) => {
+  const resolved = clusterFor({
+    kafka,
+    hosts: [...HOSTS.map((address) => ({ address, roles: [voter] })), { address: '10.0.0.4', roles: ['kafka'] }],
+  });
+  const facts = new Map([...provisioned(resolved), ...HOSTS.map((host) => [host, freshHost(host)] as const)]);
+  // It refuses before it reads or runs anything.
+  const look = { resolved, facts, metadata: { ok: false, reason: 'no voter runs' } } as unknown as Look;
+  const { refusals } = await decideReplace(HOSTS[1])(look, {} as Run, true);
+  expect(refusals.map(({ message }) => message)).toEqual([expect.stringContaining(`${voter} is empty on ${HOSTS.join(', ')}`)]);
 });
