@@ -1,6 +1,7 @@
 #!/bin/bash
 # by-hand-4.sh KEY KNOWN_HOSTS ARCHIVE ADDRESS...: by-hand.sh for Kafka 4 with TLS and SASL: a CA, a certificate, controller and broker
-# per host, a topic, and one record through the console tools. It checks nothing and is not idempotent.
+# per host, a topic, and one record through the console tools. It checks nothing and is not idempotent. A broker's port opens
+# long before it has registered, so the script waits for the log line instead.
 set -eu
 key=$1 known=$2 archive=$3
 shift 3
@@ -49,11 +50,11 @@ for address; do
       { cat common; printf \"process.roles=controller\nnode.id=300$number\nlisteners=CONTROLLER://$address:9095\nlog.dirs=controller\n\"; } >controller.properties
       { cat common; printf \"process.roles=broker\nnode.id=$number\nlisteners=INTERNAL://$address:9094\ninter.broker.listener.name=INTERNAL\nlog.dirs=broker\n\"; } >server.properties
       bin/kafka-storage.sh format --cluster-id=$cluster -c controller.properties --initial-controllers=$voters >/dev/null
-      bin/kafka-storage.sh format --cluster-id=$cluster -c server.properties >/dev/null
-      start() { name=\$1; shift; nohup java -cp \"libs/*\" \"\$@\" >\$name.out 2>&1 </dev/null & echo \$! >\$name.pid; }
-      start controller -Xmx256m kafka.Kafka controller.properties
+      mkdir broker && printf \"version=1\ncluster.id=$cluster\nnode.id=$number\n\" >broker/meta.properties
+      start() { name=\$1; shift; nohup java -Dlog4j2.configurationFile=config/log4j2.properties -cp \"libs/*\" \"\$@\" >\$name.out 2>&1 </dev/null & echo \$! >\$name.pid; }
+      start controller -Xmx256m -XX:TieredStopAtLevel=1 kafka.Kafka controller.properties
       start broker -Xms512m -Xmx512m kafka.Kafka server.properties
-      until { exec 3<>/dev/tcp/$address/9094; } 2>/dev/null; do sleep 0.05; done'"
+      until grep -qs \"Kafka Server started\" broker.out; do sleep 0.2; done'"
   } &
   jobs="$jobs $!"
 done

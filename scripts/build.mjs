@@ -10,6 +10,8 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const SCRIPT_ENTRIES = [
   'bundle/cache',
   'bundle/jobs-jar',
+  'bundle/maven/maven',
+  'bundle/maven/resolve-kafka',
   'bundle/messages',
   'components/specs',
   'inventory/schema/json-schema',

@@ -3,8 +3,11 @@ import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { format, resolveConfig } from 'prettier';
 
+const RELEASES = JSON.parse(await readFile(new URL('../src/kafka/kraft/releases/releases.json', import.meta.url), 'utf8'));
+const NEWEST_MINOR = RELEASES.at(-1).version.replace(/\.\d+$/, '');
+
 /** Kafka 4's ConfigDef entries. The key tables lack the defaults of some keys. */
-const CONFIG_DEFS = JSON.parse(await readFile(new URL('../src/kafka/kraft/releases/settings.json', import.meta.url), 'utf8'));
+const CONFIG_DEFS = JSON.parse(await readFile(new URL(`../templates/kafka/4/configs/${NEWEST_MINOR}.json`, import.meta.url), 'utf8'));
 
 const INVENTORY_INTRO = `# Inventory reference
 
@@ -34,9 +37,9 @@ These are the keys that the [inventory](inventory.md) accepts under \`config:\`.
 
 /** Returns the text of each page by its path in the repository. */
 export async function referencePages({ schema, generations, specsFor }) {
-  const newestFirst = generations.toReversed().map(({ name, releases, config }) => {
-    const release = releases.at(-1);
-    return { title: `Kafka ${name}`, releases, release, topicKeys: config.topicKeys, specs: specsFor({ kafka: release }) };
+  const newestFirst = generations.toReversed().map(({ name, versions, supported, releaseOf }) => {
+    const release = releaseOf(versions.at(-1));
+    return { title: `Kafka ${name}`, supported, release, topicKeys: release.topicKeys, specs: specsFor({ kafka: release }) };
   });
   const options = { ...(await resolveConfig(fileURLToPath(import.meta.url))), parser: 'markdown' };
   return {
@@ -87,7 +90,7 @@ function componentSection(name, section, generations) {
   const keys = flatten(Object.entries(section.properties)).map((row) => {
     const path = `${name}.${row.key}`;
     const values = supporting.map((generation) => [generation.title, generationDefault(path, generation)]);
-    const versions = generations.flatMap(({ releases }) => releases.map(({ version }) => code(version)));
+    const versions = generations.map(({ supported }) => supported);
     return {
       ...row,
       ...(new Set(values.map(([, value]) => value)).size > 1 && {

@@ -71,7 +71,7 @@ export class Hosts {
       const cell = cellOf(row, i + 1);
       const reported = services[component];
       const service = this.#current || reported?.status !== 'ok' ? reported : UNKNOWN;
-      const key = service === undefined ? '' : `${service.status} ${service.state}`;
+      const key = service === undefined ? '' : `${service.status} ${service.state} ${service.version ?? ''}`;
       if (cell.dataset['shows'] === key) continue;
       cell.dataset['shows'] = key;
       cell.dataset['label'] = component;
@@ -86,6 +86,7 @@ export class Hosts {
       cell.replaceChildren(
         statusIcon(service.status, isHealthy ? label : this.#words.word[service.status]),
         ...(isHealthy ? [] : [' ', label]),
+        ...(service.version === undefined ? [] : [' ', element('span', 'version', service.version)]),
       );
     }
     const disk = cellOf(row, this.#components.length + 1);

@@ -1,6 +1,6 @@
 // Applies stages in order: on all hosts in parallel where that is safe, one action at a time where the service must stay available.
 import { AppError, toAppError } from '../errors/app-error.js';
-import type { Action, ActionKind, ActionReport } from '../model/plan/action.js';
+import { componentsRestartedBy, type Action, type ActionKind, type ActionReport } from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';
 import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
 import type { ApplyContext } from './context.js';
@@ -81,7 +81,8 @@ async function applySerially(stage: Stage, context: ApplyContext, ledger: Action
 /** @throws AppError RISK_REFUSED or INTERRUPTED, with the host unchanged. The user's post-restart hook still runs. */
 async function checkBeforeAction(action: Action, context: ApplyContext): Promise<void> {
   try {
-    if (isStop(action.kind)) await waitUntilSafeToStop(action, context);
+    const stopped = action.kind === 'service-stop' ? [action.component] : componentsRestartedBy(action);
+    for (const component of stopped.toReversed()) await waitUntilSafeToStop({ ...action, component }, context);
     if (context.signal.aborted) throw interruptedRunError(`before changing ${action.host}`);
   } catch (thrown) {
     const { pacing } = context;

@@ -38,7 +38,7 @@ export async function acquireLock(places: readonly LockHost[], holder: LockHolde
     const claim: LockClaim = { token: randomBytes(8).toString('hex'), staleSeconds, holder };
     const { acquired, others, errors } = await acquireAll(places, claim, signal, isDead);
     if (acquired.length >= majority)
-      return new HeartbeatLock({ places: acquired, token: claim.token, majority, heartbeatMs, staleSeconds, others, clock });
+      return new HeartbeatLock({ places: acquired, token: claim.token, holder, majority, heartbeatMs, staleSeconds, others, clock });
     await releaseAll(acquired, claim.token);
     const [error] = errors;
     // No run won a majority, so all competing runs release their locks. Retry after a random delay to break the tie.

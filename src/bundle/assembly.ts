@@ -36,11 +36,18 @@ function templateFiles(product: SoftwareProduct, lock: BundleLockFile): readonly
   const { templates: folders, jars } = product.foldersOf(lock);
   const files = Object.entries(folders).flatMap(([name, mode]) => {
     const folder = new URL(`${name}/`, own);
-    return readdirSync(folder).map((file) => ({ path: `${name}/${file}`, mode, content: readFileSync(new URL(file, folder)) }));
+    return readdirSync(folder).map((file) => ({
+      path: `${name}/${file}`,
+      mode,
+      content: withMainClasses(readFileSync(new URL(file, folder)), lock),
+    }));
   });
   const licenses = licensesOf(jars, lock);
   return licenses === null ? files : [...files, { path: 'LICENSES.txt', mode: 0o644, content: Buffer.from(licenses) }];
 }
+
+const withMainClasses = (script: Buffer, { mainClasses = {} }: BundleLockFile): Buffer =>
+  Object.entries(mainClasses).reduce((text, [from, to]) => Buffer.from(text.toString().replaceAll(` ${from} `, ` ${to} `)), script);
 
 /** Returns null if the lock file lists no licences. */
 function licensesOf(folder: string, { jars }: BundleLockFile): string | null {

@@ -9,7 +9,7 @@ import type { FileStatFingerprint } from './file-hash.js';
 import { bundleMissingError } from './errors.js';
 
 /** Increment this whenever inspection rejects or reports more than before, to invalidate cached results. */
-const RULES_VERSION = 3;
+const RULES_VERSION = 4;
 /** A file modified more recently is not cached: a second change within the file system's timestamp resolution would go unnoticed. */
 const MIN_FILE_AGE_MS = 2_000;
 const STALE_MS = 24 * 3_600_000;

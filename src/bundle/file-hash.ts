@@ -13,15 +13,22 @@ interface HashOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
+interface FileChecksums {
+  readonly sha256: string;
+  readonly sha512: string;
+  readonly bytes: number;
+}
+
 /** Throws BUNDLE_MISSING if the file cannot be read. */
-export async function hashFile(path: string, { todo, signal }: HashOptions): Promise<{ sha256: string; bytes: number }> {
-  const hash = createHash('sha256');
+export async function hashFile(path: string, { todo, signal }: HashOptions): Promise<FileChecksums> {
+  const [sha256, sha512] = [createHash('sha256'), createHash('sha512')];
   let bytes = 0;
   const source = createReadStream(path, { highWaterMark: CHUNK_BYTES });
   const consume = async (chunks: AsyncIterable<Buffer>) => {
     for await (const chunk of chunks) {
       bytes += chunk.length;
-      hash.update(chunk);
+      sha256.update(chunk);
+      sha512.update(chunk);
     }
   };
   try {
@@ -29,7 +36,7 @@ export async function hashFile(path: string, { todo, signal }: HashOptions): Pro
   } catch (error) {
     throw toInterruptedIfAborted(unreadableFileError(path, error, todo), signal, `Reading ${path}`);
   }
-  return { sha256: hash.digest('hex'), bytes };
+  return { sha256: sha256.digest('hex'), sha512: sha512.digest('hex'), bytes };
 }
 
 /** Identifies a version of a file without reading it. Includes ctime, which changes on every write and cannot be set. */

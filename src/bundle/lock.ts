@@ -23,6 +23,8 @@ export interface BundleLockFile {
   readonly scala?: string;
   /** Subfolder of the product's templates with this release's scripts and config files, such as `4/`. Default: no subfolder. */
   readonly own?: string;
+  /** Maps main classes that the scripts in `bin` name to their names in this release, where those differ. */
+  readonly mainClasses?: Readonly<Record<string, string>>;
   /** Pinned coordinates of the Maven plugin that copies the jars. */
   readonly plugin: string;
   readonly jars: readonly PinnedJar[];

@@ -9,12 +9,13 @@ import { assembleBundle, assembledBundleIdentity } from './assembly.js';
 import { withTempDirectory, shortHash } from './cache.js';
 import { download, parseFileUrl, redactUrl, parseDownloadUrl } from './download.js';
 import { findCachedArchive, inspectArchiveCached, type BundleCacheOptions } from './from-cache.js';
-import { listPinnedReleases, readBundleLockFile, type BundleLockFile } from './lock.js';
+import { listPinnedReleases, type BundleLockFile } from './lock.js';
 import { fetchJars } from './maven/maven.js';
 import type { SoftwareProduct, RequiredRelease } from './product.js';
 import { bundleMissingError } from './errors.js';
+import { createLockFile, findLockFile } from './project-lock.js';
 
-export interface Bundle extends ArchiveInspection {
+export interface Bundle extends Omit<ArchiveInspection, 'sha512'> {
   /** Local path. */
   readonly archive: string;
   /** `maven`, or the original path or URL. */
@@ -33,6 +34,8 @@ export interface BundleRequest extends RequiredRelease {
 export interface ObtainBundleOptions extends BundleCacheOptions {
   /** Use only local and cached archives. */
   readonly offline: boolean;
+  /** The directory for the lock files of releases that fams-ops ships none for. */
+  readonly lockDir?: string;
   /** Environment variables to hide from child processes. */
   readonly secretVariables?: readonly string[] | undefined;
 }
@@ -61,7 +64,7 @@ async function downloadBundle(product: SoftwareProduct, url: URL, request: Requi
   const { cacheDir, signal } = options;
   const source = redactUrl(url);
   const wanted = { ...request, sha256: request.sha256 ?? officialChecksumOf(product.officialChecksums, url.href) };
-  const archive = join(cacheDir, `download-${shortHash(`${url.href} ${wanted.sha256 ?? ''}`)}.tgz`);
+  const archive = join(cacheDir, `download-${shortHash(`${url.href} ${wanted.sha256 ?? wanted.sha512 ?? ''}`)}.tgz`);
   const cached = await findCachedArchive(product, archive, wanted, options);
   if (cached !== undefined) return { ...cached, archive, source, official: isOfficial(product, cached) };
   if (options.offline) throw offlineError(product, source);
@@ -76,15 +79,20 @@ async function downloadBundle(product: SoftwareProduct, url: URL, request: Requi
 }
 
 async function obtainAssembled(product: SoftwareProduct, wanted: RequiredRelease, options: ObtainBundleOptions): Promise<Bundle> {
-  const lock = await readBundleLockFile(product, wanted);
-  if (lock === undefined) throw await noLockFileError(product, wanted);
+  const lock = (await findLockFile(product, wanted, options.lockDir)) ?? (await resolveLock(product, wanted, options));
   const identity = assembledBundleIdentity(product, lock);
   const archive = join(options.cacheDir, `${identity.directory}-${identity.digest.slice(0, 32)}.tgz`);
-  const cached = await findCachedArchive(product, archive, { ...wanted, sha256: null }, options, identity.digest);
+  const cached = await findCachedArchive(product, archive, { ...wanted, sha256: null, sha512: undefined }, options, identity.digest);
   if (cached === undefined && options.offline) throw offlineError(product, identity.directory);
   const result = cached ?? (await buildArchive(product, lock, identity, archive, options));
   requireMatchingRelease(product, archive, result, wanted);
   return { ...result, files: identity.files ?? [], archive, source: 'maven', official: false };
+}
+
+async function resolveLock(product: SoftwareProduct, wanted: RequiredRelease, options: ObtainBundleOptions): Promise<BundleLockFile> {
+  if (product.isResolvable?.(wanted) !== true || options.lockDir === undefined) throw await noLockFileError(product, wanted);
+  if (options.offline) throw offlineError(product, product.directoryOf(wanted));
+  return createLockFile(product, wanted, options.lockDir, options);
 }
 
 async function buildArchive(

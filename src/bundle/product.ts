@@ -8,6 +8,7 @@ export interface RequiredRelease {
   readonly scala?: string;
   /** Expected SHA-256 of the archive, if the inventory sets one or the URL refers to an official archive. */
   readonly sha256: string | null;
+  readonly sha512?: string | undefined;
 }
 
 export interface DetectedRelease {
@@ -34,6 +35,8 @@ export interface SoftwareProduct {
   directoryOf(wanted: Pick<RequiredRelease, 'version' | 'scala'>): string;
   readonly officialArchiveName: (wanted: Pick<RequiredRelease, 'version' | 'scala'>) => string;
   readonly officialChecksums: ArchiveChecksums;
+  /** Whether the jars of a release without a shipped lock file can be resolved with Maven. */
+  readonly isResolvable?: (wanted: RequiredRelease) => boolean;
   /** @throws UnrecognisedBundleError if the files are not this product */
   recognise(top: string, files: readonly UnpackedFile[]): DetectedRelease;
   /** Returns null on a match; otherwise the required release, and the inventory settings that would match the archive. */

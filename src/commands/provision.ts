@@ -36,6 +36,9 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
     'new-certificates': Flags.boolean({
       summary: 'Rotate the CA and all certificates without downtime, for example after a host is compromised (Kafka 4).',
     }),
+    finalize: Flags.boolean({
+      summary: 'After an upgrade, raise metadata.version and the other feature levels (Kafka 4). This rules out a rollback.',
+    }),
     all: listAllChangesFlag,
     allow: allowRiskFlag,
     without: withoutHostsFlag,
@@ -51,6 +54,7 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
     return provision({
       ...flow,
       planOnly: flags.plan,
+      finalize: flags.finalize,
       ...(flags['new-certificates'] && { caRotation: 'new' }),
       allow: toRiskNames(flags.allow),
       without: flags.without ?? [],

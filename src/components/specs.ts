@@ -5,13 +5,13 @@ import { nearestName } from '../errors/nearest.js';
 import type { ComponentName, KafkaSoftware } from '../model/cluster.js';
 import type { ComponentSpec } from '../model/component.js';
 import { calculatorSpec, producerSpec, sparkGenerationOf, sparkMasterSpec, sparkWorkerSpec } from '../streaming/index.js';
-import { kafkaGenerations, kafkaReleaseOf, type KafkaRelease } from '../kafka/index.js';
+import { kafkaReleaseOf, newestKafkaReleases, type KafkaRelease } from '../kafka/index.js';
 import type { StreamingComponentSpec } from '../model/spark-generation.js';
 
 const STREAMING: readonly StreamingComponentSpec[] = [sparkMasterSpec, sparkWorkerSpec, producerSpec, calculatorSpec];
 
 /** Appends the Spark and streaming job specs, with the settings of the Spark version that goes with this Kafka release. */
-function specsOf(storage: readonly ComponentSpec[], { sparkVersion }: KafkaRelease): readonly ComponentSpec[] {
+function specsOf({ specs: storage, sparkVersion }: KafkaRelease): readonly ComponentSpec[] {
   const { keys, minJava, maxJava } = sparkGenerationOf({ software: { spark: { version: sparkVersion } } });
   const known = [...storage, ...STREAMING].map(({ name }) => name);
   const streaming = STREAMING.map((spec) => ({
@@ -24,16 +24,16 @@ function specsOf(storage: readonly ComponentSpec[], { sparkVersion }: KafkaRelea
   return Object.freeze([...storage, ...streaming]);
 }
 
-const specsByRelease: ReadonlyMap<KafkaRelease, readonly ComponentSpec[]> = new Map(
-  kafkaGenerations.flatMap((generation) => generation.releases.map((release) => [release, specsOf(generation.specs, release)])),
-);
+const specsByVersion = new Map<string, readonly ComponentSpec[]>();
 
 /** The specs for the inventory's Kafka release. Always returns the same array for the same release. */
 export function componentSpecsFor({ kafka }: { readonly kafka: Pick<KafkaSoftware, 'version'> }): readonly ComponentSpec[] {
-  return specsByRelease.get(kafkaReleaseOf(kafka.version)) ?? [];
+  const specs = specsByVersion.get(kafka.version) ?? specsOf(kafkaReleaseOf(kafka.version));
+  specsByVersion.set(kafka.version, specs);
+  return specs;
 }
 
-const allSpecs = [...specsByRelease.values()].flat();
+const allSpecs = newestKafkaReleases().flatMap((kafka) => componentSpecsFor({ kafka }));
 
 /**
  * One spec per component across all Kafka releases: the oldest spec, with the ports of all releases merged in. Use it for names, titles and

@@ -1,8 +1,10 @@
 // bundle: downloads and verifies the software that an inventory needs, so that later runs work offline.
 import { writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import { readBundleLockFile, type BundleLockFile } from '../bundle/lock.js';
 import { kafkaProduct } from '../bundle/products/kafka.js';
 import { sparkProduct } from '../bundle/products/spark.js';
+import { findLockFile } from '../bundle/project-lock.js';
 import { renderSbom } from '../bundle/sbom.js';
 import { AppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
@@ -42,9 +44,9 @@ export async function bundle(options: FlowOptions & { readonly sbom: string | nu
   });
 }
 
-async function writeSbom(file: string, { name, software }: Cluster, bundles: SoftwareBundles): Promise<void> {
+async function writeSbom(file: string, { name, software, file: inventory }: Cluster, bundles: SoftwareBundles): Promise<void> {
   const locks: Readonly<Record<string, BundleLockFile | undefined>> = {
-    kafka: software.kafka.bundle === 'auto' ? await readBundleLockFile(kafkaProduct, software.kafka) : undefined,
+    kafka: software.kafka.bundle === 'auto' ? await findLockFile(kafkaProduct, software.kafka, dirname(inventory)) : undefined,
     spark: software.spark.bundle === 'auto' ? await readBundleLockFile(sparkProduct, software.spark) : undefined,
   };
   const lockedBundles = Object.values(bundles).map((bundle) => ({ ...bundle, lock: locks[bundle.name] }));

@@ -25,6 +25,8 @@ export interface ExecResult {
   readonly hosts: readonly HostExecResult[];
   /** Output limit in bytes per stream and host. */
   readonly mostBytes: number;
+  /** Only with --rolling: the hosts on which the command has not succeeded. */
+  readonly remaining?: readonly HostName[];
 }
 
 export interface ExecOptions extends FlowOptions {

@@ -16,7 +16,9 @@ import { filterComponents, componentTierFilter } from '../plan/component-filter.
 import { securityNotes } from '../plan/security-notes.js';
 import { orphanedServiceNotes } from '../plan/orphans.js';
 import { undeclaredTopicNotes } from '../plan/topics.js';
+import { planFeatureFloor, upgradeNotes } from '../plan/upgrade.js';
 import { planUsers } from '../plan/users.js';
+import { addFinalization } from './reconcile/finalize.js';
 import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from './reconcile/provision-result.js';
 import type { ObservationWithReadCache, ClusterObservation } from './run/observe.js';
 import { describeDynamicOverrides } from './reconcile/config-notes.js';
@@ -29,6 +31,8 @@ import { withCommandRun, type Run } from './run/run.js';
 export interface ProvisionOptions extends DeployOptions {
   /** Users to delete from the cluster after they were removed from the inventory. */
   readonly removeUsers?: readonly string[];
+  /** Also raise the feature levels to the defaults of the release. */
+  readonly finalize?: boolean;
 }
 
 /** `reconcile` does the work (observe, plan, refuse if unsafe, apply, verify), as it does for every command that changes the cluster. */
@@ -38,25 +42,33 @@ export const provision = (options: ProvisionOptions): Promise<Outcome<DeployResu
       command: 'provision',
       installs: 'storage',
       hostPolicy: deployUnreachablePolicy(options),
-      subject: (options.removeUsers ?? []).flatMap((user) => ['--remove-user', user]),
-      validate: (cluster) => requireTlsSupport(cluster, options),
+      subject: [
+        ...(options.removeUsers ?? []).flatMap((user) => ['--remove-user', user]),
+        ...(options.finalize === true ? ['--finalize'] : []),
+      ],
+      validate: (cluster) => requireSupportedFlags(cluster, options),
     },
     { ...options, caRotation: options.caRotation ?? 'renewed' },
     (run) => reconcile(run, { decide: deciderFor(options), finish: verifyDeployedTier('storage') }, options),
   );
 
-/** @throws AppError USAGE for --new-certificates on a Kafka version without TLS */
-function requireTlsSupport({ software: { kafka } }: Cluster, { caRotation }: ProvisionOptions): void {
-  if (caRotation !== 'new' || kafkaGenerationOf(kafka.version).supports.acls) return;
+/** @throws AppError USAGE for a flag that needs Kafka 4 */
+function requireSupportedFlags({ software: { kafka } }: Cluster, { caRotation, finalize }: ProvisionOptions): void {
+  if (kafkaGenerationOf(kafka.version).supports.acls) return;
+  if (finalize === true)
+    throw new AppError('USAGE', `--finalize requires Kafka 4; Kafka ${kafka.version} has no feature levels.`, { todo: ['Omit the flag.'] });
+  if (caRotation !== 'new') return;
   throw new AppError('USAGE', `--new-certificates requires Kafka 4; Kafka ${kafka.version} does not use certificates.`, {
     todo: ['Omit the flag. To rotate the Spark secret, run "fams-ops launch --new-secret".'],
   });
 }
 
 const deciderFor =
-  ({ planOnly, removeUsers = [] }: ProvisionOptions): Reconciler<DeployResult>['decide'] =>
-  (observed, run, probing) =>
-    (planOnly ? decidePlan : planKafkaWithPreflight)(observed, run, probing, [], removeUsers);
+  ({ planOnly, removeUsers = [], finalize }: ProvisionOptions): Reconciler<DeployResult>['decide'] =>
+  async (observed, run, probing) => {
+    const decision = await (planOnly ? decidePlan : planKafkaWithPreflight)(observed, run, probing, [], removeUsers);
+    return finalize === true ? addFinalization(decision, observed, run) : decision;
+  };
 
 /** Adds notes on topics missing from the inventory and on dynamic configs, for --plan only. Applying a plan changes neither. */
 async function decidePlan(...args: Parameters<typeof planKafkaWithPreflight>): Promise<ReconcileDecision> {
@@ -105,8 +117,8 @@ export function decideProvision(
   const streaming = orphanedServiceNotes(filterComponents(resolved, componentTierFilter(componentSpecs, 'streaming')), facts);
   const compaction = checkNoKeylessCompaction(stages, resolved.cluster, hasChanged ? 'TOPIC_FAILED' : 'DATA_REFUSED');
   return {
-    stages,
-    notes: [...notes, ...usersPlan.notes, ...streaming, ...securityNotes(resolved, facts)],
+    stages: [...planFeatureFloor(observation), ...stages],
+    notes: [...upgradeNotes(observation), ...notes, ...usersPlan.notes, ...streaming, ...securityNotes(resolved, facts)],
     needsAnotherRound: isSecurityChangeInProgress(resolved),
     // Topics of a stopped cluster are planned only after it has been started, so a compaction error must then abort the run midway.
     refusals: [...deployRefusals(kafkaTier, observation, replaced), ...(hasChanged ? compaction : [])],

@@ -19,6 +19,8 @@ export interface ServiceStatus {
   /** `unknown` if the host could not be queried. */
   readonly state: ServiceFacts['state'] | 'unknown';
   readonly id: number | null;
+  /** The Kafka or Spark version that the process runs; null if it is not running. */
+  readonly version: string | null;
   readonly pid: number | null;
   readonly startedAt: string | null;
   /** `systemd-user`: runs as a systemd user unit. `detached`: runs in its own session. */
@@ -53,7 +55,7 @@ export async function status(options: FlowOptions): Promise<Outcome<StatusResult
       const { host, component } = instance;
       const service = facts.get(host.name)?.services[component];
       const id = instance.idSource === 'assumed' ? null : instance.id;
-      const head = { host: host.name, component, id };
+      const head = { host: host.name, component, id, version: service?.version ?? null };
       if (service === undefined) {
         const reason = factErrors.get(host.name)?.message ?? 'not queried';
         return { ...head, state: 'unknown', pid: null, startedAt: null, supervisor: null, bootedBy: null, restarts: 0, reason };
@@ -86,7 +88,18 @@ function orphanStatus({ component, host }: OrphanedService, facts: ClusterObserv
   const service = facts.get(host.name)?.services[component];
   const { state = 'running', pid = null, startedAt = null, restarts = 0 } = service ?? {};
   const reason = 'the host does not have this role in the inventory';
-  return { host: host.name, component, id: null, state, pid, startedAt, ...supervisionOf(service), restarts, reason };
+  return {
+    host: host.name,
+    component,
+    id: null,
+    version: service?.version ?? null,
+    state,
+    pid,
+    startedAt,
+    ...supervisionOf(service),
+    restarts,
+    reason,
+  };
 }
 
 function jobOf(component: string, { resolved, facts }: ClusterObservation): StreamingJobStatus | null {

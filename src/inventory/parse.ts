@@ -18,7 +18,7 @@ import { checkGroupPrefixOverlap } from './rules/default-groups.js';
 import { checkKafkaVersionSupport } from './rules/generation.js';
 import { checkInventoryHosts, checkDuplicateHosts, checkHostRolesExist } from './rules/hosts.js';
 import { checkKafkaInventoryRules } from './rules/kafka.js';
-import { checkHttpUrlsHaveChecksum } from './rules/software.js';
+import { checkUrlsHaveChecksum } from './rules/software.js';
 import { checkStreamingSettings } from './rules/streaming.js';
 import { checkThresholdNames, type ThresholdNamesByCheck } from './rules/thresholds.js';
 import { checkDeclaredTopics } from './rules/topics.js';
@@ -87,6 +87,8 @@ function validate(source: YamlSource, problems: InventoryProblemCollector, optio
   let jsonSchema: JsonSchema | undefined;
   for (const issue of issues.filter((candidate) => !isReported(candidate)))
     reportSchemaIssue(issue, { source, problems, specs, schema: () => (jsonSchema ??= inventoryJsonSchema(specs)) });
+  // Most rules depend on the Kafka version. Applying those of the default version would only add false errors.
+  if (issues.some(({ path }) => formatKeyPath(path) === 'kafka.version')) return undefined;
   const inventory = parsed.data ?? repairedInventory(schema, value, issues);
   if (inventory === undefined) return undefined;
   const releaseSpecs = componentSpecsFor({ kafka: { version: kafkaSectionOf(inventory).version ?? INVENTORY_DEFAULTS.kafka.version } });
@@ -109,7 +111,7 @@ function validate(source: YamlSource, problems: InventoryProblemCollector, optio
   checkDeclaredTopics(context);
   checkKafkaInventoryRules(context);
   checkStreamingSettings(context);
-  checkHttpUrlsHaveChecksum(context);
+  checkUrlsHaveChecksum(context);
   if (options.limits) checkThresholdNames(context, options.limits);
   return cluster;
 }

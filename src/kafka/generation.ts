@@ -4,16 +4,20 @@ import type { AppError } from '../errors/app-error.js';
 import type { ClientAccessMode, Cluster, ComponentSettings, Host, Topic } from '../model/cluster.js';
 import type { ComponentSpec, ConfigKeyTable } from '../model/component.js';
 import type { FactsByHost } from '../model/facts.js';
+import type { ClusterMetadata } from '../model/observed.js';
+import type { ReadResult } from '../model/read-result.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 
 export interface KafkaGeneration {
   /** The version prefix used in messages: `0.8` or `4`. */
   readonly name: string;
-  /** The supported releases, oldest first. */
-  readonly releases: readonly KafkaRelease[];
-  /** The component specs of the metadata quorum (ZooKeeper or KRaft controllers) and of the brokers. */
-  readonly specs: readonly ComponentSpec[];
-  /** Optional features. `acls` also implies TLS and SASL/SCRAM; `chroot` is a ZooKeeper path prefix. */
+  /** The releases that this fams-ops was tested with, oldest first. */
+  readonly versions: readonly string[];
+  /** All supported releases, for messages. */
+  readonly supported: string;
+  /** Undefined if the version is not a supported release of this generation. */
+  readonly releaseOf: (version: string) => KafkaRelease | undefined;
+  /** Optional features. `acls` also implies TLS, SASL/SCRAM and quotas; `chroot` is a ZooKeeper path prefix. */
   readonly supports: { readonly acls: boolean; readonly chroot: boolean };
   readonly config: KafkaConfigRules;
   /** Ids of the checks that run only for this Kafka generation. A check that requires a role unique to it need not be listed. */
@@ -21,7 +25,7 @@ export interface KafkaGeneration {
   readonly clients: ClientConnectionSpec;
   readonly toolCommands: KafkaCliCommands;
   /** Returns the errors that block provisioning for this Kafka generation only; the common ones are checked elsewhere. */
-  readonly refusals: (resolved: ResolvedCluster, facts: FactsByHost) => readonly AppError[];
+  readonly refusals: (resolved: ResolvedCluster, facts: FactsByHost, metadata: ReadResult<ClusterMetadata>) => readonly AppError[];
   readonly lossWithoutQuorum: NoQuorumOutagePredictor;
   /** Whether this server.properties belongs to a broker of this generation. */
   readonly ownsProperties: (serverProperties: string) => boolean;
@@ -35,10 +39,14 @@ export interface KafkaRelease {
   readonly sparkVersion: string;
   /** Matches `uname -m` of the architectures for which the bundled snappy-java has native code. */
   readonly snappyArchitectures: RegExp;
+  /** The component specs of the metadata quorum (ZooKeeper or KRaft controllers) and of the brokers. */
+  readonly specs: readonly ComponentSpec[];
+  readonly topicKeys: ConfigKeyTable;
+  /** False for a minor version that is newer than this fams-ops. */
+  readonly isTested: boolean;
 }
 
 export interface KafkaConfigRules {
-  readonly topicKeys: ConfigKeyTable;
   /** Cluster-wide dynamic configs derived from the inventory. Empty for a generation that has only server.properties. */
   readonly clusterSettings: (hosts: readonly Host[]) => Readonly<Record<string, string>>;
   /** Default configs for a compacted topic, chosen so that the log cleaners of `brokers` can handle its segments. */

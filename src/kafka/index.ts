@@ -4,17 +4,30 @@ export { DEFAULT_KAFKA_RELEASE } from './default-release.js';
 export type { KafkaConfigRules, KafkaGeneration, KafkaRelease } from './generation.js';
 export {
   isCheckForKafkaVersion,
+  isSupportedKafkaVersion,
   kafkaGenerationOf,
   kafkaGenerations,
   kafkaReleaseOf,
-  kafkaVersions,
+  newestKafkaReleases,
   resolveKafkaVersion,
+  SUPPORTED_VERSIONS_HINT,
 } from './generations.js';
 export { INTERNAL_LISTENER } from './kraft/config/listeners.js';
 export { findDamagedKraftFiles, quorumStatePath } from './kraft/damaged-files.js';
 export { needsQuorumBootstrap, planStorageFormat, withLostVoterIdentity } from './kraft/format.js';
 export { checkVoterEndpointsUnchanged } from './kraft/quorum/moved-voters.js';
 export { formerHostnames, formerNodeAddresses, resolvedIps } from './kraft/quorum/replaced-hosts.js';
+export {
+  canRunOn,
+  deployedVersions,
+  featureFloorOf,
+  featureFloorPath,
+  mergeFloors,
+  recordedFeatureFloor,
+  renderFeatureFloor,
+  versionInPath,
+  type FeatureFloor,
+} from './kraft/releases/feature-floor.js';
 export { mtlsClientConfig } from './kraft/security/mtls-client.js';
 export {
   deployedPki,

@@ -111,6 +111,7 @@ export interface SparkSoftware {
   /** Source of the Spark archive: `auto`, a local path or a URL. */
   readonly bundle: string;
   readonly sha256: string | null;
+  readonly sha512?: string;
 }
 
 /** Resources that every Spark worker offers to applications. */
@@ -171,6 +172,7 @@ export interface KafkaSoftware {
   /** Source of the Kafka archive: `auto`, a local path or a URL. */
   readonly bundle: string;
   readonly sha256: string | null;
+  readonly sha512?: string;
 }
 
 export interface Topic {

@@ -55,6 +55,8 @@ export interface ConfigKeyTable {
   readonly renamed?: Readonly<Record<string, string>>;
   /** Keys of earlier releases that have no replacement in this version, with the reason. */
   readonly dropped?: readonly { readonly regex: RegExp; readonly why: string }[];
+  /** Set if the release is newer than this table, so that an unknown key may still be valid. */
+  readonly isIncomplete?: true;
 }
 
 /** An instance's id, endpoints, data directories and metadata quorum, as read from its configuration file on the host. */

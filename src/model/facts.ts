@@ -63,6 +63,8 @@ export interface HostFacts {
   readonly secrets: Readonly<Record<string, SecretFileFacts>>;
   readonly dirs: Readonly<Record<string, DirFacts>>;
   readonly bundles: Readonly<Record<string, InstalledSoftwareFacts>>;
+  /** Directories of other releases that this cluster has installed, and that no other cluster uses. */
+  readonly previousSoftware?: readonly PreviousSoftware[];
   /** By software directory: the other clusters, unmanaged files and processes that use it. Omitted if there are none. */
   readonly occupancy: Readonly<Record<string, SoftwareDirUsage>>;
   /** Maps paths that involve a symlink to their real paths. Covers `home`, its `.ssh` and `.fams-ops`, and the cluster's directories. */
@@ -165,9 +167,23 @@ export interface DiskFacts {
 export type InstalledSoftwareFacts =
   | { readonly kind: 'absent' }
   /** Unpacked by fams-ops from the archive with this digest. `intact`: the path, size and mtime of every file are as recorded. */
-  | { readonly kind: 'ours'; readonly digest: string; readonly intact: boolean }
+  | {
+      readonly kind: 'ours';
+      readonly digest: string;
+      readonly intact: boolean;
+      /** Set if the files are unmodified, but the services were since switched to another build. `intact` is then false. */
+      readonly inactive?: true;
+    }
   /** The directory exists, but this cluster has no install record for it. */
   | { readonly kind: 'foreign' };
+
+export interface PreviousSoftware {
+  readonly dir: string;
+  /** `dir` with symlinks resolved. */
+  readonly real: string;
+  /** Path of the product's install record; see `SoftwareInstallPaths`. */
+  readonly record: string;
+}
 
 export interface SoftwareDirUsage {
   /** Other fams-ops clusters in the same home that use the directory. `same`: the directory matches that cluster's install record. */
@@ -185,6 +201,8 @@ export interface ServiceFacts {
   readonly stoppedOnPurpose?: true;
   /** Process id of the JVM. */
   readonly pid: number | null;
+  /** The Kafka or Spark version that the JVM runs, from its class path. */
+  readonly version?: string;
   /** Null if the process has lost its supervisor. */
   readonly supervisorPid: number | null;
   /** Start time of the JVM, ISO 8601 UTC. */

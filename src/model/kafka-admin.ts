@@ -5,12 +5,13 @@ import type { NodeConfig, TopicDeletionPolicy } from './kafka-config.js';
 import type { LiveCluster } from './live.js';
 import type {
   BrokerMetadata,
-  GroupWithOffsets,
-  ConsumerGroupList,
-  RegisteredNode,
-  LogDirectory,
-  TopicPartitionOffset,
   ClusterMetadata,
+  ConsumerGroupList,
+  FeatureLevels,
+  GroupWithOffsets,
+  LogDirectory,
+  RegisteredNode,
+  TopicPartitionOffset,
 } from './observed.js';
 import type { TopicChange } from './plan/action.js';
 import type { PartitionId, Reassignment, UncleanElection } from './plan/replicas.js';
@@ -78,12 +79,23 @@ export interface KafkaAdmin {
   unregister(node: RegisteredNode): Promise<void>;
   /** Measures the current latency of a write with acks=all; null if no record was acknowledged. */
   produceLatencyMs(): Promise<number | null>;
+  /** Null on Kafka versions without feature levels. */
+  readonly features: FeatureAdmin | null;
   /** Null on Kafka versions without replication throttles. */
   readonly throttle: ThrottleAdmin | null;
   /** Null on Kafka versions without SASL and ACLs. */
   readonly users: UserAdmin | null;
   /** Null on Kafka versions without transactions. */
   readonly transactions: TransactionAdmin | null;
+}
+
+export interface FeatureAdmin {
+  /** The levels that a new cluster of the inventory's release would have. */
+  releaseDefaults(): Promise<FeatureLevels>;
+  /** Asks the controller whether it would accept these levels. @returns its reason for refusing, or null */
+  validate(levels: FeatureLevels): Promise<string | null>;
+  /** Raises the levels and waits until all brokers have applied them. This cannot be undone. */
+  finalize(levels: FeatureLevels): Promise<void>;
 }
 
 /** The replication throttle that fams-ops sets for its own reassignments. */

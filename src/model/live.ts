@@ -29,4 +29,8 @@ export interface LiveCluster {
   session(host: HostName): HostSession;
   /** Opens a TCP connection to `port` at the address of `host`. */
   readonly dial: (host: HostName, port: number, deadlineMs: number) => Promise<Duplex>;
+  /** Replaces the host's session with a new one. Throws if the host cannot be reached. */
+  readonly reconnect?: (host: HostName) => Promise<void>;
+  /** Runs `work`, during which an outage of this host does not count as losing its part of the cluster lock. */
+  readonly duringReboot?: <T>(host: HostName, work: () => Promise<T>) => Promise<T>;
 }

@@ -77,6 +77,8 @@ export interface ClusterMetadata {
   readonly topics: readonly TopicState[];
   /** Cluster-wide dynamic broker configs; absent on Kafka versions without them. */
   readonly settings?: Readonly<Record<string, string>>;
+  /** Absent on Kafka versions without feature levels. */
+  readonly features?: ClusterFeatures;
   /** The rate of a replication throttle that fams-ops has set and not yet removed, in bytes per second. */
   readonly throttle?: number;
   /** Set on Kafka versions whose high watermark does not advance while the ISR is below min.insync.replicas. */
@@ -89,6 +91,16 @@ export interface ClusterMetadata {
   readonly electing: readonly string[];
   /** Absent on Kafka versions that do not record when the metadata changed. */
   readonly times?: MetadataChangeTimes;
+}
+
+/** Levels by feature name, such as `metadata.version`. */
+export type FeatureLevels = Readonly<Record<string, number>>;
+
+export interface ClusterFeatures {
+  /** The levels in use. Features at level 0 are omitted. */
+  readonly finalized: FeatureLevels;
+  /** The highest levels that the responding node supports. */
+  readonly supported: FeatureLevels;
 }
 
 /** Modification times of the Kafka metadata, in epoch ms by ZooKeeper's clock. */

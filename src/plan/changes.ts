@@ -7,6 +7,7 @@ import type { ClusterMetadata } from '../model/observed.js';
 import type { Action, ActionKind, ActionOfKind } from '../model/plan/action.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import type { ReadResult } from '../model/read-result.js';
+import { programNameOf } from './maintenance.js';
 
 export interface StateBeforeRun {
   readonly facts: FactsByHost;
@@ -55,6 +56,18 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
   },
   'cluster-setting': ({ key, value }, { metadata }) => [
     { of: 'cluster', what: key, ...(metadata.ok && { from: metadata.value.settings?.[key] ?? null }), to: value, hosts: [] },
+  ],
+  finalize: ({ levels }, { metadata }) =>
+    Object.entries(levels).map(([what, level]) => ({
+      of: 'cluster',
+      what,
+      ...(metadata.ok && { from: String(metadata.value.features?.finalized[what] ?? 0) }),
+      to: String(level),
+      hosts: [],
+    })),
+  exec: ({ host, command, reboot, services }) => [
+    ...simpleChange('host', `ran ${programNameOf(command)}${reboot ? ' and rebooted' : ''}`, host),
+    ...services.flatMap(({ component }) => simpleChange(component, 'restarted', host)),
   ],
   'user-rights': ({ change: { user, toCreate, toDelete } }) => [
     ...describeAcls(toCreate).flatMap((acl) => simpleChange(`user ${user}`, `may ${acl}`)),

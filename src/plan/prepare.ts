@@ -60,6 +60,10 @@ function bundleActions(placed: PlacedInstance, facts: HostFacts): readonly Actio
       const summary = `reuse ${use.bundle.directory} installed by cluster "${sharedWith}"`;
       return [{ ...actionBase(placed, 'bundle', use.dir), kind: 'bundle', summary, use }];
     }
+    if (current?.kind === 'ours' && current.inactive === true && current.digest === use.bundle.digest) {
+      const summary = `switch to ${use.bundle.directory}, which is already installed`;
+      return [{ ...actionBase(placed, 'bundle', use.dir), kind: 'bundle', summary, use }];
+    }
     let why = '';
     if (current?.kind === 'ours')
       why = current.digest === use.bundle.digest ? ' again: its files were modified' : ' to replace a different build';

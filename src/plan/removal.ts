@@ -3,7 +3,7 @@ import { BASE_DIR_ENTRY_PATTERN } from '../service/paths.js';
 import type { Action, DirectoryRemoval } from '../model/plan/action.js';
 import type { Host } from '../model/cluster.js';
 import type { SoftwareInstallPaths, DataDir } from '../model/component.js';
-import type { FactsByHost, HostFacts } from '../model/facts.js';
+import type { FactsByHost, HostFacts, PreviousSoftware } from '../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { Plan } from '../model/plan/stage.js';
 import { isSymlinkFree, realPath } from './refusals/symlinks.js';
@@ -55,6 +55,7 @@ function planHostRemoval(host: Host, placed: readonly PlacedInstance[], facts: H
   return {
     removals: [
       ...software.map(({ dir, record }) => removalOf(dir, { of: 'software', record })),
+      ...(facts.previousSoftware ?? []).map(previousSoftwareRemoval),
       ...data,
       ...bases.map((base) => removalOf(base, { of: 'base', names: BASE_DIR_ENTRY_PATTERN })),
     ],
@@ -65,6 +66,12 @@ function planHostRemoval(host: Host, placed: readonly PlacedInstance[], facts: H
     ],
   };
 }
+
+export const previousSoftwareRemoval = ({ dir, real, record }: PreviousSoftware): DirectoryRemoval => ({
+  path: dir,
+  real,
+  proof: { of: 'software', record },
+});
 
 /** Null if the software can be deleted. */
 function reasonToKeep({ dir }: SoftwareInstallPaths, host: Host, facts: HostFacts): string | null {

@@ -1,13 +1,18 @@
+import { pluralize } from '../errors/format.js';
 import type { ExecResult } from '../flows/exec.js';
 
-export function formatExecResult({ hosts, mostBytes }: ExecResult): string {
+export function formatExecResult({ hosts, mostBytes, remaining = [] }: ExecResult): string {
   const lines = hosts.flatMap(({ host, exitCode, stdout, stderr, truncated }) => {
     const output = [stdout, stderr].flatMap((text) => (text === '' ? [] : text.trimEnd().split('\n')));
     const failure = exitCode === null ? 'no exit code (timeout or connection failure)' : `exited with ${exitCode}`;
     const notices = [...(truncated ? [truncationNotice(mostBytes)] : []), ...(exitCode === 0 ? [] : [failure])];
     return [...output, ...notices].map((line) => `${host}  ${line}`);
   });
-  return lines.join('\n');
+  const next =
+    remaining.length === 0
+      ? []
+      : [`Not done on ${pluralize(remaining.length, 'host')}. To continue, run the command again with --limit ${remaining.join()}.`];
+  return [...lines, ...next].join('\n');
 }
 
 const truncationNotice = (maxBytes: number): string =>

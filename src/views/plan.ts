@@ -28,6 +28,8 @@ const SUMMARY_LABELS: Readonly<Record<ActionKind, string | null>> = {
   'topic-alter': null,
   'topic-delete': null,
   'cluster-setting': null,
+  finalize: null,
+  exec: null,
   'user-rights': null,
   'user-remove': null,
   reassign: null,

@@ -9,14 +9,15 @@ import { webUiLines } from './web-uis.js';
 
 /** @param columns terminal width; 0 disables wrapping */
 export function formatClusterStatus({ services, consoles, ...streaming }: StatusResult, columns = terminalWidthOf('stdout')): string {
-  const head = ['HOST', 'COMPONENT', 'ID', 'STATE', 'PID', 'SINCE (UTC)', 'AT BOOT'];
+  const head = ['HOST', 'COMPONENT', 'ID', 'STATE', 'VERSION', 'PID', 'SINCE (UTC)', 'BOOT'];
   const rows = services.map((service) => [
     service.host,
     service.component,
     service.id === null ? '-' : String(service.id),
     service.state,
+    service.version ?? '-',
     service.pid === null ? '-' : String(service.pid),
-    service.startedAt === null ? '-' : utcText(service.startedAt).replace(' UTC', ''),
+    service.startedAt === null ? '-' : utcText(service.startedAt).slice(0, 'YYYY-MM-DD hh:mm'.length),
     service.state === 'unknown' || service.state === 'absent' ? '-' : (service.bootedBy ?? 'off'),
   ]);
   const [title = '', ...lines] = formatTable([head, ...rows]).split('\n');

@@ -8,11 +8,11 @@
 home=$1
 dir=$2
 top=$3
-record=$4
 digest_file=$5
 digest=$6
 archive=$7
 sha256=$8
+record_for "$4" "$dir"
 manifest=${record%.record}.manifest
 
 # put FILE TEXT: writes FILE atomically.
@@ -50,7 +50,8 @@ matches() {
 
 # adopted: true if another cluster in this home has already unpacked the same bundle. Registers it for this cluster too.
 adopted() {
-  for other in "$home"/.fams-ops/*/bundles/"${record##*/}"; do
+  product_of "$record"
+  for other in "$home"/.fams-ops/*/bundles/"$product"*.record; do
     [ -f "$other" ] && [ "$other" != "$record" ] && matches "$other" || continue
     listed=$recorded
     put "$manifest" "$(contents "$dir")"

@@ -158,30 +158,44 @@ entries() {
   cd /
 }
 
-# A bundle is intact if its files are unchanged since unpacking and the digest file that services watch has its digest.
+# a_bundle N DIR RECORD: the state is `yes` if the files are unchanged since unpacking, or `inactive` if they are unchanged but the digest
+# file that services watch names another build.
 a_bundle() {
   report_real_path "$2"
+  previous_dirs "$@"
   if [ ! -e "$2" ] && [ ! -L "$2" ]; then
     line bundle "$1 absent"
     return
   fi
-  if ! read_record "$3" || ! names_dir "$2"; then
+  record_for "$3" "$2"
+  if ! read_record "$record" || ! names_dir "$2"; then
     line bundle "$1 foreign"
-    occupancy "$1" "$2" "$3" ''
+    occupancy "$1" "$2" "$record" ''
     return
   fi
   unpacked=$digest
   watched=''
   { read -r watched <"${3%.record}.digest"; } 2>/dev/null
   intact=no
-  [ "$watched" != "$digest" ] || [ "$(listing "$2")" != "$recorded" ] || intact=yes
+  if [ "$(listing "$2")" = "$recorded" ]; then
+    if [ "$watched" = "$digest" ]; then intact=yes; else intact=inactive; fi
+  fi
   line bundle "$1 ours $unpacked $intact"
-  if [ "$intact" = yes ]; then tenancy "$1" "$2" "$3"; else occupancy "$1" "$2" "$3" "$3"; fi
+  if [ "$intact" = no ]; then occupancy "$1" "$2" "$record" "$record"; else tenancy "$1" "$2" "$record"; fi
+}
+
+# previous_dirs N DIR RECORD: reports the other directories of this product that only this cluster has installed.
+previous_dirs() {
+  for earlier in "${3%.record}"*.record; do
+    read_record "$earlier" && [ -d "$placed" ] && [ ! -L "$placed" ] && ! names_dir "$2" || continue
+    [ -n "$(tenants "$home" "$placed" "$earlier")" ] || block "previous $1" printf '%s\000%s' "$placed" "$(real_path "$placed")"
+  done
 }
 
 # tenancy N DIR RECORD: reports the other clusters in this home that use this software.
 tenancy() {
-  set -- "$@" "$home"/.fams-ops/*/bundles/"${3##*/}"
+  product_of "$3"
+  set -- "$@" "$home"/.fams-ops/*/bundles/"$product"*.record
   # Fast path: usually only this cluster's record exists.
   [ $# -gt 4 ] || [ "$4" != "$3" ] || return 0
   tenants "$home" "$2" "$3" | while IFS= read -r other; do

@@ -48,10 +48,12 @@ runtime() {
 # processes: searches all processes in one pass for:
 # - child JVMs of the services, each with its parent and the end of its command line
 # - the JDK_JAVA_OPTIONS of the services and their child JVMs; omitted if the environment is not readable
+# - the Kafka or Spark directory in class paths, because neither reports its version over the network
 # - log4j config paths in command lines, for `elsewhere`
 parents='' matches=''
 processes() {
   matches=$(LC_ALL=C grep -aoE -e "^[0-9]+ \\(.*\\) [A-Za-z] (none$parents) |JDK_JAVA_OPTIONS=|-Dlog4j[.]configuration=file:/[!-~]*" \
+    -e '/(kafka_[0-9.]+|spark)-[0-9.]+(-bin-[^/]*)?/(libs?|jars)/' \
     /proc/[0-9]*/stat /proc/[0-9]*/environ /proc/[0-9]*/cmdline 2>/dev/null)
   IFS='|'
   for parent in ${parents#|}; do
@@ -60,6 +62,13 @@ processes() {
   done
   unset IFS
   each a_child "$matches"
+  each a_class_path "$matches"
+}
+
+a_class_path() {
+  case $1 in /proc/*/cmdline:/*) ;; *) return 0 ;; esac
+  child=${1#/proc/}
+  case "$parents|" in *"|${child%%/*}|"*) line software "${child%%/*} ${1#*:}" ;; esac
 }
 
 a_child() {

@@ -32,10 +32,28 @@ names_dir() {
   [ -z "$placed" ] || [ "$placed" = "$1" ] || [ "$(real_path "$placed")" = "$(real_path "$1")" ]
 }
 
+# record_for RECORD DIR: sets $record to the install record of DIR. The first directory of a product uses RECORD, such as kafka.record. Each
+# further one, as after an upgrade, has its own: kafka@DIRECTORY.record.
+record_for() {
+  record=${1%.record}@${2##*/}.record
+  [ ! -f "$record" ] || return 0
+  asked=${digest:-}
+  if ! read_record "$1" || names_dir "$2"; then record=$1; fi
+  digest=$asked
+}
+
+# product_of RECORD: sets $product to the product name, such as kafka.
+product_of() {
+  product=${1##*/}
+  product=${product%.record}
+  product=${product%%@*}
+}
+
 # tenants HOME DIR RECORD: prints the install records of other clusters in this home that refer to DIR, one per line.
 tenants() {
-  for other in "$1"/.fams-ops/*/bundles/"${3##*/}"; do
-    [ -f "$other" ] && [ "$other" != "$3" ] || continue
+  product_of "$3"
+  for other in "$1"/.fams-ops/*/bundles/"$product"*.record; do
+    [ -f "$other" ] && [ "${other%/*}" != "${3%/*}" ] || continue
     if read_record "$other" && names_dir "$2"; then printf '%s\n' "$other"; fi
   done
 }

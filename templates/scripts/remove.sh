@@ -40,6 +40,8 @@ data_is_ours() {
 }
 
 software_is_ours() {
+  record_for "$proof" "$path"
+  proof=$record
   if ! read_record "$proof" || ! names_dir "$path"; then refuse "there is no record that fams-ops installed $path" || return; fi
   other=$(tenants "$home" "$path" "$proof" | head -n 1)
   [ -z "$other" ] || refuse "another cluster (${other%/bundles/*}) uses $path" || return
@@ -199,6 +201,7 @@ remove_judged() {
   ! has_lock || return 0
   output=$(rmdir -- "$path" 2>&1) || fail "$output"
   removed=yes
+  [ "$kind" != software ] || rm -f -- "$proof" "${proof%.record}.manifest"
   # Also remove the parent of all base directories if it is now empty; it was created with the first one.
   [ "$kind" != base ] || rmdir -- "${path%/*}" 2>/dev/null
 }

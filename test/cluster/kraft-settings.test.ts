@@ -1,22 +1,24 @@
 // Compares the Kafka 4 config tables with Kafka's own config definitions: keys, defaults and validation.
-// After changing the release, regenerate settings.json: `npx vitest run --project cluster test/cluster/kraft-settings.test.ts -u`
+
 // @module-tag mvn
 // @module-tag javac
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { format } from 'prettier';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { kraftBrokerConfigKeys, kraftTopicConfigKeys } from '../../src/kafka/kraft/config/keys.js';
+import { NEWEST_CONFIG_KEYS } from '../../src/kafka/kraft/config/keys.js';
 import { staticNodeConfig } from '../../src/kafka/kraft/config/node-config.js';
+import { configDefsOf } from '../../src/kafka/kraft/releases/settings.js';
+import { featureTableOf, NEWEST_VERSION, SHIPPED_VERSIONS } from '../../src/kafka/kraft/releases/versions.js';
+import { IS_FULL_RUN } from '../support/full-run.js';
 import { topicDefaultsOf } from '../support/node-config.js';
 import type { ConfigKeyTable } from '../../src/model/component.js';
 import { configProblems } from '../support/config-problems.js';
 import { KAFKA_4_SOFTWARE, softwareJars } from '../support/kafka-jars.js';
 
 const PROGRAM = fileURLToPath(new URL('../support/java/KafkaSettings.java', import.meta.url));
-const FILE = fileURLToPath(new URL('../../src/kafka/kraft/releases/settings.json', import.meta.url));
+const GENERATOR = fileURLToPath(new URL('../../scripts/KafkaRelease.java', import.meta.url));
 
 type Properties = Readonly<Record<string, string>>;
 type KafkaResult = { readonly refused: string } | { readonly topic: Properties };
@@ -40,9 +42,8 @@ const trialsOf = (of: 'server' | 'topic', table: ConfigKeyTable) =>
       const limits = [min, max].flatMap((limit) => (limit === undefined ? [] : [limit - 1, limit, limit + 1]));
       return [...new Set([...SAMPLE_VALUES, ...values, ...limits.map(String)])].map((value) => ({ of, table, key, value }));
     });
-const trials = [...trialsOf('server', kraftBrokerConfigKeys), ...trialsOf('topic', kraftTopicConfigKeys)];
+const trials = [...trialsOf('server', NEWEST_CONFIG_KEYS.broker), ...trialsOf('topic', NEWEST_CONFIG_KEYS.topic)];
 
-let definition: unknown;
 let kafkaResults: readonly KafkaResult[];
 
 beforeAll(async () => {
@@ -51,15 +52,24 @@ beforeAll(async () => {
   const java = promisify(execFile)('java', args, { maxBuffer: 1 << 28 });
   const inputs = [...SERVERS.map((server) => ({ server })), ...trials.map(({ of, key, value }) => ({ [of]: { [key]: value } }))];
   java.child.stdin?.end(inputs.map((lines) => `${JSON.stringify(lines)}\n`).join(''));
-  const [first = '', ...rest] = (await java).stdout.trim().split('\n');
-  definition = JSON.parse(first);
-  kafkaResults = rest.map((line) => JSON.parse(line) as KafkaResult);
+  const lines = (await java).stdout.trim().split('\n');
+  kafkaResults = lines.map((line) => JSON.parse(line) as KafkaResult);
 });
 
-test("settings.json matches Kafka's config definitions", async () => {
-  const text = await format(JSON.stringify(definition), { parser: 'json', printWidth: 140 });
-  await expect(text).toMatchFileSnapshot(FILE);
-});
+test.each(IS_FULL_RUN ? SHIPPED_VERSIONS : [NEWEST_VERSION])(
+  "the config table and feature levels of %s match Kafka's jars",
+  async (version) => {
+    const jars = join(await softwareJars({ version, scala: '2.13' }), '*');
+    const { stdout } = await promisify(execFile)('java', [
+      '-Dorg.apache.logging.log4j.level=OFF',
+      '-XX:TieredStopAtLevel=1',
+      '-cp',
+      jars,
+      GENERATOR,
+    ]);
+    expect({ configs: configDefsOf(version), features: featureTableOf(version) }).toEqual(JSON.parse(stdout));
+  },
+);
 
 test('the derived topic defaults match those of a broker', () => {
   expect(SERVERS.map((lines) => ({ topic: topicDefaultsOf(staticNodeConfig, lines) }))).toEqual(kafkaResults.slice(0, SERVERS.length));
@@ -81,7 +91,7 @@ describe('a config value that fams-ops', () => {
   test('accepts is accepted by Kafka, unless it conflicts with another key or names a missing class', () => {
     const hasExternalCause = (key: string, text: string): boolean =>
       /[Cc]lass .*found/.test(text) ||
-      (text.match(/[a-z]+(?:\.[a-z]+)+/g) ?? []).some((other) => other !== key && other in kraftBrokerConfigKeys.known);
+      (text.match(/[a-z]+(?:\.[a-z]+)+/g) ?? []).some((other) => other !== key && other in NEWEST_CONFIG_KEYS.broker.known);
     const refused = comparisons().flatMap(({ name, key, ours, kafka }) =>
       ours === undefined && kafka !== null && !hasExternalCause(key, kafka) ? [name] : [],
     );

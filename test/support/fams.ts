@@ -31,6 +31,7 @@ interface ServiceJson {
   readonly component: string;
   readonly id: number | null;
   readonly state: string;
+  readonly version: string | null;
   readonly pid: number | null;
   readonly startedAt: string | null;
   readonly supervisor: string | null;
@@ -91,6 +92,8 @@ export interface ResultJson {
   readonly consoles: readonly { readonly name: string; readonly url: string }[];
   readonly spark: unknown;
   readonly hosts: readonly HostJson[];
+  /** Result of `exec --rolling`. */
+  readonly remaining: readonly string[];
   /** Result of `topics`. */
   readonly topics: readonly { readonly name: string; readonly records: number; readonly bytes: number }[];
   /** Result of `topics show`. */

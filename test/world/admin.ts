@@ -171,6 +171,7 @@ export function simulatedAdmin(operator: Operator): KafkaAdmin {
     registeredNodes: () => Promise.resolve([]),
     unregister: () => Promise.resolve(),
     produceLatencyMs: () => Promise.resolve(random.between(2, 40)),
+    features: null,
     throttle: null,
     users: null,
     transactions: null,

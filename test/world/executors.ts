@@ -105,6 +105,8 @@ export function simulatedExecutors(operator: Operator): ExecutorsByKind {
       return change(now === undefined, () => machine.files.set(path, { text: `${JSON.stringify(record)}\n`, mode: 0o644 }));
     }),
     bundle: on(unpack),
+    finalize: allExecutors.finalize,
+    exec: allExecutors.exec,
     'service-start': on(({ service }, machine) => serviceScript.start(world, machine, service)),
     'service-stop': on(({ service }, machine) => serviceScript.stop(world, machine, service)),
     'service-restart': on(restart),

@@ -5,6 +5,8 @@ import { certificateExecutor } from './certificate.js';
 import { preferredElectionExecutor } from './elect.js';
 import { clusterSettingExecutor } from './cluster-setting.js';
 import type { ExecutorsByKind } from './executor.js';
+import { finalizeExecutor } from './finalize.js';
+import { maintenanceExecutor } from './maintenance.js';
 import { unregisterNodeExecutor } from './unregister.js';
 import { formatStorageExecutor } from './format.js';
 import { identityFileExecutor } from './identity.js';
@@ -46,6 +48,8 @@ export const allExecutors: ExecutorsByKind = {
   'topic-alter': { run: (actions, { cluster }) => topicAlterExecutor.run(actions, cluster) },
   'topic-delete': topicDeleteExecutor,
   'cluster-setting': clusterSettingExecutor,
+  finalize: finalizeExecutor,
+  exec: maintenanceExecutor(() => undefined),
   'user-rights': userAclsExecutor,
   'user-remove': userRemoveExecutor,
   secret: secretExecutor,

@@ -1,7 +1,8 @@
 // Renews an acquired cluster lock with a heartbeat to each host, and reports when the majority is lost.
 import { toAppError } from '../../errors/app-error.js';
 import type { Clock } from '../../model/clock.js';
-import { renewHostLock, releaseHostLock, type HeldLock, type LockHost } from './host-lock.js';
+import type { LockHolder } from './holder.js';
+import { acquireHostLock, releaseHostLock, renewHostLock, type HeldLock, type LockHost } from './host-lock.js';
 
 export interface ClusterLock {
   readonly held: boolean;
@@ -16,6 +17,7 @@ export interface ClusterLock {
 interface AcquiredLock {
   readonly places: readonly LockHost[];
   readonly token: string;
+  readonly holder: LockHolder;
   readonly majority: number;
   readonly heartbeatMs: number;
   readonly staleSeconds: number;
@@ -59,20 +61,33 @@ export class HeartbeatLock implements ClusterLock {
     // If heartbeats fail, treat this host's lock as lost before it expires and another run can take it over.
     const giveUpMs = staleSeconds * 1000 * 0.8;
     let last = clock.now();
+    let { session } = place;
     for (;;) {
       await clock.sleep(heartbeatMs, this.ended.signal);
       if (this.ended.signal.aborted) return;
-      const failure = await renewHostLock(place, token).then(
+      if (place.isRebooting?.() === true) {
+        last = clock.now();
+        continue;
+      }
+      const renewal = place.session === session ? renewHostLock(place, token) : this.acquireAgain(place);
+      session = place.session;
+      const failure = await renewal.then(
         (ours) => (ours ? null : { reason: `it was broken or taken over on ${place.session.host}`, final: true }),
         (error: unknown) => ({ reason: toAppError(error).message, final: place.session.lost !== undefined }),
       );
       if (failure === null) {
         last = clock.now();
-      } else if (failure.final || clock.now() - last > giveUpMs) {
+      } else if (place.isRebooting?.() !== true && (failure.final || clock.now() - last > giveUpMs)) {
         this.markLost(place, failure.reason);
         return;
       }
     }
+  }
+
+  /** A lock from before a reboot counts as stale, so renewing it is not enough. */
+  private async acquireAgain(place: LockHost): Promise<boolean> {
+    await releaseHostLock(place, this.acquired.token);
+    return (await acquireHostLock(place, this.acquired, this.ended.signal)) === null;
   }
 
   private markLost(place: LockHost, reason: string): void {

@@ -9,6 +9,8 @@ export interface LockHost {
   readonly session: HostSession;
   /** `<home>/.fams-ops/<cluster>` */
   readonly base: string;
+  /** True while the lock holder itself is rebooting this host. */
+  readonly isRebooting?: () => boolean;
 }
 
 export interface HeldLock {

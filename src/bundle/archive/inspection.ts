@@ -14,6 +14,7 @@ export interface ArchiveInspection extends DetectedRelease {
   readonly digest: string;
   /** SHA-256 of the archive file. */
   readonly sha256: string;
+  readonly sha512: string;
   readonly bytes: number;
   /** Names of the libraries with known vulnerabilities in the archive's jars. */
   readonly oldLibraries: readonly string[];
@@ -32,8 +33,8 @@ export async function inspectArchive(
   wanted: RequiredRelease,
   { signal, name = path }: ArchiveInspectionOptions = {},
 ): Promise<ArchiveInspection> {
-  const { sha256, bytes } = await hashFile(path, { todo: [missingArchiveRemedy(product, wanted)], signal });
-  checkSha256(product, name, sha256, wanted);
+  const { sha256, sha512, bytes } = await hashFile(path, { todo: [missingArchiveRemedy(product, wanted)], signal });
+  checkChecksums(product, name, { sha256, sha512 }, wanted);
   let top: string;
   let files: readonly UnpackedFile[];
   let oldLibraries: readonly string[];
@@ -51,7 +52,7 @@ export async function inspectArchive(
     );
   }
   const contents = recogniseContents(product, name, top, files);
-  const inspection = { ...contents, name: product.name, digest: bundleDigestOf(files), sha256, bytes, oldLibraries };
+  const inspection = { ...contents, name: product.name, digest: bundleDigestOf(files), sha256, sha512, bytes, oldLibraries };
   requireMatchingRelease(product, name, inspection, wanted);
   return inspection;
 }
@@ -63,7 +64,7 @@ export function requireMatchingRelease(
   inspection: ArchiveInspection,
   wanted: RequiredRelease,
 ): void {
-  checkSha256(product, archive, inspection.sha256, wanted);
+  checkChecksums(product, archive, inspection, wanted);
   const mismatch = product.mismatch(inspection, wanted);
   if (mismatch === null) return;
   throw bundleRefusedError(archive, `it contains ${inspection.directory}, but the inventory requires ${mismatch.wanted}`, [
@@ -71,7 +72,16 @@ export function requireMatchingRelease(
   ]);
 }
 
-function checkSha256(product: SoftwareProduct, archive: string, sha256: string, wanted: RequiredRelease): void {
+function checkChecksums(
+  product: SoftwareProduct,
+  archive: string,
+  { sha256, sha512 }: Pick<ArchiveInspection, 'sha256' | 'sha512'>,
+  wanted: RequiredRelease,
+): void {
+  if (wanted.sha512 !== undefined && wanted.sha512 !== sha512)
+    throw bundleRefusedError(archive, `its SHA-512 is ${sha512}, but the inventory specifies ${wanted.sha512}`, [
+      `If you trust this archive, set ${product.name}.sha512 to its SHA-512.`,
+    ]);
   if (wanted.sha256 === null || wanted.sha256.toLowerCase() === sha256) return;
   const official = Object.entries(product.officialChecksums).find(([, digest]) => digest === wanted.sha256)?.[0];
   const expected = official === undefined ? 'the inventory specifies' : `the official archive ${official} has`;

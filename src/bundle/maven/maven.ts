@@ -79,21 +79,24 @@ function htmlArtifactError(artifact: string, workaround: string): AppError {
   return bundleMissingError(problem, { command: 'mvn' }, [fix, workaround]);
 }
 
-function pomOf({ plugin, jars }: BundleLockFile): string {
-  const [group = '', artifact = '', version = ''] = plugin.split(':');
-  const coordinates = (jar: Pick<PinnedJar, 'group' | 'artifact' | 'version' | 'classifier'>) =>
-    `<groupId>${jar.group}</groupId><artifactId>${jar.artifact}</artifactId><version>${jar.version}</version>` +
-    (jar.classifier === undefined ? '' : `<classifier>${jar.classifier}</classifier>`);
-  return `<project xmlns="http://maven.apache.org/POM/4.0.0">
+export const mavenCoordinatesXml = (jar: Pick<PinnedJar, 'group' | 'artifact' | 'version' | 'classifier'>): string =>
+  `<groupId>${jar.group}</groupId><artifactId>${jar.artifact}</artifactId><version>${jar.version}</version>` +
+  (jar.classifier === undefined ? '' : `<classifier>${jar.classifier}</classifier>`);
+
+export const mavenPom = (content: string): string => `<project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  ${coordinates({ group: 'fams-ops', artifact: 'bundle', version: '1' })}
+  ${mavenCoordinatesXml({ group: 'fams-ops', artifact: 'bundle', version: '1' })}
   <packaging>pom</packaging>
-  <build><plugins><plugin>
-    ${coordinates({ group, artifact, version })}
-    <configuration><artifactItems>
-${jars.map((jar) => `      <artifactItem>${coordinates(jar)}</artifactItem>`).join('\n')}
-    </artifactItems></configuration>
-  </plugin></plugins></build>
+  ${content}
 </project>
 `;
+
+function pomOf({ plugin, jars }: BundleLockFile): string {
+  const [group = '', artifact = '', version = ''] = plugin.split(':');
+  return mavenPom(`<build><plugins><plugin>
+    ${mavenCoordinatesXml({ group, artifact, version })}
+    <configuration><artifactItems>
+${jars.map((jar) => `      <artifactItem>${mavenCoordinatesXml(jar)}</artifactItem>`).join('\n')}
+    </artifactItems></configuration>
+  </plugin></plugins></build>`);
 }

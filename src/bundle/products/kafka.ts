@@ -12,6 +12,7 @@ export const kafkaProduct: SoftwareProduct = {
   directoryOf,
   officialArchiveName: (wanted) => `${directoryOf(wanted)}.tgz`,
   officialChecksums: OFFICIAL_CHECKSUMS.kafka,
+  isResolvable: ({ version }) => version.startsWith('4.'),
 
   recognise(top, files) {
     const { scala, version } = TOP_DIRECTORY.exec(top)?.groups ?? {};

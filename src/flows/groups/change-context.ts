@@ -1,6 +1,5 @@
 // Shared steps for changing a consumer group: read it, ask for confirmation, apply the change under the cluster lock, record it.
 import { readGroupsWithOffsets, readOffsetSamples, type GroupsWithOffsets, type OffsetSampleWindow } from '../../kafka/live.js';
-import { AppError } from '../../errors/app-error.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { ClusterChange } from '../../model/history.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
@@ -69,10 +68,3 @@ export async function loadGroupChangeContext(run: Run, name: string): Promise<Gr
 const HOUR_MS = 3_600_000;
 /** Picks the shortest retention window of offset samples (and so the finest resolution) that covers the last `age` ms. */
 const sampleSpanFor = (age: number): OffsetSampleWindow => (age < 2 * HOUR_MS ? '2 hours' : age < 48 * HOUR_MS ? '2 days' : '5 weeks');
-
-/** @throws AppError QUESTION_UNANSWERED unless the user confirms or passes --yes */
-export async function requireConfirmation({ questions }: FlowOptions, command: string, question: string): Promise<void> {
-  if (await questions.confirm(question)) return;
-  const reason = questions.interactive ? '' : `${command} requires confirmation, but the session is not interactive. `;
-  throw new AppError('QUESTION_UNANSWERED', `${reason}Nothing was changed.`, { todo: ['Pass --yes to skip the confirmation.'] });
-}

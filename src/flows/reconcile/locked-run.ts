@@ -60,7 +60,7 @@ interface LockHosts {
 }
 
 /** The lock is stored on the metadata quorum's hosts, or on all hosts if the cluster has no quorum members. */
-export function lockHostsOf(cluster: Cluster, { sessions }: HostConnections): LockHosts {
+export function lockHostsOf(cluster: Cluster, { sessions, rebooting }: HostConnections): LockHosts {
   const quorum = quorumComponent(componentSpecsFor(cluster.software));
   const members = cluster.hosts.filter((host) => host.roles.includes(quorum));
   const ordered = (members.length > 0 ? members : cluster.hosts).toSorted((a, b) =>
@@ -68,7 +68,17 @@ export function lockHostsOf(cluster: Cluster, { sessions }: HostConnections): Lo
   );
   const places = ordered.flatMap((host) => {
     const session = sessions.get(host.name);
-    return session === undefined ? [] : [{ session, base: baseDirOf(cluster, host) }];
+    if (session === undefined) return [];
+    return [
+      {
+        // A reboot replaces the session.
+        get session() {
+          return sessions.get(host.name) ?? session;
+        },
+        base: baseDirOf(cluster, host),
+        isRebooting: () => rebooting?.has(host.name) === true,
+      },
+    ];
   });
   return { places, members: ordered.length };
 }

@@ -12,13 +12,17 @@ export interface RollingRestartOptions {
   readonly pause?: boolean;
   /** Stop after one restart. */
   readonly step?: boolean;
+  /** Ends the run cleanly before the next restart once it returns true. */
+  readonly shouldStop?: () => boolean;
 }
 
 const HOOK_TIMEOUT_MS = 600_000;
 
+const isPaced = ({ kind }: Action): boolean => kind === 'service-restart' || kind === 'exec';
+
 export function createRollingRestartPacer(
   { command, cluster, options }: Run,
-  { pause = false, step = false }: RollingRestartOptions,
+  { pause = false, step = false, shouldStop }: RollingRestartOptions,
 ): RollingRestartPacer {
   let restarted = 0;
   const directory = dirname(cluster.file);
@@ -39,21 +43,21 @@ export function createRollingRestartPacer(
   };
   return {
     before: async (action) => {
-      if (action.kind !== 'service-restart') return true;
-      if (step && restarted > 0) return false;
+      if (!isPaced(action)) return true;
+      if ((step && restarted > 0) || shouldStop?.() === true) return false;
       if (pause && !(await options.questions.confirm(`${action.summary} on ${action.host} now?`))) return false;
       await hook('beforeHost', action, options.signal);
       return true;
     },
     // The after-restart hook runs even after Ctrl-C, so that a healthy host is not left out of its load balancer.
     after: async (action) => {
-      if (action.kind !== 'service-restart') return;
+      if (!isPaced(action)) return;
       restarted += 1;
       await hook('afterHost', action);
     },
     onAborted: (action, error) => {
       const hookCommand = cluster.hooks.afterHost.map(quoteShellArg).join(' ');
-      if (action.kind !== 'service-restart' || hookCommand === '') return error;
+      if (!isPaced(action) || hookCommand === '') return error;
       const assignments = Object.entries(variables(action)).map(([name, value]) => `${name}=${quoteShellArg(value)}`);
       return error.withTodo(
         `hooks.afterHost did not run for ${action.host}. Once ${action.component} is back up, run: cd ${quoteShellArg(directory)} && ${assignments.join(' ')} ${hookCommand}`,

@@ -14,10 +14,12 @@ import { throwIfRefused } from '../../errors/refusal.js';
 import { famsOpsUpgradeNotes, famsOpsDowngradeRefusal } from '../../plan/release.js';
 import { withDependencyGates } from '../../plan/readiness-gates.js';
 import { unthrottleStages } from '../../plan/throttle.js';
+import { requireConfirmation } from '../run/confirm.js';
 import { observeAfterBrokersStart } from './await-brokers.js';
 import { withClusterLock } from './locked-run.js';
 import { requireAllHostFacts, type ObservationWithReadCache } from '../run/observe.js';
 import type { Outcome } from '../run/options.js';
+import { commandLineOf } from './next-command.js';
 import { recordInHistory } from './record-history.js';
 import { createRollingRestartPacer, type RollingRestartOptions } from './pacing.js';
 import { addSparkAppRisks } from './spark-app-risks.js';
@@ -40,6 +42,8 @@ export interface ReconcileDecision {
   readonly removesInstances?: true;
   /** Warn about the risks of stopping the services, and prompt for confirmation on a terminal. */
   readonly warnBeforeStop?: boolean;
+  /** A question that the user must answer with yes before anything is changed. */
+  readonly confirmation?: string;
 }
 
 export interface ApplyResult {
@@ -77,6 +81,7 @@ export async function reconcile<R extends object>(run: Run, reconciler: Reconcil
   }
   if (first.stages.length === 0) return reconciler.finish({ kind: 'unchanged', observation, actions: first.skipped, notes }, run);
   requireSafeToApply(first, run, flags);
+  if (first.confirmation !== undefined) await requireConfirmation(run.options, commandLineOf(run), first.confirmation);
   const warned = await confirmStopsIfNeeded(first, run, flags, []);
   return withClusterLock(run, async (locked) => {
     // Another run may have changed the cluster before the lock was acquired.

@@ -1,7 +1,7 @@
 import type { ApplyContext } from '../../apply/context.js';
 import { unacceptedRiskError } from '../../apply/gates.js';
-import type { HostName } from '../../model/cluster.js';
-import type { Action } from '../../model/plan/action.js';
+import type { ComponentName, HostName } from '../../model/cluster.js';
+import { componentsRestartedBy, type Action } from '../../model/plan/action.js';
 import type { Risk, RiskName } from '../../model/plan/risk.js';
 import type { Stage } from '../../model/plan/stage.js';
 
@@ -14,16 +14,23 @@ export async function addRestartRisks(
   stopsArePermanent: boolean,
   { resolved, runtimes, live }: Pick<ApplyContext, 'resolved' | 'runtimes' | 'live'>,
 ): Promise<readonly Stage[]> {
-  const needsAssessment = ({ kind }: Action): boolean => kind === 'service-restart' || (stopsArePermanent && kind === 'service-stop');
+  const stoppedBy = (action: Action): readonly ComponentName[] =>
+    stopsArePermanent && action.kind === 'service-stop' ? [action.component] : componentsRestartedBy(action);
+  const needsAssessment = (action: Action): boolean => stoppedBy(action).length > 0;
   // Assess all service stops together: two brokers may each be safe to stop only while the other stays up.
   const permanentStops = stopsArePermanent ? stages.flatMap(({ actions }) => actions.filter(({ kind }) => kind === 'service-stop')) : [];
   const stoppedTogetherWith = ({ component, host }: Action): readonly HostName[] =>
     permanentStops.filter((other) => other.component === component && other.host !== host).map((other) => other.host);
   const assess = async (action: Action): Promise<Action> => {
-    const placed = resolved.placed.find(({ instance }) => instance.component === action.component && instance.host.name === action.host);
     // Keep the risks that the planner has already set.
-    if (placed === undefined || !needsAssessment(action) || action.risks.length > 0) return action;
-    const { risks } = await runtimes[action.component].stopRisks(placed.instance, resolved, live, stoppedTogetherWith(action));
+    if (!needsAssessment(action) || action.risks.length > 0) return action;
+    const stopped = resolved.placed
+      .map(({ instance }) => instance)
+      .filter(({ component, host }) => host.name === action.host && stoppedBy(action).includes(component));
+    const assessments = stopped.map((instance) =>
+      runtimes[instance.component].stopRisks(instance, resolved, live, stoppedTogetherWith(action)),
+    );
+    const risks = (await Promise.all(assessments)).flatMap((assessment) => assessment.risks);
     const isLasting = ({ name, lasting }: Risk): boolean => lasting || (stopsArePermanent && name === 'downtime');
     return { ...action, risks: risks.filter(isLasting).map((risk) => ({ ...risk, lasting: true })) };
   };

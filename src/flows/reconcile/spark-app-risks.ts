@@ -1,7 +1,7 @@
 // Risks to running Spark applications. A plan lists each application that it may kill, and requires --allow programs.
 import { formatSparkApp, readSparkApps, type RunningSparkApp } from '../../streaming/live.js';
 import type { LiveCluster } from '../../model/live.js';
-import type { Action } from '../../model/plan/action.js';
+import { componentsRestartedBy, type Action } from '../../model/plan/action.js';
 import type { Risk } from '../../model/plan/risk.js';
 import type { Stage } from '../../model/plan/stage.js';
 import { hasStaleSecret } from '../../plan/restart.js';
@@ -29,7 +29,7 @@ export async function addSparkAppRisks(
  */
 function sparkProcessesKilledBy(action: Action): 'executors' | 'drivers' | null {
   const { kind, component } = action;
-  if (component === 'spark-worker' && (kind === 'service-stop' || kind === 'service-restart')) return 'executors';
+  if ((kind === 'service-stop' ? [component] : componentsRestartedBy(action)).includes('spark-worker')) return 'executors';
   return kind === 'remove' && action.proof.of === 'base' ? 'drivers' : null;
 }
 

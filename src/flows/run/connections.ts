@@ -14,6 +14,8 @@ export interface HostConnections {
   readonly failures: ReadonlyMap<HostName, AppError>;
   /** Time to connect and log in, in ms. */
   readonly loginMs: ReadonlyMap<HostName, number>;
+  /** Hosts that this run is rebooting. */
+  readonly rebooting?: ReadonlySet<HostName>;
   close(): void;
 }
 
@@ -23,9 +25,9 @@ export async function connectToCluster(
 ): Promise<HostConnections> {
   const { questions, acceptNewHostKeys, replacedHosts = [], signal, env, timing = {} } = options;
   const count = `${cluster.hosts.length} host${cluster.hosts.length === 1 ? '' : 's'}`;
-  const connecting = (): ReturnType<typeof connectHosts> =>
-    connectHosts(cluster.hosts, { questions, acceptNewHostKeys, replacedHosts, signal, env, timing });
-  const outcomes = [...(await withProgressMessage(options.sink, `Connecting to ${count}`, connecting))];
+  const connect = (hosts: Cluster['hosts']): ReturnType<typeof connectHosts> =>
+    connectHosts(hosts, { questions, acceptNewHostKeys, replacedHosts, signal, env, timing });
+  const outcomes = [...(await withProgressMessage(options.sink, `Connecting to ${count}`, () => connect(cluster.hosts)))];
   const sessions = new Map(outcomes.flatMap(([host, outcome]) => (outcome.ok ? [[host, outcome.session] as const] : [])));
   const failures = new Map(outcomes.flatMap(([host, outcome]) => (outcome.ok ? [] : [[host, outcome.error] as const])));
   if (signal.aborted) {
@@ -41,8 +43,20 @@ export async function connectToCluster(
   const address = new Map(cluster.hosts.map((host) => [host.name, host.address]));
   const dial = (host: HostName, port: number, deadlineMs: number): Promise<Duplex> =>
     session(host).dial(address.get(host) ?? host, port, { deadlineMs, signal });
+  const rebooting = new Set<HostName>();
+  const reconnect = async (host: HostName): Promise<void> => {
+    const outcome = (await connect(cluster.hosts.filter(({ name }) => name === host))).get(host);
+    if (outcome?.ok !== true) throw outcome?.error ?? new Error(`${host} is not in the inventory`);
+    sessions.get(host)?.close();
+    sessions.set(host, outcome.session);
+  };
+  const duringReboot = <T>(host: HostName, work: () => Promise<T>): Promise<T> => {
+    rebooting.add(host);
+    return work().finally(() => rebooting.delete(host));
+  };
   return {
-    live: { signal, session, dial, isReachable: (host) => sessions.has(host) },
+    live: { signal, session, dial, isReachable: (host) => sessions.has(host), reconnect, duringReboot },
+    rebooting,
     sessions,
     failures,
     loginMs: new Map(outcomes.map(([host, outcome]) => [host, outcome.ms])),

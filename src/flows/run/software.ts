@@ -1,4 +1,5 @@
 // Fetches the cluster's software for commands that install it, and only identifies it for read-only commands.
+import { dirname } from 'node:path';
 import { cacheDirectory } from '../../bundle/cache.js';
 import { identifySparkJobsBundle, obtainSparkJobsBundle } from '../../bundle/jobs-jar.js';
 import { obtainBundle, type Bundle, type ObtainBundleOptions } from '../../bundle/obtain.js';
@@ -78,7 +79,15 @@ async function obtain<T>(loaders: BundleLoaders<T>, name: string, cluster: Clust
     throw new AppError('BUG', `no fetcher is registered for the bundle "${name}"`, { todo: ['Please report this bug.'] });
   const progress = (text: string): void => sink({ kind: 'note', text });
   const detail = (text: string): void => sink({ kind: 'phase-detail', detail: text });
-  const options = { offline, cacheDir: cacheDirectory(env), signal, progress, detail, secretVariables: secretEnvVarNames(cluster) };
+  const options = {
+    offline,
+    lockDir: dirname(cluster.file),
+    cacheDir: cacheDirectory(env),
+    signal,
+    progress,
+    detail,
+    secretVariables: secretEnvVarNames(cluster),
+  };
   return withProgressMessage(sink, `Fetching software: ${name}`, () => load(cluster, options));
 }
 

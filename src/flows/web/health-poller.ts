@@ -98,6 +98,7 @@ const hostsOf = ({ hosts }: Cluster, { placed }: ResolvedCluster, hostFacts: Fac
       services: instances.map(({ instance: { component } }) => ({
         component,
         state: host === undefined ? 'unknown' : (host.services[component]?.state ?? 'absent'),
+        ...(host?.services[component]?.version !== undefined && { version: host.services[component].version }),
       })),
       disks: host === undefined ? [] : disksOf(instances, host),
     };

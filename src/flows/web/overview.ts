@@ -52,4 +52,5 @@ export interface ServiceOverview {
   readonly component: ComponentName;
   /** `unknown` if the host could not be read. */
   readonly state: ServiceFacts['state'] | 'unknown';
+  readonly version?: string;
 }

@@ -4,7 +4,7 @@ import type { HostFactsRequest, HostFacts, JavaFacts, MemoryFacts } from '../../
 import { parseClusterInstallations } from './installations.js';
 import { parseListeningSockets } from './listeners.js';
 import { parseSoftwareDirUsers } from './occupancy.js';
-import { parseSoftwareFacts, parseDirFacts, parseFileFacts, parseSecretFileFacts } from './paths.js';
+import { parseDirFacts, parseFileFacts, parsePreviousSoftware, parseSecretFileFacts, parseSoftwareFacts } from './paths.js';
 import { ParsedScriptOutput } from './records.js';
 import { dirsToInspect } from './request.js';
 import { parseServiceFacts } from './services.js';
@@ -47,6 +47,7 @@ export function parseFacts(host: string, request: HostFactsRequest, output: stri
     secrets: parseSecretFileFacts(records, request),
     dirs: parseDirFacts(records, dirsToInspect(request), texts),
     bundles: parseSoftwareFacts(records, request),
+    ...parsePreviousSoftware(records, request),
     occupancy: parseSoftwareDirUsers(records, request),
     links: Object.fromEntries(records.of('link').map(({ block }) => parseLink(block))),
     services,

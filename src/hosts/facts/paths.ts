@@ -1,5 +1,13 @@
 import { createHash } from 'node:crypto';
-import type { InstalledSoftwareFacts, DirFacts, DiskFacts, HostFactsRequest, FileFacts, SecretFileFacts } from '../../model/facts.js';
+import type {
+  DirFacts,
+  DiskFacts,
+  FileFacts,
+  HostFacts,
+  HostFactsRequest,
+  InstalledSoftwareFacts,
+  SecretFileFacts,
+} from '../../model/facts.js';
 import { parseUserNamesByUid } from './listeners.js';
 import type { ParsedScriptOutput } from './records.js';
 import { dataDirIdentityPath } from './file-contents.js';
@@ -162,8 +170,16 @@ export function parseSoftwareFacts(
     if (kind === 'absent' || kind === 'foreign') return { kind };
     if (kind !== 'ours') return records.fail(`no entry for the bundle in ${dir}`);
     const [digest = '', intact] = rest.split(' ');
-    return { kind, digest, intact: intact === 'yes' };
+    return { kind, digest, intact: intact === 'yes', ...(intact === 'inactive' && { inactive: true }) };
   });
+}
+
+export function parsePreviousSoftware(records: ParsedScriptOutput, { bundles }: HostFactsRequest): Pick<HostFacts, 'previousSoftware'> {
+  const previousSoftware = records.of('previous').map(({ text, block }) => {
+    const [dir = '', real = ''] = (block?.toString('utf8') ?? '').split('\0');
+    return { dir, real, record: bundles[records.number(text)]?.record ?? records.fail(`no bundle ${text} was requested`) };
+  });
+  return previousSoftware.length === 0 ? {} : { previousSoftware };
 }
 
 const sha256 = (bytes: Buffer): string => createHash('sha256').update(bytes).digest('hex');

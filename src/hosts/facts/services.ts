@@ -25,16 +25,19 @@ export function parseServiceFacts(
   const options = textBlocks(records, 'java-options');
   const children = parseChildren(records, options);
   const logErrorsOf = parseLogErrors(records);
+  const software = records.numbered('software');
   return Object.fromEntries(
     services.map((name, i) => {
       const [word, pid = '', supervisor, since, restarts, fingerprint, open, processState] = (states.get(i) ?? '').split(' ');
       const state = STATES.find((candidate) => candidate === word) ?? records.fail(`no entry for service ${name}`);
       const sinceSeconds = numberOrNull(since);
+      const version = /-(\d[\d.]{0,20})/.exec(software.get(Number(pid)) ?? '')?.[1];
       const facts: ServiceFacts = {
         state,
         ...(down.has(i) && { stoppedOnPurpose: true }),
         pid: numberOrNull(pid),
         supervisorPid: numberOrNull(supervisor),
+        ...(version !== undefined && { version }),
         startedAt: sinceSeconds === null ? null : new Date(sinceSeconds * 1000).toISOString(),
         managed: managed.has(i),
         bootedBy: BOOTED_BY.find((way) => way === bootedBy.get(i)) ?? null,

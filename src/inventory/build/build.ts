@@ -3,6 +3,7 @@ import { dirname, isAbsolute, join } from 'node:path';
 import { kafkaGenerationOf, kafkaReleaseOf } from '../../kafka/index.js';
 import type { Cluster, ComponentName, ComponentSettings, Host, SoftwareVersions, SshAccess } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
+import { parseSha512 } from '../schema/fields.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
 import { assignRoles, type DefaultRoleScope } from './roles.js';
 import { buildStreamingSettings } from './streaming.js';
@@ -158,9 +159,10 @@ function mergePorts(defaults: Ports, ...sections: readonly (InventorySection | u
 function buildSoftware(inventory: Inventory, file: string, home: string): SoftwareVersions {
   const kafka = kafkaSectionOf(inventory);
   const spark = sparkSectionOf(inventory);
-  const archive = ({ bundle, sha256 }: typeof kafka | typeof spark) => ({
+  const archive = ({ bundle, sha256, sha512 }: typeof kafka | typeof spark) => ({
     bundle: bundle === undefined ? 'auto' : resolveBundlePath(bundle, file, home),
     sha256: sha256?.toLowerCase() ?? null,
+    ...(typeof sha512 === 'string' && { sha512: parseSha512(sha512) ?? '' }),
   });
   const version = kafka.version ?? INVENTORY_DEFAULTS.kafka.version;
   return {

@@ -49,11 +49,13 @@ export function checkConfigMapping(
     const owned = lookup(table.owned, key) ?? pattern?.owned ?? undefined;
     const kind = lookup(table.known, key) ?? pattern?.key;
     if (owned !== undefined) problems.keyError(at, 'cannot be set in the inventory', `Remove this line: ${owned}.`);
-    else if (kind === undefined && allowed?.includes(key) !== true)
+    else if (kind === undefined && allowed?.includes(key) !== true && table.isIncomplete !== true)
       problems.keyError(at, `unknown config for ${table.of}`, () => unknownKeyHint(key, rules));
     else if (Array.isArray(value) && kind?.type !== 'list') problems.error(at, 'must be a single value, not a list', 'Specify one value.');
     else {
       problems.fault(at, validateValue(formatConfigValue(value, at, source), kind));
+      if (kind === undefined && allowed?.includes(key) !== true)
+        problems.warning(at, `${key} is unknown to this fams-ops and is passed to ${table.of} unchecked`, unknownKeyHint(key, rules));
       if (kind?.unused !== undefined) problems.warning(at, 'has no effect', kind.unused);
     }
   }

@@ -12,7 +12,13 @@ export function checkKafkaVersionSupport(context: InventoryRuleContext): void {
   const { cluster, inventory, specs, problems, source } = context;
   const { version } = cluster.software.kafka;
   const { supports } = kafkaGenerationOf(version);
-  const { scalaVersions, sparkVersion } = kafkaReleaseOf(version);
+  const { scalaVersions, sparkVersion, isTested } = kafkaReleaseOf(version);
+  if (!isTested)
+    problems.warning(
+      ['kafka', 'version'],
+      `Kafka ${version} is newer than this fams-ops and has not been tested with it`,
+      'Try it on a test cluster first, or update fams-ops.',
+    );
   const reportUnsupported = (path: KeyPath, hint: string): void => problems.error(path, `does not apply to Kafka ${version}`, hint);
   const supported = inventorySectionSpecs(specs);
   for (const { path, section, spec } of locateInventorySections(inventory, allSpecs)) {

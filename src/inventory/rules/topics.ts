@@ -1,5 +1,5 @@
 // Rules for topics: names must be unique and not reserved, and the replication factor must not exceed the broker count.
-import { kafkaGenerationOf } from '../../kafka/index.js';
+import { kafkaReleaseOf } from '../../kafka/index.js';
 import { OFFSETS_TOPIC } from '../../cluster/internal-topics.js';
 import { PROBE_TOPIC } from '../../cluster/probe-topic.js';
 import { checkConfigMapping } from './config.js';
@@ -14,7 +14,7 @@ export function checkDeclaredTopics(context: InventoryRuleContext): void {
   const { inventory, cluster, source, problems } = context;
   const brokers = cluster.hosts.filter((host) => host.roles.includes('kafka')).length;
   const topics = inventory.topics ?? [];
-  const { topicKeys } = kafkaGenerationOf(cluster.software.kafka.version).config;
+  const { topicKeys } = kafkaReleaseOf(cluster.software.kafka.version);
   checkTopicNames(context);
   for (const [i, topic] of topics.entries()) {
     const path = ['topics', i];

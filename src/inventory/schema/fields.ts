@@ -1,9 +1,8 @@
 // Validators for the string fields of an inventory. Messages never echo the value, because it might be a misplaced secret.
 
 import { isIP } from 'node:net';
-import { kafkaVersions } from '../../kafka/index.js';
+import { isSupportedKafkaVersion, SUPPORTED_VERSIONS_HINT } from '../../kafka/index.js';
 import { heapSizeToKb, isHeapSize, MIN_HEAP_KB } from '../../service/heap.js';
-import { formatList } from '../../errors/format.js';
 
 export interface FieldValidationError {
   readonly message: string;
@@ -28,7 +27,7 @@ export const FIELD_PATTERNS = {
   heap: '^[1-9][0-9]*[kKmMgG]$',
   sha256: '^[0-9a-fA-F]{64}$',
   topic: '^[A-Za-z0-9._-]{1,249}$',
-  version: `^(${kafkaVersions.join('|').replaceAll('.', '\\.')})$`,
+  version: '^(0\\.8\\.2\\.[0-2]|4\\.([2-9]|[1-9][0-9]+)\\.[0-9]+)$',
   duration: '^[1-9][0-9]{0,8}(ms|s|m|h)$',
 } as const;
 
@@ -62,11 +61,25 @@ export const validateSha256 = patternValidator(
   'is not a valid SHA-256 checksum',
   'Use the 64 hexadecimal digits that sha256sum prints.',
 );
-export const validateKafkaVersion = patternValidator(
-  FIELD_PATTERNS.version,
-  'is not a supported Kafka version',
-  `Supported versions: ${formatList(kafkaVersions)}.`,
-);
+/** Extracts the digits from the output of sha512sum or of gpg, which puts the file name first and splits the digits into groups. */
+export function parseSha512(text: string): string | null {
+  const digits = text.replace(/^[^:]*:|(?<=^\s*[0-9a-f]{128})\s.*/is, '').replace(/\s/g, '');
+  return /^[0-9a-f]{128}$/i.test(digits) ? digits.toLowerCase() : null;
+}
+
+export const validateSha512: FieldValidator = (text) =>
+  text.length > 1000 || parseSha512(text) === null
+    ? { message: 'is not a valid SHA-512 checksum', hint: 'Use the 128 hexadecimal digits, or the whole content of the .sha512 file.' }
+    : undefined;
+
+export const validateKafkaVersion: FieldValidator = (text) => {
+  if (isSupportedKafkaVersion(text)) return undefined;
+  const isTooOld = /^(?:[1-3]\.\d+|4\.[01])\.\d+$/.test(text);
+  return {
+    message: isTooOld ? 'is too old: KRaft clusters need Kafka 4.2.0 or later' : 'is not a supported Kafka version',
+    hint: SUPPORTED_VERSIONS_HINT,
+  };
+};
 
 const IPV4 = /^(?:(?:0|[1-9]\d?|1\d\d|2[0-4]\d|25[0-5])\.){3}(?:0|[1-9]\d?|1\d\d|2[0-4]\d|25[0-5])$/;
 

@@ -1,6 +1,6 @@
 // The inventory schema, used for validation, spelling suggestions, editors and docs/. Defaults are listed here but applied in build.ts.
 import { z } from 'zod';
-import { kafkaGenerations } from '../../kafka/index.js';
+import { newestKafkaReleases } from '../../kafka/index.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import * as fields from './fields.js';
@@ -29,7 +29,7 @@ const topicSchema = z
       .optional(),
     config: configSchema(
       'Topic configs, as passed to kafka-topics.sh --config.',
-      kafkaGenerations.map((generation) => generation.config.topicKeys),
+      newestKafkaReleases().map(({ topicKeys }) => topicKeys),
     ),
   })
   .meta({ description: 'A topic that fams-ops creates and keeps in this state.' });

@@ -1,7 +1,7 @@
 // Builds the schema of a component's section from its spec. The kafka and spark sections have additional keys.
 import { z } from 'zod';
 import type { ConfigKeyTable, InventorySectionDefaults } from '../../model/component.js';
-import { kafkaGenerations, validateChroot, ZK_CHROOT_SCHEMA } from '../../kafka/index.js';
+import { newestKafkaReleases, validateChroot, ZK_CHROOT_SCHEMA } from '../../kafka/index.js';
 import { supportedSparkVersions } from '../../streaming/index.js';
 import { componentSpecsFor } from '../../components/specs.js';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';
@@ -38,10 +38,8 @@ function configProperties(tables: readonly ConfigKeyTable[], section?: Inventory
 
 /** The valid config keys of an inventory section: one table per Kafka generation that has the section, oldest first. */
 const tablesOf = (section: string): readonly ConfigKeyTable[] =>
-  kafkaGenerations
-    .flatMap(({ releases }) =>
-      releases.slice(-1).flatMap(({ version }) => inventorySectionSpecs(componentSpecsFor({ kafka: { version } }))),
-    )
+  newestKafkaReleases()
+    .flatMap((kafka) => inventorySectionSpecs(componentSpecsFor({ kafka })))
     .flatMap(({ key, keys }) => (key === section ? [keys] : []));
 
 const PORT_DESCRIPTIONS: Readonly<Record<string, string>> = {
@@ -98,8 +96,14 @@ const archiveFields = (fallback: string) => ({
   ).optional(),
   sha256: validatedStringSchema(
     fields.validateSha256,
-    'SHA-256 checksum of the archive in bundle. Not needed for the official archives, whose checksums are built in.',
+    'SHA-256 checksum of the archive in bundle. A URL needs sha256 or sha512, except for the official archives of Kafka 0.8.2.1 and Spark 1.3.1.',
     { pattern: FIELD_PATTERNS.sha256 },
+  )
+    .nullable()
+    .optional(),
+  sha512: validatedStringSchema(
+    fields.validateSha512,
+    'SHA-512 checksum of the archive in bundle. The content of the .sha512 file that Apache publishes can be pasted as is.',
   )
     .nullable()
     .optional(),
@@ -108,7 +112,7 @@ const archiveFields = (fallback: string) => ({
 const kafka = {
   version: validatedStringSchema(
     fields.validateKafkaVersion,
-    'Kafka version. 0.8.2.1 runs with ZooKeeper; 4.x runs in KRaft mode and supports TLS, SASL/SCRAM and ACLs.',
+    'Kafka version. 0.8.2.1 runs with ZooKeeper. Any 4.x.y from 4.2.0 on runs in KRaft mode and supports TLS, SASL/SCRAM and ACLs. Changing it starts a rolling upgrade.',
     { pattern: FIELD_PATTERNS.version, default: INVENTORY_DEFAULTS.kafka.version },
   ).optional(),
   scala: z

@@ -10,8 +10,8 @@ import { tmpDirFlag, consoleToolJvmFlags } from '../../service/jvm.js';
 import { planBundleInstall, baseDirLayout, hostDirsOf, type HostDirs } from '../../service/paths.js';
 import { buildJvmService, runningConfigCopyPath } from '../../service/jvm-service.js';
 import { kafkaDistributionDirs } from '../distribution.js';
+import { NEWEST_CONFIG_KEYS } from './config/keys.js';
 import { storageFormatParams } from './storage-format.js';
-import { kraftBrokerConfigKeys } from './config/keys.js';
 import { INTERNAL_LISTENER, formatListenersConfig, brokerListenersFor } from './config/listeners.js';
 import {
   caCertPath,
@@ -45,7 +45,7 @@ export const brokerSpec: ComponentSpec = {
   id: { key: 'brokerId', first: 0, last: 2_147_483_647, keptOnReplace: true },
   roster: createNodeIdListReader('brokers.properties', 'broker'),
   formsQuorum: false,
-  keys: kraftBrokerConfigKeys,
+  keys: NEWEST_CONFIG_KEYS.broker,
   softwareDirs: kafkaDistributionDirs,
   minJava: 17,
   maxJava: null,

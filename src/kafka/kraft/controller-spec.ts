@@ -4,8 +4,8 @@ import type { CaKeyFile, PlannedCertificate } from '../../model/membership.js';
 import { instanceDirOf, portOf } from '../../cluster/instances.js';
 import { memoizePerCluster } from '../../cluster/once-per-cluster.js';
 import { createNodeIdListReader } from '../../service/files/roster.js';
+import { NEWEST_CONFIG_KEYS } from './config/keys.js';
 import { storageFormatParams, initialQuorumOf } from './storage-format.js';
-import { controllerConfigKeys } from './config/keys.js';
 import { CONTROLLER_LISTENER } from './config/listeners.js';
 import {
   caCertPath,
@@ -47,7 +47,7 @@ export const controllerSpec: ComponentSpec = {
   id: { key: 'controllerId', first: 3001, last: 2_147_483_647, keptOnReplace: true },
   roster: createNodeIdListReader('controllers.properties', CONTROLLER),
   formsQuorum: true,
-  keys: controllerConfigKeys,
+  keys: NEWEST_CONFIG_KEYS.controller,
   softwareDirs: kafkaDistributionDirs,
   minJava: 17,
   maxJava: null,

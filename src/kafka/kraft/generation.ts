@@ -1,6 +1,9 @@
 // The Kafka 4 (KRaft) generation: its releases, components, checks and rules.
+import { kraftConfigKeysOf, NEWEST_CONFIG_KEYS } from './config/keys.js';
 import { controllerSpec } from './controller-spec.js';
-import type { KafkaGeneration } from '../generation.js';
+import type { KafkaGeneration, KafkaRelease } from '../generation.js';
+import { downgradeRefusals } from './releases/feature-floor.js';
+import { isKnownMinor, minorOf, NEWEST_VERSION, OLDEST_MINOR, SHIPPED_VERSIONS } from './releases/versions.js';
 import { kraftToolCommands } from './tool-commands.js';
 import { clientPortKey } from './config/listeners.js';
 import { kraftConfigRules } from './config/rules.js';
@@ -8,17 +11,27 @@ import { brokerSpec } from './broker-spec.js';
 import { checkSafeToBootstrap } from './format.js';
 import { duplicateNodeIdRefusals } from './node-ids.js';
 
+function releaseOf(version: string): KafkaRelease {
+  const keys = version === NEWEST_VERSION ? NEWEST_CONFIG_KEYS : kraftConfigKeysOf(version);
+  return {
+    version,
+    scalaVersions: ['2.13'],
+    sparkVersion: '4.3.0',
+    snappyArchitectures: /^(x86_64|i[3-6]86|aarch64|armv[5-7].*|ppc64|ppc64le|s390x|riscv64|loongarch64)$/,
+    specs: [
+      { ...controllerSpec, keys: keys.controller },
+      { ...brokerSpec, keys: keys.broker },
+    ],
+    topicKeys: keys.topic,
+    isTested: isKnownMinor(version),
+  };
+}
+
 export const kafka4: KafkaGeneration = {
   name: '4',
-  releases: [
-    {
-      version: '4.4.0',
-      scalaVersions: ['2.13'],
-      sparkVersion: '4.3.0',
-      snappyArchitectures: /^(x86_64|i[3-6]86|aarch64|armv[5-7].*|ppc64|ppc64le|s390x|riscv64|loongarch64)$/,
-    },
-  ],
-  specs: [controllerSpec, brokerSpec],
+  versions: SHIPPED_VERSIONS,
+  supported: `any 4.x.y from 4.${OLDEST_MINOR}.0 on`,
+  releaseOf: (version) => (minorOf(version) >= OLDEST_MINOR ? releaseOf(version) : undefined),
   supports: { acls: true, chroot: false },
   config: kraftConfigRules,
   checks: [
@@ -26,6 +39,7 @@ export const kafka4: KafkaGeneration = {
     'kafka.certificates',
     'kafka.client-listener',
     'kafka.dynamic-config',
+    'kafka.features',
     'kafka.log-dirs',
     'kafka.throttle',
     'kafka.transactions',
@@ -33,7 +47,11 @@ export const kafka4: KafkaGeneration = {
   ],
   clients: { port: clientPortKey, settings: ({ release, brokers }) => [`# Kafka ${release}`, `bootstrap.servers=${brokers}`] },
   toolCommands: kraftToolCommands,
-  refusals: (resolved, facts) => [...checkSafeToBootstrap(resolved, facts), ...duplicateNodeIdRefusals(resolved)],
+  refusals: (resolved, facts, metadata) => [
+    ...downgradeRefusals(resolved, facts, metadata),
+    ...checkSafeToBootstrap(resolved, facts),
+    ...duplicateNodeIdRefusals(resolved),
+  ],
   // Without a quorum, leaders keep serving but cannot shrink the ISR, so acks=all writes block if an in-sync follower is down.
   lossWithoutQuorum:
     (_metadata, gone) =>

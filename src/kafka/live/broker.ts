@@ -23,6 +23,7 @@ import { kafkaLeader } from '../checks/leader.js';
 import { kafkaMetadata } from '../checks/metadata.js';
 import { kafkaRegistered } from '../checks/registered.js';
 import { kafkaTopics } from '../checks/topics.js';
+import { kafkaVersion } from '../checks/version.js';
 import { assessBrokerStopRisks } from './stop-risks.js';
 import { assessBrokerReadiness, type BrokerMetadataReply } from './readiness.js';
 import {
@@ -49,6 +50,7 @@ const CHECKS: readonly Check[] = [
   kafkaReplication,
   kafkaTopicSettings,
   kafkaSettings,
+  kafkaVersion,
   kafkaPending,
   kafkaPreferred,
   kafkaSteady,

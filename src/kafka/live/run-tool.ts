@@ -4,7 +4,7 @@ import type { LiveCluster } from '../../model/live.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import type { ScriptOutcome } from '../../model/session.js';
 
-export type ConsoleToolScript = 'console-produce' | 'console-consume' | 'console-4-produce' | 'console-4-consume';
+export type ConsoleToolScript = 'console-produce' | 'console-consume' | 'console-4-produce' | 'console-4-consume' | 'feature-defaults';
 
 /** Extra time for the tool to exit after its timeout, and for network latency. */
 const SLACK_MS = 20_000;

@@ -4,6 +4,7 @@ import type { SoftwareInstallPaths, ServiceDefinition } from '../component.js';
 import type { PlannedCertificate, StorageFormatSpec } from '../membership.js';
 import type { DataDirIdentity } from '../facts.js';
 import type { AclChange } from '../acls.js';
+import type { FeatureLevels } from '../observed.js';
 import type { Reassignment, UncleanElection } from './replicas.js';
 import type { Risk } from './risk.js';
 
@@ -34,6 +35,7 @@ export type Action = ActionHead &
     | { readonly kind: 'service-start'; readonly service: ServiceDefinition }
     | { readonly kind: 'service-stop'; readonly service: ServiceDefinition; /** Kill the process on timeout. */ readonly kill: boolean }
     | { readonly kind: 'service-restart'; readonly service: ServiceDefinition }
+    | ({ readonly kind: 'exec' } & HostMaintenance)
     /** Enables start at boot, without restarting the service. */
     | { readonly kind: 'service-boot'; readonly service: ServiceDefinition }
     /** Starts the offset sampler, without restarting the service. */
@@ -42,6 +44,8 @@ export type Action = ActionHead &
     | { readonly kind: 'topic-alter'; readonly topic: Topic; readonly change: TopicChange }
     | { readonly kind: 'topic-delete'; readonly topic: string }
     | { readonly kind: 'cluster-setting'; readonly key: string; readonly value: string }
+    /** Raises feature levels, which cannot be undone. */
+    | { readonly kind: 'finalize'; readonly levels: FeatureLevels }
     | { readonly kind: 'user-rights'; readonly change: AclChange }
     /** Deletes the user's credentials and ACLs. */
     | { readonly kind: 'user-remove'; readonly user: string }
@@ -65,6 +69,23 @@ export type Action = ActionHead &
     | { readonly kind: 'catch-up'; readonly broker: number }
     | ({ readonly kind: 'remove' } & DirectoryRemoval)
   );
+
+/** Stops a host's services, runs a command and starts the services again. */
+export interface HostMaintenance {
+  /** In start order. */
+  readonly services: readonly ServiceDefinition[];
+  readonly command: readonly string[];
+  /** Time limit for the command, and again for the reboot. */
+  readonly deadlineMs: number;
+  /** Whether the command reboots the host. */
+  readonly reboot: boolean;
+}
+
+/** The components that an action stops and starts again. */
+export function componentsRestartedBy(action: Action): readonly ComponentName[] {
+  if (action.kind === 'exec') return action.services.map(({ component }) => component);
+  return action.kind === 'service-restart' ? [action.component] : [];
+}
 
 /** A directory tree to remove, with proof that fams-ops created it. */
 export interface DirectoryRemoval {

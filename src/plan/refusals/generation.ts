@@ -18,7 +18,7 @@ export function checkDataMatchesKafkaVersion(resolved: ResolvedCluster, facts: F
       return refusal('DATA_REFUSED', `The broker on ${host} is Kafka ${deployed.name}, but the inventory specifies Kafka ${version}.`, {
         where: { host },
         todo: [
-          `Set kafka.version back to ${deployed.releases.at(-1)?.version ?? ''}, or to the release used before. Neither generation can read the other's data.`,
+          `Set kafka.version back to ${deployed.versions.at(-1) ?? ''}, or to the release used before. Neither generation can read the other's data.`,
           `For Kafka ${version}, create a separate cluster with its own name, ports and data directories. Both can run on the same hosts.`,
         ],
       });

@@ -42,7 +42,7 @@ export const deployRefusals = (
     // Checks the whole cluster, because a host without explicit `roles` also affects the default roles of the streaming tier.
     checkImplicitQuorumMembers(resolved, facts, replaced),
   ),
-  ...kafkaGenerationOf(part.cluster.software.kafka.version).refusals(part, facts),
+  ...kafkaGenerationOf(part.cluster.software.kafka.version).refusals(part, facts, metadata),
   ...checkNoUnmanagedSoftware(part, facts),
   ...exposedSecretRefusals(part, facts),
   ...missingCaKeyRefusals(part, facts),

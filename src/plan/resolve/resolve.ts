@@ -10,7 +10,7 @@ import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import type { ClusterPki } from '../../model/pki.js';
 import { supportedJavaRange } from './java-fit.js';
 import { assignNodeIds, checkNodeIdConflicts, readNodeIdentities, type KnownNodeIds } from './ids.js';
-import { quorumStatePath } from '../../kafka/index.js';
+import { featureFloorPath, quorumStatePath } from '../../kafka/index.js';
 import { sortByStartOrder } from '../order.js';
 import { famsOpsVersionPath } from '../release.js';
 import { firstNonEmptyRefusals, throwIfRefused } from '../../errors/refusal.js';
@@ -141,7 +141,8 @@ export function dataDirsNotInInventory({ placed, specs }: ResolvedCluster, host:
 }
 
 /** Files that identify a KRaft node but are not rendered from the inventory. */
-const membershipFiles = ({ membership, certificates = [], dataDirs }: Layout): readonly string[] => [
+const membershipFiles = ({ membership, certificates = [], dataDirs, service }: Layout): readonly string[] => [
+  ...(membership === undefined ? [] : [featureFloorPath(service.base)]),
   ...[membership?.caKey ?? [], certificates].flat().map(({ publicPath }) => publicPath),
   ...(membership === undefined ? [] : dataDirs.map(({ path }) => `${path}/${membership.format.markerFile}`)),
   ...(membership === undefined ? [] : dataDirs.slice(0, 1).map(({ path }) => quorumStatePath(path))),

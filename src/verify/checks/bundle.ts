@@ -41,6 +41,8 @@ function judgeBundle({ bundle, dir }: SoftwareInstallPaths, command: string, hos
     return warn(target, 'foreign', `${dir} was not installed by fams-ops`, `Move ${dir} elsewhere, then run "fams-ops ${command}".`);
   if (unpacked.digest !== bundle.digest)
     return warn(target, unpacked.digest, `${dir} contains a different bundle than the inventory specifies`, fix);
+  if (unpacked.inactive === true)
+    return warn(target, 'inactive', `${dir} is installed, but the services are set up for another release`, fix);
   if (!unpacked.intact && unmanaged.length > 0) {
     const listed = unmanaged.slice(0, 5).join(', ') + (unmanaged.length > 5 ? ', ...' : '');
     const moveThem = `Move these files out of ${dir}, then run "fams-ops ${command}".`;

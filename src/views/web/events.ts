@@ -62,6 +62,8 @@ export interface HealthView {
 }
 
 export interface ServiceView {
+  /** The Kafka or Spark version that the process runs. */
+  readonly version?: string;
   readonly status: DisplayStatus;
   /** `running`, `stopped`, ...; `unknown` if the host could not be queried. */
   readonly state: string;

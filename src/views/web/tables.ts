@@ -64,7 +64,13 @@ function toHostView({ name, services, disks }: HostOverview, reports: readonly C
     const serviceReports = reports.filter(({ target }) => target === `${name}/${component}`);
     return worstStatus(serviceReports, state === 'running' ? 'ok' : 'warn');
   };
-  const cells = services.map((service) => [service.component, { state: service.state, status: statusOf(service) }] as const);
+  const cells = services.map(
+    (service) =>
+      [
+        service.component,
+        { state: service.state, status: statusOf(service), ...(service.version !== undefined && { version: service.version }) },
+      ] as const,
+  );
   return {
     status: worstStatus([...reports, ...cells.map(([, cell]) => cell)], 'ok'),
     services: Object.fromEntries(cells),

@@ -37,6 +37,7 @@ export const KAFKA_API_NAMES = [
   'OffsetCommit',
   'OffsetDelete',
   'DeleteGroups',
+  'UpdateFeatures',
   'RemoveRaftVoter',
   'UnregisterBroker',
   'UnregisterController',

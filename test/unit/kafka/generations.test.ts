@@ -1,10 +1,12 @@
 // Each release belongs to one generation, and each generation is complete.
 import { describe, expect, it } from 'vitest';
-import { isCheckForKafkaVersion, kafkaGenerationOf, kafkaGenerations, kafkaVersions } from '../../../src/kafka/generations.js';
+import { isCheckForKafkaVersion, kafkaGenerationOf, kafkaGenerations } from '../../../src/kafka/generations.js';
 import { componentRuntimes } from '../../../src/components/live.js';
 import { componentSpecs, componentSpecsFor } from '../../../src/components/specs.js';
 import { allChecks } from '../../../src/verify/select-checks.js';
 import { hostOwnName } from '../../../src/verify/preflight/own-name.js';
+
+const kafkaVersions = [...kafkaGenerations.flatMap(({ versions }) => versions), '4.2.0', '4.9.1'];
 
 it('no release belongs to two generations', () => {
   expect(new Set(kafkaVersions).size).toBe(kafkaVersions.length);

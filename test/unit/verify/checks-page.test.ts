@@ -35,7 +35,7 @@ function generationsOf({ id, of }: Check): readonly string[] {
     (roles.includes('hosts') || componentSpecsFor({ kafka: { version } }).some(({ name }) => roles.includes(name)));
   return kafkaGenerations
     .toReversed()
-    .filter(({ releases }) => releases.some(({ version }) => runsOn(version)))
+    .filter(({ versions }) => versions.some(runsOn))
     .map(({ name }) => `Kafka ${name}`);
 }
 

@@ -35,6 +35,7 @@ it('fits each service in 80 columns, and wraps a long note below it', () => {
   const kafka: ServiceStatus = {
     host: '192.168.1.1',
     component: 'kafka',
+    version: '4.4.0',
     state: 'running',
     id: 0,
     pid: 1234567,

@@ -6,6 +6,7 @@ import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { ConnectionSecurity } from '../../../wire/kafka-4/broker.js';
 import { LeaderRouter } from '../../live/leader-router.js';
 import { requireDeployedProperties } from '../../static-config.js';
+import { featureAdmin } from './features.js';
 import { measureProduceLatency } from './produce-latency.js';
 import { setClusterConfig, readBrokerConfig } from './configs.js';
 import { commitOffsets, deleteGroup } from './group-changes.js';
@@ -44,11 +45,12 @@ export const kraftAdminFactory =
       createTopics: (topics) => withAnyBroker(context, (broker) => createTopics(broker, topics)),
       alterTopics: (changes) => withAnyBroker(context, (broker) => alterTopics(broker, changes)),
       nodeConfig: async (node, facts) => {
+        const version = facts.services[node.instance.component]?.version ?? resolved.cluster.software.kafka.version;
         // For a controller or stopped broker, read the properties file. Only running brokers report cluster-wide dynamic configs.
         if (node.instance.component !== KAFKA_COMPONENT || node.running === null)
-          return staticNodeConfig(requireDeployedProperties(node, facts));
+          return staticNodeConfig(requireDeployedProperties(node, facts), version);
         const id = runningBrokerId(node);
-        return nodeConfigOf(await withBroker(context, id, (broker) => readBrokerConfig(broker, id)));
+        return nodeConfigOf(await withBroker(context, id, (broker) => readBrokerConfig(broker, id)), version);
       },
       logDirs: (broker) => withBroker(context, runningBrokerId(broker), readLogDirs),
       topicDeletion: (facts) => kraftTopicDeletionSetting(resolved, facts),
@@ -71,6 +73,7 @@ export const kraftAdminFactory =
       registeredNodes: () => readRegisteredNodes(context),
       unregister: (node) => unregisterNode(context, node),
       produceLatencyMs: async () => measureProduceLatency(context, await leaders.refresh()),
+      features: featureAdmin(context),
       throttle: throttleAdmin(context),
       users: userAdmin(context),
       transactions: transactionAdmin(leaders, context),

@@ -6,6 +6,7 @@ import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { booleanField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import { describeConfigs, CLUSTER_DEFAULT_RESOURCE, topicResource, CONFIG_SOURCE_BY_CODE } from './configs.js';
+import { readFeatures } from './features.js';
 import { throwOnErrorCode } from './throw-on-error.js';
 import { effectiveMinIsr } from '../config/node-config.js';
 import type { Quorum } from './quorum.js';
@@ -143,10 +144,11 @@ const toConfigRecord = (configs: readonly { readonly name: string; readonly valu
 const NO_ELIGIBLE_LEADERS: ReadonlyMap<string, readonly number[]> = new Map();
 
 export async function readClusterMetadata(broker: BrokerClient, { leader, epoch }: Quorum): Promise<ClusterMetadata> {
-  const [{ brokers, topics }, reassignments, records] = await Promise.all([
+  const [{ brokers, topics }, reassignments, records, features] = await Promise.all([
     readBrokerMetadata(broker),
     readReassignments(broker),
     readThrottleUndoRecords(broker),
+    readFeatures(broker),
   ]);
   const throttled = records.find((record) => isThrottleRemovable(record, brokers));
   const names = topics.map(({ name }) => name);
@@ -164,6 +166,7 @@ export async function readClusterMetadata(broker: BrokerClient, { leader, epoch 
       return [{ ...topic, partitions: partitions.map((state) => stateOf(topic, state, { reassignments, eligibleLeaders })) }];
     }),
     settings: settings.cluster,
+    ...(features !== null && { features }),
     ...(throttled !== undefined && { throttle: throttled.rate }),
     strictMinIsr: true,
     // KRaft completes topic deletions and leader elections within the request, so none is ever pending.

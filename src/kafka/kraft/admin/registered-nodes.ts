@@ -1,8 +1,11 @@
 // Lists and unregisters the nodes of a KRaft cluster. A decommissioned node that stays registered blocks `metadata.version` upgrades.
+import { METADATA_VERSION } from '../../../cluster/features.js';
 import { placedInstancesOf, portOf } from '../../../cluster/instances.js';
 import type { RegisteredNode } from '../../../model/observed.js';
+import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { withNodeConnection, withAnyBroker, type AdminContext } from './connections.js';
 import { CONTROLLER_LISTENER } from '../config/listeners.js';
+import { readFeatures } from './features.js';
 import { readRegisteredControllers, readRegisteredBrokers, unregisterBroker, unregisterController } from './nodes.js';
 import { hasStoppedFetching, isCaughtUpVoter, removeVoter, type Quorum } from './quorum.js';
 
@@ -11,9 +14,10 @@ const CONTROLLER = 'controller' as const;
 export async function readRegisteredNodes(context: AdminContext): Promise<readonly RegisteredNode[]> {
   // Any controller can list the registered controllers. Connect to one in parallel with the broker, since both handshakes are slow.
   const prefetch = listFromFirstController(context);
-  const { brokers, quorum } = await withAnyBroker(context, async (broker, quorum) => ({
+  const { brokers, quorum, canUnregister } = await withAnyBroker(context, async (broker, quorum) => ({
     ...(await readRegisteredBrokers(broker)),
     quorum,
+    canUnregister: await canUnregisterControllers(broker),
   }));
   const prefetched = prefetch !== null && isCaughtUpVoter(prefetch.address, quorum) ? await prefetch.registered : null;
   const controllers = new Map((prefetched ?? (await listFromActiveController(context, quorum))).map(({ id, host }) => [id, host]));
@@ -25,9 +29,18 @@ export async function readRegisteredNodes(context: AdminContext): Promise<readon
       alive: !fenced,
       voterDirectoryIds: [],
     })),
-    ...[...new Set([...quorum.voters.map(({ id }) => id), ...controllers.keys()])].map((id) => controllerOf(id, quorum, controllers)),
+    ...[...new Set([...quorum.voters.map(({ id }) => id), ...controllers.keys()])]
+      .map((id) => controllerOf(id, quorum, controllers))
+      // Before Kafka 4.4, a removed controller stays registered for good, and nothing can be done about it.
+      .filter(({ alive, voterDirectoryIds }) => canUnregister || alive || voterDirectoryIds.length > 0),
   ];
 }
+
+/** metadata.version 4.4-IV2. */
+const UNREGISTER_CONTROLLER_LEVEL = 33;
+
+const canUnregisterControllers = async (broker: BrokerClient): Promise<boolean> =>
+  ((await readFeatures(broker))?.finalized[METADATA_VERSION] ?? 0) >= UNREGISTER_CONTROLLER_LEVEL;
 
 type RegisteredControllers = Awaited<ReturnType<typeof readRegisteredControllers>>;
 
@@ -72,5 +85,5 @@ export const unregisterNode = (context: AdminContext, { component, id, voterDire
   withAnyBroker(context, async (broker) => {
     if (component !== CONTROLLER) return unregisterBroker(broker, id);
     for (const directory of voterDirectoryIds) await removeVoter(broker, id, directory);
-    return unregisterController(broker, id);
+    if (await canUnregisterControllers(broker)) await unregisterController(broker, id);
   });

@@ -5,10 +5,11 @@ import type { HostName } from '../../../model/cluster.js';
 import type { NodeConfig } from '../../../model/kafka-config.js';
 import type { ClusterMetadata } from '../../../model/observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
-import { kraftBrokerConfigKeys } from './keys.js';
+import { configDefsOf } from '../releases/settings.js';
+import { NEWEST_VERSION } from '../releases/versions.js';
+import { NEWEST_CONFIG_KEYS } from './keys.js';
 import { staticNodeConfig } from './node-config.js';
 import { removeBrokerConfigsCommand } from '../security/removal-commands.js';
-import { TOPIC_CONFIG_DEFS } from '../releases/settings.js';
 
 export interface DynamicConfig {
   readonly key: string;
@@ -42,11 +43,11 @@ export interface InventoryConfigValue {
 /** The value of a broker config according to the inventory, ignoring dynamic configs. Synonyms are converted to the unit of `key`. */
 export function inventoryConfigValue(key: string, { layout }: PlacedInstance): InventoryConfigValue {
   const { settings, topicDefaults } = staticNodeConfig(layout.files.find(({ path }) => path === layout.config?.path)?.text ?? '');
-  const topicKey = Object.keys(TOPIC_CONFIG_DEFS).find((name) => TOPIC_CONFIG_DEFS[name]?.from?.[key] === 1);
+  const [topicKey] = Object.entries(configDefsOf(NEWEST_VERSION).topic).find(([, { from }]) => from?.[key] === 1) ?? [];
   const intended = topicKey === undefined ? settings.get(key) : topicDefaults.get(topicKey);
   const owned =
-    key in kraftBrokerConfigKeys.owned ||
-    kraftBrokerConfigKeys.patterns.some((pattern) => pattern.owned !== null && pattern.regex.test(key));
+    key in NEWEST_CONFIG_KEYS.broker.owned ||
+    NEWEST_CONFIG_KEYS.broker.patterns.some((pattern) => pattern.owned !== null && pattern.regex.test(key));
   return { value: intended?.value ?? null, managed: topicKey !== undefined || owned || intended?.source === 'STATIC_BROKER_CONFIG' };
 }
 

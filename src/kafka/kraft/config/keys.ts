@@ -1,6 +1,7 @@
 // The valid server.properties and topic config keys of Kafka 4, with their types and ranges.
 import type { ConfigKey, ConfigKeyTable } from '../../../model/component.js';
-import { SERVER_CONFIG_DEFS, TOPIC_CONFIG_DEFS } from '../releases/settings.js';
+import { configDefsOf } from '../releases/settings.js';
+import { isKnownMinor, NEWEST_VERSION } from '../releases/versions.js';
 
 const text: ConfigKey = { type: 'string' };
 const boolean: ConfigKey = { type: 'boolean' };
@@ -56,7 +57,7 @@ const NO_SECRET = 'secrets do not belong in an inventory';
 
 const keysWithPrefix = (prefix: string, why: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
-    Object.keys(SERVER_CONFIG_DEFS)
+    Object.keys(configDefsOf(NEWEST_VERSION).server)
       .filter((key) => key.startsWith(prefix))
       .map((key) => [key, why]),
   );
@@ -102,7 +103,7 @@ const RENAMED: Readonly<Record<string, string>> = {
 
 const ONE_FORMAT = 'this release supports only one record format';
 
-const DROPPED: ConfigKeyTable['dropped'] = [
+const DROPPED: NonNullable<ConfigKeyTable['dropped']> = [
   { regex: /^(?:zookeeper|password\.encoder)\./, why: 'this release does not use ZooKeeper' },
   { regex: /^inter\.broker\.protocol\.version$/, why: 'it was replaced by the metadata.version feature flag' },
   { regex: /^eligible\.leader\.replicas\.enable$/, why: 'it is now a cluster feature flag' },
@@ -121,40 +122,46 @@ const DROPPED: ConfigKeyTable['dropped'] = [
   { regex: /^group\.share\.max\.groups$/, why: 'this limit no longer exists' },
 ];
 
-const NODE_KEYS = { ...withConstraints(SERVER_CONFIG_DEFS, STRICTER_CONSTRAINTS), ...PLUGIN_KEYS };
-
-const nodeKeys = (of: string, id: string, owned: Readonly<Record<string, string>> = {}): ConfigKeyTable => ({
-  of,
-  known: NODE_KEYS,
-  owned: { ...OWNED, 'node.id': id, 'broker.id': id, ...owned },
-  patterns: PATTERNS,
-  renamed: RENAMED,
-  dropped: DROPPED,
-});
-
-export const kraftBrokerConfigKeys = nodeKeys('Kafka 4.4.0', "it is derived from the host's brokerId");
-
 const DERIVED_FROM_DATA_DIR = 'it is derived from controller.dataDir';
 
-/** Kafka's ConfigDef does not say which keys a controller reads, so all are accepted. */
-export const controllerConfigKeys = nodeKeys('a Kafka 4.4.0 controller', "it is derived from the host's controllerId", {
-  'log.dirs': DERIVED_FROM_DATA_DIR,
-  'log.dir': DERIVED_FROM_DATA_DIR,
-  'metadata.log.dir': DERIVED_FROM_DATA_DIR,
-});
+export function kraftConfigKeysOf(version: string): Readonly<Record<'broker' | 'controller' | 'topic', ConfigKeyTable>> {
+  const { server, topic } = configDefsOf(version);
+  const coverage = !isKnownMinor(version) && ({ isIncomplete: true } as const);
+  const known = { ...withConstraints(server, STRICTER_CONSTRAINTS), ...PLUGIN_KEYS };
+  const nodeKeys = (of: string, id: string, owned: Readonly<Record<string, string>> = {}): ConfigKeyTable => ({
+    of,
+    known,
+    owned: { ...OWNED, 'node.id': id, 'broker.id': id, ...owned },
+    patterns: PATTERNS,
+    renamed: RENAMED,
+    dropped: DROPPED,
+    ...coverage,
+  });
+  return {
+    broker: nodeKeys(`Kafka ${version}`, "it is derived from the host's brokerId"),
+    // Kafka's ConfigDef does not say which keys a controller reads, so all are accepted.
+    controller: nodeKeys(`a Kafka ${version} controller`, "it is derived from the host's controllerId", {
+      'log.dirs': DERIVED_FROM_DATA_DIR,
+      'log.dir': DERIVED_FROM_DATA_DIR,
+      'metadata.log.dir': DERIVED_FROM_DATA_DIR,
+    }),
+    topic: {
+      of: `a Kafka ${version} topic`,
+      known: withConstraints(topic, {
+        'compression.gzip.level': level,
+        'leader.replication.throttled.replicas': throttled,
+        'follower.replication.throttled.replicas': throttled,
+      }),
+      owned: {},
+      patterns: [],
+      renamed: { 'message.timestamp.difference.max.ms': 'message.timestamp.before.max.ms' },
+      dropped: [{ regex: /^message\.(?:format\.version|downconversion\.enable)$/, why: ONE_FORMAT }],
+      ...coverage,
+    },
+  };
+}
 
-export const kraftTopicConfigKeys: ConfigKeyTable = {
-  of: 'a Kafka 4.4.0 topic',
-  known: withConstraints(TOPIC_CONFIG_DEFS, {
-    'compression.gzip.level': level,
-    'leader.replication.throttled.replicas': throttled,
-    'follower.replication.throttled.replicas': throttled,
-  }),
-  owned: {},
-  patterns: [],
-  renamed: { 'message.timestamp.difference.max.ms': 'message.timestamp.before.max.ms' },
-  dropped: [{ regex: /^message\.(?:format\.version|downconversion\.enable)$/, why: ONE_FORMAT }],
-};
+export const NEWEST_CONFIG_KEYS = kraftConfigKeysOf(NEWEST_VERSION);
 
 /** Left out so that they are not compared: in Kafka 4, a follower gets the first batch even if it exceeds replica.fetch.max.bytes. */
 const UNCHECKED_SIZE_KEYS = ['message.max.bytes', 'replica.fetch.max.bytes'];
@@ -162,7 +169,7 @@ const UNCHECKED_SIZE_KEYS = ['message.max.bytes', 'replica.fetch.max.bytes'];
 /** Kafka's defaults for the numeric broker configs. */
 export const numericBrokerDefaults = (): Readonly<Record<string, number>> =>
   Object.fromEntries(
-    Object.entries(SERVER_CONFIG_DEFS).flatMap(([key, { type, default: fallback }]) =>
+    Object.entries(configDefsOf(NEWEST_VERSION).server).flatMap(([key, { type, default: fallback }]) =>
       ['int', 'long', 'double'].includes(type) && fallback !== undefined && !UNCHECKED_SIZE_KEYS.includes(key)
         ? [[key, Number(fallback)]]
         : [],

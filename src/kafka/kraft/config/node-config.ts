@@ -3,27 +3,32 @@ import type { FactsByHost } from '../../../model/facts.js';
 import type { ConfigValue, EffectiveConfig, NodeConfig, TopicDeletionPolicy } from '../../../model/kafka-config.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { deployedProperties, inheritedTopicConfigValue, parseStaticConfig } from '../../static-config.js';
-import { SERVER_CONFIG_DEFS, TOPIC_CONFIG_DEFS } from '../releases/settings.js';
+import { configDefsOf } from '../releases/settings.js';
+import { NEWEST_VERSION } from '../releases/versions.js';
 
-const DEFAULTS = Object.fromEntries(
-  Object.entries(SERVER_CONFIG_DEFS).flatMap(([key, { default: value }]) => (value === undefined ? [] : [[key, value]])),
-);
+const defaultsOf = (version: string): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    Object.entries(configDefsOf(version).server).flatMap(([key, { default: value }]) => (value === undefined ? [] : [[key, value]])),
+  );
 
-export function nodeConfigOf(settings: EffectiveConfig): NodeConfig {
+export function nodeConfigOf(settings: EffectiveConfig, version = NEWEST_VERSION): NodeConfig {
   const topicDefaults = new Map<string, ConfigValue>();
-  for (const [key, { from = {}, default: value = '' }] of Object.entries(TOPIC_CONFIG_DEFS))
+  for (const [key, { from = {}, default: value = '' }] of Object.entries(configDefsOf(version).topic))
     topicDefaults.set(key, inheritedTopicConfigValue(from, settings) ?? { value, source: 'DEFAULT_CONFIG' });
   return { settings, topicDefaults };
 }
 
 /** Parses a properties file into the node's static config, which excludes dynamic configs. */
-export const staticNodeConfig = (properties: string): NodeConfig => nodeConfigOf(parseStaticConfig(properties, DEFAULTS));
+export const staticNodeConfig = (properties: string, version = NEWEST_VERSION): NodeConfig =>
+  nodeConfigOf(parseStaticConfig(properties, defaultsOf(version)), version);
 
 /** Topic deletion counts as enabled only if no node disables it: controllers enforce it, but fams-ops 0.4.0 set it on brokers only. */
 export function kraftTopicDeletionSetting({ placed }: ResolvedCluster, facts: FactsByHost): TopicDeletionPolicy {
   const nodes = placed.filter(({ layout }) => layout.membership !== undefined);
   const files = nodes.flatMap((node) => deployedProperties(node, facts.get(node.instance.host.name)) ?? []);
-  const enabled = files.every((text) => parseStaticConfig(text, DEFAULTS).get('delete.topic.enable')?.value?.toLowerCase() === 'true');
+  const enabled = files.every(
+    (text) => parseStaticConfig(text, defaultsOf(NEWEST_VERSION)).get('delete.topic.enable')?.value?.toLowerCase() === 'true',
+  );
   return { enabled, needsAllReplicas: false };
 }
 

@@ -1,11 +1,10 @@
 import { effectiveBrokerConfigs, checkCommonBrokerConfigs } from '../../broker-rules.js';
 import type { KafkaConfigRules } from '../../generation.js';
 import { clusterWideConfigs } from './cluster-settings.js';
-import { numericBrokerDefaults, kraftTopicConfigKeys } from './keys.js';
+import { numericBrokerDefaults } from './keys.js';
 import { effectiveMinIsr } from './node-config.js';
 
 export const kraftConfigRules: KafkaConfigRules = {
-  topicKeys: kraftTopicConfigKeys,
   clusterSettings: clusterWideConfigs,
   // Kafka 4 needs no segment size limit: its log cleaner handles segments that are larger than the dedupe buffer.
   compactedTopicDefaults: () => ({}),

@@ -2,6 +2,7 @@
 import type { ComponentRuntime } from '../../../model/component-runtime.js';
 import { quorumStatus, quorumStopRisks } from '../../../cluster/quorum.js';
 import { kafkaDynamicConfig } from '../checks/dynamic-config.js';
+import { kafkaFeatures } from '../checks/features.js';
 import { kafkaThrottle } from '../checks/throttle.js';
 import { kafkaClientListener } from '../checks/client-listener.js';
 import { kafkaLogDirs } from '../checks/log-dirs.js';
@@ -40,6 +41,7 @@ export const createControllerRuntime = (reads: ControllerQueries): ComponentRunt
     kafkaCertificates,
     controllerQuorum,
     controllerDeparted,
+    kafkaFeatures,
     kafkaLogDirs,
     kafkaDynamicConfig,
     kafkaThrottle,

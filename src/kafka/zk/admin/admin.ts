@@ -79,6 +79,7 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
     commitOffsets: async (group, offsets) => commitOffsets({ ...context, metadata: await leaders.metadata() }, inSession, group, offsets),
     deleteGroup: async (group, topic) => deleteGroup({ ...context, metadata: await leaders.metadata() }, inSession, group, topic),
     produceLatencyMs: () => measureZkProduceLatency(resolved, live),
+    features: null,
     throttle: null,
     users: null,
     transactions: null,

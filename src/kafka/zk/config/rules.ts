@@ -9,11 +9,10 @@ import {
 } from '../../broker-rules.js';
 import type { ConfigProblem, KafkaConfigRules } from '../../generation.js';
 import { maxCompactedSegmentBytes, checkOffsetsTopicCompression, checkProducerTopicCompaction } from './compaction.js';
-import { zkTopicConfigKeys, zkBrokerDefaults } from './keys.js';
+import { zkBrokerDefaults } from './keys.js';
 import { validateZkSessionTimeouts } from './session-timeouts.js';
 
 export const kafka08ConfigRules: KafkaConfigRules = {
-  topicKeys: zkTopicConfigKeys,
   clusterSettings: () => ({}),
   compactedTopicDefaults: (brokers) => ({ 'segment.bytes': String(maxCompactedSegmentBytes(brokers)) }),
   effectiveMinIsr: (configured) => configured,

@@ -1,7 +1,7 @@
 // The schema for editors accepts every value that validation accepts, for every key of every Kafka generation.
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { kafkaGenerations } from '../../../../src/kafka/generations.js';
+import { kafkaGenerations, kafkaReleaseOf } from '../../../../src/kafka/generations.js';
 import { componentSpecs, componentSpecsFor } from '../../../../src/components/specs.js';
 import { validateConfigValue } from '../../../../src/inventory/rules/values.js';
 import { inventoryJsonSchema, type JsonSchema } from '../../../../src/inventory/schema/json-schema.js';
@@ -29,8 +29,10 @@ function samples({ type, min = 0, max = 0, values = [] }: ConfigKey): readonly u
   return [...finite, ...finite.map(String), ...(type === 'list' ? finite.map((value) => [value]) : [])];
 }
 
-describe.each(kafkaGenerations)('the keys of Kafka $name', ({ releases, config: { topicKeys } }) => {
-  const sections = inventorySectionSpecs(componentSpecsFor({ kafka: { version: releases.at(-1)?.version ?? '' } }));
+describe.each(kafkaGenerations)('the keys of Kafka $name', ({ versions }) => {
+  const kafka = kafkaReleaseOf(versions.at(-1) ?? '');
+  const { topicKeys } = kafka;
+  const sections = inventorySectionSpecs(componentSpecsFor({ kafka }));
   const places = [
     { place: 'topics', section: topic, keys: topicKeys },
     ...sections.map(({ key, keys }) => ({ place: key, section: schema.properties?.[key], keys })),

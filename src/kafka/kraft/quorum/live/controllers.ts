@@ -6,6 +6,7 @@ import type { PlacedInstance, ResolvedCluster } from '../../../../model/resolved
 import { placedInstancesOf, portOf } from '../../../../cluster/instances.js';
 import { loadAdminCredentials } from '../../admin/admin-certificate.js';
 import { withNodeConnection, withAnyBroker, type AdminContext } from '../../admin/connections.js';
+import { readFeatures } from '../../admin/features.js';
 import { CONTROLLER_LISTENER } from '../../config/listeners.js';
 import { readQuorum, type Quorum } from '../../admin/quorum.js';
 import { CONTROLLER } from '../../controller-spec.js';
@@ -21,6 +22,8 @@ export interface ControllerReply {
   /** The quorum as described by the active controller; null if this reply does not include it. */
   readonly quorum: Quorum | null;
   readonly responded: boolean;
+  /** Set until the controller has replayed the metadata log. A release that cannot read the log joins the quorum before it fails. */
+  readonly replaying?: true;
   /** Why the controller did not describe the quorum. */
   readonly reason: string;
 }
@@ -93,14 +96,15 @@ export async function queryController(
   const host = instance.host.name;
   const port = running?.ports[CONTROLLER_LISTENER.port] ?? portOf(instance, CONTROLLER_LISTENER.port);
   const reply = { host, id: running?.id ?? instance.id, reached: context.live.isReachable(host) };
-  let responded = false;
+  let state: Pick<ControllerReply, 'responded' | 'replaying'> = { responded: false };
   try {
-    const quorum = await withNodeConnection(context, host, port, (controller) => {
-      responded = true;
+    const quorum = await withNodeConnection(context, host, port, async (controller) => {
+      state = { responded: true, replaying: true };
+      if ((await readFeatures(controller)) !== null) state = { responded: true };
       return readQuorum(controller);
     });
-    return { ...reply, quorum, responded, reason: '' };
+    return { ...reply, ...state, quorum, reason: '' };
   } catch (error) {
-    return { ...reply, quorum: null, responded, reason: errorMessageOf(error) };
+    return { ...reply, ...state, quorum: null, reason: errorMessageOf(error) };
   }
 }

@@ -1,0 +1,163 @@
+// exec --rolling on one host: starts maintenance.sh, follows it, and reconnects if the host reboots.
+import { AppError, toAppError } from '../../errors/app-error.js';
+import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
+import { loadRemoteScript } from '../../hosts/session/scripts.js';
+import type { HostName } from '../../model/cluster.js';
+import type { GatePollResult } from '../../model/live.js';
+import type { ActionOfKind } from '../../model/plan/action.js';
+import { waitUntil } from '../wait.js';
+import {
+  catchAsFailedResult,
+  runUntilFirstFailure,
+  type ClusterExecutorContext,
+  type ExecutorResult,
+  type ExecutorsByKind,
+} from './executor.js';
+import { serviceStartExecutor } from './service.js';
+
+export interface MaintenanceResult {
+  readonly host: HostName;
+  /** Null if the command timed out, did not run, or did not reboot the host as expected. */
+  readonly exitCode: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly truncated: boolean;
+}
+
+/** Limit for the stdout and for the stderr of each host. */
+export const MAX_MAINTENANCE_OUTPUT_BYTES = 1 << 20;
+const REQUEST_MS = 20_000;
+/** Time to kill a command that has timed out and to start the services. */
+const SLACK_MS = 120_000;
+
+type Maintenance = ActionOfKind<'exec'>;
+
+/** A failed command is reported to `onResult` and is not a failed action, because the run must still wait for the services. */
+export const maintenanceExecutor = (onResult: (result: MaintenanceResult) => void): ExecutorsByKind['exec'] => ({
+  run: (actions, context) =>
+    runUntilFirstFailure(actions, (action) =>
+      catchAsFailedResult(async () => {
+        const { live } = context.cluster;
+        const follow = (): Promise<Ending> => beginAndFollow(action, context);
+        const ending = await (action.reboot && live.duringReboot !== undefined ? live.duringReboot(action.host, follow) : follow());
+        onResult(await readResult(action, ending, context));
+        return startServices(action, { ...context, session: live.session(action.host) });
+      }),
+    ),
+});
+
+interface HostState {
+  /** Changes with each boot. */
+  readonly boot: string;
+  /** `running`, `ended`, or `killed` if the script did not reach its end. */
+  readonly script: string;
+  /** The command's exit status or `timeout`; empty if it has not ended. */
+  readonly status: string;
+}
+
+type Ending = Pick<HostState, 'status'> & { readonly hasRebooted: boolean };
+
+async function readState(action: Maintenance, context: ClusterExecutorContext): Promise<HostState> {
+  const [boot = '', script = '', status = ''] = (await control(action, context, 'state')).trim().split(' ');
+  return { boot, script, status };
+}
+
+async function control(
+  { host }: Maintenance,
+  { base, cluster }: ClusterExecutorContext,
+  verb: string,
+  ...args: readonly string[]
+): Promise<string> {
+  const session = cluster.live.session(host);
+  const options = { deadlineMs: REQUEST_MS, maxOutput: 2 * MAX_MAINTENANCE_OUTPUT_BYTES };
+  const outcome = await session.run(loadRemoteScript('maintenance-control'), [verb, base, ...args], options);
+  return requireScriptSuccess(session, outcome, verb === 'begin' ? 'start the command' : 'report the state of the command').stdout;
+}
+
+async function beginAndFollow(action: Maintenance, context: ClusterExecutorContext): Promise<Ending> {
+  const { host, services, command, deadlineMs, reboot } = action;
+  const { boot } = await readState(action, context);
+  const list = services.map(({ component, stopMs }) => `${component}:${Math.ceil(stopMs / 1000)}`).join();
+  const args = [String(Math.ceil(deadlineMs / 1000)), reboot ? 'yes' : 'no', list, ...command];
+  // A host without running services can go down before it has responded.
+  const answer = await control(action, context, 'begin', loadRemoteScript('maintenance'), ...args).catch((error: unknown) => {
+    if (!reboot || toAppError(error).code !== 'HOST_LOST') throw error;
+    return '';
+  });
+  if (answer.trim() === 'busy')
+    throw new AppError('NOT_READY', `The command of an earlier "exec --rolling" is still running on ${host}.`, {
+      where: { host, file: `${context.base}/run/maintenance` },
+      todo: ['Wait until "fams-ops status" shows the services of that host as running, then run the same command again.'],
+    });
+  return followUntilEnded(action, boot, context);
+}
+
+async function followUntilEnded(action: Maintenance, bootBefore: string, context: ClusterExecutorContext): Promise<Ending> {
+  const { host, services, deadlineMs, reboot } = action;
+  const { live, clock } = context.cluster;
+  let ending: Ending = { status: '', hasRebooted: false };
+  let lastSeen = clock.now();
+  const poll = async (): Promise<GatePollResult> => {
+    try {
+      const { boot, script, status } = await readState(action, context);
+      ending = { status, hasRebooted: boot !== bootBefore };
+      lastSeen = clock.now();
+      // A shutdown kills the script some time before it ends the connection.
+      const done = ending.hasRebooted || script === 'ended' || (script === 'killed' && !reboot);
+      return {
+        done,
+        detail: ending.hasRebooted ? 'the host has rebooted' : `the command has ${status === '' ? 'not ended yet' : 'ended'}`,
+      };
+    } catch (error) {
+      if (clock.now() - lastSeen > deadlineMs) throw hostGoneError(action, error);
+      await live.reconnect?.(host).catch(() => undefined);
+      return { done: false, detail: `${host} is not responding` };
+    }
+  };
+  await waitUntil({
+    ...context.cluster,
+    // Ctrl-C must not abandon a host whose services are stopped.
+    signal: new AbortController().signal,
+    waitsFor: reboot ? `${host} to reboot` : `the command on ${host}`,
+    deadlineMs: services.reduce((total, { stopMs }) => total + stopMs, 2 * deadlineMs + SLACK_MS),
+    todo: [`Check the host, then start its services with "fams-ops start --limit ${host}".`],
+    poll,
+  });
+  return ending;
+}
+
+const hostGoneError = ({ host, deadlineMs }: Maintenance, cause: unknown): AppError =>
+  new AppError('HOST_UNREACHABLE', `${host} did not come back within ${deadlineMs / 1000} s.`, {
+    where: { host },
+    todo: [`Check its console. Once it is up, "fams-ops start --limit ${host}" starts any service that did not start at boot.`],
+    cause,
+  });
+
+async function readResult(
+  action: Maintenance,
+  { hasRebooted, status }: Ending,
+  context: ClusterExecutorContext,
+): Promise<MaintenanceResult> {
+  const { host, reboot, deadlineMs } = action;
+  const read = (file: string): Promise<string> => control(action, context, 'read', file, String(MAX_MAINTENANCE_OUTPUT_BYTES + 1));
+  const [stdout, stderr, errors] = [await read('stdout'), await read('stderr'), await read('errors')];
+  const output = {
+    host,
+    stdout: stdout.slice(0, MAX_MAINTENANCE_OUTPUT_BYTES),
+    stderr: stderr.slice(0, MAX_MAINTENANCE_OUTPUT_BYTES),
+    truncated: [stdout, stderr].some((text) => Buffer.byteLength(text) > MAX_MAINTENANCE_OUTPUT_BYTES),
+  };
+  const failure = (reason: string): MaintenanceResult => ({ ...output, exitCode: null, stderr: `${output.stderr}fams-ops: ${reason}\n` });
+  if (reboot && hasRebooted) return { ...output, exitCode: 0 };
+  if (status === 'timeout') return failure(`timed out after ${deadlineMs / 1000} s`);
+  if (status === '') return failure(errors.trim() || 'the command was cut off; if it reboots the host, add --reboot');
+  if (reboot && status === '0') return failure(`the host did not reboot within ${deadlineMs / 1000} s`);
+  return { ...output, exitCode: Number(status) };
+}
+
+/** Starts what neither the script nor the boot has started, and reports why a service does not start. */
+async function startServices(action: Maintenance, context: ClusterExecutorContext): Promise<ExecutorResult> {
+  const starts = action.services.map((service) => ({ ...action, kind: 'service-start' as const, service }));
+  const results = await serviceStartExecutor.run(starts, context);
+  return results.find(({ result }) => result === 'failed') ?? { result: 'changed' };
+}

@@ -1,0 +1,82 @@
+// Lock files next to the inventory, for releases that fams-ops ships none for. The first run writes one, and later runs verify against it.
+import { randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { AppError } from '../errors/app-error.js';
+import { errorMessageOf } from '../errors/reason.js';
+import type { BundleCacheOptions } from './from-cache.js';
+import { readBundleLockFile, type BundleLockFile } from './lock.js';
+import type { RequiredRelease, SoftwareProduct } from './product.js';
+
+const lockPathOf = (product: SoftwareProduct, wanted: RequiredRelease, dir: string): string =>
+  join(dir, `${product.directoryOf(wanted)}.lock.json`);
+
+/** Returns the shipped lock file, or else the one in `dir`. @throws AppError BUNDLE_REFUSED if the one in `dir` is invalid */
+export async function findLockFile(
+  product: SoftwareProduct,
+  wanted: RequiredRelease,
+  dir: string | undefined,
+): Promise<BundleLockFile | undefined> {
+  const shipped = await readBundleLockFile(product, wanted);
+  if (shipped !== undefined || dir === undefined || product.isResolvable?.(wanted) !== true) return shipped;
+  const file = lockPathOf(product, wanted, dir);
+  if (!existsSync(file)) return undefined;
+  try {
+    const lock: unknown = JSON.parse((await readFile(file, 'utf8')).replace(/^\uFEFF/, ''));
+    if (!isLockFile(lock)) throw new Error('an entry is missing or malformed');
+    if (lock.version !== wanted.version) throw new Error(`it is for version ${lock.version}`);
+    const { newestKafkaLock } = await import('./maven/resolve-kafka.js');
+    // Maven executes the plugin, so its name is never taken from a file that others can edit.
+    const { plugin, own = '' } = await newestKafkaLock();
+    return { ...lock, scala: wanted.scala ?? '', plugin, own };
+  } catch (cause) {
+    const todo = ['Restore the file from version control, or delete it to resolve the jars again.'];
+    throw new AppError('BUNDLE_REFUSED', `The lock file is invalid: ${errorMessageOf(cause)}`, { where: { file }, todo, cause });
+  }
+}
+
+/** Resolves the release with Maven and saves its lock file in `dir`. @throws AppError BUNDLE_MISSING or OUTPUT_FAILED */
+export async function createLockFile(
+  product: SoftwareProduct,
+  wanted: RequiredRelease,
+  dir: string,
+  options: BundleCacheOptions,
+): Promise<BundleLockFile> {
+  const { resolveKafkaLock } = await import('./maven/resolve-kafka.js');
+  const lock = await resolveKafkaLock(wanted, options);
+  const file = lockPathOf(product, wanted, dir);
+  const part = `${file}.${randomUUID()}`;
+  try {
+    await writeFile(part, `${JSON.stringify(lock, null, 2)}\n`);
+    await rename(part, file);
+  } catch (cause) {
+    await rm(part, { force: true }).catch(() => undefined);
+    const todo = ["Make the inventory's directory writable, then run the same command again."];
+    throw new AppError('OUTPUT_FAILED', `Could not write the lock file: ${errorMessageOf(cause)}`, { where: { file }, todo, cause });
+  }
+  options.progress(
+    `fams-ops ships no checksums for Kafka ${wanted.version}, so its ${lock.jars.length} jars are trusted on first use. Wrote ${file}: commit it with the inventory. From now on every jar is verified against it.`,
+  );
+  return lock;
+}
+
+const isObject = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null;
+
+/** Names end up in a POM, in file names and in shell scripts. */
+const isName = (value: unknown): boolean => typeof value === 'string' && /^\w[\w.-]{0,200}$/.test(value);
+
+const isPinnedJar = (jar: unknown): boolean =>
+  isObject(jar) &&
+  [jar['group'], jar['artifact'], jar['version'], jar['file'], jar['classifier'] ?? 'none'].every(isName) &&
+  typeof jar['sha256'] === 'string' &&
+  /^[0-9a-f]{64}$/.test(jar['sha256']) &&
+  typeof jar['bytes'] === 'number' &&
+  typeof (jar['license'] ?? '') === 'string';
+
+function isLockFile(lock: unknown): lock is BundleLockFile {
+  if (!isObject(lock)) return false;
+  const { version, jars, mainClasses = {} } = lock;
+  const hasJars = Array.isArray(jars) && jars.length > 0 && jars.every(isPinnedJar);
+  return isName(version) && hasJars && isObject(mainClasses) && Object.entries(mainClasses).flat().every(isName);
+}

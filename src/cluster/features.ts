@@ -1,0 +1,40 @@
+// Feature levels, such as metadata.version, and the Kafka versions that the nodes run.
+import type { FactsByHost } from '../model/facts.js';
+import type { ClusterFeatures, FeatureLevels } from '../model/observed.js';
+import type { ResolvedCluster } from '../model/resolved.js';
+
+export const METADATA_VERSION = 'metadata.version';
+
+/** The levels in `wanted` that are higher than those in `current`. */
+export const levelsAbove = (wanted: FeatureLevels, current: FeatureLevels): FeatureLevels =>
+  Object.fromEntries(Object.entries(wanted).filter(([name, level]) => level > (current[name] ?? 0)));
+
+export const formatLevels = (levels: FeatureLevels): string =>
+  Object.entries(levels)
+    .map(([name, level]) => `${name} ${level}`)
+    .join(', ');
+
+/** Whether the cluster still uses the metadata format of an earlier release. */
+export const isUnfinalized = ({ finalized, supported }: ClusterFeatures): boolean =>
+  (finalized[METADATA_VERSION] ?? 0) < (supported[METADATA_VERSION] ?? 0);
+
+export interface NodeVersion {
+  /** `host/component` */
+  readonly node: string;
+  /** Undefined if the node is not running or its host could not be read. */
+  readonly version: string | undefined;
+}
+
+/** The running Kafka version of each broker and quorum member. */
+export const runningKafkaVersions = ({ placed }: Pick<ResolvedCluster, 'placed'>, facts: FactsByHost): readonly NodeVersion[] =>
+  placed
+    .filter(({ layout }) => layout.bundles.some(({ bundle }) => bundle.name === 'kafka'))
+    .map(({ instance: { host, component } }) => ({
+      node: `${host.name}/${component}`,
+      version: facts.get(host.name)?.services[component]?.version,
+    }));
+
+export const UNFINALIZED_ADVICE = 'Once you no longer need to roll back, run "fams-ops provision --finalize".';
+
+export const describeUnfinalized = ({ finalized }: ClusterFeatures): string =>
+  `the last Kafka upgrade is not finalized (${METADATA_VERSION} ${finalized[METADATA_VERSION] ?? 0}), so a rollback is still possible`;

@@ -1,0 +1,29 @@
+// kafka.version: do all nodes run the Kafka version in the inventory?
+import { runningKafkaVersions } from '../../cluster/features.js';
+import { formatList } from '../../errors/format.js';
+import { CLUSTER_FINDING_TARGET, ok, warn } from '../../evidence/findings.js';
+import { facts } from '../../evidence/sources.js';
+import { check } from '../../evidence/check.js';
+
+export const kafkaVersion = check({
+  id: 'kafka.version',
+  title: 'All nodes run the same Kafka version',
+  phase: 'running',
+  needs: { facts },
+  limits: {},
+  explain:
+    'Reads the version of each broker and quorum member from its class path. Warns while an upgrade or rollback is incomplete, that is, ' +
+    'while a node runs another version than the inventory specifies.',
+  judge: ({ facts }, resolved) => {
+    const { version } = resolved.cluster.software.kafka;
+    const nodes = runningKafkaVersions(resolved, facts).filter((node) => node.version !== undefined);
+    const others = nodes.filter((node) => node.version !== version);
+    if (others.length === 0) return [ok(CLUSTER_FINDING_TARGET, version, `no node runs another version than ${version}`)];
+    const versions = formatList([...new Set(others.flatMap((node) => node.version ?? []))]);
+    const message = `${others.length} of ${nodes.length} nodes run Kafka ${versions} instead of ${version}: ${formatList(
+      others.map(({ node }) => node),
+      3,
+    )}`;
+    return [warn(CLUSTER_FINDING_TARGET, versions, message, `Run "fams-ops provision" to restart them with Kafka ${version}.`)];
+  },
+});

@@ -1,0 +1,38 @@
+# maintenance-control.sh begin BASE SCRIPT ARGUMENT...   starts SCRIPT (maintenance.sh) detached; prints `busy` if one is still running
+# maintenance-control.sh state BASE                      prints a boot marker, `running`, `killed` or `ended`, and the command's status if it has one
+# maintenance-control.sh read BASE FILE BYTES            prints the start of one of its files
+verb=$1 base=$2
+shift 2
+dir=$base/run/maintenance
+component=maintenance
+# shellcheck source=templates/service/process.sh
+. "$base/bin/process.sh"
+
+case $verb in
+  begin)
+    # shellcheck source=templates/service/boot.sh
+    . "$base/bin/boot.sh"
+    if lives "$dir/process.pid"; then
+      echo busy
+      exit 0
+    fi
+    script=$1
+    shift
+    rm -rf -- "$dir" && mkdir -m 700 -- "$dir" && printf '%s\n' "$script" >"$dir/maintenance.sh" || exit 1
+    apart sh "$dir/maintenance.sh" "$base" "$@" >/dev/null 2>"$dir/errors"
+    for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
+      if lives "$dir/process.pid" || [ -e "$dir/end" ]; then exit 0; fi
+      sleep 0.5 2>/dev/null || sleep 1
+    done
+    cat "$dir/errors" >&2
+    exit 1
+    ;;
+  state)
+    now=ended
+    if lives "$dir/process.pid"; then now=running; elif [ -e "$dir/process.pid" ]; then now=killed; fi
+    # A container keeps the boot id of its kernel, but its init process gets a new start time.
+    process 1 || start=''
+    echo "$boot-$start $now $(cat "$dir/status" 2>/dev/null)"
+    ;;
+  read) [ ! -e "$dir/$1" ] || head -c "$2" "$dir/$1" ;;
+esac

@@ -1,0 +1,163 @@
+// Follows docs/upgrade.md on three hosts, under an acks=all producer and with the calculator running.
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { Bed, bedAvailable, startBed } from '../support/bed.js';
+import { describeRun, Fams, type CheckJson, type CliRun } from '../support/fams.js';
+import { Faults } from '../support/faults.js';
+import { fillCache } from '../support/kafka-jars.js';
+import { fromManual } from '../support/manual-page.js';
+import { listed, recount } from '../support/recount.js';
+import { startSteadyProducer, steadyRecords } from '../support/steady-producer.js';
+import { KAFKA_4, TOPIC } from '../support/streaming-generations.js';
+import { Streaming } from '../support/streaming.js';
+
+const available = bedAvailable();
+const HOSTS = [1, 2, 3];
+/** fams-ops ships no lock file for it. */
+const OLD = '4.3.1';
+const NEW = '4.4.0';
+const PROGRAM = fileURLToPath(new URL('../../bin/run.js', import.meta.url));
+const manual = (command: string): readonly string[] => fromManual('upgrade.md', command);
+
+describe.skipIf(!available.ok)(`Kafka upgrade${available.ok ? '' : `: ${available.reason}`}`, { timeout: 1_200_000 }, () => {
+  let bed: Bed;
+  let fams: Fams;
+  let stream: Streaming;
+  let producer: Awaited<ReturnType<typeof startSteadyProducer>>;
+
+  const setVersion = (version: string, more = ''): Promise<void> =>
+    fams.writeText(`cluster: fams
+ssh: { identityFile: ${bed.keyFile} }
+hosts: [${HOSTS.map((host) => `{ address: ${bed.address(host)}, roles: [controller, kafka${host === 1 ? ', spark-master, spark-worker, calculator, producer' : ''}] }`).join(', ')}]
+access: open
+kafka: { version: ${version}, heap: 256m${more} }
+controller: { heap: 128m }
+spark: { workerCores: 2 }
+topics: [{ name: ${TOPIC} }, { name: orders }]
+streaming:
+  producer: { every: 1s, messages: [20, 40] }
+  calculator: { top: 200, interval: 10s, cores: 1 }
+`);
+  const succeed = async (...args: readonly string[]): Promise<CliRun> => {
+    const run = await fams.run(...args);
+    expect(run.code, describeRun(run)).toBe(0);
+    return run;
+  };
+  const versions = async (): Promise<readonly (string | null)[]> =>
+    (await succeed(...manual('status'))).result.services
+      .filter(({ component }) => ['controller', 'kafka'].includes(component))
+      .map(({ version }) => version);
+  const finding = async (id: string): Promise<CheckJson | undefined> =>
+    (await fams.run('verify', '--only', id)).result.checks.find((check) => check.id === id);
+  const installed = async (host: number): Promise<string> => (await bed.user(host, ['sh', '-c', 'cd && echo kafka_*'])).stdout.trim();
+  const featureLevels = async (): Promise<string> =>
+    new Faults(bed, KAFKA_4).tool(2, 'kafka-features.sh', '--bootstrap-server', `${bed.address(2)}:9092`, 'describe');
+
+  beforeAll(async () => {
+    await fillCache(KAFKA_4);
+    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
+    fams = new Fams(bed);
+    stream = new Streaming(bed, fams, HOSTS, KAFKA_4);
+    await setVersion(OLD);
+    // The test bed cannot reach a Maven repository.
+    const { stderr } = await promisify(execFile)(process.execPath, [PROGRAM, 'bundle', '-i', fams.inventory]);
+    expect(stderr).toContain('trusted on first use');
+    expect(existsSync(join(bed.home, `kafka_2.13-${OLD}.lock.json`))).toBe(true);
+    await succeed('provision');
+    await fams.run('launch');
+    producer = await startSteadyProducer(bed, `bootstrap.servers=${HOSTS.map((host) => `${bed.address(host)}:9092`).join()}`, 'orders');
+  }, 1_200_000);
+
+  afterAll(() => bed.stop());
+
+  it('a release that crashes at start stops the upgrade at the first node, and the rollback repairs that node', async () => {
+    const top = 'kafka_2.13-4.3.9';
+    const script = `mkdir -p ${top}/bin ${top}/libs && echo >${top}/libs/${top}.jar && install /dev/null ${top}/bin/kafka-run-class.sh && tar -czf broken.tgz ${top}`;
+    await promisify(execFile)('sh', ['-c', script], { cwd: bed.home });
+    await setVersion('4.3.9', ', bundle: broken.tgz');
+    const run = await fams.run('provision');
+    expect(run.error.code, describeRun(run)).toBe('SERVICE_FAILED');
+    expect((await versions()).filter((version) => version === OLD)).toHaveLength(5);
+    await setVersion(OLD);
+    await succeed('provision');
+    expect(await versions()).toEqual(Array(6).fill(OLD));
+  });
+
+  it('reports a killed upgrade as mixed versions, refuses to finalize it, and rolls it back', async () => {
+    await setVersion(NEW);
+    const plan = await succeed(...manual('plan'));
+    const kinds = plan.result.actions.map(({ kind }) => kind);
+    expect(kinds.lastIndexOf('bundle')).toBeLessThan(kinds.indexOf('service-restart'));
+    expect(
+      plan.result.actions
+        .filter(({ kind }) => kind === 'service-restart')
+        .map(({ component }) => component)
+        .join(),
+    ).toBe('controller,controller,controller,kafka,kafka,kafka');
+    const killed = await fams.at(/restart kafka/, (child) => child.kill('SIGKILL'), 'provision');
+    expect(killed.came, killed.stderr).toBe(true);
+    expect(await finding('kafka.version')).toMatchObject({
+      status: 'warn',
+      value: OLD,
+      fix: `Run "fams-ops provision" to restart them with Kafka ${NEW}.`,
+    });
+    expect((await fams.run('provision', '--finalize', '--yes')).error).toMatchObject({ code: 'RISK_REFUSED', exitCode: 5 });
+    await setVersion(OLD);
+    await succeed(...manual('provision'));
+    expect(await versions()).toEqual(Array(6).fill(OLD));
+  });
+
+  it('continues a killed upgrade after a lost host is replaced', async () => {
+    await setVersion(NEW);
+    const child = fams.spawn('provision', '--step');
+    child.stdout.resume();
+    child.stderr.resume();
+    await once(child, 'close');
+    await bed.kill(3);
+    await bed.wipe(3);
+    await bed.boot(3);
+    await succeed('replace', bed.address(3));
+    await succeed('provision');
+    expect(await versions()).toEqual(Array(6).fill(NEW));
+    expect(await finding('kafka.features')).toMatchObject({
+      status: 'ok',
+      value: 30,
+      fix: expect.stringContaining('--finalize') as unknown,
+    });
+    expect((await succeed('plan')).result).toMatchObject({
+      changes: 0,
+      notes: expect.arrayContaining([expect.stringContaining('not finalized')]) as unknown,
+    });
+  });
+
+  it('finalizes only after confirmation, and removes the releases that can no longer run', async () => {
+    expect((await fams.run(...manual('provision --finalize'))).error.code).toBe('QUESTION_UNANSWERED');
+    expect(await installed(1)).toBe(`kafka_2.13-${OLD} kafka_2.13-4.3.9 kafka_2.13-${NEW}`);
+    await succeed(...manual('provision --finalize'), '--yes');
+    expect(await featureLevels()).toMatch(/metadata\.version.*FinalizedVersionLevel: 4\.4-IV2[^]*share\.version.*FinalizedVersionLevel: 2/);
+    expect(await installed(1)).toBe(`kafka_2.13-${NEW}`);
+    expect((await succeed('provision', '--finalize')).result.changes).toBe(0);
+  });
+
+  it('has lost no record and no page view', async () => {
+    const report = await producer.stop();
+    expect(report.failed, report.stderr).toBe(0);
+    expect((await stream.kcat.consume('orders')).toSorted()).toEqual(steadyRecords(report));
+    await fams.run('launch', '--stop', 'producer');
+    const document = await stream.caughtUp();
+    const lines = await stream.kcat.consume(TOPIC);
+    expect([document.records, listed(document)]).toEqual([lines.length, recount(lines)]);
+  });
+
+  it('refuses the downgrade, also while the cluster is stopped', async () => {
+    await setVersion(OLD);
+    expect((await fams.run('plan')).error).toMatchObject({ code: 'DATA_REFUSED', exitCode: 5 });
+    await succeed('stop');
+    expect((await fams.run('provision')).error).toMatchObject({ code: 'DATA_REFUSED', exitCode: 5 });
+  });
+});

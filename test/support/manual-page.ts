@@ -1,0 +1,15 @@
+// Ties a test to a manual page: the test takes its commands from the page, so it fails when they no longer work or no longer appear.
+import { readFileSync } from 'node:fs';
+
+/** The `fams-ops` commands in the page's shell blocks, without comments. */
+export function manualCommands(page: string): readonly string[] {
+  const text = readFileSync(new URL(`../../docs/${page}`, import.meta.url), 'utf8');
+  const lines = [...text.matchAll(/^ *```sh\n(.*?)```/gms)].flatMap(([, block = '']) => block.split('\n'));
+  return lines.map((line) => line.replace(/\s+#.*/, '').trim()).filter((line) => line.startsWith('fams-ops '));
+}
+
+/** The arguments of a command that must be on the page. */
+export function fromManual(page: string, command: string): readonly string[] {
+  if (!manualCommands(page).includes(`fams-ops ${command}`)) throw new Error(`docs/${page} does not contain "fams-ops ${command}"`);
+  return command.split(' ');
+}
