@@ -29,6 +29,7 @@ export interface CertificateRequest {
   readonly name: string;
   /** IP address or host name for the subject alternative name; null for a client certificate. */
   readonly address: string | null;
+  readonly advertised?: string | undefined;
   readonly from: Date;
   readonly until: Date;
 }
@@ -84,7 +85,7 @@ const caExtensions = async (publicKey: webcrypto.CryptoKey): Promise<Extension[]
 
 /** Issues a certificate that is valid for both server and client authentication. */
 export async function issueCertificate(ca: IssuedCertificate, request: CertificateRequest): Promise<IssuedCertificate> {
-  const { name, address, from, until } = request;
+  const { name, address, advertised, from, until } = request;
   const signer = new X509Certificate(ca.certificate);
   const keys = await generateKeys();
   const extensions: Extension[] = [
@@ -94,8 +95,8 @@ export async function issueCertificate(ca: IssuedCertificate, request: Certifica
     await SubjectKeyIdentifierExtension.create(keys.publicKey, false, webcrypto),
     await AuthorityKeyIdentifierExtension.create(signer, false, webcrypto),
   ];
-  if (address !== null)
-    extensions.push(new SubjectAlternativeNameExtension([{ type: isIP(address) === 0 ? 'dns' : 'ip', value: address }]));
+  const names = [address ?? [], advertised ?? []].flat().map((value) => ({ type: isIP(value) === 0 ? 'dns' : 'ip', value }) as const);
+  if (names.length > 0) extensions.push(new SubjectAlternativeNameExtension(names));
   const certificate = await X509CertificateGenerator.create(
     {
       serialNumber: serialNumber(),

@@ -5,10 +5,13 @@ import type { AclOperation, ManagedAcl, AclResourceType, CredentialsAndAcls } fr
 
 export const EMPTY_SECURITY_STATE: CredentialsAndAcls = { credentials: [], acls: [], otherAcls: [], managedUsers: [] };
 
-/** ACL operations per inventory key. Create is never granted: the inventory declares topics. Idempotent writes need no extra ACL. */
+const MANAGE_OPERATIONS = ['describe', 'read', 'write', 'create', 'delete', 'alter', 'describeConfigs', 'alterConfigs'] as const;
+
+/** ACL operations per inventory key. Delete also covers purging records. Idempotent writes need no extra ACL. */
 const REQUIRED_OPERATIONS = [
   { key: 'read', on: 'topic', operations: ['describe', 'read'] },
   { key: 'write', on: 'topic', operations: ['describe', 'write'] },
+  { key: 'manage', on: 'topic', operations: MANAGE_OPERATIONS },
   { key: 'groups', on: 'group', operations: ['read'] },
   { key: 'transactions', on: 'transactions', operations: ['describe', 'write'] },
 ] as const satisfies readonly {
@@ -19,7 +22,7 @@ const REQUIRED_OPERATIONS = [
 
 export function requiredAclsOf(user: KafkaUser): readonly ManagedAcl[] {
   const all = REQUIRED_OPERATIONS.flatMap(({ key, on, operations }) =>
-    user[key].flatMap((name) => operations.map((operation) => ({ user: user.name, operation, on, ...patternOf(name) }))),
+    (user[key] ?? []).flatMap((name) => operations.map((operation) => ({ user: user.name, operation, on, ...patternOf(name) }))),
   );
   return [...new Map(all.map((acl) => [keyOf(acl), acl])).values()];
 }
@@ -64,6 +67,10 @@ export function describeAcls(acls: readonly ManagedAcl[]): readonly string[] {
   }
   return [...operations].map(([resource, allowed]) => {
     const shown = allowed.length === 1 ? allowed : allowed.filter((operation) => operation !== 'describe');
-    return `${shown.join(' and ')} ${resource}`;
+    return `${MANAGE_OPERATIONS.every((operation) => allowed.includes(operation)) ? 'manage' : shown.join(' and ')} ${resource}`;
   });
 }
+
+/** Whether an application may create this topic itself, so that it need not be in the inventory. */
+export const isManagedByUser = (topic: string, users: readonly KafkaUser[]): boolean =>
+  users.some(({ manage = [] }) => manage.some((name) => (name.endsWith('*') ? topic.startsWith(name.slice(0, -1)) : topic === name)));

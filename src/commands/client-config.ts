@@ -31,13 +31,18 @@ export default class ClientConfig extends BaseCommand<typeof ClientConfig, Clien
       summary: 'File to write. Default: a file named after the user, in the current directory.',
     }),
     'new-password': Flags.boolean({ dependsOn: ['user'], summary: "Replace the user's existing password." }),
+    'keep-password': Flags.boolean({
+      dependsOn: ['user'],
+      exclusive: ['new-password'],
+      summary: 'Update the brokers and CA certificates in an existing config file, and keep its password.',
+    }),
   };
 
   protected override async act({ flags }: CommandInput<typeof ClientConfig>, flow: FlowOptions): Promise<Outcome<ClientConfigOutput>> {
     const { clientConfig } = await import('../flows/client-config.js');
     const { user = null, output = null, 'new-password': newPassword } = flags;
     const format = CLIENT_FORMATS.find((name) => name === flags.format) ?? 'java';
-    return clientConfig({ ...flow, user, format, output, newPassword });
+    return clientConfig({ ...flow, user, format, output, newPassword, keepPassword: flags['keep-password'] });
   }
 
   protected override show(result: ClientConfigOutput): string {

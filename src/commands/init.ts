@@ -18,7 +18,15 @@ export default class Init extends BaseCommand<typeof Init, InitResult> {
   static override args = {
     address: Args.string({ description: '[user@]address[:port] of each host. Lists (a,b) and ranges (192.168.1.1-3) are accepted.' }),
   };
-  static override flags = { name: Flags.string({ default: 'fams', helpValue: 'NAME', summary: 'Cluster name.' }), kafka: kafkaVersionFlag };
+  static override flags = {
+    name: Flags.string({ default: 'fams', helpValue: 'NAME', summary: 'Cluster name.' }),
+    kafka: kafkaVersionFlag,
+    streaming: Flags.boolean({
+      default: true,
+      allowNo: true,
+      summary: 'Include Spark and the example job. With --no-streaming, run Kafka alone.',
+    }),
+  };
 
   protected override async act({ flags, argv }: CommandInput<typeof Init>, flow: FlowOptions): Promise<Outcome<InitResult>> {
     if (argv.length === 0)

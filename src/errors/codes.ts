@@ -27,6 +27,7 @@ export const ERROR_CODES = {
   LISTEN_FAILED: { exitCode: 1, retriable: true },
   BUNDLE_MISSING: { exitCode: 1, retriable: false },
   BUNDLE_REFUSED: { exitCode: 5, retriable: false },
+  CERTIFICATE_REFUSED: { exitCode: 5, retriable: false },
   IDENTITY_REFUSED: { exitCode: 5, retriable: false },
   DATA_REFUSED: { exitCode: 5, retriable: false },
   RISK_REFUSED: { exitCode: 5, retriable: false },

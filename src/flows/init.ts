@@ -17,12 +17,13 @@ export interface InitResult {
 export async function init(
   addresses: readonly string[],
   path: string,
-  { name, kafka }: { readonly name: string; readonly kafka?: string | undefined },
+  { name, kafka, streaming = true }: { readonly name: string; readonly streaming?: boolean; readonly kafka?: string | undefined },
 ): Promise<Outcome<InitResult>> {
   await rejectFileArguments(addresses);
   const reference = fileURLToPath(packageFileUrl('docs/inventory.md'));
   const text = renderStarterInventory(addresses, {
     name,
+    streaming,
     reference,
     schema: packageFileUrl('inventory/schema.json').href,
     ...(kafka !== undefined && { kafka: resolveKafkaVersion(kafka) }),

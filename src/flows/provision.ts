@@ -9,6 +9,7 @@ import type { ResolvedCluster } from '../model/resolved.js';
 import type { Plan } from '../model/plan/stage.js';
 import type { ReadResult } from '../model/read-result.js';
 import type { CredentialsAndAcls } from '../model/acls.js';
+import { listenerCleanupStages, reviewListenerCertificates } from '../plan/listener-certificates.js';
 import { planProvision } from '../plan/plan.js';
 import { checkNoKeylessCompaction } from '../plan/refusals/compaction.js';
 import { deployRefusals } from '../plan/refusals/refusals.js';
@@ -112,16 +113,24 @@ export function decideProvision(
 ): ReconcileDecision {
   const { facts, metadata, resolved } = observation;
   const kafkaTier = kafkaTierOf(observation);
+  const listeners = reviewListenerCertificates(kafkaTier, facts);
   const { stages, notes } = planProvision(kafkaTier, facts, metadata, usersPlan.stages);
   // Also report orphaned streaming services, which the next launch will clean up.
   const streaming = orphanedServiceNotes(filterComponents(resolved, componentTierFilter(componentSpecs, 'streaming')), facts);
   const compaction = checkNoKeylessCompaction(stages, resolved.cluster, hasChanged ? 'TOPIC_FAILED' : 'DATA_REFUSED');
   return {
-    stages: [...planFeatureFloor(observation), ...stages],
-    notes: [...upgradeNotes(observation), ...notes, ...usersPlan.notes, ...streaming, ...securityNotes(resolved, facts)],
+    stages: [...planFeatureFloor(observation), ...stages, ...listenerCleanupStages(kafkaTier, facts)],
+    notes: [
+      ...upgradeNotes(observation),
+      ...notes,
+      ...usersPlan.notes,
+      ...streaming,
+      ...securityNotes(resolved, facts),
+      ...listeners.notes,
+    ],
     needsAnotherRound: isSecurityChangeInProgress(resolved),
     // Topics of a stopped cluster are planned only after it has been started, so a compaction error must then abort the run midway.
-    refusals: [...deployRefusals(kafkaTier, observation, replaced), ...(hasChanged ? compaction : [])],
+    refusals: [...deployRefusals(kafkaTier, observation, replaced), ...listeners.refusals, ...(hasChanged ? compaction : [])],
     blockers: hasChanged ? [] : compaction,
   };
 }

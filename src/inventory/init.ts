@@ -18,17 +18,29 @@ interface InitOptions {
   readonly schema: string;
   /** Kafka version; defaults to 0.8.2.1. */
   readonly kafka?: string;
+  /** False leaves out Spark and the example topic. */
+  readonly streaming?: boolean;
 }
 
 /** Takes one `[user@]host[:port]` per host. @throws AppError USAGE for an invalid or duplicate address */
 export function renderStarterInventory(addresses: readonly string[], options: InitOptions): string {
-  const { name, kafka = INVENTORY_DEFAULTS.kafka.version } = options;
+  const { name, kafka = INVENTORY_DEFAULTS.kafka.version, streaming = true } = options;
   assertValidCliArg(validateClusterName, name, 'cluster name');
   const targets = parseSshTargets(addresses);
-  const specs = componentSpecsFor({ kafka: { version: kafka } });
-  const sections = kafkaGenerationOf(kafka).supports.acls ? kraftSectionLines(kafka) : zkSectionLines(specs);
+  const specs = componentSpecsFor({ kafka: { version: kafka } }).filter(({ tier }) => streaming || tier === 'storage');
+  const sections = kafkaGenerationOf(kafka).supports.acls
+    ? kraftSectionLines(kafka, streaming ? INVENTORY_DEFAULTS.topics[0].name : 'orders')
+    : zkSectionLines(specs);
   const hosts = hostLines(targets, specs);
-  return [...headerLines(options), ...sshLines(targets), ...hosts, ...sections, ...topicLines(targets.length), ''].join('\n');
+  return [
+    ...headerLines(options),
+    ...sshLines(targets),
+    ...hosts,
+    ...sections,
+    ...METRICS_LINES,
+    ...(streaming ? topicLines(targets.length) : KAFKA_ONLY_LINES),
+    '',
+  ].join('\n');
 }
 
 const headerLines = ({ name, reference, schema }: InitOptions): readonly string[] => [
@@ -98,10 +110,24 @@ function hostLines(targets: readonly SshTarget[], specs: readonly ComponentSpec[
 const defaultRolesOn = (specs: readonly ComponentSpec[], i: number, hosts: number, quorumSize: number): readonly string[] =>
   specs.filter((spec) => isPlacedOnHostByDefault(spec, i, hosts) && (!spec.formsQuorum || i < quorumSize)).map(({ name }) => name);
 
-const kraftSectionLines = (version: string): readonly string[] => [
+const HEAP_ADVICE = "The default heap suits a trial. In production, give a broker a quarter of the host's memory, up to 6g.";
+
+const METRICS_LINES: readonly string[] = ['# Expose JVM and Kafka metrics to Prometheus on ports 9404 and 9405.', '# metrics: true', ''];
+
+const KAFKA_ONLY_LINES: readonly string[] = [
+  '# Run Kafka alone, without Spark and the example job.',
+  'streaming: false',
+  '',
+  '# Topics that fams-ops creates and manages. The partition count can be increased later, but never decreased.',
+  '# topics:',
+  '#   - { name: orders, partitions: 12, config: { retention.ms: 604800000 } }',
+];
+
+const kraftSectionLines = (version: string, topic: string): readonly string[] => [
   '# Service settings. Put Kafka properties under config:.',
   'kafka:',
   `  version: ${version}`,
+  `  # ${HEAP_ADVICE}`,
   '  # heap: 512m',
   '  # ports: { broker: 9092, secure: 9093, internal: 9094 }',
   '  # config: { log.retention.hours: 168 }',
@@ -110,13 +136,14 @@ const kraftSectionLines = (version: string): readonly string[] => [
   '',
   '# Applications connect with TLS and SASL/SCRAM and get the ACLs listed here. Get a password with "fams-ops client-config --user NAME".',
   '# users:',
-  `#   - { name: shop, write: [${INVENTORY_DEFAULTS.topics[0].name}] }`,
-  "#   - { name: report, read: ['user-*'] }",
+  `#   - { name: shop, write: [${topic}], quota: { produce: 5MB } }`,
+  `#   - { name: report, read: [${topic}] }`,
   '',
 ];
 
 const zkSectionLines = (specs: readonly ComponentSpec[]): readonly string[] => [
   '# Service settings. Put Kafka and ZooKeeper properties under config:.',
+  `# ${HEAP_ADVICE}`,
   ...specs
     .filter(({ tier }) => tier === 'storage')
     .flatMap(({ section: { key, heap, ports, config } }) => [

@@ -1,5 +1,5 @@
 // The addresses and client properties that applications use to connect to the cluster.
-import type { Cluster } from '../model/cluster.js';
+import type { Cluster, ComponentName, Host } from '../model/cluster.js';
 import { kafkaGenerationOf } from './generations.js';
 
 export interface BootstrapInfo {
@@ -11,15 +11,15 @@ export interface BootstrapInfo {
 }
 
 export function bootstrapInfoOf(cluster: Cluster): BootstrapInfo {
-  const addresses = (component: 'zookeeper' | 'kafka', port: string): string =>
+  const addresses = (role: ComponentName, endpoint: (host: Host) => string): string =>
     cluster.hosts
-      .filter((host) => host.roles.includes(component))
-      .map((host) => `${host.address}:${host.settings[component]?.ports[port] ?? ''}`)
+      .filter(({ roles }) => roles.includes(role))
+      .map(endpoint)
       .join(',');
-  const zookeeperServers = addresses('zookeeper', 'client');
+  const zookeeperServers = addresses('zookeeper', ({ address, settings }) => `${address}:${settings.zookeeper?.ports['client'] ?? ''}`);
   const { version } = cluster.software.kafka;
   return {
-    brokers: addresses('kafka', kafkaGenerationOf(version).clients.port(cluster.access)),
+    brokers: addresses('kafka', (host) => kafkaGenerationOf(version).clients.endpoint(host, cluster.access)),
     zookeeper: zookeeperServers === '' ? null : `${zookeeperServers}${cluster.chroot}`,
     kafkaVersion: version,
   };

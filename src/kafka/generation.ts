@@ -68,8 +68,8 @@ export interface ConfigProblem {
 }
 
 export interface ClientConnectionSpec {
-  /** Returns the key under `kafka.ports` in the inventory for the port that applications connect to. */
-  readonly port: (access: ClientAccessMode) => string;
+  /** The `host:port` at which applications reach the broker on this host. */
+  readonly endpoint: (host: Host, access: ClientAccessMode) => string;
   /** Lines of a client properties file, without credentials. `ensemble` is the ZooKeeper connect string, if there is one. */
   readonly settings: (entry: { readonly release: string; readonly brokers: string; readonly ensemble: string | null }) => readonly string[];
 }

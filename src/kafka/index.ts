@@ -12,7 +12,7 @@ export {
   resolveKafkaVersion,
   SUPPORTED_VERSIONS_HINT,
 } from './generations.js';
-export { INTERNAL_LISTENER } from './kraft/config/listeners.js';
+export { advertisedClientEndpoints, INTERNAL_LISTENER } from './kraft/config/listeners.js';
 export { findDamagedKraftFiles, quorumStatePath } from './kraft/damaged-files.js';
 export { needsQuorumBootstrap, planStorageFormat, withLostVoterIdentity } from './kraft/format.js';
 export { checkVoterEndpointsUnchanged } from './kraft/quorum/moved-voters.js';
@@ -28,6 +28,7 @@ export {
   versionInPath,
   type FeatureFloor,
 } from './kraft/releases/feature-floor.js';
+export { clientCaCertificates, deployedListenerCertificate } from './kraft/security/listener-certificate.js';
 export { mtlsClientConfig } from './kraft/security/mtls-client.js';
 export {
   deployedPki,

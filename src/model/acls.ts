@@ -48,6 +48,8 @@ export interface CredentialsAndAcls {
   readonly otherAcls: readonly Acl[];
   /** Users whose ACLs fams-ops manages. The list is stored in the cluster itself. */
   readonly managedUsers: readonly string[];
+  /** All client quotas; absent if there are none. */
+  readonly quotas?: readonly ClientQuota[];
 }
 
 export interface AclChange {
@@ -56,4 +58,11 @@ export interface AclChange {
   readonly toDelete: readonly ManagedAcl[];
   /** Whether fams-ops manages this user's ACLs after the change. */
   readonly isManaged: boolean;
+}
+
+export interface ClientQuota {
+  /** By entity type (`user`, `client-id` or `ip`); a null name is the default entity. */
+  readonly entity: Readonly<Record<string, string | null>>;
+  /** By key, such as `producer_byte_rate`. In a change, null removes the quota. */
+  readonly values: Readonly<Record<string, number | null>>;
 }

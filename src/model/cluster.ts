@@ -27,6 +27,14 @@ export interface Cluster {
   /** Threshold overrides by check id. */
   readonly thresholds: Readonly<Record<string, Readonly<Record<string, number>>>>;
   readonly hooks: RollingRestartHooks;
+  /** Absent unless the inventory enables the Prometheus exporters. */
+  readonly metrics?: MetricsPorts;
+}
+
+export interface MetricsPorts {
+  readonly broker: number;
+  /** For KRaft controllers or ZooKeeper servers. */
+  readonly quorum: number;
 }
 
 /** `closed`: TLS and SASL/SCRAM only. `open`: plaintext without authentication. `both`: one listener of each kind. */
@@ -42,6 +50,15 @@ export interface KafkaUser {
   readonly groups: readonly string[];
   /** The transactional ids that the user may use. */
   readonly transactions: readonly string[];
+  /** The topics that the user may read, write, create, configure, purge and delete. */
+  readonly manage?: readonly string[];
+  readonly quota?: UserQuota;
+}
+
+/** In bytes per second and broker; absent means unlimited. */
+export interface UserQuota {
+  readonly produce?: number;
+  readonly consume?: number;
 }
 
 /** Local commands, as argument lists, that run before and after each host of a rolling restart; empty if unset. */
@@ -52,8 +69,14 @@ export interface RollingRestartHooks {
 
 export interface Host {
   readonly name: HostName;
-  /** The address that other nodes and clients connect to. */
+  /** The address that other nodes connect to, and clients too unless `advertise` is set. */
   readonly address: string;
+  /** The address that this host's broker gives to clients. `port` is null if it is the listener's own. */
+  readonly advertise?: { readonly host: string; readonly port: number | null };
+  /** The host's failure domain, from `rack` or from the broker config `broker.rack`. */
+  readonly rack?: string;
+  /** The certificate for the client listener of this host's broker, if it is not from the cluster CA. */
+  readonly tls?: TlsFiles;
   readonly connection: 'ssh' | 'local';
   readonly ssh: SshAccess;
   /** Absolute path under which fams-ops installs everything, unless the inventory overrides a directory. */
@@ -66,6 +89,15 @@ export interface Host {
   readonly ids: Readonly<Partial<Record<ComponentName, number>>>;
   /** Settings for each of the host's roles: the component's inventory section with this host's overrides applied. */
   readonly settings: Readonly<Partial<Record<ComponentName, ComponentSettings>>>;
+}
+
+/** Paths of PEM files on the local machine. */
+export interface TlsFiles {
+  readonly certificate: string;
+  readonly key: string;
+  readonly ca: string;
+  /** Name of the environment variable with the key's passphrase. */
+  readonly passphraseEnv: string | null;
 }
 
 export interface SshAccess {
@@ -94,6 +126,8 @@ export interface JavaHomeSetting {
 export interface ComponentSettings {
   /** In JVM notation: `512m`, `2g`. */
   readonly heap: string;
+  /** The section's options, then the host's. */
+  readonly jvmOptions?: readonly string[];
   readonly ports: Readonly<Record<string, number>>;
   /** Absolute paths of the data directories, by inventory key. */
   readonly dirs: Readonly<Record<string, readonly string[]>>;

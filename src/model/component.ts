@@ -2,7 +2,7 @@
 import type { Cluster, ComponentName, ComponentSettings, Host, SoftwareVersions } from './cluster.js';
 import type { DataDirIdentity, JavaFacts } from './facts.js';
 import type { PlannedCertificate, ClusterMembershipFiles, PlannedSecret } from './membership.js';
-import type { ClusterPki } from './pki.js';
+import type { ClusterPki, ListenerCertificateFiles } from './pki.js';
 
 /** The defaults of a component's inventory section, from which its schema and settings are derived. */
 export interface InventorySectionDefaults {
@@ -76,6 +76,8 @@ export interface DeployedConfig {
   readonly certificate?: { readonly authority: string; readonly until: string };
   /** Set if the node has a plaintext listener without authentication. */
   readonly open?: true;
+  /** The advertised `host:port` by port name, if `advertised.listeners` is set. */
+  readonly advertised?: Readonly<Record<string, string>>;
   /** IP addresses of replaced hosts, which this controller rejects. */
   readonly replaced?: readonly string[];
 }
@@ -177,6 +179,8 @@ export interface Layout {
   readonly membership?: ClusterMembershipFiles;
   /** The certificates with which this instance's processes authenticate to Kafka nodes, if any. */
   readonly certificates?: readonly PlannedCertificate[];
+  /** Where a Kafka 4 broker keeps the certificate from `tls`. Set even without that key, so that its removal is noticed. */
+  readonly listenerCertificate?: ListenerCertificateFiles;
   readonly service: ServiceDefinition;
   /** The file in which the process reports its status; null if it is queried over the network. */
   readonly stateFile: string | null;

@@ -17,7 +17,7 @@ import type { TopicChange } from './plan/action.js';
 import type { PartitionId, Reassignment, UncleanElection } from './plan/replicas.js';
 import type { ReadResult } from './read-result.js';
 import type { PlacedInstance, ResolvedCluster } from './resolved.js';
-import type { AclChange, CredentialsAndAcls } from './acls.js';
+import type { AclChange, ClientQuota, CredentialsAndAcls } from './acls.js';
 import type { TransactionAdmin } from './transactions.js';
 
 /** Every call finishes within the timeout that the client was created with, and throws if there is no response. */
@@ -106,10 +106,14 @@ export interface ThrottleAdmin {
   remove(): Promise<void>;
 }
 
-/** Manages SASL/SCRAM credentials and ACLs. */
+/** Manages client access: SASL/SCRAM credentials, ACLs, quotas and the listener certificate. */
 export interface UserAdmin {
   read(): Promise<CredentialsAndAcls>;
   alterAcls(changes: readonly AclChange[]): Promise<void>;
+  /** Applies the changes in order, and returns when all brokers have them. */
+  alterQuotas(changes: readonly ClientQuota[]): Promise<void>;
+  /** Returns once a TLS handshake with the host's client listener shows the first certificate of `chain`. */
+  reloadListenerCertificate(host: HostName, chain: string): Promise<void>;
   /** Deletes the user's credentials, then its ACLs. Open connections lose their permissions immediately. */
   remove(user: string): Promise<void>;
   /** Creates the user or changes its password. Existing connections are not affected. */

@@ -32,6 +32,8 @@ export interface PlannedCertificate extends CertificateValidity {
   readonly name: CertificateName;
   /** The subject alternative name; null for a client certificate. */
   readonly address: string | null;
+  /** A second subject alternative name: the one that the broker advertises. */
+  readonly advertised?: string;
 }
 
 export interface StorageFormatSpec {

@@ -13,6 +13,10 @@ export interface ClusterPki {
   readonly open: boolean;
   /** IP addresses of replaced hosts, which the controllers reject; absent if there are none. */
   readonly replaced?: readonly string[];
+  /** By broker host; absent if the inventory has no `tls`. */
+  readonly listeners?: ReadonlyMap<HostName, ListenerCertificateState>;
+  /** PEM: the root CAs of the listener certificates, both those in the inventory and those on the hosts. */
+  readonly listenerCas?: string;
 }
 
 export interface CertificateAuthority {
@@ -34,3 +38,31 @@ export interface CertificateValidity {
 export type CertificateName = 'node' | 'fams-ops' | StreamingJobName;
 
 export type StreamingJobName = 'producer' | 'calculator';
+
+/** A certificate from the inventory's `tls`, for one broker's client listener. */
+export interface ListenerCertificate {
+  /** PEM: the server certificate, then the intermediate certificates. */
+  readonly chain: string;
+  /** PEM: the root CA certificate. */
+  readonly ca: string;
+}
+
+export type ListenerCertificateState =
+  /** `hasKey`: whether the private key is available, locally or on a host. `expired`: why it is not valid now; null if it is. */
+  | ({
+      readonly kind: 'loaded';
+      readonly hasKey: boolean;
+      readonly expired: string | null;
+      readonly keyProblem: string;
+    } & ListenerCertificate)
+  /** The certificate or CA file is not on this machine. */
+  | { readonly kind: 'unreadable'; readonly reason: string }
+  | { readonly kind: 'invalid'; readonly reason: string; readonly remedy: string };
+
+export interface ListenerCertificateFiles {
+  /** The keystore with the private key and the chain; readable only by its owner. */
+  readonly path: string;
+  /** The chain alone. It is written last, once the broker has loaded the keystore. */
+  readonly publicPath: string;
+  readonly caPath: string;
+}

@@ -1,4 +1,5 @@
 // Describes actions as history entries with old and new values. Entries contain config keys and values, never whole files.
+import { describeQuota } from '../cluster/quotas.js';
 import { readProperties } from '../service/files/properties-parser.js';
 import { describeAcls } from '../cluster/acls.js';
 import type { ClusterChange } from '../model/history.js';
@@ -73,6 +74,8 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
     ...describeAcls(toCreate).flatMap((acl) => simpleChange(`user ${user}`, `may ${acl}`)),
     ...describeAcls(toDelete).flatMap((acl) => simpleChange(`user ${user}`, `may no longer ${acl}`)),
   ],
+  'user-quota': ({ user, quota }) => [{ of: `user ${user}`, what: 'quota', to: quota === null ? null : describeQuota(quota), hosts: [] }],
+  'listener-certificate': ({ host }) => simpleChange('kafka', 'listener certificate installed', host),
   'user-remove': ({ user }) => simpleChange(`user ${user}`, 'removed'),
   // Reassignments can be numerous, so `actionsToHistoryChanges` reports only their count.
   reassign: none,

@@ -1,4 +1,5 @@
 // Compares declared and existing topics. Plans every change that Kafka supports, and reports the other differences as notes.
+import { isManagedByUser } from '../cluster/acls.js';
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
 import { indexByName, registeredBrokerIds, activeTopics } from '../cluster/topics.js';
 import { driftedTopicConfigKeys, hasExtraPartitions, isReassigning } from '../cluster/topic-drift.js';
@@ -41,9 +42,9 @@ export function planTopics(resolved: ResolvedCluster, metadata: ClusterMetadata)
 }
 
 /** Notes on topics that are not in the inventory. Only "topics delete" deletes them. */
-export function undeclaredTopicNotes({ topics }: Cluster, metadata: ClusterMetadata): readonly string[] {
+export function undeclaredTopicNotes({ topics, users }: Cluster, metadata: ClusterMetadata): readonly string[] {
   const declared = new Set([...topics.map(({ name }) => name), ...KAFKA_INTERNAL_TOPICS.keys()]);
-  const others = activeTopics(metadata).flatMap(({ name }) => (declared.has(name) ? [] : [name]));
+  const others = activeTopics(metadata).flatMap(({ name }) => (declared.has(name) || isManagedByUser(name, users) ? [] : [name]));
   const [first, ...more] = others.toSorted();
   if (first === undefined) return [];
   if (more.length === 0)

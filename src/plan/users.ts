@@ -2,6 +2,7 @@
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
 import { streamingJobUsers } from '../cluster/job-users.js';
 import { diffUserAcls, usersRemovedFromInventory, describeAcls } from '../cluster/acls.js';
+import { describeQuota, hasQuotaDrift } from '../cluster/quotas.js';
 import { formatList } from '../errors/format.js';
 import type { Cluster, HostName, KafkaUser } from '../model/cluster.js';
 import type { Action } from '../model/plan/action.js';
@@ -21,7 +22,7 @@ interface UserPlan {
 /** `security.value` is null if the cluster has no client authentication. `toRemove` lists the users named with --remove-user. */
 export function planUsers(resolved: ResolvedCluster, security: ReadResult<CredentialsAndAcls | null>, toRemove: readonly string[]): Plan {
   const { cluster, placed } = resolved;
-  const stage: Stage = { id: 'users', title: 'Apply user ACLs', actions: [], width: 'all', after: [] };
+  const stage: Stage = { id: 'users', title: 'Apply user ACLs and quotas', actions: [], width: 'all', after: [] };
   const host = hostOf(placed);
   if (host === undefined) return { stages: [], notes: [] };
   const unmanagedNotes = unmanagedAccessNotes(resolved, security);
@@ -51,10 +52,12 @@ function diffUsers({ users }: Cluster, security: CredentialsAndAcls, host: HostN
   const plans = users.map((user) => diffUser(host, user, security));
   const declared = new Set(users.map(({ name }) => name));
   const departed = usersRemovedFromInventory(users, security);
+  const removed = departed.filter((name) => toRemove.includes(name));
   return {
     actions: [
       ...plans.flatMap(({ actions }) => actions),
-      ...departed.filter((name) => toRemove.includes(name)).map((name) => removeAction(host, name)),
+      ...[...users, ...removed.map((name) => ({ name }))].flatMap((user) => quotaActions(host, user, security)),
+      ...removed.map((name) => removeAction(host, name)),
     ],
     notes: [
       ...plans.flatMap(({ notes }) => notes),
@@ -87,6 +90,13 @@ function aclAction(host: HostName, change: AclChange): Action {
   ];
   const id = `${host}/kafka/user-rights/${user}`;
   return { id, host, component: 'kafka', kind: 'user-rights', summary: `user ${user}: ${parts.join('; ')}`, risks: [], change };
+}
+
+function quotaActions(host: HostName, user: Pick<KafkaUser, 'name' | 'quota'>, security: CredentialsAndAcls): readonly Action[] {
+  if (!hasQuotaDrift(user, security)) return [];
+  const { name, quota = null } = user;
+  const summary = `user ${name}: ${quota === null ? 'remove the quota' : `set the quota to ${describeQuota(quota)}`}`;
+  return [{ id: `${host}/kafka/user-quota/${name}`, host, component: 'kafka', kind: 'user-quota', summary, risks: [], user: name, quota }];
 }
 
 const removeAction = (host: HostName, user: string): Action => ({

@@ -4,7 +4,7 @@ import { shellQuote } from '../hosts/session/quote.js';
 import type { ComponentName } from '../model/cluster.js';
 import type { SoftwareInstallPaths, DataDir, Instance, PlannedFile, ServiceDefinition } from '../model/component.js';
 import { fillTemplate } from './files/placeholders.js';
-import { serviceJvmFlags, tmpDirFlag } from './jvm.js';
+import { serviceJvmFlags, tmpDirFlag, withUserOptions } from './jvm.js';
 import type { HostDirs } from './paths.js';
 import { sha256 } from './files/sha256.js';
 import { readTemplate } from './files/templates.js';
@@ -132,9 +132,7 @@ const quotedPaths = (dirs: readonly DataDir[]): string => dirs.map(({ path }) =>
 function startScript(instance: Instance, dirs: HostDirs, jvm: JvmService): string {
   const { component, java } = instance;
   const args = [
-    ...serviceJvmFlags(java, jvm.heap, component),
-    tmpDirFlag(dirs),
-    ...(jvm.flags ?? []),
+    ...withUserOptions([...serviceJvmFlags(java, jvm.heap, component), tmpDirFlag(dirs), ...(jvm.flags ?? [])], instance.settings),
     `-D${jvm.log4j2 === true ? 'log4j2.configurationFile' : 'log4j.configuration'}=${fileUrl(jvm.log4j.path)}`,
     '-cp',
     jvm.classPath.join(':'),

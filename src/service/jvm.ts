@@ -1,4 +1,5 @@
 // JVM flags by major version of Java. ZooKeeper 3.4 and Kafka 0.8 themselves run on all versions.
+import type { ComponentSettings } from '../model/cluster.js';
 import type { JavaFacts } from '../model/facts.js';
 import type { HostDirs } from './paths.js';
 
@@ -61,3 +62,11 @@ const gcLog = (major: number, file: string): readonly string[] =>
 
 /** `1.8.0_412` is update 412; 0 if the version has no update number. */
 const java8Update = (version: string): number => Number(/^1\.8\.0_(\d+)/.exec(version)?.[1] ?? 0);
+
+const selectsCollector = (flag: string): boolean =>
+  /^-XX:\+Use(?:G1|Z|Shenandoah|Parallel|ParallelOld|Serial|ConcMarkSweep|Epsilon)GC$/.test(flag);
+
+/** The JVM uses the last value of an option, but refuses to start with two garbage collectors. */
+export function withUserOptions(flags: readonly string[], { jvmOptions = [] }: ComponentSettings): readonly string[] {
+  return [...flags.filter((flag) => !selectsCollector(flag) || !jvmOptions.some(selectsCollector)), ...jvmOptions];
+}

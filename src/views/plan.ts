@@ -31,6 +31,8 @@ const SUMMARY_LABELS: Readonly<Record<ActionKind, string | null>> = {
   finalize: null,
   exec: null,
   'user-rights': null,
+  'user-quota': null,
+  'listener-certificate': null,
   'user-remove': null,
   reassign: null,
   unthrottle: null,

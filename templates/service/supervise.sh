@@ -62,6 +62,9 @@ launch() {
   [ ! -f "$out" ] || [ "$(wc -c <"$out")" -le "$max_out" ] || mv -f "$out" "$out.1"
   sum=$(fingerprint)
   put fingerprint "${sum%% *}"
+  # Crashes with earlier files, such as a release that was since rolled back, say nothing about this process.
+  [ "$sum" = "$last_sum" ] || restarts=0
+  last_sum=$sum
   put restarts "$restarts"
   rm -f "$run.retry" "$run.waits"
   put since "$(date +%s)"
@@ -156,7 +159,7 @@ main() {
     lives "$left" || rm -f "$left"
   done
   rm -f "$run.failed"
-  restarts=0 short=0 delay=1
+  restarts=0 short=0 delay=1 last_sum=''
   while :; do
     launch
     await

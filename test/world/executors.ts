@@ -107,6 +107,8 @@ export function simulatedExecutors(operator: Operator): ExecutorsByKind {
     bundle: on(unpack),
     finalize: allExecutors.finalize,
     exec: allExecutors.exec,
+    'listener-certificate': allExecutors['listener-certificate'],
+    'user-quota': allExecutors['user-quota'],
     'service-start': on(({ service }, machine) => serviceScript.start(world, machine, service)),
     'service-stop': on(({ service }, machine) => serviceScript.stop(world, machine, service)),
     'service-restart': on(restart),

@@ -6,6 +6,7 @@ import { preferredElectionExecutor } from './elect.js';
 import { clusterSettingExecutor } from './cluster-setting.js';
 import type { ExecutorsByKind } from './executor.js';
 import { finalizeExecutor } from './finalize.js';
+import { listenerCertificateExecutor } from './listener-certificate.js';
 import { maintenanceExecutor } from './maintenance.js';
 import { unregisterNodeExecutor } from './unregister.js';
 import { formatStorageExecutor } from './format.js';
@@ -26,7 +27,7 @@ import { topicAlterExecutor } from './topic-alter.js';
 import { topicCreateExecutor } from './topic-create.js';
 import { topicDeleteExecutor } from './topic-delete.js';
 import { unthrottleExecutor } from './unthrottle.js';
-import { userRemoveExecutor, userAclsExecutor } from './users.js';
+import { userAclsExecutor, userQuotaExecutor, userRemoveExecutor } from './users.js';
 
 export const hostActionExecutors = {
   dir: dirExecutor,
@@ -54,6 +55,8 @@ export const allExecutors: ExecutorsByKind = {
   'user-remove': userRemoveExecutor,
   secret: secretExecutor,
   certificate: certificateExecutor,
+  'listener-certificate': listenerCertificateExecutor,
+  'user-quota': userQuotaExecutor,
   reassign: reassignExecutor,
   unthrottle: unthrottleExecutor,
   succeed: electUncleanExecutor,

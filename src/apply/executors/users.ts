@@ -1,5 +1,6 @@
 // Changes ACLs and removes users through the admin client.
 import { sameAcl } from '../../cluster/acls.js';
+import { quotaChangesFor } from '../../cluster/quotas.js';
 import { formatList } from '../../errors/format.js';
 import type { ManagedAcl } from '../../model/acls.js';
 import type { UserAdmin } from '../../model/kafka-admin.js';
@@ -21,6 +22,16 @@ export const userAclsExecutor: ExecutorsByKind['user-rights'] = {
     });
     return actions.map((_, i): ExecutorResult => (i === 0 || done.result !== 'failed' ? done : { result: 'not-run' }));
   },
+};
+
+export const userQuotaExecutor: ExecutorsByKind['user-quota'] = {
+  run: (actions, { cluster }) =>
+    runUntilFirstFailure(actions, ({ user, quota }) =>
+      catchAsFailedResult(async () => {
+        await userAdminOf(cluster).alterQuotas(quotaChangesFor(user, quota));
+        return { result: 'changed' };
+      }),
+    ),
 };
 
 export const userRemoveExecutor: ExecutorsByKind['user-remove'] = {

@@ -11,7 +11,7 @@ import { errorMessageOf } from '../../errors/reason.js';
 import { formatList } from '../../errors/format.js';
 import type { Cluster, KafkaUser } from '../../model/cluster.js';
 import type { KafkaAdmin, UserAdmin } from '../../model/kafka-admin.js';
-import { deployedPki } from '../../kafka/index.js';
+import { clientCaCertificates, deployedPki } from '../../kafka/index.js';
 import { planUsers } from '../../plan/users.js';
 import { applyAndRecordChange } from '../reconcile/recorded-change.js';
 import { withProgressMessage } from '../run/phase.js';
@@ -29,7 +29,7 @@ import {
   type ClientFormat,
   type ClientSettings,
 } from './formats.js';
-import { stagePrivateFiles } from './private-files.js';
+import { readStoredPassword, stagePrivateFiles } from './private-files.js';
 
 export interface CredentialOptions extends FlowOptions {
   readonly user: string;
@@ -38,6 +38,8 @@ export interface CredentialOptions extends FlowOptions {
   readonly output: string | null;
   /** Replace the password if the user already has one. */
   readonly newPassword: boolean;
+  /** Update the brokers and CA certificates in an existing config file, with the password that it contains. */
+  readonly keepPassword?: boolean;
 }
 
 export interface IssuedCredentials {
@@ -78,34 +80,34 @@ export const issueCredentials = (options: CredentialOptions, brokersOf: (cluster
       const { users } = admin;
       const caCertificates = deployedPki(resolved, facts).authority === null ? undefined : resolved.trust?.authorities;
       if (users === null || caCertificates === undefined) throw notReady(user.name, 'the cluster is not provisioned yet');
-      const replaced = await checkPasswordChange({ ...options, user, observation, admin, users });
+      const path = resolve(options.output ?? defaultClientConfigName(options.format, user.name));
+      const owner = { cluster: run.cluster.name, user: user.name };
+      const keptPassword = options.keepPassword === true ? await readStoredPassword(path, owner) : null;
+      const replaced = keptPassword === null && (await checkPasswordChange({ ...options, user, observation, admin, users }));
       const settings: ClientSettings = {
-        cluster: run.cluster.name,
-        user: user.name,
-        password: newPassword(),
-        caCertificates,
+        ...owner,
+        password: keptPassword ?? newPassword(),
+        caCertificates: clientCaCertificates(caCertificates, resolved.trust),
         group: exampleGroupId(user.groups),
         brokers: brokersOf(run.cluster).split(','),
       };
-      const files = clientConfigFiles(
-        options.format,
-        settings,
-        resolve(options.output ?? defaultClientConfigName(options.format, user.name)),
-      );
+      const files = clientConfigFiles(options.format, settings, path);
       const prepared = await stagePrivateFiles(files, (text) => isGeneratedClientConfig(text, settings));
       try {
         const change = { of: `user ${user.name}`, what: 'new password', hosts: [] };
-        await applyAndRecordChange(run, { changes: [change], clockOffsetMs: medianHostTime(facts) - Date.now() }, async () => {
-          // Check for an existing password again under the cluster lock: another run may have just set one.
-          await checkPasswordChange({ ...options, user, observation, admin, users });
-          await setPassword(users, settings);
-          await prepared.commit();
-        });
+        if (keptPassword !== null) await prepared.commit();
+        else
+          await applyAndRecordChange(run, { changes: [change], clockOffsetMs: medianHostTime(facts) - Date.now() }, async () => {
+            // Check for an existing password again under the cluster lock: another run may have just set one.
+            await checkPasswordChange({ ...options, user, observation, admin, users });
+            await setPassword(users, settings);
+            await prepared.commit();
+          });
       } finally {
         await prepared.discard();
       }
       await withProgressMessage(options.sink, 'Testing the new credentials', () => waitForCredentials(run, observation, users, settings));
-      return { name: user.name, format: options.format, files: files.map(({ path }) => path), replaced };
+      return { name: user.name, format: options.format, files: files.map((file) => file.path), replaced };
     },
   );
 
@@ -149,6 +151,7 @@ async function checkPasswordChange({ user, observation, admin, users, newPasswor
   throw new AppError('RISK_REFUSED', `User ${name} already has a password, and it cannot be retrieved. Nothing was changed.`, {
     todo: [
       `Use --new-password to replace it. Every client that authenticates as ${name} will need the new config${await activeConsumersText(user, admin)}.`,
+      'To update only the brokers and CA certificates in an existing config file, use --keep-password.',
     ],
   });
 }

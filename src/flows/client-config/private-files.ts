@@ -3,6 +3,7 @@ import { open, readFile, rename, rm, stat, type FileHandle } from 'node:fs/promi
 import { basename, dirname, join } from 'node:path';
 import { AppError } from '../../errors/app-error.js';
 import { errorMessageOf } from '../../errors/reason.js';
+import { isGeneratedClientConfig, type ClientSettings } from './formats.js';
 
 interface PrivateFile {
   readonly path: string;
@@ -62,4 +63,21 @@ async function writeAndSync(path: string, text: string): Promise<void> {
   } finally {
     await file?.close();
   }
+}
+
+/** @throws AppError USAGE unless the file is a client config that fams-ops generated for this user */
+export async function readStoredPassword(path: string, owner: Pick<ClientSettings, 'cluster' | 'user'>): Promise<string> {
+  const text = await readFile(path, 'utf8').catch(() => '');
+  const password = isGeneratedClientConfig(text, owner) ? /password"?(?:=|: )"?([\w-]{32})(?![\w-])/.exec(text)?.[1] : undefined;
+  if (password !== undefined) return password;
+  throw new AppError(
+    'USAGE',
+    `${path} is not a client config that fams-ops wrote for user ${owner.user}, so there is no password to keep.`,
+    {
+      where: { file: path },
+      todo: [
+        'Name the existing file with --output and its --format, or run "fams-ops client-config" without --user to print the CA certificates.',
+      ],
+    },
+  );
 }

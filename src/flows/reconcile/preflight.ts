@@ -14,6 +14,7 @@ const ADMIN_API_ACTIONS: readonly ActionKind[] = [
   'topic-alter',
   'cluster-setting',
   'user-rights',
+  'user-quota',
   'user-remove',
   'unthrottle',
 ];

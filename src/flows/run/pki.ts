@@ -2,11 +2,23 @@
 import { readSecretFromHosts } from '../../apply/executors/read-secret.js';
 import { generateCa, generatedClusterId, findGeneratedCaKey } from '../../apply/new-pki.js';
 import type { IssuedCertificate } from '../../certificates/issue.js';
+import { loadListenerCertificate } from '../../certificates/tls-files.js';
+import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
+import { placedInstancesOf } from '../../cluster/instances.js';
+import type { HostName } from '../../model/cluster.js';
 import type { FactsByHost } from '../../model/facts.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import type { CertificateAuthority, ClusterPki } from '../../model/pki.js';
-import { deployedPki, isCaExpiring, isCaRotationInProgress, needsPki, newCaValidity, planPki } from '../../kafka/index.js';
+import type { CertificateAuthority, ClusterPki, ListenerCertificateState } from '../../model/pki.js';
+import {
+  deployedListenerCertificate,
+  deployedPki,
+  isCaExpiring,
+  isCaRotationInProgress,
+  needsPki,
+  newCaValidity,
+  planPki,
+} from '../../kafka/index.js';
 
 /** `kept`: never rotate the CA. `renewed`: rotate it six months before it expires. `new`: rotate it now. */
 export type CaRotationPolicy = 'kept' | 'renewed' | 'new';
@@ -24,13 +36,40 @@ export async function resolveClusterPki(
   const needsNewCa = authority === null || (await isRotationDue(authority));
   const createCa = (): Promise<CertificateAuthority> =>
     generateCa(newCaValidity(facts, now, authority), () => fetchCaKeyPair(authority, assumed, live));
-  return planPki(assumed, facts, { clusterId: clusterId ?? generatedClusterId, authority: needsNewCa ? await createCa() : authority }, now);
+  const pki = planPki(
+    assumed,
+    facts,
+    { clusterId: clusterId ?? generatedClusterId, authority: needsNewCa ? await createCa() : authority },
+    now,
+  );
+  return { ...pki, ...(await resolveListenerCertificates(assumed, facts)) };
 
   async function isRotationDue(current: CertificateAuthority): Promise<boolean> {
     if (rotation === 'kept' || (current.key !== null && (await findGeneratedCaKey(current.key)) !== null)) return false;
     // Finish an interrupted rotation before starting a new one.
     return isCaExpiring(current, now) || (rotation === 'new' && (current.key === null || !isCaRotationInProgress(assumed, facts, current)));
   }
+}
+
+async function resolveListenerCertificates(
+  assumed: ResolvedCluster,
+  facts: FactsByHost,
+): Promise<Pick<ClusterPki, 'listeners' | 'listenerCas'>> {
+  const brokers = placedInstancesOf(assumed, KAFKA_COMPONENT).map((broker) => {
+    const { host } = broker.instance;
+    return { host, deployed: deployedListenerCertificate(broker, facts.get(host.name)) };
+  });
+  const listeners = new Map<HostName, ListenerCertificateState>();
+  for (const { host, deployed } of brokers) {
+    if (host.tls === undefined) continue;
+    const state = await loadListenerCertificate(host.tls, host.advertise?.host ?? host.address, deployed?.chain, process.env);
+    // A colleague without the key file can still set up a new host, with the key from another one.
+    const isOnHost = state.kind === 'loaded' && brokers.some((other) => other.deployed?.chain === state.chain);
+    listeners.set(host.name, isOnHost ? { ...state, hasKey: true } : state);
+  }
+  const wanted = [...listeners.values()].flatMap((state) => (state.kind === 'loaded' ? [state.ca] : []));
+  const listenerCas = [...new Set([...wanted, ...brokers.flatMap(({ deployed }) => deployed?.ca ?? [])])].join('');
+  return { ...(listeners.size > 0 && { listeners }), ...(listenerCas !== '' && { listenerCas }) };
 }
 
 async function fetchCaKeyPair(

@@ -5,6 +5,7 @@ import type { Cluster, ComponentName, ComponentSettings, Host, SoftwareVersions,
 import type { ComponentSpec } from '../../model/component.js';
 import { parseSha512 } from '../schema/fields.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
+import { buildHostNetwork, buildMetrics, buildUsers } from './production.js';
 import { assignRoles, type DefaultRoleScope } from './roles.js';
 import { buildStreamingSettings } from './streaming.js';
 import { buildTopicList } from './topics.js';
@@ -29,6 +30,7 @@ export interface ClusterModelOptions {
 interface BuildContext extends ClusterModelOptions {
   readonly inventory: Inventory;
   readonly source: YamlSource;
+  readonly file: string;
 }
 
 export function clusterFromInventory(
@@ -38,10 +40,10 @@ export function clusterFromInventory(
   options: ClusterModelOptions,
   defaults: DefaultRoleScope = 'all',
 ): Cluster {
-  const context = { ...options, inventory, source };
-  const roles = assignRoles(inventory.hosts, options.specs, defaults);
+  const context = { ...options, inventory, source, file };
+  const roles = assignRoles(inventory.hosts, options.specs, inventory.streaming === false ? 'storage' : defaults);
   const hosts = inventory.hosts.map((entry, i) => buildHost(normalizeHostEntry(entry), i, roles[i] ?? [], context));
-  const streaming = buildStreamingSettings(inventory.streaming);
+  const streaming = buildStreamingSettings(typeof inventory.streaming === 'boolean' ? undefined : inventory.streaming);
   const software = buildSoftware(inventory, file, options.home);
   const generation = kafkaGenerationOf(software.kafka.version);
   const spark = sparkSectionOf(inventory);
@@ -52,13 +54,8 @@ export function clusterFromInventory(
     clients: inventory.clients ?? null,
     software,
     access: inventory.access ?? (generation.supports.acls ? 'closed' : 'open'),
-    users: (inventory.users ?? []).map(({ name, read = [], write = [], groups, transactions = [] }) => ({
-      name,
-      read,
-      write,
-      transactions,
-      groups: groups ?? (read.length === 0 ? [] : [name, `${name}-*`]),
-    })),
+    users: buildUsers(inventory),
+    ...buildMetrics(inventory),
     chroot: kafkaSectionOf(inventory).chroot ?? INVENTORY_DEFAULTS.kafka.chroot,
     topics: buildTopicList({ inventory, source }, hosts, streaming, generation),
     spark: {
@@ -82,6 +79,7 @@ function buildHost(host: HostEntryObject, i: number, roles: readonly ComponentNa
   const home = resolveHostPath(host.paths?.home ?? inventory.paths?.home ?? fallback, operatorHome);
   const javaHome = host.java?.home !== undefined ? host.java.home : (inventory.java?.home ?? null);
   const hostSpecs = specs.filter((spec) => roles.includes(spec.name));
+  const settings = Object.fromEntries(hostSpecs.map((spec) => [spec.name, buildSettings(spec, host, i, { home, operatorHome }, context)]));
   return {
     name: host.name ?? host.address,
     address: host.address,
@@ -97,7 +95,8 @@ function buildHost(host: HostEntryObject, i: number, roles: readonly ComponentNa
         return id === undefined ? [] : [[spec.name, id]];
       }),
     ),
-    settings: Object.fromEntries(hostSpecs.map((spec) => [spec.name, buildSettings(spec, host, i, { home, operatorHome }, context)])),
+    settings,
+    ...buildHostNetwork(host, settings['kafka'], inventory, (path) => resolveLocalPath(path, context.file, context.home)),
   };
 }
 
@@ -138,7 +137,9 @@ function buildSettings(spec: ComponentSpec, host: HostEntryObject, i: number, ho
       resolveHostPath(path.replace(/^<home>/, homes.home === '/' ? '' : homes.home), homes.operatorHome),
     );
   };
+  const jvmOptions = [...(shared?.jvmOptions ?? []), ...(hostSection?.jvmOptions ?? [])];
   return {
+    ...(jvmOptions.length > 0 && { jvmOptions }),
     heap: hostSection?.heap ?? shared?.heap ?? defaults.heap,
     ports: mergePorts(defaults.ports, shared, hostSection),
     dirs: Object.fromEntries(Object.entries(defaults.dirs).map(([key, fallback]) => [key, dir(key, fallback)])),
@@ -171,9 +172,12 @@ function buildSoftware(inventory: Inventory, file: string, home: string): Softwa
   };
 }
 
-function resolveBundlePath(bundle: string, file: string, home: string): string {
-  if (bundle === 'auto' || /^https?:/i.test(bundle)) return bundle;
-  const path = expandTilde(bundle, home);
+const resolveBundlePath = (bundle: string, file: string, home: string): string =>
+  bundle === 'auto' || /^https?:/i.test(bundle) ? bundle : resolveLocalPath(bundle, file, home);
+
+/** A relative path starts at the inventory's directory. */
+function resolveLocalPath(text: string, file: string, home: string): string {
+  const path = expandTilde(text, home);
   return isAbsolute(path) ? path : join(dirname(file), path);
 }
 

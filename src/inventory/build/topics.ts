@@ -27,7 +27,7 @@ export function buildTopicList(
   const defaultFactor = Math.min(INVENTORY_DEFAULTS.topic.replicationFactor, brokers);
   const shared = formatConfigValues(topLevelBrokerConfig(inventory), ['kafka', 'config'], source)[MIN_ISR_KEY];
   const inherited = rules.clusterSettings(hosts)[MIN_ISR_KEY];
-  const entries: readonly InventoryTopicEntry[] = inventory.topics ?? INVENTORY_DEFAULTS.topics;
+  const entries: readonly InventoryTopicEntry[] = inventory.topics ?? (inventory.streaming === false ? [] : INVENTORY_DEFAULTS.topics);
   const declared = entries.map((topic, i): Topic => {
     const replicationFactor = topic.replicationFactor ?? defaultFactor;
     const explicit = formatConfigValues(topic.config, ['topics', i, 'config'], source);

@@ -1,4 +1,5 @@
 // Rules for roles, sections, ports and authentication settings that only some Kafka releases support.
+import { isManagedByUser } from '../../cluster/acls.js';
 import { kafkaGenerationOf, kafkaReleaseOf } from '../../kafka/index.js';
 import { sparkGenerationOf } from '../../streaming/index.js';
 import { componentSpecs as allSpecs } from '../../components/specs.js';
@@ -68,7 +69,7 @@ function checkUsers({ cluster, problems }: InventoryRuleContext): void {
     if (first < i) problems.error(['users', i, 'name'], `duplicates the name of users[${first}]`, 'Merge the two entries into one.');
     for (const [key, names] of [['read', read] as const, ['write', write] as const])
       for (const [j, topic] of names.entries())
-        if (!topic.endsWith('*') && !topics.some((declared) => declared.name === topic))
+        if (!topic.endsWith('*') && !topics.some((declared) => declared.name === topic) && !isManagedByUser(topic, users))
           problems.warning(['users', i, key, j], 'refers to a topic that is not declared', 'Add the topic to topics, or correct the name.');
   }
 }

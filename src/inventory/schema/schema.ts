@@ -4,6 +4,7 @@ import { newestKafkaReleases } from '../../kafka/index.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import * as fields from './fields.js';
+import { advertiseSchema, metricsSchema, rackSchema, tlsSchema } from './production.js';
 import { connectionSchema, hostSshSchema, javaSchema, pathsSchema, sshSchema, validatedStringSchema } from './shared.js';
 import { configSchema, section, EXTRA_KAFKA_SPARK_FIELDS } from './section.js';
 import { streamingSchema } from './streaming.js';
@@ -62,6 +63,9 @@ function hostSchema(specs: readonly ComponentSpec[]) {
         'Host name or IPv4 address at which the other hosts and clients reach this host.',
         { pattern: FIELD_PATTERNS.address },
       ),
+      advertise: advertiseSchema.optional(),
+      rack: rackSchema.optional(),
+      tls: tlsSchema.optional(),
       roles: z
         .array(z.string().meta({ enum: names }))
         .min(1)
@@ -125,7 +129,15 @@ function buildSchema(specs: readonly ComponentSpec[]) {
         .meta({ description: 'Topics that fams-ops creates and manages. Default: user-behavior-topic with 3 partitions.' })
         .optional(),
       ...clientAuthSchemaFields,
-      streaming: streamingSchema.optional(),
+      tls: tlsSchema.optional(),
+      metrics: metricsSchema.optional(),
+      streaming: z
+        .union([z.boolean(), streamingSchema])
+        .meta({
+          description:
+            'Settings for the streaming jobs that "fams-ops launch" starts. false: run Kafka alone, without Spark and the example topics.',
+        })
+        .optional(),
       verify: z
         .record(z.string(), z.record(z.string(), z.number().min(0)))
         .meta({ description: 'Threshold overrides for "fams-ops verify", by check id: { CHECK: { LIMIT: NUMBER } }.' })

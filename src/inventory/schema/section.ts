@@ -7,6 +7,7 @@ import { componentSpecsFor } from '../../components/specs.js';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import { configKeyJsonSchemas } from './config-keys.js';
 import * as fields from './fields.js';
+import { jvmOptionsSchema } from './production.js';
 import { hostPathSchema, schemaDefaultAnnotation, portSchema, validatedStringSchema } from './shared.js';
 import { inventorySectionSpecs, type InventorySectionSpec } from '../sections.js';
 
@@ -72,6 +73,7 @@ export function section({ key, specs, settings, keys }: InventorySectionSpec, at
         pattern: FIELD_PATTERNS.heap,
         default: topLevelDefault(heap),
       }).optional(),
+      jvmOptions: jvmOptionsSchema.optional(),
       ports: z
         .strictObject(Object.fromEntries(portFields))
         .meta({ description: `Ports that the ${key} services listen on.` })

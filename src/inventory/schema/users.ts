@@ -38,15 +38,41 @@ const idListSchema = (description: string) =>
     .meta({ description })
     .optional();
 
+const BYTE_UNITS: Readonly<Record<string, number>> = { '': 1, k: 1e3, m: 1e6, g: 1e9, ki: 2 ** 10, mi: 2 ** 20, gi: 2 ** 30 };
+
+/** Converts `5MB`, `512 KiB/s` or a number of bytes. NaN for invalid input. */
+export function parseByteRate(rate: string | number): number {
+  const [, digits, unit = ''] = /^(\d{1,12}(?:\.\d{1,6})?) ?(?:([kKMG]i?)?B)?(?:\/s)?$/.exec(String(rate)) ?? [];
+  return Math.round(Number(digits) * (BYTE_UNITS[unit.toLowerCase()] ?? NaN));
+}
+
+const validateByteRate: FieldValidator = (text) =>
+  parseByteRate(text) >= 1 && Number.isSafeInteger(parseByteRate(text))
+    ? undefined
+    : { message: 'is not a valid rate', hint: 'Use bytes per second, such as 500kB, 5MB or 1GiB.' };
+
+const rateSchema = (direction: string) =>
+  z
+    .union([z.int().min(1).max(999_999_999_999), validatedStringSchema(validateByteRate, 'A size with a unit.')])
+    .meta({ description: `Bytes per second that the user may ${direction} each broker, such as 5MB.` })
+    .optional();
+
 const userSchema = z
   .strictObject({
     name: validatedStringSchema(validateSaslUser, 'SASL/SCRAM user name.', { pattern: NAME }),
     read: topicListSchema('Topics that the user may read.'),
     write: topicListSchema('Topics that the user may write to.'),
+    manage: topicListSchema(
+      'Topics that the user may read, write, create, configure, purge and delete, as Kafka Streams and Connect need.',
+    ),
     groups: idListSchema(
-      "Consumer groups that the user may use. Default for a user with read access: NAME and NAME-*, where NAME is the user's name.",
+      "Consumer groups that the user may use. Default for a user with read or manage access: NAME and NAME-*, where NAME is the user's name.",
     ),
     transactions: idListSchema('Transactional ids that the user may use.'),
+    quota: z
+      .strictObject({ produce: rateSchema('send to'), consume: rateSchema('fetch from') })
+      .meta({ description: 'Bandwidth quotas, shared by all clients of this user.' })
+      .optional(),
   })
   .meta({ description: 'A SASL/SCRAM user and its ACLs. Get its password with "fams-ops client-config --user NAME".' });
 

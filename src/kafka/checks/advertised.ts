@@ -32,8 +32,8 @@ export const kafkaAdvertised = check({
       return [ok(CLUSTER_FINDING_TARGET, reached, `${pluralize(reached, 'broker')} reachable at the advertised address`)];
     const names = formatList(unreachable.map((dial) => `broker ${dial.id} at ${brokerAddress(dial)} (${dial.failure ?? ''})`));
     const fix =
-      'Run "nc -vz HOST PORT" on this machine. Allow client traffic to the port (firewall, routing), or set "address:" for these ' +
-      'hosts in the inventory to an address that both hosts and clients can reach (brokers advertise it), then run "fams-ops ' +
+      'Run "nc -vz HOST PORT" on this machine. Allow client traffic to the port (firewall, routing), or set "advertise:" (on Kafka 0.8, "address:") ' +
+      'for these hosts in the inventory to an address that clients can reach, then run "fams-ops ' +
       'provision". If no clients run here, use --skip kafka.advertised.';
     const ids = idsOf(unreachable);
     return [

@@ -1,4 +1,5 @@
 import { shellQuote } from '../../hosts/session/quote.js';
+import type { Host } from '../../model/cluster.js';
 import type { ComponentSpec, Instance, Layout, PlannedFile, PortSpec, ResolvedInstances } from '../../model/component.js';
 import { instanceDirsOf, portOf } from '../../cluster/instances.js';
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
@@ -11,8 +12,9 @@ import { planBundleInstall, baseDirLayout, hostDirsOf, type HostDirs } from '../
 import { buildJvmService, runningConfigCopyPath } from '../../service/jvm-service.js';
 import { kafkaDistributionDirs } from '../distribution.js';
 import { NEWEST_CONFIG_KEYS } from './config/keys.js';
+import { listenerCertificateFiles, listenerKeystoreConfigs } from './security/listener-certificate.js';
 import { storageFormatParams } from './storage-format.js';
-import { INTERNAL_LISTENER, formatListenersConfig, brokerListenersFor } from './config/listeners.js';
+import { brokerListenersFor, formatAdvertisedListeners, formatListenersConfig, INTERNAL_LISTENER } from './config/listeners.js';
 import {
   caCertPath,
   classPathOf,
@@ -97,6 +99,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
       format: storageFormatParams(instance, resolved, null),
     },
     certificates: [nodeCertificate(instance, places, resolved)],
+    listenerCertificate: listenerCertificateFiles(places.conf),
     service,
     stateFile: null,
     config: { path: properties.path, started: runningConfigCopyPath(places, KAFKA_COMPONENT) },
@@ -122,6 +125,13 @@ const roster = memoizePerCluster((resolved) =>
   renderNodeIdList('kafka/brokers.properties', 'broker', KAFKA_COMPONENT, INTERNAL_LISTENER.port, resolved),
 );
 
+/** The broker configs that follow from the host's `rack`, `advertise` and `tls`. */
+const hostConfigs = (host: Host, { conf }: HostDirs, { cluster }: ResolvedInstances): Readonly<Record<string, string>> => ({
+  ...(host.rack !== undefined && { 'broker.rack': host.rack }),
+  ...(host.advertise !== undefined && { 'advertised.listeners': formatAdvertisedListeners(host, cluster.access) }),
+  ...(host.tls !== undefined && listenerKeystoreConfigs(listenerCertificateFiles(conf))),
+});
+
 const serverProperties = (instance: Instance, places: HostDirs, resolved: ResolvedInstances): string =>
   renderNodeProperties(
     'kafka/4/server.properties',
@@ -129,7 +139,10 @@ const serverProperties = (instance: Instance, places: HostDirs, resolved: Resolv
       logDirs: instanceDirsOf(instance, 'log.dirs').join(','),
       listeners: formatListenersConfig(instance, brokerListenersFor(resolved.cluster.access)),
     },
-    instance,
+    {
+      ...instance,
+      settings: { ...instance.settings, config: { ...instance.settings.config, ...hostConfigs(instance.host, places, resolved) } },
+    },
     places,
     resolved,
   );

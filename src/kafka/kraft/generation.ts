@@ -5,7 +5,7 @@ import type { KafkaGeneration, KafkaRelease } from '../generation.js';
 import { downgradeRefusals } from './releases/feature-floor.js';
 import { isKnownMinor, minorOf, NEWEST_VERSION, OLDEST_MINOR, SHIPPED_VERSIONS } from './releases/versions.js';
 import { kraftToolCommands } from './tool-commands.js';
-import { clientPortKey } from './config/listeners.js';
+import { advertisedEndpointOf, clientPortKey } from './config/listeners.js';
 import { kraftConfigRules } from './config/rules.js';
 import { brokerSpec } from './broker-spec.js';
 import { checkSafeToBootstrap } from './format.js';
@@ -40,12 +40,16 @@ export const kafka4: KafkaGeneration = {
     'kafka.client-listener',
     'kafka.dynamic-config',
     'kafka.features',
+    'kafka.listener-certificate',
     'kafka.log-dirs',
     'kafka.throttle',
     'kafka.transactions',
     'kafka.users',
   ],
-  clients: { port: clientPortKey, settings: ({ release, brokers }) => [`# Kafka ${release}`, `bootstrap.servers=${brokers}`] },
+  clients: {
+    endpoint: (host, access) => advertisedEndpointOf(host, access, clientPortKey(access)),
+    settings: ({ release, brokers }) => [`# Kafka ${release}`, `bootstrap.servers=${brokers}`],
+  },
   toolCommands: kraftToolCommands,
   refusals: (resolved, facts, metadata) => [
     ...downgradeRefusals(resolved, facts, metadata),

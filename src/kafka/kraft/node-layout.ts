@@ -26,6 +26,7 @@ export const nodeCertificate = ({ host }: Instance, { conf }: HostDirs, { trust 
   publicPath: `${conf}/node.crt`,
   name: 'node',
   address: host.address,
+  ...(host.advertise !== undefined && host.advertise.host !== host.address && { advertised: host.advertise.host }),
   ...plannedCertValidity(trust, host, 'node'),
 });
 

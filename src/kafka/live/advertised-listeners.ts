@@ -1,6 +1,6 @@
 // Connects to the brokers' advertised listeners directly from the local machine, not through SSH.
 import { KAFKA_COMPONENT, runningBrokerId } from '../../cluster/brokers.js';
-import { clientPorts } from '../../cluster/client-ports.js';
+import { advertisedAddressOf, clientPorts } from '../../cluster/client-ports.js';
 import { placedInstancesOf } from '../../cluster/instances.js';
 import { openTcp } from '../../hosts/tcp.js';
 import { errorMessageOf } from '../../errors/reason.js';
@@ -13,9 +13,14 @@ import { isInconclusiveError } from '../../hosts/session/inconclusive.js';
  * from the inventory. In that case, brokers outside the inventory are omitted; the kafka.registered check reports them.
  */
 export function clientEndpoints({ brokers }: Pick<ClusterMetadata, 'brokers'>, resolved: ResolvedCluster): readonly RegisteredBroker[] {
-  const ports = new Map(placedInstancesOf(resolved, KAFKA_COMPONENT).map((broker) => [runningBrokerId(broker), clientPorts(broker)]));
+  const ports = new Map(
+    placedInstancesOf(resolved, KAFKA_COMPONENT).map((broker) => [
+      runningBrokerId(broker),
+      clientPorts(broker).map((port) => advertisedAddressOf(broker, port)),
+    ]),
+  );
   if ([...ports.values()].every((brokerPorts) => brokerPorts.length === 0)) return brokers;
-  return brokers.flatMap((broker) => (ports.get(broker.id) ?? []).map(({ port }) => ({ ...broker, port })));
+  return brokers.flatMap((broker) => (ports.get(broker.id) ?? []).map((address) => ({ ...broker, ...address })));
 }
 
 /** Opens a TCP connection to each client listener. Throws if a connection cannot even be attempted, which is not the broker's fault. */

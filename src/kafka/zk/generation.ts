@@ -30,7 +30,10 @@ export const kafka08: KafkaGeneration = {
   config: kafka08ConfigRules,
   // Only on 0.8 is the controller a broker, can one bad record stop the log cleaner, and must consumers resolve their own host name.
   checks: ['kafka.controller', 'kafka.cleaner', 'host.own-name'],
-  clients: { port: () => 'broker', settings: kafka08ClientProperties },
+  clients: {
+    endpoint: ({ address, settings }) => `${address}:${settings.kafka?.ports['broker'] ?? ''}`,
+    settings: kafka08ClientProperties,
+  },
   toolCommands: kafka08ToolCommands,
   refusals: () => [],
   lossWithoutQuorum: zkQuorumLossImpact,

@@ -1,10 +1,11 @@
 // Actions are plain data: `plan` prints them, `apply` executes the same values, and the journal records them.
-import type { ComponentName, HostName, Topic } from '../cluster.js';
+import type { ComponentName, HostName, Topic, UserQuota } from '../cluster.js';
 import type { SoftwareInstallPaths, ServiceDefinition } from '../component.js';
 import type { PlannedCertificate, StorageFormatSpec } from '../membership.js';
 import type { DataDirIdentity } from '../facts.js';
 import type { AclChange } from '../acls.js';
 import type { FeatureLevels } from '../observed.js';
+import type { ListenerCertificate, ListenerCertificateFiles } from '../pki.js';
 import type { Reassignment, UncleanElection } from './replicas.js';
 import type { Risk } from './risk.js';
 
@@ -30,6 +31,8 @@ export type Action = ActionHead &
     /** Writes a data directory's identity file. `expected` lists the entries that the directory may already contain. */
     | { readonly kind: 'identity'; readonly path: string; readonly record: DataDirIdentity; readonly expected: readonly string[] }
     | ({ readonly kind: 'certificate' } & PlannedCertificate)
+    /** Installs the certificate from `tls`. `reload`: the running broker loads it, because it will not be restarted. */
+    | ({ readonly kind: 'listener-certificate'; readonly files: ListenerCertificateFiles; readonly reload: boolean } & ListenerCertificate)
     /** Formats data directories before their first start. */
     | { readonly kind: 'format'; readonly dirs: readonly string[]; readonly format: StorageFormatSpec }
     | { readonly kind: 'service-start'; readonly service: ServiceDefinition }
@@ -47,6 +50,8 @@ export type Action = ActionHead &
     /** Raises feature levels, which cannot be undone. */
     | { readonly kind: 'finalize'; readonly levels: FeatureLevels }
     | { readonly kind: 'user-rights'; readonly change: AclChange }
+    /** A null quota removes the one that fams-ops has set. */
+    | { readonly kind: 'user-quota'; readonly user: string; readonly quota: UserQuota | null }
     /** Deletes the user's credentials and ACLs. */
     | { readonly kind: 'user-remove'; readonly user: string }
     | {

@@ -141,7 +141,8 @@ export function dataDirsNotInInventory({ placed, specs }: ResolvedCluster, host:
 }
 
 /** Files that identify a KRaft node but are not rendered from the inventory. */
-const membershipFiles = ({ membership, certificates = [], dataDirs, service }: Layout): readonly string[] => [
+const membershipFiles = ({ membership, certificates = [], dataDirs, service, listenerCertificate }: Layout): readonly string[] => [
+  ...(listenerCertificate === undefined ? [] : [listenerCertificate.publicPath, listenerCertificate.caPath]),
   ...(membership === undefined ? [] : [featureFloorPath(service.base)]),
   ...[membership?.caKey ?? [], certificates].flat().map(({ publicPath }) => publicPath),
   ...(membership === undefined ? [] : dataDirs.map(({ path }) => `${path}/${membership.format.markerFile}`)),
@@ -149,8 +150,8 @@ const membershipFiles = ({ membership, certificates = [], dataDirs, service }: L
 ];
 
 /** Files whose contents must not appear in the facts. */
-const secretPathsOf = ({ secret, membership, certificates = [] }: Layout): readonly string[] =>
-  [secret ?? [], membership?.caKey ?? [], certificates].flat().map(({ path }) => path);
+const secretPathsOf = ({ secret, membership, certificates = [], listenerCertificate }: Layout): readonly string[] =>
+  [secret ?? [], membership?.caKey ?? [], certificates, listenerCertificate ?? []].flat().map(({ path }) => path);
 
 /**
  * Builds the request for a host's facts script. Paths do not depend on ids or Java, so a cluster resolved without facts is enough.

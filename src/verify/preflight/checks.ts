@@ -9,6 +9,7 @@ import { hostFileSystem } from './file-system.js';
 import { hostForwarding } from './forwarding.js';
 import { hostHome } from './home.js';
 import { hostJavaFits } from './java.js';
+import { hostJvmOptions } from './jvm-options.js';
 import { hostJvm } from './jvm.js';
 import { hostLogout } from './logout.js';
 import { hostLoopback } from './loopback.js';
@@ -38,6 +39,7 @@ export const preflightChecks: readonly Check[] = [
   hostDiskRoots,
   hostDirectories,
   hostJvm,
+  hostJvmOptions,
   hostFileLimit,
   hostFileSystem,
   hostNativeCode,

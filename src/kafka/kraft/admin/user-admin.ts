@@ -1,10 +1,14 @@
 // Manages the SCRAM users and ACLs of a running Kafka 4 cluster.
+import { advertisedAddressOf } from '../../../cluster/client-ports.js';
 import type { UserAdmin } from '../../../model/kafka-admin.js';
-import { instanceOnHost, portOf } from '../../../cluster/instances.js';
+import { placedInstancesOf, portOf } from '../../../cluster/instances.js';
 import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
+import { clientCaCertificates } from '../security/listener-certificate.js';
 import { withAnyBroker, type AdminContext } from './connections.js';
 import { clientPortKey } from '../config/listeners.js';
 import { applyAclChanges, deleteUserAcls } from './acls.js';
+import { reloadListenerCertificate } from './listener-reload.js';
+import { alterClientQuotas, readClientQuotas } from './quotas.js';
 import { readCredentialsAndAcls, deleteScramCredential, upsertScramCredential } from './scram.js';
 
 /** Needed even with `access: open`: the applications that `fams-ops launch` starts authenticate with mTLS and need ACLs. */
@@ -12,7 +16,13 @@ export function userAdmin(context: AdminContext): UserAdmin {
   const { resolved, live, deadlineMs } = context;
   const { access } = resolved.cluster;
   return {
-    read: () => withAnyBroker(context, readCredentialsAndAcls),
+    read: () =>
+      withAnyBroker(context, async (broker) => {
+        const [security, quotas] = await Promise.all([readCredentialsAndAcls(broker), readClientQuotas(broker)]);
+        return { ...security, ...(quotas.length > 0 && { quotas }) };
+      }),
+    alterQuotas: (changes) => alterClientQuotas(context, changes),
+    reloadListenerCertificate: (host, certificate) => reloadListenerCertificate(context, host, certificate),
     alterAcls: (changes) => withAnyBroker(context, (broker) => applyAclChanges(broker, changes)),
     remove: (user) =>
       withAnyBroker(context, async (broker) => {
@@ -23,10 +33,13 @@ export function userAdmin(context: AdminContext): UserAdmin {
     authenticate: async (host, user, password) => {
       const { tls } = await context.access();
       if (tls === null) throw new Error('the cluster has no CA certificate');
-      const broker = instanceOnHost(host, KAFKA_COMPONENT, resolved);
-      const port = portOf(broker, clientPortKey(access));
+      const broker = placedInstancesOf(resolved, KAFKA_COMPONENT).find(({ instance }) => instance.host.name === host);
+      if (broker === undefined) throw new Error(`there is no broker on ${host}`);
+      const listener = { name: clientPortKey(access), port: portOf(broker.instance, clientPortKey(access)) };
+      const { port } = listener;
       const { verifyCredentials } = await import('../../../wire/kafka-4/verify-credentials.js');
-      const options = { host, address: broker.host.address, ca: tls.ca, deadlineMs, signal: live.signal };
+      const ca = clientCaCertificates(tls.ca, resolved.trust);
+      const options = { host, address: advertisedAddressOf(broker, listener).host, ca, deadlineMs, signal: live.signal };
       await verifyCredentials(() => live.dial(host, port, deadlineMs), options, { user, password });
     },
   };

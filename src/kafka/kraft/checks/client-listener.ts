@@ -17,9 +17,9 @@ export const kafkaClientListener = check({
   limits: {},
   explain:
     'Other checks use the internal listener; this one connects through SSH to the listeners that applications use. The SASL_SSL ' +
-    'listener must offer SCRAM-SHA-512 and complete a TLS handshake with a certificate that the cluster CA issued for the broker ' +
-    'address. The plaintext listener, if any, must respond to a Kafka request. Each listener must advertise the address that it ' +
-    'listens on. A failure is critical, because applications cannot use the partitions that the broker leads. The check does not ' +
+    'listener must offer SCRAM-SHA-512 and complete a TLS handshake with a trusted certificate for the advertised ' +
+    'name. The plaintext listener, if any, must respond to a Kafka request. Each listener must advertise the address that ' +
+    'server.properties specifies. A failure is critical, because applications cannot use the partitions that the broker leads. The check does not ' +
     'authenticate, and cannot detect a firewall between applications and the broker; kafka.advertised tests the connection from this ' +
     'machine.',
   judge: ({ clientListeners }, resolved) => [...clientListeners].map(([host, observed]) => judgeBroker(host, observed, resolved)),

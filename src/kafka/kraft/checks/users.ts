@@ -1,5 +1,6 @@
 // kafka.users: do the ACLs and SCRAM credentials in the cluster match the users in the inventory?
 import { hasPassword } from '../../../cluster/credentials.js';
+import { currentQuotaOf, describeQuota, hasQuotaDrift } from '../../../cluster/quotas.js';
 import { describeUnmanagedPrincipal, findUnmanagedPrincipals, type UnmanagedPrincipal } from '../../../cluster/unmanaged-access.js';
 import { diffUserAcls, usersRemovedFromInventory, describeAcls } from '../../../cluster/acls.js';
 import { formatList } from '../../../errors/format.js';
@@ -14,13 +15,13 @@ import { usersAndAclsSource } from '../../live/sources.js';
 
 export const kafkaUsers = check({
   id: 'kafka.users',
-  title: 'User ACLs match the inventory',
+  title: 'User ACLs and quotas match the inventory',
   phase: 'running',
   needs: { users: usersAndAclsSource },
   of: 'kafka',
   limits: {},
   explain:
-    'Compares the ACLs of each user with the inventory. A missing ACL blocks an application, and an extra one grants too much; both ' +
+    'Compares the ACLs and quota of each user with the inventory. A missing ACL blocks an application, and an extra one grants too much; both ' +
     'are warnings that "fams-ops provision" fixes. A user that was removed from the inventory but can still authenticate is also a ' +
     'warning. ACLs and SCRAM credentials that fams-ops did not create are reported by principal, with the command that removes them; ' +
     'fams-ops never deletes them itself. A credential with the name of a super user is critical. An ACL for User:*, a deny or ' +
@@ -58,6 +59,10 @@ function judgeUser(user: KafkaUser, state: CredentialsAndAcls): Finding {
     ...(tooMany.length === 0 ? [] : [`has ACLs to ${formatList(describeAcls(tooMany), 3)}, which the inventory does not grant`]),
   ];
   if (mismatches > 0) return warn(target, mismatches, parts.join('; '), 'Run "fams-ops provision" to apply the ACLs from the inventory.');
+  if (hasQuotaDrift(user, state)) {
+    const message = `has the quota ${describeQuota(currentQuotaOf(name, state))}, but the inventory specifies ${describeQuota(user.quota ?? {})}`;
+    return warn(target, 1, message, 'Run "fams-ops provision" to apply the quota from the inventory.');
+  }
   if (!hasPassword(name, state))
     return okFindingWithAdvice(
       target,

@@ -11,17 +11,23 @@ const splitList = (list: string | undefined): readonly string[] =>
     .map((item) => item.trim())
     .filter((item) => item !== '');
 
+const parseListeners = (list: string | undefined) =>
+  splitList(list).flatMap((listener) => {
+    const [, name = '', address = '', port = ''] = /^([^:]+):\/\/(.*):(\d+)$/.exec(listener) ?? [];
+    const portKey = listenerPortKey(name);
+    return portKey === undefined ? [] : [{ address, port: [portKey, Number(port)] as const }];
+  });
+
 export const kraftConfigReader: DeployedConfigReader = {
   dirsKey: 'log.dirs',
   anyMemberSuffices: true,
   read(text) {
     const properties = readProperties(text);
     const id = properties.get('node.id') ?? '';
-    const listeners = splitList(properties.get('listeners')).flatMap((listener) => {
-      const [, name = '', address = '', port = ''] = /^([^:]+):\/\/(.*):(\d+)$/.exec(listener) ?? [];
-      const portKey = listenerPortKey(name);
-      return portKey === undefined ? [] : [{ address, port: [portKey, Number(port)] as const }];
-    });
+    const listeners = parseListeners(properties.get('listeners'));
+    const advertised = parseListeners(properties.get('advertised.listeners')).map(
+      ({ address, port: [name, port] }) => [name, `${address}:${port}`] as const,
+    );
     const certificate = parseCertComment(text);
     const replaced = readReplacedHosts(text);
     return {
@@ -36,6 +42,7 @@ export const kraftConfigReader: DeployedConfigReader = {
         }),
       ),
       chroot: null,
+      ...(advertised.length > 0 && { advertised: Object.fromEntries(advertised) }),
       ...(certificate !== null && { certificate: { authority: certificate.authority, until: certificate.until } }),
       ...(listeners.some(({ port: [name] }) => name === PLAINTEXT_LISTENER.port) && { open: true }),
       ...(replaced.length > 0 && { replaced }),

@@ -51,7 +51,7 @@ const DERIVED_FROM_PORTS = "it is derived from the host's address, ports and acc
 const DERIVED_FROM_ACCESS = 'it is derived from the access setting';
 const DERIVED_FROM_ROLES = 'it is derived from the hosts with the controller role';
 const DERIVED_FROM_USERS = 'authorization is derived from the users and access settings';
-const TLS_IS_MANAGED = 'fams-ops issues the certificates, and the access setting determines which listeners use TLS';
+const TLS_IS_MANAGED = 'TLS is derived from the tls and access settings';
 const SASL_IS_MANAGED = 'authentication is derived from the users and access settings';
 const NO_SECRET = 'secrets do not belong in an inventory';
 
@@ -65,7 +65,7 @@ const keysWithPrefix = (prefix: string, why: string): Readonly<Record<string, st
 const OWNED: Readonly<Record<string, string>> = {
   'process.roles': "it is derived from the host's roles",
   listeners: DERIVED_FROM_PORTS,
-  'advertised.listeners': DERIVED_FROM_PORTS,
+  'advertised.listeners': "it is derived from the host's advertise, address and ports",
   'early.start.listeners': DERIVED_FROM_ACCESS,
   'listener.security.protocol.map': DERIVED_FROM_ACCESS,
   'inter.broker.listener.name': DERIVED_FROM_ACCESS,
@@ -116,7 +116,7 @@ const DROPPED: NonNullable<ConfigKeyTable['dropped']> = [
   { regex: /^controller\.message\.queue\.size$/, why: 'brokers now fetch metadata from the controllers' },
   { regex: /^leader\.imbalance\.per\.broker\.percentage$/, why: 'every partition is now moved back to its preferred leader' },
   { regex: /^offsets\.commit\.required\.acks$/, why: 'offset commits now always wait for all in-sync replicas' },
-  { regex: /^quota\.(?:producer|consumer)\.default$/, why: 'quotas are now set dynamically' },
+  { regex: /^quota\.(?:producer|consumer)\.default$/, why: 'set a quota for each entry of users instead' },
   { regex: /^replica\.lag\.max\.messages$/, why: 'only replica.lag.time.max.ms determines which replicas are in sync' },
   { regex: /^auto\.include\.jmx\.reporter$/, why: 'metric.reporters now lists all reporters' },
   { regex: /^group\.share\.max\.groups$/, why: 'this limit no longer exists' },

@@ -1,5 +1,5 @@
 // The listeners of Kafka 4 nodes: mTLS for internal traffic, SASL_SSL or plaintext for clients.
-import type { ClientAccessMode } from '../../../model/cluster.js';
+import type { ClientAccessMode, Host } from '../../../model/cluster.js';
 import type { Instance } from '../../../model/component.js';
 import { instanceEndpoint } from '../../../cluster/instances.js';
 
@@ -34,3 +34,20 @@ export const formatListenersConfig = (instance: Instance, listeners: readonly Li
 
 export const listenerPortKey = (name: string): string | undefined =>
   [INTERNAL_LISTENER, CONTROLLER_LISTENER, SASL_LISTENER, PLAINTEXT_LISTENER].find((listener) => listener.name === name)?.port;
+
+/** The endpoint that clients are sent to. A port in `advertise` stands for the listener that applications should use. */
+export function advertisedEndpointOf(host: Host, access: ClientAccessMode, portKey: string): string {
+  const port = host.settings.kafka?.ports[portKey];
+  const { advertise, address } = host;
+  if (advertise === undefined || portKey === INTERNAL_LISTENER.port) return `${address}:${port ?? ''}`;
+  return `${advertise.host}:${(portKey === clientPortKey(access) ? advertise.port : null) ?? port ?? ''}`;
+}
+
+/** Empty for a host without a broker. */
+export const advertisedClientEndpoints = (host: Host, access: ClientAccessMode): readonly string[] =>
+  host.settings.kafka === undefined ? [] : CLIENT_LISTENERS[access].map(({ port }) => advertisedEndpointOf(host, access, port));
+
+export const formatAdvertisedListeners = (host: Host, access: ClientAccessMode): string =>
+  brokerListenersFor(access)
+    .map(({ name, port }) => `${name}://${advertisedEndpointOf(host, access, port)}`)
+    .join(',');

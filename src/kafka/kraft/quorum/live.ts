@@ -3,6 +3,7 @@ import type { ComponentRuntime } from '../../../model/component-runtime.js';
 import { quorumStatus, quorumStopRisks } from '../../../cluster/quorum.js';
 import { kafkaDynamicConfig } from '../checks/dynamic-config.js';
 import { kafkaFeatures } from '../checks/features.js';
+import { kafkaListenerCertificate } from '../checks/listener-certificate.js';
 import { kafkaThrottle } from '../checks/throttle.js';
 import { kafkaClientListener } from '../checks/client-listener.js';
 import { kafkaLogDirs } from '../checks/log-dirs.js';
@@ -47,6 +48,7 @@ export const createControllerRuntime = (reads: ControllerQueries): ComponentRunt
     kafkaThrottle,
     kafkaUsers,
     kafkaClientListener,
+    kafkaListenerCertificate,
     kafkaTransactions,
   ],
 });

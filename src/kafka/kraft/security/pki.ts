@@ -191,6 +191,7 @@ export function hasCurrentCertificate(use: PlannedCertificate, { authority }: Pi
   return (
     facts.secrets[use.path]?.kind === 'there' &&
     existing !== null &&
+    (use.advertised === undefined || verifyCertificate(text, signer, use.advertised) !== null) &&
     isoDate(existing.notBefore) === use.since &&
     isoDate(existing.notAfter) === use.until &&
     certificatesIn(text).slice(1).join('') === crossCerts.join('')

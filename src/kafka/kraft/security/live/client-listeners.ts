@@ -1,6 +1,6 @@
 // Data source for the kafka.client-listener check: probes each broker's client listeners through SSH.
 import { validBrokerRegistrations, KAFKA_COMPONENT, desiredBrokerRegistration, runningBrokerId } from '../../../../cluster/brokers.js';
-import { clientPorts } from '../../../../cluster/client-ports.js';
+import { advertisedAddressOf, clientPorts } from '../../../../cluster/client-ports.js';
 import { SCRAM_SETTINGS } from '../../../../cluster/credentials.js';
 import { placedInstancesOf } from '../../../../cluster/instances.js';
 import { errorMessageOf } from '../../../../errors/reason.js';
@@ -15,11 +15,12 @@ import { loadAdminCredentials } from '../../admin/admin-certificate.js';
 import { readBrokerConfig } from '../../admin/configs.js';
 import { withNodeConnection, type AdminContext } from '../../admin/connections.js';
 import { SASL_LISTENER, PLAINTEXT_LISTENER } from '../../config/listeners.js';
+import { clientCaCertificates } from '../listener-certificate.js';
 import type { DynamicConfigKeys } from '../removal-commands.js';
 
 export interface ClientListenerProbe {
   readonly protocol: 'SASL_SSL' | 'PLAINTEXT';
-  /** `address:port`, where applications connect. */
+  /** `address:port`, where applications should connect: the listener itself, or the host's `advertise`. */
   readonly endpoint: string;
   /** The endpoint that the broker advertises for this listener; null if it advertises none. */
   readonly advertised: string | null;
@@ -50,16 +51,21 @@ export const clientListenersSource = defineHostDataSource<ClientListenerEvidence
     const ports = broker === undefined ? [] : clientPorts(broker);
     if (broker === undefined || ports.length === 0) return { listeners: [], overrides: [] };
     const context: AdminContext = { resolved, live, deadlineMs: REQUEST_TIMEOUT_MS, access: () => loadAdminCredentials(resolved, live) };
-    const { host: address, port: internal } = validBrokerRegistrations(broker).at(-1) ?? desiredBrokerRegistration(broker.instance);
+    const { port: internal } = validBrokerRegistrations(broker).at(-1) ?? desiredBrokerRegistration(broker.instance);
     const [{ advertised, overrides }, failures] = await Promise.all([
       withNodeConnection(context, host, internal, (node) => readListenerConfig(node, runningBrokerId(broker))),
-      Promise.all(ports.map(({ name, port }) => probe(context, broker, { address, port }, name === SASL_LISTENER.port))),
+      Promise.all(
+        ports.map((use) =>
+          probe(context, broker, { address: advertisedAddressOf(broker, use).host, port: use.port }, use.name === SASL_LISTENER.port),
+        ),
+      ),
     ]);
     const listeners = ports.map(({ name, port }, i): ClientListenerProbe => {
       const secure = name === SASL_LISTENER.port;
+      const expected = advertisedAddressOf(broker, { name, port });
       return {
         protocol: secure ? 'SASL_SSL' : 'PLAINTEXT',
-        endpoint: `${address}:${port}`,
+        endpoint: `${expected.host}:${expected.port}`,
         advertised: advertisedEndpoint(advertised, (secure ? SASL_LISTENER : PLAINTEXT_LISTENER).name),
         failure: failures[i] ?? null,
       };
@@ -70,13 +76,15 @@ export const clientListenersSource = defineHostDataSource<ClientListenerEvidence
 
 /** @returns the failure reason, or null. Throws if SSH failed, which says nothing about the listener. */
 async function probe(
-  { live, access }: AdminContext,
+  { live, access, resolved }: AdminContext,
   { instance }: PlacedInstance,
   { address, port }: { readonly address: string; readonly port: number },
   secure: boolean,
 ): Promise<string | null> {
   const host = instance.host.name;
-  const security = secure ? { ca: (await access()).tls?.ca ?? '', address, mechanism: SCRAM_SETTINGS.mechanism } : null;
+  const security = secure
+    ? { ca: clientCaCertificates((await access()).tls?.ca ?? '', resolved.trust), address, mechanism: SCRAM_SETTINGS.mechanism }
+    : null;
   const attempt = (): Promise<void> =>
     probeKafkaListener(
       () => live.dial(host, port, REQUEST_TIMEOUT_MS),
