@@ -69,14 +69,14 @@ function inventoryPage(schema, generations) {
     '## hosts',
     hosts.description,
     keyTable(hostKeys),
-    `A host can also override ${overridable.map(code).join(', ')}. In a component section, it can override \`heap\`, \`ports\`, \`config\`, \`allowUnknown\` and \`dataDir\`. It inherits every key that it does not set.`,
+    `A host can also override ${overridable.map(code).join(', ')}. In a component section, it can override \`heap\`, \`jvmOptions\`, \`ports\`, \`config\`, \`allowUnknown\` and \`dataDir\`. It inherits every key that it does not set.`,
     ...listSection('topics', topics),
     ...listSection('users', users),
     'In each list, a trailing `*` matches a prefix. See [acls.md](acls.md).',
     ...sections.flatMap((name) => componentSection(name, rest[name], generations)),
     '## streaming',
-    'Settings for the producer and the calculator. See [streaming.md](streaming.md).',
-    keyTable(flatten(Object.entries(streaming.properties))),
+    'Settings for the producer and the calculator; see [streaming.md](streaming.md). `streaming: false` runs Kafka alone, without Spark roles and the example topics.',
+    keyTable(flatten(Object.entries(streaming.anyOf.at(-1).properties))),
   ]);
 }
 
@@ -123,6 +123,12 @@ function flatten(entries, required = [], prefix = '') {
     const key = `${prefix}${name}`;
     if (name === 'config')
       return [{ key, type: 'mapping', fallback: '', description: 'Config properties. See [kafka-configs.md](kafka-configs.md).' }];
+    const mapping = schema.anyOf?.find(({ properties }) => properties !== undefined);
+    if (mapping !== undefined)
+      return [
+        { key, type: schemaType(schema), fallback: defaultText(schema.default), description: schema.description },
+        ...flatten(Object.entries(mapping.properties), [], `${key}.`),
+      ];
     if (schema.properties !== undefined) return flatten(Object.entries(schema.properties), schema.required, `${key}.`);
     const fallback = required.includes(name) ? 'required' : defaultText(schema.default);
     return [{ key, type: schemaType(schema), fallback, description: descriptionOf(schema) }];

@@ -54,3 +54,9 @@ export const kafkaVersionFlag = Flags.string({
   helpValue: 'RELEASE',
   summary: `Kafka version to install; 4 selects the latest supported 4.x release. Default: ${DEFAULT_KAFKA_RELEASE.version}.`,
 });
+
+export const topicPatternsFlag = Flags.string({
+  ...commaSeparated,
+  helpValue: 'PATTERN,',
+  summary: 'Only these topics. * matches any text.',
+});

@@ -2,6 +2,7 @@ import type { Topic } from '../model/cluster.js';
 import type { TopicState } from '../model/observed.js';
 import { pluralize } from '../errors/format.js';
 import { PROBE_TOPIC } from './probe-topic.js';
+import { isStaging, STAGING_CONFIGS } from './staging.js';
 import { THROTTLED_REPLICAS_KEYS } from './throttle.js';
 
 export const isReassigning = ({ partitions }: TopicState): boolean => partitions.some(({ target }) => target !== undefined);
@@ -10,7 +11,12 @@ export function driftedTopicConfigKeys(topic: Topic, state: TopicState): readonl
   const belongsToReassignment = (key: string): boolean =>
     THROTTLED_REPLICAS_KEYS.includes(key) && (!(key in topic.config) || isReassigning(state));
   return [...new Set([...Object.keys(topic.config), ...Object.keys(state.config)])]
-    .filter((key) => topic.config[key] !== state.config[key] && !belongsToReassignment(key))
+    .filter(
+      (key) =>
+        topic.config[key] !== state.config[key] &&
+        !belongsToReassignment(key) &&
+        !(isStaging(state) && Object.hasOwn(STAGING_CONFIGS, key)),
+    )
     .sort();
 }
 

@@ -41,3 +41,14 @@ export const isPartitionOffline = ({ brokers }: ClusterMetadata, { leader }: Par
 export const cleanupPolicies = (policy: string): readonly string[] => policy.split(',').map((name) => name.trim());
 
 export const isCompacted = (config: Topic['config']): boolean => cleanupPolicies(config['cleanup.policy'] ?? '').includes('compact');
+
+/** Metadata as a client sees it, without the controller's state. */
+export const metadataOf = (brokers: ClusterMetadata['brokers'], topics: readonly TopicState[]): ClusterMetadata => ({
+  brokers,
+  topics,
+  controller: null,
+  controllerEpoch: null,
+  deleting: [],
+  reassigning: [],
+  electing: [],
+});

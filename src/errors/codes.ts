@@ -26,6 +26,8 @@ export const ERROR_CODES = {
   /** `hot --web` cannot listen on the requested address. */
   LISTEN_FAILED: { exitCode: 1, retriable: true },
   BUNDLE_MISSING: { exitCode: 1, retriable: false },
+  /** A backup is missing, damaged, or in a newer format. */
+  BACKUP_INVALID: { exitCode: 1, retriable: false },
   BUNDLE_REFUSED: { exitCode: 5, retriable: false },
   CERTIFICATE_REFUSED: { exitCode: 5, retriable: false },
   IDENTITY_REFUSED: { exitCode: 5, retriable: false },

@@ -29,7 +29,7 @@ export function renderStarterInventory(addresses: readonly string[], options: In
   const targets = parseSshTargets(addresses);
   const specs = componentSpecsFor({ kafka: { version: kafka } }).filter(({ tier }) => streaming || tier === 'storage');
   const sections = kafkaGenerationOf(kafka).supports.acls
-    ? kraftSectionLines(kafka, streaming ? INVENTORY_DEFAULTS.topics[0].name : 'orders')
+    ? kraftSectionLines(kafka, name, streaming ? INVENTORY_DEFAULTS.topics[0].name : 'orders')
     : zkSectionLines(specs);
   const hosts = hostLines(targets, specs);
   return [
@@ -123,16 +123,17 @@ const KAFKA_ONLY_LINES: readonly string[] = [
   '#   - { name: orders, partitions: 12, config: { retention.ms: 604800000 } }',
 ];
 
-const kraftSectionLines = (version: string, topic: string): readonly string[] => [
+/** A cluster with its own name gets its own data directories, so that it can share hosts with another one. */
+const kraftSectionLines = (version: string, name: string, topic: string): readonly string[] => [
   '# Service settings. Put Kafka properties under config:.',
   'kafka:',
   `  version: ${version}`,
   `  # ${HEAP_ADVICE}`,
   '  # heap: 512m',
   '  # ports: { broker: 9092, secure: 9093, internal: 9094 }',
-  '  # config: { log.retention.hours: 168 }',
-  '# controller:',
-  '#   heap: 256m',
+  ...(name === 'fams'
+    ? ['  # config: { log.retention.hours: 168 }', '# controller:', '#   heap: 256m']
+    : ['  config:', `    log.dirs: <home>/kafka-logs-${name}`, '    # log.retention.hours: 168']),
   '',
   '# Applications connect with TLS and SASL/SCRAM and get the ACLs listed here. Get a password with "fams-ops client-config --user NAME".',
   '# users:',

@@ -1,9 +1,10 @@
 // Entry point for the Kafka code that connects to a cluster. See index.ts for the pure code.
+export { externalCluster } from './kraft/admin/external.js';
 export { controllerRuntime } from './kraft/quorum/live.js';
 export { createBrokerRuntime } from './live/broker.js';
 export { readGroupsWithOffsets, shellQuoteGroupName, type GroupsWithOffsets } from './live/consumer-groups.js';
 export { diagnosticQueries, type DiagnosticQuery } from './live/diagnostics.js';
-export { chooseUncleanLeaders, createAdmin, lostVoterIdentityReader } from './live/generations.js';
+export { chooseUncleanLeaders, createAdmin, lostVoterIdentityReader, openProducer } from './live/generations.js';
 export { readOffsetSamples, type OffsetSampleWindow } from './live/offset-samples.js';
 export { availableMemberHosts, quorumMembers } from './live/quorum.js';
 export {
@@ -16,6 +17,7 @@ export {
 export { consumerGroupsSource, metadata, registeredNodes, usersAndAclsSource } from './live/sources.js';
 export { readFetchableEndOffsets } from './live/transactions.js';
 export { ensembleEndpoints } from './zk/admin/ensemble.js';
+export { externalZkCluster } from './zk/admin/external.js';
 export { zkBrokerChecks } from './zk/checks/broker-checks.js';
 export { zookeeperRuntime } from './zk/zookeeper/live.js';
 export { zookeeperStatus } from './zk/zookeeper/live/sources.js';

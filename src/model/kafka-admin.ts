@@ -16,8 +16,9 @@ import type {
 import type { TopicChange } from './plan/action.js';
 import type { PartitionId, Reassignment, UncleanElection } from './plan/replicas.js';
 import type { ReadResult } from './read-result.js';
+import type { RecordLog, RecordReader } from './record-log.js';
 import type { PlacedInstance, ResolvedCluster } from './resolved.js';
-import type { AclChange, ClientQuota, CredentialsAndAcls } from './acls.js';
+import type { Acl, AclChange, ClientQuota, CredentialsAndAcls } from './acls.js';
 import type { TransactionAdmin } from './transactions.js';
 
 /** Every call finishes within the timeout that the client was created with, and throws if there is no response. */
@@ -79,6 +80,7 @@ export interface KafkaAdmin {
   unregister(node: RegisteredNode): Promise<void>;
   /** Measures the current latency of a write with acks=all; null if no record was acknowledged. */
   produceLatencyMs(): Promise<number | null>;
+  readonly log: RecordLog;
   /** Null on Kafka versions without feature levels. */
   readonly features: FeatureAdmin | null;
   /** Null on Kafka versions without replication throttles. */
@@ -110,6 +112,9 @@ export interface ThrottleAdmin {
 export interface UserAdmin {
   read(): Promise<CredentialsAndAcls>;
   alterAcls(changes: readonly AclChange[]): Promise<void>;
+  /** All ACLs, except the markers of fams-ops. */
+  listAcls(): Promise<readonly Acl[]>;
+  createAcls(acls: readonly Acl[]): Promise<void>;
   /** Applies the changes in order, and returns when all brokers have them. */
   alterQuotas(changes: readonly ClientQuota[]): Promise<void>;
   /** Returns once a TLS handshake with the host's client listener shows the first certificate of `chain`. */
@@ -166,3 +171,10 @@ export interface FetchedRecords {
 
 /** `deadlineMs` is the timeout per request, 6 s by default. Pass `recent` metadata to avoid looking up the partition leaders again. */
 export type KafkaAdminFactory = (resolved: ResolvedCluster, live: LiveCluster, deadlineMs?: number, recent?: ClusterMetadata) => KafkaAdmin;
+
+/** The read-only operations that a backup needs. They are also available for clusters that fams-ops does not manage. */
+export interface ReadOnlyCluster extends Pick<KafkaAdmin, 'metadata' | 'listOffsets' | 'groups'> {
+  readonly log: RecordReader;
+  /** Null on Kafka versions without ACLs and quotas. */
+  readonly readAccess: (() => Promise<{ readonly acls: readonly Acl[]; readonly quotas: readonly ClientQuota[] }>) | null;
+}

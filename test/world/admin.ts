@@ -171,9 +171,14 @@ export function simulatedAdmin(operator: Operator): KafkaAdmin {
     registeredNodes: () => Promise.resolve([]),
     unregister: () => Promise.resolve(),
     produceLatencyMs: () => Promise.resolve(random.between(2, 40)),
+    log: { ids: notSimulated, fetchBatches: notSimulated, newProducerId: notSimulated, produceBatch: notSimulated },
     features: null,
     throttle: null,
     users: null,
     transactions: null,
   };
+}
+
+function notSimulated(): Promise<never> {
+  return Promise.reject(new Error('backups are not simulated'));
 }

@@ -78,7 +78,7 @@ function parseHeldLock({ session }: LockHost, output: string): HeldLock | null {
 }
 
 /** A lock with an unreadable holder record is still a lock; the missing fields get placeholders. */
-function parseHolder(base64: string): LockHolder {
+export function parseHolder(base64: string): LockHolder {
   let fields: Partial<Record<keyof LockHolder, unknown>> = {};
   try {
     const value: unknown = JSON.parse(Buffer.from(base64, 'base64').toString('utf8'));

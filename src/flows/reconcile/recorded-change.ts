@@ -11,20 +11,19 @@ interface ChangeRecord {
 }
 
 /** @throws AppError LOCK_HELD, or any error from `work` */
-export const applyAndRecordChange = (run: Run, record: ChangeRecord, work: () => Promise<void>): Promise<void> =>
+export const applyAndRecordChange = <T>(run: Run, record: ChangeRecord, work: (locked: Run) => Promise<T>): Promise<T> =>
   withClusterLock(run, (locked) => runAndRecord(locked, record, work));
 
-async function runAndRecord(run: Run, { changes, clockOffsetMs }: ChangeRecord, work: () => Promise<void>): Promise<void> {
+async function runAndRecord<T>(run: Run, { changes, clockOffsetMs }: ChangeRecord, work: (locked: Run) => Promise<T>): Promise<T> {
   const { command, subject, cluster, connections, dependencies } = run;
   const now = (): string => new Date(Date.now() + clockOffsetMs).toISOString();
   const holder = await dependencies.holder(command);
   const start = { holder, command: [command, ...subject].join(' '), at: now(), changes, snapshot: null };
   const entry = await dependencies.recordRun(lockHostsOf(cluster, connections).places, start);
-  try {
-    await work();
-  } catch (error) {
+  const result = await work(run).catch(async (error: unknown) => {
     await entry.end({ at: now(), outcome: 'failed', error: toAppError(error).message, changes: [], snapshot: null });
     throw error;
-  }
+  });
   await entry.end({ at: now(), outcome: 'done', error: null, changes, snapshot: null });
+  return result;
 }

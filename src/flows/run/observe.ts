@@ -3,6 +3,7 @@ import { generatedSecret } from '../../apply/new-secret.js';
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { instanceHoldsData, placedInstancesOf } from '../../cluster/instances.js';
 import { quorumMemberTitle, quorumMembersOf } from '../../cluster/quorum-members.js';
+import { metadataOf } from '../../cluster/topics.js';
 import { metadata as metadataSource } from '../../kafka/live.js';
 import { componentSpecs } from '../../components/specs.js';
 import type { AppError } from '../../errors/app-error.js';
@@ -112,21 +113,11 @@ async function readMetadata(reads: ClusterReadCache, facts: FactsByHost): Promis
   const members = quorumMembersOf(reads.resolved);
   const observed = members.filter(({ instance }) => facts.has(instance.host.name));
   if (observed.length === members.length && !members.some((member) => instanceHoldsData(member, facts)))
-    return { ok: true, value: EMPTY_METADATA };
+    return { ok: true, value: metadataOf([], []) };
   if (!members.some(({ instance }) => facts.get(instance.host.name)?.services[instance.component]?.state === 'running'))
     return { ok: false, reason: `no ${quorumMemberTitle(reads.resolved.specs)} is running` };
   return reads.read(metadataSource);
 }
-
-const EMPTY_METADATA: ClusterMetadata = {
-  brokers: [],
-  controller: null,
-  controllerEpoch: null,
-  topics: [],
-  deleting: [],
-  reassigning: [],
-  electing: [],
-};
 
 export const assignedBrokerIds = (metadata: ClusterMetadata): readonly number[] => [
   ...new Set(metadata.topics.flatMap((topic) => topic.partitions.flatMap((partition) => partition.replicas))),

@@ -1,9 +1,10 @@
-import { CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../evidence/findings.js';
+import { isStaging } from '../../cluster/staging.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn } from '../../evidence/findings.js';
 import { pluralize } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import type { Finding } from '../../model/check.js';
 import type { Topic } from '../../model/cluster.js';
-import type { ClusterMetadata } from '../../model/observed.js';
+import type { ClusterMetadata, TopicState } from '../../model/observed.js';
 import { describeTopicDrift, hasExtraPartitions } from '../../cluster/topic-drift.js';
 import { metadata } from '../live/sources.js';
 
@@ -19,11 +20,19 @@ export const kafkaTopics = check({
     'different partition count is critical, because keys then map to different partitions. A different replication factor or config ' +
     'is a warning.',
   judge: ({ metadata }, { cluster: { topics } }) => {
-    if (topics.length === 0) return [ok(CLUSTER_FINDING_TARGET, 0, 'no topics are declared')];
-    const problems = topics.flatMap((topic) => judgeTopic(topic, metadata));
+    const problems = [...topics.flatMap((topic) => judgeTopic(topic, metadata)), ...metadata.topics.filter(isStaging).map(stagingNote)];
+    if (topics.length + problems.length === 0) return [ok(CLUSTER_FINDING_TARGET, 0, 'no topics are declared')];
     return problems.length > 0 ? problems : [ok(CLUSTER_FINDING_TARGET, topics.length, `${pluralize(topics.length, 'topic')} as declared`)];
   },
 });
+
+const stagingNote = ({ name }: TopicState): Finding =>
+  okFindingWithAdvice(
+    name,
+    null,
+    'is being restored, so retention and compaction are off',
+    'Finish the restore: run the same "fams-ops restore" command without --staging.',
+  );
 
 const PROVISION_FIX = 'Preview the changes with "fams-ops plan", then apply them with "fams-ops provision".';
 

@@ -34,6 +34,14 @@ export class LeaderRouter {
     return metadata;
   }
 
+  /** The leader according to the cached metadata. Throws if there is none. */
+  async leaderOf(partition: PartitionId): Promise<number> {
+    const leader = leadersIn(await this.metadata()).get(partitionName(partition));
+    if (leader === undefined || leader < 0)
+      throw new Error(leader === undefined ? 'the partition does not exist' : 'the partition has no leader');
+    return leader;
+  }
+
   /** @throws AppError if the metadata cannot be read. A broker that does not respond yields a failed result for each of its partitions. */
   async request<T>(partitions: readonly PartitionId[], send: PartitionLeaderRequest<T>): Promise<ReadonlyMap<string, ReadResult<T>>> {
     const before = await this.metadata();
@@ -79,9 +87,17 @@ function entryOf<T>(results: ReadonlyMap<string, T>, name: string): readonly (re
   return result === undefined ? [] : [[name, result]];
 }
 
-const leadersIn = ({ topics }: ClusterMetadata): ReadonlyMap<string, number> =>
-  new Map(
-    topics.flatMap(({ name, partitions }) =>
-      partitions.map(({ partition, leader }) => [partitionName({ topic: name, partition }), leader]),
-    ),
-  );
+const leadersByMetadata = new WeakMap<ClusterMetadata, ReadonlyMap<string, number>>();
+
+/** Cached, because a backup sends thousands of requests with the same metadata. */
+function leadersIn(metadata: ClusterMetadata): ReadonlyMap<string, number> {
+  const leaders =
+    leadersByMetadata.get(metadata) ??
+    new Map(
+      metadata.topics.flatMap(({ name, partitions }) =>
+        partitions.map(({ partition, leader }) => [partitionName({ topic: name, partition }), leader]),
+      ),
+    );
+  leadersByMetadata.set(metadata, leaders);
+  return leaders;
+}

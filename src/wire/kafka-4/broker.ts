@@ -1,14 +1,20 @@
 import { once } from 'node:events';
+import { isIP } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { connect, createSecureContext, type SecureContext, type TLSSocket } from 'node:tls';
 import { CHECK_BROKER_REMEDY, withRequestTimeout, type ConnectionFactory, type RequestOptions } from '../dial.js';
 import type { KafkaApiCall } from './call.js';
 import type { ProtocolStruct } from './codec.js';
 import { KafkaConnection } from './connection.js';
+import type { KafkaApiName } from './names.js';
+import { authenticateSasl, type SaslLogin } from './sasl.js';
 
 export interface ConnectionSecurity {
-  /** PEM: the CA that issued the broker's certificate, and a client certificate and key for mTLS. Null for plaintext. */
-  readonly tls: { readonly ca: string; readonly cert?: string; readonly key?: string } | null;
+  /** PEM: the trusted CAs (default: the public ones), and a client certificate and key for mTLS. Null for plaintext. */
+  readonly tls: { readonly ca?: string; readonly cert?: string; readonly key?: string } | null;
+  /** Set to accept a trusted certificate for any host name. */
+  readonly skipNameCheck?: true;
+  readonly sasl?: SaslLogin;
 }
 
 export interface BrokerConnectionOptions extends RequestOptions {
@@ -24,6 +30,7 @@ export interface BrokerClient {
   remainingMs(): number;
   /** The broker's certificate as PEM; null without TLS. */
   certificate(): string | null;
+  supports(api: KafkaApiName): boolean;
   /** Throws if the API is unsupported or the response is malformed. The caller must check the error codes in the response. */
   send<Req extends ProtocolStruct, Res extends ProtocolStruct>(call: KafkaApiCall<Req, Res>, request: Req): Promise<Res>;
 }
@@ -52,6 +59,7 @@ export class BrokerConnectionPool {
         host,
         remainingMs: () => Math.max(1, Math.round(deadline - performance.now())),
         certificate: () => entry.tlsSocket?.getPeerX509Certificate()?.toString() ?? null,
+        supports: (api) => connection.supports(api),
         send: (call, request) => {
           if (finished) throw new Error('the request was cancelled');
           lastApi = call.name;
@@ -118,10 +126,12 @@ class PooledConnection {
     socket.on('error', () => undefined);
     if (this.closed) socket.destroy();
     this.detail = 'connected, no TLS handshake response';
-    if (access.tls !== null) this.tlsSocket = await startTls(socket, secureContextOf(access.tls), address);
+    if (access.tls !== null) this.tlsSocket = await startTls(socket, secureContextOf(access.tls), address, access.skipNameCheck);
     const connection = new KafkaConnection(this.tlsSocket ?? socket, host);
     this.detail = 'connected, no ApiVersions response';
     await connection.negotiateVersions();
+    this.detail = 'connected, no SASL response';
+    if (access.sasl !== undefined) await authenticateSasl(connection, access.sasl);
     this.established = connection;
     return connection;
   }
@@ -136,8 +146,14 @@ function secureContextOf(certificates: NonNullable<ConnectionSecurity['tls']>): 
   return context;
 }
 
-async function startTls(socket: Duplex, secureContext: SecureContext, host: string): Promise<TLSSocket> {
-  const stream = connect({ secureContext, socket, host });
+async function startTls(socket: Duplex, secureContext: SecureContext, host: string, skipNameCheck = false): Promise<TLSSocket> {
+  const stream = connect({
+    secureContext,
+    socket,
+    host,
+    ...(isIP(host) === 0 && { servername: host }),
+    ...(skipNameCheck && { checkServerIdentity: () => undefined }),
+  });
   // A second error after a failed handshake must not crash the process.
   stream.on('error', () => undefined);
   await once(stream, 'secureConnect');

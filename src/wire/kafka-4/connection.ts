@@ -49,9 +49,15 @@ export class KafkaConnection {
 
   async negotiateVersions(): Promise<void> {
     const request = { clientSoftwareName: CLIENT_ID, clientSoftwareVersion: '1' };
-    const { errorCode, apiKeys } = await this.exchange(apiVersionsCall, request, API_VERSIONS_VERSION);
+    const first = await this.exchange(apiVersionsCall, request, API_VERSIONS_VERSION);
+    const isTooNew = protocolErrorName(first.errorCode) === 'UNSUPPORTED_VERSION';
+    const { errorCode, apiKeys } = isTooNew ? await this.exchange(apiVersionsCall, request, 0) : first;
     if (errorCode !== 0) throw new Error(`the ApiVersions request returned ${protocolErrorName(errorCode)}`);
     for (const { apiKey, minVersion, maxVersion } of apiKeys) this.brokerVersions.set(apiKey, { from: minVersion, to: maxVersion });
+  }
+
+  supports(api: KafkaApiName): boolean {
+    return this.brokerVersions.has(protocolSchemaOf(api, 'Request').apiKey);
   }
 
   /** Throws if the API is unsupported or the response is malformed. */

@@ -3,6 +3,7 @@
 export const KAFKA_API_NAMES = [
   'ApiVersions',
   'SaslHandshake',
+  'SaslAuthenticate',
   'Metadata',
   'DescribeCluster',
   'DescribeQuorum',
@@ -21,6 +22,7 @@ export const KAFKA_API_NAMES = [
   'ListOffsets',
   'Fetch',
   'Produce',
+  'InitProducerId',
   'ListGroups',
   'DescribeGroups',
   'ConsumerGroupDescribe',

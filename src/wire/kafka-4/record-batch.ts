@@ -9,6 +9,7 @@
 import { gunzipSync } from 'node:zlib';
 import type { FetchedRecord, RecordHeader, UnreadableRecord } from '../../model/kafka-admin.js';
 import { ByteReader, ByteWriter, MalformedDataError } from '../bytes.js';
+import { crc32c } from '../crc32c.js';
 import { describeConnectionError } from '../dial.js';
 import { decompressLz4 } from '../compression/lz4.js';
 import { decompressSnappy } from '../compression/snappy.js';
@@ -28,7 +29,7 @@ const CONTROL = 0x20;
 /** Guards against decompression bombs: 1 MB can expand to 1 GB of zeros. */
 const MAX_DECOMPRESSED_BYTES = 128 << 20;
 
-const DECOMPRESSORS: readonly ((bytes: Buffer) => Buffer)[] = [
+export const DECOMPRESSORS: readonly ((bytes: Buffer) => Buffer)[] = [
   (bytes) => bytes,
   (bytes) => gunzipSync(bytes, { maxOutputLength: MAX_DECOMPRESSED_BYTES }),
   (bytes) => decompressSnappy(bytes, MAX_DECOMPRESSED_BYTES),
@@ -76,7 +77,7 @@ export function decodeRecordBatches(bytes: Buffer, aborted: readonly AbortedTran
 }
 
 /** Returns a stateful predicate that is false for batches of aborted transactions. Call it for every batch, in order. */
-function abortedBatchFilter(aborted: readonly AbortedTransaction[]): (batch: Buffer, lastOffset: number) => boolean {
+export function abortedBatchFilter(aborted: readonly AbortedTransaction[]): (batch: Buffer, lastOffset: number) => boolean {
   const upcoming = aborted.toSorted((a, b) => a.firstOffset - b.firstOffset);
   const abortedProducers = new Set<number>();
   return (batch, lastOffset) => {
@@ -158,18 +159,4 @@ export function encodeRecordBatch(records: readonly RecordToProduce[], time: num
   const bytes = body.toBuffer();
   const batch = new ByteWriter().i32(-1).i8(MAGIC).u32(crc32c(bytes)).raw(bytes).toBuffer();
   return new ByteWriter().i64(0n).i32(batch.length).raw(batch).toBuffer();
-}
-
-/** CRC-32C (Castagnoli) polynomial, bit-reversed. Node provides only CRC-32. */
-const POLYNOMIAL = 0x82f63b78;
-const CRC_TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
-  let value = byte;
-  for (let bit = 0; bit < 8; bit += 1) value = (value >>> 1) ^ (value & 1 ? POLYNOMIAL : 0);
-  return value;
-});
-
-function crc32c(bytes: Buffer): number {
-  let crc = 0xffffffff;
-  for (const byte of bytes) crc = (crc >>> 8) ^ (CRC_TABLE[(crc ^ byte) & 0xff] ?? 0);
-  return (crc ^ 0xffffffff) >>> 0;
 }

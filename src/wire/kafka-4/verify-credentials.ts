@@ -1,6 +1,7 @@
 // Verifies SASL/SCRAM credentials on one broker with kafkajs, an independent client. Import it lazily: kafkajs is large.
 import { connect, type TLSSocket } from 'node:tls';
 import kafkajs from 'kafkajs';
+import './kafkajs-warnings.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import { connectWithDeadline, CHECK_BROKER_REMEDY, requestFailedError, type ConnectionFactory, type RequestOptions } from '../dial.js';
 
@@ -14,14 +15,6 @@ interface AuthenticationOptions extends RequestOptions {
   readonly address: string;
   /** The cluster's CA certificates, as PEM. */
   readonly ca: string;
-}
-
-// kafkajs 2.2.4 passes a negative delay to setTimeout after every response. That is harmless, but newer Node releases print a warning.
-for (const print of process.listeners('warning')) {
-  process.off('warning', print);
-  process.on('warning', (warning) => {
-    if (warning.name !== 'TimeoutNegativeWarning') print(warning);
-  });
 }
 
 /** Authenticates with SCRAM-SHA-512 over TLS, then disconnects. @throws AppError WIRE_FAILED, which never contains the password */

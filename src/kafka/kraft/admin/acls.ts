@@ -89,10 +89,16 @@ export interface ProtocolAcl extends Pick<Acl, 'principal' | 'host' | 'resourceN
   readonly permissionType: number;
 }
 
-export async function readAcls(broker: BrokerClient): Promise<ClassifiedAcls> {
+export const readAcls = async (broker: BrokerClient): Promise<ClassifiedAcls> => classifyAcls(await describeAllAcls(broker));
+
+/** Omits the marker ACLs. */
+export const listAcls = async (broker: BrokerClient): Promise<readonly Acl[]> =>
+  (await describeAllAcls(broker)).filter(({ resourceName }) => resourceName !== MANAGED_MARKER.group).map(namedAcl);
+
+async function describeAllAcls(broker: BrokerClient): Promise<readonly ProtocolAcl[]> {
   const response = await broker.send(describeCall, { ...MATCH_ALL, operation: ANY, permissionType: ANY });
-  throwOnErrorCode(broker, 'Could not describe the ACLs', response);
-  return classifyAcls(response.resources.flatMap(({ acls, ...resource }) => acls.map((entry) => ({ ...resource, ...entry }))));
+  throwOnErrorCode(broker, 'Could not describe the ACLs', response, ['SECURITY_DISABLED']);
+  return response.resources.flatMap(({ acls, ...resource }) => acls.map((entry) => ({ ...resource, ...entry })));
 }
 
 /** Splits ACLs into those that fams-ops can manage, the marker ACLs that name its managed users, and all others. */
@@ -158,8 +164,30 @@ export async function createAcls(
     operation: OPERATIONS[operation],
     permissionType: ALLOW,
   }));
-  const creations = [...managedUsers.map(markerAcl), ...toCreate];
-  const { results } = await broker.send(createCall, { creations });
+  await sendCreations(broker, [...managedUsers.map(markerAcl), ...toCreate]);
+}
+
+const codeOf = (table: Readonly<Record<string, number>>, name: string): number => table[name] ?? Number(/\d+/.exec(name)?.[0] ?? 0);
+
+export const createNamedAcls = (broker: BrokerClient, acls: readonly Acl[]): Promise<void> =>
+  sendCreations(
+    broker,
+    acls.map(({ principal, host, resourceName, ...names }) => ({
+      principal,
+      host,
+      resourceName,
+      resourceType: codeOf(CODE_NAMES.resourceType, names.resourceType),
+      resourcePatternType: codeOf(CODE_NAMES.patternType, names.patternType),
+      operation: codeOf(CODE_NAMES.operation, names.operation),
+      permissionType: codeOf(CODE_NAMES.permission, names.permission),
+    })),
+  );
+
+async function sendCreations(
+  broker: BrokerClient,
+  creations: readonly (Omit<ProtocolAcl, 'patternType'> & { readonly resourcePatternType: number })[],
+): Promise<void> {
+  const { results } = await broker.send(createCall, { creations: creations.map((creation) => ({ ...creation })) });
   for (const [i, result] of results.entries())
     throwOnErrorCode(broker, `Could not create an ACL for ${creations[i]?.principal ?? ''}`, result);
 }

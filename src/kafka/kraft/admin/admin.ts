@@ -19,6 +19,7 @@ import {
   startReassignments,
   takeReassignmentStopRequest,
 } from './reassignments.js';
+import { kraftRecordLog } from './record-log.js';
 import { unregisterNode, readRegisteredNodes } from './registered-nodes.js';
 import { readLogDirs } from './log-dirs.js';
 import { nodeConfigOf, staticNodeConfig, kraftTopicDeletionSetting } from '../config/node-config.js';
@@ -73,6 +74,7 @@ export const kraftAdminFactory =
       registeredNodes: () => readRegisteredNodes(context),
       unregister: (node) => unregisterNode(context, node),
       produceLatencyMs: async () => measureProduceLatency(context, await leaders.refresh()),
+      log: kraftRecordLog(leaders, context),
       features: featureAdmin(context),
       throttle: throttleAdmin(context),
       users: userAdmin(context),

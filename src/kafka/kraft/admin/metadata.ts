@@ -113,13 +113,13 @@ interface ClusterConfigs {
   readonly cluster: Readonly<Record<string, string>>;
 }
 
-async function readConfigs(broker: BrokerClient, names: readonly string[]): Promise<ClusterConfigs> {
+export async function readConfigs(broker: BrokerClient, names: readonly string[], withCluster = true): Promise<ClusterConfigs> {
   const topics = new Map<string, TopicConfigs>();
   let cluster: ClusterConfigs['cluster'] = {};
   for (let at = 0; at === 0 || at < names.length; at += TOPICS_PER_REQUEST) {
     const batch = names.slice(at, at + TOPICS_PER_REQUEST).map((name) => ({ ...topicResource(name), configurationKeys: null }));
     const { results } = await broker.send(describeConfigs, {
-      resources: at === 0 ? [{ ...CLUSTER_DEFAULT_RESOURCE, configurationKeys: null }, ...batch] : batch,
+      resources: at === 0 && withCluster ? [{ ...CLUSTER_DEFAULT_RESOURCE, configurationKeys: null }, ...batch] : batch,
     });
     for (const result of results) {
       const { resourceType, resourceName, configs } = result;

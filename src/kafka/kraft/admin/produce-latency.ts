@@ -30,14 +30,17 @@ const produce = defineKafkaApiCall(
   LAST_VERSION_WITH_NAMES,
 );
 
-/** Produces one record with acks=all. @returns its offset */
-export async function produceRecord(broker: BrokerClient, topic: string, partition: number, value: string): Promise<ReadResult<number>> {
-  const records = encodeRecordBatch([{ key: null, value: Buffer.from(value) }], Date.now());
+/** Produces an encoded record batch with acks=all. @returns its base offset */
+export async function produceRecords(broker: BrokerClient, topic: string, partition: number, records: Buffer): Promise<ReadResult<number>> {
   const topicData = [{ name: topic, partitionData: [{ index: partition, records }] }];
   const { responses } = await broker.send(produce, { acks: ACKS_ALL, timeoutMs: broker.remainingMs(), topicData });
   const { errorCode, baseOffset } = responses[0]?.partitionResponses[0] ?? { errorCode: -1, baseOffset: -1 };
   return errorCode === 0 ? { ok: true, value: baseOffset } : { ok: false, reason: protocolErrorName(errorCode) };
 }
+
+/** Produces one record with acks=all. @returns its offset */
+export const produceRecord = (broker: BrokerClient, topic: string, partition: number, value: string): Promise<ReadResult<number>> =>
+  produceRecords(broker, topic, partition, encodeRecordBatch([{ key: null, value: Buffer.from(value) }], Date.now()));
 
 /** Produce latency of the slowest probe topic partition, in ms; null if any record was not acknowledged. */
 export async function measureProduceLatency(context: AdminContext, { topics }: ClusterMetadata): Promise<number | null> {

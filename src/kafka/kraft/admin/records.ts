@@ -18,14 +18,14 @@ import type { LeaderRouter } from '../../live/leader-router.js';
 import { withBroker, type AdminContext } from './connections.js';
 
 /** Special ListOffsets timestamps for the earliest and latest offsets. */
-const SPECIAL_TIMESTAMPS = { first: -2, end: -1, stable: -1 } as const;
+export const SPECIAL_TIMESTAMPS = { first: -2, end: -1, stable: -1 } as const;
 const CONSUMER_REPLICA_ID = -1;
 /** With this replica id, a broker reports on its own replica even if it is not the leader. */
 const DEBUGGING_REPLICA_ID = -2;
 
 /** Isolation levels. Reads end at the high watermark (uncommitted) or at the last stable offset (committed). */
 const READ_UNCOMMITTED = 0;
-const READ_COMMITTED = 1;
+export const READ_COMMITTED = 1;
 
 const listOffsets = defineKafkaApiCall(
   'ListOffsets',
@@ -78,7 +78,7 @@ export const readOffsetsAtTimestamp = (
     }),
   );
 
-async function listOffsetsAt(
+export async function listOffsetsAt(
   broker: BrokerClient,
   partitions: readonly PartitionId[],
   timestamp: number,
@@ -148,7 +148,7 @@ const fetch = defineKafkaApiCall(
   LAST_VERSION_WITH_NAMES,
 );
 
-interface PartitionFetchResult {
+export interface PartitionFetchResult {
   readonly errorCode: number;
   /** The first offset of the oldest open transaction, or the end offset if none is open. */
   readonly lastStableOffset: number;
@@ -157,7 +157,7 @@ interface PartitionFetchResult {
 }
 
 /** A broker always returns the first batch in full, even if it exceeds `maxBytes`. */
-async function fetchFrom(
+export async function fetchFrom(
   broker: BrokerClient,
   { topic, partition }: PartitionId,
   from: number,

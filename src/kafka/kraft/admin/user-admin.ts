@@ -6,7 +6,7 @@ import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
 import { clientCaCertificates } from '../security/listener-certificate.js';
 import { withAnyBroker, type AdminContext } from './connections.js';
 import { clientPortKey } from '../config/listeners.js';
-import { applyAclChanges, deleteUserAcls } from './acls.js';
+import { applyAclChanges, createNamedAcls, deleteUserAcls, listAcls } from './acls.js';
 import { reloadListenerCertificate } from './listener-reload.js';
 import { alterClientQuotas, readClientQuotas } from './quotas.js';
 import { readCredentialsAndAcls, deleteScramCredential, upsertScramCredential } from './scram.js';
@@ -22,6 +22,8 @@ export function userAdmin(context: AdminContext): UserAdmin {
         return { ...security, ...(quotas.length > 0 && { quotas }) };
       }),
     alterQuotas: (changes) => alterClientQuotas(context, changes),
+    listAcls: () => withAnyBroker(context, listAcls),
+    createAcls: (acls) => withAnyBroker(context, (broker) => createNamedAcls(broker, acls)),
     reloadListenerCertificate: (host, certificate) => reloadListenerCertificate(context, host, certificate),
     alterAcls: (changes) => withAnyBroker(context, (broker) => applyAclChanges(broker, changes)),
     remove: (user) =>
@@ -38,7 +40,7 @@ export function userAdmin(context: AdminContext): UserAdmin {
       const listener = { name: clientPortKey(access), port: portOf(broker.instance, clientPortKey(access)) };
       const { port } = listener;
       const { verifyCredentials } = await import('../../../wire/kafka-4/verify-credentials.js');
-      const ca = clientCaCertificates(tls.ca, resolved.trust);
+      const ca = clientCaCertificates(tls.ca ?? '', resolved.trust);
       const options = { host, address: advertisedAddressOf(broker, listener).host, ca, deadlineMs, signal: live.signal };
       await verifyCredentials(() => live.dial(host, port, deadlineMs), options, { user, password });
     },

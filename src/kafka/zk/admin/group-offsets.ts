@@ -30,9 +30,11 @@ export async function readGroupOffsets(
   const { resolved, live, deadlineMs } = baseContext;
   const context = { ...baseContext, metadata: await leaders.metadata() };
   const everything = which === 'all';
+  const { servers, chroot } =
+    'servers' in resolved ? resolved : { servers: ensembleEndpoints(resolved, live, deadlineMs), chroot: chrootOf(resolved) };
   const [zkGroups, log] = await Promise.all([
-    withZooKeeper(ensembleEndpoints(resolved, live, deadlineMs), { deadlineMs, signal: live.signal }, (client) =>
-      readZooKeeperConsumerGroups(client, chrootOf(resolved), (name) => everything || !CONSOLE_GROUP_PATTERN.test(name)),
+    withZooKeeper(servers, { deadlineMs, signal: live.signal }, (client) =>
+      readZooKeeperConsumerGroups(client, chroot, (name) => everything || !CONSOLE_GROUP_PATTERN.test(name)),
     ),
     everything ? readConsumerOffsetsTopic(leaders, context) : EMPTY_LOG,
   ]);

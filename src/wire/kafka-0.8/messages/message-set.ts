@@ -1,4 +1,4 @@
-// Reads and writes Kafka 0.8 message sets (message format v0).
+// Reads and writes Kafka 0.8 message sets (message format v0). Also reads format v1, which brokers before Kafka 4 may still hold.
 //
 // Message set => (offset size message)*
 //   offset => INT64   size => INT32
@@ -16,6 +16,8 @@ export interface KafkaMessage {
   readonly key: Buffer | null;
   /** Null for a tombstone. */
   readonly value: Buffer | null;
+  /** Only in format v1. */
+  readonly time?: number;
 }
 
 /** A corrupt message, or a corrupt compressed message set that ends at this offset. */
@@ -38,6 +40,7 @@ const LOG_OVERHEAD = 12;
 const MIN_MESSAGE_BYTES = 14;
 const CRC_BYTES = 4;
 const CODEC_MASK = 0x07;
+const LOG_APPEND_TIME = 0x08;
 /** Guards against decompression bombs: 1 MB can expand to 1 GB of zeros. */
 const MAX_DECOMPRESSED_BYTES = 128 << 20;
 
@@ -67,15 +70,19 @@ function readMessage(offset: number, message: Buffer, inner: boolean): readonly 
   if (reader.i32() >>> 0 !== crc32(message.subarray(CRC_BYTES))) throw new MalformedDataError('CRC mismatch');
   const format = reader.i16();
   const [magic, codec] = [format >> 8, format & CODEC_MASK];
-  if (magic !== 0) throw new MalformedDataError(`message format v${magic} is not supported by Kafka 0.8`);
+  if (magic !== 0 && magic !== 1) throw new MalformedDataError(`message format v${magic} is not supported by Kafka 0.8`);
+  const time = magic === 1 && { time: Number(reader.i64()) };
   const [key, value] = [reader.bytes32(), reader.bytes32()];
-  if (codec === 0) return [{ offset, key, value }];
+  if (codec === 0) return [{ offset, key, value, ...time }];
   if (inner) throw new MalformedDataError('nested compression is not allowed');
   const { messages, unreadable, truncated } = readMessageSet(decompress(codec, value ?? Buffer.alloc(0), MAX_DECOMPRESSED_BYTES), true);
   if (truncated !== null) throw new MalformedDataError('the compressed message set is truncated');
   const [first] = unreadable;
   if (first !== undefined) throw new MalformedDataError(`in the compressed message set: ${first.reason}`);
-  return messages;
+  if (magic === 0) return messages;
+  // In format v1, inner offsets are relative, and a broker's timestamp is only in the wrapper.
+  const base = offset - (messages.at(-1)?.offset ?? 0);
+  return messages.map((one) => ({ ...one, offset: base + one.offset, ...((format & LOG_APPEND_TIME) !== 0 && time) }));
 }
 
 /** Writes an uncompressed message set. The broker assigns the offsets. */

@@ -1,0 +1,116 @@
+// Reads the backup of one partition as a fixed sequence of records. An index counts records from the first one that the backup still holds.
+import { errorMessageOf } from '../errors/reason.js';
+import { batchHeaderOf, rawRecordsOf, type BatchHeader, type RawRecord } from '../wire/kafka-4/raw-batch.js';
+import { damagedBackupError } from './files.js';
+import { readSegment, type Segment } from './segments.js';
+
+export interface BatchSlice {
+  readonly batch: Buffer;
+  /** The wanted records are those from index `from` up to `to` within the batch. */
+  readonly from: number;
+  readonly to: number;
+  /** For error messages. */
+  readonly path: string;
+}
+
+/** @throws AppError BACKUP_INVALID */
+export function recordsOfSlice({ batch, from, to, path }: BatchSlice): readonly RawRecord[] {
+  try {
+    return rawRecordsOf(batch).slice(from, to);
+  } catch (error) {
+    throw damagedBackupError(path, `a record batch cannot be decoded (${errorMessageOf(error)})`, error);
+  }
+}
+
+export class BackupPartition {
+  readonly records: number;
+  private readonly segments: readonly Segment[];
+
+  constructor(segments: readonly Segment[]) {
+    this.segments = segments;
+    this.records = segments.reduce((sum, { records }) => sum + records, 0);
+  }
+
+  /** @throws AppError BACKUP_INVALID */
+  async *slices(from: number, to: number): AsyncGenerator<BatchSlice> {
+    let start = 0;
+    for (const segment of this.segments) {
+      let at = start;
+      start += segment.records;
+      if (start <= from || at >= to || from >= to) continue;
+      for (const batch of await readSegment(segment)) {
+        const { count } = batchHeaderOf(batch);
+        if (at + count > from && at < to) yield { batch, from: Math.max(0, from - at), to: Math.min(count, to - at), path: segment.path };
+        at += count;
+      }
+    }
+  }
+
+  async recordAt(index: number): Promise<RawRecord | undefined> {
+    for await (const slice of this.slices(index, index + 1)) return recordsOfSlice(slice)[0];
+    return undefined;
+  }
+
+  /** The index of the first record at or after each source offset, across gaps; `records` if there is none. */
+  async indexesOf(offsets: readonly number[]): Promise<ReadonlyMap<number, number>> {
+    const indexes = new Map(offsets.map((offset) => [offset, this.records]));
+    let pending = [...indexes.keys()];
+    let start = 0;
+    for (const segment of this.segments) {
+      const inside = pending.filter((offset) => offset < segment.next);
+      pending = pending.filter((offset) => offset >= segment.next);
+      const batches = inside.some((offset) => offset > segment.from) ? await readSegment(segment) : [];
+      for (const offset of inside)
+        indexes.set(
+          offset,
+          start +
+            (batches.length === 0
+              ? 0
+              : firstIndex(
+                  batches,
+                  segment,
+                  ({ lastOffset }) => lastOffset >= offset,
+                  (record) => record.offset >= offset,
+                )),
+        );
+      start += segment.records;
+    }
+    return indexes;
+  }
+
+  /** The index of the first record with a timestamp after `time`; `records` if there is none. */
+  async indexAfter(time: number): Promise<number> {
+    let start = 0;
+    for (const segment of this.segments) {
+      const index =
+        segment.maxTime <= time
+          ? segment.records
+          : firstIndex(
+              await readSegment(segment),
+              segment,
+              ({ maxTime }) => maxTime > time,
+              (record) => record.time > time,
+            );
+      if (index < segment.records) return start + index;
+      start += segment.records;
+    }
+    return start;
+  }
+}
+
+/** Decodes only the batches that `mayMatch`. @returns the number of records if none matches */
+function firstIndex(
+  batches: readonly Buffer[],
+  { path }: Segment,
+  mayMatch: (header: BatchHeader) => boolean,
+  matches: (record: RawRecord) => boolean,
+): number {
+  let start = 0;
+  for (const batch of batches) {
+    const header = batchHeaderOf(batch);
+    const index = mayMatch(header) ? recordsOfSlice({ batch, from: 0, to: header.count, path }).findIndex(matches) : -1;
+    if (index >= 0) return start + index;
+    start += header.count;
+  }
+  return start;
+}

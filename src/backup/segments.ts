@@ -1,0 +1,87 @@
+// The data files of one partition. Each holds record batches, and its name describes it, so that no index has to be rewritten.
+import { join } from 'node:path';
+import { errorMessageOf } from '../errors/reason.js';
+import { batchHeaderOf, isFormatV2, splitBatches } from '../wire/kafka-4/raw-batch.js';
+import { damagedBackupError, listDirectory, readVerifiedFile, sha256Of, writeImmutableFile } from './files.js';
+import type { PartitionCopy, TopicCopy } from './manifest.js';
+
+export interface Segment {
+  readonly path: string;
+  /** The file covers the source offsets from `from` up to `next`. */
+  readonly from: number;
+  readonly next: number;
+  readonly records: number;
+  readonly bytes: number;
+  /** The highest record timestamp, and the time of the backup that wrote the file. Both are epoch ms. */
+  readonly maxTime: number;
+  readonly writtenAt: number;
+  readonly sha256: string;
+}
+
+const SEGMENT_FILE = /^(\d{16})-(\d{1,16})-(\d{1,10})-(\d{1,10})-(\d{1,16})-(\d{1,16})-([0-9a-f]{64})\.log$/;
+
+export const copyDirOf = (dir: string, { topic, directory }: Pick<TopicCopy, 'topic' | 'directory'>): string =>
+  join(dir, 'topics', topic, directory);
+
+export const partitionDirOf = (dir: string, copy: Pick<TopicCopy, 'topic' | 'directory'>, partition: number): string =>
+  join(copyDirOf(dir, copy), String(partition));
+
+/** In offset order. Ignores other files. */
+export async function listSegments(dir: string): Promise<readonly Segment[]> {
+  return (await listDirectory(dir)).toSorted().flatMap((name) => {
+    const match = SEGMENT_FILE.exec(name);
+    if (match === null) return [];
+    const [from = 0, next = 0, records = 0, bytes = 0, maxTime = 0, writtenAt = 0] = match.slice(1).map(Number);
+    return next > from ? [{ path: join(dir, name), from, next, records, bytes, maxTime, writtenAt, sha256: match[7] ?? '' }] : [];
+  });
+}
+
+/** The segments that follow each other without a hole, starting at offset `from` and ending at or before `to`. */
+export function chainFrom(segments: readonly Segment[], from: number, to = Infinity): readonly Segment[] {
+  const chain: Segment[] = [];
+  for (const segment of segments) if (segment.from === (chain.at(-1)?.next ?? from) && segment.next <= to) chain.push(segment);
+  return chain;
+}
+
+/** The segments that the manifest promises. @throws AppError BACKUP_INVALID if one is missing */
+export async function segmentsOf(dir: string, { first, next, records }: PartitionCopy): Promise<readonly Segment[]> {
+  const chain = chainFrom(await listSegments(dir), first, next);
+  const end = chain.at(-1)?.next ?? first;
+  if (end !== next) throw damagedBackupError(dir, `the file that starts at offset ${end} is missing`);
+  if (chain.reduce((sum, segment) => sum + segment.records, 0) !== records)
+    throw damagedBackupError(dir, `the files do not hold the ${records} records that the manifest lists`);
+  return chain;
+}
+
+export async function writeSegment(
+  dir: string,
+  range: Pick<Segment, 'from' | 'next' | 'writtenAt'>,
+  batches: readonly Buffer[],
+): Promise<Segment> {
+  const { from, next, writtenAt } = range;
+  const headers = batches.map(batchHeaderOf);
+  const records = headers.reduce((sum, { count }) => sum + count, 0);
+  const bytes = batches.reduce((sum, { length }) => sum + length, 0);
+  const maxTime = Math.min(
+    Number.MAX_SAFE_INTEGER,
+    headers.reduce((max, header) => Math.max(max, header.maxTime), 0),
+  );
+  const sha256 = sha256Of(batches);
+  const path = join(dir, `${[String(from).padStart(16, '0'), next, records, bytes, maxTime, writtenAt, sha256].join('-')}.log`);
+  await writeImmutableFile(path, batches);
+  return { path, from, next, records, bytes, maxTime, writtenAt, sha256 };
+}
+
+/** @returns the batches. @throws AppError BACKUP_INVALID */
+export async function readSegment({ path, sha256, records }: Segment): Promise<readonly Buffer[]> {
+  const bytes = await readVerifiedFile(path, sha256);
+  try {
+    const batches = splitBatches(bytes);
+    const isComplete = batches.every(isFormatV2) && batches.reduce((sum, { length }) => sum + length, 0) === bytes.length;
+    const counts = isComplete ? batches.map((batch) => batchHeaderOf(batch).count) : [];
+    if (counts.every((count) => count > 0) && counts.reduce((sum, count) => sum + count, 0) === records) return batches;
+  } catch (error) {
+    throw damagedBackupError(path, errorMessageOf(error), error);
+  }
+  throw damagedBackupError(path, `a file does not hold the ${records} records that its name states`);
+}

@@ -1,0 +1,67 @@
+import { Args, Flags } from '@oclif/core';
+import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { topicPatternsFlag } from '../cli/flags.js';
+import type { BackupResult } from '../flows/backup/summary.js';
+import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import { backupProblemLines, formatBackupResult } from '../views/backup.js';
+
+export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
+  static override summary = 'Back up topics, group offsets and ACLs while the cluster runs';
+  static override description =
+    'Saves committed records, topic configs, consumer group offsets, the hot list, ACLs and quotas to a local directory. Each further run adds only what is new. Exits with 3 if something could not be saved.';
+  static override examples = [
+    { command: '<%= config.bin %> <%= command.id %> /backups/shop --keep 30d', description: 'Back up all topics and prune old files' },
+    { command: '<%= config.bin %> <%= command.id %> /backups/shop --check', description: 'Verify the files; needs no cluster' },
+    {
+      command: '<%= config.bin %> <%= command.id %> ./move --bootstrap-server old:9092',
+      description: 'Back up a cluster that fams-ops does not manage',
+    },
+  ];
+  static override args = { dir: Args.string({ required: true, description: 'Directory of the backup. It is created if necessary.' }) };
+  static override flags = {
+    topics: topicPatternsFlag,
+    keep: Flags.string({
+      helpValue: 'DURATION',
+      summary: 'Delete files that are older than this, such as 30d. The latest values in compacted topics are kept.',
+    }),
+    check: Flags.boolean({
+      exclusive: ['topics', 'keep', 'bootstrap-server', 'metrics-file'],
+      summary: 'Only verify the files in the directory.',
+    }),
+    'bootstrap-server': Flags.string({
+      helpValue: 'HOST:PORT',
+      summary: 'Read this cluster instead of the one in the inventory (Kafka 0.8.2, or 2.1 and later).',
+    }),
+    'command-config': Flags.string({
+      helpValue: 'FILE',
+      dependsOn: ['bootstrap-server'],
+      summary: 'Java client properties for TLS and SASL.',
+    }),
+    zookeeper: Flags.string({
+      helpValue: 'HOST:PORT',
+      dependsOn: ['bootstrap-server'],
+      summary: 'ZooKeeper of a Kafka 0.8 cluster, for its groups and topic configs.',
+    }),
+    'metrics-file': Flags.string({ helpValue: 'FILE', summary: 'After a complete backup, write its time to this file for Prometheus.' }),
+  };
+
+  protected override async act({ flags, args }: CommandInput<typeof Backup>, flow: FlowOptions): Promise<Outcome<BackupResult>> {
+    const { backup, checkBackup, parseKeep } = await import('../flows/backup.js');
+    if (flags.check) return checkBackup(args.dir, flow);
+    const { 'bootstrap-server': bootstrapServer, 'command-config': commandConfig = null, zookeeper = null } = flags;
+    return backup({
+      ...flow,
+      dir: args.dir,
+      topics: flags.topics ?? [],
+      keepMs: flags.keep === undefined ? null : parseKeep(flags.keep),
+      external: bootstrapServer === undefined ? null : { bootstrapServer, commandConfig, zookeeper },
+      metricsFile: flags['metrics-file'] ?? null,
+    });
+  }
+
+  protected override readonly errors = backupProblemLines;
+
+  protected override show(result: BackupResult): string {
+    return formatBackupResult(result);
+  }
+}

@@ -1,0 +1,51 @@
+import { Args, Flags } from '@oclif/core';
+import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { topicPatternsFlag } from '../cli/flags.js';
+import type { RestoreResult } from '../flows/restore.js';
+import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import { restorePlanLines, restoreResultLines } from '../views/restore.js';
+
+export default class Restore extends BaseCommand<typeof Restore, RestoreResult> {
+  static override summary = 'Restore topics and group offsets from a backup';
+  static override description =
+    'Shows its plan and asks, creates missing topics, writes each partition in order, and reads the records back. Refuses a topic that has other records. Run it again to continue after an interruption or a newer backup.';
+  static override examples = [
+    { command: '<%= config.bin %> <%= command.id %> /backups/shop', description: 'Restore all topics' },
+    {
+      command: "<%= config.bin %> <%= command.id %> /backups/shop --topics orders --as orders-restored --until '2026-12-24 09:00'",
+      description: 'Restore one topic to a point in time',
+    },
+  ];
+  static override args = { dir: Args.string({ required: true, description: 'Directory of the backup.' }) };
+  static override flags = {
+    topics: topicPatternsFlag,
+    as: Flags.string({ helpValue: 'NAME', summary: 'Restore the one selected topic under this name.' }),
+    until: Flags.string({ helpValue: 'TIME', summary: 'In each partition, stop before the first record that is newer than this.' }),
+    staging: Flags.boolean({
+      summary: 'Leave retention and compaction off, and skip group offsets and the hot list, because more rounds follow.',
+    }),
+    acls: Flags.boolean({ summary: 'Also restore the ACLs and quotas that the inventory does not manage.' }),
+    plan: Flags.boolean({ summary: 'Show the plan without applying it.' }),
+  };
+
+  protected override async act({ flags, args }: CommandInput<typeof Restore>, flow: FlowOptions): Promise<Outcome<RestoreResult>> {
+    const { restore, parseUntil } = await import('../flows/restore.js');
+    return restore({
+      ...flow,
+      dir: args.dir,
+      topics: flags.topics ?? [],
+      as: flags.as ?? null,
+      until: flags.until === undefined ? null : parseUntil(flags.until),
+      staging: flags.staging,
+      acls: flags.acls,
+      planOnly: flags.plan,
+      showPlan: (plan) => {
+        for (const text of restorePlanLines(plan)) flow.sink({ kind: 'note', text });
+      },
+    });
+  }
+
+  protected override show(result: RestoreResult): string {
+    return (result.applied ? restoreResultLines(result) : restorePlanLines(result)).join('\n');
+  }
+}

@@ -1,0 +1,166 @@
+// One run of a backup: decides what is new, copies it, prunes, and commits the manifest.
+import { rm } from 'node:fs/promises';
+import { copiesByTopic, matchesTopicPatterns, newCopy, reasonForNewCopy } from '../../backup/copies.js';
+import { claimDirectory, commitManifest, readManifest } from '../../backup/directory.js';
+import { sumOver, type TopicCopy } from '../../backup/manifest.js';
+import { planPruning } from '../../backup/prune.js';
+import { partitionDirOf } from '../../backup/segments.js';
+import { AppError } from '../../errors/app-error.js';
+import { formatList, pluralize } from '../../errors/format.js';
+import { errorMessageOf } from '../../errors/reason.js';
+import { partitionName } from '../../model/plan/replicas.js';
+import type { FlowOptions } from '../run/options.js';
+import { withProgressMessage } from '../run/phase.js';
+import { readSourceState, type SourceState } from './cluster-state.js';
+import { PartitionCopier, type PartitionJob } from './copy-partition.js';
+import type { BackupSource } from './source.js';
+import { summarizeBackup, type BackupResult, type TopicAdditions } from './summary.js';
+import { forEachInParallel, progressReporter, Retrier } from './transfer.js';
+
+export interface BackupRequest {
+  readonly dir: string;
+  readonly topics: readonly string[];
+  /** Null keeps everything. */
+  readonly keepMs: number | null;
+}
+
+interface TopicRun {
+  readonly copy: TopicCopy;
+  readonly copiers: readonly PartitionCopier[];
+}
+
+/** @throws AppError NOT_READY if a partition could not be read; the others are saved, and the manifest says what is missing */
+export async function runBackup(source: BackupSource, request: BackupRequest, { sink, signal }: FlowOptions): Promise<BackupResult> {
+  const { dir, keepMs } = request;
+  const now = Date.now();
+  const cutoff = keepMs === null ? -Infinity : now - keepMs;
+  const ids = await source.log.ids();
+  const identity = await claimDirectory(dir, { source: source.name, clusterId: ids.cluster, isLegacy: source.isLegacy });
+  const previous = await readManifest(dir);
+  const state = await withProgressMessage(sink, 'Reading topics and groups', () => readSourceState(source, ids, request.topics, previous));
+  const notes: string[] = [];
+  const known = copiesByTopic(previous?.copies ?? []);
+  const current = state.topics.map((topic) => ({
+    topic,
+    copy: continuedCopy(topic, known.get(topic.topic)?.at(-1), { now, cutoff, notes, isPartial: state.missing.length > 0 }),
+  }));
+  const jobsOf = ({ topic, copy }: (typeof current)[number]): readonly PartitionJob[] =>
+    topic.ends.map((end, partition) => ({
+      topic: copy.topic,
+      partition,
+      dir: partitionDirOf(dir, copy, partition),
+      saved: copy.partitions[partition],
+      first: topic.firsts[partition] ?? null,
+      end,
+    }));
+  const total = current
+    .flatMap(jobsOf)
+    .reduce((sum, { saved, first, end }) => sum + Math.max(0, (end ?? 0) - Math.max(saved?.position ?? 0, first ?? 0)), 0);
+  const isContinuation = current.every(({ copy }) => copy.firstBackup < now);
+  const samples = total === 0 ? null : await source.samples(isContinuation ? (previous?.at ?? 0) : 0);
+  const context = { source, retrier: new Retrier(source, signal), samples, now, progress: progressReporter(sink, total) };
+  const runs = current.map((entry): TopicRun => ({
+    copy: entry.copy,
+    copiers: jobsOf(entry).map((job) => new PartitionCopier(job, context)),
+  }));
+  const failures = await withProgressMessage(sink, 'Backing up', () => copyAll(runs, signal));
+  const updated = runs.map(({ copy, copiers }) => ({ ...copy, partitions: copiers.map(({ saved }) => saved) }));
+  const copies = mergeCopies(previous?.copies ?? [], updated, state.existing, notes);
+  // After a failure, an old file may be the only copy of its records.
+  const pruned = await planPruning(
+    dir,
+    copies,
+    cutoff,
+    (topic) => keepMs !== null && failures.length === 0 && matchesTopicPatterns(topic, request.topics),
+  );
+  const manifest = {
+    at: now,
+    copies: [...pruned.copies],
+    acls: state.acls,
+    quotas: state.quotas,
+    missing: [...state.missing, ...failures],
+  };
+  await commitManifest(dir, manifest);
+  for (const path of pruned.obsolete) await rm(path, { recursive: true, force: true });
+  if (failures.length > 0)
+    throw new AppError('NOT_READY', `The backup is incomplete. ${formatList(failures, 3)}`, {
+      todo: ['The other partitions are saved. Repair the cluster ("fams-ops verify" shows the cause), then run the same command again.'],
+    });
+  const result = summarizeBackup({ dir, identity, manifest }, new Map(runs.map((run) => [run.copy.directory, additionsOf(run)])));
+  return { ...result, prunedBytes: pruned.bytes, notes: [...notes, ...runs.flatMap(heldBackNotes)] };
+}
+
+interface RunContext {
+  readonly now: number;
+  readonly cutoff: number;
+  readonly notes: string[];
+  readonly isPartial: boolean;
+}
+
+function continuedCopy(
+  topic: SourceState['topics'][number],
+  last: TopicCopy | undefined,
+  { now, cutoff, notes, isPartial }: RunContext,
+): TopicCopy {
+  const reason = last?.isClosed === true ? 'it was created again' : last && reasonForNewCopy(last, topic, cutoff);
+  if (typeof reason === 'string')
+    notes.push(`Started a new copy of ${topic.topic}, because ${reason}. "restore --until" can still use the earlier one.`);
+  const copy = last !== undefined && reason === null ? last : newCopy(topic, last, now);
+  // What could not be read this time keeps its value from the previous run.
+  const earlierGroups = isPartial ? copy.groups.filter(({ name }) => !topic.groups.some((group) => group.name === name)) : [];
+  return {
+    ...copy,
+    topicId: topic.topicId ?? copy.topicId,
+    lastBackup: now,
+    replicationFactor: topic.replicationFactor,
+    config: isPartial ? { ...copy.config, ...topic.config } : topic.config,
+    groups: [...topic.groups, ...earlierGroups],
+    hotList: topic.hotList ?? (isPartial ? copy.hotList : null),
+  };
+}
+
+/** @returns one sentence for each partition that could not be read */
+async function copyAll(runs: readonly TopicRun[], signal: AbortSignal): Promise<readonly string[]> {
+  const failures: string[] = [];
+  const items = runs.flatMap(({ copy, copiers }) =>
+    copiers.map((copier, partition) => ({ copier, name: partitionName({ topic: copy.topic, partition }) })),
+  );
+  await forEachInParallel(items, ({ copier, name }) =>
+    copier.run().catch((error: unknown) => {
+      if (signal.aborted || (error instanceof AppError && error.code === 'OUTPUT_FAILED')) throw error;
+      failures.push(`Could not read ${name}: ${errorMessageOf(error).replace(/\.$/, '')}.`);
+    }),
+  );
+  return failures;
+}
+
+function mergeCopies(
+  before: readonly TopicCopy[],
+  updated: readonly TopicCopy[],
+  existing: ReadonlySet<string>,
+  notes: string[],
+): readonly TopicCopy[] {
+  const byTopic = new Map(updated.map((copy) => [copy.topic, copy]));
+  const others = before.filter(({ topic, directory }) => byTopic.get(topic)?.directory !== directory);
+  for (const { topic, isClosed } of others)
+    if (!isClosed && !existing.has(topic)) notes.push(`Topic ${topic} was deleted from the cluster. Its records stay in the backup.`);
+  return [
+    ...others.map((copy) => ({ ...copy, isClosed: copy.isClosed || byTopic.has(copy.topic) || !existing.has(copy.topic) })),
+    ...updated,
+  ];
+}
+
+const additionsOf = ({ copy, copiers }: TopicRun): TopicAdditions => ({
+  newRecords: copiers.reduce((sum, { saved }) => sum + saved.records, 0) - sumOver(copy, 'records'),
+  newBytes: copiers.reduce((sum, { saved }) => sum + saved.bytes, 0) - sumOver(copy, 'bytes'),
+  lost: copiers.reduce((sum, { lost }) => sum + lost, 0),
+});
+
+function heldBackNotes({ copy, copiers }: TopicRun): readonly string[] {
+  const count = copiers.reduce((sum, { heldBack }) => sum + heldBack, 0);
+  return count === 0
+    ? []
+    : [
+        `An open transaction holds back the last ${pluralize(count, 'offset')} of ${copy.topic}. A later backup will add the committed records.`,
+      ];
+}

@@ -1,0 +1,59 @@
+// The cluster that a backup reads: the one in the inventory.
+import { HOT_LIST_SNAPSHOT_TOPIC } from '../../cluster/snapshot-topic.js';
+import { withTopicDefaults } from '../../cluster/topic-settings.js';
+import { kafkaGenerationOf } from '../../kafka/index.js';
+import { createAdmin, readOffsetSamples } from '../../kafka/live.js';
+import type { ReadOnlyCluster } from '../../model/kafka-admin.js';
+import type { ClusterMetadata } from '../../model/observed.js';
+import type { OffsetSamples } from '../../model/offset-samples.js';
+import type { PartitionId } from '../../model/plan/replicas.js';
+import { readCommittedSnapshot } from '../../streaming/live.js';
+import { readBrokerConfigs } from '../topics/broker-configs.js';
+import type { KafkaAdminContext } from '../topics/kafka-context.js';
+import { DATA_REQUEST_MS } from './transfer.js';
+
+export interface BackupSource extends ReadOnlyCluster {
+  readonly name: string;
+  readonly isLegacy: boolean;
+  /** The topics that fams-ops keeps for itself. */
+  readonly internalTopics: readonly string[];
+  /** Adds the configs that the topics inherit from the brokers. */
+  readonly withDefaults: (metadata: ClusterMetadata) => Promise<ClusterMetadata>;
+  /** Null if records have their own timestamps, or there are no samples. @param since time of the previous backup, or 0 */
+  readonly samples: (since: number) => Promise<OffsetSamples | null>;
+  readonly hotList: () => Promise<{ readonly topic: string; readonly snapshot: Buffer } | null>;
+}
+
+const HOUR_MS = 3_600_000;
+
+export function inventorySource({ cluster, resolved, live, facts, metadata }: KafkaAdminContext): BackupSource {
+  const admin = createAdmin(resolved, live, DATA_REQUEST_MS, metadata);
+  const { users } = admin;
+  const isLegacy = !kafkaGenerationOf(cluster.software.kafka.version).supports.acls;
+  return {
+    ...admin,
+    name: cluster.name,
+    isLegacy,
+    internalTopics: cluster.topics.filter(({ internal }) => internal).map(({ name }) => name),
+    readAccess: users && (async () => ({ acls: await users.listAcls(), quotas: (await users.read()).quotas ?? [] })),
+    withDefaults: async (current) => withTopicDefaults(current, await readBrokerConfigs(admin, resolved, facts)),
+    samples: async (since) =>
+      isLegacy ? readOffsetSamples(resolved, live, Date.now() - since < 1.5 * HOUR_MS ? '2 hours' : '5 weeks') : null,
+    hotList: async () => {
+      const hasTopic = metadata.topics.some(({ name }) => name === HOT_LIST_SNAPSHOT_TOPIC);
+      const snapshot = hasTopic ? await readCommittedSnapshot({ resolved, live, admin }) : null;
+      return snapshot && { topic: cluster.streaming.calculator.topic, snapshot };
+    },
+  };
+}
+
+/** Gives a record the time of the first sample that contains it. That is never too early, so retention never deletes it too soon. */
+export function timestampsFrom(samples: OffsetSamples | null, partition: PartitionId, now: number): (offset: number) => number {
+  const series = samples?.series(partition, 0, now) ?? [];
+  let index = 0;
+  return (offset) => {
+    while (index > 0 && (series[index - 1]?.end ?? 0) > offset) index -= 1;
+    while ((series[index]?.end ?? Infinity) <= offset) index += 1;
+    return Math.round(series[index]?.at ?? now);
+  };
+}

@@ -1,0 +1,69 @@
+// The result of backup and backup --check.
+import type { Backup } from '../../backup/directory.js';
+import { sumOver } from '../../backup/manifest.js';
+
+export interface TopicAdditions {
+  readonly newRecords: number;
+  readonly newBytes: number;
+  /** Offsets that retention deleted between two backups. */
+  readonly lost: number;
+}
+
+export interface BackedUpTopic extends TopicAdditions {
+  readonly name: string;
+  readonly partitions: number;
+  readonly records: number;
+  readonly bytes: number;
+  readonly groups: readonly string[];
+  /** ISO 8601 UTC. */
+  readonly lastBackup: string;
+  /** False for a topic that was deleted, and for an earlier copy of a topic. */
+  readonly current: boolean;
+}
+
+export interface BackupResult {
+  readonly directory: string;
+  readonly format: number;
+  readonly source: string;
+  /** When the last backup began, ISO 8601 UTC. */
+  readonly at: string;
+  readonly topics: readonly BackedUpTopic[];
+  readonly acls: number;
+  readonly quotas: number;
+  readonly prunedBytes: number;
+  /** Number of files that --check has verified; null otherwise. */
+  readonly checkedFiles: number | null;
+  /** What the last backup could not read. */
+  readonly missing: readonly string[];
+  readonly notes: readonly string[];
+}
+
+/** @param additions by the directory of each copy */
+export function summarizeBackup(
+  { dir, identity, manifest }: Backup,
+  additions: ReadonlyMap<string, TopicAdditions> = new Map(),
+): BackupResult {
+  const topics = manifest.copies.map((copy) => ({
+    name: copy.topic,
+    partitions: copy.partitions.length,
+    records: sumOver(copy, 'records'),
+    bytes: sumOver(copy, 'bytes'),
+    ...(additions.get(copy.directory) ?? { newRecords: 0, newBytes: 0, lost: 0 }),
+    groups: copy.groups.map(({ name }) => name),
+    lastBackup: new Date(copy.lastBackup).toISOString(),
+    current: !copy.isClosed,
+  }));
+  return {
+    directory: dir,
+    format: identity.format,
+    source: identity.source,
+    at: new Date(manifest.at).toISOString(),
+    topics: topics.toSorted((a, b) => a.name.localeCompare(b.name, 'en')),
+    acls: manifest.acls.length,
+    quotas: manifest.quotas.length,
+    prunedBytes: 0,
+    checkedFiles: null,
+    missing: manifest.missing,
+    notes: [],
+  };
+}

@@ -1,0 +1,110 @@
+// Shared by backup and restore: parallelism, retries and progress.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { AppError, toAppError } from '../../errors/app-error.js';
+import type { EventSink } from '../../model/event.js';
+import type { KafkaAdmin } from '../../model/kafka-admin.js';
+import type { PartitionId } from '../../model/plan/replicas.js';
+import { BatchRejectedError } from '../../model/record-log.js';
+import { formatDecimalBytes } from '../../plan/replicas/stages.js';
+import { MalformedDataError } from '../../wire/bytes.js';
+
+/** Timeout of one request that carries records. */
+export const DATA_REQUEST_MS = 60_000;
+export const FETCH_BYTES = 2 << 20;
+
+/** Enough to keep three brokers busy. Each holds one backup file in memory. */
+const PARALLEL_PARTITIONS = 6;
+
+/** After a failure, no further item is started. Rejects once the running ones have ended. */
+export async function forEachInParallel<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
+  const queue = items.toReversed();
+  const worker = async (): Promise<void> => {
+    try {
+      for (let item = queue.pop(); item !== undefined; item = queue.pop()) await work(item);
+    } finally {
+      queue.length = 0;
+    }
+  };
+  for (const result of await Promise.allSettled(Array.from({ length: PARALLEL_PARTITIONS }, worker)))
+    if (result.status === 'rejected') throw toAppError(result.reason);
+}
+
+/** Longer than a broker restart, during which a partition with one replica is offline. */
+const RETRY_MS = 90_000;
+const PAUSE_MS = 1000;
+
+/** Retries requests while leaders move and brokers restart. Once one has failed for good, the others are tried only once. */
+export class Retrier {
+  private readonly cluster: Pick<KafkaAdmin, 'metadata'>;
+  private readonly signal: AbortSignal;
+  private refresh: Promise<unknown> | undefined;
+  private hasGivenUp = false;
+
+  constructor(cluster: Pick<KafkaAdmin, 'metadata'>, signal: AbortSignal) {
+    this.cluster = cluster;
+    this.signal = signal;
+  }
+
+  /** Returns when the request should be repeated. @param since when it first failed, as a `performance.now()` value @throws `error` */
+  async pause(error: unknown, since: number): Promise<void> {
+    this.signal.throwIfAborted();
+    const isPermanent =
+      error instanceof BatchRejectedError ||
+      error instanceof MalformedDataError ||
+      (error instanceof AppError && error.code !== 'WIRE_FAILED');
+    if (isPermanent) throw error;
+    this.hasGivenUp ||= performance.now() - since > RETRY_MS;
+    if (this.hasGivenUp) throw error;
+    this.refresh ??= sleep(PAUSE_MS)
+      .then(() => this.cluster.metadata())
+      .catch(() => undefined)
+      .finally(() => (this.refresh = undefined));
+    await this.refresh;
+  }
+
+  async run<T>(request: () => Promise<T>): Promise<T> {
+    for (let since: number | undefined; ;) {
+      this.signal.throwIfAborted();
+      try {
+        return await request();
+      } catch (error) {
+        await this.pause(error, (since ??= performance.now()));
+      }
+    }
+  }
+}
+
+/** Throws if the leader does not report the offset. */
+export async function readOffset(
+  cluster: Pick<KafkaAdmin, 'listOffsets'>,
+  { topic, partition }: PartitionId,
+  at: 'first' | 'end',
+): Promise<number> {
+  const [result] = (await cluster.listOffsets([{ topic, partition }], at)).values();
+  if (result?.ok !== true) throw new Error(result?.reason ?? 'its leader returned no result');
+  return result.value;
+}
+
+const BAR_WIDTH = 20;
+const REDRAW_MS = 200;
+
+/** @returns a function that takes the newly finished work, in the unit of `total`, and its size in bytes */
+export function progressReporter(sink: EventSink, total: number): (units: number, bytes: number) => void {
+  const began = performance.now();
+  let [done, doneBytes, drawnAt] = [0, 0, began];
+  return (units, bytes) => {
+    done += units;
+    doneBytes += bytes;
+    const now = performance.now();
+    if (now - drawnAt < REDRAW_MS || done === 0) return;
+    drawnAt = now;
+    const [share, seconds] = [Math.min(1, done / total), (now - began) / 1000];
+    const left = Math.ceil(seconds / share - seconds);
+    const bar = '#'.repeat(Math.floor(share * BAR_WIDTH)).padEnd(BAR_WIDTH, '-');
+    const rate = `${formatDecimalBytes(Math.round(doneBytes / seconds))}/s`;
+    sink({
+      kind: 'phase-detail',
+      detail: `[${bar}] ${Math.floor(100 * share)} %, ${rate}, ${left < 120 ? `${left} s` : `${Math.ceil(left / 60)} min`} left`,
+    });
+  };
+}

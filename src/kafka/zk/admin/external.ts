@@ -1,0 +1,62 @@
+// Read-only access to a Kafka 0.8 cluster that fams-ops does not manage.
+import { sameBrokerRegistration } from '../../../cluster/brokers.js';
+import { metadataOf } from '../../../cluster/topics.js';
+import { AppError } from '../../../errors/app-error.js';
+import type { ReadOnlyCluster } from '../../../model/kafka-admin.js';
+import type { LiveCluster } from '../../../model/live.js';
+import type { ClusterMetadata, RegisteredBroker } from '../../../model/observed.js';
+import { ZooKeeperClient } from '../../../wire/zookeeper/client.js';
+import { withZooKeeper } from '../../../wire/zookeeper/with-zookeeper.js';
+import type { ExternalEnsemble } from '../../live/broker-connection.js';
+import { LeaderRouter } from '../../live/leader-router.js';
+import { readMetadataFromEndpoint } from './ensemble.js';
+import { readGroupOffsets } from './group-offsets.js';
+import { readClusterMetadata } from './metadata.js';
+import { fetchMessageBatches, readZkClusterIds } from './record-log.js';
+import { readStartOrEndOffsets } from './records.js';
+
+/** Without ZooKeeper there are no ids, topic configs or groups. @param live dials host names directly */
+export function externalZkCluster(
+  bootstrap: readonly RegisteredBroker[],
+  ensemble: ExternalEnsemble | null,
+  live: LiveCluster,
+  deadlineMs: number,
+): ReadOnlyCluster {
+  const inSession = <T>({ servers, chroot }: ExternalEnsemble, use: (client: ZooKeeperClient, chroot: string) => Promise<T>): Promise<T> =>
+    withZooKeeper(servers, { deadlineMs, signal: live.signal }, (client) => use(client, chroot));
+  const fromBrokers = async (): Promise<ClusterMetadata> => {
+    const { brokers, topics } = await Promise.any(
+      bootstrap.map(({ host, port }) => readMetadataFromEndpoint(host, port, live, deadlineMs)),
+    );
+    return metadataOf(
+      brokers,
+      topics.map(({ name, partitions }) => ({ name, partitions, config: {} })),
+    );
+  };
+  const fromZooKeeper = async (known: ExternalEnsemble): Promise<ClusterMetadata> => {
+    const [metadata, { brokers }] = await Promise.all([inSession(known, readClusterMetadata), fromBrokers()]);
+    if (brokers.every((broker) => !metadata.brokers.some((other) => sameBrokerRegistration(broker, other))) && brokers.length > 0)
+      throw new AppError('USAGE', 'The brokers are not registered in that ZooKeeper.', {
+        todo: ["Pass the brokers' zookeeper.connect, with its chroot, as --zookeeper."],
+      });
+    return metadata;
+  };
+  const leaders = new LeaderRouter(() => (ensemble === null ? fromBrokers() : fromZooKeeper(ensemble)));
+  const context = { resolved: ensemble ?? { servers: [], chroot: '' }, live, deadlineMs };
+  return {
+    metadata: () => leaders.refresh(),
+    listOffsets: (partitions, at) => readStartOrEndOffsets(leaders, context, partitions, at),
+    groups: () =>
+      ensemble === null
+        ? Promise.resolve({
+            groups: [],
+            missing: ['Kafka 0.8 keeps consumer groups and topic configs in ZooKeeper; pass --zookeeper to include them.'],
+          })
+        : readGroupOffsets(leaders, context, 'all'),
+    log: {
+      ids: () => (ensemble === null ? Promise.resolve({ cluster: null, topics: new Map() }) : inSession(ensemble, readZkClusterIds)),
+      fetchBatches: (request) => fetchMessageBatches(leaders, context, request),
+    },
+    readAccess: null,
+  };
+}

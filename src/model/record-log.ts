@@ -1,0 +1,39 @@
+// Bulk access to the records of a cluster, as record batches in format v2 on every Kafka version.
+import type { PartitionId } from './plan/replicas.js';
+
+export interface FetchedBatches {
+  /** Committed records from the requested offset on, with their original offsets. No batch is empty. */
+  readonly batches: readonly Buffer[];
+  readonly next: number;
+  /** End of the readable records: the last stable offset. */
+  readonly end: number;
+}
+
+/** Null or missing where the cluster has no ids. A topic that is deleted and created again gets a new one. */
+export interface ClusterIds {
+  readonly cluster: string | null;
+  readonly topics: ReadonlyMap<string, string>;
+}
+
+export interface BatchRequest extends PartitionId {
+  readonly from: number;
+  readonly maxBytes: number;
+  /** Supplies the timestamp of a record that has none, as on Kafka 0.8. */
+  readonly timeOf: (offset: number) => number;
+}
+
+export interface RecordReader {
+  ids(): Promise<ClusterIds>;
+  /** Throws if the leader does not respond, the offset is out of range or a record is corrupt. */
+  fetchBatches(request: BatchRequest): Promise<FetchedBatches>;
+}
+
+export interface RecordLog extends RecordReader {
+  /** -1 on Kafka versions without idempotent producers. */
+  newProducerId(): Promise<number>;
+  /** Writes one batch with acks=all and returns its base offset. After an error, the batch may still have been written. */
+  produceBatch(partition: PartitionId, batch: Buffer): Promise<number>;
+}
+
+/** A broker has rejected a batch, and would reject it again. */
+export class BatchRejectedError extends Error {}

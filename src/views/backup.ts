@@ -1,0 +1,35 @@
+// Output of `backup`.
+import { pluralize } from '../errors/format.js';
+import type { BackupResult } from '../flows/backup/summary.js';
+import { formatLocalTime } from '../flows/positions.js';
+import { formatDecimalBytes } from '../plan/replicas/stages.js';
+import { formatTable } from '../terminal/table.js';
+
+export const backupProblemLines = ({ topics, missing }: BackupResult): readonly string[] => [
+  ...missing.map((reason) => `The backup is partial. ${reason}`),
+  ...topics
+    .filter(({ lost }) => lost > 0)
+    .map(
+      ({ name, lost }) =>
+        `Up to ${pluralize(lost, 'record')} of ${name} were deleted before they could be backed up. Back up more often, or raise the topic's retention.`,
+    ),
+];
+
+export function formatBackupResult(result: BackupResult): string {
+  const { topics, checkedFiles, prunedBytes, directory, source, at } = result;
+  const rows = topics.map(({ name, current, lastBackup, partitions, records, newRecords, bytes, groups }) => [
+    current ? name : `${name} (until ${formatLocalTime(Date.parse(lastBackup))})`,
+    ...[partitions, records, ...(checkedFiles === null ? [newRecords] : [])].map(String),
+    formatDecimalBytes(bytes),
+    String(groups.length),
+  ]);
+  const head = ['TOPIC', 'PARTITIONS', 'RECORDS', ...(checkedFiles === null ? ['NEW'] : []), 'SIZE', 'GROUPS'];
+  const total = (key: 'newRecords' | 'newBytes'): number => topics.reduce((sum, topic) => sum + topic[key], 0);
+  const closing =
+    checkedFiles === null
+      ? `Added ${pluralize(total('newRecords'), 'record')} (${formatDecimalBytes(total('newBytes'))}) to ${directory}${prunedBytes === 0 ? '' : ` and pruned ${formatDecimalBytes(prunedBytes)}`}.`
+      : `Verified ${pluralize(checkedFiles, 'file')}. The last backup of ${source} was at ${formatLocalTime(Date.parse(at))}.`;
+  return [...(rows.length === 0 ? [] : [formatTable([head, ...rows]), '']), ...result.notes, closing, ...backupProblemLines(result)].join(
+    '\n',
+  );
+}
