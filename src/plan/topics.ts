@@ -1,6 +1,7 @@
 // Compares declared and existing topics. Plans every change that Kafka supports, and reports the other differences as notes.
 import { isManagedByUser } from '../cluster/acls.js';
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
+import { brokerRacksOf, canImproveRackSpread, keepsRackSpread } from '../cluster/racks.js';
 import { indexByName, registeredBrokerIds, activeTopics } from '../cluster/topics.js';
 import { driftedTopicConfigKeys, hasExtraPartitions, isReassigning } from '../cluster/topic-drift.js';
 import { KAFKA_INTERNAL_TOPICS } from '../cluster/internal-topics.js';
@@ -74,7 +75,7 @@ function factorReassignments({ cluster, placed }: ResolvedCluster, metadata: Clu
     const factor = factors.get(partition.topic) ?? partition.replicas.length;
     return factor === partition.replicas.length || factor > brokers.length ? [] : [{ ...partition, factor }];
   });
-  return planReplicationFactor(others, all, brokers);
+  return planReplicationFactor(others, all, brokers, brokerRacksOf({ placed }));
 }
 
 function replicaCounts(metadata: ClusterMetadata): ReadonlyMap<number, number> {
@@ -88,8 +89,15 @@ function replicaCounts(metadata: ClusterMetadata): ReadonlyMap<number, number> {
 function idleBrokerNotes({ placed }: ResolvedCluster, metadata: ClusterMetadata): readonly string[] {
   const counts = replicaCounts(metadata);
   if (counts.size === 0) return [];
+  const racks = brokerRacksOf({ placed });
+  // Racks can keep a broker idle, if its rack has more brokers than replicas to hold.
+  const canReceive = (to: number, replicas: readonly number[]): boolean =>
+    canImproveRackSpread(replicas, [to], racks) ||
+    replicas.some((from) => (counts.get(from) ?? 0) > 1 && keepsRackSpread(replicas, from, to, racks));
+  const rebalanceHelps = (id: number): boolean =>
+    racks.size === 0 || activeTopics(metadata).some(({ partitions }) => partitions.some(({ replicas }) => canReceive(id, replicas)));
   return placedInstancesOf({ placed }, KAFKA_COMPONENT)
-    .filter(({ instance }) => !counts.has(instance.id))
+    .filter(({ instance }) => !counts.has(instance.id) && rebalanceHelps(instance.id))
     .map(({ instance: { id, host } }) => `broker ${id} on ${host.name} has no replicas yet: run "fams-ops rebalance" to assign it some`);
 }
 

@@ -1,5 +1,7 @@
 // Partition reassignment for drain and rebalance, which differ only in the set of target brokers.
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
+import { brokerRacksOf, maxReplicasPerRack, type BrokerRacks } from '../../cluster/racks.js';
+import { pluralize } from '../../errors/format.js';
 import { largestReplicaBytes, readReplicaBytes } from '../../kafka/live.js';
 import { brokersWithReplicas, registeredBrokerIds, activeTopics } from '../../cluster/topics.js';
 import { placedInstancesOf } from '../../cluster/instances.js';
@@ -73,11 +75,13 @@ export const decideReassignments =
     if (host === undefined) throw new AppError('NOT_READY', 'None of the target brokers is reachable.', { todo: [SEE_VERIFY] });
     const leaving = [...brokersWithReplicas(metadata.value)].filter((id) => !ids.includes(id));
     const afterElection = await planUncleanElections(leaving, { metadata: metadata.value, resolved, live, host });
-    const planned = planReassignments(partitionsOf(afterElection.metadata, bytes), ids, balance);
+    const racks = brokerRacksOf(resolved);
+    const planned = planReassignments(partitionsOf(afterElection.metadata, bytes), ids, balance, racks);
     const plan = { ...planned, moves: [...planned.moves, ...ongoingReassignments(afterElection.metadata, planned.moves)] };
     requireLiveInSyncReplica(plan.moves, afterElection.metadata);
     const stages = [...afterElection.stages, ...reassignmentStages(plan.moves, host, pace)];
-    return { ...plan, stages, notes: plan.moves.length === 0 ? notes : [describeCost(plan), ...notes], refusals: [] };
+    const planNotes = plan.moves.length === 0 ? [] : [describeCost(plan), ...rackNotes(planned.moves, racks)];
+    return { ...plan, stages, notes: [...planNotes, ...notes], refusals: [] };
   };
 
 export function reassignReplicas(run: Run, goal: ReassignmentGoal, options: ReassignOptions): Promise<Outcome<ReassignResult>> {
@@ -151,6 +155,19 @@ function requireRegistered(brokers: readonly PlacedInstance[], metadata: Cluster
 
 const describeCost = ({ moves, minBytes }: ReassignmentPlan): string =>
   `${formatDecimalBytes(totalBytes(moves))} will be copied (the minimum for any equivalent plan is ${formatDecimalBytes(minBytes)})`;
+
+function rackNotes(moves: readonly Reassignment[], racks: BrokerRacks): readonly string[] {
+  if (racks.size === 0) return [];
+  const changes = moves.map(({ from, to }) => maxReplicasPerRack(to, racks) - Math.max(1, maxReplicasPerRack(from, racks)));
+  const [better, worse] = [changes.filter((change) => change < 0).length, changes.filter((change) => change > 0).length];
+  const notes: string[] = [];
+  if (better > 0) notes.push(`${pluralize(better, 'partition')} will be spread more evenly over the racks`);
+  if (worse > 0)
+    notes.push(
+      `${pluralize(worse, 'partition')} will have more replicas in one rack than before: the other racks have too few brokers left`,
+    );
+  return notes;
+}
 
 const totalBytes = (moves: readonly Reassignment[]): number => moves.reduce((total, { bytes }) => total + bytes, 0);
 

@@ -1,4 +1,5 @@
 // Replica placement: first evacuates the departing brokers, then balances the rest by moving as few bytes as possible.
+import { brokersInLeastUsedRacks, NO_RACKS, type BrokerRacks } from '../../cluster/racks.js';
 import { partitionName, type PartitionId, type ReplicaAssignment } from '../../model/plan/replicas.js';
 import { SortedPartitionsByBroker } from './rank-index.js';
 
@@ -12,6 +13,7 @@ interface Load {
 
 export class ReplicaPlacement {
   readonly brokers: readonly number[];
+  readonly racks: BrokerRacks;
   /** Largest first, so that small partitions can even out what the large ones leave. A partition's index here is its rank. */
   private readonly ordered: ReplicaAssignment[];
   private readonly ranks: ReadonlyMap<string, number>;
@@ -20,7 +22,8 @@ export class ReplicaPlacement {
   private readonly led: SortedPartitionsByBroker;
 
   /** @param brokers the brokers that may hold replicas */
-  constructor(partitions: readonly ReplicaAssignment[], brokers: readonly number[]) {
+  constructor(partitions: readonly ReplicaAssignment[], brokers: readonly number[], racks: BrokerRacks = NO_RACKS) {
+    this.racks = racks;
     this.brokers = brokers.toSorted((a, b) => a - b);
     const named = partitions.map((partition) => ({ partition, name: partitionName(partition) }));
     const ordered = named.toSorted((a, b) => b.partition.bytes - a.partition.bytes || (a.name < b.name ? -1 : 1));
@@ -54,6 +57,14 @@ export class ReplicaPlacement {
     return undefined;
   }
 
+  /** The broker's partitions, smallest first. Replicas may move during the iteration: those that have left are skipped. */
+  *smallestFirstOn(id: number): Generator<ReplicaAssignment> {
+    for (const rank of this.held.of(id).toReversed()) {
+      const partition = this.ordered[rank];
+      if (partition?.replicas.includes(id) === true) yield partition;
+    }
+  }
+
   /** Number of partitions whose preferred leader is this broker. */
   leaderCount(id: number): number {
     return this.led.of(id).length;
@@ -80,11 +91,19 @@ export class ReplicaPlacement {
     return this.brokers.length === 0 ? 0 : sum / this.brokers.length;
   }
 
-  /** Broker with the fewest bytes that has no replica of the partition; undefined if all have one. */
-  emptiestWithout({ replicas }: ReplicaAssignment): number | undefined {
+  /** Broker with the fewest bytes that has no replica of the partition, in a least used rack; undefined if all brokers have a replica. */
+  emptiestWithout({ replicas }: Pick<ReplicaAssignment, 'replicas'>): number | undefined {
+    return this.emptiestOf(brokersInLeastUsedRacks(replicas, this.brokers, this.racks));
+  }
+
+  emptiestOf(ids: readonly number[]): number | undefined {
     let best: number | undefined;
-    for (const id of this.brokers) if (!replicas.includes(id) && (best === undefined || this.compare('bytes', id, best) < 0)) best = id;
+    for (const id of ids) if (best === undefined || this.compare('bytes', id, best) < 0) best = id;
     return best;
+  }
+
+  fullestOf(ids: readonly number[]): number | undefined {
+    return ids.toSorted((a, b) => this.compare('bytes', a, b)).at(-1);
   }
 
   byLoad(of: keyof Load): readonly number[] {
@@ -141,7 +160,8 @@ export function evacuateBrokers(placement: ReplicaPlacement): readonly ReplicaAs
       const current = placement.current(partition);
       const leaving = current?.replicas.find((id) => !placement.brokers.includes(id));
       if (current === undefined || leaving === undefined) break;
-      const to = placement.emptiestWithout(current);
+      // Departing replicas do not count toward their rack.
+      const to = placement.emptiestWithout({ replicas: current.replicas.filter((id) => placement.brokers.includes(id)) });
       if (to === undefined) {
         stuck.push(current);
         break;

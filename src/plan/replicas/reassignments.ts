@@ -1,10 +1,12 @@
 // Plans and batches the partition reassignments for drain, rebalance and replication factor changes.
+import { maxReplicasPerRack, NO_RACKS, replicasInRackOf, type BrokerRacks } from '../../cluster/racks.js';
 import { AppError } from '../../errors/app-error.js';
 import { pluralize, formatList } from '../../errors/format.js';
 import { partitionName, type Reassignment, type ReplicaAssignment } from '../../model/plan/replicas.js';
 import { evacuateBrokers, balanceBrokerDiskUsage, balanceReplicaCounts, ReplicaPlacement } from './balance.js';
 import { balanceLeaders } from './leaders.js';
 import { bytesToEvacuate, minBytesToBalance } from './lower-bound.js';
+import { balanceWithinRackSpread, repairRackSpread } from './rack-balance.js';
 
 export interface ReassignmentPlan {
   readonly moves: readonly Reassignment[];
@@ -17,14 +19,16 @@ const MAX_ROUNDS = 20;
 /**
  * @param brokers the brokers that may hold replicas afterwards
  * @param balance whether to also balance the brokers, rather than move only the replicas that must leave
+ * @param racks if not empty, rack spread takes priority over equal load, and `balance` also repairs it
  * @throws AppError DATA_REFUSED if too few brokers would remain
  */
 export function planReassignments(
   partitions: readonly ReplicaAssignment[],
   brokers: readonly number[],
   balance: boolean,
+  racks: BrokerRacks = NO_RACKS,
 ): ReassignmentPlan {
-  const placement = new ReplicaPlacement(partitions, brokers);
+  const placement = new ReplicaPlacement(partitions, brokers, racks);
   const stuck = evacuateBrokers(placement);
   const [first] = stuck;
   if (first !== undefined)
@@ -34,37 +38,59 @@ export function planReassignments(
         `${first.replicas.length} replicas, ${brokers.length} brokers left. Nothing was changed.`,
       { todo: ['Add a broker first, or lower the replicationFactor of these topics and provision.'] },
     );
+  let minBytes = bytesToEvacuate(partitions, brokers);
+  if (balance && racks.size > 0) {
+    repairRackSpread(placement);
+    minBytes = diffAssignments(partitions, placement.partitions).reduce((sum, { bytes }) => sum + bytes, 0);
+    balanceWithinRackSpread(placement);
+  } else if (balance) balanceWithoutRacks(placement);
+  balanceLeaders(placement);
+  if (balance) minBytes = Math.max(minBytes, minBytesToBalance(partitions, placement));
+  return { moves: diffAssignments(partitions, placement.partitions), minBytes };
+}
+
+function balanceWithoutRacks(placement: ReplicaPlacement): void {
   // Balancing the counts can make room for balancing the bytes. Repeat until stable, so that a second run has nothing to do.
-  for (let round = 0; balance && round < MAX_ROUNDS; round++) {
+  for (let round = 0; round < MAX_ROUNDS; round++) {
     const moved = balanceBrokerDiskUsage(placement);
     balanceReplicaCounts(placement);
     if (!moved && round > 0) break;
   }
-  balanceLeaders(placement);
-  const minBytes = balance ? minBytesToBalance(partitions, placement) : bytesToEvacuate(partitions, brokers);
-  return { moves: diffAssignments(partitions, placement.partitions), minBytes };
 }
 
-/** Plans the reassignments that give each partition its replication factor. Lowering it keeps the first replicas of each list. */
+/** Plans the reassignments that give each partition its replication factor. */
 export function planReplicationFactor(
   partitions: readonly (ReplicaAssignment & { readonly factor: number })[],
   all: readonly ReplicaAssignment[],
   brokers: readonly number[],
+  racks: BrokerRacks = NO_RACKS,
 ): readonly Reassignment[] {
   if (partitions.length === 0) return [];
-  const placement = new ReplicaPlacement(all, brokers);
+  const placement = new ReplicaPlacement(all, brokers, racks);
   for (const partition of partitions) {
     const { factor } = partition;
     for (;;) {
       const current = placement.current(partition);
       if (current === undefined || current.replicas.length === factor) break;
       const added = placement.emptiestWithout(current);
-      if (current.replicas.length > factor) placement.replace(current, current.replicas.slice(0, factor));
+      if (current.replicas.length > factor) placement.replace(current, withoutOneReplica(current.replicas, placement));
       else if (added === undefined) break;
       else placement.replace(current, [...current.replicas, added]);
     }
   }
   return diffAssignments(partitions, placement.partitions);
+}
+
+/**
+ * Drops the last replica or, with racks, the last one in the most used rack. Replicas on unavailable brokers go first there, so that
+ * rack spread never keeps one of them at the expense of a live replica.
+ */
+function withoutOneReplica(replicas: readonly number[], { brokers, racks }: ReplicaPlacement): readonly number[] {
+  if (racks.size === 0) return replicas.slice(0, -1);
+  const most = maxReplicasPerRack(replicas, racks);
+  const dropped =
+    replicas.findLast((id) => !brokers.includes(id)) ?? replicas.findLast((id) => replicasInRackOf(id, replicas, racks) === most);
+  return replicas.filter((id) => id !== dropped);
 }
 
 function diffAssignments(before: readonly ReplicaAssignment[], after: readonly ReplicaAssignment[]): readonly Reassignment[] {

@@ -1,5 +1,6 @@
 // The admin client for Kafka 0.8. Requests to the controller are znodes, written the way Kafka's own tools write them. They are created but
 // never updated: the 0.8.2.1 controller misses updates, and another client's request must not be overwritten.
+import { brokerRacksOf, type BrokerRacks } from '../../../cluster/racks.js';
 import { toAppError } from '../../../errors/app-error.js';
 import type { Topic } from '../../../model/cluster.js';
 import type { KafkaAdminFactory, KafkaAdmin } from '../../../model/kafka-admin.js';
@@ -39,11 +40,15 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
     brokerMetadata: (host, port) => readMetadataFromEndpoint(host, port, live, deadlineMs),
     createTopics: (topics, metadata) =>
       inSession((client, chroot) =>
-        collectErrors(planAssignments(topics, metadata), ({ topic, room }) => createTopicZnodes(client, chroot, topic, room)),
+        collectErrors(planAssignments(topics, metadata, brokerRacksOf(resolved)), ({ topic, room }) =>
+          createTopicZnodes(client, chroot, topic, room),
+        ),
       ),
     alterTopics: (changes, metadata) =>
       inSession((client, chroot) =>
-        collectErrors(changes, ({ name, change }) => alterTopicZnodes(client, chroot, name, change, [...registeredBrokerIds(metadata)])),
+        collectErrors(changes, ({ name, change }) =>
+          alterTopicZnodes(client, chroot, name, change, { brokers: [...registeredBrokerIds(metadata)], racks: brokerRacksOf(resolved) }),
+        ),
       ),
     nodeConfig: (broker, facts) => Promise.resolve().then(() => parseZkBrokerConfig(requireDeployedProperties(broker, facts))),
     // A Kafka 0.8 broker exits when a log directory fails.
@@ -89,11 +94,11 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
 const idOf = ({ topic, partition }: PartitionId): PartitionId => ({ topic, partition });
 
 /** Continues the round-robin replica assignment across topics: each starts at the broker after the previous topic's last partition. */
-function planAssignments(topics: readonly Topic[], metadata: ClusterMetadata) {
+function planAssignments(topics: readonly Topic[], metadata: ClusterMetadata, racks: BrokerRacks) {
   const brokers = [...registeredBrokerIds(metadata)];
   let partitions = metadata.topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
   return topics.map((topic) => {
-    const room = { brokers, partitions };
+    const room = { brokers, racks, partitions };
     partitions += topic.partitions;
     return { topic, room };
   });

@@ -1,5 +1,6 @@
 // Creates, alters and deletes topics in ZooKeeper the way kafka-topics.sh does, except that each change is one transaction. An interrupted
 // run therefore cannot leave a config change that the brokers were not notified of.
+import type { BrokerRacks } from '../../../cluster/racks.js';
 import { AppError } from '../../../errors/app-error.js';
 import type { TopicChange } from '../../../model/plan/action.js';
 import type { Topic } from '../../../model/cluster.js';
@@ -12,9 +13,12 @@ import { assignReplicas, partitionRange, type ReplicasByPartition } from './repl
 export interface ReplicaAssignmentInput {
   /** Ids of the registered brokers. */
   readonly brokers: readonly number[];
+  readonly racks: BrokerRacks;
   /** Number of existing partitions. The round-robin assignment continues from there. */
   readonly partitions: number;
 }
+
+type AvailableBrokers = Pick<ReplicaAssignmentInput, 'brokers' | 'racks'>;
 
 type Config = Topic['config'];
 
@@ -26,7 +30,7 @@ export async function createTopicZnodes(
   start: ReplicaAssignmentInput,
 ): Promise<void> {
   const { name, config, replicationFactor } = topic;
-  const options = { brokers: start.brokers, replicationFactor, start: start.partitions, shift: start.partitions };
+  const options = { brokers: start.brokers, racks: start.racks, replicationFactor, start: start.partitions, shift: start.partitions };
   const assignment = assignReplicas(partitionRange(0, topic.partitions), options);
   await client.commit([
     // An interrupted kafka-topics.sh --create can leave a config znode without a topic.
@@ -41,12 +45,12 @@ export async function alterTopicZnodes(
   chroot: string,
   name: string,
   { partitions, set, unset }: TopicChange,
-  brokers: readonly number[],
+  available: AvailableBrokers,
 ): Promise<void> {
   const assignmentWrites =
     partitions === null
       ? []
-      : [await upsertRequest(client, topicPath(chroot, name), (text) => extendAssignment(text, partitions, brokers))];
+      : [await upsertRequest(client, topicPath(chroot, name), (text) => extendAssignment(text, partitions, available))];
   const changed = Object.keys(set).length > 0 || unset.length > 0;
   const configWrites = changed
     ? [
@@ -78,12 +82,12 @@ async function upsertRequest(
 }
 
 /** New partitions get the existing replication factor, and continue the round-robin assignment. */
-function extendAssignment(text: string | null, partitions: number, brokers: readonly number[]): Buffer {
+function extendAssignment(text: string | null, partitions: number, { brokers, racks }: AvailableBrokers): Buffer {
   const current = text === null ? [] : parseReplicaAssignment(text);
   const [first] = current;
   if (first === undefined) throw new Error('the topic has no partitions');
   const start = Math.max(0, brokers.toSorted((a, b) => a - b).indexOf(first.replicas[0] ?? -1));
-  const options = { brokers, replicationFactor: first.replicas.length, start, shift: start };
+  const options = { brokers, racks, replicationFactor: first.replicas.length, start, shift: start };
   const before = Object.fromEntries(current.map(({ partition, replicas }) => [partition, replicas]));
   return assignmentNode({ ...before, ...assignReplicas(partitionRange(current.length, partitions), options) });
 }
