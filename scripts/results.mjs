@@ -578,7 +578,7 @@ export const RESULTS = {
       unreachable: [],
     },
     notes: [
-      '`canLose` is the number of arbitrary hosts that can fail at once without affecting clients.',
+      '`canLose` is the number of arbitrary hosts that can fail at once without affecting clients. If `--lose` names racks, `hosts[].racks` lists them and `hosts[].host` includes their hosts.',
       'With `--lose A,B` there is one entry, whose `host` is `A,B`.',
       '`streaming` is `goes on`, `moves` (fails over), `stops`, or null if no calculator is active.',
     ],

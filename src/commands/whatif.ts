@@ -6,7 +6,7 @@ import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 import { commaSeparated } from '../cli/flags.js';
 
 export default class Whatif extends BaseCommand<typeof Whatif, WhatifResult> {
-  static override summary = 'Predict the impact of losing a host';
+  static override summary = 'Predict the impact of losing a host or a rack';
   static override description =
     'Reports which partitions would go offline, which would reject writes, whether the metadata quorum would keep its majority, and whether the hot list would keep updating. The prediction is based on the current in-sync replicas. Makes no changes.';
   static override examples = [
@@ -15,9 +15,14 @@ export default class Whatif extends BaseCommand<typeof Whatif, WhatifResult> {
       command: '<%= config.bin %> <%= command.id %> --lose 192.168.1.1,192.168.1.2',
       description: 'Simulate the loss of two hosts at once',
     },
+    { command: '<%= config.bin %> <%= command.id %> --lose a', description: 'Simulate the loss of all hosts in rack a' },
   ];
   static override flags = {
-    lose: Flags.string({ ...commaSeparated, helpValue: 'HOST,', summary: 'Hosts that fail at the same time. Default: each host in turn.' }),
+    lose: Flags.string({
+      ...commaSeparated,
+      helpValue: 'HOST|RACK,',
+      summary: 'Hosts or racks that fail at the same time. Default: each host in turn.',
+    }),
   };
 
   protected override async act({ flags }: CommandInput<typeof Whatif>, flow: FlowOptions): Promise<Outcome<WhatifResult>> {

@@ -6,14 +6,14 @@ import { jobStateOf } from '../streaming/index.js';
 import { availableMemberHosts, quorumMembers } from '../kafka/live.js';
 import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
-import type { ComponentName, HostName } from '../model/cluster.js';
+import type { Cluster, ComponentName, HostName } from '../model/cluster.js';
 import { impactOfLosingHosts, tolerableHostFailures, type HostFailureImpact, type ClusterAvailability } from '../verify/fault-tolerance.js';
 import { connectToCluster } from './run/connections.js';
 import { withProgressMessage } from './run/phase.js';
 import { observeCluster, type ClusterObservation } from './run/observe.js';
 import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
 import { requireReachableHosts, SKIP_UNREACHABLE } from './run/unreachable-hosts.js';
-import { requireHostsInInventory } from './run/scope.js';
+import { refuseUnknown } from './run/scope.js';
 
 /** Effect of a host failure on the Spark calculator job. `moves` means that a standby calculator takes over. */
 export type StreamingImpact = 'goes on' | 'moves' | 'stops';
@@ -21,6 +21,8 @@ export type StreamingImpact = 'goes on' | 'moves' | 'stops';
 export interface HostLossImpact extends HostFailureImpact {
   /** Host name, or a comma-separated list of names. */
   readonly host: string;
+  /** The racks named in --lose, whose hosts are included in `host`. Absent if it names none. */
+  readonly racks?: readonly string[];
   /** Effect on the Spark calculator job; null if no calculator is active. */
   readonly streaming: StreamingImpact | null;
 }
@@ -34,14 +36,14 @@ export interface WhatifResult {
 }
 
 export interface WhatifOptions extends FlowOptions {
-  /** Hosts that fail together; empty simulates each host separately. */
-  readonly lose: readonly HostName[];
+  /** Hosts and racks that fail together; empty simulates each host separately. */
+  readonly lose: readonly string[];
 }
 
-/** @throws AppError USAGE for an unknown host; NOT_READY if the Kafka metadata cannot be read */
+/** @throws AppError USAGE for an unknown host or rack; NOT_READY if the Kafka metadata cannot be read */
 export async function whatif(options: WhatifOptions): Promise<Outcome<WhatifResult>> {
   const { cluster } = await loadInventory(options.inventory);
-  requireHostsInInventory(cluster, options.lose);
+  const { hosts: named, racks } = resolveHostsAndRacks(cluster, options.lose);
   const connections = await connectToCluster(cluster, options);
   try {
     requireReachableHosts(connections, [], SKIP_UNREACHABLE);
@@ -58,15 +60,32 @@ export async function whatif(options: WhatifOptions): Promise<Outcome<WhatifResu
     // If no quorum member could be queried, assume that there is no majority.
     const votes = quorumRead.ok ? countVoters(members) : 1;
     const state: ClusterAvailability = { resolved, metadata: metadata.value, serving: availableMemberHosts(members), quorumSize: votes };
-    const lost = options.lose.length > 0 ? [options.lose] : cluster.hosts.map(({ name }) => [name]);
+    const lost = named.length > 0 ? [named] : cluster.hosts.map(({ name }) => [name]);
     const hosts = lost.map((names): HostLossImpact => {
       const loss = impactOfLosingHosts(names, state);
-      return { host: names.join(','), ...loss, streaming: streamingImpactOf(names, observation, loss) };
+      return { host: names.join(','), ...(racks.length > 0 && { racks }), ...loss, streaming: streamingImpactOf(names, observation, loss) };
     });
     return successOutcome(cluster.name, { canLose: tolerableHostFailures(state), hosts, unreachable: [...connections.failures.keys()] });
   } finally {
     connections.close();
   }
+}
+
+/**
+ * Expands rack names to their hosts. A name that is both a host and a rack means the host.
+ * @throws AppError USAGE for an unknown name
+ */
+export function resolveHostsAndRacks(
+  cluster: Cluster,
+  names: readonly string[],
+): { readonly hosts: readonly HostName[]; readonly racks: readonly string[] } {
+  const hostNames = cluster.hosts.map(({ name }) => name);
+  const rackNames = [...new Set(cluster.hosts.flatMap(({ rack }) => rack ?? []))];
+  refuseUnknown(rackNames.length === 0 ? 'host' : 'host or rack', names, [...hostNames, ...rackNames]);
+  const racks = [...new Set(names.filter((name) => !hostNames.includes(name)))];
+  const hostsOf = (name: string): readonly HostName[] =>
+    racks.includes(name) ? cluster.hosts.filter(({ rack }) => rack === name).map((host) => host.name) : [name];
+  return { hosts: [...new Set(names.flatMap(hostsOf))], racks };
 }
 
 /** Predicts the effect on the calculator (the Spark job that ranks pages). To survive, it needs Spark and readable partitions. */

@@ -226,6 +226,17 @@ export const REMEDY_PROOFS: Readonly<Record<string, Proof>> = {
     'Delete the user with "fams-ops provision --remove-user …", or add it back to the inventory.',
   ),
   ...because('"fams-ops start" is tested by the fault that stops one broker', 'Start the brokers with "fams-ops start …".'),
+  ...because(
+    'the remedy test bed has no racks; racks.test.ts runs the remedy',
+    'Run "fams-ops rebalance" to spread the replicas over the racks.',
+  ),
+  ...because(
+    INVENTORY,
+    'Set rack for these hosts in the inventory, then run "fams-ops provision".',
+    'Add a broker in a new rack to the inventory, then run "fams-ops provision" and "fams-ops rebalance".',
+    'Add these brokers to the inventory, or run "fams-ops rebalance" to move the replicas off them.',
+    'Spread the quorum members over at least three racks, with fewer than half of them in any one. Add or remove one member at a time in the inventory, and run "fams-ops provision" after each.',
+  ),
   ...because(OTHER_USER, 'Check "ss -lntp" on … as user ….'),
   ...because(
     SPARK,

@@ -17,8 +17,16 @@ import type { ObservationWithReadCache } from '../run/observe.js';
 import type { ReconcileDecision } from '../reconcile/reconcile.js';
 import type { Run } from '../run/run.js';
 import { omitOtherEmptyHosts } from './other-empty-hosts.js';
+import { rackSpreadNotes } from './rack-spread.js';
 
 export const decideHostReplacement =
+  (host: HostName) =>
+  async (observation: ObservationWithReadCache, run: Run, probing: boolean): Promise<ReconcileDecision> => {
+    const decision = await planReplacement(host)(observation, run, probing);
+    return { ...decision, notes: [...decision.notes, ...rackSpreadNotes(host, observation)] };
+  };
+
+const planReplacement =
   (host: HostName) =>
   async (observation: ObservationWithReadCache, run: Run, probing: boolean): Promise<ReconcileDecision> => {
     // Check this before dropping the other empty hosts, or a quorum that lost all its data would look like a single empty member.

@@ -16,7 +16,7 @@ export function requireKnownComponents(resolved: ResolvedCluster, names: readonl
   refuseUnknown('component', names, resolved.components);
 }
 
-function refuseUnknown(kind: string, names: readonly string[], known: readonly string[]): void {
+export function refuseUnknown(kind: string, names: readonly string[], known: readonly string[]): void {
   const unknownName = names.find((name) => !known.includes(name));
   if (unknownName === undefined) return;
   const guess = nearestName(unknownName, known);

@@ -12,6 +12,7 @@ import { kafkaCleanStop } from '../checks/clean-stop.js';
 import { kafkaLag } from '../checks/lag.js';
 import { kafkaPending } from '../checks/pending.js';
 import { kafkaPreferred } from '../checks/preferred.js';
+import { kafkaRacks } from '../checks/racks.js';
 import { kafkaReplication } from '../checks/replication.js';
 import { kafkaRoundTrip } from '../checks/round-trip.js';
 import { kafkaSettings } from '../checks/settings.js';
@@ -53,6 +54,7 @@ const CHECKS: readonly Check[] = [
   kafkaVersion,
   kafkaPending,
   kafkaPreferred,
+  kafkaRacks,
   kafkaSteady,
   kafkaCleanStop,
   kafkaLag,

@@ -1,0 +1,21 @@
+import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
+import { placedInstancesOf } from '../../cluster/instances.js';
+import { brokerRacksOf, unevenlySpreadPartitionsOn } from '../../cluster/racks.js';
+import { pluralize } from '../../errors/format.js';
+import type { HostName } from '../../model/cluster.js';
+import type { ClusterObservation } from '../run/observe.js';
+
+/** The new broker inherits the old one's replicas, whichever rack it is in. The old rack is lost with the host, so this judges the result. */
+export function rackSpreadNotes(
+  host: HostName,
+  { resolved, metadata }: Pick<ClusterObservation, 'resolved' | 'metadata'>,
+): readonly string[] {
+  const broker = placedInstancesOf(resolved, KAFKA_COMPONENT).find(({ instance }) => instance.host.name === host)?.instance;
+  if (broker?.host.rack === undefined || !metadata.ok) return [];
+  const uneven = unevenlySpreadPartitionsOn(broker.id, metadata.value, brokerRacksOf(resolved));
+  if (uneven.length === 0) return [];
+  return [
+    `with ${host} in rack ${broker.host.rack}, the replicas of ${pluralize(uneven.length, 'partition')} are not spread evenly over the racks: ` +
+      'run "fams-ops rebalance" once the host is replaced',
+  ];
+}
