@@ -5,7 +5,7 @@ import { pluralize } from '../../errors/format.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ClusterObservation } from '../run/observe.js';
 
-/** The new broker inherits the old one's replicas, whichever rack it is in. The old rack is lost with the host, so this judges the result. */
+/** Judges the replicas that the new broker inherits instead of comparing racks, because the old rack is lost with the old host. */
 export function rackSpreadNotes(
   host: HostName,
   { resolved, metadata }: Pick<ClusterObservation, 'resolved' | 'metadata'>,
@@ -15,7 +15,7 @@ export function rackSpreadNotes(
   const uneven = unevenlySpreadPartitionsOn(broker.id, metadata.value, brokerRacksOf(resolved));
   if (uneven.length === 0) return [];
   return [
-    `with ${host} in rack ${broker.host.rack}, the replicas of ${pluralize(uneven.length, 'partition')} are not spread evenly over the racks: ` +
-      'run "fams-ops rebalance" once the host is replaced',
+    `with ${host} in rack ${broker.host.rack}, the replicas of ${pluralize(uneven.length, 'partition')} are not spread evenly ` +
+      'over the racks: run "fams-ops rebalance" once the host is replaced',
   ];
 }

@@ -98,7 +98,8 @@ function describeExposure(partitions: readonly PartitionSpread[], racks: BrokerR
   const critical = partitions.flatMap(({ replicas, spare }) =>
     replicas.filter((id) => replicasInRackOf(id, replicas, racks) > spare).flatMap((id) => racks.get(id) ?? []),
   );
-  return `losing rack ${[...new Set(critical)].toSorted().join(' or ')} would stop writes with acks=all to ${describePartitions(partitions)}`;
+  const names = [...new Set(critical)].toSorted().join(' or ');
+  return `losing rack ${names} would stop writes with acks=all to ${describePartitions(partitions)}`;
 }
 
 function quorumFindings(members: readonly Host[], racks: readonly string[]): readonly Finding[] {

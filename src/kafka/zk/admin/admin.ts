@@ -34,22 +34,21 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
   const inSession = <T>(operation: ZkOperation<T>): Promise<T> =>
     withZooKeeper(ensembleEndpoints(resolved, live, deadlineMs), { deadlineMs, signal }, (client) => operation(client, chrootOf(resolved)));
   const leaders = new LeaderRouter(() => inSession(readClusterMetadata), cachedMetadata);
+  const racks = brokerRacksOf(resolved);
   const context = { resolved, live, deadlineMs };
   return {
     metadata: () => leaders.refresh(),
     brokerMetadata: (host, port) => readMetadataFromEndpoint(host, port, live, deadlineMs),
     createTopics: (topics, metadata) =>
       inSession((client, chroot) =>
-        collectErrors(planAssignments(topics, metadata, brokerRacksOf(resolved)), ({ topic, room }) =>
-          createTopicZnodes(client, chroot, topic, room),
-        ),
+        collectErrors(planAssignments(topics, metadata, racks), ({ topic, room }) => createTopicZnodes(client, chroot, topic, room)),
       ),
-    alterTopics: (changes, metadata) =>
-      inSession((client, chroot) =>
-        collectErrors(changes, ({ name, change }) =>
-          alterTopicZnodes(client, chroot, name, change, { brokers: [...registeredBrokerIds(metadata)], racks: brokerRacksOf(resolved) }),
-        ),
-      ),
+    alterTopics: (changes, metadata) => {
+      const available = { brokers: [...registeredBrokerIds(metadata)], racks };
+      return inSession((client, chroot) =>
+        collectErrors(changes, ({ name, change }) => alterTopicZnodes(client, chroot, name, change, available)),
+      );
+    },
     nodeConfig: (broker, facts) => Promise.resolve().then(() => parseZkBrokerConfig(requireDeployedProperties(broker, facts))),
     // A Kafka 0.8 broker exits when a log directory fails.
     logDirs: () => Promise.resolve([]),
@@ -73,13 +72,7 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
         const path = `${chroot}${STOP_REQUEST_PATH}`;
         if ((await client.exists(path)) === null) await client.create(path, Buffer.from('asked for by fams-ops'), 'persistent');
       }),
-    consumeStopRequest: () =>
-      inSession(async (client, chroot) => {
-        const path = `${chroot}${STOP_REQUEST_PATH}`;
-        if ((await client.exists(path)) === null) return false;
-        await client.delete(path, ANY_ZNODE_VERSION);
-        return true;
-      }),
+    consumeStopRequest: () => inSession(consumeStopRequest),
     groups: (which = 'all') => readGroupOffsets(leaders, context, which),
     commitOffsets: async (group, offsets) => commitOffsets({ ...context, metadata: await leaders.metadata() }, inSession, group, offsets),
     deleteGroup: async (group, topic) => deleteGroup({ ...context, metadata: await leaders.metadata() }, inSession, group, topic),
@@ -89,6 +82,13 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
     users: null,
     transactions: null,
   };
+};
+
+const consumeStopRequest: ZkOperation<boolean> = async (client, chroot) => {
+  const path = `${chroot}${STOP_REQUEST_PATH}`;
+  if ((await client.exists(path)) === null) return false;
+  await client.delete(path, ANY_ZNODE_VERSION);
+  return true;
 };
 
 const idOf = ({ topic, partition }: PartitionId): PartitionId => ({ topic, partition });
