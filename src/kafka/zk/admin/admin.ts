@@ -1,5 +1,6 @@
 // The admin client for Kafka 0.8. Requests to the controller are znodes, written the way Kafka's own tools write them. They are created but
 // never updated: the 0.8.2.1 controller misses updates, and another client's request must not be overwritten.
+import { brokerRacksOf, type BrokerRacks } from '../../../cluster/racks.js';
 import { toAppError } from '../../../errors/app-error.js';
 import type { Topic } from '../../../model/cluster.js';
 import type { KafkaAdminFactory, KafkaAdmin } from '../../../model/kafka-admin.js';
@@ -34,18 +35,21 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
   const inSession = <T>(operation: ZkOperation<T>): Promise<T> =>
     withZooKeeper(ensembleEndpoints(resolved, live, deadlineMs), { deadlineMs, signal }, (client) => operation(client, chrootOf(resolved)));
   const leaders = new LeaderRouter(() => inSession(readClusterMetadata), cachedMetadata);
+  const racks = brokerRacksOf(resolved);
   const context = { resolved, live, deadlineMs };
   return {
     metadata: () => leaders.refresh(),
     brokerMetadata: (host, port) => readMetadataFromEndpoint(host, port, live, deadlineMs),
     createTopics: (topics, metadata) =>
       inSession((client, chroot) =>
-        collectErrors(planAssignments(topics, metadata), ({ topic, room }) => createTopicZnodes(client, chroot, topic, room)),
+        collectErrors(planAssignments(topics, metadata, racks), ({ topic, room }) => createTopicZnodes(client, chroot, topic, room)),
       ),
-    alterTopics: (changes, metadata) =>
-      inSession((client, chroot) =>
-        collectErrors(changes, ({ name, change }) => alterTopicZnodes(client, chroot, name, change, [...registeredBrokerIds(metadata)])),
-      ),
+    alterTopics: (changes, metadata) => {
+      const available = { brokers: [...registeredBrokerIds(metadata)], racks };
+      return inSession((client, chroot) =>
+        collectErrors(changes, ({ name, change }) => alterTopicZnodes(client, chroot, name, change, available)),
+      );
+    },
     nodeConfig: (broker, facts) => Promise.resolve().then(() => parseZkBrokerConfig(requireDeployedProperties(broker, facts))),
     // A Kafka 0.8 broker exits when a log directory fails.
     logDirs: () => Promise.resolve([]),
@@ -69,13 +73,7 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
         const path = `${chroot}${STOP_REQUEST_PATH}`;
         if ((await client.exists(path)) === null) await client.create(path, Buffer.from('asked for by fams-ops'), 'persistent');
       }),
-    consumeStopRequest: () =>
-      inSession(async (client, chroot) => {
-        const path = `${chroot}${STOP_REQUEST_PATH}`;
-        if ((await client.exists(path)) === null) return false;
-        await client.delete(path, ANY_ZNODE_VERSION);
-        return true;
-      }),
+    consumeStopRequest: () => inSession(consumeStopRequest),
     groups: (which = 'all') => readGroupOffsets(leaders, context, which),
     commitOffsets: async (group, offsets) => commitOffsets({ ...context, metadata: await leaders.metadata() }, inSession, group, offsets),
     deleteGroup: async (group, topic) => deleteGroup({ ...context, metadata: await leaders.metadata() }, inSession, group, topic),
@@ -88,14 +86,21 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
   };
 };
 
+const consumeStopRequest: ZkOperation<boolean> = async (client, chroot) => {
+  const path = `${chroot}${STOP_REQUEST_PATH}`;
+  if ((await client.exists(path)) === null) return false;
+  await client.delete(path, ANY_ZNODE_VERSION);
+  return true;
+};
+
 const idOf = ({ topic, partition }: PartitionId): PartitionId => ({ topic, partition });
 
 /** Continues the round-robin replica assignment across topics: each starts at the broker after the previous topic's last partition. */
-function planAssignments(topics: readonly Topic[], metadata: ClusterMetadata) {
+function planAssignments(topics: readonly Topic[], metadata: ClusterMetadata, racks: BrokerRacks) {
   const brokers = [...registeredBrokerIds(metadata)];
   let partitions = metadata.topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
   return topics.map((topic) => {
-    const room = { brokers, partitions };
+    const room = { brokers, racks, partitions };
     partitions += topic.partitions;
     return { topic, room };
   });
