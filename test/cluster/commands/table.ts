@@ -2,6 +2,7 @@
 // run in this order. test/cli/command-table.test.ts fails for a command that is neither here nor in WITHOUT_KAFKA.
 import { IS_FULL_RUN } from '../../support/full-run.js';
 import type { Generation } from './generations.js';
+import { BACKUP_ROWS } from './backup-rows.js';
 import { GROUP_ROWS } from './group-rows.js';
 import { HOST_ROWS, TEARDOWN_ROWS } from './host-rows.js';
 import { INSPECTION_ROWS } from './inspection-rows.js';
@@ -13,7 +14,7 @@ import { TOPIC_ROWS } from './topic-rows.js';
 
 const ROWS = [
   ...BUILD_ROWS,
-  ...TOPIC_ROWS,
+  ...TOPIC_ROWS, ...BACKUP_ROWS,
   ...GROUP_ROWS,
   ...CHANGE_ROWS,
   ...SERVICE_ROWS,

@@ -1,0 +1,109 @@
+// Follows docs/migrate.md: a counting Kafka 0.8.2.1 cluster moves to Kafka 4 on the same three hosts.
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { bedAvailable, startBed, type Bed } from '../support/bed.js';
+import { describeRun, Fams, type CliRun } from '../support/fams.js';
+import { adminKcatFlags } from '../support/kafka-4-client.js';
+import { fillCache } from '../support/kafka-jars.js';
+import { Kcat } from '../support/kcat.js';
+import { fromManual } from '../support/manual-page.js';
+import { listed, recount } from '../support/recount.js';
+import { GENERATIONS, KAFKA_4, TOPIC } from '../support/streaming-generations.js';
+import { Streaming } from '../support/streaming.js';
+
+const available = bedAvailable();
+const HOSTS = [1, 2, 3];
+const STREAMING = `spark: { workerCores: 2 }
+streaming:
+  producer: { every: 1s, messages: [20, 40] }
+  calculator: { top: 200, interval: 5s, cores: 1 }`;
+
+describe.skipIf(!available.ok)(`migration to Kafka 4${available.ok ? '' : `: ${available.reason}`}`, { timeout: 1_200_000 }, () => {
+  let bed: Bed;
+  let old: Fams;
+  let next: Fams;
+  let source: Streaming;
+  let target: Streaming;
+  const began = Date.now();
+
+  /** Runs a command from the page. Its final checks may warn on a busy machine. */
+  const manual = async (command: string, ...more: readonly string[]): Promise<CliRun> => {
+    const args = fromManual('migrate.md', command).map((arg) => (arg === './move' ? join(bed.home, arg) : arg));
+    const run = await (args.includes('old.yaml') ? old : next).run(...args.filter((arg) => arg !== '-i' && !arg.endsWith('.yaml')), '--yes', ...more);
+    expect(/^(?:launch|provision)/.test(command) ? [0, 3] : [0], describeRun(run)).toContain(run.code);
+    return run;
+  };
+  const hostsWith = (voter: string): string =>
+    `hosts: [${HOSTS.map((host) => `{ address: ${bed.address(host)}, roles: [${voter}, kafka${host === 1 ? ', spark-master, spark-worker, calculator, producer' : ''}] }`).join(', ')}]`;
+
+  beforeAll(async () => {
+    for (const generation of GENERATIONS) await fillCache(generation);
+    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
+    [old, next] = [new Fams(bed, 'old'), new Fams(bed, 'next')];
+    source = new Streaming(bed, old, HOSTS);
+    await old.writeText(`cluster: fams\nssh: { identityFile: ${bed.keyFile} }\n${hostsWith('zookeeper')}\ntopics: [{ name: ${TOPIC} }, { name: orders }]\n${STREAMING}`);
+    await source.done('provision');
+    await source.done('launch');
+    await source.kcat.produceKeyed('orders', ['a:1', 'b:', ':3'], '-z', 'snappy');
+    await source.caughtUp();
+  }, 1_200_000);
+  afterAll(() => bed.stop());
+
+  it('builds the new cluster beside the old one without a hand-edited path', async () => {
+    await manual('init --kafka 4 --name next -i next.yaml 192.168.1.1-3');
+    const written = await readFile(next.inventory, 'utf8');
+    await next.writeText(`${written.replace(/^hosts:\n(?: {2}- .*\n)+/m, `${hostsWith('controller')}\n`)}\nssh: { identityFile: ${bed.keyFile} }\n${STREAMING}`);
+    await manual('provision -i next.yaml');
+    target = new Streaming(bed, next, HOSTS, KAFKA_4, new Kcat(bed, HOSTS, 9094, await adminKcatFlags(bed, 'next')));
+  });
+
+  it('copies in rounds while the producer runs, and warns about keys', async () => {
+    for (let round = 0; round < 2; round++) {
+      await manual('backup ./move -i old.yaml');
+      const { result } = await manual('restore ./move --staging -i next.yaml');
+      expect(result.topics.find(({ name }) => name === TOPIC)?.newRecords).toBeGreaterThan(0);
+      expect(result.notes.join()).toContain('orders has keys');
+    }
+    expect((await next.run('plan')).result.actions.filter(({ kind }) => kind.startsWith('topic'))).toEqual([]);
+  });
+
+  it('has equal records after the cut-over, with plausible timestamps', async () => {
+    await manual('launch --stop -i old.yaml');
+    await source.kcat.produce(TOPIC, ['uncounted.html|3|1.5|1']);
+    await manual('backup ./move -i old.yaml');
+    expect((await manual('restore ./move -i next.yaml')).result).toMatchObject({ hotList: true });
+    for (const topic of [TOPIC, 'orders']) expect(await target.kcat.dump(topic, false)).toEqual(await source.kcat.dump(topic, false));
+    expect((await target.kcat.records(TOPIC)).filter(({ ts }) => ts < began || ts > Date.now())).toEqual([]);
+  });
+
+  it('continues the hot list exactly', async () => {
+    const { epoch } = await source.newest();
+    await manual('launch -i next.yaml');
+    await next.run('launch', '--stop', 'producer');
+    const [document, lines] = [await target.caughtUp(), await target.kcat.consume(TOPIC)];
+    expect([document.epoch, document.records, listed(document)]).toEqual([epoch + 1, lines.length, recount(lines)]);
+  });
+
+  it('can go back', async () => {
+    await manual('launch --stop -i next.yaml');
+    await manual('launch -i old.yaml');
+    await old.run('launch', '--stop', 'producer');
+    expect(listed(await source.caughtUp())).toEqual(recount(await source.kcat.consume(TOPIC)));
+  });
+
+  it('also copies from a cluster without an inventory', async () => {
+    const dir = join(bed.home, 'external');
+    const [, , ...flags] = fromManual('migrate.md', 'backup ./move --bootstrap-server 192.168.1.1:9092 --zookeeper 192.168.1.1:2181');
+    expect((await new Fams(bed, 'none').run('backup', dir, ...flags)).code).toBe(0);
+    expect((await next.run('restore', dir, '--topics', TOPIC, '--as', 'views', '--yes')).code).toBe(0);
+    expect(await target.kcat.dump('views', false)).toEqual(await source.kcat.dump(TOPIC, false));
+  });
+
+  it('removes the old cluster and leaves the new one running', async () => {
+    await manual('destroy --data -i old.yaml', '--confirm', 'fams');
+    const run = await next.run('verify', '--only', 'kafka.isr,kafka.round-trip');
+    expect(run.code, describeRun(run)).toBe(0);
+    expect(await target.kcat.dump('orders')).toHaveLength(3);
+  });
+});

@@ -1,0 +1,173 @@
+// Adds advertise, tls, jvmOptions, quota and manage to a running Kafka 4 cluster under an acks=all producer, and removes them again.
+import { readFile, rename, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { bedAvailable, startBed, type Bed } from '../support/bed.js';
+import { CompanyCa } from '../support/company-ca.js';
+import { describeRun, Fams, type CliRun } from '../support/fams.js';
+import { BASE, Faults } from '../support/faults.js';
+import { adminKcatFlags } from '../support/kafka-4-client.js';
+import { KAFKA_4_SOFTWARE, softwareJars, streamsJar } from '../support/kafka-jars.js';
+import { Kcat } from '../support/kcat.js';
+import { fromManual, manualBlocks } from '../support/manual-page.js';
+import { SMALL_JVM, startSteadyProducer, steadyRecords } from '../support/steady-producer.js';
+import { KAFKA_4 } from '../support/streaming-generations.js';
+import { waitUntil } from '../support/wait-until.js';
+
+const available = bedAvailable();
+const HOSTS = [1, 2, 3];
+/** The operator's own address in the test bed. */
+const GATEWAY = '192.168.1.250';
+/** Forwards port 1909N to port 9093 of host N. */
+const NAT = `const net = require('net');
+for (const host of [1, 2, 3]) net.createServer((client) => {
+  const broker = net.connect(9093, '192.168.1.' + host);
+  require('stream').pipeline(client, broker, client, () => { client.destroy(); broker.destroy(); });
+}).listen(19090 + host, '${GATEWAY}');`;
+const STREAMS_USER = manualBlocks('acls.md', 'yaml').join('').split('\n').find((line) => line.includes('name: counter')) ?? '';
+
+interface Settings {
+  readonly advertise?: boolean;
+  /** Files in the PKI directory. */
+  readonly tls?: readonly [certificate: string, key: string];
+  readonly jvmOption?: string;
+  readonly quota?: string;
+}
+
+describe.skipIf(!available.ok)(`production settings${available.ok ? '' : `: ${available.reason}`}`, { timeout: 1_200_000 }, () => {
+  let bed: Bed;
+  let fams: Fams;
+  let pki: CompanyCa;
+  let kcat: Kcat;
+  let faults: Faults;
+  let producer: Awaited<ReturnType<typeof startSteadyProducer>>;
+  const ALL: Settings = { advertise: true, tls: ['kafka.crt', 'kafka.key'], jvmOption: '-XX:MaxGCPauseMillis=25', quota: '{ produce: 5MB, consume: 20MB }' };
+
+  const write = ({ advertise, tls, jvmOption, quota }: Settings): Promise<void> =>
+    fams.writeText(`cluster: fams
+ssh: { identityFile: ${bed.keyFile} }
+hosts: [${HOSTS.map((host) => `{ address: ${bed.address(host)}${advertise ? `, advertise: '${GATEWAY}:1909${host}'` : ''} }`).join(', ')}]
+kafka: { version: 4.4.0, heap: 256m, jvmOptions: [${jvmOption ?? ''}], config: { offsets.topic.num.partitions: 3, transaction.state.log.num.partitions: 3 } }
+controller: { heap: 128m, jvmOptions: [-XX:TieredStopAtLevel=1] }
+streaming: false
+${tls ? `tls: { certificate: pki/${tls[0]}, key: pki/${tls[1]}, ca: pki/root.crt }` : ''}
+topics: [{ name: orders }, { name: order-counts }, { name: steady }]
+users:
+  - { name: shop, read: ['*'], write: [steady]${quota === undefined ? '' : `, quota: ${quota}`} }
+${STREAMS_USER}
+`);
+  const succeed = async (...args: readonly string[]): Promise<CliRun> => {
+    const run = await fams.run(...args);
+    expect(run.code, describeRun(run)).toBe(0);
+    return run;
+  };
+  const restarted = ({ result }: CliRun): string => result.actions.filter(({ kind }) => kind === 'service-restart').map(({ component }) => component).join();
+  const configFile = (user: string): string => join(bed.home, `${user}.properties`);
+  const configs = (...args: readonly string[]): Promise<string> =>
+    faults.tool(1, 'kafka-configs.sh', '--bootstrap-server', `${bed.address(1)}:9094`, '--command-config', `${BASE}/conf/tools.properties`, '--entity-type', 'users', '--entity-name', 'shop', ...args);
+  /** The subject of the certificate behind the NAT, which openssl verifies against the company's root. */
+  const presented = async (host: number): Promise<string | undefined> => {
+    const verify = ['-CAfile', join(pki.dir, 'root.crt'), '-verify_ip', GATEWAY, '-verify_return_error'];
+    const { code, stdout } = await bed.operator(['openssl', 's_client', '-connect', `${GATEWAY}:1909${host}`, ...verify], { timeoutMs: 60_000 });
+    return code === 0 ? /^subject=CN ?= ?(.*)/m.exec(stdout)?.[1] : undefined;
+  };
+
+  beforeAll(async () => {
+    await softwareJars(KAFKA_4_SOFTWARE);
+    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
+    [fams, faults, pki] = [new Fams(bed), new Faults(bed, KAFKA_4), new CompanyCa(join(bed.home, 'pki'))];
+    pki.issue('kafka', `IP:${GATEWAY}`, 90, 'rsa');
+    pki.issue('renewed', `IP:${GATEWAY}`);
+    pki.issue('expired', `IP:${GATEWAY}`, -1);
+    pki.issue('other', 'DNS:other.example.com');
+    bed.spawnOperator([process.execPath, '-e', NAT]);
+    await write({});
+    await succeed('provision');
+    kcat = new Kcat(bed, HOSTS, 9094, await adminKcatFlags(bed));
+    await succeed('client-config', '--user', 'shop', '--output', configFile('shop'));
+  }, 1_200_000);
+  afterAll(() => bed.stop());
+
+  it.for([
+    ['a wrong key', { tls: ['kafka.crt', 'renewed.key'] }, /does not match/],
+    ['an expired certificate', { tls: ['expired.crt', 'expired.key'] }, /expired at/],
+    ['a missing intermediate', { tls: ['kafka-alone.crt', 'kafka.key'] }, /CN=intermediate.*is in neither/],
+    ['a wrong name', { tls: ['other.crt', 'other.key'] }, /not valid for 192.168.1.250/],
+    ['a bad JVM option', { jvmOption: '-XX:+NoSuchOption' }, /Unrecognized VM option 'NoSuchOption'/],
+  ] as const)('refuses %s before any restart', async ([, settings, cause]) => {
+    await write({ ...ALL, ...settings });
+    const run = await fams.run('provision');
+    expect(JSON.stringify(run.error), describeRun(run)).toMatch(cause);
+    await write({});
+    expect((await succeed('plan')).result.changes).toBe(0);
+  });
+
+  it('adds all keys with one rolling restart of the brokers', async () => {
+    await write(ALL);
+    expect((await succeed('plan')).result.notes.join()).toContain('--keep-password');
+    await succeed(...fromManual('tls.md', 'client-config --user shop --keep-password'), '--output', configFile('shop'));
+    producer = await startSteadyProducer(bed, await readFile(configFile('shop'), 'utf8'), 'steady');
+    expect(restarted(await succeed('provision'))).toBe('kafka,kafka,kafka');
+    expect((await succeed('provision')).result.changes).toBe(0);
+    expect(await Promise.all(HOSTS.map(presented))).toEqual(['kafka', 'kafka', 'kafka']);
+    expect((await faults.commands(1)).find((line) => line.includes(' kafka.Kafka '))).toContain('-XX:MaxGCPauseMillis=25');
+    expect(await configs('--describe')).toMatch(/consumer_byte_rate=2\.0E7, producer_byte_rate=5000000\.0/);
+  });
+
+  it('loads a renewed certificate with another subject and key type without a restart', async () => {
+    await write({ ...ALL, tls: ['renewed.crt', 'renewed.key'] });
+    expect(restarted(await succeed('provision'))).toBe('');
+    expect(await Promise.all(HOSTS.map(presented))).toEqual(['renewed', 'renewed', 'renewed']);
+    await rename(pki.dir, `${pki.dir}.away`);
+    expect((await succeed('provision')).result.changes).toBe(0);
+    await rename(`${pki.dir}.away`, pki.dir);
+  });
+
+  it('reports and repairs a quota that was changed by hand', async () => {
+    await configs('--alter', '--add-config', 'producer_byte_rate=9000000');
+    expect((await fams.run('verify', '--only', 'kafka.users')).result.status).toBe('warn');
+    expect((await succeed('provision')).result.changes).toBe(1);
+  });
+
+  it("runs the manual's Streams application with exactly-once processing", async () => {
+    await succeed(...fromManual('acls.md', 'client-config --user counter'), '--output', configFile('counter'));
+    expect(await readFile(configFile('counter'), 'utf8')).toContain(`${GATEWAY}:19091`);
+    await writeFile(join(bed.home, 'Counter.java'), manualBlocks('acls.md', 'java').join(''));
+    await writeFile(join(bed.home, 'orders.txt'), 'tea\nmilk\ntea\n');
+    await succeed('topics', 'produce', 'orders', join(bed.home, 'orders.txt'), '--header', 'source=test');
+    expect((await kcat.records('orders'))[0]?.headers).toEqual(['source', 'test']);
+    const classPath = `${join(await softwareJars(KAFKA_4_SOFTWARE), '*')}:${await streamsJar(bed.home)}`;
+    const app = bed.spawnOperator(['java', ...SMALL_JVM, `-Djava.io.tmpdir=${bed.home}`, '-cp', classPath, 'Counter.java'], { cwd: bed.home });
+    let output = '';
+    for (const stream of [app.stdout, app.stderr]) stream.on('data', (chunk: Buffer) => (output += chunk.toString()));
+    await waitUntil('the counts', 240_000, async () => {
+      const counts = Object.fromEntries((await kcat.records('order-counts')).map(({ key, payload }) => [key ?? '', payload]));
+      return (counts['tea'] === '2' && counts['milk'] === '1') || JSON.stringify(counts) + output.slice(-2000);
+    });
+    const repartition = (await kcat.metadata()).topics.find(({ topic }) => topic.endsWith('-repartition'))?.topic ?? '';
+    await waitUntil('the purge of the repartition topic', 240_000, async () => (await kcat.consume(repartition)).length === 0 || output.slice(-2000));
+    app.kill('SIGKILL');
+    expect((await succeed('plan')).result.notes).toEqual([]);
+  });
+
+  it('lets backup read through the NAT with a client config, and says what that user cannot read', async () => {
+    const source = ['--bootstrap-server', `${GATEWAY}:19092`, '--command-config', configFile('shop')];
+    const run = await fams.run('backup', join(bed.home, 'backup'), ...source, '--topics', 'orders');
+    expect(run, describeRun(run)).toMatchObject({ code: 3, result: { topics: [{ records: 3 }] } });
+    expect(run.result.missing.join()).toContain('ACLs');
+  });
+
+  it('removes all keys, and the private key from the hosts', async () => {
+    await write({});
+    expect(restarted(await succeed('provision'))).toBe('kafka,kafka,kafka');
+    expect((await succeed('provision')).result.changes).toBe(0);
+    expect(await faults.run(1, ['cat', `${BASE}/conf/listener.pem`])).toBe('');
+    expect(await configs('--describe')).not.toContain('byte_rate');
+  });
+
+  it('has failed no write', async () => {
+    const report = await producer.stop();
+    expect(report.failed, report.stderr).toBe(0);
+    expect((await kcat.consume('steady')).toSorted()).toEqual(steadyRecords(report));
+  });
+});
