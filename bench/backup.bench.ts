@@ -1,0 +1,108 @@
+// backup and restore against kcat, on 200-byte records. FAMS_OPS_BENCH_GB and FAMS_OPS_BENCH_PARTITIONS change the volume.
+import { readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, it } from 'vitest';
+import { bedAvailable, startBed, type Bed } from '../test/support/bed.js';
+import { Fams } from '../test/support/fams.js';
+import { adminKcatFlags } from '../test/support/kafka-4-client.js';
+import { softwareJars } from '../test/support/kafka-jars.js';
+import { GENERATIONS, KAFKA_4 } from '../test/support/streaming-generations.js';
+import { printFigures, runInterleaved, type Contender } from './figures.js';
+import { assertExitCode } from './fresh-hosts.js';
+
+const ROUNDS = Number(process.env['FAMS_OPS_BENCH_ROUNDS'] ?? 3);
+const RECORDS = Number(process.env['FAMS_OPS_BENCH_GB'] ?? 2) * 5e6;
+const PARTITIONS = Number(process.env['FAMS_OPS_BENCH_PARTITIONS'] ?? 6);
+const HOSTS = [1, 2, 3];
+const available = bedAvailable();
+if (!available.ok) console.log(`skipped: ${available.reason}`);
+
+describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name', (generation) => {
+  let bed: Bed;
+  let fams: Fams;
+  let kcat: readonly string[];
+  const peakMb = new Map<string, number>();
+  const path = (name: string): string => join(bed.home, name);
+
+  const shell = async (script: string, ...args: readonly string[]): Promise<undefined> => {
+    const { code, stderr } = await bed.operator(['sh', '-c', script, 'sh', ...args], { cwd: bed.home });
+    if (code !== 0) throw new Error(`${script}: ${stderr}`);
+    return undefined;
+  };
+  const produce = (topic: string): Promise<undefined> =>
+    shell('"$@" -X topic.request.required.acks=-1 -l records', ...kcat, '-P', '-t', topic);
+  const recreateCopy = async (): Promise<void> => {
+    assertExitCode(await fams.run('topics', 'delete', 'copy', '--confirm', 'copy'));
+    await fams.run('provision');
+  };
+
+  /** @returns the time until stderr matches `until`, or else until the end */
+  async function timeCommand(name: string, args: readonly string[], until?: RegExp): Promise<number> {
+    const began = performance.now();
+    const child = fams.spawn(...args);
+    let [ms, output]: [number | undefined, string] = [undefined, ''];
+    for (const stream of [child.stdout, child.stderr])
+      stream.on('data', (chunk: Buffer) => {
+        output += chunk.toString();
+        if (until?.test(output) === true) ms ??= performance.now() - began;
+      });
+    const sampler = setInterval(() => {
+      void readFile(`/proc/${String(child.pid)}/status`, 'utf8').then(
+        (status) => peakMb.set(name, Math.max(peakMb.get(name) ?? 0, Number(/VmHWM:\s+(\d+)/.exec(status)?.[1] ?? 0) / 1000)),
+        () => undefined,
+      );
+    }, 200);
+    const code = await new Promise((resolve) => child.once('close', resolve));
+    clearInterval(sampler);
+    if (code !== 0) throw new Error(`${name}: ${output}`);
+    return ms ?? performance.now() - began;
+  }
+
+  beforeAll(async () => {
+    await softwareJars(generation.kafka);
+    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
+    fams = new Fams(bed);
+    const topics = ['source', 'copy'].map((name) => `{ name: ${name}, partitions: ${PARTITIONS} }`).join(', ');
+    await fams.write(
+      HOSTS,
+      `kafka: { version: ${generation.kafka.version}, config: { log.segment.delete.delay.ms: 0 } }\nstreaming: false\ntopics: [${topics}]`,
+    );
+    await fams.run('provision');
+    kcat = [
+      'kcat',
+      ...(generation === KAFKA_4
+        ? ['-b', `${bed.address(1)}:9094`, ...(await adminKcatFlags(bed))]
+        : ['-b', `${bed.address(1)}:9092`, ...generation.kcat]),
+    ];
+    await shell('head -c "$1" /dev/urandom | base64 -w 200 >records', String(RECORDS * 150));
+    await produce('source');
+  }, 3_600_000);
+  afterAll(() => bed.stop());
+
+  it('copies records', async () => {
+    const after = (prepare: () => Promise<unknown>, name: string, run: () => Promise<number | undefined>): Contender => ({
+      name,
+      run: async () => {
+        await prepare();
+        const began = performance.now();
+        return (await run()) ?? performance.now() - began;
+      },
+    });
+    const remove = (name: string) => () => rm(path(name), { recursive: true, force: true });
+    const reads = [
+      after(remove('dump'), 'baseline: kcat reads to a file', () => shell('"$@" -e -q >dump', ...kcat, '-C', '-t', 'source')),
+      after(remove('backup'), 'backup', () => timeCommand('backup', ['backup', path('backup'), '--topics', 'source'])),
+      { name: 'backup with nothing new', run: () => timeCommand('backup', ['backup', path('backup'), '--topics', 'source']) },
+    ];
+    const title = `${RECORDS} records of 200 bytes in ${PARTITIONS} partitions`;
+    printFigures(`Reading ${title}`, await runInterleaved(reads, ROUNDS));
+    const writes = [
+      after(recreateCopy, 'baseline: kcat writes with acks=all', () => produce('copy')),
+      after(recreateCopy, 'restore without its read-back', () =>
+        timeCommand('restore', ['restore', path('backup'), '--as', 'copy', '--yes'], /Reading the records back/),
+      ),
+    ];
+    printFigures(`Writing ${title}`, await runInterleaved(writes, ROUNDS));
+    console.log(`  Peak memory: ${[...peakMb].map(([name, mb]) => `${name} ${mb.toFixed(0)} MB`).join(', ')}`);
+  });
+});

@@ -1,0 +1,45 @@
+import { Readable } from 'node:stream';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { linesOf, parseInputLine } from '../../../src/flows/topics/produce-input.js';
+
+
+const TEXT = { keySeparator: null, json: false, headers: [] };
+
+describe('the input of topics produce', () => {
+  it('has the same lines however it is split into chunks, with any line ending and a byte order mark', () =>
+    fc.assert(
+      fc.asyncProperty(
+        fc.array(fc.string({ minLength: 1, unit: 'grapheme' })),
+        fc.constantFrom('\n', '\r\n'),
+        fc.integer({ min: 1, max: 9 }),
+        async (lines, ending, size) => {
+          const bytes = Buffer.from(`\uFEFFfirst${ending}${lines.join(ending)}`);
+          const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, i) => bytes.subarray(i * size, (i + 1) * size));
+          const found: string[] = [];
+          for await (const batch of linesOf(Readable.from(chunks))) found.push(...batch.map(String));
+          expect(found).toEqual(['first', ...lines]);
+        },
+      ),
+      { seed: 41 },
+    ));
+
+  it('is split at the first key separator', () => {
+    expect(parseInputLine(Buffer.from('a→b→c'), { ...TEXT, keySeparator: '→' })).toMatchObject({
+      key: Buffer.from('a'),
+      value: Buffer.from('b→c'),
+    });
+    expect(() => parseInputLine(Buffer.from('abc'), { ...TEXT, keySeparator: ':' })).toThrow('key separator');
+  });
+
+  it('can be JSON with binary data, tombstones, headers and a time', () => {
+    const line = '{"key":{"base64":"/wA="},"value":null,"headers":[{"key":"h","value":"v"}],"time":"1970-01-01T00:00:01Z"}';
+    expect(parseInputLine(Buffer.from(line), { ...TEXT, json: true })).toEqual({
+      key: Buffer.from([255, 0]),
+      value: null,
+      headers: [{ key: 'h', value: Buffer.from('v') }],
+      time: 1000,
+    });
+    expect(() => parseInputLine(Buffer.from('{"value":5}'), { ...TEXT, json: true })).toThrow('neither a string');
+  });
+});
