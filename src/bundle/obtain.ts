@@ -2,6 +2,7 @@
 import { rename } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import type { AppError } from '../errors/app-error.js';
+import { pluralize } from '../errors/format.js';
 import type { SoftwareArchiveIdentity } from '../model/component.js';
 import { officialChecksumOf } from '../model/official-archives.js';
 import { requireMatchingRelease, inspectArchive, type ArchiveInspection } from './archive/inspection.js';
@@ -104,8 +105,8 @@ async function buildArchive(
 ): Promise<ArchiveInspection> {
   const { signal } = options;
   return withTempDirectory(options.cacheDir, async (dir) => {
-    options.progress(`Assembling ${identity.directory} from ${lock.jars.length} Maven Central jars`);
-    const workaround = `Or set ${inventoryKeyOf(product)} to the path or URL of the official archive.`;
+    options.progress(`Assembling ${identity.directory} from ${pluralize(lock.jars.length, 'Maven Central jar')}`);
+    const workaround = product.downloadWorkaround ?? `Or set ${inventoryKeyOf(product)} to the path or URL of the official archive.`;
     await fetchJars(lock, dir, { ...options, purpose: "fetch the bundle's jars", workaround });
     options.detail?.('creating the archive');
     const file = join(dir, 'archive.tgz');
@@ -125,7 +126,7 @@ const inventoryKeyOf = ({ name }: SoftwareProduct): string => `${name}.bundle`;
 const offlineError = (product: SoftwareProduct, source: string): AppError =>
   bundleMissingError(`${source} is not in the cache, and --offline prevents downloading it`, {}, [
     'Run "fams-ops bundle" once with network access, or copy the cache from a machine where you ran it.',
-    `Or set ${inventoryKeyOf(product)} to the path of the official archive.`,
+    product.downloadWorkaround ?? `Or set ${inventoryKeyOf(product)} to the path of the official archive.`,
   ]);
 
 async function noLockFileError(product: SoftwareProduct, wanted: RequiredRelease): Promise<AppError> {

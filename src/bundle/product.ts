@@ -1,4 +1,4 @@
-// A product (Kafka, Spark) whose bundles can be obtained. Each has an object in products/ and a folder in templates/bundle.
+// A product (such as Kafka) whose bundles can be obtained. Each has an object in products/ and a folder in templates/bundle.
 import type { ArchiveChecksums } from '../model/official-archives.js';
 import type { UnpackedFile } from './identity.js';
 
@@ -28,13 +28,15 @@ export interface BundleFolders {
 }
 
 export interface SoftwareProduct {
-  /** `kafka` or `spark`; also the name of its inventory section and of its folder in templates/bundle. */
+  /** Such as `kafka`; also the name of its folder in templates/bundle and of its inventory section, if it has one. */
   readonly name: string;
   /** Layout of an assembled bundle of this release. */
   foldersOf(wanted: Pick<RequiredRelease, 'version'>): BundleFolders;
   directoryOf(wanted: Pick<RequiredRelease, 'version' | 'scala'>): string;
   readonly officialArchiveName: (wanted: Pick<RequiredRelease, 'version' | 'scala'>) => string;
   readonly officialChecksums: ArchiveChecksums;
+  /** The remedy for a failed download, for a product without a `bundle` key in the inventory. */
+  readonly downloadWorkaround?: string;
   /** Whether the jars of a release without a shipped lock file can be resolved with Maven. */
   readonly isResolvable?: (wanted: RequiredRelease) => boolean;
   /** @throws UnrecognisedBundleError if the files are not this product */

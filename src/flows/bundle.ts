@@ -2,10 +2,12 @@
 import { writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { readBundleLockFile, type BundleLockFile } from '../bundle/lock.js';
+import { readJmxExporterLockFile } from '../bundle/products/jmx-exporter.js';
 import { kafkaProduct } from '../bundle/products/kafka.js';
 import { sparkProduct } from '../bundle/products/spark.js';
 import { findLockFile } from '../bundle/project-lock.js';
 import { renderSbom } from '../bundle/sbom.js';
+import { JMX_EXPORTER } from '../cluster/metrics.js';
 import { AppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
 import { loadInventory } from '../inventory/load.js';
@@ -48,6 +50,7 @@ async function writeSbom(file: string, { name, software, file: inventory }: Clus
   const locks: Readonly<Record<string, BundleLockFile | undefined>> = {
     kafka: software.kafka.bundle === 'auto' ? await findLockFile(kafkaProduct, software.kafka, dirname(inventory)) : undefined,
     spark: software.spark.bundle === 'auto' ? await readBundleLockFile(sparkProduct, software.spark) : undefined,
+    [JMX_EXPORTER]: await readJmxExporterLockFile(),
   };
   const lockedBundles = Object.values(bundles).map((bundle) => ({ ...bundle, lock: locks[bundle.name] }));
   await writeFile(file, renderSbom(name, lockedBundles)).catch((cause: unknown) => {

@@ -54,8 +54,10 @@ export function firewallRulesOf(host: HostName, clients: readonly string[], { cl
     host,
     members: cluster.hosts.map(({ address }) => address),
     clients,
-    // Without a dedicated client listener, clients use the same broker and ZooKeeper ports as fams-ops.
-    open: ports.filter(({ admin, webUi, internal, clients: forClients }) => forClients ?? (admin && !webUi && !internal)).map(single),
+    // Without a dedicated client listener, clients use the same broker and ZooKeeper ports as fams-ops. Prometheus counts as a client.
+    open: ports
+      .filter(({ admin, webUi, internal, metrics, clients: forClients }) => metrics ?? forClients ?? (admin && !webUi && !internal))
+      .map(single),
     closed: [
       ...ports.filter(({ name }) => name !== 'driverWeb').map(single),
       ...driverUiPorts.map(driverUiPortRange),

@@ -28,11 +28,14 @@ export interface StorageRepairPlan {
 const hostOf = ({ instance }: PlacedInstance): HostName => instance.host.name;
 const damageOf = (node: PlacedInstance, facts: FactsByHost) => findDamagedKraftFiles(node.layout, facts.get(hostOf(node)));
 
-/** A process that crash-loops on a damaged file never opens its ports. */
+/** A process that crash-loops on a damaged file never opens its ports, except for the metrics port. */
 function isListening({ instance, layout }: PlacedInstance, facts: FactsByHost): boolean {
   const host = facts.get(instance.host.name);
   const pid = host?.services[instance.component]?.pid ?? null;
-  return pid !== null && host?.listeners.some((held) => held.pid === pid && layout.ports.some(({ port }) => port === held.port)) === true;
+  return (
+    pid !== null &&
+    host?.listeners.some((held) => held.pid === pid && layout.ports.some(({ port, metrics }) => !metrics && port === held.port)) === true
+  );
 }
 
 /** @param nodes the component's instances on reachable hosts */

@@ -12,8 +12,8 @@ export interface PeerService {
 
 export function peerServicesOf(from: HostName, resolved: ResolvedCluster): readonly PeerService[] {
   const here = instancesPlacedOnHost(resolved, from);
-  const isUsed = (component: ComponentName, { webUi, peersOnly, clients }: PortSpec): boolean => {
-    if (webUi) return false;
+  const isUsed = (component: ComponentName, { webUi, metrics, peersOnly, clients }: PortSpec): boolean => {
+    if (webUi || metrics) return false;
     if (peersOnly) return here.some(({ instance }) => instance.component === component);
     return here.some(({ layout }) => layout.connectsTo.includes(component) && (!clients || layout.runsApplications));
   };

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { detectMaven } from '../../bundle/maven/detect.js';
+import { JMX_EXPORTER } from '../../cluster/metrics.js';
 import type { AppError } from '../../errors/app-error.js';
 import { localHomeDir } from '../../hosts/paths.js';
 import { packageFileUrl } from '../../package/files.js';
@@ -17,12 +18,16 @@ export async function checkSoftwareAvailable(missing: MissingSoftware, signal: A
   if (broken !== undefined) return { ...base, status: 'crit', message: broken.message, fix: broken.todo.join(' ') };
   const names = new Intl.ListFormat('en').format(missing.keys());
   const maven = await detectMaven(signal);
-  const alternative = `or set kafka.bundle and spark.bundle to local archives: see ${fileURLToPath(packageFileUrl('docs/inventory.md'))}`;
+  const onlyExporter = missing.size === 1 && missing.has(JMX_EXPORTER);
+  // The exporter has no bundle key in the inventory, so local archives cannot replace its download.
+  const alternative = missing.has(JMX_EXPORTER)
+    ? 'or copy the cache from a machine where you ran "fams-ops bundle"'
+    : `or set kafka.bundle and spark.bundle to local archives: see ${fileURLToPath(packageFileUrl('docs/inventory.md'))}`;
   switch (maven.kind) {
     case 'works':
       return {
         ...base,
-        message: `Maven ${maven.version} will download ${names} (about 100 MB) on first use; run "fams-ops bundle" to download now`,
+        message: `Maven ${maven.version} will download ${names} (about ${onlyExporter ? 3 : 100} MB) on first use; run "fams-ops bundle" to download now`,
       };
     case 'absent':
       return {

@@ -3,10 +3,12 @@ import { dirname } from 'node:path';
 import { cacheDirectory } from '../../bundle/cache.js';
 import { identifySparkJobsBundle, obtainSparkJobsBundle } from '../../bundle/jobs-jar.js';
 import { obtainBundle, type Bundle, type ObtainBundleOptions } from '../../bundle/obtain.js';
+import { identifyJmxExporterBundle, JMX_EXPORTER_RELEASE, jmxExporterProduct } from '../../bundle/products/jmx-exporter.js';
 import { kafkaProduct } from '../../bundle/products/kafka.js';
 import { sparkProduct } from '../../bundle/products/spark.js';
 import { bundleRefusedError } from '../../bundle/errors.js';
 import { HOT_LIST_JOB } from '../../cluster/jobs.js';
+import { JMX_EXPORTER } from '../../cluster/metrics.js';
 import { sparkGenerationOf } from '../../streaming/index.js';
 import { componentSpecs } from '../../components/specs.js';
 import { AppError } from '../../errors/app-error.js';
@@ -28,11 +30,13 @@ const OBTAIN: BundleLoaders<Bundle> = {
   kafka: ({ software }, options) => obtainBundle(kafkaProduct, software.kafka, options),
   spark: ({ software }, options) => obtainBundle(sparkProduct, software.spark, options),
   jobs: (cluster, options) => obtainSparkJobsBundle(options, sparkGenerationOf(cluster).jobs),
+  [JMX_EXPORTER]: (_cluster, options) => obtainBundle(jmxExporterProduct, JMX_EXPORTER_RELEASE, options),
 };
-/** Identifies Kafka and Spark from their cached archives, and the Spark jobs without building their archive. */
+/** Identifies Kafka and Spark from their cached archives, and the other bundles without building their archives. */
 const IDENTIFY: BundleLoaders<SoftwareArchiveIdentity> = {
   ...OBTAIN,
   jobs: (cluster, options) => identifySparkJobsBundle(options, sparkGenerationOf(cluster).jobs),
+  [JMX_EXPORTER]: identifyJmxExporterBundle,
 };
 
 /** Downloads or assembles missing software unless `offline`. A null tier means both. @throws AppError BUNDLE_MISSING or BUNDLE_REFUSED */

@@ -11,6 +11,7 @@ import { tmpDirFlag, consoleToolJvmFlags } from '../../service/jvm.js';
 import { planBundleInstall, baseDirLayout, hostDirsOf, type HostDirs } from '../../service/paths.js';
 import { buildJvmService, runningConfigCopyPath } from '../../service/jvm-service.js';
 import { kafkaDistributionDirs } from '../distribution.js';
+import { jmxExporterLayout } from '../jmx-exporter.js';
 import { NEWEST_CONFIG_KEYS } from './config/keys.js';
 import { listenerCertificateFiles, listenerKeystoreConfigs } from './security/listener-certificate.js';
 import { storageFormatParams } from './storage-format.js';
@@ -61,31 +62,34 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   const software = planBundleInstall('kafka', instance, resolved);
   const properties = { path: `${places.conf}/server.properties`, text: serverProperties(instance, places, resolved), mode: 0o644 };
   const dataDirs = instanceDirsOf(instance, 'log.dirs').map((path) => nodeDataDir(path, instance, resolved, holdsPartitions));
+  const exporter = jmxExporterLayout(brokerSpec, 'kafka/metrics.yaml', instance, resolved);
   const { service, files } = buildJvmService(instance, places, {
     data: { records: dataDirs, config: properties.path },
     mainClass: 'kafka.Kafka',
     arguments: [properties.path],
     heap: settings.heap,
-    configFiles: [properties, truststoreFile(places, resolved)],
+    flags: exporter.flags,
+    configFiles: [properties, truststoreFile(places, resolved), ...exporter.configFiles],
     log4j: log4j2File('kafka', places),
     log4j2: true,
     classPath: [classPathOf(software)],
-    software: [software],
+    software: [software, ...exporter.software],
     logs: ['kafka.log', 'kafka.out'],
     stopMs: 180_000,
     sampledDirs: dataDirs.map(({ path }) => path),
   });
+  const ports = brokerListenersFor(resolved.cluster.access).map(({ port }): PortSpec => ({
+    name: port,
+    address: host.address,
+    port: portOf(instance, port),
+    ...(port === INTERNAL_LISTENER.port ? { admin: true, internal: true } : { clients: true }),
+  }));
   return {
-    ports: brokerListenersFor(resolved.cluster.access).map(({ port }): PortSpec => ({
-      name: port,
-      address: host.address,
-      port: portOf(instance, port),
-      ...(port === INTERNAL_LISTENER.port ? { admin: true, internal: true } : { clients: true }),
-    })),
+    ports: [...ports, ...exporter.ports],
     connectsTo: ['controller', 'kafka'],
     dirs: baseDirLayout(host, places),
     dataDirs,
-    bundles: [software],
+    bundles: [software, ...exporter.software],
     files: [
       ...sharedKraftNodeFiles(places, resolved),
       ...files,

@@ -4,6 +4,7 @@ import type { CaKeyFile, PlannedCertificate } from '../../model/membership.js';
 import { instanceDirOf, portOf } from '../../cluster/instances.js';
 import { memoizePerCluster } from '../../cluster/once-per-cluster.js';
 import { createNodeIdListReader } from '../../service/files/roster.js';
+import { jmxExporterLayout } from '../jmx-exporter.js';
 import { NEWEST_CONFIG_KEYS } from './config/keys.js';
 import { storageFormatParams, initialQuorumOf } from './storage-format.js';
 import { CONTROLLER_LISTENER } from './config/listeners.js';
@@ -61,26 +62,27 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   const software = planBundleInstall('kafka', instance, resolved);
   const properties = { path: `${places.conf}/controller.properties`, text: controllerProperties(instance, places, resolved), mode: 0o644 };
   const dataDirs = [nodeDataDir(instanceDirOf(instance, 'dataDir'), instance, resolved, wasStarted)];
+  const exporter = jmxExporterLayout(controllerSpec, 'kafka/metrics.yaml', instance, resolved);
   const { service, files } = buildJvmService(instance, places, {
     data: { records: dataDirs, config: properties.path },
     mainClass: 'kafka.Kafka',
     arguments: [properties.path],
     heap: settings.heap,
-    flags: [JIT_C1_ONLY_FLAG],
-    configFiles: [properties, truststoreFile(places, resolved)],
+    flags: [JIT_C1_ONLY_FLAG, ...exporter.flags],
+    configFiles: [properties, truststoreFile(places, resolved), ...exporter.configFiles],
     log4j: log4j2File(CONTROLLER, places),
     log4j2: true,
     classPath: [classPathOf(software)],
-    software: [software],
+    software: [software, ...exporter.software],
     logs: ['controller.log', 'controller.out'],
     stopMs: 60_000,
   });
   return {
-    ports: [{ name: PORT_KEY, address: host.address, port: portOf(instance, PORT_KEY), admin: true, internal: true }],
+    ports: [{ name: PORT_KEY, address: host.address, port: portOf(instance, PORT_KEY), admin: true, internal: true }, ...exporter.ports],
     connectsTo: [CONTROLLER],
     dirs: baseDirLayout(host, places),
     dataDirs,
-    bundles: [software],
+    bundles: [software, ...exporter.software],
     files: [
       ...sharedKraftNodeFiles(places, resolved),
       ...files,

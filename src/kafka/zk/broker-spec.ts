@@ -7,6 +7,7 @@ import { planBundleInstall, baseDirLayout, hostDirsOf, type HostDirs } from '../
 import { createNodeIdListReader } from '../../service/files/roster.js';
 import { fileUrl, buildJvmService, runningConfigCopyPath } from '../../service/jvm-service.js';
 import { readTemplate } from '../../service/files/templates.js';
+import { jmxExporterLayout } from '../jmx-exporter.js';
 import { zkBrokerConfigKeys } from './config/keys.js';
 import { zkSessionExpiryWaitScript } from './session-expiry.js';
 import { renderBrokerIdList, consumerProperties, producerProperties, serverProperties } from './config/properties.js';
@@ -44,26 +45,28 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   const software = planBundleInstall('kafka', instance, resolved);
   const properties = { path: `${places.conf}/server.properties`, text: serverProperties(instance, resolved), mode: 0o644 };
   const dataDirs = instanceDirsOf(instance, 'log.dirs').map((path) => dataDir(path, instance, resolved));
+  const exporter = jmxExporterLayout(zkBrokerSpec, 'kafka/metrics.yaml', instance, resolved);
   const { service, files } = buildJvmService(instance, places, {
     data: { records: dataDirs, config: properties.path },
     mainClass: 'kafka.Kafka',
     arguments: [properties.path],
     heap: instance.settings.heap,
-    configFiles: [properties],
+    flags: exporter.flags,
+    configFiles: [properties, ...exporter.configFiles],
     preStart: zkSessionExpiryWaitScript(instance, resolved, places, software.dir),
     log4j: { path: `${places.conf}/kafka-log4j.properties`, text: readTemplate('kafka/log4j.properties'), mode: 0o644 },
     classPath: [`${software.dir}/libs/*`],
-    software: [software],
+    software: [software, ...exporter.software],
     logs: ['kafka.log', 'kafka.out', 'kafka-controller.log', 'kafka-state-change.log', 'kafka-cleaner.log'],
     stopMs: 180_000,
     sampledDirs: dataDirs.map(({ path }) => path),
   });
   return {
-    ports: [{ name: 'broker', address: host.address, port: portOf(instance, 'broker'), admin: true }],
+    ports: [{ name: 'broker', address: host.address, port: portOf(instance, 'broker'), admin: true }, ...exporter.ports],
     connectsTo: ['zookeeper', 'kafka'],
     dirs: baseDirLayout(host, places),
     dataDirs,
-    bundles: [software],
+    bundles: [software, ...exporter.software],
     files: [
       ...files,
       { path: `${places.conf}/brokers.properties`, text: renderBrokerIdList(resolved), mode: 0o644 },

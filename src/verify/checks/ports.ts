@@ -46,7 +46,7 @@ function judgePorts({ instance, layout }: PlacedInstance, host: HostFacts): read
         target,
         port.port,
         `port ${port.port} (${port.name}) is in use by ${describeProcess(listener, host.clockMs)}, which fams-ops did not start`,
-        `If this is a manually started ${component} of this cluster, leave it running; fams-ops does not manage it. Otherwise ask ${listener.user} about the process, or give ${component} a different port under ports: in the inventory.`,
+        `If this is a manually started ${component} of this cluster, leave it running; fams-ops does not manage it. Otherwise ask ${listener.user} about the process, or give ${component} a different port under ${port.metrics ? 'metrics' : 'ports'}: in the inventory.`,
       ),
     );
   const unidentified = holders.map(({ port }) => String(port.port));
@@ -59,7 +59,7 @@ function judgePorts({ instance, layout }: PlacedInstance, host: HostFacts): read
     return [ok(target, portsInUse(layout, host).length, 'no other process uses its ports')];
   if (servicePid === null) return [ok(target, 0, 'is not running, and its ports are free')];
   const open = portsInUse(layout, host);
-  if (open.length === 0) {
+  if (open.every(({ metrics = false }) => metrics)) {
     const fix = `Try again in a minute, or check "fams-ops logs ${component} --limit ${host.host}".`;
     return [warn(target, 0, 'is running, but is not listening on any of its ports yet', fix)];
   }

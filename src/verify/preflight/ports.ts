@@ -35,12 +35,18 @@ export const hostPortsFree = check({
 });
 
 function portConflicts(host: HostFacts, { instance, layout }: PlacedInstance): readonly Finding[] {
-  // Skip a running service: it has either bound its ports already or reports the port conflict itself.
-  if ((host.services[instance.component]?.pid ?? null) !== null) return [];
-  return layout.ports.flatMap(({ name, address, port }) => {
+  const servicePid = host.services[instance.component]?.pid ?? null;
+  // A running service has either bound its ports already or reports the port conflict itself. Its metrics port may be new, though, and
+  // the exporter exits the JVM if it cannot bind that port after the restart.
+  const ports = servicePid === null ? layout.ports : layout.ports.filter(({ metrics = false }) => metrics);
+  const mayBeService = ({ pid, uid }: ListeningSocket): boolean =>
+    servicePid !== null && (pid === null ? uid === host.uid : pid === servicePid);
+  return ports.flatMap(({ name, address, port, metrics }) => {
     const holder = host.listeners.find((listener) => listener.port === port && conflictsWithAddress(listener, address, host));
-    if (holder === undefined) return [];
-    const fix = `Ask ${holder.user} about the process; fams-ops does not take over a manually installed ${instance.component}. If it is something else, stop it the way it was started, or set ${instance.component}.ports.${name} to another port.`;
+    if (holder === undefined || mayBeService(holder)) return [];
+    const fix = metrics
+      ? 'Choose a free port with metrics.brokerPort or metrics.quorumPort in the inventory.'
+      : `Ask ${holder.user} about the process; fams-ops does not take over a manually installed ${instance.component}. If it is something else, stop it the way it was started, or set ${instance.component}.ports.${name} to another port.`;
     return [crit(host.host, port, `port ${port} (${instance.component} ${name}) is in use by ${describeProcess(holder)}`, fix)];
   });
 }

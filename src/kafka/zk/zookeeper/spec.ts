@@ -6,6 +6,7 @@ import { formatPropertyLines, renderProperties } from '../../../service/files/pr
 import { createNodeIdListReader } from '../../../service/files/roster.js';
 import { buildJvmService, quoteShellArg, runningConfigCopyPath } from '../../../service/jvm-service.js';
 import { readTemplate } from '../../../service/files/templates.js';
+import { jmxExporterLayout } from '../../jmx-exporter.js';
 import { zookeeperConfigKeys } from './keys.js';
 import { zookeeperConfigReader } from './deployed-config.js';
 
@@ -45,27 +46,29 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   const properties = { path: `${places.conf}/zookeeper.properties`, text: zookeeperProperties(instance, resolved), mode: 0o644 };
   const dataDirs = [dataDir(path, instance, resolved)];
   const setAside = { path: `${places.bin}/set-aside.sh`, text: readTemplate('zookeeper/set-aside.sh'), mode: 0o755 };
+  const exporter = jmxExporterLayout(zookeeperSpec, 'zookeeper/metrics.yaml', instance, resolved);
   const { service, files } = buildJvmService(instance, places, {
     data: { records: dataDirs, config: properties.path },
     mainClass: 'org.apache.zookeeper.server.quorum.QuorumPeerMain',
     arguments: [properties.path],
     heap: instance.settings.heap,
     // Without this flag, ZooKeeper 3.4.6 exits because reload4j lacks the JMX classes of log4j 1.2.
-    flags: ['-Dzookeeper.jmx.log4j.disable=true'],
-    configFiles: [properties],
+    flags: ['-Dzookeeper.jmx.log4j.disable=true', ...exporter.flags],
+    configFiles: [properties, ...exporter.configFiles],
     log4j: { path: `${places.conf}/zookeeper-log4j.properties`, text: readTemplate('zookeeper/log4j.properties'), mode: 0o644 },
     classPath: [`${software.dir}/libs/*`],
-    software: [software],
+    software: [software, ...exporter.software],
     preStart: { path: `${places.bin}/zookeeper.before`, text: `sh ${[setAside.path, path].map(quoteShellArg).join(' ')}\n`, mode: 0o755 },
     logs: ['zookeeper.log', 'zookeeper.out'],
     stopMs: 30_000,
   });
+  const ports = boundPorts(resolved).map((name) => ({ name, address: host.address, port: portOf(instance, name), ...PORT_USES[name] }));
   return {
-    ports: boundPorts(resolved).map((name) => ({ name, address: host.address, port: portOf(instance, name), ...PORT_USES[name] })),
+    ports: [...ports, ...exporter.ports],
     connectsTo: [],
     dirs: baseDirLayout(host, places),
     dataDirs,
-    bundles: [software],
+    bundles: [software, ...exporter.software],
     files: [{ path: `${path}/myid`, text: `${id}\n`, mode: 0o644 }, setAside, ...files],
     service,
     stateFile: null,
