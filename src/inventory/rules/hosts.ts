@@ -6,10 +6,12 @@ import type { ComponentName } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { inventorySectionSpecs } from '../sections.js';
 import { hostEntryLabel, isSetInInventory, inventoryPathOf, type InventoryRuleContext } from './context.js';
+import { checkMetricsPorts } from './metrics.js';
 
 export function checkInventoryHosts(context: InventoryRuleContext): void {
   checkIds(context);
   checkPorts(context);
+  checkMetricsPorts(context);
   checkRoleDependencies(context);
   checkUnusedSettings(context);
 }
