@@ -18,6 +18,7 @@ export const TOOLS = {
   newuidmap: 'uidmap',
   nft: 'nftables',
   openssl: 'openssl',
+  prometheus: 'prometheus',
   promtool: 'prometheus',
   ps: 'procps',
   python3: 'python3',

@@ -8,12 +8,16 @@ import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 export default class Monitor extends BaseCommand<typeof Monitor, MonitorResult> {
   static override summary = 'Generate alert rules, a Grafana dashboard and timers';
   static override description =
-    'Writes configuration files for Prometheus, Grafana, Nagios, Icinga, systemd and cron. Run it on the machine that will monitor the cluster, because the files contain local paths and the current user name.';
+    'Writes configuration files for Prometheus, Grafana, Nagios, Icinga, systemd and cron. With metrics in the inventory, it adds a scrape configuration, alerts and a dashboard for the exporters. Run it on the machine that will monitor the cluster, because the files contain local paths and the current user name.';
   static override examples = [
     { command: '<%= config.bin %> <%= command.id %> --output monitoring', description: 'Write all files to a directory' },
     {
       command: '<%= config.bin %> <%= command.id %> --output monitoring --metrics /var/lib/node_exporter/fams.prom',
       description: 'Set the path for the textfile collector',
+    },
+    {
+      command: '<%= config.bin %> <%= command.id %> --output monitoring --backup /backups/kafka',
+      description: 'Also schedule an hourly backup',
     },
   ];
   static override flags = {
@@ -23,13 +27,17 @@ export default class Monitor extends BaseCommand<typeof Monitor, MonitorResult> 
       helpValue: 'FILE',
       summary: "Metrics file, in the directory of node_exporter's textfile collector.",
     }),
+    backup: Flags.string({
+      helpValue: 'DIR',
+      summary: 'Also write an hourly timer that backs up to this directory, and an alert for an old backup.',
+    }),
   };
 
   protected override async act({ flags }: CommandInput<typeof Monitor>, flow: FlowOptions): Promise<Outcome<MonitorResult>> {
     const { monitor } = await import('../flows/monitor.js');
     // Resolve symlinks: the path may contain one that exists only for this login session, as with the Node version manager fnm.
     const program = realpathSync(process.argv[1] ?? 'fams-ops');
-    return monitor({ ...flow, output: flags.output, metrics: flags.metrics, node: process.execPath, program });
+    return monitor({ ...flow, output: flags.output, metrics: flags.metrics, backup: flags.backup, node: process.execPath, program });
   }
 
   protected override show({ output, files }: MonitorResult): string {

@@ -2,11 +2,15 @@
 import { mkdir } from 'node:fs/promises';
 import { userInfo } from 'node:os';
 import { join, resolve } from 'node:path';
+import type { Cluster } from '../model/cluster.js';
 import { fillTemplate } from '../service/files/placeholders.js';
 import { readTemplate } from '../service/files/templates.js';
 import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
 import { replaceFile } from '../terminal/replace-file.js';
+import { backupPlaceholders } from './monitor/backup.js';
+import { renderExporterDashboard } from './monitor/exporter-dashboard.js';
+import { renderScrapeConfig, selectAlertGroups, type MetadataQuorumKind } from './monitor/exporters.js';
 import { stripZooKeeperMonitoring } from './monitor/without-zookeeper.js';
 import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
 
@@ -20,6 +24,21 @@ const MONITORING_FILES = [
   ['nagios.cfg', 'copy it to a directory listed as cfg_dir in your main nagios.cfg'],
 ] as const;
 
+const BACKUP_FILES = [
+  ['prometheus-backup-rules.yaml', 'add it to rule_files in prometheus.yml'],
+  ['fams-ops-backup.service', 'copy it to /etc/systemd/system/'],
+  ['fams-ops-backup.timer', 'copy it to the same directory, then run: systemctl enable --now fams-ops-backup.timer'],
+  ['fams-ops-backup.cron', 'or, without systemd, copy it to /etc/cron.d/fams-ops-backup'],
+] as const;
+
+type Placeholders = Readonly<Record<string, string>>;
+
+interface MonitoringFile {
+  readonly name: string;
+  readonly use: string;
+  readonly text: string;
+}
+
 export interface MonitorOptions extends FlowOptions {
   readonly output: string;
   /** Paths of Node.js and the fams-ops script. Timers and monitoring agents do not have nvm, fnm or volta on their PATH. */
@@ -27,6 +46,8 @@ export interface MonitorOptions extends FlowOptions {
   readonly program: string;
   /** Metrics file, in the directory of node_exporter's textfile collector. */
   readonly metrics: string;
+  /** Directory for an hourly backup; undefined for none. */
+  readonly backup?: string | undefined;
 }
 
 export interface MonitorResult {
@@ -35,7 +56,7 @@ export interface MonitorResult {
 }
 
 /** @throws AppError USAGE for a path that would need quoting in the generated files */
-export async function monitor({ inventory, output, node, program, metrics }: MonitorOptions): Promise<Outcome<MonitorResult>> {
+export async function monitor({ inventory, output, node, program, metrics, backup }: MonitorOptions): Promise<Outcome<MonitorResult>> {
   const { cluster } = await loadInventory(inventory);
   const placeholders = {
     cluster: cluster.name,
@@ -45,6 +66,12 @@ export async function monitor({ inventory, output, node, program, metrics }: Mon
     metrics: requireUnquotedPath(metrics),
     inventory: requireUnquotedPath(inventory),
   };
+  const quorum = cluster.hosts.some(({ roles }) => roles.includes('zookeeper')) ? 'zookeeper' : 'kraft';
+  const files = [
+    ...healthCheckFiles(quorum, placeholders),
+    ...(cluster.metrics === undefined ? [] : exporterFiles(cluster, quorum, placeholders)),
+    ...(backup === undefined ? [] : backupFiles({ ...placeholders, ...backupPlaceholders(backup, placeholders.metrics) })),
+  ];
   await mkdir(output, { recursive: true }).catch((cause: unknown) => {
     throw new AppError('USAGE', 'Cannot create the output directory.', {
       where: { file: output },
@@ -52,13 +79,31 @@ export async function monitor({ inventory, output, node, program, metrics }: Mon
       cause,
     });
   });
-  const hasZooKeeper = cluster.hosts.some(({ roles }) => roles.includes('zookeeper'));
-  for (const [name] of MONITORING_FILES) {
-    const text = renderMonitoringFile(name, placeholders);
-    await replaceFile(join(output, name), hasZooKeeper ? text : stripZooKeeperMonitoring(name, text));
-  }
-  return successOutcome(cluster.name, { output, files: MONITORING_FILES.map(([name, use]) => ({ name, use })) });
+  for (const { name, text } of files) await replaceFile(join(output, name), text);
+  return successOutcome(cluster.name, { output, files: files.map(({ name, use }) => ({ name, use })) });
 }
+
+const healthCheckFiles = (quorum: MetadataQuorumKind, placeholders: Placeholders): readonly MonitoringFile[] =>
+  MONITORING_FILES.map(([name, use]) => {
+    const text = renderMonitoringFile(name, placeholders);
+    return { name, use, text: quorum === 'zookeeper' ? text : stripZooKeeperMonitoring(name, text) };
+  });
+
+function exporterFiles(cluster: Cluster, quorum: MetadataQuorumKind, placeholders: Placeholders): readonly MonitoringFile[] {
+  const rules = 'prometheus-kafka-rules.yaml';
+  return [
+    { name: 'prometheus-scrape.yaml', use: 'add it to scrape_config_files in prometheus.yml', text: renderScrapeConfig(cluster) },
+    {
+      name: rules,
+      use: 'add it to rule_files in prometheus.yml',
+      text: selectAlertGroups(renderMonitoringFile(rules, placeholders), quorum),
+    },
+    { name: 'grafana-kafka-dashboard.json', use: 'import it in Grafana: Dashboards > New > Import', text: renderExporterDashboard(quorum) },
+  ];
+}
+
+const backupFiles = (placeholders: Placeholders): readonly MonitoringFile[] =>
+  BACKUP_FILES.map(([name, use]) => ({ name, use, text: renderMonitoringFile(name, placeholders) }));
 
 /** cron, systemd and Nagios have different quoting rules, so only paths that need no quoting are accepted. */
 function requireUnquotedPath(path: string): string {
@@ -70,7 +115,7 @@ function requireUnquotedPath(path: string): string {
   });
 }
 
-function renderMonitoringFile(name: string, values: Readonly<Record<string, string>>): string {
+function renderMonitoringFile(name: string, values: Placeholders): string {
   const template = readTemplate(`monitor/${name}`);
   return fillTemplate(template, Object.fromEntries(Object.entries(values).filter(([value]) => template.includes(`\${${value}}`))));
 }

@@ -1,0 +1,34 @@
+// Pure: the scrape configuration and alerting rules for the JMX exporters.
+import { isMap, isSeq, parseDocument, stringify } from 'yaml';
+import { metricsPortOf } from '../../cluster/metrics.js';
+import { componentSpecsFor } from '../../components/specs.js';
+import type { Cluster } from '../../model/cluster.js';
+
+export type MetadataQuorumKind = 'kraft' | 'zookeeper';
+
+export function renderScrapeConfig(cluster: Cluster): string {
+  const targets = componentSpecsFor(cluster.software).flatMap((spec) => {
+    const port = metricsPortOf(cluster, spec)?.port;
+    if (port === undefined) return [];
+    return cluster.hosts
+      .filter(({ roles }) => roles.includes(spec.name))
+      .map(({ name, address }) => ({
+        targets: [`${address}:${port}`],
+        labels: { cluster: cluster.name, host: name, component: spec.name },
+      }));
+  });
+  const job = { job_name: `fams-ops-${cluster.name}`, scrape_interval: '30s', static_configs: targets };
+  const header = '# Add this file to scrape_config_files in prometheus.yml. Before Prometheus 2.43, copy the job to scrape_configs.';
+  // Prometheus reads YAML 1.1, in which more words need quotes.
+  return `${header}\n${stringify({ scrape_configs: [job] }, { version: '1.1' })}`;
+}
+
+/** Removes the rule group of the other Kafka generation, whose metrics would never have data. */
+export function selectAlertGroups(rules: string, quorum: MetadataQuorumKind): string {
+  const document = parseDocument(rules);
+  const groups = document.get('groups');
+  if (!isSeq(groups)) throw new Error('the alert template has no groups');
+  const otherSuffix = quorum === 'kraft' ? '-zookeeper' : '-kraft';
+  groups.items = groups.items.filter((group) => !isMap(group) || !String(group.get('name')).endsWith(otherSuffix));
+  return document.toString({ lineWidth: 0 });
+}

@@ -1,0 +1,86 @@
+# Alerting rules for the exporters in prometheus-scrape.yaml. Add this file to rule_files in prometheus.yml.
+groups:
+  - name: fams-ops-${cluster}-nodes
+    rules:
+      - alert: KafkaExporterDown
+        expr: up{job="fams-ops-${cluster}"} == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Prometheus cannot scrape {{ $labels.component }} on {{ $labels.host }} in cluster ${cluster}'
+          remedy: 'Check the service with "fams-ops status -i ${inventory}". If it is running, run "fams-ops provision -i ${inventory}" and check that the firewall lets Prometheus reach {{ $labels.instance }}.'
+      - alert: KafkaBrokerUnderReplicated
+        expr: kafka_server_under_replicated_partitions{cluster="${cluster}"} > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $value }} partitions led by {{ $labels.host }} in cluster ${cluster} are under-replicated'
+          remedy: 'A follower is down or lagging. Find it with "fams-ops verify --fast -i ${inventory}".'
+      - alert: KafkaNoActiveController
+        expr: sum by (cluster) (kafka_controller_active{cluster="${cluster}"}) < 1
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: 'No node in cluster ${cluster} reports an active controller, which is needed to elect partition leaders'
+          remedy: 'Check the metadata quorum with "fams-ops verify --fast -i ${inventory}".'
+      - alert: KafkaProduceLatencyHigh
+        expr: >-
+          (kafka_network_request_duration_seconds{cluster="${cluster}", request="Produce", quantile="0.99"}
+          and ignoring (quantile) rate(kafka_network_requests_total{cluster="${cluster}", request="Produce"}[5m]) > 0) > 1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The 99th percentile of produce latency on {{ $labels.host }} in cluster ${cluster} is {{ $value | humanizeDuration }}'
+          remedy: 'Check the disks and the network of this broker and its followers, and the GC time on the dashboard.'
+      - alert: KafkaRequestHandlersBusy
+        expr: kafka_server_request_handler_idle_ratio{cluster="${cluster}", component="kafka"} < 0.2
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The request handler threads on {{ $labels.host }} in cluster ${cluster} are idle only {{ $value | humanizePercentage }} of the time'
+          remedy: 'Check the disks of this broker. Raise num.io.threads under kafka.config, or add a broker and run "fams-ops rebalance -i ${inventory}".'
+      - alert: KafkaHeapNearlyFull
+        expr: >-
+          min_over_time(jvm_memory_used_bytes{job="fams-ops-${cluster}", area="heap"}[10m])
+          / jvm_memory_max_bytes{job="fams-ops-${cluster}", area="heap"} > 0.85
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The heap of {{ $labels.component }} on {{ $labels.host }} in cluster ${cluster} stays {{ $value | humanizePercentage }} full despite garbage collection'
+          remedy: 'Raise {{ $labels.component }}.heap in the inventory, then run "fams-ops provision -i ${inventory}".'
+      - alert: KafkaGcTimeHigh
+        expr: >-
+          sum without (gc) (rate(jvm_gc_collection_seconds_sum{job="fams-ops-${cluster}", gc!~".* Cycles"}[5m])) > 0.1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Garbage collection pauses {{ $labels.component }} on {{ $labels.host }} in cluster ${cluster} for {{ $value | humanizePercentage }} of the time'
+          remedy: 'Check that the host does not swap. Raise {{ $labels.component }}.heap in the inventory, then run "fams-ops provision -i ${inventory}".'
+  - name: fams-ops-${cluster}-kraft
+    rules:
+      - alert: KafkaUnderMinIsr
+        expr: kafka_server_under_min_isr_partitions{cluster="${cluster}"} > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $value }} partitions led by {{ $labels.host }} in cluster ${cluster} are below min.insync.replicas and reject writes with acks=all'
+          remedy: 'Find the stopped or lagging brokers with "fams-ops verify --fast -i ${inventory}".'
+      - alert: KafkaMetadataLagHigh
+        expr: kafka_metadata_lag_seconds{cluster="${cluster}"} > 30
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The metadata of {{ $labels.component }} on {{ $labels.host }} in cluster ${cluster} lags by {{ $value | humanizeDuration }}'
+          remedy: 'Check the quorum and the clocks with "fams-ops verify -i ${inventory}", then check "fams-ops logs {{ $labels.component }} --limit {{ $labels.host }} -i ${inventory}".'
+  - name: fams-ops-${cluster}-zookeeper
+    rules:
+      # The offset hides the time between the scrapes of two servers. The upper bound ignores the epoch in the high 32 bits of a zxid.
+      - alert: ZooKeeperServerLagging
+        expr: >-
+          clamp(scalar(max(zookeeper_last_zxid{cluster="${cluster}"} offset 1m)) - zookeeper_last_zxid{cluster="${cluster}"},
+          0, scalar(max(zookeeper_last_zxid{cluster="${cluster}"} offset 1m)) % 4294967296) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'ZooKeeper on {{ $labels.host }} in cluster ${cluster} lacks {{ $value }} transactions that are more than a minute old'
+          remedy: 'Check the ensemble with "fams-ops verify --fast -i ${inventory}", then check "fams-ops logs {{ $labels.component }} --limit {{ $labels.host }} -i ${inventory}".'
