@@ -9,6 +9,7 @@ import { obtainSparkJobsBundle } from '../../src/bundle/jobs-jar.js';
 import { readBundleLockFile } from '../../src/bundle/lock.js';
 import { fetchJars } from '../../src/bundle/maven/maven.js';
 import { obtainBundle } from '../../src/bundle/obtain.js';
+import { JMX_EXPORTER_RELEASE, jmxExporterProduct } from '../../src/bundle/products/jmx-exporter.js';
 import { kafkaProduct } from '../../src/bundle/products/kafka.js';
 import { sparkProduct } from '../../src/bundle/products/spark.js';
 import { DEFAULT_GENERATION } from './streaming-generations.js';
@@ -26,6 +27,10 @@ export async function fillCache(generation = DEFAULT_GENERATION): Promise<void> 
   await softwareJars(generation.kafka);
   await obtainBundle(sparkProduct, { version: generation.spark, bundle: 'auto', sha256: null }, options());
   await obtainSparkJobsBundle(options(), generation.jobs);
+}
+
+export async function cacheJmxExporter(): Promise<void> {
+  await obtainBundle(jmxExporterProduct, JMX_EXPORTER_RELEASE, options());
 }
 
 /** @returns the directory that contains the jars */
