@@ -6,9 +6,7 @@ const TOPICS_HINT =
   'Run "fams-ops topics" to list the topics. To create or change one, edit topics: in the inventory and run "fams-ops provision".';
 const PROVISION_HINT = 'Run "fams-ops provision" to apply the inventory to the cluster.';
 const UPGRADE_HINT =
-  'To upgrade fams-ops, install the new version and run "fams-ops plan" to preview its changes. The Kafka version is not affected.';
-const BACKUP_HINT =
-  'fams-ops does not make backups. Replication protects against host failure, not against deleted records. Keep a copy of the inventory.';
+  'To upgrade Kafka 4, change kafka.version in the inventory and run "fams-ops provision". To upgrade fams-ops, install the new version and run "fams-ops plan".';
 
 export const UNKNOWN_COMMAND_HINTS: Readonly<Record<string, string>> = {
   topic: TOPICS_HINT,
@@ -20,7 +18,7 @@ export const UNKNOWN_COMMAND_HINTS: Readonly<Record<string, string>> = {
   consumer: TAIL_HINT,
   tail: TAIL_HINT,
   messages: TAIL_HINT,
-  produce: 'Run "fams-ops feed FILE" to send the lines of a file.',
+  produce: 'Run "fams-ops topics produce TOPIC" to write lines to a topic, or "fams-ops feed FILE" to send page views.',
   apply: PROVISION_HINT,
   deploy: PROVISION_HINT,
   install: PROVISION_HINT,
@@ -28,8 +26,6 @@ export const UNKNOWN_COMMAND_HINTS: Readonly<Record<string, string>> = {
   down: 'Run "fams-ops stop" to stop the services, or "fams-ops destroy" to remove the cluster.',
   upgrade: UPGRADE_HINT,
   update: UPGRADE_HINT,
-  backup: BACKUP_HINT,
-  restore: BACKUP_HINT,
 };
 
 /** @param typed the unknown command and its arguments */

@@ -1,6 +1,6 @@
 // Kills, freezes or powers off each part of the streaming tier at 5,000 records per second. The per-page totals must match the topic.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { bedAvailable, startBed, type Bed, type Exit } from '../support/bed.js';
 import { describeRun, Fams } from '../support/fams.js';
 import { BASE, Faults } from '../support/faults.js';
@@ -61,6 +61,15 @@ streaming:
   afterAll(async () => {
     process.stdout.write(`\n${stream.told.join('\n')}\n\n`);
     await bed.stop();
+  });
+
+  afterEach(async ({ task }) => {
+    if (task.result?.state !== 'fail') return;
+    const { stdout } = await bed.operator(
+      fams.argv('logs', 'calculator', '--lines', '80').filter((arg) => arg !== '--json'),
+      { timeoutMs: 120_000 },
+    );
+    stream.told.push(stdout);
   });
 
   const kill = (host: number, component: Parameters<Faults['signal']>[1]) => () => faults.signal(host, component, 'KILL');

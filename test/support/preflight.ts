@@ -7,6 +7,7 @@ import type { ResolvedCluster } from '../../src/model/resolved.js';
 import type { ReadResult } from '../../src/model/read-result.js';
 import type { CheckEvidence } from '../../src/model/source.js';
 import type { PortProbeResult, HostOsLimits } from '../../src/verify/preflight/host-limits.js';
+import { jvmTrialsSource } from '../../src/verify/preflight/jvm-options.js';
 import { portProbeSource as dialsSource, hostOsLimitsSource as limitsSource } from '../../src/verify/preflight/sources.js';
 
 type ByHost<T> = ReadonlyMap<string, T>;
@@ -23,6 +24,7 @@ export const preflightEvidence = ({ facts, limits, dials }: Readings): CheckEvid
     perHostEvidenceEntry(factsSource, facts),
     perHostEvidenceEntry(limitsSource, limits),
     perHostEvidenceEntry(dialsSource, dials),
+    perHostEvidenceEntry(jvmTrialsSource, new Map([...facts].map(([host, read]) => [host, read.ok ? { ok: true, value: [] } : read]))),
   ]);
 
 interface Values {

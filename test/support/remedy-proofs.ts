@@ -23,6 +23,17 @@ const because = (reason: string, ...texts: readonly string[]): Readonly<Record<s
 
 export const REMEDY_PROOFS: Readonly<Record<string, Proof>> = {
   ...because(
+    'backup.test.ts and migration.test.ts finish a restore this way',
+    'Finish the restore: run the same "fams-ops restore" command without --staging.',
+  ),
+  ...because('kraft-upgrade.test.ts finishes a killed upgrade this way', 'Run "fams-ops provision" to restart them with Kafka ….'),
+  ...because(
+    'only Kafka 4 has this fault; production-settings.test.ts runs the remedy',
+    'Renew the file that tls.certificate names, then run "fams-ops provision" to load it without a restart.',
+    'Run "fams-ops provision" on a machine that has the private key.',
+    'Run "fams-ops provision" to apply the quota from the inventory.',
+  ),
+  ...because(
     'only Kafka 4 has this fault; kraft-operations.test.ts runs the remedy',
     'If it is not intended, remove it ….',
     'Run "fams-ops provision" to restore the value from the inventory.',
@@ -172,6 +183,7 @@ export const REMEDY_PROOFS: Readonly<Record<string, Proof>> = {
     TRANSIENT,
     'Try again in ten seconds. If the problem persists, run "fams-ops restart kafka --limit …".',
     'Wait for the reassignment to finish; no action is needed.',
+    'Run "fams-ops verify" again.',
     'Start broker … with "fams-ops start kafka", and the reassignment will resume. If its host is lost, run "fams-ops replace HOST".',
     'Wait a moment. If the election stays pending, see kafka.controller.',
     'An election may be in progress, so try again in a few seconds. …',
@@ -211,7 +223,7 @@ export const REMEDY_PROOFS: Readonly<Record<string, Proof>> = {
     'Check that the SSH server on the broker host allows port forwarding (AllowTcpForwarding), then try again.',
     'Enable time synchronization on this machine; check it with "timedatectl". The cluster is not affected.',
     'Enable time synchronization (chrony or systemd-timesyncd) on all hosts and on this machine; check it with "timedatectl".',
-    'Run "nc -vz HOST PORT" on this machine. Allow client traffic to the port (firewall, routing), or set "address:" for these hosts in the inventory to an address that both hosts and clients can reach (brokers advertise it), then run "fams-ops provision". If no clients run here, use --skip kafka.advertised.',
+    'Run "nc -vz HOST PORT" on this machine. Allow client traffic to the port (firewall, routing), or set "advertise:" (on Kafka 0.8, "address:") for these hosts in the inventory to an address that clients can reach, then run "fams-ops provision". If no clients run here, use --skip kafka.advertised.',
     'Fix /etc/hosts on … or the DNS records, or use IP addresses in the inventory. Test with "getent ahosts NAME" on that host.',
     'Increase "ulimit -n" for the user on …, then run "fams-ops restart … --limit …".',
     'Check that /bin/sh works on this machine.',

@@ -7,7 +7,7 @@ import { errorMessageOf } from '../../errors/reason.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { BatchRejectedError } from '../../model/record-log.js';
 import { batchHeaderOf, rawRecordsOf, setProducer } from '../../wire/kafka-4/raw-batch.js';
-import { readOffset } from '../backup/transfer.js';
+import { FETCH_BYTES, readOffset } from '../backup/transfer.js';
 import { foreignDataError, type PartitionRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
 
@@ -78,8 +78,14 @@ async function requireMatchingTail(partition: PartitionRestore, end: number, { a
   const { topic, reader, base, to } = partition;
   if (end > to) throw foreignWriteError(partition, to);
   if (end <= base || end <= (await readOffset(admin, partition, 'first'))) return;
-  const { batches } = await admin.log.fetchBatches({ topic, partition: partition.partition, from: end - 1, maxBytes: 1, timeOf: () => 0 });
-  const [found] = batches.flatMap(rawRecordsOf);
+  const { batches } = await admin.log.fetchBatches({
+    topic,
+    partition: partition.partition,
+    from: end - 1,
+    maxBytes: FETCH_BYTES,
+    timeOf: () => 0,
+  });
+  const [found] = batches.slice(0, 1).flatMap(rawRecordsOf);
   if (found?.content.equals((await reader.recordAt(end - 1 - base))?.content ?? Buffer.alloc(0)) !== true)
     throw foreignWriteError(partition, end - 1);
 }

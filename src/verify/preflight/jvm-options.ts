@@ -17,7 +17,7 @@ interface JvmTrial {
   readonly rejection: string | null;
 }
 
-const jvmTrialsSource = defineHostDataSource<readonly JvmTrial[]>({
+export const jvmTrialsSource = defineHostDataSource<readonly JvmTrial[]>({
   id: 'jvmOptions',
   of: null,
   what: 'the result of starting Java with jvmOptions',

@@ -156,7 +156,8 @@ describe('auto', () => {
     const { code, message } = await failure(obtain('auto', scratch(), { version: '0.8.2.2' }));
     expect({ code, message }).toEqual({
       code: 'BUNDLE_MISSING',
-      message: 'kafka.bundle: auto cannot assemble kafka_2.10-0.8.2.2; it supports only kafka_2.10-0.8.2.1, kafka_2.13-4.4.0',
+      message:
+        'kafka.bundle: auto cannot assemble kafka_2.10-0.8.2.2; it supports only kafka_2.10-0.8.2.1, kafka_2.13-4.2.2, kafka_2.13-4.3.2, kafka_2.13-4.4.0',
     });
   });
 

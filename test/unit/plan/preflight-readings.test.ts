@@ -190,7 +190,7 @@ describe('a failed read', () => {
     expect(unchecked.map(({ id }) => id)).toEqual(preflightChecks.map(({ id }) => id));
     expect(new Set(unchecked.map(({ status, message }) => `${status} ${message}`))).toEqual(
       new Set(
-        ['the host facts', 'the process limits', 'the connectivity to other hosts'].map(
+        ['the host facts', 'the process limits', 'the connectivity to other hosts', 'the result of starting Java with jvmOptions'].map(
           (what) => `unknown could not read ${what}: timed out`,
         ),
       ),
@@ -203,6 +203,7 @@ describe('a failed read', () => {
     expect(all.filter(({ target, status }) => target === '10.0.0.1' && status === 'unknown').map(({ id }) => id)).toEqual([
       'host.directories',
       'host.jvm',
+      'host.jvm-options',
       'host.file-limit',
       'host.file-system',
       'host.native-code',

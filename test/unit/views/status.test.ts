@@ -50,9 +50,9 @@ it('fits each service in 80 columns, and wraps a long note below it', () => {
   const nothing = { job: null, producer: null, spark: null, consoles: [] };
   const text = formatClusterStatus({ services: [kafka, worker], ...nothing }, 80);
   expect(text.split('\n')).toEqual([
-    'HOST         COMPONENT     ID  STATE    PID      SINCE (UTC)          AT BOOT',
-    '192.168.1.1  kafka         0   running  1234567  2026-12-23 22:17:42  systemd',
-    '192.168.1.1  spark-worker  -   running  -        -                    off',
+    'HOST         COMPONENT     ID  STATE    VERSION  PID      SINCE (UTC)       BOOT',
+    '192.168.1.1  kafka         0   running  4.4.0    1234567  2026-12-23 22:17  systemd',
+    '192.168.1.1  spark-worker  -   running  4.4.0    -        -                 off',
     '    2 restarts; waiting for ZooKeeper to respond; the service will start as soon',
     '    as it does',
   ]);

@@ -38,6 +38,7 @@ describe('a valid archive', () => {
       digest: sha256(lines.join('')),
       sha256: sha256(readFileSync(path)),
       bytes: statSync(path).size,
+      sha512: createHash('sha512').update(readFileSync(path)).digest('hex'),
       oldLibraries: [],
     });
   });

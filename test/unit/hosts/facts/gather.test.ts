@@ -146,7 +146,7 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(await bundle()).toEqual({ kind: 'foreign' });
     const listing = createHash('sha256').update('./libs/kafka.jar 644 3 1000\n').digest('hex');
     write(record, `digest abc\nlisting ${listing}\n`);
-    expect(await bundle()).toEqual({ kind: 'ours', digest: 'abc', intact: false });
+    expect(await bundle()).toEqual({ kind: 'ours', digest: 'abc', intact: false, inactive: true });
     write(join(at.base, 'bundles', 'kafka.digest'), 'abc\n');
     expect(await bundle()).toEqual({ kind: 'ours', digest: 'abc', intact: true });
     // The Kafka 0.8 tools write their logs here.

@@ -132,7 +132,7 @@ it('reports a CRC mismatch, a newer format, an unknown codec and nested compress
   corrupted[corrupted.length - 1] = 0x77;
   const reasonOf = (set: Buffer): unknown => readMessageSet(set).unreadable;
   expect(reasonOf(corrupted)).toEqual([{ offset: 3, reason: 'CRC mismatch' }]);
-  expect(reasonOf(messageBytes(good, 0x100))).toEqual([{ offset: 3, reason: 'message format v1 is not supported by Kafka 0.8' }]);
+  expect(reasonOf(messageBytes(good, 0x200))).toEqual([{ offset: 3, reason: 'message format v2 is not supported by Kafka 0.8' }]);
   expect(reasonOf(messageBytes(good, 4))).toEqual([{ offset: 3, reason: 'compression codec 4 is not supported by Kafka 0.8' }]);
   const twice = compressedSet([good], 1, () => gzipSync(compressedSet([good], 1, gzipSync)));
   expect(reasonOf(twice)).toEqual([{ offset: 3, reason: 'in the compressed message set: nested compression is not allowed' }]);

@@ -53,10 +53,7 @@ it.each([
 
 it.each([
   ['listeners', "Remove this line: it is derived from the host's address, ports and access."],
-  [
-    'ssl.keystore.location',
-    'Remove this line: fams-ops issues the certificates, and the access setting determines which listeners use TLS.',
-  ],
+  ['ssl.keystore.location', 'Remove this line: TLS is derived from the tls and access settings.'],
   ['listener.name.client.scram-sha-512.sasl.jaas.config', 'Remove this line: it is derived from the access setting.'],
 ])('%s cannot be set in the inventory', (key, hint) => {
   expect(configProblems(NEWEST_CONFIG_KEYS.broker, key, 'a')).toEqual([`cannot be set in the inventory. ${hint}`]);
