@@ -169,7 +169,7 @@ topics:
     for (const host of HOSTS) await bed.fast(host);
     await running;
     for (const [i, topic] of TOPICS.entries()) expectSame(await kcat.dump(topic), wanted[i] ?? []);
-    await fams.healthy(WAIT_MS);
+    await waitUntil('the crashed broker', WAIT_MS, async () => (await fams.run('verify', '--only', 'kafka.isr')).code === 0 || 'not in sync');
     expect((await succeed('plan')).result.actions.filter(({ kind }) => kind.startsWith('topic'))).toEqual([]);
   });
 
@@ -187,7 +187,7 @@ topics:
     await succeed('backup', large, '--topics', 'prices');
     await faults.topics(1, '--create', '--topic', 'small', '--partitions', '1', '--replication-factor', '3', '--config', 'max.message.bytes=100000');
     const restore = ['restore', large, '--as', 'small', '--yes'];
-    expect((await fams.run(...restore)).error).toMatchObject({ code: 'TOPIC_FAILED', todo: [expect.stringContaining('max.message.bytes')] });
+    expect((await fams.run(...restore)).error).toMatchObject({ code: 'TOPIC_FAILED', what: expect.stringMatching(/has 3000\d\d bytes/) as unknown });
     await faults.configure(1, 'small', { 'max.message.bytes': '1000000' });
     await succeed(...restore);
     expect((await kcat.ends('small', 1))[0]).toBe((await succeed('backup', large, '--check')).result.topics[0]?.records);
@@ -196,7 +196,7 @@ topics:
   it('does not call a backup complete while a partition is offline', async () => {
     await faults.topics(1, '--create', '--topic', 'lonely', '--replica-assignment', String((await kcat.metadata()).brokers.find(({ name }) => name.startsWith(bed.address(3)))?.id));
     await kcat.produce('lonely', ['record']);
-    await faults.service(3, 'stop', 'kafka');
+    await faults.service(3, 'stop', 'kafka', '60');
     const partial = join(bed.home, 'partial');
     expect((await fams.run('backup', partial, '--topics', 'lonely,prices')).error).toMatchObject({ code: 'NOT_READY', what: expect.stringContaining('lonely/0') as unknown });
     expect((await fams.run('backup', partial, '--check')).code).toBe(3);

@@ -24,12 +24,16 @@ for (const host of [1, 2, 3]) net.createServer((client) => {
   const broker = net.connect(9093, '192.168.1.' + host);
   require('stream').pipeline(client, broker, client, () => { client.destroy(); broker.destroy(); });
 }).listen(19090 + host, '${GATEWAY}');`;
-const STREAMS_USER = manualBlocks('acls.md', 'yaml').join('').split('\n').find((line) => line.includes('name: counter')) ?? '';
+const STREAMS_USER =
+  manualBlocks('acls.md', 'yaml')
+    .join('')
+    .split('\n')
+    .find((line) => line.includes('name: counter')) ?? '';
 
 interface Settings {
   readonly advertise?: boolean;
   /** Files in the PKI directory. */
-  readonly tls?: readonly [certificate: string, key: string];
+  readonly tls?: readonly [certificate: string, key: string] | undefined;
   readonly jvmOption?: string;
   readonly quota?: string;
 }
@@ -41,7 +45,13 @@ describe.skipIf(!available.ok)(`production settings${available.ok ? '' : `: ${av
   let kcat: Kcat;
   let faults: Faults;
   let producer: Awaited<ReturnType<typeof startSteadyProducer>>;
-  const ALL: Settings = { advertise: true, tls: ['kafka.crt', 'kafka.key'], jvmOption: '-XX:MaxGCPauseMillis=25', quota: '{ produce: 5MB, consume: 20MB }' };
+  const acknowledged: string[] = [];
+  const ALL: Settings = {
+    advertise: true,
+    tls: ['kafka.crt', 'kafka.key'],
+    jvmOption: '-XX:MaxGCPauseMillis=25',
+    quota: '{ produce: 5MB, consume: 20MB }',
+  };
 
   const write = ({ advertise, tls, jvmOption, quota }: Settings): Promise<void> =>
     fams.writeText(`cluster: fams
@@ -61,14 +71,40 @@ ${STREAMS_USER}
     expect(run.code, describeRun(run)).toBe(0);
     return run;
   };
-  const restarted = ({ result }: CliRun): string => result.actions.filter(({ kind }) => kind === 'service-restart').map(({ component }) => component).join();
+  const restarted = ({ result }: CliRun): string =>
+    result.actions
+      .filter(({ kind }) => kind === 'service-restart')
+      .map(({ component }) => component)
+      .join();
   const configFile = (user: string): string => join(bed.home, `${user}.properties`);
   const configs = (...args: readonly string[]): Promise<string> =>
-    faults.tool(1, 'kafka-configs.sh', '--bootstrap-server', `${bed.address(1)}:9094`, '--command-config', `${BASE}/conf/tools.properties`, '--entity-type', 'users', '--entity-name', 'shop', ...args);
+    faults.tool(
+      1,
+      'kafka-configs.sh',
+      '--bootstrap-server',
+      `${bed.address(1)}:9094`,
+      '--command-config',
+      `${BASE}/conf/tools.properties`,
+      '--entity-type',
+      'users',
+      '--entity-name',
+      'shop',
+      ...args,
+    );
+  const startProducer = async (): Promise<void> => {
+    producer = await startSteadyProducer(bed, await readFile(configFile('shop'), 'utf8'), 'steady');
+  };
+  const stopProducer = async (): Promise<void> => {
+    const report = await producer.stop();
+    expect(report.failed, report.stderr).toBe(0);
+    acknowledged.push(...steadyRecords(report));
+  };
   /** The subject of the certificate behind the NAT, which openssl verifies against the company's root. */
   const presented = async (host: number): Promise<string | undefined> => {
     const verify = ['-CAfile', join(pki.dir, 'root.crt'), '-verify_ip', GATEWAY, '-verify_return_error'];
-    const { code, stdout } = await bed.operator(['openssl', 's_client', '-connect', `${GATEWAY}:1909${host}`, ...verify], { timeoutMs: 60_000 });
+    const { code, stdout } = await bed.operator(['openssl', 's_client', '-connect', `${GATEWAY}:1909${host}`, ...verify], {
+      timeoutMs: 60_000,
+    });
     return code === 0 ? /^subject=CN ?= ?(.*)/m.exec(stdout)?.[1] : undefined;
   };
 
@@ -102,16 +138,24 @@ ${STREAMS_USER}
     expect((await succeed('plan')).result.changes).toBe(0);
   });
 
-  it('adds all keys with one rolling restart of the brokers', async () => {
+  it('adds advertise, jvmOptions and quota with one rolling restart of the brokers', async () => {
+    await startProducer();
+    await write({ ...ALL, tls: undefined });
+    expect(restarted(await succeed('provision'))).toBe('kafka,kafka,kafka');
+    expect((await succeed('provision')).result.changes).toBe(0);
+    expect((await faults.commands(1)).find((line) => line.includes(' kafka.Kafka '))).toContain('-XX:MaxGCPauseMillis=25');
+    expect(await configs('--describe')).toMatch(/consumer_byte_rate=2\.0E7, producer_byte_rate=5000000\.0/);
+    await stopProducer();
+  });
+
+  it('adds tls once the client has both CAs', async () => {
     await write(ALL);
     expect((await succeed('plan')).result.notes.join()).toContain('--keep-password');
     await succeed(...fromManual('tls.md', 'client-config --user shop --keep-password'), '--output', configFile('shop'));
-    producer = await startSteadyProducer(bed, await readFile(configFile('shop'), 'utf8'), 'steady');
+    await startProducer();
     expect(restarted(await succeed('provision'))).toBe('kafka,kafka,kafka');
     expect((await succeed('provision')).result.changes).toBe(0);
     expect(await Promise.all(HOSTS.map(presented))).toEqual(['kafka', 'kafka', 'kafka']);
-    expect((await faults.commands(1)).find((line) => line.includes(' kafka.Kafka '))).toContain('-XX:MaxGCPauseMillis=25');
-    expect(await configs('--describe')).toMatch(/consumer_byte_rate=2\.0E7, producer_byte_rate=5000000\.0/);
   });
 
   it('loads a renewed certificate with another subject and key type without a restart', async () => {
@@ -137,7 +181,9 @@ ${STREAMS_USER}
     await succeed('topics', 'produce', 'orders', join(bed.home, 'orders.txt'), '--header', 'source=test');
     expect((await kcat.records('orders'))[0]?.headers).toEqual(['source', 'test']);
     const classPath = `${join(await softwareJars(KAFKA_4_SOFTWARE), '*')}:${await streamsJar(bed.home)}`;
-    const app = bed.spawnOperator(['java', ...SMALL_JVM, `-Djava.io.tmpdir=${bed.home}`, '-cp', classPath, 'Counter.java'], { cwd: bed.home });
+    const app = bed.spawnOperator(['java', ...SMALL_JVM, `-Djava.io.tmpdir=${bed.home}`, '-cp', classPath, 'Counter.java'], {
+      cwd: bed.home,
+    });
     let output = '';
     for (const stream of [app.stdout, app.stderr]) stream.on('data', (chunk: Buffer) => (output += chunk.toString()));
     await waitUntil('the counts', 240_000, async () => {
@@ -145,7 +191,11 @@ ${STREAMS_USER}
       return (counts['tea'] === '2' && counts['milk'] === '1') || JSON.stringify(counts) + output.slice(-2000);
     });
     const repartition = (await kcat.metadata()).topics.find(({ topic }) => topic.endsWith('-repartition'))?.topic ?? '';
-    await waitUntil('the purge of the repartition topic', 240_000, async () => (await kcat.consume(repartition)).length === 0 || output.slice(-2000));
+    await waitUntil(
+      'the purge of the repartition topic',
+      240_000,
+      async () => (await kcat.consume(repartition)).length === 0 || output.slice(-2000),
+    );
     app.kill('SIGKILL');
     expect((await succeed('plan')).result.notes).toEqual([]);
   });
@@ -166,8 +216,7 @@ ${STREAMS_USER}
   });
 
   it('has failed no write', async () => {
-    const report = await producer.stop();
-    expect(report.failed, report.stderr).toBe(0);
-    expect((await kcat.consume('steady')).toSorted()).toEqual(steadyRecords(report));
+    await stopProducer();
+    expect((await kcat.consume('steady')).toSorted()).toEqual(acknowledged.toSorted());
   });
 });

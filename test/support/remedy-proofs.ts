@@ -84,7 +84,7 @@ export const REMEDY_PROOFS: Readonly<Record<string, Proof>> = {
   'Test with "nc -vz … …" on …. Open these ports in any firewall between the hosts, and check with "ss -lnt" that … listens on ….': tried(
     'network partition between two hosts',
   ),
-  'If this is a manually started … of this cluster, leave it running; fams-ops does not manage it. Otherwise ask … about the process, or give … a different port under ports: in the inventory.':
+  'If this is a manually started … of this cluster, leave it running; fams-ops does not manage it. Otherwise ask … about the process, or give … a different port under …: in the inventory.':
     tried('a port is used by an unmanaged process'),
   'Start it with "fams-ops start …".': tried('a service is stopped'),
   '…, fix the cause, then run "fams-ops start …".': tried('a supervisor gave up'),

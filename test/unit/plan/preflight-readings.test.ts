@@ -203,7 +203,6 @@ describe('a failed read', () => {
     expect(all.filter(({ target, status }) => target === '10.0.0.1' && status === 'unknown').map(({ id }) => id)).toEqual([
       'host.directories',
       'host.jvm',
-      'host.jvm-options',
       'host.file-limit',
       'host.file-system',
       'host.native-code',
