@@ -40,11 +40,12 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
   async function timeCommand(name: string, args: readonly string[], until?: RegExp): Promise<number> {
     const began = performance.now();
     const child = fams.spawn(...args);
-    let [ms, output]: [number | undefined, string] = [undefined, ''];
+    let output = '';
+    const times: number[] = [];
     for (const stream of [child.stdout, child.stderr])
       stream.on('data', (chunk: Buffer) => {
         output += chunk.toString();
-        if (until?.test(output) === true) ms ??= performance.now() - began;
+        if (until?.test(output) === true) times.push(performance.now() - began);
       });
     const sampler = setInterval(() => {
       void readFile(`/proc/${String(child.pid)}/status`, 'utf8').then(
@@ -55,7 +56,7 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
     const code = await new Promise((resolve) => child.once('close', resolve));
     clearInterval(sampler);
     if (code !== 0) throw new Error(`${name}: ${output}`);
-    return ms ?? performance.now() - began;
+    return times[0] ?? performance.now() - began;
   }
 
   beforeAll(async () => {

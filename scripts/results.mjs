@@ -119,9 +119,32 @@ const TRANSACTION = {
 /** By command. `notes` is a paragraph or a list. With `notesOnly`, docs/json.md omits the example. */
 export const RESULTS = {
   backup: {
-    example: { directory: '/backups/shop', format: 1, source: 'shop', at: '2026-12-24T08:00:00.000Z',
-      topics: [{ name: 'orders', partitions: 3, records: 5000, bytes: 1100000, newRecords: 200, newBytes: 44000, lost: 0, groups: ['billing'], lastBackup: '2026-12-24T08:00:00.000Z', current: true }],
-      acls: 12, quotas: 1, prunedBytes: 0, checkedFiles: null, missing: [], notes: [] },
+    example: {
+      directory: '/backups/shop',
+      format: 1,
+      source: 'shop',
+      at: '2026-12-24T08:00:00.000Z',
+      topics: [
+        {
+          name: 'orders',
+          partitions: 3,
+          records: 5000,
+          bytes: 1100000,
+          newRecords: 200,
+          newBytes: 44000,
+          lost: 0,
+          groups: ['billing'],
+          lastBackup: '2026-12-24T08:00:00.000Z',
+          current: true,
+        },
+      ],
+      acls: 12,
+      quotas: 1,
+      prunedBytes: 0,
+      checkedFiles: null,
+      missing: [],
+      notes: [],
+    },
     notes: [
       '`lost` counts the offsets that retention deleted since the previous run. `missing` lists what could not be read. Either gives exit code 3.',
       '`current` is false for a deleted topic, and for an earlier copy of a topic.',
@@ -413,18 +436,35 @@ export const RESULTS = {
   },
   rebalance: { example: REASSIGNMENT_RESULT, notesOnly: true, notes: 'As for `drain`.' },
   replace: { example: PROVISIONED, notesOnly: true, notes: 'As for `provision`.' },
-  
+
   restore: {
-    example: { source: 'shop', at: '2026-12-24T08:00:00.000Z', applied: true, staging: false,
-      topics: [{ name: 'orders-restored', source: 'orders', created: true, newRecords: 5000, groups: ['billing'], partitions: [{ partition: 0, records: 5000, checksum: '1c291ca3' }] }],
+    example: {
+      source: 'shop',
+      at: '2026-12-24T08:00:00.000Z',
+      applied: true,
+      staging: false,
+      topics: [
+        {
+          name: 'orders-restored',
+          source: 'orders',
+          created: true,
+          newRecords: 5000,
+          groups: ['billing'],
+          partitions: [{ partition: 0, records: 5000, checksum: '1c291ca3' }],
+        },
+      ],
       groups: [{ name: 'billing', outcome: 'restored', offsets: [{ topic: 'orders-restored', partition: 0, offset: 4200 }] }],
-      hotList: false, access: { acls: [], quotas: [], restored: false }, notes: [] },
+      hotList: false,
+      access: { acls: [], quotas: [], restored: false },
+      notes: [],
+    },
     notes: [
       'With `--plan`, `applied` is false and `partitions` is empty.',
       "A group's `outcome` is `restored`, or `running` if its offsets were left alone, which gives exit code 3.",
       '`access` lists the ACLs and quotas that the cluster lacks and the inventory does not manage.',
     ],
-  },restart: { example: SERVICES, notesOnly: true, notes: SERVICES_NOTES },
+  },
+  restart: { example: SERVICES, notesOnly: true, notes: SERVICES_NOTES },
   start: { example: SERVICES, notesOnly: true, notes: SERVICES_NOTES },
   status: {
     example: {
@@ -569,8 +609,11 @@ export const RESULTS = {
       "`headers` are in order and may repeat a key. `time` is the record's timestamp. Kafka 0.8 has neither.",
     ],
   },
-    'topics produce': { example: { topic: 'orders', acknowledged: 1200 }, notes: '`acknowledged` counts the records that all in-sync replicas have.' },
-'topics delete': {
+  'topics produce': {
+    example: { topic: 'orders', acknowledged: 1200 },
+    notes: '`acknowledged` counts the records that all in-sync replicas have.',
+  },
+  'topics delete': {
     example: {
       topic: 'old-events',
       readers: [{ group: 'billing', consumers: 0 }],

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { AppError } from '../errors/app-error.js';
 import { formatList } from '../errors/format.js';
 import { damagedBackupError, listDirectory, readVerifiedFile, sha256Of, writeImmutableFile } from './files.js';
-import { BACKUP_FORMAT, identitySchema, manifestSchema, type BackupIdentity, type Manifest } from './manifest.js';
+import { BACKUP_FORMAT, backupIdentitySchema, manifestSchema, type BackupIdentity, type Manifest } from './manifest.js';
 
 const IDENTITY_FILE = 'backup.json';
 const MANIFEST_FILE = /^manifest-(\d{10})-([0-9a-f]{64})\.json$/;
@@ -39,7 +39,7 @@ function parseJsonFile<T>(path: string, bytes: Buffer, schema: z.ZodType<T>): T 
 export async function readIdentity(dir: string): Promise<BackupIdentity | null> {
   const names = await listDirectory(dir);
   const path = join(dir, IDENTITY_FILE);
-  if (names.includes(IDENTITY_FILE)) return parseJsonFile(path, await readFile(path), identitySchema);
+  if (names.includes(IDENTITY_FILE)) return parseJsonFile(path, await readFile(path), backupIdentitySchema);
   if (names.some((name) => MANIFEST_FILE.test(name))) throw damagedBackupError(path, `${IDENTITY_FILE} is missing`);
   return null;
 }
@@ -64,7 +64,7 @@ export async function openBackup(dir: string): Promise<Backup> {
       : 'The backup has no manifest: its first run has not finished, or the file is missing.';
   throw new AppError('BACKUP_INVALID', problem, {
     where: { file: dir },
-    todo: ['Check the path, or run "fams-ops backup" with this directory.'],
+    todo: ['Check the path, or create a backup there with "fams-ops backup DIR".'],
   });
 }
 

@@ -10,7 +10,7 @@ const time = z.int().min(0).max(8.64e15);
 /** The name becomes a directory name, so it is limited to what Kafka allows. */
 const topicName = z.string().regex(/^(?!\.\.?$)[A-Za-z0-9._-]{1,255}$/);
 
-export const identitySchema = z.object({
+export const backupIdentitySchema = z.object({
   format: z.literal(BACKUP_FORMAT),
   id: z.string(),
   /** The cluster name, or the bootstrap servers of a cluster that fams-ops does not manage. */
@@ -70,7 +70,7 @@ export const manifestSchema = z.object({
   missing: z.array(z.string()),
 });
 
-export type BackupIdentity = z.output<typeof identitySchema>;
+export type BackupIdentity = z.output<typeof backupIdentitySchema>;
 export type Manifest = z.output<typeof manifestSchema>;
 export type TopicCopy = z.output<typeof copySchema>;
 export type PartitionCopy = z.output<typeof partitionSchema>;

@@ -43,8 +43,8 @@ export async function createLockFile(
   dir: string,
   options: BundleCacheOptions,
 ): Promise<BundleLockFile> {
-  const { resolveKafkaLock } = await import('./maven/resolve-kafka.js');
-  const lock = await resolveKafkaLock(wanted, options);
+  const { resolveKafkaLockFile } = await import('./maven/resolve-kafka.js');
+  const lock = await resolveKafkaLockFile(wanted, options);
   const file = lockPathOf(product, wanted, dir);
   const part = `${file}.${randomUUID()}`;
   try {

@@ -107,7 +107,7 @@ export function buildChain(certificateFile: PemFile, caFile: PemFile, now: numbe
 const SERVER_AUTH = '1.3.6.1.5.5.7.3.1';
 
 /** @throws CertificateError unless a broker can present this chain under the given name, with this key if there is one */
-export function requireUsable(chain: string, name: string, key: KeyObject | null): void {
+export function requireUsableCertificate(chain: string, name: string, key: KeyObject | null): void {
   const leaf = new X509Certificate(chain);
   if (key !== null && !leaf.checkPrivateKey(key))
     throw new CertificateError(

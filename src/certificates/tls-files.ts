@@ -4,7 +4,7 @@ import { readFile, stat } from 'node:fs/promises';
 import { errorMessageOf } from '../errors/reason.js';
 import type { TlsFiles } from '../model/cluster.js';
 import type { ListenerCertificateState } from '../model/pki.js';
-import { buildChain, CertificateError, readPrivateKey, requireUsable, validityProblem, type PemFile } from './listener.js';
+import { buildChain, CertificateError, readPrivateKey, requireUsableCertificate, validityProblem, type PemFile } from './listener.js';
 import { parseCertificate } from './parse.js';
 
 const MAX_FILE_BYTES = 1 << 20;
@@ -41,12 +41,12 @@ export async function loadListenerCertificate(
   const [certificateFile, caFile] = await Promise.all([readPemFile(files.certificate), readPemFile(files.ca)]);
   try {
     if (typeof certificateFile === 'string' || typeof caFile === 'string') {
-      if (deployed !== undefined && parseCertificate(deployed) !== null) requireUsable(deployed, name, null);
+      if (deployed !== undefined && parseCertificate(deployed) !== null) requireUsableCertificate(deployed, name, null);
       return { kind: 'unreadable', reason: [certificateFile, caFile].find((file) => typeof file === 'string') ?? '' };
     }
     const certificate = buildChain(certificateFile, caFile, Date.now());
     const key = await loadListenerKey(files, env);
-    requireUsable(certificate.chain, name, typeof key === 'string' ? null : key);
+    requireUsableCertificate(certificate.chain, name, typeof key === 'string' ? null : key);
     const keyState = typeof key === 'string' ? { hasKey: false, keyProblem: key } : { hasKey: true, keyProblem: '' };
     return { kind: 'loaded', ...certificate, ...keyState, expired: validityProblem(certificate, Date.now()) };
   } catch (error) {

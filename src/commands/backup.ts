@@ -46,14 +46,14 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
   };
 
   protected override async act({ flags, args }: CommandInput<typeof Backup>, flow: FlowOptions): Promise<Outcome<BackupResult>> {
-    const { backup, checkBackup, parseKeep } = await import('../flows/backup.js');
+    const { backup, checkBackup, parseKeepDuration } = await import('../flows/backup.js');
     if (flags.check) return checkBackup(args.dir, flow);
     const { 'bootstrap-server': bootstrapServer, 'command-config': commandConfig = null, zookeeper = null } = flags;
     return backup({
       ...flow,
       dir: args.dir,
       topics: flags.topics ?? [],
-      keepMs: flags.keep === undefined ? null : parseKeep(flags.keep),
+      keepMs: flags.keep === undefined ? null : parseKeepDuration(flags.keep),
       external: bootstrapServer === undefined ? null : { bootstrapServer, commandConfig, zookeeper },
       metricsFile: flags['metrics-file'] ?? null,
     });

@@ -89,7 +89,7 @@ async function writeMetrics(file: string, cluster: string): Promise<void> {
 const UNIT_MS: Readonly<Record<string, number>> = { h: 3_600_000, d: 86_400_000, w: 604_800_000 };
 
 /** @throws AppError USAGE */
-export function parseKeep(text: string): number {
+export function parseKeepDuration(text: string): number {
   const [, count, unit = ''] = /^([1-9]\d{0,4})([hdw])$/.exec(text) ?? [];
   if (count === undefined)
     throw new AppError('USAGE', `--keep ${text} is not a valid duration.`, { todo: ['Use hours, days or weeks, such as 48h, 30d or 8w.'] });

@@ -2,7 +2,7 @@
 import { isoDate, parseCertificate } from '../certificates/parse.js';
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
 import { placedInstancesOf } from '../cluster/instances.js';
-import { AppError } from '../errors/app-error.js';
+import type { AppError } from '../errors/app-error.js';
 import { refusal } from '../errors/refusal.js';
 import { deployedListenerCertificate } from '../kafka/index.js';
 import type { FactsByHost, HostFacts } from '../model/facts.js';

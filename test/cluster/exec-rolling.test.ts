@@ -2,7 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Bed, bedAvailable, startBed } from '../support/bed.js';
+import type { Bed } from '../support/bed.js';
+import { bedAvailable, startBed } from '../support/bed.js';
 import { describeRun, Fams } from '../support/fams.js';
 import { softwareJars } from '../support/kafka-jars.js';
 import { Kcat } from '../support/kcat.js';

@@ -30,7 +30,11 @@ describe.skipIf(!available.ok)(`migration to Kafka 4${available.ok ? '' : `: ${a
   /** Runs a command from the page. Its final checks may warn on a busy machine. */
   const manual = async (command: string, ...more: readonly string[]): Promise<CliRun> => {
     const args = fromManual('migrate.md', command).map((arg) => (arg === './move' ? join(bed.home, arg) : arg));
-    const run = await (args.includes('old.yaml') ? old : next).run(...args.filter((arg) => arg !== '-i' && !arg.endsWith('.yaml')), '--yes', ...more);
+    const run = await (args.includes('old.yaml') ? old : next).run(
+      ...args.filter((arg) => arg !== '-i' && !arg.endsWith('.yaml')),
+      '--yes',
+      ...more,
+    );
     expect(/^(?:launch|provision)/.test(command) ? [0, 3] : [0], describeRun(run)).toContain(run.code);
     return run;
   };
@@ -42,7 +46,9 @@ describe.skipIf(!available.ok)(`migration to Kafka 4${available.ok ? '' : `: ${a
     bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
     [old, next] = [new Fams(bed, 'old'), new Fams(bed, 'next')];
     source = new Streaming(bed, old, HOSTS);
-    await old.writeText(`cluster: fams\nssh: { identityFile: ${bed.keyFile} }\n${hostsWith('zookeeper')}\ntopics: [{ name: ${TOPIC} }, { name: orders }]\n${STREAMING}`);
+    await old.writeText(
+      `cluster: fams\nssh: { identityFile: ${bed.keyFile} }\n${hostsWith('zookeeper')}\ntopics: [{ name: ${TOPIC} }, { name: orders }]\n${STREAMING}`,
+    );
     await source.done('provision');
     await source.done('launch');
     await source.kcat.produceKeyed('orders', ['a:1', 'b:', ':3'], '-z', 'snappy');
@@ -53,7 +59,9 @@ describe.skipIf(!available.ok)(`migration to Kafka 4${available.ok ? '' : `: ${a
   it('builds the new cluster beside the old one without a hand-edited path', async () => {
     await manual('init --kafka 4 --name next -i next.yaml 192.168.1.1-3');
     const written = await readFile(next.inventory, 'utf8');
-    await next.writeText(`${written.replace(/^hosts:\n(?: {2}- .*\n)+/m, `${hostsWith('controller')}\n`)}\nssh: { identityFile: ${bed.keyFile} }\n${STREAMING}`);
+    await next.writeText(
+      `${written.replace(/^hosts:\n(?: {2}- .*\n)+/m, `${hostsWith('controller')}\n`)}\nssh: { identityFile: ${bed.keyFile} }\n${STREAMING}`,
+    );
     await manual('provision -i next.yaml');
     target = new Streaming(bed, next, HOSTS, KAFKA_4, new Kcat(bed, HOSTS, 9094, await adminKcatFlags(bed, 'next')));
   });

@@ -58,7 +58,7 @@ describe.skipIf(!available.ok)(`production settings${available.ok ? '' : `: ${av
 ssh: { identityFile: ${bed.keyFile} }
 hosts: [${HOSTS.map((host) => `{ address: ${bed.address(host)}${advertise ? `, advertise: '${GATEWAY}:1909${host}'` : ''} }`).join(', ')}]
 kafka: { version: 4.4.0, heap: 256m, jvmOptions: [${jvmOption ?? ''}], config: { offsets.topic.num.partitions: 3, transaction.state.log.num.partitions: 3 } }
-controller: { heap: 128m, jvmOptions: [-XX:TieredStopAtLevel=1] }
+controller: { heap: 128m }
 streaming: false
 ${tls ? `tls: { certificate: pki/${tls[0]}, key: pki/${tls[1]}, ca: pki/root.crt }` : ''}
 topics: [{ name: orders }, { name: order-counts }, { name: steady }]

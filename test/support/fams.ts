@@ -95,7 +95,14 @@ export interface ResultJson {
   /** Result of `exec --rolling`. */
   readonly remaining: readonly string[];
   /** Result of `topics`. */
-  readonly topics: readonly { readonly name: string; readonly records: number; readonly bytes: number; readonly newRecords?: number; readonly lost?: number; readonly current?: boolean }[];
+  readonly topics: readonly {
+    readonly name: string;
+    readonly records: number;
+    readonly bytes: number;
+    readonly newRecords?: number;
+    readonly lost?: number;
+    readonly current?: boolean;
+  }[];
   /** Result of `backup`. */
   readonly missing: readonly string[];
   /** Result of `topics show`. */

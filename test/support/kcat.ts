@@ -60,7 +60,7 @@ export class Kcat {
     await this.run(['-P', '-t', topic, '-z', codec, ...settings], lines.map((line) => `${line}\n`).join(''));
   }
 
-    /** Produces `KEY:VALUE` lines with acks=-1. An empty key or value is null. */
+  /** Produces `KEY:VALUE` lines with acks=-1. An empty key or value is null. */
   async produceKeyed(topic: string, lines: readonly string[], ...flags: readonly string[]): Promise<void> {
     const settings = ['-X', 'topic.request.required.acks=-1', '-X', 'topic.partitioner=murmur2_random'];
     await this.run(['-P', '-t', topic, '-K', ':', '-Z', ...settings, ...flags], lines.map((line) => `${line}\n`).join(''));
@@ -73,7 +73,7 @@ export class Kcat {
     return lines.filter((line) => line !== '').toSorted((a, b) => parseInt(a) - parseInt(b));
   }
 
-/** Produces one record with the content of a file on the operator side. */
+  /** Produces one record with the content of a file on the operator side. */
   async produceFile(topic: string, key: string, file: string): Promise<void> {
     await this.run(['-P', '-t', topic, '-k', key, '-X', 'topic.request.required.acks=-1', file]);
   }

@@ -1,4 +1,6 @@
 // Maps each remedy that a check prints to the fault that tests it, or to the reason why none does.
+import { STREAMING_REMEDIES } from './streaming-remedies.js';
+
 const INFORMATIONAL = 'only points to more information';
 const HARDWARE = 'needs slow or faulty hardware';
 const INIT = 'the remedy test bed has no systemd; reboot.test.ts covers systemd and cron';
@@ -250,39 +252,7 @@ export const REMEDY_PROOFS: Readonly<Record<string, Proof>> = {
     'Spread the quorum members over at least three racks, with fewer than half of them in any one. Add or remove one member at a time in the inventory, and run "fams-ops provision" after each.',
   ),
   ...because(OTHER_USER, 'Check "ss -lntp" on … as user ….'),
-  ...because(
-    SPARK,
-    'Fix the Spark master first (see spark.master).',
-    'See "fams-ops logs calculator --limit …".',
-    'If the delay keeps growing, raise streaming.calculator.cores or the batch interval. See also spark.executors.',
-    'Check again in a minute. The older one should exit.',
-    '… If this persists, see the kafka.* and spark.* checks.',
-    'See "fams-ops status" and "fams-ops logs calculator --limit …".',
-    'Check that the partition leaders of its topic respond (see kafka.leader).',
-    'If the lag keeps growing, raise streaming.calculator.maxRatePerPartition. Add cores if batches then exceed the batch interval.',
-    'See calculator.counts. A calculator reports its snapshot after its first batch.',
-    'Fix calculator.counts first. Make sure that the topic retains its records until then (retention.ms).',
-    'See "fams-ops logs …".',
-    'Run "fams-ops launch".',
-    'Run "fams-ops launch" to start it again. If you no longer need it, remove its role from the hosts in the inventory.',
-    'Run "chmod 600 …" on …, then "fams-ops launch --new-secret".',
-    '… Start it with "fams-ops start …".',
-    'See "fams-ops logs producer --limit …" and the kafka.* checks.',
-    '… To reset the failure count, run "fams-ops restart producer".',
-    'Run "fams-ops restart calculator --limit …". The calculator resumes from its snapshot.',
-    'Check SSH access to the listed hosts.',
-    'Stop the application that holds the cores, or raise spark.workerCores and spark.workerMemory. Then run "fams-ops launch".',
-    'Run "fams-ops start spark-worker".',
-    'Lower streaming.calculator.cores, raise spark.workerCores, or add a worker. Then run "fams-ops launch".',
-    'Provide … cores (raise spark.workerCores or add a worker), or lower streaming.calculator.cores. Then run "fams-ops launch".',
-    'Run "fams-ops start spark-master --limit …".',
-    'Run "fams-ops restart spark-master --limit HOST" for all but one of them.',
-    'Wait a minute. If there is still no active master, see "fams-ops logs spark-master --limit …".',
-    'Start any missing worker, or stop the application that holds the other cores. See spark.workers and spark.cores.',
-    'Run "fams-ops launch". If it reports no changes, run "fams-ops restart … --limit …".',
-    'Add the role to at least one host, then run "fams-ops launch".',
-    'Give that host the spark-worker role in the inventory, or stop its worker.',
-  ),
+  ...because(SPARK, ...STREAMING_REMEDIES),
   ...because(
     'the remedy test bed runs Kafka 0.8; kraft-groups.test.ts aborts a transaction with the printed command',
     'If its producer is gone and its records may be discarded, abort it ….',

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Bed } from './bed.js';
+import type { Bed } from './bed.js';
 import { KAFKA_4_SOFTWARE, softwareJars } from './kafka-jars.js';
 import { waitUntil } from './wait-until.js';
 

@@ -18,7 +18,7 @@ type Coordinates = Pick<PinnedJar, 'group' | 'artifact' | 'version'>;
 const LOG4J = 'org.apache.logging.log4j';
 
 /** @throws AppError BUNDLE_MISSING if the release does not exist or Maven fails */
-export async function resolveKafkaLock(release: Release, options: BundleCacheOptions): Promise<BundleLockFile> {
+export async function resolveKafkaLockFile(release: Release, options: BundleCacheOptions): Promise<BundleLockFile> {
   const base = await newestKafkaLock();
   return withTempDirectory(options.cacheDir, async (dir) => {
     options.progress(`Resolving the jars of Kafka ${release.version} with Maven`);

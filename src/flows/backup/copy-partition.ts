@@ -7,7 +7,8 @@ import type { OffsetSamples } from '../../model/offset-samples.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
 import type { BatchRequest, FetchedBatches } from '../../model/record-log.js';
 import { timestampsFrom } from './source.js';
-import { FETCH_BYTES, readOffset, Retrier } from './transfer.js';
+import type { Retrier } from './transfer.js';
+import { FETCH_BYTES, readOffset } from './transfer.js';
 
 const SEGMENT_BYTES = 8 << 20;
 

@@ -36,8 +36,9 @@ export async function withDirectoryLock<T>(dir: string, work: () => Promise<T>):
 }
 
 async function requireAbandoned(path: string, self: LockHolder): Promise<void> {
-  const [text, stats] = await Promise.all([readFile(path), stat(path)]).catch(() => []);
-  if (text === undefined || stats === undefined) return;
+  const found = await Promise.all([readFile(path), stat(path)]).catch(() => null);
+  if (found === null) return;
+  const [text, stats] = found;
   const holder = parseHolder(text.toString('base64'));
   if (Date.now() - stats.mtimeMs > STALE_MS || (await isLockHolderDead(holder, self))) return rm(path, { force: true });
   throw new AppError(

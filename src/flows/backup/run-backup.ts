@@ -104,7 +104,7 @@ function continuedCopy(
 ): TopicCopy {
   const reason = last?.isClosed === true ? 'it was created again' : last && reasonForNewCopy(last, topic, cutoff);
   if (typeof reason === 'string')
-    notes.push(`Started a new copy of ${topic.topic}, because ${reason}. "restore --until" can still use the earlier one.`);
+    notes.push(`Started a new full copy of ${topic.topic}, because ${reason}. "restore --until" can still use the earlier one.`);
   const copy = last !== undefined && reason === null ? last : newCopy(topic, last, now);
   // What could not be read this time keeps its value from the previous run.
   const earlierGroups = isPartial ? copy.groups.filter(({ name }) => !topic.groups.some((group) => group.name === name)) : [];

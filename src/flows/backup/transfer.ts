@@ -33,7 +33,7 @@ export async function forEachInParallel<T>(items: readonly T[], work: (item: T) 
 const RETRY_MS = 90_000;
 const PAUSE_MS = 1000;
 
-/** Retries requests while leaders move and brokers restart. Once one has failed for good, the others are tried only once. */
+/** Retries requests while leaders move and brokers restart. After one request has exhausted its retries, later requests are not retried. */
 export class Retrier {
   private readonly cluster: Pick<KafkaAdmin, 'metadata'>;
   private readonly signal: AbortSignal;

@@ -1,4 +1,5 @@
 // Carries out a restore under the cluster lock: stage the topics, record the restore, write, read back, and finish.
+import type { RecordChecksum } from '../../backup/checksum.js';
 import type { Backup } from '../../backup/directory.js';
 import type { RestoreRecord } from '../../backup/restore-record.js';
 import { effectiveTopicSetting } from '../../cluster/topic-settings.js';
@@ -49,12 +50,7 @@ export async function restoreRecords(
   );
   await withProgressMessage(sink, 'Restoring', () =>
     forEachInParallel(items, ({ topic, partition, saved }) => {
-      const maxBytes = Number(
-        effectiveTopicSetting(
-          { ...finalSettingsOf(topic, target), config: { ...topic.finalConfig, ...topic.state?.config } },
-          'max.message.bytes',
-        ),
-      );
+      const maxBytes = maxBatchBytesOf(topic, target);
       return writePartition(partition, {
         target,
         producerId: saved?.producerId ?? producerId,
@@ -65,7 +61,7 @@ export async function restoreRecords(
     }),
   );
   const unverified = items.reduce(
-    (sum, { partition, saved }) => sum + partition.to - (saved?.partitions[partition.partition]?.verifiedTo ?? 0),
+    (sum, { partition: one, saved }) => sum + one.to - (saved?.partitions[one.partition]?.verifiedTo ?? 0),
     0,
   );
   const read = progressReporter(sink, unverified);
@@ -77,14 +73,18 @@ export async function restoreRecords(
     }),
   );
   await saveRestoreRecords(target, new Map([...records].map(([name, saved]) => [name, { ...saved, version: version + 3 }])));
-  return new Map(
-    topics.map(({ name }) => [
-      name,
-      records
-        .get(name)
-        ?.partitions.map(({ records: count, crc }, partition) => ({ partition, records: count, checksum: formatCrc(crc) })) ?? [],
-    ]),
-  );
+  return new Map(topics.map(({ name }) => [name, records.get(name)?.partitions.map(toRestoredPartition) ?? []]));
+}
+
+const toRestoredPartition = ({ records, crc }: RecordChecksum, partition: number): RestoredPartition => ({
+  partition,
+  records,
+  checksum: formatCrc(crc),
+});
+
+function maxBatchBytesOf(topic: TopicRestore, target: RestoreTarget): number {
+  const config = { ...topic.finalConfig, ...topic.state?.config };
+  return Number(effectiveTopicSetting({ ...finalSettingsOf(topic, target), config }, 'max.message.bytes'));
 }
 
 const recordOf = (

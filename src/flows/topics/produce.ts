@@ -81,7 +81,7 @@ async function sendAll(
   const toRecord = (line: Buffer): OutgoingRecord | null => {
     const record = parseInputLine(line, options);
     if (record === null) return null;
-    // On Kafka 0.8, such a record would stop the log cleaner.
+    // On Kafka 0.8, a record without a key would stop the log cleaner.
     if (needsKeys && record.key === null) throw new Error('it has no key, but the topic is compacted');
     const partition = options.partition ?? (record.key === null ? nextPartition++ % topic.partitions.length : partitionOfKey(record.key));
     return { ...record, partition, time: record.time ?? Date.now() };

@@ -1,4 +1,4 @@
-// Builds the model of `advertise`, `rack`, `tls`, `metrics` and `users`.
+// Turns the inventory keys `advertise`, `rack`, `tls`, `metrics` and `users` into cluster settings.
 import type { Cluster, ComponentSettings, Host, KafkaUser, TlsFiles } from '../../model/cluster.js';
 import { DEFAULT_METRICS_PORTS, parseAdvertise } from '../schema/production.js';
 import type { HostEntryObject, Inventory } from '../schema/schema.js';

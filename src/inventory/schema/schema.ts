@@ -94,6 +94,16 @@ export function inventorySchema(specs: readonly ComponentSpec[]): ReturnType<typ
   return schema;
 }
 
+const hooksSchema = z
+  .strictObject({
+    beforeHost: hookSchema('before each restart in a rolling restart').optional(),
+    afterHost: hookSchema('after each restarted instance is back').optional(),
+  })
+  .meta({
+    description:
+      'Commands to run before and after each restart in a rolling restart, for example to update a load balancer or silence alerts.',
+  });
+
 function buildSchema(specs: readonly ComponentSpec[]) {
   const sections = inventorySectionSpecs(specs).map((place) => {
     const extra = EXTRAS[place.key];
@@ -142,16 +152,7 @@ function buildSchema(specs: readonly ComponentSpec[]) {
         .record(z.string(), z.record(z.string(), z.number().min(0)))
         .meta({ description: 'Threshold overrides for "fams-ops verify", by check id: { CHECK: { LIMIT: NUMBER } }.' })
         .optional(),
-      hooks: z
-        .strictObject({
-          beforeHost: hookSchema('before each restart in a rolling restart').optional(),
-          afterHost: hookSchema('after each restarted instance is back').optional(),
-        })
-        .meta({
-          description:
-            'Commands to run before and after each restart in a rolling restart, for example to update a load balancer or silence alerts.',
-        })
-        .optional(),
+      hooks: hooksSchema.optional(),
     })
     .meta({ title: 'fams-ops inventory' });
 }

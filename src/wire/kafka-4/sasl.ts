@@ -1,7 +1,7 @@
 // SASL/PLAIN and SASL/SCRAM (RFC 5802) for connections that carry record batches, which kafkajs does not expose.
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
 import { defineKafkaApiCall } from './call.js';
-import { KafkaConnection } from './connection.js';
+import type { KafkaConnection } from './connection.js';
 import { saslHandshakeCall } from './handshake.js';
 import { bytesField, nullableField, numberField, stringField, structField } from './shape.js';
 

@@ -34,9 +34,16 @@ export const BACKUP_ROWS: readonly Row[] = [
       const file = join(cluster.bed.home, 'lines.txt');
       await writeFile(file, keys.map((key) => `${key}:ours\r\n`).join(''));
       expect((await cluster.succeeds('topics', 'produce', COPY, file, '--key-separator', ':')).result).toMatchObject({ acknowledged: 20 });
-      await cluster.kcat.produceKeyed(COPY, keys.map((key) => `${key}:theirs`));
+      await cluster.kcat.produceKeyed(
+        COPY,
+        keys.map((key) => `${key}:theirs`),
+      );
       const records = await cluster.kcat.records(COPY);
-      const placed = (value: string): readonly string[] => records.filter(({ payload }) => payload === value).map(({ key, partition }) => `${key ?? ''} ${partition}`).toSorted();
+      const placed = (value: string): readonly string[] =>
+        records
+          .filter(({ payload }) => payload === value)
+          .map(({ key, partition }) => `${key ?? ''} ${partition}`)
+          .toSorted();
       expect(placed('ours')).toHaveLength(20);
       expect(placed('ours')).toEqual(placed('theirs'));
       await cluster.succeeds('topics', 'delete', COPY, '--confirm', COPY);

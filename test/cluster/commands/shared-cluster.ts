@@ -71,7 +71,7 @@ export class SharedCluster {
 ssh: { identityFile: ${this.bed.keyFile} }
 hosts:
 ${hosts.map((host) => `  - { address: ${this.bed.address(host)}, roles: [${rolesOf(host).join(', ')}] }`).join('\n')}
-kafka: { version: ${software.kafka.version}, heap: 256m, config: ${config} }
+kafka: { version: ${software.kafka.version}, heap: 256m, jvmOptions: [-XX:TieredStopAtLevel=1], config: ${config} }
 topics: [{ name: ${TOPIC}, partitions: 3 }, { name: ${ORDERS}, partitions: 3 }]
 # Two clusters share the test machine, so latency is not meaningful here.
 verify: ${JSON.stringify({ 'kafka.round-trip': { warnMs: 60_000 }, ...verify })}

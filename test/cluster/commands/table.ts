@@ -14,7 +14,8 @@ import { TOPIC_ROWS } from './topic-rows.js';
 
 const ROWS = [
   ...BUILD_ROWS,
-  ...TOPIC_ROWS, ...BACKUP_ROWS,
+  ...TOPIC_ROWS,
+  ...BACKUP_ROWS,
   ...GROUP_ROWS,
   ...CHANGE_ROWS,
   ...SERVICE_ROWS,

@@ -3,7 +3,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { linesOf, parseInputLine } from '../../../src/flows/topics/produce-input.js';
 
-
 const TEXT = { keySeparator: null, json: false, headers: [] };
 
 describe('the input of topics produce', () => {

@@ -4,7 +4,7 @@ import { errorMessageOf } from '../../../errors/reason.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
 import type { ReadOnlyCluster } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';
-import type { GroupWithOffsets, RegisteredBroker } from '../../../model/observed.js';
+import type { ClusterMetadata, GroupWithOffsets, RegisteredBroker } from '../../../model/observed.js';
 import { BrokerConnectionPool, type BrokerClient, type ConnectionSecurity } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { arrayField, nullableField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
@@ -61,6 +61,24 @@ async function readCoordinatedGroups(broker: BrokerClient): Promise<readonly Gro
   );
 }
 
+/** The credentials may lack DescribeConfigs, which makes the backup partial. */
+async function readTopicsWithConfigs(
+  broker: BrokerClient,
+): Promise<{ readonly metadata: ClusterMetadata; readonly problems: readonly string[] }> {
+  const { brokers, topics } = await readBrokerMetadata(broker);
+  const problems: string[] = [];
+  const configs = await readConfigs(
+    broker,
+    topics.map(({ name }) => name),
+    false,
+  ).catch((error: unknown) => {
+    problems.push(`${errorMessageOf(error)}.`);
+    return null;
+  });
+  const states = topics.map(({ name, partitions }) => ({ name, partitions, config: {}, ...configs?.topics.get(name) }));
+  return { metadata: metadataOf(brokers, states), problems };
+}
+
 type Endpoint = Pick<RegisteredBroker, 'host' | 'port'>;
 
 /** @param live dials host names directly */
@@ -83,24 +101,12 @@ export function externalCluster(
       (earlier, endpoint) => earlier.catch(() => connect(endpoint, talk)),
       Promise.reject(new Error('no bootstrap server')),
     );
-  /** Why the topic configs could not be read; the credentials may lack DescribeConfigs. */
   let configProblem: readonly string[] = [];
   const leaders = new LeaderRouter(() =>
     withBootstrap(async (broker) => {
-      const { brokers, topics } = await readBrokerMetadata(broker);
-      configProblem = [];
-      const configs = await readConfigs(
-        broker,
-        topics.map(({ name }) => name),
-        false,
-      ).catch((error: unknown) => {
-        configProblem = [`${errorMessageOf(error)}.`];
-        return null;
-      });
-      return metadataOf(
-        brokers,
-        topics.map(({ name, partitions }) => ({ name, partitions, config: {}, ...configs?.topics.get(name) })),
-      );
+      const { metadata, problems } = await readTopicsWithConfigs(broker);
+      configProblem = problems;
+      return metadata;
     }),
   );
   const withNode = async <T>(id: number, talk: (broker: BrokerClient) => Promise<T>): Promise<T> => {

@@ -8,7 +8,7 @@ import { protocolErrorName } from '../../../wire/kafka-4/errors.js';
 import { batchHeaderOf, buildBatch, hasValidCrc, isFormatV2, rawRecordsOf, splitBatches } from '../../../wire/kafka-4/raw-batch.js';
 import { abortedBatchFilter } from '../../../wire/kafka-4/record-batch.js';
 import { arrayField, booleanField, nullableField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
-import { LeaderRouter } from '../../live/leader-router.js';
+import type { LeaderRouter } from '../../live/leader-router.js';
 import { messagesToBatches, requireReadable } from '../../live/message-batches.js';
 import { withAnyBroker, withBroker, type AdminContext } from './connections.js';
 import { retryWhileCoordinatorLoads } from './group-coordinator.js';

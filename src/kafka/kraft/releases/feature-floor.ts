@@ -3,7 +3,7 @@
 // it runs.
 import { formatLevels, levelsAbove } from '../../../cluster/features.js';
 import { instanceHoldsData } from '../../../cluster/instances.js';
-import { AppError } from '../../../errors/app-error.js';
+import type { AppError } from '../../../errors/app-error.js';
 import { refusal } from '../../../errors/refusal.js';
 import type { Layout } from '../../../model/component.js';
 import type { FactsByHost } from '../../../model/facts.js';

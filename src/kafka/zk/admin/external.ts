@@ -5,7 +5,7 @@ import { AppError } from '../../../errors/app-error.js';
 import type { ReadOnlyCluster } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { ClusterMetadata, RegisteredBroker } from '../../../model/observed.js';
-import { ZooKeeperClient } from '../../../wire/zookeeper/client.js';
+import type { ZooKeeperClient } from '../../../wire/zookeeper/client.js';
 import { withZooKeeper } from '../../../wire/zookeeper/with-zookeeper.js';
 import type { ExternalEnsemble } from '../../live/broker-connection.js';
 import { LeaderRouter } from '../../live/leader-router.js';

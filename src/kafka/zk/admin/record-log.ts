@@ -4,9 +4,9 @@ import { kafkaErrorName } from '../../../wire/kafka-0.8/error-names.js';
 import { sendRequest } from '../../../wire/kafka-0.8/exchange.js';
 import { produceRequest } from '../../../wire/kafka-0.8/messages/produce.js';
 import { decodeKeyAndValue, rawRecordsOf } from '../../../wire/kafka-4/raw-batch.js';
-import { ZooKeeperClient } from '../../../wire/zookeeper/client.js';
+import type { ZooKeeperClient } from '../../../wire/zookeeper/client.js';
 import { brokerConnectionFor, type BrokerRequestContext } from '../../live/broker-connection.js';
-import { LeaderRouter } from '../../live/leader-router.js';
+import type { LeaderRouter } from '../../live/leader-router.js';
 import { messagesToBatches, requireReadable } from '../../live/message-batches.js';
 import { fetchRecords } from './records.js';
 
@@ -38,7 +38,7 @@ export async function fetchMessageBatches(leaders: LeaderRouter, context: Reques
 
 const MESSAGE_TOO_LARGE = 10;
 
-export const zkRecordLog = (leaders: LeaderRouter, context: RequestContext, ids: () => Promise<ClusterIds>): RecordLog => ({
+export const kafka08RecordLog = (leaders: LeaderRouter, context: RequestContext, ids: () => Promise<ClusterIds>): RecordLog => ({
   ids,
   fetchBatches: (request) => fetchMessageBatches(leaders, context, request),
   newProducerId: () => Promise.resolve(-1),
