@@ -55,7 +55,10 @@ export async function externalSource(
       : { chroot, servers: endpoints.map(({ host, port }) => ({ host, dial: () => live.dial(host, port, CONNECT_MS) })) };
   const failure = await externalCluster(bootstrap, access, live, CONNECT_MS)
     .log.ids()
-    .then(() => null, errorMessageOf);
+    .then(
+      () => null,
+      (error: unknown) => errorMessageOf(error instanceof AppError && error.cause !== undefined ? error.cause : error),
+    );
   // A Kafka 0.8 broker closes the connection on ApiVersions, which it does not know.
   const mayBeLegacy = failure !== null && access.tls === null && access.sasl === undefined;
   const isLegacy =
@@ -68,7 +71,12 @@ export async function externalSource(
       ));
   if (failure !== null && !isLegacy)
     throw new AppError('HOST_UNREACHABLE', `Cannot read the cluster at ${bootstrapServer}: ${failure.replace(/\.$/, '')}.`, {
-      todo: ['Check the address. If the listener needs TLS or SASL, pass a client properties file with --command-config.'],
+      where: { host: bootstrapServer },
+      todo: [
+        commandConfig === null
+          ? 'Check the address. If the listener needs TLS or SASL, pass a client properties file with --command-config.'
+          : `Check the address, and the protocol and credentials in ${commandConfig}.`,
+      ],
     });
   return {
     ...(isLegacy

@@ -38,6 +38,10 @@ public final class LostCores extends JavaSparkListener {
   private int peakCores;
   private boolean recovering;
 
+  public LostCores() {
+    SparkLogWatcher.onFailedLaunch(executor -> onFailedLaunch());
+  }
+
   @Override
   public synchronized void onExecutorAdded(SparkListenerExecutorAdded added) {
     executors.put(added.executorId(), added.executorInfo().totalCores());
@@ -46,7 +50,17 @@ public final class LostCores extends JavaSparkListener {
 
   @Override
   public synchronized void onExecutorRemoved(SparkListenerExecutorRemoved removed) {
-    if (executors.remove(removed.executorId()) == null || recovering) return;
+    if (executors.remove(removed.executorId()) != null) startRecovery();
+  }
+
+  /** The master can launch an executor on a host that has just lost power. It never registers, so Spark sends no event for it. */
+  private synchronized void onFailedLaunch() {
+    peakCores = Math.max(peakCores, cores() + 1);
+    startRecovery();
+  }
+
+  private void startRecovery() {
+    if (recovering) return;
     recovering = true;
     Thread thread = new Thread(this::recoverCores, "lost-cores");
     thread.setDaemon(true);
