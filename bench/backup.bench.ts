@@ -100,7 +100,7 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
     const writes = [
       after(recreateCopy, 'baseline: kcat writes with acks=all', () => produce('copy')),
       after(recreateCopy, 'restore without its read-back', () =>
-        timeCommand('restore', ['restore', path('backup'), '--as', 'copy', '--yes'], /Reading the records back/),
+        timeCommand('restore', ['restore', path('backup'), '--as', 'copy', '--yes'], /All records are written/),
       ),
     ];
     printFigures(`Writing ${title}`, await runInterleaved(writes, ROUNDS));

@@ -4,8 +4,6 @@ export class MalformedDataError extends Error {
   override readonly name = 'MalformedDataError';
 }
 
-const MAX_SAFE_BIGINT = BigInt(Number.MAX_SAFE_INTEGER);
-
 export class ByteReader {
   private readonly bytes: Buffer;
   private at: number;
@@ -24,30 +22,30 @@ export class ByteReader {
   }
 
   bool(): boolean {
-    return this.advance(1).readInt8() !== 0;
+    return this.bytes.readInt8(this.skip(1)) !== 0;
   }
 
   i8(): number {
-    return this.advance(1).readInt8();
+    return this.bytes.readInt8(this.skip(1));
   }
 
   u16(): number {
-    return this.advance(2).readUInt16BE();
+    return this.bytes.readUInt16BE(this.skip(2));
   }
 
   u32(): number {
-    return this.advance(4).readUInt32BE();
+    return this.bytes.readUInt32BE(this.skip(4));
   }
 
   f64(): number {
-    return this.advance(8).readDoubleBE();
+    return this.bytes.readDoubleBE(this.skip(8));
   }
 
   /** Kafka's UNSIGNED_VARINT: 7 bits per byte, least significant first; at most 32 bits. */
   uvarint(): number {
     let value = 0;
     for (let unit = 1; unit <= 2 ** 28; unit *= 2 ** 7) {
-      const byte = this.advance(1).readUInt8();
+      const byte = this.bytes.readUInt8(this.skip(1));
       value += (byte & 0x7f) * unit;
       if (byte < 0x80) return value;
     }
@@ -58,7 +56,7 @@ export class ByteReader {
   varint(): number {
     let value = 0;
     for (let unit = 1; unit <= 2 ** 49; unit *= 2 ** 7) {
-      const byte = this.advance(1).readUInt8();
+      const byte = this.bytes.readUInt8(this.skip(1));
       value += (byte & 0x7f) * unit;
       if (byte < 0x80) return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
     }
@@ -70,23 +68,24 @@ export class ByteReader {
   }
 
   i16(): number {
-    return this.advance(2).readInt16BE();
+    return this.bytes.readInt16BE(this.skip(2));
   }
 
   i32(): number {
-    return this.advance(4).readInt32BE();
+    return this.bytes.readInt32BE(this.skip(4));
   }
 
   i64(): bigint {
-    return this.advance(8).readBigInt64BE();
+    return this.bytes.readBigInt64BE(this.skip(8));
   }
 
   /** Reads an INT64 as a number, and throws rather than lose precision. */
   i64Number(): number {
-    const value = this.i64();
-    if (value > MAX_SAFE_BIGINT || value < -MAX_SAFE_BIGINT)
-      throw new MalformedDataError(`INT64 value ${value} is outside the safe integer range`);
-    return Number(value);
+    const at = this.skip(8);
+    const value = this.bytes.readInt32BE(at) * 2 ** 32 + this.bytes.readUInt32BE(at + 4);
+    if (!Number.isSafeInteger(value))
+      throw new MalformedDataError(`INT64 value ${this.bytes.readBigInt64BE(at)} is outside the safe integer range`);
+    return value;
   }
 
   /** Kafka's NULLABLE_STRING: INT16 length, -1 for null. */
@@ -117,10 +116,15 @@ export class ByteReader {
   }
 
   private advance(length: number): Buffer {
+    return this.bytes.subarray(this.skip(length), this.at);
+  }
+
+  /** @returns the position before the skipped bytes */
+  private skip(length: number): number {
     if (length > this.remaining)
       throw new MalformedDataError(`expected ${length} bytes at position ${this.at}, but only ${this.remaining} remain`);
     this.at += length;
-    return this.bytes.subarray(this.at - length, this.at);
+    return this.at - length;
   }
 }
 

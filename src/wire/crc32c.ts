@@ -33,3 +33,20 @@ export function crc32c(bytes: Buffer): number {
   for (; at < bytes.length; at += 1) crc = (crc >>> 8) ^ (TABLES[(crc ^ view.getUint8(at)) & 0xff] ?? 0);
   return ~crc >>> 0;
 }
+
+/** Multiplies two polynomials modulo the CRC polynomial. The highest bit is the constant term. */
+function multiply(a: number, b: number): number {
+  let product = 0;
+  for (let rest = a, term = b; rest !== 0; rest <<= 1, term = (term >>> 1) ^ (term & 1 ? REVERSED_POLYNOMIAL : 0))
+    if (rest < 0) product ^= term;
+  return product;
+}
+
+/** If two inputs of equal length have CRCs that differ by `difference` (XOR), returns how they differ after the same `bytes` more bytes. */
+export function shiftCrc32c(difference: number, bytes: number): number {
+  let result = difference | 0;
+  // The factor starts as x^8, which shifts by one byte.
+  for (let rest = bytes, factor = 1 << 23; rest > 0; rest >>>= 1, factor = multiply(factor, factor))
+    if (rest & 1) result = multiply(result, factor);
+  return result;
+}

@@ -10,7 +10,7 @@ import { timestampsFrom } from './source.js';
 import type { Retrier } from './transfer.js';
 import { FETCH_BYTES, readOffset } from './transfer.js';
 
-const SEGMENT_BYTES = 8 << 20;
+const SEGMENT_BYTES = 4 << 20;
 
 export interface PartitionJob extends PartitionId {
   readonly dir: string;

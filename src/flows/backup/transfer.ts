@@ -10,10 +10,10 @@ import { MalformedDataError } from '../../wire/bytes.js';
 
 /** Timeout of one request that carries records. */
 export const DATA_REQUEST_MS = 60_000;
-export const FETCH_BYTES = 2 << 20;
+export const FETCH_BYTES = 1 << 20;
 
 /** Enough to keep three brokers busy. Each holds one backup file in memory. */
-const PARALLEL_PARTITIONS = 6;
+const PARALLEL_PARTITIONS = 4;
 
 /** After a failure, no further item is started. Rejects once the running ones have ended. */
 export async function forEachInParallel<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {

@@ -60,6 +60,7 @@ export async function restoreRecords(
       });
     }),
   );
+  sink({ kind: 'note', text: 'All records are written. Reading them back to compare the checksums.' });
   const unverified = items.reduce(
     (sum, { partition: one, saved }) => sum + one.to - (saved?.partitions[one.partition]?.verifiedTo ?? 0),
     0,

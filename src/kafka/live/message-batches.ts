@@ -1,5 +1,5 @@
 // Converts messages in the formats before v2 to record batches.
-import type { UnreadableRecord } from '../../model/kafka-admin.js';
+import type { FetchedRecord, UnreadableRecord } from '../../model/kafka-admin.js';
 import type { BatchRequest } from '../../model/record-log.js';
 import { MalformedDataError } from '../../wire/bytes.js';
 import type { KafkaMessage } from '../../wire/kafka-0.8/messages/message-set.js';
@@ -8,11 +8,12 @@ import { buildBatch, encodeContent, RECORD_OVERHEAD_BYTES, type RawRecord } from
 const BATCH_BYTES = 512 << 10;
 const MAX_OFFSET_DELTA = 2 ** 31 - 1;
 
-export function messagesToBatches(messages: readonly KafkaMessage[], { from, timeOf }: BatchRequest): Buffer[] {
+export function messagesToBatches(messages: readonly (KafkaMessage | FetchedRecord)[], { from, timeOf }: BatchRequest): Buffer[] {
   const groups: RawRecord[][] = [];
   let bytes = Infinity;
   for (const message of messages) {
-    const { offset, time = -1 } = message;
+    const { offset } = message;
+    const time = message.time ?? -1;
     if (offset < from) continue;
     const content = encodeContent(message);
     if (bytes + content.length > BATCH_BYTES || offset - (groups.at(-1)?.[0]?.offset ?? 0) > MAX_OFFSET_DELTA) {

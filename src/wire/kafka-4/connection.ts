@@ -107,7 +107,8 @@ export class KafkaConnection {
 
   private onData(chunk: Buffer): void {
     try {
-      if (chunk.subarray(0, TLS_ALERT.length).equals(TLS_ALERT)) throw new MalformedDataError('this port requires TLS');
+      if (this.decoder.pendingBytes === 0 && chunk.subarray(0, TLS_ALERT.length).equals(TLS_ALERT))
+        throw new MalformedDataError('this port requires TLS');
       for (const response of this.decoder.push(chunk)) {
         const correlationId = new ByteReader(response).i32();
         const pending = this.inFlight.get(correlationId);

@@ -1,9 +1,9 @@
 // Splits, inspects and builds record batches without decoding keys, values and headers, for copying them in bulk.
 // See record-batch.ts for the format.
 import { gzipSync } from 'node:zlib';
-import type { FetchedRecord } from '../../model/kafka-admin.js';
+import type { FetchedRecord, RecordHeader } from '../../model/kafka-admin.js';
 import { ByteReader, MalformedDataError } from '../bytes.js';
-import { crc32c } from '../crc32c.js';
+import { crc32c, shiftCrc32c } from '../crc32c.js';
 import { DECOMPRESSORS } from './record-batch.js';
 
 /** Positions of the header fields. */
@@ -145,31 +145,48 @@ export function buildBatch(records: readonly RawRecord[], compress = false): Buf
   batch.writeBigInt64BE(BigInt(baseTime), AT.baseTime);
   batch.writeBigInt64BE(BigInt(maxTime), AT.maxTime);
   batch.writeInt32BE(records.length, AT.count);
-  setProducer(batch, -1, 0).writeBigInt64BE(BigInt(baseOffset), 0);
+  batch.writeBigInt64BE(BigInt(baseOffset), 0);
+  batch.writeInt32BE(-1, AT.epoch);
+  // The producer id, its epoch and the sequence are all -1.
+  batch.fill(0xff, AT.producer, AT.count);
+  batch.writeUInt32BE(crc32c(batch.subarray(AT.attributes)), AT.crc);
   return batch;
 }
 
 /** Rewrites the header in place, as a non-transactional producer would send the batch. @param producerId -1 for none */
 export function setProducer(batch: Buffer, producerId: number, sequence: number): Buffer {
+  const header = batch.subarray(AT.attributes, BATCH_HEADER_BYTES);
+  const before = crc32c(header);
   batch.writeBigInt64BE(0n, 0);
   batch.writeInt32BE(-1, AT.epoch);
   batch.writeInt16BE(batch.readInt16BE(AT.attributes) & CODEC_MASK, AT.attributes);
   const epochAt = batch.writeBigInt64BE(BigInt(producerId), AT.producer);
   batch.writeInt32BE(producerId < 0 ? -1 : sequence % 2 ** 31, batch.writeInt16BE(producerId < 0 ? -1 : 0, epochAt));
-  batch.writeUInt32BE(crc32c(batch.subarray(AT.attributes)), AT.crc);
+  // Adjusting the CRC is faster than computing it again, and lets the broker still detect damaged records.
+  const change = shiftCrc32c(before ^ crc32c(header), batch.length - BATCH_HEADER_BYTES);
+  batch.writeInt32BE(batch.readInt32BE(AT.crc) ^ change, AT.crc);
   return batch;
 }
 
 export type RecordContent = Pick<FetchedRecord, 'key' | 'value' | 'headers'>;
 
-export function encodeContent({ key, value, headers = [] }: RecordContent): Buffer {
-  const headerParts = headers.flatMap((header) => [Buffer.from(header.key), header.value]);
-  const out = Buffer.allocUnsafe([key, value, ...headerParts].reduce((size, part) => size + 5 + (part?.length ?? 0), 5));
-  const write = (start: number, part: Buffer | null): number => {
-    const at = writeVarint(out, start, part?.length ?? -1);
-    return at + (part?.copy(out, at) ?? 0);
-  };
-  return out.subarray(0, headerParts.reduce(write, writeVarint(out, write(write(0, key), value), headers.length)));
+export function encodeContent({ key, value, headers = NO_HEADERS }: RecordContent): Buffer {
+  let size = bytesFieldSize(key) + bytesFieldSize(value) + varintSize(headers.length);
+  for (const header of headers) size += bytesFieldSize(Buffer.from(header.key)) + bytesFieldSize(header.value);
+  const out = Buffer.allocUnsafe(size);
+  let at = writeVarint(out, writeBytesField(out, writeBytesField(out, 0, key), value), headers.length);
+  for (const header of headers) at = writeBytesField(out, writeBytesField(out, at, Buffer.from(header.key)), header.value);
+  return out;
+}
+
+const NO_HEADERS: readonly RecordHeader[] = [];
+const varintSize = (value: number): number => writeVarint(prefix, 1, value) - 1;
+const bytesFieldSize = (part: Buffer | null): number => (part === null ? 1 : varintSize(part.length) + part.length);
+
+function writeBytesField(out: Buffer, start: number, part: Buffer | null): number {
+  const at = writeVarint(out, start, part?.length ?? -1);
+  if (part !== null) out.set(part, at);
+  return at + (part?.length ?? 0);
 }
 
 /** @throws MalformedDataError */

@@ -96,7 +96,13 @@ export function downgradeRefusals(
   if (floor === null || canRunOn(version, floor)) return [];
   const levels = formatLevels(unsupportedLevels(version, floor)) || `the feature levels of Kafka ${floor.release}`;
   const usable = [...deployedVersions(resolved, facts), floor.release, ...SHIPPED_VERSIONS].find((other) => canRunOn(other, floor));
-  return refusal('DATA_REFUSED', `Kafka ${version} cannot read this cluster's metadata log, because ${levels} has been finalized.`, {
-    todo: [`Set kafka.version to ${usable ?? floor.release} or later. To return to Kafka ${version}, restore a backup into a new cluster.`],
-  });
+  return refusal(
+    'DATA_REFUSED',
+    `Kafka ${version} cannot read this cluster's metadata log, because it does not support the finalized ${levels}.`,
+    {
+      todo: [
+        `Set kafka.version to ${usable ?? floor.release} or later. To return to Kafka ${version}, restore a backup into a new cluster.`,
+      ],
+    },
+  );
 }

@@ -27,10 +27,7 @@ export async function fetchMessageBatches(leaders: LeaderRouter, context: Reques
   const { records, unreadable, next, end } = await fetchRecords(leaders, context, request, request.from, request.maxBytes);
   requireReadable(unreadable);
   return {
-    batches: messagesToBatches(
-      records.map(({ offset, key, value }) => ({ offset, key, value })),
-      request,
-    ),
+    batches: messagesToBatches(records, request),
     next,
     end,
   };

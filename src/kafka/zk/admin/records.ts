@@ -117,7 +117,7 @@ const tooLarge = (bytes: number): string =>
 
 /** A compressed message set can include records before the requested offset. */
 function toFetchedRecords({ messages, unreadable, truncated, end }: FetchedPartition, from: number): FetchedRecords {
-  const records = messages.filter(({ offset }) => offset >= from).map((message) => ({ ...message, time: null }));
+  const records = messages.filter(({ offset }) => offset >= from).map(({ offset, key, value }) => ({ offset, key, value, time: null }));
   const oversized = messages.length + unreadable.length === 0 && truncated !== null;
   const skipped = oversized ? [{ offset: truncated.offset, reason: tooLarge(truncated.bytes) }] : unreadable;
   const next = Math.max(from, ...[records.at(-1), skipped.at(-1)].map((last) => (last?.offset ?? -1) + 1));

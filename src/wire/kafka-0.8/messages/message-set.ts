@@ -7,7 +7,7 @@
 //
 // The value of a compressed message is a message set. Inner messages have absolute offsets; the wrapper has the offset of the last one.
 import { crc32 } from 'node:zlib';
-import { ByteReader, ByteWriter, MalformedDataError } from '../../bytes.js';
+import { ByteReader, MalformedDataError } from '../../bytes.js';
 import { describeConnectionError } from '../../dial.js';
 import { decompress } from '../../compression/decompress.js';
 
@@ -50,7 +50,8 @@ export function readMessageSet(set: Buffer, inner = false): MessageSet {
   const unreadable: UnreadableMessage[] = [];
   for (let at = 0; at + LOG_OVERHEAD <= set.length;) {
     const header = new ByteReader(set, at);
-    const [offset, size] = [header.i64Number(), header.i32()];
+    const offset = header.i64Number();
+    const size = header.i32();
     if (size < MIN_MESSAGE_BYTES) throw new MalformedDataError(`invalid message size ${size} at position ${at}`);
     const end = at + LOG_OVERHEAD + size;
     if (end > set.length) return { messages, unreadable, truncated: { offset, bytes: LOG_OVERHEAD + size } };
@@ -69,11 +70,13 @@ function readMessage(offset: number, message: Buffer, inner: boolean): readonly 
   const reader = new ByteReader(message);
   if (reader.i32() >>> 0 !== crc32(message.subarray(CRC_BYTES))) throw new MalformedDataError('CRC mismatch');
   const format = reader.i16();
-  const [magic, codec] = [format >> 8, format & CODEC_MASK];
+  const magic = format >> 8;
+  const codec = format & CODEC_MASK;
   if (magic !== 0 && magic !== 1) throw new MalformedDataError(`message format v${magic} is not supported by Kafka 0.8`);
   const time = magic === 1 && { time: Number(reader.i64()) };
-  const [key, value] = [reader.bytes32(), reader.bytes32()];
-  if (codec === 0) return [{ offset, key, value, ...time }];
+  const key = reader.bytes32();
+  const value = reader.bytes32();
+  if (codec === 0) return [time === false ? { offset, key, value } : { offset, key, value, ...time }];
   if (inner) throw new MalformedDataError('nested compression is not allowed');
   const { messages, unreadable, truncated } = readMessageSet(decompress(codec, value ?? Buffer.alloc(0), MAX_DECOMPRESSED_BYTES), true);
   if (truncated !== null) throw new MalformedDataError('the compressed message set is truncated');
@@ -86,11 +89,20 @@ function readMessage(offset: number, message: Buffer, inner: boolean): readonly 
 }
 
 /** Writes an uncompressed message set. The broker assigns the offsets. */
-export const writeMessageSet = (messages: readonly Omit<KafkaMessage, 'offset'>[]): Buffer => Buffer.concat(messages.map(writeMessage));
-
-function writeMessage({ key, value }: Omit<KafkaMessage, 'offset'>): Buffer {
-  const body = new ByteWriter().i16(0).bytes32(key).bytes32(value).toBuffer();
-  const crc = crc32(body) | 0;
-  const message = new ByteWriter().i32(crc).raw(body).toBuffer();
-  return new ByteWriter().i64(0n).bytes32(message).toBuffer();
+export function writeMessageSet(messages: readonly Omit<KafkaMessage, 'offset'>[]): Buffer {
+  const sizeOf = ({ key, value }: Omit<KafkaMessage, 'offset'>): number => MIN_MESSAGE_BYTES + (key?.length ?? 0) + (value?.length ?? 0);
+  const set = Buffer.alloc(messages.reduce((sum, message) => sum + LOG_OVERHEAD + sizeOf(message), 0));
+  const writeBytes = (part: Buffer | null, at: number): number => {
+    const start = set.writeInt32BE(part?.length ?? -1, at);
+    if (part !== null) set.set(part, start);
+    return start + (part?.length ?? 0);
+  };
+  let at = 0;
+  for (const message of messages) {
+    // The offset, magic and attributes stay 0.
+    const crcAt = set.writeInt32BE(sizeOf(message), at + 8);
+    at = writeBytes(message.value, writeBytes(message.key, crcAt + CRC_BYTES + 2));
+    set.writeUInt32BE(crc32(set.subarray(crcAt + CRC_BYTES, at)), crcAt);
+  }
+  return set;
 }
