@@ -85,6 +85,8 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
       name,
       run: async () => {
         await prepare();
+        // Otherwise one contender waits for the disk to write what another has left in the page cache.
+        await shell('sync');
         const began = performance.now();
         return (await run()) ?? performance.now() - began;
       },
