@@ -14,6 +14,7 @@ const SECRET_FILE = '.fams-ops/fams/conf/spark.secret';
 
 /** The arguments of each command. Null skips a command that would create a local cluster or run until Ctrl-C. */
 const COMMAND_ARGS: Readonly<Record<string, readonly string[] | null>> = {
+  backup: ['backup'],
   bundle: [],
   check: [],
   'client-config': [],
@@ -40,12 +41,14 @@ const COMMAND_ARGS: Readonly<Record<string, readonly string[] | null>> = {
   render: ['--output', 'rendered'],
   replace: ['second'],
   restart: [],
+  restore: ['backup'],
   start: [],
   status: [],
   stop: [],
   submit: ['events.txt', '--class', 'A'],
   topics: [],
   'topics:delete': ['orders', '--confirm', 'orders'],
+  'topics:produce': ['orders', 'events.txt'],
   'topics:show': ['orders'],
   'topics:tail': ['orders'],
   unlock: [],
