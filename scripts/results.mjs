@@ -231,6 +231,7 @@ export const RESULTS = {
     notes: [
       '`exitCode` is null if the connection failed or broke, or the command timed out.',
       '`truncated` is true if stdout or stderr exceeded `mostBytes`, the limit for each.',
+      'With `--rolling`, `remaining` lists the hosts on which the command has not succeeded.',
     ],
   },
   feed: {
@@ -474,6 +475,7 @@ export const RESULTS = {
           component: 'kafka',
           id: 0,
           state: 'running',
+          version: '4.4.0',
           pid: 16235,
           startedAt: '2026-11-22T21:07:33.000Z',
           supervisor: 'detached',
@@ -534,6 +536,7 @@ export const RESULTS = {
     },
     notes: [
       "A service's `state` is `running`, `starting`, `stopped`, `failed`, `absent`, or `unknown` if the host could not be read; `reason` says why. While `starting`, `pid` is null: the supervisor is backing off, or the start script is waiting.",
+      '`version` is the Kafka release that a running broker or KRaft controller was started with, otherwise null.',
       '`supervisor` is `systemd-user` or `detached`. `bootedBy` is `systemd`, `cron`, or null if nothing starts the service at boot.',
       '`job` (the calculator), `producer` and `spark` are null if they were not launched.',
       "A Spark application's `cores` are those of its current executors. `driver` is its driver's host, or null. `state` comes from the master, which can report a running application as `WAITING` after a recovery.",

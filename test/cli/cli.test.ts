@@ -17,7 +17,7 @@ const CLOSED = 'cluster: shut\nssh: { port: 1 }\nhosts: [127.0.0.1]\nkafka: { bu
 const BROKEN = `cluster: Fams
 hosts: [10.0.0.1, 10.0.0.1]
 kafka:
-  version: 0.8
+  heap: big
   config: { zookeeper.contact: "10.0.0.1:2181" }
 `;
 
@@ -130,7 +130,7 @@ describe('an inventory error', () => {
     const expected = [
       { line: 1, column: 10, path: 'cluster' },
       { line: 2, column: 19, path: 'hosts[1]' },
-      { line: 4, column: 12, path: 'kafka.version' },
+      { line: 4, column: 9, path: 'kafka.heap' },
       { line: 5, column: 13, path: 'kafka.config.zookeeper.contact' },
     ];
     expect(doc.error).toMatchObject({ where: { file: 'broken.yaml', line: 1, column: 10 }, problems: expected });
@@ -142,7 +142,7 @@ describe('an inventory error', () => {
   });
 
   it('is printed even with --quiet', async () => {
-    expect((await sandbox.run('plan', '-i', 'broken.yaml', '--quiet')).stderr).toContain('broken.yaml:4:12');
+    expect((await sandbox.run('plan', '-i', 'broken.yaml', '--quiet')).stderr).toContain('broken.yaml:4:9');
   });
 });
 

@@ -44,7 +44,7 @@ describe('help', () => {
   });
 
   it('gives a hint for a command known from other tools', async () => {
-    const { code, stderr } = await sandbox.run('backup');
-    expect([code, stderr]).toEqual([2, expect.stringContaining('do: fams-ops does not make backups.')]);
+    const { code, stderr } = await sandbox.run('upgrade');
+    expect([code, stderr]).toEqual([2, expect.stringContaining('do: To upgrade Kafka 4, change kafka.version')]);
   });
 });
