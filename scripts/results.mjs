@@ -536,7 +536,7 @@ export const RESULTS = {
     },
     notes: [
       "A service's `state` is `running`, `starting`, `stopped`, `failed`, `absent`, or `unknown` if the host could not be read; `reason` says why. While `starting`, `pid` is null: the supervisor is backing off, or the start script is waiting.",
-      '`version` is the Kafka release that a running broker or KRaft controller was started with, otherwise null.',
+      '`version` is the Kafka or Spark version that the process runs, or null if it is not running.',
       '`supervisor` is `systemd-user` or `detached`. `bootedBy` is `systemd`, `cron`, or null if nothing starts the service at boot.',
       '`job` (the calculator), `producer` and `spark` are null if they were not launched.',
       "A Spark application's `cores` are those of its current executors. `driver` is its driver's host, or null. `state` comes from the master, which can report a running application as `WAITING` after a recovery.",

@@ -1,9 +1,9 @@
 // Follows docs/backup.md on both Kafka generations. kcat writes the source data and compares it with what was restored.
-import { readdir, truncate, cp, writeFile } from 'node:fs/promises';
+import { truncate, cp, writeFile } from 'node:fs/promises';
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { added, dataFiles, expectSame, killWhen } from '../support/backup.js';
 import { bedAvailable, startBed, type Bed } from '../support/bed.js';
 import { describeRun, Fams, type CliRun } from '../support/fams.js';
 import { Faults } from '../support/faults.js';
@@ -39,24 +39,7 @@ describe.skipIf(!available.ok).each(GENERATIONS)(
       expect(run.code, describeRun(run)).toBe(0);
       return run;
     };
-    const added = ({ result }: CliRun): number => result.topics.reduce((sum, { newRecords = NaN }) => sum + newRecords, 0);
-    const dataFiles = async (root: string): Promise<readonly string[]> =>
-      (await readdir(root, { recursive: true }).catch(() => [])).filter((name) => name.endsWith('.log'));
     const count = async (topic: string): Promise<number> => (await kcat.ends(topic, 3)).reduce((sum, end) => sum + end, 0);
-    /** Avoids a diff of 400,000 lines. */
-    const expectSame = (found: readonly string[], wanted: readonly string[]): void => {
-      const at = wanted.findIndex((line, i) => line !== found[i]);
-      expect([found.length, found[at]]).toEqual([wanted.length, wanted[at]]);
-    };
-    const killWhen = async (awaited: string, isDue: () => Promise<boolean>, ...args: readonly string[]): Promise<void> => {
-      const child = fams.spawn(...args);
-      const closed = once(child, 'close');
-      child.stdout.resume();
-      child.stderr.resume();
-      await waitUntil(awaited, WAIT_MS, async () => (await isDue()) || 'not yet');
-      child.kill('SIGKILL');
-      await closed;
-    };
 
     beforeAll(async () => {
       await softwareJars(generation.kafka);
@@ -166,7 +149,7 @@ topics:
     });
 
     it('continues a killed backup, and then adds only what is new', async () => {
-      await killWhen('the first file', async () => (await dataFiles(dir)).length > 0, ...manual('backup /backups/shop'));
+      await killWhen(fams, 'the first file', async () => (await dataFiles(dir)).length > 0, ...manual('backup /backups/shop'));
       const { topics } = (await succeed(...manual('backup /backups/shop'))).result;
       expect(topics.map(({ name, records }) => [name, records])).toEqual(
         await Promise.all(TOPICS.map(async (name) => [name, (await kcat.dump(name)).length])),
@@ -235,7 +218,7 @@ topics:
       // A slow link keeps the restore running long enough to interrupt it.
       for (const host of HOSTS) await bed.slow(host, 1, '40mbit');
       for (const share of [0.1, 0.3])
-        await killWhen('restored records', async () => (await count('bulk')) > share * BULK_RECORDS, ...restore);
+        await killWhen(fams, 'restored records', async () => (await count('bulk')) > share * BULK_RECORDS, ...restore);
       const [killedAt, running] = [await count('bulk'), succeed(...restore)];
       await waitUntil('more restored records', WAIT_MS, async () => (await count('bulk')) > killedAt + 30_000 || 'not yet');
       await faults.signal(2, 'kafka', 'KILL');
