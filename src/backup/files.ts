@@ -1,7 +1,7 @@
 // File operations and errors of a backup directory.
 import { createHash } from 'node:crypto';
-import { mkdir, open, readdir, readFile, rename, rm } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { mkdir, open, readdir, readFile, rename, rm, type FileHandle } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
 import { AppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
 
@@ -34,32 +34,64 @@ export const listDirectory = (dir: string): Promise<readonly string[]> =>
     });
   });
 
-export const PARTIAL_FILE = '.partial';
-
 /** After a crash or a power cut, the file is either complete or absent. Records can be confidential, so only the owner has access. */
-export async function writeImmutableFile(path: string, chunks: readonly Buffer[]): Promise<void> {
-  const partial = join(dirname(path), PARTIAL_FILE);
-  try {
-    await mkdir(dirname(path), { recursive: true, mode: 0o700 });
-    await rm(partial, { force: true });
-    const file = await open(partial, 'wx', 0o600);
-    try {
-      const { bytesWritten } = await file.writev([...chunks]);
+export class PartialFile {
+  private readonly dir: string;
+  private readonly path: string;
+  private handle: FileHandle | undefined;
+
+  constructor(dir: string) {
+    this.dir = dir;
+    this.path = join(dir, '.partial');
+  }
+
+  append(chunks: readonly Buffer[]): Promise<void> {
+    return this.attempt(async (handle) => {
+      const { bytesWritten } = await handle.writev([...chunks]);
       // writev reports a full disk as a short write.
       if (bytesWritten < chunks.reduce((sum, { length }) => sum + length, 0)) throw new Error('no space left on device');
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-    await rename(partial, path);
-    const directory = await open(dirname(path), 'r');
-    // Some network file systems cannot sync a directory.
-    await directory.sync().catch(() => undefined);
-    await directory.close();
-  } catch (error) {
-    await rm(partial, { force: true }).catch(() => undefined);
-    throw backupWriteError(path, error);
+    });
   }
+
+  commit(name: string): Promise<void> {
+    return this.attempt(async (handle) => {
+      await handle.sync();
+      await handle.close();
+      await rename(this.path, join(this.dir, name));
+      this.handle = undefined;
+      const directory = await open(this.dir, 'r');
+      // Some network file systems cannot sync a directory.
+      await directory.sync().catch(() => undefined);
+      await directory.close();
+    });
+  }
+
+  /** Never rejects. */
+  async discard(): Promise<void> {
+    const { handle } = this;
+    this.handle = undefined;
+    if (handle !== undefined) await Promise.allSettled([handle.close(), rm(this.path, { force: true })]);
+  }
+
+  private async attempt(use: (handle: FileHandle) => Promise<void>): Promise<void> {
+    try {
+      if (this.handle === undefined) {
+        await mkdir(this.dir, { recursive: true, mode: 0o700 });
+        await rm(this.path, { force: true });
+        this.handle = await open(this.path, 'wx', 0o600);
+      }
+      await use(this.handle);
+    } catch (error) {
+      await this.discard();
+      throw backupWriteError(this.dir, error);
+    }
+  }
+}
+
+export async function writeImmutableFile(path: string, chunks: readonly Buffer[]): Promise<void> {
+  const file = new PartialFile(dirname(path));
+  await file.append(chunks);
+  await file.commit(basename(path));
 }
 
 /** @throws AppError BACKUP_INVALID */

@@ -1,6 +1,7 @@
 // Turns the batches of a backup into batches that a broker accepts. Large ones are copied as they are; the others are merged or split.
 import { BatchRejectedError } from '../model/record-log.js';
-import { BATCH_HEADER_BYTES, batchHeaderOf, buildBatch, RECORD_OVERHEAD_BYTES, type RawRecord } from '../wire/kafka-4/raw-batch.js';
+import { buildBatch, RECORD_OVERHEAD_BYTES } from '../wire/kafka-4/batch-builder.js';
+import { BATCH_HEADER_BYTES, batchHeaderOf, type RawRecord } from '../wire/kafka-4/raw-batch.js';
 import { recordsOfSlice, type BatchSlice } from './partition-reader.js';
 
 /** Each batch costs a round trip, so smaller ones are merged. */

@@ -1,8 +1,9 @@
 // The data files of one partition. Each holds record batches, and its name describes it, so that no index has to be rewritten.
+import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { errorMessageOf } from '../errors/reason.js';
 import { batchHeaderOf, isFormatV2, splitBatches } from '../wire/kafka-4/raw-batch.js';
-import { damagedBackupError, listDirectory, readVerifiedFile, sha256Of, writeImmutableFile } from './files.js';
+import { damagedBackupError, listDirectory, PartialFile, readVerifiedFile } from './files.js';
 import type { PartitionCopy, TopicCopy } from './manifest.js';
 
 export interface Segment {
@@ -53,23 +54,43 @@ export async function segmentsOf(dir: string, { first, next, records }: Partitio
   return chain;
 }
 
-export async function writeSegment(
-  dir: string,
-  range: Pick<Segment, 'from' | 'next' | 'writtenAt'>,
-  batches: readonly Buffer[],
-): Promise<Segment> {
-  const { from, next, writtenAt } = range;
-  const headers = batches.map(batchHeaderOf);
-  const records = headers.reduce((sum, { count }) => sum + count, 0);
-  const bytes = batches.reduce((sum, { length }) => sum + length, 0);
-  const maxTime = Math.min(
-    Number.MAX_SAFE_INTEGER,
-    headers.reduce((max, header) => Math.max(max, header.maxTime), 0),
-  );
-  const sha256 = sha256Of(batches);
-  const path = join(dir, `${[String(from).padStart(16, '0'), next, records, bytes, maxTime, writtenAt, sha256].join('-')}.log`);
-  await writeImmutableFile(path, batches);
-  return { path, from, next, records, bytes, maxTime, writtenAt, sha256 };
+/** Writes one segment. Batches go to disk at once, so that their memory can be reused. */
+export class SegmentWriter {
+  bytes = 0;
+  private readonly dir: string;
+  private readonly file: PartialFile;
+  private readonly hash = createHash('sha256');
+  private records = 0;
+  private maxTime = 0;
+
+  constructor(dir: string) {
+    this.dir = dir;
+    this.file = new PartialFile(dir);
+  }
+
+  async append(batches: readonly Buffer[]): Promise<void> {
+    for (const batch of batches) {
+      const { count, maxTime } = batchHeaderOf(batch);
+      this.hash.update(batch);
+      this.bytes += batch.length;
+      this.records += count;
+      this.maxTime = Math.min(Number.MAX_SAFE_INTEGER, Math.max(this.maxTime, maxTime));
+    }
+    if (batches.length > 0) await this.file.append(batches);
+  }
+
+  async commit({ from, next, writtenAt }: Pick<Segment, 'from' | 'next' | 'writtenAt'>): Promise<Segment> {
+    const { records, bytes, maxTime } = this;
+    const sha256 = this.hash.digest('hex');
+    const name = `${[String(from).padStart(16, '0'), next, records, bytes, maxTime, writtenAt, sha256].join('-')}.log`;
+    await this.file.commit(name);
+    return { path: join(this.dir, name), from, next, records, bytes, maxTime, writtenAt, sha256 };
+  }
+
+  /** Does nothing after `commit`. */
+  discard(): Promise<void> {
+    return this.file.discard();
+  }
 }
 
 /** @returns the batches. @throws AppError BACKUP_INVALID */

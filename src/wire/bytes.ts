@@ -206,6 +206,13 @@ export class ByteWriter {
     return Buffer.concat(this.parts);
   }
 
+  /** Like `toBuffer`, with an INT32 size prefix. */
+  toFrame(): Buffer {
+    const frame = Buffer.concat([Buffer.alloc(4), ...this.parts]);
+    frame.writeInt32BE(frame.length - 4);
+    return frame;
+  }
+
   private fixed(size: number, write: (part: Buffer) => void): this {
     const part = Buffer.allocUnsafe(size);
     write(part);

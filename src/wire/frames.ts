@@ -1,13 +1,9 @@
 // Length-prefixed frames (INT32 size, then the body), used by both Kafka and ZooKeeper.
-import { MalformedDataError } from './bytes.js';
+import { ByteWriter, MalformedDataError } from './bytes.js';
 
 const PREFIX_BYTES = 4;
 
-export function encodeFrame(body: Buffer): Buffer {
-  const prefix = Buffer.allocUnsafe(PREFIX_BYTES);
-  prefix.writeInt32BE(body.length);
-  return Buffer.concat([prefix, body]);
-}
+export const encodeFrame = (body: Buffer): Buffer => new ByteWriter().raw(body).toFrame();
 
 export class FrameDecoder {
   private readonly limit: () => number;

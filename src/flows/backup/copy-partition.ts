@@ -1,16 +1,18 @@
 // Backs up the new records of one partition.
 import { EMPTY_PARTITION } from '../../backup/copies.js';
 import type { PartitionCopy } from '../../backup/manifest.js';
-import { chainFrom, listSegments, writeSegment, type Segment } from '../../backup/segments.js';
-import type { ReadOnlyCluster } from '../../model/kafka-admin.js';
+import { chainFrom, listSegments, SegmentWriter, type Segment } from '../../backup/segments.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
 import type { BatchRequest, FetchedBatches } from '../../model/record-log.js';
-import { timestampsFrom } from './source.js';
+import { timestampsFrom, type BackupSource } from './source.js';
 import type { Retrier } from './transfer.js';
 import { FETCH_BYTES, readOffset } from './transfer.js';
 
-const SEGMENT_BYTES = 4 << 20;
+/** A file is closed at the first fetch that takes it past this size. */
+const SEGMENT_BYTES = 3 << 20;
+/** A 0.8 broker scans its log message by message to find where a fetch starts, so fewer and larger fetches halve its work. */
+const LEGACY_FETCH_BYTES = 4 << 20;
 
 export interface PartitionJob extends PartitionId {
   readonly dir: string;
@@ -22,7 +24,7 @@ export interface PartitionJob extends PartitionId {
 }
 
 export interface CopyContext {
-  readonly source: ReadOnlyCluster;
+  readonly source: BackupSource;
   readonly retrier: Retrier;
   readonly samples: OffsetSamples | null;
   readonly now: number;
@@ -49,28 +51,34 @@ export class PartitionCopier {
 
   async run(): Promise<void> {
     const { job } = this;
-    const { source, retrier, progress } = this.context;
+    const { source, retrier } = this.context;
     const end = job.end ?? (await retrier.run(() => readOffset(source, job, 'end')));
     if (this.position >= end) return;
     await this.adoptSegments();
     this.skipTo(job.first ?? 0);
     const timeOf = timestampsFrom(this.context.samples, job, this.context.now);
-    let [pending, bytes]: [Buffer[], number] = [[], 0];
-    while (this.position < end) {
-      const { batches, next } = await retrier.run(() => this.fetch(timeOf));
-      if (next === this.position) break;
-      const size = batches.reduce((sum, { length }) => sum + length, 0);
-      progress(Math.min(next, end) - this.position, size);
-      this.position = next;
-      for (const batch of batches) pending.push(batch);
-      // Counts each fetch as at least a quarter full, because a few batches can keep a whole response in memory.
-      bytes += Math.max(size, FETCH_BYTES / 4);
-      if (bytes < SEGMENT_BYTES) continue;
-      await this.flush(pending);
-      [pending, bytes] = [[], 0];
+    while (this.position < end && this.heldBack === 0) {
+      const writer = new SegmentWriter(job.dir);
+      try {
+        await this.fillSegment(writer, end, timeOf);
+      } finally {
+        await writer.discard();
+      }
     }
-    await this.flush(pending);
-    this.heldBack = Math.max(0, end - this.position);
+    this.saved = { ...this.saved, position: this.position };
+  }
+
+  private async fillSegment(writer: SegmentWriter, end: number, timeOf: BatchRequest['timeOf']): Promise<void> {
+    const { retrier, progress, now } = this.context;
+    while (this.position < end && writer.bytes < SEGMENT_BYTES && this.heldBack === 0) {
+      const { batches, next } = await retrier.run(() => this.fetch(timeOf));
+      if (next === this.position) this.heldBack = Math.max(0, end - next);
+      const before = writer.bytes;
+      await writer.append(batches);
+      progress(Math.min(next, end) - this.position, writer.bytes - before);
+      this.position = next;
+    }
+    if (writer.bytes > 0) this.append(await writer.commit({ from: this.saved.next, next: this.position, writtenAt: now }));
   }
 
   /** Continues after the files of a killed run. */
@@ -88,8 +96,9 @@ export class PartitionCopier {
   private async fetch(timeOf: BatchRequest['timeOf']): Promise<FetchedBatches> {
     const { source } = this.context;
     const { topic, partition } = this.job;
+    const maxBytes = source.isLegacy ? LEGACY_FETCH_BYTES : FETCH_BYTES;
     const attempt = async (): Promise<FetchedBatches> => {
-      const fetched = await source.log.fetchBatches({ topic, partition, from: this.position, maxBytes: FETCH_BYTES, timeOf });
+      const fetched = await source.log.fetchBatches({ topic, partition, from: this.position, maxBytes, timeOf });
       if (fetched.next === this.position && fetched.end > this.position)
         throw new Error(`its leader returned no records at offset ${this.position}`);
       return fetched;
@@ -103,12 +112,6 @@ export class PartitionCopier {
       this.skipTo(first);
       return attempt();
     }
-  }
-
-  private async flush(batches: readonly Buffer[]): Promise<void> {
-    const range = { from: this.saved.next, next: this.position, writtenAt: this.context.now };
-    if (batches.length > 0) this.append(await writeSegment(this.job.dir, range, batches));
-    this.saved = { ...this.saved, position: this.position };
   }
 
   private append({ next, records, bytes }: Segment): void {

@@ -15,7 +15,7 @@ import { readSourceState, type SourceState } from './cluster-state.js';
 import { PartitionCopier, type PartitionJob } from './copy-partition.js';
 import type { BackupSource } from './source.js';
 import { summarizeBackup, type BackupResult, type TopicAdditions } from './summary.js';
-import { forEachInParallel, progressReporter, Retrier } from './transfer.js';
+import { forEachInParallel, freeBuffersPromptly, progressReporter, Retrier } from './transfer.js';
 
 export interface BackupRequest {
   readonly dir: string;
@@ -125,6 +125,7 @@ async function copyAll(runs: readonly TopicRun[], signal: AbortSignal): Promise<
   const items = runs.flatMap(({ copy, copiers }) =>
     copiers.map((copier, partition) => ({ copier, name: partitionName({ topic: copy.topic, partition }) })),
   );
+  freeBuffersPromptly();
   await forEachInParallel(items, ({ copier, name }) =>
     copier.run().catch((error: unknown) => {
       if (signal.aborted || (error instanceof AppError && error.code === 'OUTPUT_FAILED')) throw error;

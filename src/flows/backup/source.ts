@@ -50,6 +50,7 @@ export function inventorySource({ cluster, resolved, live, facts, metadata }: Ka
 /** Gives a record the time of the first sample that contains it. That is never too early, so retention never deletes it too soon. */
 export function timestampsFrom(samples: OffsetSamples | null, partition: PartitionId, now: number): (offset: number) => number {
   const series = samples?.series(partition, 0, now) ?? [];
+  if (series.length === 0) return () => Math.round(now);
   let index = 0;
   return (offset) => {
     while (index > 0 && (series[index - 1]?.end ?? 0) > offset) index -= 1;

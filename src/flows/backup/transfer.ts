@@ -1,5 +1,6 @@
 // Shared by backup and restore: parallelism, retries and progress.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
 import { AppError, toAppError } from '../../errors/app-error.js';
 import type { EventSink } from '../../model/event.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
@@ -12,8 +13,14 @@ import { MalformedDataError } from '../../wire/bytes.js';
 export const DATA_REQUEST_MS = 60_000;
 export const FETCH_BYTES = 1 << 20;
 
-/** Enough to keep three brokers busy. Each holds one backup file in memory. */
+/** Enough to keep three brokers busy. In a restore, each holds one backup file in memory. */
 const PARALLEL_PARTITIONS = 4;
+
+/**
+ * By default, V8 frees dead Buffers on a background thread. That lags behind bulk fetches, so V8 runs a full collection for every 10 MB
+ * of records, which takes a fifth of the CPU time. V8 reads this flag at each collection, so it is safe to change.
+ */
+export const freeBuffersPromptly = (): void => setFlagsFromString('--no-concurrent-array-buffer-sweeping');
 
 /** After a failure, no further item is started. Rejects once the running ones have ended. */
 export async function forEachInParallel<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {

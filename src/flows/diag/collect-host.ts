@@ -10,7 +10,7 @@ import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import type { HostSession } from '../../model/session.js';
 import { instancesPlacedOnHost } from '../../verify/preflight/hosts.js';
-import { buildHostFactsRequest } from '../../plan/resolve/resolve.js';
+import { buildHostFactsRequest, optionalFiles } from '../../plan/resolve/resolve.js';
 import { collectServiceResponses } from './service-responses.js';
 import type { DiagArchiveBuilder } from './collection.js';
 import { parseHostDiagOutput } from './host-blocks.js';
@@ -60,7 +60,10 @@ function addFacts(archive: DiagArchiveBuilder, context: HostDiagContext, facts: 
       archive.addMissing(context.host.name, path, file.kind === 'file' ? 'the file is too large' : `it is ${file.what}`);
   }
   // Report only the files expected on this host: the facts also cover streaming components that may never have been launched.
-  const absent = buildHostFactsRequest(context.resolved, context.host).files.filter((path) => facts.files[path]?.kind === 'absent');
+  const optional = instancesPlacedOnHost(context.resolved, context.host.name).flatMap(({ layout }) => optionalFiles(layout));
+  const absent = buildHostFactsRequest(context.resolved, context.host).files.filter(
+    (path) => facts.files[path]?.kind === 'absent' && !optional.includes(path),
+  );
   if (absent.length > 0) archive.addMissing(context.host.name, 'files', `not found: ${formatList(absent)}`);
 }
 

@@ -4,7 +4,7 @@ import { recordsOfSlice } from '../../backup/partition-reader.js';
 import type { RestoreRecord } from '../../backup/restore-record.js';
 import { pluralize } from '../../errors/format.js';
 import { rawRecordsOf } from '../../wire/kafka-4/raw-batch.js';
-import { FETCH_BYTES } from '../backup/transfer.js';
+import { FETCH_BYTES, freeBuffersPromptly } from '../backup/transfer.js';
 import { foreignDataError, type PartitionRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
 
@@ -17,6 +17,7 @@ export async function readBack(
   target: RestoreTarget,
   progress: (records: number, bytes: number) => void,
 ): Promise<VerifiedPartition> {
+  freeBuffersPromptly();
   const { admin, retrier, hasHeadersAndTimes } = target;
   const { topic, reader, base, to } = partition;
   const start = Math.max(earlier.verifiedTo, base);

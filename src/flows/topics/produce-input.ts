@@ -1,7 +1,7 @@
 // Parses the input of `topics produce`: one record per line, as plain text or as the JSON of `topics tail --json`.
 import { AppError } from '../../errors/app-error.js';
 import type { RecordHeader } from '../../model/kafka-admin.js';
-import type { RecordContent } from '../../wire/kafka-4/raw-batch.js';
+import type { RecordContent } from '../../wire/kafka-4/batch-builder.js';
 
 export interface InputRecord extends RecordContent {
   /** Epoch ms; null for the current time. */

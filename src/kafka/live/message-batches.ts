@@ -1,29 +1,29 @@
 // Converts messages in the formats before v2 to record batches.
-import type { FetchedRecord, UnreadableRecord } from '../../model/kafka-admin.js';
+import type { UnreadableRecord } from '../../model/kafka-admin.js';
 import type { BatchRequest } from '../../model/record-log.js';
 import { MalformedDataError } from '../../wire/bytes.js';
-import type { KafkaMessage } from '../../wire/kafka-0.8/messages/message-set.js';
-import { buildBatch, encodeContent, RECORD_OVERHEAD_BYTES, type RawRecord } from '../../wire/kafka-4/raw-batch.js';
+import type { StoredMessage } from '../../wire/kafka-0.8/messages/message-set.js';
+import { buildBatchOfMessages, contentSizeOfMessage, RECORD_OVERHEAD_BYTES } from '../../wire/kafka-4/batch-builder.js';
 
-const BATCH_BYTES = 512 << 10;
+/** Below the default message.max.bytes, so that a restore can copy the batch as it is. */
+const BATCH_BYTES = 900_000;
 const MAX_OFFSET_DELTA = 2 ** 31 - 1;
 
-export function messagesToBatches(messages: readonly (KafkaMessage | FetchedRecord)[], { from, timeOf }: BatchRequest): Buffer[] {
-  const groups: RawRecord[][] = [];
-  let bytes = Infinity;
+export function messagesToBatches(messages: readonly StoredMessage[], { from, timeOf }: BatchRequest): Buffer[] {
+  const groups: StoredMessage[][] = [];
+  let [group, bytes, baseOffset]: [StoredMessage[], number, number] = [[], Infinity, 0];
   for (const message of messages) {
     const { offset } = message;
-    const time = message.time ?? -1;
     if (offset < from) continue;
-    const content = encodeContent(message);
-    if (bytes + content.length > BATCH_BYTES || offset - (groups.at(-1)?.[0]?.offset ?? 0) > MAX_OFFSET_DELTA) {
-      groups.push([]);
-      bytes = 0;
+    const size = contentSizeOfMessage(message) + RECORD_OVERHEAD_BYTES;
+    if (bytes + size > BATCH_BYTES || offset - baseOffset > MAX_OFFSET_DELTA) {
+      [group, bytes, baseOffset] = [[], 0, offset];
+      groups.push(group);
     }
-    groups.at(-1)?.push({ offset, time: time < 0 ? timeOf(offset) : time, content });
-    bytes += content.length + RECORD_OVERHEAD_BYTES;
+    group.push(message);
+    bytes += size;
   }
-  return groups.map((records) => buildBatch(records));
+  return groups.map((one) => buildBatchOfMessages(one, timeOf));
 }
 
 /** A backup must not skip a record. */

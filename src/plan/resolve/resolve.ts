@@ -140,10 +140,14 @@ export function dataDirsNotInInventory({ placed, specs }: ResolvedCluster, host:
   return [...new Set(deployed)].filter((path) => path.startsWith('/') && !listed.includes(path));
 }
 
-/** Files that identify a KRaft node but are not rendered from the inventory. */
-const membershipFiles = ({ membership, certificates = [], dataDirs, service, listenerCertificate }: Layout): readonly string[] => [
+/** Files that exist only after a Kafka upgrade, or with `tls` in the inventory. */
+export const optionalFiles = ({ membership, service, listenerCertificate }: Layout): readonly string[] => [
   ...(listenerCertificate === undefined ? [] : [listenerCertificate.publicPath, listenerCertificate.caPath]),
   ...(membership === undefined ? [] : [featureFloorPath(service.base)]),
+];
+
+/** Files that identify a KRaft node but are not rendered from the inventory. */
+const membershipFiles = ({ membership, certificates = [], dataDirs }: Layout): readonly string[] => [
   ...[membership?.caKey ?? [], certificates].flat().map(({ publicPath }) => publicPath),
   ...(membership === undefined ? [] : dataDirs.map(({ path }) => `${path}/${membership.format.markerFile}`)),
   ...(membership === undefined ? [] : dataDirs.slice(0, 1).map(({ path }) => quorumStatePath(path))),
@@ -175,6 +179,7 @@ export function buildHostFactsRequest(
     files: [
       ...all((layout) => [
         ...layout.files.map((file) => file.path),
+        ...optionalFiles(layout),
         ...membershipFiles(layout),
         ...(layout.stateFile === null ? [] : [layout.stateFile]),
         ...(layout.config === null ? [] : [layout.config.started, ...configCopyPaths(layout)]),

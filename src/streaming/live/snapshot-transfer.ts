@@ -4,7 +4,7 @@ import { ensembleEndpoints } from '../../kafka/live.js';
 import type { FetchedRecord, KafkaAdmin } from '../../model/kafka-admin.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { buildBatch, encodeContent } from '../../wire/kafka-4/raw-batch.js';
+import { buildBatch, encodeContent } from '../../wire/kafka-4/batch-builder.js';
 import type { ZooKeeperClient } from '../../wire/zookeeper/client.js';
 import { ANY_ZNODE_VERSION } from '../../wire/zookeeper/client.js';
 import { withZooKeeper } from '../../wire/zookeeper/with-zookeeper.js';

@@ -51,6 +51,6 @@ function exchange(stream: Duplex, decoder: FrameDecoder, requests: readonly Buff
     // A broker closes the connection on a request that it cannot parse, and when it stops or crashes.
     stream.once('end', () => reject(new Error('the broker closed the connection')));
     stream.once('close', () => reject(new Error('the connection was lost')));
-    stream.write(Buffer.concat(requests));
+    stream.write(requests.length === 1 ? requests[0] : Buffer.concat(requests));
   });
 }

@@ -6,7 +6,7 @@ import { sendRequest } from './exchange.js';
 import { fetchRequest, type FetchedPartition } from './messages/fetch.js';
 import { produceRequest } from './messages/produce.js';
 import { topicOffsetsRequest, type OffsetSpec, type PartitionOffset } from './messages/list-offsets.js';
-import type { KafkaMessage } from './messages/message-set.js';
+import { storedContentOf, toMessage, writeMessageSet, type KafkaMessage } from './messages/message-set.js';
 import { allTopicsMetadataRequest } from './messages/metadata.js';
 
 /** Returns the brokers and all topics with raw error codes. Used to check readiness: a registered broker may have no metadata yet. */
@@ -55,7 +55,7 @@ export async function fetchMessages(
   const { topic, partition } = from;
   if (error !== 0)
     throw requestFailedError(options.host, `${topic}/${partition} could not be read: ${kafkaErrorName(error)}`, CHECK_BROKER_REMEDY);
-  return messages;
+  return messages.map(toMessage);
 }
 
 /** Like fetchMessages, but returns the full partition response, including any error code. */
@@ -72,7 +72,11 @@ export async function produceMessages(
 ): Promise<number> {
   // Shorter than the client's deadline, so that the broker's more specific timeout error arrives first.
   const waitMs = Math.round(options.deadlineMs * ACK_TIMEOUT_RATIO);
-  const { error, offset } = await sendRequest(dial, produceRequest(topic, partition, messages, waitMs), options);
+  const { error, offset } = await sendRequest(
+    dial,
+    produceRequest(topic, partition, writeMessageSet(messages.map(storedContentOf)), waitMs),
+    options,
+  );
   if (error !== 0)
     throw requestFailedError(options.host, `${topic}/${partition} could not be written: ${kafkaErrorName(error)}`, CHECK_BROKER_REMEDY);
   return offset;

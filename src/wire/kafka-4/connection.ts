@@ -2,7 +2,7 @@
 import type { Duplex } from 'node:stream';
 import { ByteReader, ByteWriter, MalformedDataError } from '../bytes.js';
 import { requestFailedError } from '../dial.js';
-import { encodeFrame, FrameDecoder } from '../frames.js';
+import { FrameDecoder } from '../frames.js';
 import { apiVersionsCall } from './handshake.js';
 import type { KafkaApiCall } from './call.js';
 import { messageCodecOf, type ProtocolStruct } from './codec.js';
@@ -101,7 +101,7 @@ export class KafkaConnection {
         resolve(decoded);
       };
       this.inFlight.set(correlationId, { complete, fail: reject });
-      this.stream.write(encodeFrame(request));
+      this.stream.write(request);
     });
   }
 
@@ -135,7 +135,7 @@ function encodeRequest(name: KafkaApiName, version: number, correlationId: numbe
   // A flexible request header ends with tagged fields; send none.
   if (codec.flexible) writer.uvarint(0);
   codec.write(writer, body);
-  return writer.toBuffer();
+  return writer.toFrame();
 }
 
 function decodeResponse(name: KafkaApiName, version: number, bytes: Buffer): ProtocolStruct {

@@ -6,7 +6,7 @@ import kafkajs from 'kafkajs';
 import { errorMessageOf } from '../../errors/reason.js';
 import type { RecordHeader } from '../../model/kafka-admin.js';
 import type { ConnectionSecurity } from './broker.js';
-import type { RecordContent } from './raw-batch.js';
+import type { RecordContent } from './batch-builder.js';
 
 export interface OutgoingRecord extends RecordContent {
   readonly partition: number;

@@ -9,7 +9,7 @@
 import { gunzipSync } from 'node:zlib';
 import type { FetchedRecord, RecordHeader, UnreadableRecord } from '../../model/kafka-admin.js';
 import { ByteReader, ByteWriter, MalformedDataError } from '../bytes.js';
-import { crc32c } from '../crc32c.js';
+import { crc32c } from '../crc.js';
 import { describeConnectionError } from '../dial.js';
 import { decompressLz4 } from '../compression/lz4.js';
 import { decompressSnappy } from '../compression/snappy.js';

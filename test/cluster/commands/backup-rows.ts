@@ -6,7 +6,7 @@ import type { Row } from './row.js';
 import { ORDERS, type SharedCluster } from './shared-cluster.js';
 
 const COPY = 'orders-restored';
-const backupDir = ({ bed }: SharedCluster): string => join(bed.home, 'backup');
+export const backupDir = ({ bed }: SharedCluster): string => join(bed.home, 'backup');
 
 export const BACKUP_ROWS: readonly Row[] = [
   {

@@ -7,6 +7,7 @@ import { waitUntil } from '../../support/wait-until.js';
 import { HOSTS } from './generations.js';
 import { stdoutOf } from './kafka-tools.js';
 import { FIRST_RECORD } from './provision-rows.js';
+import { backupDir } from './backup-rows.js';
 import type { Row } from './row.js';
 import { DEADLINE_MS, ORDERS, PARTITIONS, type SharedCluster } from './shared-cluster.js';
 
@@ -117,6 +118,13 @@ export const SERVICE_ROWS: readonly Row[] = [
           ...changes.slice(0, 1).map(({ of, what, from, to, hosts }) => [of, what, from, to, hosts.join()]),
         ]);
       const crash = ['outside', ['kafka', expect.stringMatching(KILLED), undefined, undefined, bed.address(1)]];
+      const restored = (records: string): readonly unknown[] => [
+        'topic orders-restored',
+        `restored ${records} from a backup of fams`,
+        undefined,
+        undefined,
+        '',
+      ];
       const isOutsideTopicChange = (event: readonly unknown[]): boolean => event.join().startsWith('outside,topic ');
       expect(events.filter((event) => !isOutsideTopicChange(event))).toEqual([
         ['outside', ['kafka', 'restarted', undefined, undefined, bed.address(2)]],
@@ -125,6 +133,9 @@ export const SERVICE_ROWS: readonly Row[] = [
         ['we', 'stop', ['kafka', 'stopped', undefined, undefined, all]],
         ...(generation.id === 'zookeeper' ? [crash] : []),
         ['we', 'provision', ['kafka', 'log.retention.hours', null, '48', all]],
+        ['we', 'topics delete orders-restored', ['topic orders-restored', 'deleted', undefined, undefined, '']],
+        ['we', `restore ${backupDir(cluster)}`, restored('0 records')],
+        ['we', `restore ${backupDir(cluster)} --staging`, restored('41 records')],
         ['we', 'topics delete by-hand', ['topic by-hand', 'deleted', undefined, undefined, '']],
         ['we', 'provision', ['kafka', 'software', undefined, `kafka_${kafka.scala}-${kafka.version}`, all]],
       ]);

@@ -9,17 +9,10 @@ import { claimDirectory, commitManifest, openBackup } from '../../../src/backup/
 import type { PartitionCopy, TopicCopy } from '../../../src/backup/manifest.js';
 import { BackupPartition, recordsOfSlice } from '../../../src/backup/partition-reader.js';
 import { producibleBatches } from '../../../src/backup/rebatch.js';
-import { segmentsOf, writeSegment } from '../../../src/backup/segments.js';
-import { crc32c } from '../../../src/wire/crc32c.js';
-import {
-  batchHeaderOf,
-  buildBatch,
-  encodeContent,
-  hasValidCrc,
-  rawRecordsOf,
-  setProducer,
-  type RawRecord,
-} from '../../../src/wire/kafka-4/raw-batch.js';
+import { segmentsOf, SegmentWriter } from '../../../src/backup/segments.js';
+import { crc32c } from '../../../src/wire/crc.js';
+import { buildBatch, encodeContent } from '../../../src/wire/kafka-4/batch-builder.js';
+import { batchHeaderOf, hasValidCrc, rawRecordsOf, setProducer, type RawRecord } from '../../../src/wire/kafka-4/raw-batch.js';
 import { corrupted, fuzzBinaryParser } from '../../support/fuzz-bytes.js';
 
 const root = mkdtempSync(join(tmpdir(), 'fams-backup-'));
@@ -49,7 +42,9 @@ async function writePartition(groups: readonly (readonly RawRecord[])[]): Promis
   let next = 0;
   for (const [i, group] of groups.entries()) {
     const range = { from: next, next: (group.at(-1)?.offset ?? 0) + 1, writtenAt: 1 };
-    ({ next } = await writeSegment(dir, range, [buildBatch(group, i % 2 === 1)]));
+    const writer = new SegmentWriter(dir);
+    await writer.append([buildBatch(group, i % 2 === 1)]);
+    ({ next } = await writer.commit(range));
   }
   return { dir, saved: { ...EMPTY_PARTITION, next, records: groups.flat().length } };
 }

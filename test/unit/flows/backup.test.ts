@@ -10,7 +10,7 @@ import { runBackup } from '../../../src/flows/backup/run-backup.js';
 import type { BackupSource } from '../../../src/flows/backup/source.js';
 import type { BackupResult } from '../../../src/flows/backup/summary.js';
 import type { FlowOptions } from '../../../src/flows/run/options.js';
-import { buildBatch, encodeContent } from '../../../src/wire/kafka-4/raw-batch.js';
+import { buildBatch, encodeContent } from '../../../src/wire/kafka-4/batch-builder.js';
 import { metadataOf } from '../../../src/cluster/topics.js';
 
 const DAY_MS = 86_400_000;

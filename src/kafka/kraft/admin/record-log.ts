@@ -5,7 +5,8 @@ import { readMessageSet } from '../../../wire/kafka-0.8/messages/message-set.js'
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName } from '../../../wire/kafka-4/errors.js';
-import { batchHeaderOf, buildBatch, hasValidCrc, isFormatV2, rawRecordsOf, splitBatches } from '../../../wire/kafka-4/raw-batch.js';
+import { buildBatch } from '../../../wire/kafka-4/batch-builder.js';
+import { batchHeaderOf, hasValidCrc, isFormatV2, rawRecordsOf, splitBatches } from '../../../wire/kafka-4/raw-batch.js';
 import { abortedBatchFilter } from '../../../wire/kafka-4/record-batch.js';
 import { arrayField, booleanField, nullableField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
 import type { LeaderRouter } from '../../live/leader-router.js';

@@ -5,6 +5,7 @@ import type { ReadResult } from '../../../model/read-result.js';
 import { kafkaErrorName } from '../../../wire/kafka-0.8/error-names.js';
 import { sendRequests } from '../../../wire/kafka-0.8/exchange.js';
 import { fetchRequest } from '../../../wire/kafka-0.8/messages/fetch.js';
+import { toMessage } from '../../../wire/kafka-0.8/messages/message-set.js';
 import { readOffsetCommitRecord, type OffsetCommitRecord } from '../../../wire/kafka-0.8/offset-record.js';
 import { OFFSETS_TOPIC } from '../../../cluster/internal-topics.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
@@ -89,7 +90,7 @@ async function scanPartitions(
     pending = pending.map((span, i) => {
       const { error = 0, messages = [], unreadable = [] } = responses[i] ?? {};
       if (error !== 0) done.set(partitionName(span.id), { ok: false, reason: `its leader returned ${kafkaErrorName(error)}` });
-      for (const { key, value } of messages) {
+      for (const { key, value } of messages.map(toMessage)) {
         const record = readOffsetCommitRecord(key, value);
         if (record !== null) onRecord(record);
       }

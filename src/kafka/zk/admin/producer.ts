@@ -3,7 +3,7 @@ import type { LiveCluster } from '../../../model/live.js';
 import type { ClusterMetadata } from '../../../model/observed.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { RecordProducer } from '../../../wire/kafka-4/producer.js';
-import { buildBatch, encodeContent } from '../../../wire/kafka-4/raw-batch.js';
+import { buildBatch, encodeContent } from '../../../wire/kafka-4/batch-builder.js';
 import { zkAdminFactory } from './admin.js';
 
 const REQUEST_MS = 60_000;

@@ -2,13 +2,14 @@
 import { BatchRejectedError, type BatchRequest, type ClusterIds, type FetchedBatches, type RecordLog } from '../../../model/record-log.js';
 import { kafkaErrorName } from '../../../wire/kafka-0.8/error-names.js';
 import { sendRequest } from '../../../wire/kafka-0.8/exchange.js';
+import { writeMessageSet } from '../../../wire/kafka-0.8/messages/message-set.js';
 import { produceRequest } from '../../../wire/kafka-0.8/messages/produce.js';
-import { decodeKeyAndValue, rawRecordsOf } from '../../../wire/kafka-4/raw-batch.js';
+import { locateContents } from '../../../wire/kafka-4/raw-batch.js';
 import type { ZooKeeperClient } from '../../../wire/zookeeper/client.js';
 import { brokerConnectionFor, type BrokerRequestContext } from '../../live/broker-connection.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 import { messagesToBatches, requireReadable } from '../../live/message-batches.js';
-import { fetchRecords } from './records.js';
+import { fetchStoredMessages } from './records.js';
 
 type RequestContext = Omit<BrokerRequestContext, 'metadata'>;
 
@@ -24,13 +25,15 @@ export async function readZkClusterIds(client: ZooKeeperClient, chroot: string):
 }
 
 export async function fetchMessageBatches(leaders: LeaderRouter, context: RequestContext, request: BatchRequest): Promise<FetchedBatches> {
-  const { records, unreadable, next, end } = await fetchRecords(leaders, context, request, request.from, request.maxBytes);
+  const { messages, unreadable, next, end } = await fetchStoredMessages(leaders, context, request, request.from, request.maxBytes);
   requireReadable(unreadable);
-  return {
-    batches: messagesToBatches(records, request),
-    next,
-    end,
-  };
+  return { batches: messagesToBatches(messages, request), next, end };
+}
+
+function messageSetOf(batch: Buffer): Buffer {
+  const messages = locateContents(batch);
+  if (messages.some(({ hasHeaders }) => hasHeaders)) throw new BatchRejectedError('Kafka 0.8 cannot store record headers');
+  return writeMessageSet(messages);
 }
 
 const MESSAGE_TOO_LARGE = 10;
@@ -40,13 +43,12 @@ export const kafka08RecordLog = (leaders: LeaderRouter, context: RequestContext,
   fetchBatches: (request) => fetchMessageBatches(leaders, context, request),
   newProducerId: () => Promise.resolve(-1),
   produceBatch: async ({ topic, partition }, batch) => {
-    const messages = rawRecordsOf(batch).map(decodeKeyAndValue);
-    if (messages.some(({ hasHeaders }) => hasHeaders)) throw new BatchRejectedError('Kafka 0.8 cannot store record headers');
+    const messageSet = messageSetOf(batch);
     const { dial, options } = brokerConnectionFor(await leaders.leaderOf({ topic, partition }), {
       ...context,
       metadata: await leaders.metadata(),
     });
-    const { error, offset } = await sendRequest(dial, produceRequest(topic, partition, messages, context.deadlineMs / 2), options);
+    const { error, offset } = await sendRequest(dial, produceRequest(topic, partition, messageSet, context.deadlineMs / 2), options);
     if (error !== 0) throw new (error === MESSAGE_TOO_LARGE ? BatchRejectedError : Error)(`its leader returned ${kafkaErrorName(error)}`);
     return offset;
   },

@@ -6,6 +6,7 @@ import { KAFKA_ERROR, kafkaErrorName } from '../../../wire/kafka-0.8/error-names
 import { sendRequest } from '../../../wire/kafka-0.8/exchange.js';
 import type { FetchedPartition } from '../../../wire/kafka-0.8/messages/fetch.js';
 import { listOffsetsRequest, segmentOffsetsRequest, type OffsetSpec } from '../../../wire/kafka-0.8/messages/list-offsets.js';
+import { toMessage } from '../../../wire/kafka-0.8/messages/message-set.js';
 import { fetchPartition } from '../../../wire/kafka-0.8/queries.js';
 import { brokerConnectionFor, type BrokerRequestContext } from '../../live/broker-connection.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
@@ -81,6 +82,20 @@ export async function fetchRecords(
   from: number,
   maxBytes: number,
 ): Promise<FetchedRecords> {
+  const { messages, ...rest } = await fetchStoredMessages(leaders, context, partition, from, maxBytes);
+  return { ...rest, records: messages.map((message) => ({ ...toMessage(message), time: null })) };
+}
+
+type FetchedMessages = Omit<FetchedRecords, 'records'> & Pick<FetchedPartition, 'messages'>;
+
+/** @throws AppError WIRE_FAILED */
+export async function fetchStoredMessages(
+  leaders: LeaderRouter,
+  context: RequestContext,
+  partition: PartitionId,
+  from: number,
+  maxBytes: number,
+): Promise<FetchedMessages> {
   const name = partitionName(partition);
   const answers = await leaders.request([partition], async (broker, _led, metadata) => {
     const { dial, options } = brokerConnectionFor(broker, { ...context, metadata });
@@ -105,7 +120,7 @@ export async function fetchRecords(
     throw readError(name, `offset ${from} is out of range`, todo);
   }
   if (error !== 0) throw readError(name, `its leader returned ${kafkaErrorName(error)}`, 'Check "fams-ops logs kafka".');
-  return toFetchedRecords(answer.value, from);
+  return messagesFrom(answer.value, from);
 }
 
 const readError = (name: string, reason: string, todo: string): AppError =>
@@ -116,10 +131,10 @@ const tooLarge = (bytes: number): string =>
   `the record is ${formatMb(bytes)}, which exceeds the read limit of ${formatMb(MAX_RECORD_BYTES)}`;
 
 /** A compressed message set can include records before the requested offset. */
-function toFetchedRecords({ messages, unreadable, truncated, end }: FetchedPartition, from: number): FetchedRecords {
-  const records = messages.filter(({ offset }) => offset >= from).map(({ offset, key, value }) => ({ offset, key, value, time: null }));
+function messagesFrom({ messages, unreadable, truncated, end }: FetchedPartition, from: number): FetchedMessages {
+  const wanted = messages.filter(({ offset }) => offset >= from);
   const oversized = messages.length + unreadable.length === 0 && truncated !== null;
   const skipped = oversized ? [{ offset: truncated.offset, reason: tooLarge(truncated.bytes) }] : unreadable;
-  const next = Math.max(from, ...[records.at(-1), skipped.at(-1)].map((last) => (last?.offset ?? -1) + 1));
-  return { records, unreadable: skipped, next, end };
+  const next = Math.max(from, ...[wanted.at(-1), skipped.at(-1)].map((last) => (last?.offset ?? -1) + 1));
+  return { messages: wanted, unreadable: skipped, next, end };
 }

@@ -6,8 +6,8 @@
 //   crc => INT32, covers the remaining fields   magic, attributes => INT8   key, value => BYTES
 //
 // The value of a compressed message is a message set. Inner messages have absolute offsets; the wrapper has the offset of the last one.
-import { crc32 } from 'node:zlib';
 import { ByteReader, MalformedDataError } from '../../bytes.js';
+import { messageCrc, viewOf } from '../../crc.js';
 import { describeConnectionError } from '../../dial.js';
 import { decompress } from '../../compression/decompress.js';
 
@@ -16,9 +16,39 @@ export interface KafkaMessage {
   readonly key: Buffer | null;
   /** Null for a tombstone. */
   readonly value: Buffer | null;
-  /** Only in format v1. */
-  readonly time?: number;
 }
+
+/** Where a message's key and value are. A backup copies millions of messages, and creating two Buffers for each would double its time. */
+export interface StoredContent {
+  readonly bytes: Buffer;
+  readonly keyAt: number;
+  /** -1 for null. */
+  readonly keyLength: number;
+  readonly valueAt: number;
+  readonly valueLength: number;
+}
+
+export interface StoredMessage extends StoredContent {
+  readonly offset: number;
+  /** -1 in format v0. */
+  readonly time: number;
+}
+
+export const storedContentOf = ({ key, value }: Omit<KafkaMessage, 'offset'>): StoredContent => ({
+  bytes: Buffer.concat([key, value].filter((part) => part !== null)),
+  keyAt: 0,
+  keyLength: key?.length ?? -1,
+  valueAt: key?.length ?? 0,
+  valueLength: value?.length ?? -1,
+});
+
+const slice = (bytes: Buffer, at: number, length: number): Buffer | null => (length < 0 ? null : bytes.subarray(at, at + length));
+
+export const toMessage = ({ offset, bytes, keyAt, keyLength, valueAt, valueLength }: StoredMessage): KafkaMessage => ({
+  offset,
+  key: slice(bytes, keyAt, keyLength),
+  value: slice(bytes, valueAt, valueLength),
+});
 
 /** A corrupt message, or a corrupt compressed message set that ends at this offset. */
 export interface UnreadableMessage {
@@ -28,7 +58,7 @@ export interface UnreadableMessage {
 }
 
 export interface MessageSet {
-  readonly messages: readonly KafkaMessage[];
+  readonly messages: readonly StoredMessage[];
   readonly unreadable: readonly UnreadableMessage[];
   /** The message truncated by the fetch size limit, if any, and the fetch size that it needs. */
   readonly truncated: { readonly offset: number; readonly bytes: number } | null;
@@ -39,6 +69,8 @@ const LOG_OVERHEAD = 12;
 /** Size of a message without key and value, which is Kafka's own minimum. */
 const MIN_MESSAGE_BYTES = 14;
 const CRC_BYTES = 4;
+const TIME_BYTES = 8;
+const LENGTH_BYTES = 4;
 const CODEC_MASK = 0x07;
 const LOG_APPEND_TIME = 0x08;
 /** Guards against decompression bombs: 1 MB can expand to 1 GB of zeros. */
@@ -46,63 +78,83 @@ const MAX_DECOMPRESSED_BYTES = 128 << 20;
 
 /** Throws MalformedDataError if the next message cannot be located. @param inner inside a compressed message, which cannot nest */
 export function readMessageSet(set: Buffer, inner = false): MessageSet {
-  const messages: KafkaMessage[] = [];
+  const view = viewOf(set);
+  const messages: StoredMessage[] = [];
   const unreadable: UnreadableMessage[] = [];
   for (let at = 0; at + LOG_OVERHEAD <= set.length;) {
     const header = new ByteReader(set, at);
     const offset = header.i64Number();
     const size = header.i32();
     if (size < MIN_MESSAGE_BYTES) throw new MalformedDataError(`invalid message size ${size} at position ${at}`);
-    const end = at + LOG_OVERHEAD + size;
-    if (end > set.length) return { messages, unreadable, truncated: { offset, bytes: LOG_OVERHEAD + size } };
+    const start = at + LOG_OVERHEAD;
+    at = start + size;
+    if (at > set.length) return { messages, unreadable, truncated: { offset, bytes: LOG_OVERHEAD + size } };
     try {
-      for (const message of readMessage(offset, set.subarray(at + LOG_OVERHEAD, end), inner)) messages.push(message);
+      const message = locateMessage(offset, set, view, start, at);
+      const attributes = view.getUint8(start + CRC_BYTES + 1);
+      if ((attributes & CODEC_MASK) === 0) messages.push(message);
+      else if (inner) throw new MalformedDataError('nested compression is not allowed');
+      else for (const one of innerMessagesOf(message, view.getUint8(start + CRC_BYTES), attributes)) messages.push(one);
     } catch (error) {
       unreadable.push({ offset, reason: describeConnectionError(error) });
     }
-    at = end;
   }
   return { messages, unreadable, truncated: null };
 }
 
-/** Returns the message itself, or the inner messages if it is compressed. */
-function readMessage(offset: number, message: Buffer, inner: boolean): readonly KafkaMessage[] {
-  const reader = new ByteReader(message);
-  if (reader.i32() >>> 0 !== crc32(message.subarray(CRC_BYTES))) throw new MalformedDataError('CRC mismatch');
-  const format = reader.i16();
-  const magic = format >> 8;
-  const codec = format & CODEC_MASK;
+function locateMessage(offset: number, bytes: Buffer, view: DataView, start: number, end: number): StoredMessage {
+  if (view.getInt32(start) !== messageCrc(view, start + CRC_BYTES, end)) throw new MalformedDataError('CRC mismatch');
+  const magic = view.getInt8(start + CRC_BYTES);
   if (magic !== 0 && magic !== 1) throw new MalformedDataError(`message format v${magic} is not supported by Kafka 0.8`);
-  const time = magic === 1 && { time: Number(reader.i64()) };
-  const key = reader.bytes32();
-  const value = reader.bytes32();
-  if (codec === 0) return [time === false ? { offset, key, value } : { offset, key, value, ...time }];
-  if (inner) throw new MalformedDataError('nested compression is not allowed');
-  const { messages, unreadable, truncated } = readMessageSet(decompress(codec, value ?? Buffer.alloc(0), MAX_DECOMPRESSED_BYTES), true);
+  const timeAt = start + CRC_BYTES + 2;
+  const keyAt = timeAt + (magic === 1 ? TIME_BYTES : 0) + LENGTH_BYTES;
+  const keyLength = lengthBefore(view, keyAt, end);
+  const valueAt = keyAt + Math.max(0, keyLength) + LENGTH_BYTES;
+  const valueLength = lengthBefore(view, valueAt, end);
+  return { offset, time: magic === 1 ? Number(view.getBigInt64(timeAt)) : -1, bytes, keyAt, keyLength, valueAt, valueLength };
+}
+
+/** The length of the BYTES field whose content starts at `at`. */
+function lengthBefore(view: DataView, at: number, end: number): number {
+  const length = at > end ? Infinity : Math.max(-1, view.getInt32(at - LENGTH_BYTES));
+  if (at + length > end) throw new MalformedDataError('the key or value is longer than the message');
+  return length;
+}
+
+function innerMessagesOf(wrapper: StoredMessage, magic: number, attributes: number): readonly StoredMessage[] {
+  const set = decompress(attributes & CODEC_MASK, toMessage(wrapper).value ?? Buffer.alloc(0), MAX_DECOMPRESSED_BYTES);
+  const { messages, unreadable, truncated } = readMessageSet(set, true);
   if (truncated !== null) throw new MalformedDataError('the compressed message set is truncated');
   const [first] = unreadable;
   if (first !== undefined) throw new MalformedDataError(`in the compressed message set: ${first.reason}`);
   if (magic === 0) return messages;
   // In format v1, inner offsets are relative, and a broker's timestamp is only in the wrapper.
-  const base = offset - (messages.at(-1)?.offset ?? 0);
-  return messages.map((one) => ({ ...one, offset: base + one.offset, ...((format & LOG_APPEND_TIME) !== 0 && time) }));
+  const base = wrapper.offset - (messages.at(-1)?.offset ?? 0);
+  return messages.map((one) => ({
+    ...one,
+    offset: base + one.offset,
+    time: (attributes & LOG_APPEND_TIME) === 0 ? one.time : wrapper.time,
+  }));
 }
 
 /** Writes an uncompressed message set. The broker assigns the offsets. */
-export function writeMessageSet(messages: readonly Omit<KafkaMessage, 'offset'>[]): Buffer {
-  const sizeOf = ({ key, value }: Omit<KafkaMessage, 'offset'>): number => MIN_MESSAGE_BYTES + (key?.length ?? 0) + (value?.length ?? 0);
+export function writeMessageSet(messages: readonly StoredContent[]): Buffer {
+  const sizeOf = ({ keyLength, valueLength }: StoredContent): number =>
+    MIN_MESSAGE_BYTES + Math.max(0, keyLength) + Math.max(0, valueLength);
   const set = Buffer.alloc(messages.reduce((sum, message) => sum + LOG_OVERHEAD + sizeOf(message), 0));
-  const writeBytes = (part: Buffer | null, at: number): number => {
-    const start = set.writeInt32BE(part?.length ?? -1, at);
-    if (part !== null) set.set(part, start);
-    return start + (part?.length ?? 0);
+  const view = viewOf(set);
+  const writeBytes = (at: number, bytes: Buffer, from: number, length: number): number => {
+    view.setInt32(at, length);
+    return at + LENGTH_BYTES + (length > 0 ? bytes.copy(set, at + LENGTH_BYTES, from, from + length) : 0);
   };
   let at = 0;
   for (const message of messages) {
+    const { bytes, keyAt, keyLength, valueAt, valueLength } = message;
     // The offset, magic and attributes stay 0.
-    const crcAt = set.writeInt32BE(sizeOf(message), at + 8);
-    at = writeBytes(message.value, writeBytes(message.key, crcAt + CRC_BYTES + 2));
-    set.writeUInt32BE(crc32(set.subarray(crcAt + CRC_BYTES, at)), crcAt);
+    const crcAt = at + LOG_OVERHEAD;
+    view.setInt32(crcAt - LENGTH_BYTES, sizeOf(message));
+    at = writeBytes(writeBytes(crcAt + CRC_BYTES + 2, bytes, keyAt, keyLength), bytes, valueAt, valueLength);
+    view.setInt32(crcAt, messageCrc(view, crcAt + CRC_BYTES, at));
   }
   return set;
 }

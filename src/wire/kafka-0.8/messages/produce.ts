@@ -10,7 +10,6 @@
 //       partition_id => INT32   error => INT16   offset => INT64
 import { MalformedDataError } from '../../bytes.js';
 import { KAFKA_API_KEYS, type KafkaRequest } from '../api.js';
-import { writeMessageSet, type KafkaMessage } from './message-set.js';
 
 export interface ProduceResponse {
   readonly error: number;
@@ -21,19 +20,14 @@ export interface ProduceResponse {
 const ACKS_ALL = -1;
 
 /** @param waitMs how long the broker waits for the replicas before it returns error 7 (request timed out) */
-export const produceRequest = (
-  topic: string,
-  partition: number,
-  messages: readonly Omit<KafkaMessage, 'offset'>[],
-  waitMs: number,
-): KafkaRequest<ProduceResponse> => ({
+export const produceRequest = (topic: string, partition: number, messageSet: Buffer, waitMs: number): KafkaRequest<ProduceResponse> => ({
   name: 'Produce',
   api: KAFKA_API_KEYS.produce,
   write: (writer) =>
     writer
       .i16(ACKS_ALL)
       .i32(waitMs)
-      .list([topic], (w, name) => w.string16(name).list([partition], (p, id) => p.i32(id).bytes32(writeMessageSet(messages)))),
+      .list([topic], (w, name) => w.string16(name).list([partition], (p, id) => p.i32(id).bytes32(messageSet))),
   read: (reader) => {
     const [response] = reader
       .list((r) => {

@@ -1,11 +1,20 @@
 // Kafka 0.8 message sets with every codec. A corrupt message is reported and does not hide its neighbours.
-import { gzipSync } from 'node:zlib';
+import { crc32, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { snappyCompress } from 'hysnappy';
 import { describe, expect, it } from 'vitest';
 import { ByteWriter, MalformedDataError } from '../../../../src/wire/bytes.js';
 import { decompress } from '../../../../src/wire/compression/decompress.js';
-import { readMessageSet, writeMessageSet, type KafkaMessage } from '../../../../src/wire/kafka-0.8/messages/message-set.js';
+import {
+  readMessageSet,
+  storedContentOf,
+  toMessage,
+  writeMessageSet,
+  type KafkaMessage,
+} from '../../../../src/wire/kafka-0.8/messages/message-set.js';
+import { buildBatchOfMessages } from '../../../../src/wire/kafka-4/batch-builder.js';
+import { locateContents } from '../../../../src/wire/kafka-4/raw-batch.js';
+import { decodeRecordBatches } from '../../../../src/wire/kafka-4/record-batch.js';
 import { corrupted, fuzzBinaryParser } from '../../../support/fuzz-bytes.js';
 import { bytesOf } from '../fixture.js';
 import { compressedSet, messageBytes, messageSet } from '../../../support/message-set.js';
@@ -59,7 +68,7 @@ const textOf = (read: readonly KafkaMessage[]): unknown =>
   read.map(({ offset, key, value }) => [offset, key?.toString(), value?.toString()]);
 const expectIntact = (set: Buffer, written: readonly KafkaMessage[]): void => {
   const { messages: read, unreadable, truncated } = readMessageSet(set);
-  expect([textOf(read), unreadable, truncated]).toEqual([textOf(written), [], null]);
+  expect([textOf(read.map(toMessage)), unreadable, truncated]).toEqual([textOf(written), [], null]);
 };
 
 it('reads an uncompressed message set', () => {
@@ -69,7 +78,29 @@ it('reads an uncompressed message set', () => {
 it('writes a readable message set with all offsets 0, for the broker to assign', () => {
   fuzzBinaryParser(messages, (written) => {
     const sent = written.map((message) => ({ ...message, offset: 0 }));
-    expectIntact(writeMessageSet(written), sent);
+    expectIntact(writeMessageSet(written.map(storedContentOf)), sent);
+  });
+});
+
+it('converts messages to a record batch and back', () => {
+  fuzzBinaryParser(messages, (written) => {
+    const batch = buildBatchOfMessages(readMessageSet(messageSet(written)).messages, (offset) => 1e12 - offset);
+    const { records } = decodeRecordBatches(batch, []);
+    expect(textOf(records)).toEqual(textOf(written));
+    expect(records.map(({ time }) => time)).toEqual(written.map(({ offset }) => 1e12 - offset));
+    const sent = messageSet(written.map((message) => ({ ...message, offset: 0 })));
+    expect(writeMessageSet(locateContents(batch)).toString('hex')).toBe(sent.toString('hex'));
+  });
+});
+
+it('reports a message whose value is longer than the message, even with a valid CRC', () => {
+  const set = messageBytes({ offset: 7, key: null, value: Buffer.from('abc') });
+  set.writeInt32BE(4, set.length - 7);
+  set.writeUInt32BE(crc32(set.subarray(16)), 12);
+  const read = readMessageSet(Buffer.concat([set, messageBytes({ offset: 8, key: null, value: null })]));
+  expect(read).toMatchObject({
+    messages: [{ offset: 8 }],
+    unreadable: [{ offset: 7, reason: 'the key or value is longer than the message' }],
   });
 });
 
@@ -94,7 +125,12 @@ describe.each(CODECS)('a message set compressed with %s', (_name, codec, compres
     const cut = compressedSet([inside], codec, (set) => compress(set.subarray(0, -20)));
     const set = Buffer.concat([messageBytes(before), cut, messageBytes(after)]);
     const reason = 'the compressed message set is truncated';
-    expect(readMessageSet(set)).toEqual({ messages: [before, after], unreadable: [{ offset: 5, reason }], truncated: null });
+    const read = readMessageSet(set);
+    expect({ ...read, messages: read.messages.map(toMessage) }).toEqual({
+      messages: [before, after],
+      unreadable: [{ offset: 5, reason }],
+      truncated: null,
+    });
   });
 
   it('fails with a clear error when corrupt, and respects the size limit', () => {
