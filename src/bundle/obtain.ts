@@ -80,7 +80,7 @@ async function downloadBundle(product: SoftwareProduct, url: URL, request: Requi
 }
 
 async function obtainAssembled(product: SoftwareProduct, wanted: RequiredRelease, options: ObtainBundleOptions): Promise<Bundle> {
-  const lock = (await findLockFile(product, wanted, options.lockDir)) ?? (await resolveLock(product, wanted, options));
+  const lock = (await findLockFile(product, wanted, options.lockDir)) ?? (await resolveLockFile(product, wanted, options));
   const identity = assembledBundleIdentity(product, lock);
   const archive = join(options.cacheDir, `${identity.directory}-${identity.digest.slice(0, 32)}.tgz`);
   const cached = await findCachedArchive(product, archive, { ...wanted, sha256: null, sha512: undefined }, options, identity.digest);
@@ -90,7 +90,7 @@ async function obtainAssembled(product: SoftwareProduct, wanted: RequiredRelease
   return { ...result, files: identity.files ?? [], archive, source: 'maven', official: false };
 }
 
-async function resolveLock(product: SoftwareProduct, wanted: RequiredRelease, options: ObtainBundleOptions): Promise<BundleLockFile> {
+async function resolveLockFile(product: SoftwareProduct, wanted: RequiredRelease, options: ObtainBundleOptions): Promise<BundleLockFile> {
   if (product.isResolvable?.(wanted) !== true || options.lockDir === undefined) throw await noLockFileError(product, wanted);
   if (options.offline) throw offlineError(product, product.directoryOf(wanted));
   return createLockFile(product, wanted, options.lockDir, options);

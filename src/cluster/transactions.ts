@@ -26,13 +26,13 @@ export function describeBlockingTransaction({ state, openMs, partitions }: Trans
   return `${age} and blocks read_committed consumers at ${formatList(offsets, 3)}`;
 }
 
-const MAX_NOTES = 3;
+const MAX_LISTED_TRANSACTIONS = 3;
 
 /** Lines for the output of `topics` and `groups`, oldest transaction first. */
 export function formatOpenTransactions(transactions: readonly TransactionSummary[]): readonly string[] {
   if (transactions.length === 0) return [];
   const ageOf = ({ openMs }: TransactionSummary): number => openMs ?? Number.MAX_SAFE_INTEGER;
-  const oldest = transactions.toSorted((a, b) => ageOf(b) - ageOf(a)).slice(0, MAX_NOTES);
+  const oldest = transactions.toSorted((a, b) => ageOf(b) - ageOf(a)).slice(0, MAX_LISTED_TRANSACTIONS);
   return [
     ...oldest.map((transaction) => `The ${transactionName(transaction)} ${describeBlockingTransaction(transaction)}.`),
     ...(transactions.length > oldest.length ? [`${transactions.length} transactions are open in total.`] : []),

@@ -14,7 +14,7 @@ import { hostSsh } from '../verify/checks/ssh.js';
 import { allChecks, thresholdNamesByCheck } from '../verify/select-checks.js';
 import { evaluatePreflightChecks } from '../verify/run-preflight.js';
 import { gatherCheckEvidence } from '../verify/gather.js';
-import { verdictExitCode, verdictOf } from '../verify/verdict.js';
+import { verdictExitCode, healthVerdictOf } from '../verify/verdict.js';
 import { connectToCluster, type HostConnections } from './run/connections.js';
 import { withProgressMessage } from './run/phase.js';
 import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
@@ -42,7 +42,10 @@ async function checkHosts(cluster: Cluster, connections: HostConnections, option
   const resolved = resolveClusterOffline(cluster, await localSoftware(cluster, options));
   const gathered = await gatherCheckEvidence(hostChecks, createReadCache(cluster, connections, options).withResolved(resolved));
   options.signal.throwIfAborted();
-  const { checks } = verdictOf([...connectionReports(cluster, connections), ...evaluatePreflightChecks(hostChecks, gathered, resolved)]);
+  const { checks } = healthVerdictOf([
+    ...connectionReports(cluster, connections),
+    ...evaluatePreflightChecks(hostChecks, gathered, resolved),
+  ]);
   const hostsVerdict: HealthVerdict = { status: preflightStatus(checks), checks };
   const code = verdictExitCode(hostsVerdict, gathered.evidence.hosts(sshLoginTimeSource));
   return { cluster: cluster.name, ok: code === 0, exitCode: code, result: { ...hostsVerdict, sentence: preflightSummary(hostsVerdict) } };

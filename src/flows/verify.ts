@@ -9,7 +9,7 @@ import { allChecks, checksMatching, selectChecks, thresholdNamesByCheck, type Ch
 import { gatherCheckEvidence } from '../verify/gather.js';
 import { evaluateChecks } from '../verify/judge.js';
 import type { ClusterReadCache } from '../verify/reads.js';
-import { verdictExitCode, verdictSummary, verdictOf } from '../verify/verdict.js';
+import { verdictExitCode, verdictSummary, healthVerdictOf } from '../verify/verdict.js';
 import { connectToCluster, type HostConnections } from './run/connections.js';
 import { withProgressMessage } from './run/phase.js';
 import { observeWithoutMetadata } from './run/observe.js';
@@ -88,7 +88,7 @@ export async function checkClusterWithCache(
   const gathered = await gatherCheckEvidence(checks, reads, options.singlePass);
   // Ctrl-C aborts the queries, so their results are incomplete and must not produce a health verdict.
   options.signal.throwIfAborted();
-  const verdict = verdictOf([...evaluateChecks(checks, gathered, resolved), ...skipped]);
+  const verdict = healthVerdictOf([...evaluateChecks(checks, gathered, resolved), ...skipped]);
   const { evidence } = gathered;
   const exitCode = verdictExitCode(verdict, evidence.hosts(sshLoginTimeSource));
   return { verdict, sentence: verdictSummary(verdict), exitCode, evidence, resolved, reads };

@@ -8,7 +8,7 @@ interface DeprecatedKey {
   readonly path: KeyPath;
   /** Current name of the key; null if the key is now ignored. */
   readonly renamedTo: string | null;
-  /** Treat the key as deprecated only if `allowUnknown` lists it, because earlier fams-ops releases rejected it otherwise. */
+  /** Earlier fams-ops releases accepted the key only if `allowUnknown` listed it, so only that case gets a warning instead of an error. */
   readonly needsAllowUnknown?: true;
 }
 

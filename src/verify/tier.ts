@@ -5,7 +5,7 @@ import { componentSpecs } from '../components/specs.js';
 import type { CheckReport, HealthVerdict } from '../model/check.js';
 import type { DeploymentTier } from '../model/component.js';
 import type { FactsByHost, ServiceFacts } from '../model/facts.js';
-import { verdictOf } from './verdict.js';
+import { healthVerdictOf } from './verdict.js';
 
 const STREAMING_COMPONENTS: readonly string[] = componentSpecs.filter(({ tier }) => tier === 'streaming').map(({ name }) => name);
 const STREAMING_CHECKS = new Set(
@@ -28,11 +28,11 @@ export const streamingCheckReports = ({ checks }: Pick<HealthVerdict, 'checks'>)
   checks.filter(isStreamingReport);
 
 export const verdictWithoutStreaming = ({ checks }: Pick<HealthVerdict, 'checks'>): HealthVerdict =>
-  verdictOf(checks.filter((report) => !isStreamingReport(report)));
+  healthVerdictOf(checks.filter((report) => !isStreamingReport(report)));
 
 /** Keeps the findings that set the exit code. Drops those about client applications and, for a Kafka-only change, about Spark and jobs. */
 export const verdictForTier = (tier: DeploymentTier, { checks }: Pick<HealthVerdict, 'checks'>): HealthVerdict =>
-  verdictOf(checks.filter((report) => !APPLICATION_CHECKS.has(report.id) && (tier === 'streaming' || !isStreamingReport(report))));
+  healthVerdictOf(checks.filter((report) => !APPLICATION_CHECKS.has(report.id) && (tier === 'streaming' || !isStreamingReport(report))));
 
 export const problemsInVerdict = ({ checks }: Pick<HealthVerdict, 'checks'>): readonly CheckReport[] =>
   checks.filter(({ status }) => status !== 'ok' && status !== 'skip');

@@ -11,7 +11,7 @@ const RANK: Readonly<Record<CheckStatus, number>> = { crit: 1, warn: 2, unknown:
 const rank = ({ id, status }: CheckReport): number => (id === hostSsh.id && status !== 'ok' && status !== 'skip' ? 0 : RANK[status]);
 
 /** Sorts the reports by severity, worst first, then in check order. */
-export function verdictOf(reports: readonly CheckReport[]): HealthVerdict {
+export function healthVerdictOf(reports: readonly CheckReport[]): HealthVerdict {
   return { status: overallStatus(reports), checks: reports.toSorted((a, b) => rank(a) - rank(b)) };
 }
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { NEWEST_CONFIG_KEYS } from '../../src/kafka/kraft/config/keys.js';
+import { NEWEST_RELEASE_CONFIG_KEYS } from '../../src/kafka/kraft/config/keys.js';
 import { staticNodeConfig } from '../../src/kafka/kraft/config/node-config.js';
 import { configDefsOf } from '../../src/kafka/kraft/releases/settings.js';
 import { featureTableOf, NEWEST_VERSION, SHIPPED_VERSIONS } from '../../src/kafka/kraft/releases/versions.js';
@@ -42,7 +42,7 @@ const trialsOf = (of: 'server' | 'topic', table: ConfigKeyTable) =>
       const limits = [min, max].flatMap((limit) => (limit === undefined ? [] : [limit - 1, limit, limit + 1]));
       return [...new Set([...SAMPLE_VALUES, ...values, ...limits.map(String)])].map((value) => ({ of, table, key, value }));
     });
-const trials = [...trialsOf('server', NEWEST_CONFIG_KEYS.broker), ...trialsOf('topic', NEWEST_CONFIG_KEYS.topic)];
+const trials = [...trialsOf('server', NEWEST_RELEASE_CONFIG_KEYS.broker), ...trialsOf('topic', NEWEST_RELEASE_CONFIG_KEYS.topic)];
 
 let kafkaResults: readonly KafkaResult[];
 
@@ -91,7 +91,7 @@ describe('a config value that fams-ops', () => {
   test('accepts is accepted by Kafka, unless it conflicts with another key or names a missing class', () => {
     const hasExternalCause = (key: string, text: string): boolean =>
       /[Cc]lass .*found/.test(text) ||
-      (text.match(/[a-z]+(?:\.[a-z]+)+/g) ?? []).some((other) => other !== key && other in NEWEST_CONFIG_KEYS.broker.known);
+      (text.match(/[a-z]+(?:\.[a-z]+)+/g) ?? []).some((other) => other !== key && other in NEWEST_RELEASE_CONFIG_KEYS.broker.known);
     const refused = comparisons().flatMap(({ name, key, ours, kafka }) =>
       ours === undefined && kafka !== null && !hasExternalCause(key, kafka) ? [name] : [],
     );

@@ -32,10 +32,10 @@ export async function dryRunDirRemovals(
   const options = { deadlineMs: DRY_RUN_MS, ...(signal && { signal }) };
   const outcome = await session.run(SCRIPTS.map(loadRemoteScript).join('\n'), argumentsOf('look', actions, base), options);
   const lines = requireScriptSuccess(session, outcome, 'check which directories can be removed').stdout.split('\n');
-  return actions.map((_, i) => verdictOf(lines[i] ?? ''));
+  return actions.map((_, i) => parseRemovalPreview(lines[i] ?? ''));
 }
 
-function verdictOf(line: string): DirRemovalPreview {
+function parseRemovalPreview(line: string): DirRemovalPreview {
   if (line === 'ok' || line === 'goes' || line === 'emptied') return { kind: line };
   const refused = /^refused (.*)$/.exec(line)?.[1];
   return { kind: 'refused', reason: refused ?? `unexpected output from the host: "${line.slice(0, 200)}"` };

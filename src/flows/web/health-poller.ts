@@ -9,7 +9,7 @@ import type { ConsumerGroup } from '../../model/observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import { diffCheckReports } from '../../verify/changes.js';
 import { allChecks, selectChecks } from '../../verify/select-checks.js';
-import { verdictOf } from '../../verify/verdict.js';
+import { healthVerdictOf } from '../../verify/verdict.js';
 import type { SshConnectionPool } from '../run/connection-pool.js';
 import { checkCluster, type VerifyOptions } from '../verify.js';
 import type { DashboardSnapshot } from './snapshot.js';
@@ -44,7 +44,7 @@ export class HealthPoller {
     const due = checkIdsDueForRerun(this.checks, this.cache, at);
     const result = await this.pool.readWithRetry((connections) => checkCluster(this.cluster, connections, { ...this.options, only: due }));
     for (const id of due) this.cache.set(id, { at, reports: result.verdict.checks.filter((report) => report.id === id) });
-    const now = verdictOf(this.checks.flatMap(({ id }) => this.cache.get(id)?.reports ?? []));
+    const now = healthVerdictOf(this.checks.flatMap(({ id }) => this.cache.get(id)?.reports ?? []));
     const before = this.last?.verdict.checks ?? [];
     // If one check result changed, other cached results may be outdated too, so run all checks on the next poll.
     if (diffCheckReports(before, now.checks).length > 0) this.cache.clear();

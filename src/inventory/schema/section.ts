@@ -98,14 +98,14 @@ const archiveFields = (fallback: string) => ({
   ).optional(),
   sha256: validatedStringSchema(
     fields.validateSha256,
-    'SHA-256 checksum of the archive in bundle. A URL needs sha256 or sha512, except for the official archives of Kafka 0.8.2.1 and Spark 1.3.1.',
+    'SHA-256 checksum of the archive that `bundle` names. A URL needs sha256 or sha512, except for the official archives of Kafka 0.8.2.1 and Spark 1.3.1.',
     { pattern: FIELD_PATTERNS.sha256 },
   )
     .nullable()
     .optional(),
   sha512: validatedStringSchema(
     fields.validateSha512,
-    'SHA-512 checksum of the archive in bundle. The content of the .sha512 file that Apache publishes can be pasted as is.',
+    'SHA-512 checksum of the archive that `bundle` names. The content of the .sha512 file that Apache publishes can be pasted as is.',
   )
     .nullable()
     .optional(),

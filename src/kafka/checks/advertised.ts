@@ -24,7 +24,7 @@ export const kafkaAdvertised = check({
           CLUSTER_FINDING_TARGET,
           0,
           'no broker is registered, so there is no advertised listener to connect to',
-          'See kafka.registered.',
+          'See the kafka.registered check.',
         ),
       ];
     const reached = idsOf(operatorReach).length;

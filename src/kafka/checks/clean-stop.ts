@@ -36,7 +36,7 @@ function judgeBroker({ instance, layout }: PlacedInstance, host: HostFacts): Fin
   const target = `${host.host}/kafka`;
   const state = host.services[instance.component]?.state;
   if (state === 'running') return ok(target, null, 'is running');
-  if (state === 'starting') return ok(target, null, 'is about to be restarted: see host.service');
+  if (state === 'starting') return ok(target, null, 'is about to be restarted: see the host.service check');
   // If fams-ops did not install this broker, it did not stop the broker and cannot start it.
   const unmanaged = (state ?? 'absent') === 'absent';
   const portOwner = unmanaged ? portOwnerOf(layout, host) : undefined;

@@ -24,7 +24,8 @@ export const kafkaConsole = check({
         'Fix the problem that prevents the tool from running on that host. The other kafka.* checks show whether clients can use the cluster.';
       return [unknown(CLUSTER_FINDING_TARGET, `could not send a record ${route} through ${topic}: ${toolOutput}`, fix)];
     }
-    const fix = 'See kafka.leader, kafka.isr and "fams-ops logs kafka", or run the console producer and consumer manually on these hosts.';
+    const fix =
+      'See the kafka.leader and kafka.isr checks and "fams-ops logs kafka", or run the console producer and consumer manually on these hosts.';
     return [crit(CLUSTER_FINDING_TARGET, ms, `a record sent ${route} through ${topic} was not received: ${toolOutput}`, fix)];
   },
 });

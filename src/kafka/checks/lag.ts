@@ -32,7 +32,7 @@ export const kafkaLag = check({
       partitionsByTopic(group).map((partitions) => judgeTopic(group, isGroupActive(group, now), partitions, limits.warnRecords)),
     );
     if (missing.length > 0)
-      return [...findings, unknown(CLUSTER_FINDING_TARGET, missing.join(' '), 'See kafka.leader and kafka.metadata.')];
+      return [...findings, unknown(CLUSTER_FINDING_TARGET, missing.join(' '), 'See the kafka.leader and kafka.metadata checks.')];
     return findings.length > 0 ? findings : [ok(CLUSTER_FINDING_TARGET, 0, 'no group has committed an offset')];
   },
 });
@@ -68,12 +68,12 @@ function judgeTopic(group: ConsumerGroup, active: boolean | null, partitions: re
     return unknown(
       target,
       `the committed offset for ${topic}/${unknownOffset.partition} is unknown: ${unknownOffset.reason}`,
-      'Try again in a minute. If the problem persists, see kafka.leader (for __consumer_offsets) and kafka.metadata.',
+      'Try again in a minute. If the problem persists, see the kafka.leader check (for __consumer_offsets) and the kafka.metadata check.',
     );
   const unknownEnd = partitions.find(({ earliest, latest }) => earliest === null || latest === null);
   if (unknownEnd !== undefined) {
     const message = `the end offset of ${topic}/${unknownEnd.partition} is unknown: ${unknownEnd.reason}`;
-    return unknown(target, message, 'See kafka.leader and kafka.metadata.');
+    return unknown(target, message, 'See the kafka.leader and kafka.metadata checks.');
   }
   const lagging = partitions.filter((partition) => (lagExcludingMarkers(partition) ?? 0) > 0);
   if (total > 0 && lagging.length === 0)

@@ -7,7 +7,7 @@ import { replicasWithAllRecords } from '../../cluster/partition-losses.js';
 import { activeTopics } from '../../cluster/topics.js';
 import { metadata } from '../live/sources.js';
 
-export const OFFLINE_LOG_DIR_HINT = 'A replica is in an offline log directory: see kafka.log-dirs.';
+export const OFFLINE_LOG_DIR_HINT = 'A replica is in an offline log directory: see the kafka.log-dirs check.';
 
 export const kafkaLeader = check({
   id: 'kafka.leader',

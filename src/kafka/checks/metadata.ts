@@ -67,7 +67,7 @@ function judgeResponse(
   const wrong = unexpected.filter((broker) => !departed.includes(broker));
   if (wrong.length > 0) {
     const names = formatList(wrong.map((broker) => `broker ${broker.id} at ${brokerAddress(broker)}`));
-    const fix = 'See kafka.registered to find out which broker runs at that address.';
+    const fix = 'See the kafka.registered check to find out which broker runs at that address.';
     return crit(target, value, `directs clients to ${names}, which does not match the inventory`, fix);
   }
   if (metadata.topics.length === 0 && value === 0)

@@ -20,7 +20,11 @@ export const kafkaPending = check({
   judge: ({ metadata: { reassigning, electing, deleting, topics, brokers } }) => {
     const findings = [
       ...warnIfAny('reassignment in progress', reassigning, reassignmentFix(reassigning, topics, brokers)),
-      ...warnIfAny('preferred leader election pending', electing, 'Wait a moment. If the election stays pending, see kafka.controller.'),
+      ...warnIfAny(
+        'preferred leader election pending',
+        electing,
+        'Wait a moment. If the election stays pending, see the kafka.controller check.',
+      ),
       ...warnIfAny(
         'topic deletion pending',
         deleting,

@@ -16,7 +16,7 @@ export const kafkaReplication = check({
     'Checks the replication factor of topics that are not in the inventory. A topic with a single replica is lost if its broker is ' +
     'lost. __consumer_offsets should have three replicas, or one per broker in a smaller cluster; with fewer, a broker failure can ' +
     'lose committed offsets. On Kafka 0.8 it gets one replica for each broker that was up when it was first used, up to three. For ' +
-    'topics in the inventory, see kafka.topics.',
+    'topics in the inventory, see the kafka.topics check.',
   judge: ({ metadata }, { cluster }, placed) => {
     const recommended = Math.min(RECOMMENDED_REPLICAS, placed.length);
     const undeclared = activeTopics(metadata).filter(({ name }) => !cluster.topics.some((topic) => topic.name === name));

@@ -45,7 +45,7 @@ export const kafkaRoundTrip = check({
     const value = Math.round(slowest);
     const message = `${pluralize(times.length, 'record')} produced to and fetched from ${topic}: ${formatPercentiles(times)}`;
     const fix =
-      'With acks=-1, a write waits for the slowest in-sync replica. See kafka.isr and host.memory, and check the disks with "iostat -x 1 5".';
+      'With acks=-1, a write waits for the slowest in-sync replica. See the kafka.isr and host.memory checks, and check the disks with "iostat -x 1 5".';
     return [
       ...failures,
       slowest > limits.warnMs ? warn(CLUSTER_FINDING_TARGET, value, message, fix) : ok(CLUSTER_FINDING_TARGET, value, message),
@@ -61,7 +61,7 @@ const leaderUnreachable = (topic: string, { partition, leader }: FailedProbe, ho
     unknown(
       `${topic}/${partition}`,
       `its leader is broker ${leader}, whose host ${host} cannot be reached from this machine`,
-      'See host.ssh. kafka.leader and kafka.isr show the state of the partition in the cluster metadata.',
+      'See the host.ssh check. The kafka.leader and kafka.isr checks show the state of the partition in the cluster metadata.',
     ),
   );
 
@@ -78,8 +78,8 @@ function judgeFailure(topic: string, { partition, leader, reason }: FailedProbe,
   const why = leader < 0 ? 'the partition has no leader' : `its leader is broker ${leader}: ${reason}`;
   const fix =
     leader < 0
-      ? 'See kafka.leader, and start any stopped brokers with "fams-ops start kafka".'
-      : `See kafka.metadata for broker ${leader} and check "fams-ops logs kafka". To restart the broker, run "fams-ops restart kafka --limit HOST".`;
+      ? 'See the kafka.leader check, and start any stopped brokers with "fams-ops start kafka".'
+      : `See the kafka.metadata check for broker ${leader} and check "fams-ops logs kafka". To restart the broker, run "fams-ops restart kafka --limit HOST".`;
   return attributeToHostOutage(unreachable, crit(`${topic}/${partition}`, leader, `round trip failed; ${why}`, fix));
 }
 

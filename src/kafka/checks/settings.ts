@@ -40,7 +40,7 @@ function judgeNode({ host, component }: Instance, { settings }: NodeConfig): Fin
   const unsafe = [...enabled.map((key) => `${key} is true`), ...temporary.map((dir) => `log directory ${dir} is in a temporary location`)];
   if (unsafe.length === 0) return ok(target, 0, 'no configs that risk data loss');
   const fix = enabled.some((key) => isDynamicConfig(settings.get(key)))
-    ? 'A dynamic config sets this: see kafka.dynamic-config for the command that removes it.'
+    ? 'A dynamic config sets this: see the kafka.dynamic-config check for the command that removes it.'
     : `Change it under ${component}.config in the inventory, preview the change with "fams-ops plan", then run "fams-ops provision".`;
   return warn(target, unsafe.length, formatList(unsafe), fix);
 }

@@ -12,7 +12,7 @@ import { planBundleInstall, baseDirLayout, hostDirsOf, type HostDirs } from '../
 import { buildJvmService, runningConfigCopyPath } from '../../service/jvm-service.js';
 import { kafkaDistributionDirs } from '../distribution.js';
 import { jmxExporterLayout } from '../jmx-exporter.js';
-import { NEWEST_CONFIG_KEYS } from './config/keys.js';
+import { NEWEST_RELEASE_CONFIG_KEYS } from './config/keys.js';
 import { listenerCertificateFiles, listenerKeystoreConfigs } from './security/listener-certificate.js';
 import { storageFormatParams } from './storage-format.js';
 import { brokerListenersFor, formatAdvertisedListeners, formatListenersConfig, INTERNAL_LISTENER } from './config/listeners.js';
@@ -48,7 +48,7 @@ export const brokerSpec: ComponentSpec = {
   id: { key: 'brokerId', first: 0, last: 2_147_483_647, keptOnReplace: true },
   roster: createNodeIdListReader('brokers.properties', 'broker'),
   formsQuorum: false,
-  keys: NEWEST_CONFIG_KEYS.broker,
+  keys: NEWEST_RELEASE_CONFIG_KEYS.broker,
   softwareDirs: kafkaDistributionDirs,
   minJava: 17,
   maxJava: null,

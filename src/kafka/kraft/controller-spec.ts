@@ -5,7 +5,7 @@ import { instanceDirOf, portOf } from '../../cluster/instances.js';
 import { memoizePerCluster } from '../../cluster/once-per-cluster.js';
 import { createNodeIdListReader } from '../../service/files/roster.js';
 import { jmxExporterLayout } from '../jmx-exporter.js';
-import { NEWEST_CONFIG_KEYS } from './config/keys.js';
+import { NEWEST_RELEASE_CONFIG_KEYS } from './config/keys.js';
 import { storageFormatParams, initialQuorumOf } from './storage-format.js';
 import { CONTROLLER_LISTENER } from './config/listeners.js';
 import {
@@ -48,7 +48,7 @@ export const controllerSpec: ComponentSpec = {
   id: { key: 'controllerId', first: 3001, last: 2_147_483_647, keptOnReplace: true },
   roster: createNodeIdListReader('controllers.properties', CONTROLLER),
   formsQuorum: true,
-  keys: NEWEST_CONFIG_KEYS.controller,
+  keys: NEWEST_RELEASE_CONFIG_KEYS.controller,
   softwareDirs: kafkaDistributionDirs,
   minJava: 17,
   maxJava: null,

@@ -1,5 +1,5 @@
 // The Kafka 4 (KRaft) generation: its releases, components, checks and rules.
-import { kraftConfigKeysOf, NEWEST_CONFIG_KEYS } from './config/keys.js';
+import { kraftConfigKeysOf, NEWEST_RELEASE_CONFIG_KEYS } from './config/keys.js';
 import { controllerSpec } from './controller-spec.js';
 import type { KafkaGeneration, KafkaRelease } from '../generation.js';
 import { downgradeRefusals } from './releases/feature-floor.js';
@@ -12,7 +12,7 @@ import { checkSafeToBootstrap } from './format.js';
 import { duplicateNodeIdRefusals } from './node-ids.js';
 
 function releaseOf(version: string): KafkaRelease {
-  const keys = version === NEWEST_VERSION ? NEWEST_CONFIG_KEYS : kraftConfigKeysOf(version);
+  const keys = version === NEWEST_VERSION ? NEWEST_RELEASE_CONFIG_KEYS : kraftConfigKeysOf(version);
   return {
     version,
     scalaVersions: ['2.13'],

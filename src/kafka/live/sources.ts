@@ -32,7 +32,7 @@ const MIN_REREAD_DELAY_MS = 150;
 
 const QUORUM_FIX = 'Fix the metadata quorum first. Run "fams-ops status" to see what is down.';
 
-const BROKERS_FIX = 'Check whether any broker is responding: see kafka.metadata and "fams-ops logs kafka".';
+const BROKERS_FIX = 'Check whether any broker is responding: see the kafka.metadata check and "fams-ops logs kafka".';
 
 const readClusterMetadata = ({ resolved, live, createAdmin }: EvidenceReadContext) =>
   createAdmin(resolved, live, METADATA_ATTEMPT_MS).metadata();

@@ -23,7 +23,7 @@ export const activeCalculators = (placed: readonly PlacedInstance[], facts: Fact
   });
 
 /** Message for checks that need an active calculator and find none. Only the calculator.counts check reports that as a problem. */
-export const NO_ACTIVE_CALCULATOR = 'nothing to check because no calculator is active (see calculator.counts)';
+export const NO_ACTIVE_CALCULATOR = 'nothing to check because no calculator is active (see the calculator.counts check)';
 
 /** Time since the last batch finished, by the host's clock; null if not reported. */
 export const msSinceLastBatch = ({ batchTime, delayMs }: StreamingJobState, host: HostFacts): number | null =>

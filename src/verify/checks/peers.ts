@@ -17,7 +17,7 @@ export const hostPeers = check({
     'Each host connects to the ports that its services use on other hosts; SSH access from this machine does not prove that these ' +
     'connections work. If more than eight other hosts have a role, each host tests four of them, and together they cover all. A ' +
     'timeout or a missing route is critical, because it breaks replication and leader election. A refused connection is critical if ' +
-    'the other host reports that the service is listening, and is ignored if the service is not running (see host.service). Ports ' +
+    'the other host reports that the service is listening, and is ignored if the service is not running (see the host.service check). Ports ' +
     'that only the quorum leader listens on are left to the quorum checks.',
   judge: ({ reachability, facts }, { cluster }) =>
     cluster.hosts.flatMap(({ name }) => {

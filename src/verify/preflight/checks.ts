@@ -20,7 +20,7 @@ import { hostOwnName } from './own-name.js';
 import { hostPortsFree } from './ports.js';
 import { hostReach } from './reach.js';
 import { hostSoftware } from './software.js';
-import { hostSpace } from './space.js';
+import { hostDiskSpace } from './space.js';
 import { hostSwap } from './swap.js';
 import { hostTools } from './tools.js';
 
@@ -28,7 +28,7 @@ export const preflightChecks: readonly Check[] = [
   hostTools,
   hostHome,
   hostJavaFits,
-  hostSpace,
+  hostDiskSpace,
   hostPortsFree,
   hostMemoryFits,
   hostLoopback,

@@ -10,7 +10,7 @@ import { evaluateEachHost, formatMegabytes } from './hosts.js';
 const BUNDLE_KB = 60 * 1024;
 const MIN_FREE_INODES = 1000;
 
-export const hostSpace = check({
+export const hostDiskSpace = check({
   id: 'host.space',
   title: 'There is enough disk space to start',
   phase: 'before',

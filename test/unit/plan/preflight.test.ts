@@ -20,7 +20,7 @@ import { hostMemoryFits } from '../../../src/verify/preflight/memory.js';
 import { hostNamesKnown } from '../../../src/verify/preflight/names.js';
 import { hostCores } from '../../../src/verify/preflight/cores.js';
 import { hostPortsFree } from '../../../src/verify/preflight/ports.js';
-import { hostSpace } from '../../../src/verify/preflight/space.js';
+import { hostDiskSpace } from '../../../src/verify/preflight/space.js';
 import { hostTools } from '../../../src/verify/preflight/tools.js';
 import { preflightEvidence, findingsOf, type Readings } from '../../support/preflight.js';
 import { clusterFor, DISK, dirOf, fresh, freshHost, provisioned, runningService } from '../../support/facts.js';
@@ -52,7 +52,7 @@ describe('checks based on host facts', () => {
       hostTools,
       hostHome,
       hostJavaFits,
-      hostSpace,
+      hostDiskSpace,
       hostPortsFree,
       hostMemoryFits,
       hostLoopback,
@@ -138,11 +138,11 @@ describe('checks based on host facts', () => {
   it('report a full disk once, and a disk without free inodes', () => {
     const disk = (changes: Partial<typeof DISK>) => ({ kind: 'absent' as const, disk: { ...DISK, mount: '/data', ...changes } });
     const both = (one: DirFacts) => withFirstHost({ dirs: { [LOGS]: one, [ZK]: one } });
-    expect(problemsOf(hostSpace, both(disk({ freeKb: 1000 })))).toEqual([
+    expect(problemsOf(hostDiskSpace, both(disk({ freeKb: 1000 })))).toEqual([
       expect.stringMatching(/^crit 10\.0\.0\.1: not enough disk space for .* \(\/data\): 1 MB of .* free, 128 MB required$/),
     ]);
-    expect(problemsOf(hostSpace, both(disk({ freeInodes: 12 })))).toEqual([expect.stringMatching(/only 12 inodes left/)]);
-    expect(problemsOf(hostSpace, both(disk({ inodes: 0, freeInodes: 0 })))).toEqual([]);
+    expect(problemsOf(hostDiskSpace, both(disk({ freeInodes: 12 })))).toEqual([expect.stringMatching(/only 12 inodes left/)]);
+    expect(problemsOf(hostDiskSpace, both(disk({ inodes: 0, freeInodes: 0 })))).toEqual([]);
   });
 
   it('report a read-only home directory and missing commands', () => {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { check as declared } from '../../../src/evidence/check.js';
 import type { Check, Finding } from '../../../src/model/check.js';
 import { hostChecks } from '../../../src/verify/checks/catalogue.js';
-import { verdictOf } from '../../../src/verify/verdict.js';
+import { healthVerdictOf } from '../../../src/verify/verdict.js';
 import { componentRuntimes } from '../../../src/components/live.js';
 import { zookeeperRuntime } from '../../../src/kafka/zk/zookeeper/live.js';
 import {
@@ -37,7 +37,7 @@ describe('a healthy cluster', () => {
     const reports = judge(all, { evidence: healthy(resolved), ms: {} }, resolved);
     expect(reports.filter(({ status }) => status !== 'ok')).toEqual([]);
     expect(new Set(reports.map(({ id }) => id)).size).toBe(all.length);
-    expect(verdictOf(reports).status).toBe('ok');
+    expect(healthVerdictOf(reports).status).toBe('ok');
   });
 
   it('with one node also passes every check', () => {
@@ -81,7 +81,7 @@ describe('an unreadable source', () => {
         fc.pre(lost.some(({ source }) => one.needs.includes(SOURCES[source])));
         const reports = judge([one], { evidence: lose(healthy(resolved), lost), ms: {} }, resolved);
         expect(reports.some(({ status }) => status !== 'ok')).toBe(true);
-        expect(verdictOf(reports).status).not.toBe('ok');
+        expect(healthVerdictOf(reports).status).not.toBe('ok');
         return true;
       }),
       { numRuns: 400 },

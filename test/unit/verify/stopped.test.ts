@@ -6,7 +6,7 @@ import { componentSpecs } from '../../../src/components/specs.js';
 import type { Check, HealthVerdict } from '../../../src/model/check.js';
 import { hostService } from '../../../src/verify/checks/service.js';
 import { problemsInVerdict } from '../../../src/verify/tier.js';
-import { verdictOf } from '../../../src/verify/verdict.js';
+import { healthVerdictOf } from '../../../src/verify/verdict.js';
 import { COUNTING, hostOf, masterStatus, streamingCluster, type Changes } from '../../support/evidence-streaming.js';
 import { healthy, judge, metadata, read, resolvedCluster, failedRead, withPartition } from '../../support/evidence.js';
 
@@ -27,7 +27,7 @@ function verdictAfter(changes: Changes, checks: readonly Check[] = [hostService,
     facts,
     master: new Map([['a', changes.master ?? read(masterStatus())]]),
   };
-  return verdictOf(judge(checks, { evidence, ms: {} }, streamingCluster));
+  return healthVerdictOf(judge(checks, { evidence, ms: {} }, streamingCluster));
 }
 
 const all = (how: typeof KILLED): Changes => ({

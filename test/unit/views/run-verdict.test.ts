@@ -4,7 +4,7 @@ import type { DeployResult } from '../../../src/flows/reconcile/provision-result
 import type { CheckReport } from '../../../src/model/check.js';
 import { allChecks } from '../../../src/verify/select-checks.js';
 import { verdictForTier } from '../../../src/verify/tier.js';
-import { verdictSummary, verdictOf } from '../../../src/verify/verdict.js';
+import { verdictSummary, healthVerdictOf } from '../../../src/verify/verdict.js';
 import { reassignmentsText } from '../../../src/views/reassignments.js';
 import { DEFAULT_PROVISION_OUTPUT, formatProvisionResult } from '../../../src/views/provision.js';
 import { deployErrorLines, reassignmentErrorLines } from '../../../src/views/quiet-findings.js';
@@ -14,7 +14,10 @@ const OK = report('ok', 'kafka.leader', 'cluster', 'all partitions have a leader
 const LAG = report('crit', 'kafka.lag', 'billing/orders', 'records were deleted', 'Run "fams-ops groups show billing".');
 const ISR = report('warn', 'kafka.isr', 'orders/0', '2 of 3 replicas in sync', 'Run "fams-ops start kafka".');
 
-const verified = (...reports: readonly CheckReport[]) => ({ ...verdictOf(reports), sentence: verdictSummary(verdictOf(reports)) });
+const verified = (...reports: readonly CheckReport[]) => ({
+  ...healthVerdictOf(reports),
+  sentence: verdictSummary(healthVerdictOf(reports)),
+});
 const deployResult = (...reports: readonly CheckReport[]): DeployResult => ({
   changes: 0,
   actions: [],
@@ -33,11 +36,11 @@ describe.each(['storage', 'streaming'] as const)('the exit code of a command for
   it('ignores all application checks, whatever their status', () => {
     expect(ids).toEqual(expect.arrayContaining(['kafka.lag', 'calculator.lag']));
     const found = ids.flatMap((id) => (['warn', 'crit', 'unknown'] as const).map((status) => report(status, id, 'cluster', 'lag')));
-    expect(verdictForTier(tier, verdictOf([OK, ...found])).status).toBe('ok');
+    expect(verdictForTier(tier, healthVerdictOf([OK, ...found])).status).toBe('ok');
   });
 
   it('still depends on the cluster', () => {
-    expect(verdictForTier(tier, verdictOf([OK, LAG, ISR])).status).toBe('warn');
+    expect(verdictForTier(tier, healthVerdictOf([OK, LAG, ISR])).status).toBe('warn');
   });
 });
 

@@ -5,7 +5,7 @@ import { mergeFindings } from '../../../src/views/merge-findings.js';
 import { displayWidth } from '../../../src/terminal/table.js';
 import { verdictText } from '../../../src/views/verdict.js';
 import { allChecks } from '../../../src/verify/select-checks.js';
-import { verdictOf } from '../../../src/verify/verdict.js';
+import { healthVerdictOf } from '../../../src/verify/verdict.js';
 import { healthy, judge, withoutHost } from '../../support/evidence.js';
 import { allUnreachable, brokerOutOfSync, hostUnreachable, OUTCOMES, report, resolved } from './verify-outcomes.js';
 
@@ -94,7 +94,7 @@ describe('grouping', () => {
   });
 
   it('also collapses the findings that the real checks report for an unreachable host', () => {
-    const reports = verdictOf(judge(allChecks, { evidence: withoutHost(healthy(resolved), 'n2'), ms: {} }, resolved)).checks;
+    const reports = healthVerdictOf(judge(allChecks, { evidence: withoutHost(healthy(resolved), 'n2'), ms: {} }, resolved)).checks;
     const of = (host: string) =>
       reports.filter(({ target, status }) => (target === host || target.startsWith(`${host}/`)) && status !== 'ok');
     const rows = mergeFindings(of('n2'));

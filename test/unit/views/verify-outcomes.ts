@@ -5,7 +5,7 @@ import { brokenShellRemedy } from '../../../src/evidence/sources.js';
 import type { CheckReport, CheckStatus } from '../../../src/model/check.js';
 import type { ZooKeeperStatus } from '../../../src/model/observed.js';
 import type { VerifyOutcome } from '../../../src/flows/verify.js';
-import { verdictExitCode, verdictSummary, verdictOf } from '../../../src/verify/verdict.js';
+import { verdictExitCode, verdictSummary, healthVerdictOf } from '../../../src/verify/verdict.js';
 import {
   type Answers,
   asEvidence,
@@ -36,7 +36,7 @@ export const report = (status: CheckStatus, id: string, target: string, message:
 });
 
 function outcomeOf(reports: readonly CheckReport[], evidence: Answers): VerifyOutcome {
-  const found = verdictOf(reports);
+  const found = healthVerdictOf(reports);
   const result = { ...found, sentence: verdictSummary(found), startedAt: '2026-01-02T03:04:05.678Z', ms: 1234 };
   const code = verdictExitCode(found, evidence.reach);
   return { cluster: 'fams', ok: code === 0, exitCode: code, result, evidence: asEvidence(evidence), resolved };

@@ -14,7 +14,7 @@ import { CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../evidence/fin
 import { abortHangingTransactionCommand, terminateTransactionCommand } from '../tool-commands.js';
 import { openTransactionsSource } from '../../live/sources.js';
 
-const SEE_LEADERS = 'See kafka.leader and kafka.metadata.';
+const SEE_LEADERS = 'See the kafka.leader and kafka.metadata checks.';
 
 export const kafkaTransactions = check({
   id: 'kafka.transactions',

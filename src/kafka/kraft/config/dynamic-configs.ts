@@ -7,7 +7,7 @@ import type { ClusterMetadata } from '../../../model/observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
 import { configDefsOf } from '../releases/settings.js';
 import { NEWEST_VERSION } from '../releases/versions.js';
-import { NEWEST_CONFIG_KEYS } from './keys.js';
+import { NEWEST_RELEASE_CONFIG_KEYS } from './keys.js';
 import { staticNodeConfig } from './node-config.js';
 import { removeBrokerConfigsCommand } from '../security/removal-commands.js';
 
@@ -46,8 +46,8 @@ export function inventoryConfigValue(key: string, { layout }: PlacedInstance): I
   const [topicKey] = Object.entries(configDefsOf(NEWEST_VERSION).topic).find(([, { from }]) => from?.[key] === 1) ?? [];
   const intended = topicKey === undefined ? settings.get(key) : topicDefaults.get(topicKey);
   const owned =
-    key in NEWEST_CONFIG_KEYS.broker.owned ||
-    NEWEST_CONFIG_KEYS.broker.patterns.some((pattern) => pattern.owned !== null && pattern.regex.test(key));
+    key in NEWEST_RELEASE_CONFIG_KEYS.broker.owned ||
+    NEWEST_RELEASE_CONFIG_KEYS.broker.patterns.some((pattern) => pattern.owned !== null && pattern.regex.test(key));
   return { value: intended?.value ?? null, managed: topicKey !== undefined || owned || intended?.source === 'STATIC_BROKER_CONFIG' };
 }
 

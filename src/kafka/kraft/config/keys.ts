@@ -161,7 +161,7 @@ export function kraftConfigKeysOf(version: string): Readonly<Record<'broker' | '
   };
 }
 
-export const NEWEST_CONFIG_KEYS = kraftConfigKeysOf(NEWEST_VERSION);
+export const NEWEST_RELEASE_CONFIG_KEYS = kraftConfigKeysOf(NEWEST_VERSION);
 
 /** Left out so that they are not compared: in Kafka 4, a follower gets the first batch even if it exceeds replica.fetch.max.bytes. */
 const UNCHECKED_SIZE_KEYS = ['message.max.bytes', 'replica.fetch.max.bytes'];

@@ -23,7 +23,7 @@ export const calculatorCounts = check({
     'One calculator is active and processes and commits each batch; any others are on standby. Critical if none is processing: the ' +
     'calculator is not running, has not reported its state for silentSeconds, is waiting for cores, has failed, or is active but has ' +
     'not completed a batch for batchSeconds plus two batch intervals. A batch retry is a warning and shows the reason. Not critical ' +
-    'if the calculator or Spark was stopped on purpose. For throughput, see calculator.batch and calculator.lag.',
+    'if the calculator or Spark was stopped on purpose. For throughput, see the calculator.batch and calculator.lag checks.',
   judge: ({ facts }, resolved, placed, limits) => {
     const { intervalMs } = resolved.cluster.streaming.calculator;
     const maxIdleMs = limits.batchSeconds * 1000 + 2 * intervalMs;

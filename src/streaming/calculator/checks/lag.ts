@@ -34,7 +34,11 @@ export const calculatorLag = check({
 function judgeLag(target: string, state: StreamingJobState, settings: PageRankingJobSettings, warnBatches: number): Finding {
   const totalLag = totalCalculatorLag(state);
   if (totalLag === null || state.lag === undefined)
-    return unknown(target, 'did not report its consumer lag', 'Check that the partition leaders of its topic respond (see kafka.leader).');
+    return unknown(
+      target,
+      'did not report its consumer lag',
+      'Check that the partition leaders of its topic respond (see the kafka.leader check).',
+    );
   const perBatch = (settings.maxRatePerPartition * settings.intervalMs) / 1000;
   const [partition, maxLag] = Object.entries(state.lag).reduce((a, b) => (b[1] > a[1] ? b : a), ['', 0]);
   const batches = Math.ceil(maxLag / perBatch);

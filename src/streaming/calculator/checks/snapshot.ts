@@ -57,7 +57,7 @@ function judgeNoSnapshot(placed: readonly PlacedInstance[], facts: ReadonlyMap<s
   });
   const hasLag = states.some((state) => (totalCalculatorLag(state) ?? 0) > 0);
   if (states.some(({ state }) => state === 'counting') && !hasLag) return ok(CLUSTER_FINDING_TARGET, null, 'nothing to commit yet');
-  const fix = 'See calculator.counts. A calculator reports its snapshot after its first batch.';
+  const fix = 'See the calculator.counts check. A calculator reports its snapshot after its first batch.';
   return unknown(CLUSTER_FINDING_TARGET, 'no calculator has reported a snapshot', fix);
 }
 

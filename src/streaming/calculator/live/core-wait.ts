@@ -18,7 +18,7 @@ export class SparkCoreWaitTimeout {
     this.master = master;
   }
 
-  /** @throws AppError NOT_READY if a calculator has been waiting for cores for the whole timeout and none is active */
+  /** @throws AppError NOT_READY if no calculator is active and one has waited for executor cores for the whole timeout */
   async throwIfExpired(replies: readonly JobStateReply[], resolved: ResolvedCluster, live: LiveCluster, elapsedMs: number): Promise<void> {
     const waiting = replies.find(({ state }) => state?.state === 'waiting-for-cores');
     const anyActive = replies.some(({ state }) => state?.state === 'counting');

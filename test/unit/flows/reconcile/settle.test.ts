@@ -4,7 +4,7 @@ import { waitForClusterToSettle, TRANSIENT_CHECK_IDS } from '../../../../src/flo
 import type { CheckReport, CheckStatus } from '../../../../src/model/check.js';
 import type { RunEvent } from '../../../../src/model/event.js';
 import { allChecks } from '../../../../src/verify/select-checks.js';
-import { verdictOf } from '../../../../src/verify/verdict.js';
+import { healthVerdictOf } from '../../../../src/verify/verdict.js';
 import { instantClock } from '../../../support/instant-clock.js';
 
 const { signal } = new AbortController();
@@ -25,7 +25,7 @@ async function eventsOfWait(statuses: readonly CheckStatus[]): Promise<readonly 
   const judge = () => {
     const status = statuses[Math.min(poll, statuses.length - 1)] ?? 'ok';
     poll += 1;
-    return Promise.resolve({ verdict: verdictOf([report(status), report('ok', 'kafka.leader'), report('skip', 'host.clock')]) });
+    return Promise.resolve({ verdict: healthVerdictOf([report(status), report('ok', 'kafka.leader'), report('skip', 'host.clock')]) });
   };
   await waitForClusterToSettle(judge, { sink: (event) => events.push(event), signal, clock: instantClock(), absent: false });
   return events;

@@ -184,7 +184,7 @@ describe('kafka.clean-stop', () => {
   it('is ok after a clean shutdown, while the broker is running, and without data', () => {
     expect(stopped(['t-0', '.kafka_cleanshutdown'])?.value).toBe('clean');
     expect(stopped(['t-0'], { state: 'running' })?.message).toBe('is running');
-    expect(stopped(['t-0'], { state: 'starting' })?.message).toBe('is about to be restarted: see host.service');
+    expect(stopped(['t-0'], { state: 'starting' })?.message).toBe('is about to be restarted: see the host.service check');
     expect(stopped(['fams-ops.json'])?.message).toBe('has no data yet');
   });
 

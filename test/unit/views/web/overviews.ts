@@ -2,14 +2,17 @@
 import { summarizeGroup, type GroupSummary } from '../../../../src/flows/groups/summary.js';
 import type { TopicOverview } from '../../../../src/flows/web/topics.js';
 import type { HealthOverview } from '../../../../src/flows/web/overview.js';
-import { verdictOf } from '../../../../src/verify/verdict.js';
+import { healthVerdictOf } from '../../../../src/verify/verdict.js';
 import { group } from '../../../support/evidence-parts.js';
 import { metadata, resolvedCluster } from '../../../support/evidence.js';
 
 const DISK = { mount: '/', sizeKb: 100, freeKb: 40, inodes: 0, freeInodes: 0 };
 
-export const healthOverview = (reports: Parameters<typeof verdictOf>[0], since: HealthOverview['since'] = new Map()): HealthOverview => ({
-  verdict: verdictOf(reports),
+export const healthOverview = (
+  reports: Parameters<typeof healthVerdictOf>[0],
+  since: HealthOverview['since'] = new Map(),
+): HealthOverview => ({
+  verdict: healthVerdictOf(reports),
   since,
   consumers: new Map(),
   components: ['zookeeper', 'kafka', 'producer'],

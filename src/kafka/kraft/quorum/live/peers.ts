@@ -17,7 +17,7 @@ export interface ControllerConnections {
 }
 
 /** How far back to look for rejections. A broker that cannot register exits, and is restarted up to 30 s later. */
-const REJECTION_WINDOW_S = 60;
+const REJECTED_CONNECTION_WINDOW_S = 60;
 
 /** @throws AppError if a reachable host does not respond */
 export async function readControllerConnections(
@@ -30,7 +30,7 @@ export async function readControllerConnections(
     reachable.map(async ({ instance, layout, running }) => {
       const session = live.session(instance.host.name);
       const port = running?.ports[CONTROLLER_LISTENER.port] ?? portOf(instance, CONTROLLER_LISTENER.port);
-      const args = [port.toString(16).toUpperCase().padStart(4, '0'), layout.service.logs[0] ?? '', String(REJECTION_WINDOW_S)];
+      const args = [port.toString(16).toUpperCase().padStart(4, '0'), layout.service.logs[0] ?? '', String(REJECTED_CONNECTION_WINDOW_S)];
       const outcome = await session.run(loadRemoteScript('controller-peers'), args, { deadlineMs, signal: live.signal });
       return parseControllerConnections(requireScriptSuccess(session, outcome, 'list the connections of its controller').stdout);
     }),

@@ -19,5 +19,5 @@ export const zkCommandRefusedFinding = (host: string, { refused }: ZooKeeperStat
 export const noZkServerFinding: Finding = unknown(
   CLUSTER_FINDING_TARGET,
   'no ZooKeeper server is serving requests',
-  'Restore the quorum first: see zookeeper.quorum.',
+  'Restore the quorum first: see the zookeeper.quorum check.',
 );

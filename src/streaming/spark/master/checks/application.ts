@@ -27,7 +27,7 @@ export const sparkApplication = check({
     'Checks that the active calculator is registered with the active master and that every application has executors. After a master ' +
     'recovery, a running application can stay listed as WAITING; this is harmless if it has executors. Warns if an application has ' +
     'none: other applications hold the cores, or no worker has enough memory for its executor. Also warns if the calculator is not ' +
-    'registered: it keeps running, but lost executors are not replaced. See calculator.counts for the effect on the hot list.',
+    'registered: it keeps running, but lost executors are not replaced. See the calculator.counts check for the effect on the hot list.',
   judge: ({ master, facts }, _resolved, placed) => {
     const active = activeMasterOf(master.values());
     if (active === null) return [noSparkMasterFinding()];

@@ -3,4 +3,8 @@ import { CLUSTER_FINDING_TARGET, unknown } from '../../../../evidence/findings.j
 
 /** Reported as unknown rather than critical, because the spark.master check already reports that no master is active. */
 export const noSparkMasterFinding = (): Finding =>
-  unknown(CLUSTER_FINDING_TARGET, 'could not check without an active Spark master', 'Fix the Spark master first (see spark.master).');
+  unknown(
+    CLUSTER_FINDING_TARGET,
+    'could not check without an active Spark master',
+    'Fix the Spark master first (see the spark.master check).',
+  );

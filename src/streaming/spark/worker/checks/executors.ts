@@ -45,6 +45,6 @@ function judgeJob(job: ActiveCalculator, hosts: readonly HostFacts[], unreachabl
     const inconclusive = `${message}; could not check its executors on ${unreachable.join(', ')}`;
     return attributeToHostOutage(unreachable, unknown(target, inconclusive, 'Check SSH access to the listed hosts.'));
   }
-  const fix = 'Start any missing worker, or stop the application that holds the other cores. See spark.workers and spark.cores.';
+  const fix = 'Start any missing worker, or stop the application that holds the other cores. See the spark.workers and spark.cores checks.';
   return warn(target, cores, message, fix);
 }

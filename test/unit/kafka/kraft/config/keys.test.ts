@@ -1,12 +1,12 @@
 // Validation of Kafka 4 configs in the inventory: values, keys that fams-ops manages, and keys from earlier releases.
 import { describe, expect, it } from 'vitest';
-import { NEWEST_CONFIG_KEYS, numericBrokerDefaults } from '../../../../../src/kafka/kraft/config/keys.js';
+import { NEWEST_RELEASE_CONFIG_KEYS, numericBrokerDefaults } from '../../../../../src/kafka/kraft/config/keys.js';
 import { configDefsOf } from '../../../../../src/kafka/kraft/releases/settings.js';
 import { NEWEST_VERSION } from '../../../../../src/kafka/kraft/releases/versions.js';
 import { zkBrokerConfigKeys as keysOf08, zkTopicConfigKeys as topicKeysOf08 } from '../../../../../src/kafka/zk/config/keys.js';
 import { configProblems } from '../../../../support/config-problems.js';
 
-const tables = [NEWEST_CONFIG_KEYS.broker, NEWEST_CONFIG_KEYS.controller, NEWEST_CONFIG_KEYS.topic];
+const tables = [NEWEST_RELEASE_CONFIG_KEYS.broker, NEWEST_RELEASE_CONFIG_KEYS.controller, NEWEST_RELEASE_CONFIG_KEYS.topic];
 
 describe.each(tables)('the keys of $of', (table) => {
   const { known, owned, renamed = {}, dropped = [] } = table;
@@ -18,7 +18,7 @@ describe.each(tables)('the keys of $of', (table) => {
   });
 
   it("accept Kafka's default values", () => {
-    const defaults = Object.entries(configDefsOf(NEWEST_VERSION)[table === NEWEST_CONFIG_KEYS.topic ? 'topic' : 'server']).flatMap(
+    const defaults = Object.entries(configDefsOf(NEWEST_VERSION)[table === NEWEST_RELEASE_CONFIG_KEYS.topic ? 'topic' : 'server']).flatMap(
       ([key, { default: value }]) => (value === undefined || owned[key] !== undefined ? [] : [[key, value] as const]),
     );
     expect(defaults.length).toBeGreaterThan(30);
@@ -48,7 +48,7 @@ it.each([
   ['max.connections.per.ip.overrides', 'shop', 'must be a list of HOST:NUMBER'],
   ['config.providers.file.class', 'org.apache.kafka.common.config.provider.FileConfigProvider', undefined],
 ])('%s=%s: %s', (key, value, problem) => {
-  expect(configProblems(NEWEST_CONFIG_KEYS.broker, key, value)[0]).toBe(problem);
+  expect(configProblems(NEWEST_RELEASE_CONFIG_KEYS.broker, key, value)[0]).toBe(problem);
 });
 
 it.each([
@@ -56,11 +56,11 @@ it.each([
   ['ssl.keystore.location', 'Remove this line: TLS is derived from the tls and access settings.'],
   ['listener.name.client.scram-sha-512.sasl.jaas.config', 'Remove this line: it is derived from the access setting.'],
 ])('%s cannot be set in the inventory', (key, hint) => {
-  expect(configProblems(NEWEST_CONFIG_KEYS.broker, key, 'a')).toEqual([`cannot be set in the inventory. ${hint}`]);
+  expect(configProblems(NEWEST_RELEASE_CONFIG_KEYS.broker, key, 'a')).toEqual([`cannot be set in the inventory. ${hint}`]);
 });
 
 it("a controller's log.dirs is derived from controller.dataDir", () => {
-  expect(configProblems(NEWEST_CONFIG_KEYS.controller, 'log.dirs', '/data')).toEqual([
+  expect(configProblems(NEWEST_RELEASE_CONFIG_KEYS.controller, 'log.dirs', '/data')).toEqual([
     'cannot be set in the inventory. Remove this line: it is derived from controller.dataDir.',
   ]);
 });
@@ -80,14 +80,16 @@ describe('a key from an earlier release', () => {
     ['log.message.format.version', 'Remove this line: this release supports only one record format.'],
     ['log.message.timestamp.difference.max.ms', 'This config has been renamed to "log.message.timestamp.before.max.ms".'],
   ])('%s', (key, hint) => {
-    expect(configProblems(NEWEST_CONFIG_KEYS.broker, key, '1')).toEqual([`unknown config for Kafka 4.4.0. ${hint}`]);
+    expect(configProblems(NEWEST_RELEASE_CONFIG_KEYS.broker, key, '1')).toEqual([`unknown config for Kafka 4.4.0. ${hint}`]);
   });
 
   it('is still valid or has a hint, for brokers and for topics', () => {
     const hasHint = /^(?:cannot be set in the inventory|unknown config for .*\. (?:Remove this line|This config has been renamed))/;
     const withoutHint = [
-      ...[...Object.keys(keysOf08.known), ...REMOVED_SINCE_39].map((key) => [NEWEST_CONFIG_KEYS.broker, key] as const),
-      ...[...Object.keys(topicKeysOf08.known), ...TOPIC_KEYS_REMOVED_SINCE_39].map((key) => [NEWEST_CONFIG_KEYS.topic, key] as const),
+      ...[...Object.keys(keysOf08.known), ...REMOVED_SINCE_39].map((key) => [NEWEST_RELEASE_CONFIG_KEYS.broker, key] as const),
+      ...[...Object.keys(topicKeysOf08.known), ...TOPIC_KEYS_REMOVED_SINCE_39].map(
+        (key) => [NEWEST_RELEASE_CONFIG_KEYS.topic, key] as const,
+      ),
     ].filter(([table, key]) => table.known[key] === undefined && !hasHint.test(configProblems(table, key, '1')[0] ?? ''));
     expect(withoutHint.map(([, key]) => key)).toEqual([]);
   });
