@@ -1,7 +1,8 @@
 #!/bin/bash
 # by-hand-4.sh KEY KNOWN_HOSTS ARCHIVE ADDRESS...: by-hand.sh for Kafka 4 with TLS and SASL: a CA, a certificate, controller and broker
 # per host, a topic, and one record through the console tools. It checks nothing and is not idempotent. A broker's port opens
-# long before it has registered, so the script waits for the log line instead.
+# long before it has registered, so the script waits for the log line instead. A broker that starts before the
+# controller quorum has formed sometimes never registers.
 set -eu
 key=$1 known=$2 archive=$3
 shift 3
@@ -11,7 +12,7 @@ trap 'rm -rf "$work"' EXIT
 cluster=$(head -c 16 /dev/urandom | base64 | tr '+/=' 'abc' | cut -c 1-22)
 new_key='-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes'
 # shellcheck disable=SC2086
-openssl req -x509 $new_key -keyout "$work/ca.key" -out "$work/ca.crt" -days 30 -subj /CN=authority 2>/dev/null
+openssl req -x509 $new_key -keyout "$work/ca.key" -out "$work/ca.crt" -days 30 -subj /CN=ca 2>/dev/null
 
 voters='' controllers='' brokers='' number=0
 for address; do
@@ -52,9 +53,11 @@ for address; do
       bin/kafka-storage.sh format --cluster-id=$cluster -c controller.properties --initial-controllers=$voters >/dev/null
       mkdir broker && printf \"version=1\ncluster.id=$cluster\nnode.id=$number\n\" >broker/meta.properties
       start() { name=\$1; shift; nohup java -Dlog4j2.configurationFile=config/log4j2.properties -cp \"libs/*\" \"\$@\" >\$name.out 2>&1 </dev/null & echo \$! >\$name.pid; }
+      started() { until grep -qs \"Kafka Server started\" \$1.out; do [ \$SECONDS -lt 180 ] || { echo \"\$1 did not start\" >&2; exit 1; }; sleep 0.2; done; }
       start controller -Xmx256m -XX:TieredStopAtLevel=1 kafka.Kafka controller.properties
+      started controller
       start broker -Xms512m -Xmx512m kafka.Kafka server.properties
-      until grep -qs \"Kafka Server started\" broker.out; do sleep 0.2; done'"
+      started broker'"
   } &
   jobs="$jobs $!"
 done
