@@ -30,6 +30,10 @@ const partitionSchema = z.object({
   bytes: count,
   /** Number of records that --keep has removed from the start. */
   pruned: count,
+  /** Number of offsets that retention deleted before they were backed up. */
+  lost: count,
+  /** Number of offsets after `position` that an open transaction held back in the last run. */
+  heldBack: count,
 });
 
 /** One unbroken sequence of a topic's records. A topic gets a new copy when it is deleted and created again. */
@@ -39,8 +43,10 @@ const copySchema = z.object({
   topicId: z.string().nullable(),
   firstBackup: time,
   lastBackup: time,
-  /** Set once the topic is gone from the cluster, or has a newer copy. */
-  isClosed: z.boolean(),
+  /** When a run first found the topic gone from the cluster, or began a newer copy. */
+  closedAt: time.nullable(),
+  /** What the last run that included this copy could not read, one sentence each. */
+  failures: z.array(z.string()),
   replicationFactor: count,
   config: z.record(z.string(), z.string()),
   partitions: z.array(partitionSchema).max(1_000_000),
@@ -66,7 +72,7 @@ export const manifestSchema = z.object({
   copies: z.array(copySchema),
   acls: z.array(aclSchema),
   quotas: z.array(z.object({ entity: z.record(z.string(), z.string().nullable()), values: z.record(z.string(), z.number().nullable()) })),
-  /** What the last run could not read, one sentence each. */
+  /** What the backup lacks, one sentence each. Includes the failures of the open copies. */
   missing: z.array(z.string()),
 });
 
@@ -75,5 +81,5 @@ export type Manifest = z.output<typeof manifestSchema>;
 export type TopicCopy = z.output<typeof copySchema>;
 export type PartitionCopy = z.output<typeof partitionSchema>;
 
-export const sumOver = ({ partitions }: TopicCopy, key: 'records' | 'bytes'): number =>
+export const sumOver = ({ partitions }: TopicCopy, key: 'records' | 'bytes' | 'lost' | 'heldBack'): number =>
   partitions.reduce((sum, partition) => sum + partition[key], 0);

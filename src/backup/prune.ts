@@ -25,7 +25,7 @@ export async function planPruning(
     // A topic that was created again does not have the keys of its predecessor.
     const holdsLatestValues = isCompacted(copy.config) && successor?.topicId !== copy.topicId;
     if (!isSelected(copy.topic) || holdsLatestValues) copies.push(copy);
-    else if (copy.isClosed && copy.lastBackup < cutoff) obsolete.push(copyDirOf(dir, copy));
+    else if (copy.closedAt !== null && copy.lastBackup < cutoff) obsolete.push(copyDirOf(dir, copy));
     else if (isCompacted(copy.config)) copies.push(copy);
     else {
       const partitions: PartitionCopy[] = [];

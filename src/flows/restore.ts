@@ -67,10 +67,11 @@ export async function restore(options: RestoreOptions): Promise<Outcome<RestoreR
       what: `restored ${pluralize(newRecords, 'record')} from a backup of ${planned.source}`,
       hosts: [],
     }));
-    const result = await applyAndRecordChange(run, { changes, clockOffsetMs: target.now - Date.now() }, (locked) =>
+    const { result, hasHotListFailed } = await applyAndRecordChange(run, { changes, clockOffsetMs: target.now - Date.now() }, (locked) =>
       apply(backup, options, locked),
     );
-    const isComplete = backup.manifest.missing.length === 0 && result.groups.every(({ outcome }) => outcome === 'restored');
+    const isComplete =
+      backup.manifest.missing.length === 0 && !hasHotListFailed && result.groups.every(({ outcome }) => outcome === 'restored');
     return { cluster: run.cluster.name, ok: isComplete, exitCode: isComplete ? 0 : 3, result };
   });
 }
@@ -106,7 +107,11 @@ async function prepare(backup: Backup, options: RestoreOptions, run: Run): Promi
 }
 
 /** Plans again, because another run may have changed the cluster before the lock was acquired. */
-async function apply(backup: Backup, options: RestoreOptions, run: Run): Promise<RestoreResult> {
+async function apply(
+  backup: Backup,
+  options: RestoreOptions,
+  run: Run,
+): Promise<{ readonly result: RestoreResult; readonly hasHotListFailed: boolean }> {
   const { target, topics, result } = await prepare(backup, options, run);
   const verified = await restoreRecords(topics, backup, target);
   if (options.acls) await restoreAccess(result.access, target);
@@ -115,11 +120,15 @@ async function apply(backup: Backup, options: RestoreOptions, run: Run): Promise
     applied: true,
     topics: result.topics.map((topic) => ({ ...topic, partitions: verified.get(topic.name) ?? [] })),
   };
-  if (options.staging) return written;
+  if (options.staging) return { result: written, hasHotListFailed: false };
   const groups = await withProgressMessage(run.options.sink, 'Restoring the group offsets', () => restoreGroups(topics, target));
   const hotList = await restoreHotList(topics, target);
   await applyFinalConfigs(topics, target);
-  return { ...written, groups, hotList: hotList?.restored ?? false, notes: [...result.notes, ...(hotList === null ? [] : [hotList.note])] };
+  const notes = [...result.notes, ...(hotList === null ? [] : [hotList.note])];
+  return {
+    result: { ...written, groups, hotList: hotList?.outcome === 'restored', notes },
+    hasHotListFailed: hotList?.outcome === 'failed',
+  };
 }
 
 /** @throws AppError USAGE */

@@ -1,18 +1,13 @@
 // Output of `backup`.
 import { pluralize } from '../errors/format.js';
-import type { BackupResult } from '../flows/backup/summary.js';
+import { lostRecordLines, type BackupResult } from '../flows/backup/summary.js';
 import { formatLocalTime } from '../flows/positions.js';
 import { formatDecimalBytes } from '../plan/replicas/stages.js';
 import { formatTable } from '../terminal/table.js';
 
-export const backupProblemLines = ({ topics, missing }: BackupResult): readonly string[] => [
-  ...missing.map((reason) => `The backup is partial. ${reason}`),
-  ...topics
-    .filter(({ lost }) => lost > 0)
-    .map(
-      ({ name, lost }) =>
-        `Up to ${pluralize(lost, 'record')} of ${name} were deleted before they could be backed up. Back up more often, or raise the topic's retention.`,
-    ),
+export const backupProblemLines = (result: BackupResult): readonly string[] => [
+  ...result.missing.map((reason) => `The backup is partial. ${reason}`),
+  ...lostRecordLines(result),
 ];
 
 export function formatBackupResult(result: BackupResult): string {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bedAvailable, startBed, type Bed } from '../support/bed.js';
 import { describeRun, Fams, type CliRun } from '../support/fams.js';
+import { Faults } from '../support/faults.js';
 import { adminKcatFlags } from '../support/kafka-4-client.js';
 import { fillCache } from '../support/kafka-jars.js';
 import { Kcat } from '../support/kcat.js';
@@ -37,6 +38,13 @@ describe.skipIf(!available.ok)(`migration to Kafka 4${available.ok ? '' : `: ${a
     );
     expect(/^(?:launch|provision)/.test(command) ? [0, 3] : [0], describeRun(run)).toContain(run.code);
     return run;
+  };
+  /** Consumes the rest of `orders` on the new cluster as the group `billing`. @returns the keys */
+  const consumeAsGroup = async (): Promise<readonly string[]> => {
+    const connection = ['-b', `${bed.address(1)}:9094`, ...(await adminKcatFlags(bed, 'next'))];
+    const consume = ['-X', 'auto.offset.reset=earliest', '-e', '-q', '-f', '%k,', '-G', 'billing', 'orders'];
+    const { stdout } = await bed.operator(['kcat', ...connection, ...consume], { timeoutMs: 180_000 });
+    return stdout.split(',').slice(0, -1).toSorted();
   };
   const hostsWith = (voter: string): string =>
     `hosts: [${HOSTS.map((host) => `{ address: ${bed.address(host)}, roles: [${voter}, kafka${host === 1 ? ', spark-master, spark-worker, calculator, producer' : ''}] }`).join(', ')}]`;
@@ -76,6 +84,22 @@ describe.skipIf(!available.ok)(`migration to Kafka 4${available.ok ? '' : `: ${a
     expect((await next.run('plan')).result.actions.filter(({ kind }) => kind.startsWith('topic'))).toEqual([]);
   });
 
+  it('lets a consumer try the staged topic while its group lags on the old cluster', async () => {
+    const faults = new Faults(bed);
+    await faults.run(1, ['sh', '-c', 'printf "/consumers/billing/offsets/orders/%s:0\\n" 0 1 2 >/tmp/offsets']);
+    await faults.tool(
+      1,
+      'kafka-run-class.sh',
+      'kafka.tools.ImportZkOffsets',
+      '--zkconnect',
+      `${bed.address(1)}:2181`,
+      '--input-file',
+      '/tmp/offsets',
+    );
+    expect(await consumeAsGroup()).toEqual(['', 'a', 'b']);
+    expect(await consumeAsGroup()).toEqual([]);
+  });
+
   it('has equal records after the cut-over, with plausible timestamps', async () => {
     await manual('launch --stop -i old.yaml');
     await source.kcat.produce(TOPIC, ['uncounted.html|3|1.5|1']);
@@ -83,6 +107,7 @@ describe.skipIf(!available.ok)(`migration to Kafka 4${available.ok ? '' : `: ${a
     expect((await manual('restore ./move -i next.yaml')).result).toMatchObject({ hotList: true });
     for (const topic of [TOPIC, 'orders']) expect(await target.kcat.dump(topic, false)).toEqual(await source.kcat.dump(topic, false));
     expect((await target.kcat.records(TOPIC)).filter(({ ts }) => ts < began || ts > Date.now())).toEqual([]);
+    expect(await consumeAsGroup()).toEqual(['', 'a', 'b']);
   });
 
   it('continues the hot list exactly', async () => {

@@ -18,12 +18,21 @@ export interface WriteRate {
   readonly to: number;
 }
 
+/** A drop in the end offset means that the topic was recreated, so the samples before it are left out. */
+export function currentSeriesOf(
+  samples: OffsetSamples,
+  partition: PartitionId,
+  from: number,
+  to: number,
+): ReturnType<OffsetSamples['series']> {
+  const all = samples.series(partition, from, to);
+  const recreatedAt = all.findLastIndex(({ end }, i) => end < (all[i - 1]?.end ?? 0));
+  return all.slice(Math.max(0, recreatedAt));
+}
+
 /** @returns null if the samples in the range cover less than ten minutes */
 export function writeRateOf(samples: OffsetSamples, partition: PartitionId, from: number, to: number): WriteRate | null {
-  const all = samples.series(partition, from, to);
-  // A drop in the end offset means that the topic was recreated, so ignore earlier samples.
-  const recreatedAt = all.findLastIndex(({ end }, i) => end < (all[i - 1]?.end ?? 0));
-  const series = all.slice(Math.max(0, recreatedAt));
+  const series = currentSeriesOf(samples, partition, from, to);
   const [first, last] = [series[0], series.at(-1)];
   if (first === undefined || last === undefined || last.at - first.at < MIN_PERIOD_MS) return null;
   const hours = (last.at - first.at) / HOUR_MS;

@@ -22,6 +22,8 @@ export interface SourceState extends Pick<Manifest, 'acls' | 'quotas' | 'missing
   readonly existing: ReadonlySet<string>;
 }
 
+const DEFAULT_TOMBSTONE_MS = 86_400_000;
+
 /** Group offsets and the hot list are read before the end offsets, so that they never point beyond the saved records. */
 export async function readSourceState(
   source: BackupSource,
@@ -56,6 +58,7 @@ export async function readSourceState(
       topicId: ids.topics.get(topic) ?? null,
       replicationFactor: state.partitions[0]?.replicas.length ?? 1,
       config: savedConfigOf(state),
+      tombstoneMs: Number(state.config['delete.retention.ms'] ?? state.inherited?.['delete.retention.ms'] ?? DEFAULT_TOMBSTONE_MS),
       firsts: offsetsIn(firsts),
       ends: offsetsIn(ends),
       groups: groups.get(topic) ?? [],

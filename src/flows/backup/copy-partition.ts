@@ -34,18 +34,19 @@ export interface CopyContext {
 export class PartitionCopier {
   /** What is safely on disk, even if `run` has failed. */
   saved: PartitionCopy;
-  /** Offsets that retention deleted before they were backed up. */
-  lost = 0;
-  /** Offsets that an open transaction holds back until a later run. */
-  heldBack = 0;
+  /** Why the partition could not be read to its end. */
+  failure: string | undefined;
   private readonly job: PartitionJob;
   private readonly context: CopyContext;
   private position: number;
+  /** Lost offsets before `position` that `saved` does not count yet. */
+  private lost = 0;
+  private heldBack = 0;
 
   constructor(job: PartitionJob, context: CopyContext) {
     this.job = job;
     this.context = context;
-    this.saved = job.saved ?? EMPTY_PARTITION;
+    this.saved = { ...(job.saved ?? EMPTY_PARTITION), heldBack: 0 };
     this.position = this.saved.position;
   }
 
@@ -55,6 +56,7 @@ export class PartitionCopier {
     const end = job.end ?? (await retrier.run(() => readOffset(source, job, 'end')));
     if (this.position >= end) return;
     await this.adoptSegments();
+    if (this.position > end) throw new Error('it has fewer records than an interrupted backup had saved');
     this.skipTo(job.first ?? 0);
     const timeOf = timestampsFrom(this.context.samples, job, this.context.now);
     while (this.position < end && this.heldBack === 0) {
@@ -65,7 +67,7 @@ export class PartitionCopier {
         await writer.discard();
       }
     }
-    this.saved = { ...this.saved, position: this.position };
+    this.saved = { ...this.saved, position: this.position, lost: this.saved.lost + this.lost, heldBack: this.heldBack };
   }
 
   private async fillSegment(writer: SegmentWriter, end: number, timeOf: BatchRequest['timeOf']): Promise<void> {
@@ -83,8 +85,13 @@ export class PartitionCopier {
 
   /** Continues after the files of a killed run. */
   private async adoptSegments(): Promise<void> {
-    for (const segment of chainFrom(await listSegments(this.job.dir), this.saved.next)) this.append(segment);
+    const before = this.saved;
+    for (const segment of chainFrom(await listSegments(this.job.dir), before.next)) this.append(segment);
     this.position = this.saved.position;
+    // The killed run may have skipped deleted records without getting to report them.
+    const skipped = this.position - before.position - (this.saved.records - before.records);
+    const lost = this.job.saved === undefined ? 0 : Math.max(0, Math.min(skipped, (this.job.first ?? 0) - before.position));
+    this.saved = { ...this.saved, lost: before.lost + lost };
   }
 
   private skipTo(first: number): void {
@@ -116,6 +123,8 @@ export class PartitionCopier {
 
   private append({ next, records, bytes }: Segment): void {
     const { saved } = this;
-    this.saved = { ...saved, next, position: Math.max(saved.position, next), records: saved.records + records, bytes: saved.bytes + bytes };
+    const totals = { records: saved.records + records, bytes: saved.bytes + bytes, lost: saved.lost + this.lost };
+    this.saved = { ...saved, ...totals, next, position: Math.max(saved.position, next) };
+    this.lost = 0;
   }
 }

@@ -14,7 +14,7 @@ import { withProgressMessage } from '../run/phase.js';
 import { readSourceState, type SourceState } from './cluster-state.js';
 import { PartitionCopier, type PartitionJob } from './copy-partition.js';
 import type { BackupSource } from './source.js';
-import { summarizeBackup, type BackupResult, type TopicAdditions } from './summary.js';
+import { lostRecordLines, summarizeBackup, type BackupResult, type TopicAdditions } from './summary.js';
 import { forEachInParallel, freeBuffersPromptly, progressReporter, Retrier } from './transfer.js';
 
 export interface BackupRequest {
@@ -63,9 +63,10 @@ export async function runBackup(source: BackupSource, request: BackupRequest, { 
     copy: entry.copy,
     copiers: jobsOf(entry).map((job) => new PartitionCopier(job, context)),
   }));
-  const failures = await withProgressMessage(sink, 'Backing up', () => copyAll(runs, signal));
-  const updated = runs.map(({ copy, copiers }) => ({ ...copy, partitions: copiers.map(({ saved }) => saved) }));
-  const copies = mergeCopies(previous?.copies ?? [], updated, state.existing, notes);
+  await withProgressMessage(sink, 'Backing up', () => copyAll(runs, signal));
+  const failures = runs.flatMap(({ copiers }) => copiers.flatMap(({ failure }) => failure ?? []));
+  const updated = runs.map((run) => updatedCopy(run, now));
+  const copies = mergeCopies(previous?.copies ?? [], updated, state.existing, { now, notes });
   // After a failure, an old file may be the only copy of its records.
   const pruned = await planPruning(
     dir,
@@ -78,16 +79,36 @@ export async function runBackup(source: BackupSource, request: BackupRequest, { 
     copies: [...pruned.copies],
     acls: state.acls,
     quotas: state.quotas,
-    missing: [...state.missing, ...failures],
+    missing: [...state.missing, ...pruned.copies.flatMap((copy) => (copy.closedAt === null ? copy.failures : []))],
   };
   await commitManifest(dir, manifest);
   for (const path of pruned.obsolete) await rm(path, { recursive: true, force: true });
-  if (failures.length > 0)
-    throw new AppError('NOT_READY', `The backup is incomplete. ${formatList(failures, 3)}`, {
-      todo: ['The other partitions are saved. Repair the cluster ("fams-ops verify" shows the cause), then run the same command again.'],
-    });
   const result = summarizeBackup({ dir, identity, manifest }, new Map(runs.map((run) => [run.copy.directory, additionsOf(run)])));
-  return { ...result, prunedBytes: pruned.bytes, notes: [...notes, ...runs.flatMap(heldBackNotes)] };
+  if (failures.length > 0) throw incompleteBackupError(failures, result);
+  return { ...result, prunedBytes: pruned.bytes, notes: [...notes, ...updated.flatMap(heldBackNotes)] };
+}
+
+const incompleteBackupError = (failures: readonly string[], result: BackupResult): AppError =>
+  new AppError('NOT_READY', [`The backup is incomplete. ${formatList(failures, 3)}`, ...lostRecordLines(result)].join(' '), {
+    todo: ['The other partitions are saved. Repair the cluster ("fams-ops verify" shows the cause), then run the same command again.'],
+  });
+
+function updatedCopy({ copy, copiers }: TopicRun, now: number): TopicCopy {
+  const failures = copiers.flatMap(({ failure }) => failure ?? []);
+  const stuck = copiers.flatMap(({ saved }, partition) => {
+    const before = copy.partitions[partition];
+    return saved.heldBack > 0 && before !== undefined && before.heldBack > 0 && before.position === saved.position
+      ? [
+          `A transaction has blocked ${partitionName({ topic: copy.topic, partition })} at offset ${saved.position} since the previous backup.`,
+        ]
+      : [];
+  });
+  return {
+    ...copy,
+    lastBackup: failures.length === 0 ? now : copy.lastBackup,
+    partitions: copiers.map(({ saved }) => saved),
+    failures: [...failures, ...stuck],
+  };
 }
 
 interface RunContext {
@@ -102,7 +123,7 @@ function continuedCopy(
   last: TopicCopy | undefined,
   { now, cutoff, notes, isPartial }: RunContext,
 ): TopicCopy {
-  const reason = last?.isClosed === true ? 'it was created again' : last && reasonForNewCopy(last, topic, cutoff);
+  const reason = last && (last.closedAt === null ? reasonForNewCopy(last, topic, now, cutoff) : 'it was created again');
   if (typeof reason === 'string')
     notes.push(`Started a new full copy of ${topic.topic}, because ${reason}. "restore --until" can still use the earlier one.`);
   const copy = last !== undefined && reason === null ? last : newCopy(topic, last, now);
@@ -111,7 +132,6 @@ function continuedCopy(
   return {
     ...copy,
     topicId: topic.topicId ?? copy.topicId,
-    lastBackup: now,
     replicationFactor: topic.replicationFactor,
     config: isPartial ? { ...copy.config, ...topic.config } : topic.config,
     groups: [...topic.groups, ...earlierGroups],
@@ -119,9 +139,7 @@ function continuedCopy(
   };
 }
 
-/** @returns one sentence for each partition that could not be read */
-async function copyAll(runs: readonly TopicRun[], signal: AbortSignal): Promise<readonly string[]> {
-  const failures: string[] = [];
+async function copyAll(runs: readonly TopicRun[], signal: AbortSignal): Promise<void> {
   const items = runs.flatMap(({ copy, copiers }) =>
     copiers.map((copier, partition) => ({ copier, name: partitionName({ topic: copy.topic, partition }) })),
   );
@@ -129,24 +147,24 @@ async function copyAll(runs: readonly TopicRun[], signal: AbortSignal): Promise<
   await forEachInParallel(items, ({ copier, name }) =>
     copier.run().catch((error: unknown) => {
       if (signal.aborted || (error instanceof AppError && error.code === 'OUTPUT_FAILED')) throw error;
-      failures.push(`Could not read ${name}: ${errorMessageOf(error).replace(/\.$/, '')}.`);
+      copier.failure = `Could not read ${name}: ${errorMessageOf(error).replace(/\.$/, '')}.`;
     }),
   );
-  return failures;
 }
 
 function mergeCopies(
   before: readonly TopicCopy[],
   updated: readonly TopicCopy[],
   existing: ReadonlySet<string>,
-  notes: string[],
+  { now, notes }: Pick<RunContext, 'now' | 'notes'>,
 ): readonly TopicCopy[] {
   const byTopic = new Map(updated.map((copy) => [copy.topic, copy]));
   const others = before.filter(({ topic, directory }) => byTopic.get(topic)?.directory !== directory);
-  for (const { topic, isClosed } of others)
-    if (!isClosed && !existing.has(topic)) notes.push(`Topic ${topic} was deleted from the cluster. Its records stay in the backup.`);
+  for (const { topic, closedAt } of others)
+    if (closedAt === null && !existing.has(topic))
+      notes.push(`Topic ${topic} was deleted from the cluster. Its records stay in the backup.`);
   return [
-    ...others.map((copy) => ({ ...copy, isClosed: copy.isClosed || byTopic.has(copy.topic) || !existing.has(copy.topic) })),
+    ...others.map((copy) => ({ ...copy, closedAt: copy.closedAt ?? (byTopic.has(copy.topic) || !existing.has(copy.topic) ? now : null) })),
     ...updated,
   ];
 }
@@ -154,11 +172,11 @@ function mergeCopies(
 const additionsOf = ({ copy, copiers }: TopicRun): TopicAdditions => ({
   newRecords: copiers.reduce((sum, { saved }) => sum + saved.records, 0) - sumOver(copy, 'records'),
   newBytes: copiers.reduce((sum, { saved }) => sum + saved.bytes, 0) - sumOver(copy, 'bytes'),
-  lost: copiers.reduce((sum, { lost }) => sum + lost, 0),
+  lost: copiers.reduce((sum, { saved }) => sum + saved.lost, 0) - sumOver(copy, 'lost'),
 });
 
-function heldBackNotes({ copy, copiers }: TopicRun): readonly string[] {
-  const count = copiers.reduce((sum, { heldBack }) => sum + heldBack, 0);
+function heldBackNotes(copy: TopicCopy): readonly string[] {
+  const count = sumOver(copy, 'heldBack');
   return count === 0
     ? []
     : [

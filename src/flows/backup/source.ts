@@ -1,4 +1,5 @@
 // The cluster that a backup reads: the one in the inventory.
+import { currentSeriesOf } from '../../cluster/offset-samples/rate.js';
 import { HOT_LIST_SNAPSHOT_TOPIC } from '../../cluster/snapshot-topic.js';
 import { withTopicDefaults } from '../../cluster/topic-settings.js';
 import { kafkaGenerationOf } from '../../kafka/index.js';
@@ -49,7 +50,7 @@ export function inventorySource({ cluster, resolved, live, facts, metadata }: Ka
 
 /** Gives a record the time of the first sample that contains it. That is never too early, so retention never deletes it too soon. */
 export function timestampsFrom(samples: OffsetSamples | null, partition: PartitionId, now: number): (offset: number) => number {
-  const series = samples?.series(partition, 0, now) ?? [];
+  const series = samples === null ? [] : currentSeriesOf(samples, partition, 0, now);
   if (series.length === 0) return () => Math.round(now);
   let index = 0;
   return (offset) => {

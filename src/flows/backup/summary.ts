@@ -1,6 +1,7 @@
 // The result of backup and backup --check.
 import type { Backup } from '../../backup/directory.js';
 import { sumOver } from '../../backup/manifest.js';
+import { pluralize } from '../../errors/format.js';
 
 export interface TopicAdditions {
   readonly newRecords: number;
@@ -51,7 +52,7 @@ export function summarizeBackup(
     ...(additions.get(copy.directory) ?? { newRecords: 0, newBytes: 0, lost: 0 }),
     groups: copy.groups.map(({ name }) => name),
     lastBackup: new Date(copy.lastBackup).toISOString(),
-    current: !copy.isClosed,
+    current: copy.closedAt === null,
   }));
   return {
     directory: dir,
@@ -67,3 +68,11 @@ export function summarizeBackup(
     notes: [],
   };
 }
+
+export const lostRecordLines = ({ topics }: BackupResult): readonly string[] =>
+  topics
+    .filter(({ lost }) => lost > 0)
+    .map(
+      ({ name, lost }) =>
+        `Up to ${pluralize(lost, 'record')} of ${name} were deleted before they could be backed up. Back up more often, or raise the topic's retention.`,
+    );

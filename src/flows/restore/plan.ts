@@ -1,12 +1,13 @@
 // Plans a restore: selects the topics, refuses what cannot work, and lists what the user should know first.
 import { copiesByTopic, copyAt, matchesTopicPatterns } from '../../backup/copies.js';
 import type { Backup } from '../../backup/directory.js';
+import { sumOver } from '../../backup/manifest.js';
 import { recordsOfSlice } from '../../backup/partition-reader.js';
 import { KAFKA_INTERNAL_TOPICS } from '../../cluster/internal-topics.js';
 import { retentionOf } from '../../cluster/topic-settings.js';
 import { isCompacted } from '../../cluster/topics.js';
 import { AppError } from '../../errors/app-error.js';
-import { formatList } from '../../errors/format.js';
+import { formatList, pluralize } from '../../errors/format.js';
 import { validateTopicName } from '../../inventory/schema/fields.js';
 import { locateContentOf } from '../../wire/kafka-4/raw-batch.js';
 import { forEachInParallel } from '../backup/transfer.js';
@@ -61,7 +62,7 @@ export function chooseTopics(
   const choices = [...all].flatMap(([name, copies]): readonly TopicChoice[] => {
     const copy = copyAt(copies, until ?? Infinity);
     if (copy === undefined || !matchesTopicPatterns(name, patterns)) return [];
-    if (copy.isClosed && patterns.length === 0 && copy.lastBackup < (until ?? Infinity) && copy === copies.at(-1)) {
+    if (copy.closedAt !== null && copy.closedAt <= (until ?? Infinity) && patterns.length === 0 && copy === copies.at(-1)) {
       notes.push(`${name} was deleted before the last backup and is skipped. To restore it, add --topics ${name}.`);
       return [];
     }
@@ -100,6 +101,7 @@ async function topicNotes(topic: TopicRestore, { identity }: Backup, target: Res
   const { cleanup, compacted = cleanup === 'compact', ms, bytes } = retentionOf(finalSettingsOf(topic, target));
   const expired = target.hasHeadersAndTimes && ms !== null && firsts.some(({ time }) => time >= 0 && time < target.now - ms);
   const hasKeys = firsts.some(({ hasKey }) => hasKey);
+  const [lost, heldBack] = [sumOver(copy, 'lost'), sumOver(copy, 'heldBack')];
   const notes = [
     expired &&
       `Once the restore is finished, retention.ms=${ms} will delete the oldest records of ${name}. To keep them, raise it first or use --staging.`,
@@ -107,8 +109,12 @@ async function topicNotes(topic: TopicRestore, { identity }: Backup, target: Res
       copy.partitions.some((saved) => saved.bytes > bytes) &&
       `Once the restore is finished, retention.bytes=${bytes} will delete the oldest records of ${name}.`,
     compacted &&
-      !isCompacted(copy.config) &&
-      `Once the restore is finished, compaction will keep only the latest record of each key in ${name}.`,
+      // Kafka 0.8 accepts records without a key in a compacted topic, and its log cleaner is off by default.
+      (!isCompacted(copy.config) || (identity.isLegacy && target.hasHeadersAndTimes)) &&
+      `Once the restore is finished, compaction will keep only the latest record of each key in ${name}, and none without a key.`,
+    lost > 0 && `The backup lacks up to ${pluralize(lost, 'record')} of ${name} that retention deleted between two backups.`,
+    heldBack > 0 &&
+      `The backup lacks the last ${pluralize(heldBack, 'offset')} of ${name}, because a transaction was open. Back up again if you need them.`,
     !compacted &&
       isCompacted(copy.config) &&
       `${name} was compacted, but is not in this cluster, so retention will delete the latest values of its keys. Set cleanup.policy: compact.`,

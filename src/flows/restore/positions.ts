@@ -3,6 +3,7 @@ import type { TopicCopy } from '../../backup/manifest.js';
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { hasMembers, isGroupActive } from '../../cluster/group-activity.js';
 import { HOT_LIST_SNAPSHOT_TOPIC } from '../../cluster/snapshot-topic.js';
+import { isStaging } from '../../cluster/staging.js';
 import { indexByName } from '../../cluster/topics.js';
 import { AppError } from '../../errors/app-error.js';
 import type { GroupWithOffsets, TopicPartitionOffset } from '../../model/observed.js';
@@ -56,14 +57,14 @@ export async function restoreGroups(
   const existing = indexByName(saved.size === 0 ? [] : (await retrier.run(() => admin.groups())).groups);
   const results: RestoredGroup[] = [];
   const ends = new Map(
-    topics.flatMap(({ partitions, record }) =>
-      record === undefined ? [] : partitions.map((one) => [partitionName(one), one.to] as const),
+    topics.flatMap(({ partitions, record, state }) =>
+      record === undefined || state === undefined || isStaging(state) ? [] : partitions.map((one) => [partitionName(one), one.to] as const),
     ),
   );
   for (const [name, { kind, offsets: all }] of saved) {
     const current = existing.get(name);
     const committed = new Map(current?.partitions.map((entry) => [partitionName(entry), entry.committed]));
-    // A group that has already consumed from an earlier round of this restore is not moved back.
+    // A group that has consumed from a finished restore is not moved back. Offsets from a trial on a staged topic do not count.
     const isAhead = (entry: TopicPartitionOffset): boolean => {
       const offset = committed.get(partitionName(entry)) ?? -1;
       return offset > entry.offset && offset <= (ends.get(partitionName(entry)) ?? -1);
@@ -100,16 +101,28 @@ function newGroup(name: string, kind: SavedGroup['kind'], offsets: readonly Topi
   return { name, members: null, partitions, ...(kind === 'share' && { type: 'share' }) };
 }
 
-/** @returns a sentence on the outcome; null if the restore does not include the calculator's input topic */
-export async function restoreHotList(
-  topics: readonly TopicRestore[],
-  target: RestoreTarget,
-): Promise<{ readonly restored: boolean; readonly note: string } | null> {
-  const topic = topics.find(({ name }) => name === target.resolved.cluster.streaming.calculator.topic);
+export interface HotListOutcome {
+  /** `failed`: the calculator would count the restored records again. */
+  readonly outcome: 'restored' | 'skipped' | 'failed';
+  readonly note: string;
+}
+
+/** @returns null if no restored topic has a hot list, or it is restored under another name */
+export async function restoreHotList(topics: readonly TopicRestore[], target: RestoreTarget): Promise<HotListOutcome | null> {
+  const input = target.resolved.cluster.streaming.calculator.topic;
+  const topic = topics.find(({ name, copy }) => copy.hotList !== null && (name === input || name === copy.topic));
   if (typeof topic?.copy.hotList !== 'string') return null;
-  const skip = (reason: string) => ({ restored: false, note: `The hot list was not restored, because ${reason}.` });
+  const skip = (reason: string, outcome: HotListOutcome['outcome'] = 'skipped'): HotListOutcome => ({
+    outcome,
+    note: `The hot list was not restored, because ${reason}.`,
+  });
   if (!target.metadata.topics.some(({ name }) => name === HOT_LIST_SNAPSHOT_TOPIC)) return skip('this cluster has no calculator');
   if (await hasOwnSnapshot(target)) return skip("this cluster's calculator has its own totals");
+  if (topic.name !== input)
+    return skip(
+      `it counts ${topic.name}, but streaming.calculator.topic is ${input}. Change the inventory and run the same command again`,
+      'failed',
+    );
   const snapshot = Buffer.from(topic.copy.hotList, 'base64');
   const ranges: CountedRange[] = [];
   for (const { partition, from, next } of countedRangesOf(snapshot)) {
@@ -119,7 +132,7 @@ export async function restoreHotList(
   }
   const translated = withCountedRanges(snapshot, ranges);
   if (translated === null)
-    return skip('some of the records that it counted were not restored; the calculator will count the restored ones again');
+    return skip('some of the records that it counted were not restored; the calculator will count the restored ones again', 'failed');
   await target.retrier.run(() => installSnapshot(target, translated));
-  return { restored: true, note: 'The hot list was restored. "fams-ops launch" continues with its totals.' };
+  return { outcome: 'restored', note: 'The hot list was restored. "fams-ops launch" continues with its totals.' };
 }

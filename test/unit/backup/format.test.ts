@@ -126,7 +126,7 @@ it('computes the check value of CRC-32C', () => {
 
 describe('a backup directory', () => {
   const SOURCE = { source: 'shop', clusterId: 'a', isLegacy: false };
-  const copy = newCopy({ topic: 'orders', topicId: 't', replicationFactor: 3, config: {}, ends: [] }, undefined, 1);
+  const copy = newCopy({ topic: 'orders', topicId: 't', replicationFactor: 3, config: {}, ends: [], tombstoneMs: 0 }, undefined, 1);
   const backupWith = async (change: Partial<TopicCopy>): Promise<string> => {
     const dir = newDir();
     await claimDirectory(dir, SOURCE);

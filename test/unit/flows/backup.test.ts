@@ -1,21 +1,24 @@
 // Backups of an in-memory topic over several days: retention, pruning, and two runs at once.
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { openBackup } from '../../../src/backup/directory.js';
 import { checkBackup } from '../../../src/flows/backup.js';
 import { readClientSecurity } from '../../../src/flows/backup/client-properties.js';
 import { withDirectoryLock } from '../../../src/flows/backup/directory-lock.js';
 import { runBackup } from '../../../src/flows/backup/run-backup.js';
 import type { BackupSource } from '../../../src/flows/backup/source.js';
 import type { BackupResult } from '../../../src/flows/backup/summary.js';
+import { chooseTopics } from '../../../src/flows/restore/plan.js';
 import type { FlowOptions } from '../../../src/flows/run/options.js';
+import { MalformedDataError } from '../../../src/wire/bytes.js';
 import { buildBatch, encodeContent } from '../../../src/wire/kafka-4/batch-builder.js';
 import { metadataOf } from '../../../src/cluster/topics.js';
 
 const DAY_MS = 86_400_000;
 let dir: string;
-let log: { first: number; end: number; config: Record<string, string> };
+let log: { first: number; end: number; config: Record<string, string>; openFrom?: number; isCorrupt?: true };
 const options = { sink: () => undefined, signal: new AbortController().signal } as unknown as FlowOptions;
 
 const source: BackupSource = {
@@ -38,12 +41,14 @@ const source: BackupSource = {
   log: {
     ids: () => Promise.resolve({ cluster: 'c', topics: new Map([['orders', 't']]) }),
     fetchBatches: ({ from }) => {
-      const records = Array.from({ length: log.end - from }, (_, i) => ({
+      if (log.isCorrupt) return Promise.reject(new MalformedDataError('CRC mismatch'));
+      const end = log.openFrom ?? log.end;
+      const records = Array.from({ length: end - from }, (_, i) => ({
         offset: from + i,
         time: 1,
         content: encodeContent({ key: null, value: null }),
       }));
-      return Promise.resolve({ batches: [buildBatch(records)], next: log.end, end: log.end });
+      return Promise.resolve({ batches: from === end ? [] : [buildBatch(records)], next: end, end });
     },
   },
 };
@@ -80,13 +85,64 @@ describe('backup', () => {
   });
 
   it('prunes a compacted topic only once a newer copy has all of it', async () => {
-    log.config = { 'cleanup.policy': 'compact' };
+    log.config = { 'cleanup.policy': 'compact', 'delete.retention.ms': String(25 * DAY_MS) };
     for (const day of [100, 120]) await backUpOn(day);
     expect(await backUpOn(140)).toMatchObject([
       { records: 20, current: false },
       { records: 30, current: true },
     ]);
     expect(await backUpOn(160)).toMatchObject([{ records: 40, current: true }]);
+  });
+
+  it('starts a new copy of a compacted topic whose tombstones may be gone', async () => {
+    log.config = { 'cleanup.policy': 'compact' };
+    await backUpOn(100);
+    expect(await backUpOn(101.001)).toMatchObject([{ records: 20 }]);
+    expect(await backUpOn(103)).toMatchObject([{ current: false }, { records: 30, current: true }]);
+  });
+
+  it('reports lost records that a killed run had skipped', async () => {
+    await backUpOn(100);
+    const manifests = (): readonly string[] => readdirSync(dir).flatMap((name) => (name.startsWith('manifest-') ? [join(dir, name)] : []));
+    const earlier = manifests().map((path) => [path, readFileSync(path)] as const);
+    log.first = 14;
+    await backUpOn(101);
+    for (const path of manifests()) rmSync(path);
+    for (const [path, bytes] of earlier) writeFileSync(path, bytes);
+    expect(await backUpOn(102)).toMatchObject([{ records: 26, lost: 4 }]);
+  });
+
+  it('is partial while the same transaction blocks a partition', async () => {
+    log.openFrom = 5;
+    await backUpOn(100);
+    expect((await checkBackup(dir, options)).exitCode).toBe(0);
+    await backUpOn(101);
+    expect(await checkBackup(dir, options)).toMatchObject({
+      exitCode: 3,
+      result: { missing: [expect.stringContaining('orders/0 at offset 5')] },
+    });
+    delete log.openFrom;
+    expect(await backUpOn(102)).toMatchObject([{ records: 30 }]);
+    expect((await checkBackup(dir, options)).exitCode).toBe(0);
+  });
+
+  it('stays partial after a failure until that topic is backed up', async () => {
+    log.isCorrupt = true;
+    await expect(backUpOn(100)).rejects.toMatchObject({ code: 'NOT_READY' });
+    const other = { name: 'payments', config: {}, partitions: [] };
+    const metadata = async (): ReturnType<BackupSource['metadata']> => metadataOf([], [...(await source.metadata()).topics, other]);
+    const { missing } = await runBackup({ ...source, metadata }, { dir, topics: ['payments'], keepMs: null }, options);
+    expect(missing).toEqual(['Could not read orders/0: CRC mismatch.']);
+  });
+
+  it('lets --until select a topic up to the backup that found it deleted', async () => {
+    await backUpOn(100);
+    vi.spyOn(Date, 'now').mockReturnValue(102 * DAY_MS);
+    await runBackup({ ...source, metadata: () => Promise.resolve(metadataOf([], [])) }, { dir, topics: [], keepMs: null }, options);
+    const backup = await openBackup(dir);
+    const chosen = (until: number | null): number =>
+      chooseTopics(backup, { topics: [], as: null, until, staging: false, acls: false }).length;
+    expect([chosen(101 * DAY_MS), chosen(103 * DAY_MS), chosen(null)]).toEqual([1, 0, 0]);
   });
 
   it('refuses a second run on the same directory', async () => {
