@@ -30,6 +30,7 @@ export interface CertificateRequest {
   /** IP address or host name for the subject alternative name; null for a client certificate. */
   readonly address: string | null;
   readonly advertised?: string | undefined;
+  readonly formerName?: string | undefined;
   readonly from: Date;
   readonly until: Date;
 }
@@ -85,7 +86,7 @@ const caExtensions = async (publicKey: webcrypto.CryptoKey): Promise<Extension[]
 
 /** Issues a certificate that is valid for both server and client authentication. */
 export async function issueCertificate(ca: IssuedCertificate, request: CertificateRequest): Promise<IssuedCertificate> {
-  const { name, address, advertised, from, until } = request;
+  const { name, address, advertised, formerName, from, until } = request;
   const signer = new X509Certificate(ca.certificate);
   const keys = await generateKeys();
   const extensions: Extension[] = [
@@ -95,7 +96,9 @@ export async function issueCertificate(ca: IssuedCertificate, request: Certifica
     await SubjectKeyIdentifierExtension.create(keys.publicKey, false, webcrypto),
     await AuthorityKeyIdentifierExtension.create(signer, false, webcrypto),
   ];
-  const names = [address ?? [], advertised ?? []].flat().map((value) => ({ type: isIP(value) === 0 ? 'dns' : 'ip', value }) as const);
+  const names = [...new Set([address ?? [], advertised ?? [], formerName ?? []].flat())].map(
+    (value) => ({ type: isIP(value) === 0 ? 'dns' : 'ip', value }) as const,
+  );
   if (names.length > 0) extensions.push(new SubjectAlternativeNameExtension(names));
   const certificate = await X509CertificateGenerator.create(
     {

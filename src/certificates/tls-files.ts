@@ -54,3 +54,16 @@ export async function loadListenerCertificate(
     throw error;
   }
 }
+
+/** Without the key, a broker keeps its deployed chain, which must then cover the name. */
+export function checkDeployedChain(state: ListenerCertificateState, deployed: string | undefined, name: string): ListenerCertificateState {
+  if (state.kind !== 'loaded' || state.hasKey || deployed === undefined || parseCertificate(deployed) === null) return state;
+  try {
+    requireUsableCertificate(deployed, name, null);
+    return state;
+  } catch (error) {
+    if (!(error instanceof CertificateError)) throw error;
+    const reason = `the brokers' current certificate does not cover ${name}, and the new one cannot be installed because ${state.keyProblem}`;
+    return { kind: 'invalid', reason, remedy: 'Set the passphrase, or run the command on a machine that has the key.' };
+  }
+}

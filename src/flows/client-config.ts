@@ -1,5 +1,5 @@
 // client-config: prints the connection settings for applications. For a cluster without authentication it reads only the inventory.
-import { bootstrapInfoOf, clientCaCertificates, deployedPki, type BootstrapInfo } from '../kafka/index.js';
+import { bootstrapInfoOf, clientCaCertificates, deployedPki, missingCaWarnings, type BootstrapInfo } from '../kafka/index.js';
 import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster } from '../model/cluster.js';
@@ -46,6 +46,7 @@ async function readCaCertificates(cluster: Cluster, options: FlowOptions): Promi
     const { resolved, facts } = await withProgressMessage(options.sink, 'Inspecting hosts', () =>
       observeCluster(cluster, connections, null, options),
     );
+    for (const text of missingCaWarnings(resolved.trust)) options.sink({ kind: 'note', text });
     if (resolved.trust !== null && deployedPki(resolved, facts).authority !== null)
       return clientCaCertificates(resolved.trust.authorities, resolved.trust);
     throw new AppError('NOT_READY', 'The brokers have no TLS certificates yet.', { todo: ['Run "fams-ops provision", then try again.'] });

@@ -11,6 +11,8 @@ import type { HostTransport } from './session/transport.js';
 import { ShellSession } from './session/shell-session.js';
 import { Semaphore } from './session/semaphore.js';
 import { DEFAULT_CONNECT_TIMEOUTS, type ConnectTimeouts } from './timing.js';
+import type { PrivateKeyCache } from './ssh/keys/private-keys.js';
+import type { PasswordCache } from './ssh/login/password-cache.js';
 
 export interface SshConnectOptions {
   readonly questions: Prompter;
@@ -24,6 +26,8 @@ export interface SshConnectOptions {
   /** Maximum number of concurrent connection attempts. Default: 8. */
   readonly parallel?: number;
   readonly timing?: Partial<ConnectTimeouts>;
+  /** Pass the same object again to reconnect without asking for passphrases and passwords. */
+  readonly secrets?: { keys?: PrivateKeyCache; passwords?: PasswordCache };
 }
 
 export type SshConnectResult =
@@ -67,7 +71,7 @@ export async function connectHosts(hosts: readonly Host[], options: SshConnectOp
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
 function transportFactory(options: SshConnectOptions, timing: ConnectTimeouts): (host: Host) => Promise<HostTransport> {
-  const { questions, acceptNewHostKeys, replacedHosts = [], signal, env } = options;
+  const { questions, acceptNewHostKeys, replacedHosts = [], signal, env, secrets = {} } = options;
   let sshFactory: Promise<(host: Host) => Promise<HostTransport>> | undefined;
   // Load the SSH libraries lazily: they take about 100 ms, and a local cluster does not need them.
   const loadSsh = async (): Promise<(host: Host) => Promise<HostTransport>> => {
@@ -76,7 +80,8 @@ function transportFactory(options: SshConnectOptions, timing: ConnectTimeouts): 
       import('./ssh/keys/private-keys.js'),
       import('./ssh/login/password-cache.js'),
     ]);
-    const credentials = { home: localHomeDir(env), env, questions, keys: new PrivateKeyCache(), passwords: new PasswordCache() };
+    const [keys, passwords] = [(secrets.keys ??= new PrivateKeyCache()), (secrets.passwords ??= new PasswordCache())];
+    const credentials = { home: localHomeDir(env), env, questions, keys, passwords };
     const connector = new SshConnector(credentials, { acceptNew: acceptNewHostKeys, replacedHosts }, timing, signal);
     return (host) => connector.connect(host);
   };

@@ -20,6 +20,7 @@ export { formerHostnames, formerNodeAddresses, resolvedIps } from './kraft/quoru
 export {
   canRunOn,
   deployedVersions,
+  downgradeRefusals,
   featureFloorOf,
   featureFloorPath,
   mergeFloors,
@@ -28,7 +29,12 @@ export {
   versionInPath,
   type FeatureFloor,
 } from './kraft/releases/feature-floor.js';
-export { clientCaCertificates, deployedListenerCertificate } from './kraft/security/listener-certificate.js';
+export {
+  clientCaCertificates,
+  deployedListenerCertificate,
+  missingCaWarnings,
+  runningAdvertisedHost,
+} from './kraft/security/listener-certificate.js';
 export { mtlsClientConfig } from './kraft/security/mtls-client.js';
 export {
   deployedPki,

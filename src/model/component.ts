@@ -78,6 +78,8 @@ export interface DeployedConfig {
   readonly open?: true;
   /** The advertised `host:port` by port name, if `advertised.listeners` is set. */
   readonly advertised?: Readonly<Record<string, string>>;
+  /** Set if the client listener uses the certificate from `tls`. */
+  readonly hasListenerKeystore?: true;
   /** IP addresses of replaced hosts, which this controller rejects. */
   readonly replaced?: readonly string[];
 }

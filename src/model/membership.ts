@@ -34,6 +34,8 @@ export interface PlannedCertificate extends CertificateValidity {
   readonly address: string | null;
   /** A second subject alternative name: the one that the broker advertises. */
   readonly advertised?: string;
+  /** The name that the broker advertised until now. Clients may still bootstrap from it. */
+  readonly formerName?: string;
 }
 
 export interface StorageFormatSpec {

@@ -4,7 +4,7 @@ import { KAFKA_COMPONENT } from '../cluster/brokers.js';
 import { placedInstancesOf } from '../cluster/instances.js';
 import type { AppError } from '../errors/app-error.js';
 import { refusal } from '../errors/refusal.js';
-import { deployedListenerCertificate } from '../kafka/index.js';
+import { deployedListenerCertificate, runningAdvertisedHost } from '../kafka/index.js';
 import type { FactsByHost, HostFacts } from '../model/facts.js';
 import type { ClusterPki, ListenerCertificate } from '../model/pki.js';
 import type { Action } from '../model/plan/action.js';
@@ -24,7 +24,11 @@ export function listenerCertificateActions(broker: PlacedInstance, facts: HostFa
   const [certificate, files] = [pendingCertificate(broker, facts, trust), layout.listenerCertificate];
   if (certificate === null || files === undefined) return [];
   const service = facts.services[instance.component];
-  const reload = service?.state === 'running' && service.fingerprint === layout.service.fingerprint;
+  const keepsName = runningAdvertisedHost(broker) === (instance.host.advertise?.host ?? instance.host.address);
+  // Reload even if a restart is planned: that restart may never happen.
+  const reload =
+    service?.state === 'running' &&
+    (service.fingerprint === layout.service.fingerprint || (broker.running?.hasListenerKeystore === true && keepsName));
   const until = isoDate(parseCertificate(certificate.chain)?.notAfter ?? 0);
   const summary = `install the client listener certificate that expires on ${until}${reload ? ', without a restart' : ''}`;
   const head = { id: `${facts.host}/listener-certificate`, host: facts.host, component: instance.component, summary, risks: [] };

@@ -49,6 +49,9 @@ export function planMaintenance(
       summary,
       risks: [],
       services,
+      stopped: resolved.placed.flatMap((placed) =>
+        placed.instance.host.name === host && !onHost.includes(placed) ? [placed.instance.component] : [],
+      ),
       command,
       deadlineMs,
       reboot,
@@ -61,7 +64,16 @@ export function planMaintenance(
 
 function recoveryStages(host: HostName, broker: number): readonly Stage[] {
   const summary = `wait until the replicas of broker ${broker} are in sync`;
-  const catchUp: Action = { id: `${host}/kafka/catch-up`, host, component: KAFKA_COMPONENT, kind: 'catch-up', summary, risks: [], broker };
+  const catchUp: Action = {
+    id: `${host}/kafka/catch-up`,
+    host,
+    component: KAFKA_COMPONENT,
+    kind: 'catch-up',
+    summary,
+    risks: [],
+    broker,
+    failsIfStalled: true,
+  };
   return [
     { id: `catch-up:${host}`, title: `Wait for the replicas on ${host}`, actions: [catchUp], width: 'one', after: [] },
     { ...preferredElectionStage(host), id: `leaders:${host}` },

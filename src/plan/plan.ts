@@ -71,12 +71,15 @@ function planServices(
   hasRun = quorumWasInService(resolved, facts),
 ): readonly Stage[] {
   const bootstrapping = !hasRun && needsQuorumBootstrap(resolved, facts);
-  const prepare = resolved.cluster.hosts.flatMap((host) => {
+  const setup = resolved.cluster.hosts.flatMap((host) => {
     const hostFacts = facts.get(host.name);
     const placed = resolved.placed.filter(({ instance }) => instance.host.name === host.name);
     if (hostFacts === undefined) return [];
     return [...planHostSetup(placed, hostFacts, resolved.trust), ...planStorageFormat(placed, facts, bootstrapping)];
   });
+  // A reload is an admin request, so it must wait for the controllers.
+  const isReload = (action: Action): boolean => action.kind === 'listener-certificate' && action.reload;
+  const prepare = setup.filter((action) => !isReload(action));
   const running = resolved.placed.filter((placement) => requiredStep(placement, facts) === 'nothing');
   const stages: readonly Stage[] = [
     ...writeNodeIdListsLast({ id: 'prepare', title: 'Prepare the hosts', actions: prepare, width: 'all', after: [] }, resolved, facts),
@@ -85,6 +88,7 @@ function planServices(
       .toReversed()
       .map((component) => stopOrphansStage(component, orphans, resolved.cluster)),
     ...resolved.components.flatMap((component) => serviceStages(resolved, component, facts, orphans, hasRun)),
+    { id: 'reload', title: 'Reload the listener certificates', actions: setup.filter(isReload), width: 'all', after: [] },
     enableAtBootStage(running, facts),
     offsetSamplerStage(running, facts),
   ];

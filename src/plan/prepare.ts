@@ -1,4 +1,6 @@
 import { createTwoFilesPatch } from 'diff';
+import { KAFKA_COMPONENT } from '../cluster/brokers.js';
+import { placedInstancesOf } from '../cluster/instances.js';
 import type { Action } from '../model/plan/action.js';
 import type { DataDir, PlannedFile } from '../model/component.js';
 import type { PlannedSecret } from '../model/membership.js';
@@ -7,17 +9,18 @@ import type { PlacedInstance } from '../model/resolved.js';
 import type { ClusterPki } from '../model/pki.js';
 import { listenerCertificateActions } from './listener-certificates.js';
 import { clusterWithSameBuild } from './refusals/software.js';
-import { hasCurrentCertificate } from '../kafka/index.js';
+import { hasCurrentCertificate, runningAdvertisedHost } from '../kafka/index.js';
 
 /** Plans a host's directories, software and files. A data directory gets its identity file before anything else is written to it. */
 export function planHostSetup(placed: readonly PlacedInstance[], facts: HostFacts, trust: ClusterPki | null = null): readonly Action[] {
   const seen = new Set<string>();
+  const [broker] = placedInstancesOf({ placed }, KAFKA_COMPONENT);
   return [
     ...placed.flatMap((placement) => dirActions(placement, facts)),
     ...placed.flatMap((placement) => placement.layout.dataDirs.flatMap((dir) => identityActions(placement, dir, facts))),
     ...placed.flatMap((placement) => bundleActions(placement, facts)),
     ...placed.flatMap((placement) => secretActions(placement, facts, trust)),
-    ...placed.flatMap((placement) => certificateActions(placement, facts, trust)),
+    ...placed.flatMap((placement) => certificateActions(placement, broker, facts, trust)),
     ...placed.flatMap((placement) => listenerCertificateActions(placement, facts, trust)),
     ...placed.flatMap((placement) => placement.layout.files.flatMap((file) => fileActions(placement, file, facts))),
   ].filter(({ id }) => !seen.has(id) && seen.add(id));
@@ -90,12 +93,27 @@ function writeSecretActions(placed: PlacedInstance, { path, sha256 }: PlannedSec
   return [{ ...actionBase(placed, 'secret', path), kind: 'secret', summary, path, sha256 }];
 }
 
-function certificateActions(placed: PlacedInstance, facts: HostFacts, trust: ClusterPki | null): readonly Action[] {
+/** @param broker the broker on the same host, which shares its certificate with the controller */
+function certificateActions(
+  placed: PlacedInstance,
+  broker: PlacedInstance | undefined,
+  facts: HostFacts,
+  trust: ClusterPki | null,
+): readonly Action[] {
   if (trust === null) return [];
   return (placed.layout.certificates ?? []).flatMap((use): readonly Action[] => {
     if (hasCurrentCertificate(use, trust, facts)) return [];
     const summary = `${facts.files[use.publicPath]?.kind === 'file' ? 'renew' : 'issue'} the certificate for ${use.name} in ${use.path}`;
-    return [{ ...actionBase(placed, 'certificate', use.path), kind: 'certificate', summary, ...use }];
+    const formerName = use.advertised === undefined ? undefined : runningAdvertisedHost(broker ?? placed);
+    return [
+      {
+        ...actionBase(placed, 'certificate', use.path),
+        kind: 'certificate',
+        summary,
+        ...use,
+        ...(formerName !== undefined && { formerName }),
+      },
+    ];
   });
 }
 

@@ -1,5 +1,12 @@
 // Plans the parts of a Kafka upgrade that are not restarts: recording the feature floor, finalizing, and removing obsolete releases.
-import { describeUnfinalized, formatLevels, isUnfinalized, runningKafkaVersions, UNFINALIZED_ADVICE } from '../cluster/features.js';
+import {
+  describeUnfinalized,
+  formatLevels,
+  isUnfinalized,
+  METADATA_VERSION,
+  runningKafkaVersions,
+  UNFINALIZED_ADVICE,
+} from '../cluster/features.js';
 import { formatList } from '../errors/format.js';
 import {
   canRunOn,
@@ -58,12 +65,21 @@ export function planFeatureFloor(observed: ObservedCluster): readonly Stage[] {
   return isDue ? [recordFloorStage(observed, floor)] : [];
 }
 
+const INTERRUPTED_ADVICE =
+  'The hosts have recorded a higher level, so a rollback is refused. Run "fams-ops provision --finalize" to finish the upgrade.';
+
 export function upgradeNotes({ resolved, facts, metadata }: ObservedCluster): readonly string[] {
   const { version } = resolved.cluster.software.kafka;
   const others = new Set(runningKafkaVersions(resolved, facts).flatMap((node) => (node.version === version ? [] : (node.version ?? []))));
-  if (others.size > 0) return [`Kafka ${formatList([...others])} will be replaced by ${version} in a rolling restart.`];
+  if (others.size > 0)
+    return [
+      `Kafka ${formatList([...others])} will be replaced by ${version} in a rolling restart. If a node fails to start, set kafka.version back and run provision again at once, because every node that restarts from then on runs ${version}.`,
+    ];
   const features = metadata.ok ? metadata.value.features : undefined;
-  return features !== undefined && isUnfinalized(features) ? [`${describeUnfinalized(features)}. ${UNFINALIZED_ADVICE}`] : [];
+  if (features === undefined || !isUnfinalized(features)) return [];
+  const recorded = recordedFeatureFloor(resolved, facts)?.levels[METADATA_VERSION] ?? 0;
+  const advice = recorded > (features.finalized[METADATA_VERSION] ?? 0) ? INTERRUPTED_ADVICE : UNFINALIZED_ADVICE;
+  return [`${describeUnfinalized(features)}. ${advice}`];
 }
 
 /** The floor is recorded first: if the run is killed in between, a rollback is refused needlessly rather than allowed wrongly. */

@@ -1,5 +1,5 @@
 # jvm-options.sh JAVA OPTION...: starts Java with these options and prints why it rejects them. Exits with Java's status.
-# Agents and the JMX connector are not loaded, because the running service may hold their ports. Only the agent's file is checked.
+# The running service may hold the ports of agents and of the JMX connector. So agents are not loaded, and the connector gets any free port.
 java=$1
 shift
 unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS CLASSPATH
@@ -13,7 +13,8 @@ for option; do
         exit 1
       }
       ;;
-    -agentlib:* | -Dcom.sun.management.*) ;;
+    -agentlib:*) ;;
+    -Dcom.sun.management.*.port=*) set -- "$@" "${option%%=*}=0" ;;
     *) set -- "$@" "$option" ;;
   esac
 done

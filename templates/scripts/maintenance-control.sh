@@ -1,4 +1,5 @@
-# maintenance-control.sh begin BASE SCRIPT ARGUMENT...   starts SCRIPT (maintenance.sh) detached; prints `busy` if one is still running
+# maintenance-control.sh begin BASE STOPPED SCRIPT ARG...  starts SCRIPT (maintenance.sh) detached; prints `busy` if one is still running, and
+#                                                        `started` if a component in the space-separated list STOPPED is running
 # maintenance-control.sh state BASE                      prints a boot marker, `running`, `killed` or `ended`, and the command's status if it has one
 # maintenance-control.sh read BASE FILE BYTES            prints the start of one of its files
 verb=$1 base=$2
@@ -16,8 +17,14 @@ case $verb in
       echo busy
       exit 0
     fi
-    script=$1
-    shift
+    for stopped in $1; do
+      if lives "$base/run/$stopped.pid"; then
+        echo started
+        exit 0
+      fi
+    done
+    script=$2
+    shift 2
     rm -rf -- "$dir" && mkdir -m 700 -- "$dir" && printf '%s\n' "$script" >"$dir/maintenance.sh" || exit 1
     apart sh "$dir/maintenance.sh" "$base" "$@" >/dev/null 2>"$dir/errors"
     for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do

@@ -44,19 +44,25 @@ run_command() {
   ! command -v setsid >/dev/null 2>&1 || set -- setsid "$@"
   (exec "$@") </dev/null >"$dir/stdout" 2>"$dir/stderr" &
   job=$!
+  trap : USR1
   (
     left=$seconds
-    while [ ! -e "$dir/status" ] && [ "$left" -gt -30 ]; do
+    while [ ! -e "$dir/status" ] && [ "$left" -gt -35 ]; do
       sleep 1
       left=$((left - 1))
       [ ! -e "$dir/status" ] || break
       if [ "$left" -eq 0 ]; then true >"$dir/timeout" && { kill -TERM "-$job" || kill -TERM "$job"; }; fi
       [ "$left" -ne -30 ] || kill -KILL "-$job" || kill -KILL "$job"
+      # A command that runs as root, such as sudo, cannot be killed. This signal ends the wait for it.
+      [ "$left" -ne -35 ] || kill -USR1 $$
     done
   ) 2>/dev/null &
   wait "$job"
   status=$?
-  [ ! -e "$dir/timeout" ] || status=timeout
+  if [ -e "$dir/timeout" ]; then
+    status=timeout
+    if process "$job" && [ "$state" != Z ]; then echo "fams-ops: could not kill the command, which still runs as pid $job" >>"$dir/stderr"; fi
+  fi
   echo "$status" >"$dir/status"
 }
 

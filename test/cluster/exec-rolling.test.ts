@@ -1,4 +1,5 @@
 // exec --rolling on both Kafka generations, with the commands from docs/upgrade.md.
+import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -110,6 +111,18 @@ hooks: { afterHost: [sh, -c, 'echo "$FAMS_OPS_COMMAND $FAMS_OPS_HOST" >>hooks.lo
       child.kill('SIGKILL');
       await bed.exec(1, ['touch', '/tmp/go']);
       await waitUntil('the services', 120_000, async () => (await states()).every((state) => state === 'running') || 'stopped');
+    });
+
+    it('starts the services of a rebooted host after Ctrl-C', async () => {
+      const child = fams.spawn(...manual('exec --rolling --reboot -- sudo reboot'), '--limit', bed.address(2));
+      const ended = once(child, 'close');
+      await waitUntil('the reboot', 300_000, async () => (await bed.exec(2, ['rm', '/tmp/reboot'])).code === 0 || 'no request');
+      await bed.kill(2);
+      child.kill('SIGINT');
+      await bed.boot(2);
+      await ended;
+      await waitUntil('the services', 120_000, async () => (await states()).every((state) => state === 'running') || 'stopped');
+      expect((await fams.run('provision')).code).toBe(0);
     });
 
     it('has lost no acknowledged record', async () => {

@@ -1,4 +1,5 @@
 // Adds advertise, tls, jvmOptions, quota and manage to a running Kafka 4 cluster under an acks=all producer, and removes them again.
+import { X509Certificate } from 'node:crypto';
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -31,7 +32,7 @@ const STREAMS_USER =
     .find((line) => line.includes('name: counter')) ?? '';
 
 interface Settings {
-  readonly advertise?: boolean;
+  readonly advertise?: string;
   /** Files in the PKI directory. */
   readonly tls?: readonly [certificate: string, key: string] | undefined;
   readonly jvmOption?: string;
@@ -47,7 +48,7 @@ describe.skipIf(!available.ok)(`production settings${available.ok ? '' : `: ${av
   let producer: Awaited<ReturnType<typeof startSteadyProducer>>;
   const acknowledged: string[] = [];
   const ALL: Settings = {
-    advertise: true,
+    advertise: GATEWAY,
     tls: ['kafka.crt', 'kafka.key'],
     jvmOption: '-XX:MaxGCPauseMillis=25',
     quota: '{ produce: 5MB, consume: 20MB }',
@@ -56,7 +57,7 @@ describe.skipIf(!available.ok)(`production settings${available.ok ? '' : `: ${av
   const write = ({ advertise, tls, jvmOption, quota }: Settings): Promise<void> =>
     fams.writeText(`cluster: fams
 ssh: { identityFile: ${bed.keyFile} }
-hosts: [${HOSTS.map((host) => `{ address: ${bed.address(host)}${advertise ? `, advertise: '${GATEWAY}:1909${host}'` : ''} }`).join(', ')}]
+hosts: [${HOSTS.map((host) => `{ address: ${bed.address(host)}${advertise ? `, advertise: '${advertise}:1909${host}'` : ''} }`).join(', ')}]
 kafka: { version: 4.4.0, heap: 256m, jvmOptions: [${jvmOption ?? ''}], config: { offsets.topic.num.partitions: 3, transaction.state.log.num.partitions: 3 } }
 controller: { heap: 128m }
 streaming: false
@@ -130,6 +131,7 @@ ${STREAMS_USER}
     ['a missing intermediate', { tls: ['kafka-alone.crt', 'kafka.key'] }, /CN=intermediate.*is in neither/],
     ['a wrong name', { tls: ['other.crt', 'other.key'] }, /not valid for 192.168.1.250/],
     ['a bad JVM option', { jvmOption: '-XX:+NoSuchOption' }, /Unrecognized VM option 'NoSuchOption'/],
+    ['a JMX port without a password file', { jvmOption: '-Dcom.sun.management.jmxremote.port=9999' }, /Password file not found/],
   ] as const)('refuses %s before any restart', async ([, settings, cause]) => {
     await write({ ...ALL, ...settings });
     const run = await fams.run('provision');
@@ -146,6 +148,19 @@ ${STREAMS_USER}
     expect((await faults.commands(1)).find((line) => line.includes(' kafka.Kafka '))).toContain('-XX:MaxGCPauseMillis=25');
     expect(await configs('--describe')).toMatch(/consumer_byte_rate=2\.0E7, producer_byte_rate=5000000\.0/);
     await stopProducer();
+  });
+
+  it('keeps the previous name in the certificate when advertise changes', async () => {
+    await write({ ...ALL, tls: undefined, advertise: 'other.example.com' });
+    await fams.run('provision', '--limit', bed.address(1));
+    const { subjectAltName } = new X509Certificate(await faults.run(1, ['cat', `${BASE}/conf/node.crt`]));
+    expect(subjectAltName).toBe(`IP Address:${bed.address(1)}, DNS:other.example.com, IP Address:${GATEWAY}`);
+  });
+
+  it('warns in client-config if it cannot add the CA from tls', async () => {
+    await write({ ...ALL, tls: ['kafka.crt', 'renewed.key'] });
+    const { stdout, stderr } = await bed.operator(fams.argv('client-config').filter((arg) => arg !== '--json'));
+    expect(stdout + stderr).toMatch(/only the CAs that the brokers use now.*does not match/s);
   });
 
   it('adds tls once the client has both CAs', async () => {
@@ -165,6 +180,17 @@ ${STREAMS_USER}
     await rename(pki.dir, `${pki.dir}.away`);
     expect((await succeed('provision')).result.changes).toBe(0);
     await rename(`${pki.dir}.away`, pki.dir);
+  });
+
+  it('reloads a renewed certificate even if a restart is planned', async () => {
+    await write({ ...ALL, jvmOption: '-XX:MaxGCPauseMillis=30' });
+    expect(JSON.stringify((await succeed('plan')).result)).toContain(', without a restart');
+  });
+
+  it('refuses a new advertised name on a machine without the key', async () => {
+    await write({ ...ALL, advertise: 'other.example.com', tls: ['other.crt', 'absent.key'] });
+    expect((await fams.run('provision')).error.what).toContain('current certificate does not cover other.example.com');
+    await write({ ...ALL, tls: ['renewed.crt', 'renewed.key'] });
   });
 
   it('reports and repairs a quota that was changed by hand', async () => {

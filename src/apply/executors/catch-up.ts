@@ -1,8 +1,8 @@
-// Waits for a broker with a new disk to replicate all its partitions. Changes nothing.
+// Waits until all replicas of a broker are in sync. Changes nothing.
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { largestReplicaBytes, readReplicaBytes } from '../../kafka/live.js';
 import { registeredBrokerIds, activeTopics } from '../../cluster/topics.js';
-import { toAppError } from '../../errors/app-error.js';
+import { AppError, toAppError } from '../../errors/app-error.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
@@ -24,9 +24,12 @@ export const replicaCatchUpExecutor: ExecutorsByKind['catch-up'] = {
   run: (actions, { cluster }) => runUntilFirstFailure(actions, (action) => catchAsFailedResult(() => waitForCatchUp(action, cluster))),
 };
 
-async function waitForCatchUp({ host, broker }: ActionOfKind<'catch-up'>, context: ClusterActionContext): Promise<ExecutorResult> {
+async function waitForCatchUp(
+  { host, broker, failsIfStalled }: ActionOfKind<'catch-up'>,
+  context: ClusterActionContext,
+): Promise<ExecutorResult> {
   const { admin, resolved, live, sink, clock } = context;
-  const progress = { seen: '', since: clock.now() };
+  const progress = { seen: '', since: clock.now(), isStalled: false };
   const poll = async (): Promise<GatePollResult> => {
     try {
       const { assigned, lagging } = replicasOf(broker, await admin.metadata());
@@ -41,7 +44,8 @@ async function waitForCatchUp({ host, broker }: ActionOfKind<'catch-up'>, contex
       sink({ kind: 'bytes', host, what: `the replicas of ${KAFKA_COMPONENT} ${broker}`, sent: Math.min(copied, all), total: all });
       const detail = `${lagging.length} of ${assigned.length} replicas are catching up, ${megabytes(copied)} of ${megabytes(all)} MB copied`;
       if (detail !== progress.seen) Object.assign(progress, { seen: detail, since: clock.now() });
-      return { done: false, giveUp: clock.now() - progress.since > STALL_MS, detail };
+      progress.isStalled = clock.now() - progress.since > STALL_MS;
+      return { done: false, giveUp: progress.isStalled, detail };
     } catch (error) {
       return { done: false, detail: toAppError(error).message };
     }
@@ -53,6 +57,11 @@ async function waitForCatchUp({ host, broker }: ActionOfKind<'catch-up'>, contex
     todo: ['Replication continues in the background. Check its progress with "fams-ops verify --only kafka.isr".'],
     poll,
   });
+  if (progress.isStalled && failsIfStalled)
+    throw new AppError('GATE_TIMEOUT', `The replicas on ${host} have stopped catching up: ${progress.seen}.`, {
+      where: { host },
+      todo: [`Check "fams-ops logs kafka --limit ${host}", and the host's disk and firewall.`],
+    });
   return { result: 'changed' };
 }
 

@@ -14,10 +14,17 @@ export const certificateExecutor: ActionExecutor<'certificate', ClusterExecutorC
 };
 
 async function writeCertificate(action: ActionOfKind<'certificate'>, context: ClusterExecutorContext): Promise<ExecutorResult> {
-  const { path, publicPath, name, address, advertised, since, until } = action;
+  const { path, publicPath, name, address, advertised, formerName, since, until } = action;
   const { issueCertificate } = await import('../../certificates/issue.js');
   const ca = await loadCa(context.cluster);
-  const { certificate, key } = await issueCertificate(ca, { name, address, advertised, from: new Date(since), until: new Date(until) });
+  const { certificate, key } = await issueCertificate(ca, {
+    name,
+    address,
+    advertised,
+    formerName,
+    from: new Date(since),
+    until: new Date(until),
+  });
   const certificates = [certificate, ...certificatesIn(ca.certificate).slice(1)].join('');
   // Write the public certificate file last: its presence is taken as proof that the private key file exists.
   return writeFiles(context, [

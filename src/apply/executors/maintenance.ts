@@ -80,14 +80,21 @@ async function beginAndFollow(action: Maintenance, context: ClusterExecutorConte
   const list = services.map(({ component, stopMs }) => `${component}:${Math.ceil(stopMs / 1000)}`).join();
   const args = [String(Math.ceil(deadlineMs / 1000)), reboot ? 'yes' : 'no', list, ...command];
   // A host without running services can go down before it has responded.
-  const answer = await control(action, context, 'begin', loadRemoteScript('maintenance'), ...args).catch((error: unknown) => {
-    if (!reboot || toAppError(error).code !== 'HOST_LOST') throw error;
-    return '';
-  });
+  const answer = await control(action, context, 'begin', action.stopped.join(' '), loadRemoteScript('maintenance'), ...args).catch(
+    (error: unknown) => {
+      if (!reboot || toAppError(error).code !== 'HOST_LOST') throw error;
+      return '';
+    },
+  );
   if (answer.trim() === 'busy')
     throw new AppError('NOT_READY', `The command of an earlier "exec --rolling" is still running on ${host}.`, {
       where: { host, file: `${context.base}/run/maintenance` },
       todo: ['Wait until "fams-ops status" shows the services of that host as running, then run the same command again.'],
+    });
+  if (answer.trim() === 'started')
+    throw new AppError('NOT_READY', `A service on ${host} was stopped when this run began, but is running now.`, {
+      where: { host },
+      todo: ['Run the same command again, so that the service is stopped safely before the command runs.'],
     });
   return followUntilEnded(action, boot, context);
 }

@@ -11,7 +11,7 @@ import { errorMessageOf } from '../../errors/reason.js';
 import { formatList } from '../../errors/format.js';
 import type { Cluster, KafkaUser } from '../../model/cluster.js';
 import type { KafkaAdmin, UserAdmin } from '../../model/kafka-admin.js';
-import { clientCaCertificates, deployedPki } from '../../kafka/index.js';
+import { clientCaCertificates, deployedPki, missingCaWarnings } from '../../kafka/index.js';
 import { planUsers } from '../../plan/users.js';
 import { applyAndRecordChange } from '../reconcile/recorded-change.js';
 import { withProgressMessage } from '../run/phase.js';
@@ -80,6 +80,7 @@ export const issueCredentials = (options: CredentialOptions, brokersOf: (cluster
       const { users } = admin;
       const caCertificates = deployedPki(resolved, facts).authority === null ? undefined : resolved.trust?.authorities;
       if (users === null || caCertificates === undefined) throw notReady(user.name, 'the cluster is not provisioned yet');
+      for (const text of missingCaWarnings(resolved.trust)) options.sink({ kind: 'note', text });
       const path = resolve(options.output ?? defaultClientConfigName(options.format, user.name));
       const owner = { cluster: run.cluster.name, user: user.name };
       const keptPassword = options.keepPassword === true ? await readStoredPassword(path, owner) : null;

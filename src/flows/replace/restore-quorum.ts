@@ -6,7 +6,7 @@ import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { Action } from '../../model/plan/action.js';
 import type { ReadinessGateRef, Stage } from '../../model/plan/stage.js';
-import { withLostVoterIdentity } from '../../kafka/index.js';
+import { downgradeRefusals, withLostVoterIdentity } from '../../kafka/index.js';
 import { planQuorum } from '../../plan/plan.js';
 import { instanceHasNoData } from '../../plan/refusals/empty-brokers.js';
 import { unmanagedDataRefusals } from '../../plan/refusals/data.js';
@@ -39,6 +39,7 @@ export async function decideQuorumRestore(host: HostName, observation: ClusterOb
     refusals: firstNonEmptyRefusals(
       members.flatMap((member) => unmanagedDataRefusals(member, facts)),
       overlappingDirRefusals(resolved.cluster, members, facts),
+      downgradeRefusals(resolved, facts, observation.metadata),
     ),
   };
   const replacement = members.find(({ instance }) => instance.host.name === host);

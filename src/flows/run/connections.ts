@@ -25,9 +25,8 @@ export async function connectToCluster(
 ): Promise<HostConnections> {
   const { questions, acceptNewHostKeys, replacedHosts = [], signal, env, timing = {} } = options;
   const count = `${cluster.hosts.length} host${cluster.hosts.length === 1 ? '' : 's'}`;
-  const connect = (hosts: Cluster['hosts']): ReturnType<typeof connectHosts> =>
-    connectHosts(hosts, { questions, acceptNewHostKeys, replacedHosts, signal, env, timing });
-  const outcomes = [...(await withProgressMessage(options.sink, `Connecting to ${count}`, () => connect(cluster.hosts)))];
+  const settings = { questions, acceptNewHostKeys, replacedHosts, signal, env, timing, secrets: {} };
+  const outcomes = [...(await withProgressMessage(options.sink, `Connecting to ${count}`, () => connectHosts(cluster.hosts, settings)))];
   const sessions = new Map(outcomes.flatMap(([host, outcome]) => (outcome.ok ? [[host, outcome.session] as const] : [])));
   const failures = new Map(outcomes.flatMap(([host, outcome]) => (outcome.ok ? [] : [[host, outcome.error] as const])));
   if (signal.aborted) {
@@ -45,7 +44,9 @@ export async function connectToCluster(
     session(host).dial(address.get(host) ?? host, port, { deadlineMs, signal });
   const rebooting = new Set<HostName>();
   const reconnect = async (host: HostName): Promise<void> => {
-    const outcome = (await connect(cluster.hosts.filter(({ name }) => name === host))).get(host);
+    const hosts = cluster.hosts.filter(({ name }) => name === host);
+    // After Ctrl-C, the services of a rebooted host must still be started.
+    const outcome = (await connectHosts(hosts, { ...settings, signal: new AbortController().signal })).get(host);
     if (outcome?.ok !== true) throw outcome?.error ?? new Error(`${host} is not in the inventory`);
     sessions.get(host)?.close();
     sessions.set(host, outcome.session);

@@ -43,7 +43,10 @@ export const kafkaRacks = check({
       ...(withoutRack.length === 0 ? [] : [incomplete]),
     ];
     if (problems.length > 0) return problems;
-    return [ok(CLUSTER_FINDING_TARGET, racks.length, `replicas and metadata quorum tolerate the loss of any one of ${racks.length} racks`)];
+    const fragile = spreadsOf(metadata).filter(({ spare }) => spare <= 0);
+    const exception = fragile.length === 0 ? '' : `, except for ${describePartitions(fragile)} that cannot lose any replica`;
+    const message = `replicas and metadata quorum tolerate the loss of any one of ${racks.length} racks${exception}`;
+    return [ok(CLUSTER_FINDING_TARGET, racks.length, message)];
   },
 });
 
@@ -54,16 +57,19 @@ interface PartitionSpread {
   readonly spare: number;
 }
 
-/** Judges assigned rather than in-sync replicas: kafka.isr reports those, and a reassignment does not help a replica that lags. */
-function partitionFindings(metadata: ClusterMetadata, racks: BrokerRacks): readonly Finding[] {
-  if (racks.size === 0) return [];
-  const partitions = activeTopics(metadata).flatMap((topic) =>
+const spreadsOf = (metadata: ClusterMetadata): readonly PartitionSpread[] =>
+  activeTopics(metadata).flatMap((topic) =>
     topic.partitions.map((state): PartitionSpread => {
       const replicas = state.target ?? state.replicas;
       const name = partitionName({ topic: topic.name, partition: state.partition });
       return { name, replicas, spare: replicas.length - minIsr(topic, state) };
     }),
   );
+
+/** Judges assigned rather than in-sync replicas: kafka.isr reports those, and a reassignment does not help a replica that lags. */
+function partitionFindings(metadata: ClusterMetadata, racks: BrokerRacks): readonly Finding[] {
+  if (racks.size === 0) return [];
+  const partitions = spreadsOf(metadata);
   const exposed = partitions.filter(({ replicas, spare }) => spare > 0 && maxReplicasPerRack(replicas, racks) > spare);
   const factors = [...new Set(exposed.map(({ replicas }) => replicas.length))];
   const best = new Map(factors.map((factor) => [factor, maxReplicasPerRack(bestRackSpread(factor, [...racks.keys()], racks), racks)]));

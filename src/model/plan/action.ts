@@ -71,12 +71,14 @@ export type Action = ActionHead &
     /** Unregisters the permanently stopped node with this id. */
     | { readonly kind: 'forget'; readonly node: number }
     /** Waits until all replicas on this broker are in sync. */
-    | { readonly kind: 'catch-up'; readonly broker: number }
+    | { readonly kind: 'catch-up'; readonly broker: number; readonly failsIfStalled?: true }
     | ({ readonly kind: 'remove' } & DirectoryRemoval)
   );
 
 /** Stops a host's services, runs a command and starts the services again. */
 export interface HostMaintenance {
+  /** The host's components that were not running when the plan was made. */
+  readonly stopped: readonly ComponentName[];
   /** In start order. */
   readonly services: readonly ServiceDefinition[];
   readonly command: readonly string[];

@@ -2,6 +2,7 @@
 import type { DeployedConfigReader } from '../../../model/component.js';
 import { readProperties } from '../../../service/files/properties-parser.js';
 import { parseCertComment } from '../security/certificate-line.js';
+import { LISTENER_KEYSTORE_KEY } from '../security/listener-certificate.js';
 import { PLAINTEXT_LISTENER, listenerPortKey } from './listeners.js';
 import { readReplacedHosts } from '../quorum/replaced-hosts-config.js';
 
@@ -43,6 +44,7 @@ export const kraftConfigReader: DeployedConfigReader = {
       ),
       chroot: null,
       ...(advertised.length > 0 && { advertised: Object.fromEntries(advertised) }),
+      ...(properties.has(LISTENER_KEYSTORE_KEY) && { hasListenerKeystore: true }),
       ...(certificate !== null && { certificate: { authority: certificate.authority, until: certificate.until } }),
       ...(listeners.some(({ port: [name] }) => name === PLAINTEXT_LISTENER.port) && { open: true }),
       ...(replaced.length > 0 && { replaced }),

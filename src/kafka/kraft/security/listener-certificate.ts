@@ -36,3 +36,12 @@ export function deployedListenerCertificate(
 
 /** The CAs that a client must trust to reach every broker before, during and after a change of `tls`. */
 export const clientCaCertificates = (clusterCa: string, trust: ClusterPki | null): string => clusterCa + (trust?.listenerCas ?? '');
+
+/** The host name or address that a running broker gives to its clients. */
+export const runningAdvertisedHost = ({ running }: Pick<PlacedInstance, 'running'>): string | undefined =>
+  running?.advertised?.[SASL_LISTENER.port]?.replace(/:\d+$/, '') ?? running?.address ?? undefined;
+
+export const missingCaWarnings = (trust: ClusterPki | null): readonly string[] =>
+  [...new Set([...(trust?.listeners?.values() ?? [])].flatMap((state) => (state.kind === 'loaded' ? [] : [state.reason])))].map(
+    (reason) => `warning: only the CAs that the brokers use now are included, because the certificate in tls cannot be used: ${reason}.`,
+  );
