@@ -124,6 +124,10 @@ function describeIncident(incident: Incident): string {
   return incident.some(({ kind }) => kind === 'stopped') ? 'restarted' : 'started';
 }
 
+/** A restore may create its topic, and changes its configs. */
+const isPartOfRestore = (what: string, recorded: ClusterChange): boolean =>
+  recorded.what.startsWith('restored ') && !what.startsWith('deleted') && !what.startsWith('replicas ');
+
 /** Omits Kafka metadata changes that a fams-ops run made or that result from a broker starting or stopping. */
 function metadataEvent(
   finding: DetectedMetadataChange,
@@ -146,7 +150,9 @@ function metadataEvent(
     return isChangeMadeByRun(
       finding.after === null ? runs : runsBetweenSnapshots(runs, when),
       when,
-      (change) => (change.of === of && what.includes(change.what)) || (what.startsWith('replicas ') && change.what === 'moved'),
+      (change) =>
+        (change.of === of && (what.includes(change.what) || isPartOfRestore(what, change))) ||
+        (what.startsWith('replicas ') && change.what === 'moved'),
     );
   };
   const changes = finding.changes.filter((change) => !isExplained(change));
