@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { IS_FULL_RUN } from '../support/full-run.js';
 import { CliSandbox } from './cli-process.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -46,7 +47,17 @@ const examples = Object.values(manifest.commands).flatMap(({ id, examples: own =
 const documented = pages.filter((name) => name.endsWith('.md')).flatMap((name) => commandsOf(readFileSync(join(ROOT, name), 'utf8')));
 /** Excludes usage synopses such as `[-- ARGUMENT...]`. */
 const isRunnable = (command: string): boolean => !/\[|\.\.\.|<|[A-Z]{3,}/.test(command) && !NOT_RUN.test(command);
-const lines = [...new Set([...examples, ...documented])].filter(isRunnable);
+const runnable = [...new Set([...examples, ...documented])].filter(isRunnable);
+
+const seenFlags = new Set<string>();
+/** Whether the line is the first to use its command, or one of its flags with that command. */
+function usesNewFlag(line: string): boolean {
+  const command = /^fams-ops(?: [a-z-]+){1,2}/.exec(line.replace(/ -.*/, ''))?.[0] ?? line;
+  const before = seenFlags.size;
+  for (const flag of ['', ...(line.match(/ --?[a-z-]+/g) ?? [])]) seenFlags.add(`${command}${flag}`);
+  return seenFlags.size > before;
+}
+const lines = IS_FULL_RUN ? runnable : runnable.filter(usesNewFlag);
 
 let sandbox: CliSandbox;
 beforeAll(() => {
