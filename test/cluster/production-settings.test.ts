@@ -155,6 +155,8 @@ ${STREAMS_USER}
     await fams.run('provision', '--limit', bed.address(1));
     const { subjectAltName } = new X509Certificate(await faults.run(1, ['cat', `${BASE}/conf/node.crt`]));
     expect(subjectAltName).toBe(`IP Address:${bed.address(1)}, DNS:other.example.com, IP Address:${GATEWAY}`);
+    await write({ ...ALL, tls: undefined });
+    await succeed('provision');
   });
 
   it('warns in client-config if it cannot add the CA from tls', async () => {
