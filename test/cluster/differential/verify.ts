@@ -1,7 +1,6 @@
 // Compares `verify` with kafka-transactions.sh, kafka-configs.sh, kafka-acls.sh and kafka-log-dirs.sh, and runs its remedies.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { describeRun, type CheckJson, type CliRun } from '../../support/fams.js';
-import { IS_FULL_RUN } from '../../support/full-run.js';
 import { HOSTS } from '../commands/generations.js';
 import { parseTable } from '../commands/kafka-tools.js';
 import { DEADLINE_MS, type SharedCluster } from '../commands/shared-cluster.js';
@@ -82,22 +81,21 @@ export function describeVerify(cluster: () => SharedCluster, managedAcls: () => 
       }
     });
 
-    if (IS_FULL_RUN)
-      it("prints commands that fix all of these problems, as confirmed by Kafka's tools", async () => {
-        for (const { fix } of CAUSED_BY_WORKLOAD.flatMap(findings).filter(hasRemedy)) {
-          const [, address, command = 'false'] = / on (\S+): "(.*)"/.exec(fix) ?? [];
-          await cluster().shell(HOSTS.find((host) => cluster().bed.address(host) === address) ?? NaN, command);
-        }
-        const [open, dynamic, all, users] = await Promise.all([
-          openTransactions(),
-          overrides(),
-          acls(cluster().tools),
-          scramUsers(cluster().tools),
-        ]);
-        expect({ open, dynamic, users }).toEqual({ open: [], dynamic: [], users: ['shop'] });
-        expect(all.map(aclText).toSorted()).toEqual(managedAcls().map(aclText).toSorted());
-        await cluster().succeeds('verify', '--only', CAUSED_BY_WORKLOAD.join());
-      });
+    it("prints commands that fix all of these problems, as confirmed by Kafka's tools", async () => {
+      for (const { fix } of CAUSED_BY_WORKLOAD.flatMap(findings).filter(hasRemedy)) {
+        const [, address, command = 'false'] = / on (\S+): "(.*)"/.exec(fix) ?? [];
+        await cluster().shell(HOSTS.find((host) => cluster().bed.address(host) === address) ?? NaN, command);
+      }
+      const [open, dynamic, all, users] = await Promise.all([
+        openTransactions(),
+        overrides(),
+        acls(cluster().tools),
+        scramUsers(cluster().tools),
+      ]);
+      expect({ open, dynamic, users }).toEqual({ open: [], dynamic: [], users: ['shop'] });
+      expect(all.map(aclText).toSorted()).toEqual(managedAcls().map(aclText).toSorted());
+      await cluster().succeeds('verify', '--only', CAUSED_BY_WORKLOAD.join());
+    });
 
     it('reports an offline log directory', async () => {
       const { bed, fams, tools } = cluster();
