@@ -114,7 +114,7 @@ hooks: { afterHost: [sh, -c, 'echo "$FAMS_OPS_COMMAND $FAMS_OPS_HOST" >>hooks.lo
     });
 
     it('starts the services of a rebooted host after Ctrl-C', async () => {
-      const child = fams.spawn(...manual('exec --rolling --reboot -- sudo reboot'), '--limit', bed.address(2));
+      const child = fams.spawn('exec', '--rolling', '--reboot', '--limit', bed.address(2), '--', 'sudo', 'reboot');
       const ended = once(child, 'close');
       await waitUntil('the reboot', 300_000, async () => (await bed.exec(2, ['rm', '/tmp/reboot'])).code === 0 || 'no request');
       await bed.kill(2);
