@@ -45,7 +45,7 @@ const copySchema = z.object({
   lastBackup: time,
   /** When a run first found the topic gone from the cluster, or began a newer copy. */
   closedAt: time.nullable(),
-  /** What the last run that included this copy could not read, one sentence each. */
+  /** Error messages for the partitions that the last backup of this topic could not read completely. */
   failures: z.array(z.string()),
   replicationFactor: count,
   config: z.record(z.string(), z.string()),
@@ -72,7 +72,7 @@ export const manifestSchema = z.object({
   copies: z.array(copySchema),
   acls: z.array(aclSchema),
   quotas: z.array(z.object({ entity: z.record(z.string(), z.string().nullable()), values: z.record(z.string(), z.number().nullable()) })),
-  /** What the backup lacks, one sentence each. Includes the failures of the open copies. */
+  /** Reasons why the backup is incomplete, including the `failures` of the current copies. */
   missing: z.array(z.string()),
 });
 
