@@ -138,28 +138,23 @@ describe('handles any value at', () => {
   });
 });
 
-it(
-  'handles any key in any mapping',
-  { timeout: 300_000 },
-  () => {
-    const mappings = leaves(full()).filter((path) => {
-      const value = path.reduce<unknown>((inner, part) => Reflect.get(inner as object, part), full());
-      return typeof value === 'object' && !Array.isArray(value);
-    });
-    fc.assert(
-      fc.property(
-        fc.constantFrom(...mappings),
-        fc.oneof(nasty, fc.string({ unit: 'binary', maxLength: 20 })),
-        anything,
-        (path, key, value) => {
-          outcome(yaml(withValue([...path, key], value)));
-        },
-      ),
-      { numRuns: 200 },
-    );
-  },
-  60_000,
-);
+it('handles any key in any mapping', { timeout: 300_000 }, () => {
+  const mappings = leaves(full()).filter((path) => {
+    const value = path.reduce<unknown>((inner, part) => Reflect.get(inner as object, part), full());
+    return typeof value === 'object' && !Array.isArray(value);
+  });
+  fc.assert(
+    fc.property(
+      fc.constantFrom(...mappings),
+      fc.oneof(nasty, fc.string({ unit: 'binary', maxLength: 20 })),
+      anything,
+      (path, key, value) => {
+        outcome(yaml(withValue([...path, key], value)));
+      },
+    ),
+    { numRuns: 200 },
+  );
+});
 
 it('handles arbitrary text and arbitrary edits to a valid inventory', () => {
   const valid =
