@@ -34,7 +34,22 @@ export const runningKafkaVersions = ({ placed }: Pick<ResolvedCluster, 'placed'>
       version: facts.get(host.name)?.services[component]?.version,
     }));
 
-export const UNFINALIZED_ADVICE = 'Once you no longer need to roll back, run "fams-ops provision --finalize".';
+interface UnfinalizedNote {
+  readonly message: string;
+  readonly advice: string;
+}
 
-export const describeUnfinalized = ({ finalized }: ClusterFeatures): string =>
-  `the last Kafka upgrade is not finalized (${METADATA_VERSION} ${finalized[METADATA_VERSION] ?? 0}), so a rollback is still possible`;
+/** @param recorded the levels that the hosts have recorded, which are ahead of the cluster's after an interrupted finalization */
+export function describeUnfinalized({ finalized }: ClusterFeatures, recorded: FeatureLevels = {}): UnfinalizedNote {
+  const level = finalized[METADATA_VERSION] ?? 0;
+  const state = `the last Kafka upgrade is not finalized (${METADATA_VERSION} ${level})`;
+  return (recorded[METADATA_VERSION] ?? 0) > level
+    ? {
+        message: `${state}, but an interrupted "provision --finalize" has already ruled out a rollback`,
+        advice: 'Run "fams-ops provision --finalize" to finish the upgrade.',
+      }
+    : {
+        message: `${state}, so a rollback is still possible`,
+        advice: 'Once you no longer need to roll back, run "fams-ops provision --finalize".',
+      };
+}

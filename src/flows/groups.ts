@@ -26,7 +26,7 @@ export interface GroupsResult {
   readonly console: { readonly reading: number; readonly ended: number };
   /** Calculators store their offsets in their own snapshots, so they do not appear as consumer groups. */
   readonly calculators: readonly CalculatorLag[];
-  /** Reasons why the list may be incomplete, one sentence each. */
+  /** Reasons why the list may be incomplete. */
   readonly missing: readonly string[];
   /** Time of the oldest log end offset sample, at most two hours ago; older records cannot be dated. Null without samples. */
   readonly notedSince: string | null;

@@ -246,7 +246,7 @@ export interface CommittedPartitionOffset extends PartitionId {
 
 export interface ConsumerGroupList {
   readonly groups: readonly GroupWithOffsets[];
-  /** Reasons why groups may be missing, one sentence each. */
+  /** Reasons why groups may be missing. */
   readonly missing: readonly string[];
 }
 

@@ -1,12 +1,5 @@
 // Plans the parts of a Kafka upgrade that are not restarts: recording the feature floor, finalizing, and removing obsolete releases.
-import {
-  describeUnfinalized,
-  formatLevels,
-  isUnfinalized,
-  METADATA_VERSION,
-  runningKafkaVersions,
-  UNFINALIZED_ADVICE,
-} from '../cluster/features.js';
+import { describeUnfinalized, formatLevels, isUnfinalized, runningKafkaVersions } from '../cluster/features.js';
 import { formatList } from '../errors/format.js';
 import {
   canRunOn,
@@ -65,9 +58,6 @@ export function planFeatureFloor(observed: ObservedCluster): readonly Stage[] {
   return isDue ? [recordFloorStage(observed, floor)] : [];
 }
 
-const INTERRUPTED_ADVICE =
-  'The hosts have recorded a higher level, so a rollback is refused. Run "fams-ops provision --finalize" to finish the upgrade.';
-
 export function upgradeNotes({ resolved, facts, metadata }: ObservedCluster): readonly string[] {
   const { version } = resolved.cluster.software.kafka;
   const others = new Set(runningKafkaVersions(resolved, facts).flatMap((node) => (node.version === version ? [] : (node.version ?? []))));
@@ -77,9 +67,8 @@ export function upgradeNotes({ resolved, facts, metadata }: ObservedCluster): re
     ];
   const features = metadata.ok ? metadata.value.features : undefined;
   if (features === undefined || !isUnfinalized(features)) return [];
-  const recorded = recordedFeatureFloor(resolved, facts)?.levels[METADATA_VERSION] ?? 0;
-  const advice = recorded > (features.finalized[METADATA_VERSION] ?? 0) ? INTERRUPTED_ADVICE : UNFINALIZED_ADVICE;
-  return [`${describeUnfinalized(features)}. ${advice}`];
+  const { message, advice } = describeUnfinalized(features, recordedFeatureFloor(resolved, facts)?.levels);
+  return [`${message}. ${advice}`];
 }
 
 /** The floor is recorded first: if the run is killed in between, a rollback is refused needlessly rather than allowed wrongly. */
