@@ -25,7 +25,8 @@ class SteadyProducer {
         long sent = 0, failed = 0, longestMs = 0;
         try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
             int partitions = producer.partitionsFor(args[1]).size();
-            for (; !stopped; sent++) {
+            // The pause after a leader election comes when the command has already ended, so each partition gets three more records.
+            for (int left = 3 * partitions; !stopped || left-- > 0; sent++) {
                 long began = System.nanoTime();
                 try {
                     producer.send(new ProducerRecord<>(args[1], (int) (sent % partitions), null, "steady " + sent)).get();
