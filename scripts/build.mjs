@@ -26,7 +26,7 @@ const SCRIPT_ENTRIES = [
 const commands = readdirSync(`${root}src/commands`, { recursive: true })
   .filter((name) => name.endsWith('.ts'))
   .map((name) => `commands/${name.slice(0, -'.ts'.length)}`);
-const entries = ['main', 'cli/help', 'cli/command-not-found', ...commands, ...SCRIPT_ENTRIES];
+const entries = ['main', 'cli/help', 'cli/command-not-found', 'kafka/live/conversion-worker', ...commands, ...SCRIPT_ENTRIES];
 
 await build({
   cwd: root,

@@ -1,6 +1,8 @@
 // A checksum of a sequence of records that does not depend on offsets, batching or compression, and can be continued.
 import { crc32 } from 'node:zlib';
-import type { RawRecord } from '../wire/kafka-4/raw-batch.js';
+import { copyBytes } from '../wire/bytes.js';
+import { viewOf } from '../wire/crc.js';
+import { BatchRecords } from '../wire/kafka-4/raw-batch.js';
 
 export interface RecordChecksum {
   readonly records: number;
@@ -8,15 +10,25 @@ export interface RecordChecksum {
   readonly crc: number;
 }
 
-/** @param withTimes false for Kafka 0.8, which stores no timestamps */
-export function addToChecksum(checksum: RecordChecksum, records: readonly RawRecord[], withTimes: boolean): RecordChecksum {
+const TIME_BYTES = 8;
+
+/**
+ * Adds the records of the batch from index `from` up to `to`.
+ * @param withTimes false for Kafka 0.8, which stores no timestamps
+ * @throws Error if the batch is malformed
+ */
+export function addToChecksum(checksum: RecordChecksum, batch: Buffer, withTimes: boolean, from = 0, to = Infinity): RecordChecksum {
+  const cursor = new BatchRecords(batch);
   // One call per batch is several times faster than one per record.
-  const bytes = Buffer.allocUnsafe(records.reduce((sum, { content }) => sum + 8 + content.length, 0));
+  const bytes = Buffer.allocUnsafe(cursor.count * TIME_BYTES + cursor.view.byteLength);
+  const view = viewOf(bytes);
+  let { records } = checksum;
   let at = 0;
-  for (const { time, content } of records) {
-    at = bytes.writeDoubleBE(withTimes ? time : 0, at);
-    bytes.set(content, at);
-    at += content.length;
+  for (let index = 0; index < to && cursor.advance(); index += 1) {
+    if (index < from) continue;
+    view.setFloat64(at, withTimes ? cursor.time : 0);
+    at = copyBytes(cursor.view, cursor.keyAt, cursor.end - cursor.keyAt, view, at + TIME_BYTES);
+    records += 1;
   }
-  return { records: checksum.records + records.length, crc: bytes.length === 0 ? checksum.crc : crc32(bytes, checksum.crc) };
+  return { records, crc: at === 0 ? checksum.crc : crc32(bytes.subarray(0, at), checksum.crc) };
 }

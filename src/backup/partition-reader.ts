@@ -14,11 +14,15 @@ export interface BatchSlice {
 }
 
 /** @throws AppError BACKUP_INVALID */
-export function recordsOfSlice({ batch, from, to, path }: BatchSlice): readonly RawRecord[] {
+export const recordsOfSlice = (slice: BatchSlice): readonly RawRecord[] =>
+  decodeSlice(slice, ({ batch, from, to }) => rawRecordsOf(batch).slice(from, to));
+
+/** @throws AppError BACKUP_INVALID if `decode` throws */
+export function decodeSlice<T>(slice: BatchSlice, decode: (slice: BatchSlice) => T): T {
   try {
-    return rawRecordsOf(batch).slice(from, to);
+    return decode(slice);
   } catch (error) {
-    throw damagedBackupError(path, `a record batch cannot be decoded (${errorMessageOf(error)})`, error);
+    throw damagedBackupError(slice.path, `a record batch cannot be decoded (${errorMessageOf(error)})`, error);
   }
 }
 

@@ -9,7 +9,7 @@ const MIN_COPIED_BYTES = 128 << 10;
 const MAX_MERGED_BYTES = 1_000_000;
 
 /** @param maxBytes the topic's max.message.bytes. @throws BatchRejectedError for a record that exceeds it even when compressed */
-export async function* producibleBatches(slices: AsyncIterable<BatchSlice>, maxBytes: number): AsyncGenerator<Buffer> {
+export async function* producibleBatches(slices: AsyncIterable<BatchSlice>, maxBytes: number): AsyncGenerator<Buffer, void> {
   const limit = Math.min(maxBytes, MAX_MERGED_BYTES) - BATCH_HEADER_BYTES;
   let pending: RawRecord[] = [];
   let [bytes, compress] = [0, false];

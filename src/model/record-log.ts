@@ -15,11 +15,13 @@ export interface ClusterIds {
   readonly topics: ReadonlyMap<string, string>;
 }
 
+/** Timestamps for records that have none, as on Kafka 0.8. A record gets the time of the first step that ends after its offset. */
+export type SubstituteTimes = readonly { readonly end: number; readonly at: number }[];
+
 export interface BatchRequest extends PartitionId {
   readonly from: number;
   readonly maxBytes: number;
-  /** Supplies the timestamp of a record that has none, as on Kafka 0.8. */
-  readonly timeOf: (offset: number) => number;
+  readonly times?: SubstituteTimes;
 }
 
 export interface RecordReader {

@@ -4,6 +4,27 @@ export class MalformedDataError extends Error {
   override readonly name = 'MalformedDataError';
 }
 
+/** Up to this length, a loop is faster than creating the two arrays that a native copy needs. */
+const MAX_LOOP_COPY_BYTES = 512;
+
+/** @param length -1 copies nothing. @returns the position in `target` after the copy */
+export function copyBytes(source: DataView, from: number, length: number, target: DataView, to: number): number {
+  if (length > MAX_LOOP_COPY_BYTES) {
+    new Uint8Array(target.buffer, target.byteOffset, target.byteLength).set(
+      new Uint8Array(source.buffer, source.byteOffset + from, length),
+      to,
+    );
+    return to + length;
+  }
+  let done = 0;
+  for (; done + 8 <= length; done += 8) {
+    target.setInt32(to + done, source.getInt32(from + done, true), true);
+    target.setInt32(to + done + 4, source.getInt32(from + done + 4, true), true);
+  }
+  for (; done < length; done += 1) target.setUint8(to + done, source.getUint8(from + done));
+  return to + done;
+}
+
 export class ByteReader {
   private readonly bytes: Buffer;
   private at: number;

@@ -132,18 +132,7 @@ topics:
           '--timeout',
           '50000',
         );
-      else {
-        await faults.run(1, ['sh', '-c', 'echo /consumers/billing/offsets/prices/0:1005 >/tmp/offsets']);
-        await faults.tool(
-          1,
-          'kafka-run-class.sh',
-          'kafka.tools.ImportZkOffsets',
-          '--zkconnect',
-          `${bed.address(1)}:2181`,
-          '--input-file',
-          '/tmp/offsets',
-        );
-      }
+      else await faults.importOffsets(1, 'billing', 'prices', [1005]);
       nextValue = (await kcat.records('prices')).find(({ offset }) => offset >= 1005)?.payload ?? undefined;
       expect(nextValue).toBe('1010');
     });

@@ -85,17 +85,7 @@ describe.skipIf(!available.ok)(`migration to Kafka 4${available.ok ? '' : `: ${a
   });
 
   it('lets a consumer try the staged topic while its group lags on the old cluster', async () => {
-    const faults = new Faults(bed);
-    await faults.run(1, ['sh', '-c', 'printf "/consumers/billing/offsets/orders/%s:0\\n" 0 1 2 >/tmp/offsets']);
-    await faults.tool(
-      1,
-      'kafka-run-class.sh',
-      'kafka.tools.ImportZkOffsets',
-      '--zkconnect',
-      `${bed.address(1)}:2181`,
-      '--input-file',
-      '/tmp/offsets',
-    );
+    await new Faults(bed).importOffsets(1, 'billing', 'orders', [0, 0, 0]);
     expect(await consumeAsGroup()).toEqual(['', 'a', 'b']);
     expect(await consumeAsGroup()).toEqual([]);
   });

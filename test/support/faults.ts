@@ -72,6 +72,14 @@ export class Faults {
     await this.tool(host, tool, ...this.generation.entry(this.bed.address(host)), ...args);
   }
 
+  /** Commits a group's offsets to ZooKeeper, one for each partition. */
+  async importOffsets(host: number, group: string, topic: string, offsets: readonly number[]): Promise<void> {
+    const lines = offsets.map((offset, partition) => `/consumers/${group}/offsets/${topic}/${partition}:${offset}`);
+    await this.run(host, ['sh', '-c', 'printf "%s\\n" "$@" >/tmp/offsets', 'sh', ...lines]);
+    const flags = ['--zkconnect', `${this.bed.address(host)}:2181`, '--input-file', '/tmp/offsets'];
+    await this.tool(host, 'kafka-run-class.sh', 'kafka.tools.ImportZkOffsets', ...flags);
+  }
+
   /** Runs one command in the ZooKeeper shell. */
   zookeeper(host: number, ...command: readonly string[]): Promise<string> {
     return this.tool(host, 'zookeeper-shell.sh', `${this.bed.address(host)}:2181`, ...command);

@@ -33,9 +33,12 @@ export async function cacheJmxExporter(): Promise<void> {
   await obtainBundle(jmxExporterProduct, JMX_EXPORTER_RELEASE, options());
 }
 
+export const kafkaBundle = (software = DEFAULT_GENERATION.kafka): ReturnType<typeof obtainBundle> =>
+  obtainBundle(kafkaProduct, { ...software, bundle: 'auto', sha256: null }, options());
+
 /** @returns the directory that contains the jars */
 export async function softwareJars(software = DEFAULT_GENERATION.kafka): Promise<string> {
-  const bundle = await obtainBundle(kafkaProduct, { ...software, bundle: 'auto', sha256: null }, options());
+  const bundle = await kafkaBundle(software);
   const unpacked = join(tmpdir(), `fams-ops-software-${bundle.digest.slice(0, 16)}`);
   if (!existsSync(unpacked)) {
     const dir = await mkdtemp(join(tmpdir(), 'fams-ops-unpacking-'));

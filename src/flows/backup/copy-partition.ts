@@ -4,9 +4,9 @@ import type { PartitionCopy } from '../../backup/manifest.js';
 import { chainFrom, listSegments, SegmentWriter, type Segment } from '../../backup/segments.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
-import type { BatchRequest, FetchedBatches } from '../../model/record-log.js';
+import type { FetchedBatches, SubstituteTimes } from '../../model/record-log.js';
 import { timestampsFrom, type BackupSource } from './source.js';
-import type { Retrier } from './transfer.js';
+import { readAhead, type Retrier } from './transfer.js';
 import { FETCH_BYTES, readOffset } from './transfer.js';
 
 /** A file is closed at the first fetch that takes it past this size. */
@@ -31,6 +31,11 @@ export interface CopyContext {
   readonly progress: (offsets: number, bytes: number) => void;
 }
 
+interface FetchedRange extends FetchedBatches {
+  /** Later than the requested offset if retention has deleted that one. */
+  readonly from: number;
+}
+
 export class PartitionCopier {
   /** What is safely on disk, even if `run` has failed. */
   saved: PartitionCopy;
@@ -52,35 +57,46 @@ export class PartitionCopier {
 
   async run(): Promise<void> {
     const { job } = this;
-    const { source, retrier } = this.context;
+    const { source, retrier, progress } = this.context;
     const end = job.end ?? (await retrier.run(() => readOffset(source, job, 'end')));
     if (this.position >= end) return;
     await this.adoptSegments();
     if (this.position > end) throw new Error('it has fewer records than an interrupted backup had saved');
     this.skipTo(job.first ?? 0);
-    const timeOf = timestampsFrom(this.context.samples, job, this.context.now);
-    while (this.position < end && this.heldBack === 0) {
-      const writer = new SegmentWriter(job.dir);
-      try {
-        await this.fillSegment(writer, end, timeOf);
-      } finally {
-        await writer.discard();
+    let writer = new SegmentWriter(job.dir);
+    try {
+      for await (const { from, batches, next } of readAhead(this.fetchUpTo(end))) {
+        this.skipTo(from);
+        if (next === from) this.heldBack = Math.max(0, end - next);
+        const before = writer.bytes;
+        await writer.append(batches);
+        progress(Math.min(next, end) - from, writer.bytes - before);
+        this.position = next;
+        if (writer.bytes < SEGMENT_BYTES) continue;
+        await this.commit(writer);
+        writer = new SegmentWriter(job.dir);
       }
+      if (writer.bytes > 0) await this.commit(writer);
+    } finally {
+      await writer.discard();
     }
     this.saved = { ...this.saved, position: this.position, lost: this.saved.lost + this.lost, heldBack: this.heldBack };
   }
 
-  private async fillSegment(writer: SegmentWriter, end: number, timeOf: BatchRequest['timeOf']): Promise<void> {
-    const { retrier, progress, now } = this.context;
-    while (this.position < end && writer.bytes < SEGMENT_BYTES && this.heldBack === 0) {
-      const { batches, next } = await retrier.run(() => this.fetch(timeOf));
-      if (next === this.position) this.heldBack = Math.max(0, end - next);
-      const before = writer.bytes;
-      await writer.append(batches);
-      progress(Math.min(next, end) - this.position, writer.bytes - before);
-      this.position = next;
+  /** Ends early, after an empty result, at an open transaction. */
+  private async *fetchUpTo(end: number): AsyncGenerator<FetchedRange, void> {
+    const { retrier, samples, now } = this.context;
+    const times = timestampsFrom(samples, this.job, now);
+    for (let position = this.position; position < end;) {
+      const range = await retrier.run(() => this.fetch(position, times));
+      yield range;
+      if (range.next === range.from) return;
+      position = range.next;
     }
-    if (writer.bytes > 0) this.append(await writer.commit({ from: this.saved.next, next: this.position, writtenAt: now }));
+  }
+
+  private async commit(writer: SegmentWriter): Promise<void> {
+    this.append(await writer.commit({ from: this.saved.next, next: this.position, writtenAt: this.context.now }));
   }
 
   /** Continues after the files of a killed run. */
@@ -100,24 +116,22 @@ export class PartitionCopier {
     this.position = first;
   }
 
-  private async fetch(timeOf: BatchRequest['timeOf']): Promise<FetchedBatches> {
+  private async fetch(position: number, times: SubstituteTimes): Promise<FetchedRange> {
     const { source } = this.context;
     const { topic, partition } = this.job;
     const maxBytes = source.isLegacy ? LEGACY_FETCH_BYTES : FETCH_BYTES;
-    const attempt = async (): Promise<FetchedBatches> => {
-      const fetched = await source.log.fetchBatches({ topic, partition, from: this.position, maxBytes, timeOf });
-      if (fetched.next === this.position && fetched.end > this.position)
-        throw new Error(`its leader returned no records at offset ${this.position}`);
-      return fetched;
+    const attempt = async (from: number): Promise<FetchedRange> => {
+      const fetched = await source.log.fetchBatches({ topic, partition, from, maxBytes, times });
+      if (fetched.next === from && fetched.end > from) throw new Error(`its leader returned no records at offset ${from}`);
+      return { ...fetched, from };
     };
     try {
-      return await attempt();
+      return await attempt(position);
     } catch (error) {
       // Retention may have overtaken the backup.
       const first = await readOffset(source, this.job, 'first');
-      if (first <= this.position) throw error;
-      this.skipTo(first);
-      return attempt();
+      if (first <= position) throw error;
+      return attempt(first);
     }
   }
 

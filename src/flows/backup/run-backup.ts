@@ -15,7 +15,7 @@ import { readSourceState, type SourceState } from './cluster-state.js';
 import { PartitionCopier, type PartitionJob } from './copy-partition.js';
 import type { BackupSource } from './source.js';
 import { lostRecordLines, summarizeBackup, type BackupResult, type TopicAdditions } from './summary.js';
-import { forEachInParallel, freeBuffersPromptly, progressReporter, Retrier } from './transfer.js';
+import { forEachInParallel, tuneGcForBulkTransfer, progressReporter, Retrier } from './transfer.js';
 
 export interface BackupRequest {
   readonly dir: string;
@@ -143,7 +143,7 @@ async function copyAll(runs: readonly TopicRun[], signal: AbortSignal): Promise<
   const items = runs.flatMap(({ copy, copiers }) =>
     copiers.map((copier, partition) => ({ copier, name: partitionName({ topic: copy.topic, partition }) })),
   );
-  freeBuffersPromptly();
+  tuneGcForBulkTransfer();
   await forEachInParallel(items, ({ copier, name }) =>
     copier.run().catch((error: unknown) => {
       if (signal.aborted || (error instanceof AppError && error.code === 'OUTPUT_FAILED')) throw error;

@@ -8,6 +8,7 @@ import type { ReadOnlyCluster } from '../../model/kafka-admin.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
+import type { SubstituteTimes } from '../../model/record-log.js';
 import { readCommittedSnapshot } from '../../streaming/live.js';
 import { readBrokerConfigs } from '../topics/broker-configs.js';
 import type { KafkaAdminContext } from '../topics/kafka-context.js';
@@ -49,13 +50,7 @@ export function inventorySource({ cluster, resolved, live, facts, metadata }: Ka
 }
 
 /** Gives a record the time of the first sample that contains it. That is never too early, so retention never deletes it too soon. */
-export function timestampsFrom(samples: OffsetSamples | null, partition: PartitionId, now: number): (offset: number) => number {
+export function timestampsFrom(samples: OffsetSamples | null, partition: PartitionId, now: number): SubstituteTimes {
   const series = samples === null ? [] : currentSeriesOf(samples, partition, 0, now);
-  if (series.length === 0) return () => Math.round(now);
-  let index = 0;
-  return (offset) => {
-    while (index > 0 && (series[index - 1]?.end ?? 0) > offset) index -= 1;
-    while ((series[index]?.end ?? Infinity) <= offset) index += 1;
-    return Math.round(series[index]?.at ?? now);
-  };
+  return [...series, { end: Infinity, at: now }].map(({ end, at }) => ({ end, at: Math.round(at) }));
 }

@@ -5,7 +5,7 @@ import type { RestoreRecord } from '../../backup/restore-record.js';
 import { effectiveTopicSetting } from '../../cluster/topic-settings.js';
 import { AppError } from '../../errors/app-error.js';
 import type { ClusterIds } from '../../model/record-log.js';
-import { forEachInParallel, progressReporter } from '../backup/transfer.js';
+import { forEachInParallel, progressReporter, tuneGcForBulkTransfer } from '../backup/transfer.js';
 import { withProgressMessage } from '../run/phase.js';
 import { finalSettingsOf, recordsToWrite, type TopicRestore } from './plan-topic.js';
 import { formatCrc, readBack } from './read-back.js';
@@ -48,6 +48,7 @@ export async function restoreRecords(
     sink,
     topics.reduce((sum, topic) => sum + recordsToWrite(topic), 0),
   );
+  tuneGcForBulkTransfer();
   await withProgressMessage(sink, 'Restoring', () =>
     forEachInParallel(items, ({ topic, partition, saved }) => {
       const maxBytes = maxBatchBytesOf(topic, target);

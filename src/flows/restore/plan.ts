@@ -9,7 +9,7 @@ import { isCompacted } from '../../cluster/topics.js';
 import { AppError } from '../../errors/app-error.js';
 import { formatList, pluralize } from '../../errors/format.js';
 import { validateTopicName } from '../../inventory/schema/fields.js';
-import { locateContentOf } from '../../wire/kafka-4/raw-batch.js';
+import { describeContent } from '../../wire/kafka-4/raw-batch.js';
 import { forEachInParallel } from '../backup/transfer.js';
 import { finalSettingsOf, planTopicRestore, type TopicChoice, type TopicRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
@@ -85,7 +85,7 @@ export function chooseTopics(
 async function requireNoHeaders({ name, partitions }: TopicRestore): Promise<void> {
   for (const { reader, base, from, to } of partitions)
     for await (const slice of reader.slices(from - base, to - base))
-      if (recordsOfSlice(slice).some((record) => locateContentOf(record).hasHeaders))
+      if (recordsOfSlice(slice).some((record) => describeContent(record).hasHeaders))
         throw new AppError('DATA_REFUSED', `Cannot restore ${name}: its records have headers, which Kafka 0.8 cannot store.`, {
           todo: ['Restore into a Kafka 4 cluster, or leave the topic out with --topics.'],
         });
@@ -96,7 +96,7 @@ async function topicNotes(topic: TopicRestore, { identity }: Backup, target: Res
   const firsts: { readonly time: number; readonly hasKey: boolean }[] = [];
   await forEachInParallel(partitions, async ({ reader }) => {
     const record = await reader.recordAt(0);
-    if (record !== undefined) firsts.push({ time: record.time, hasKey: locateContentOf(record).keyLength >= 0 });
+    if (record !== undefined) firsts.push({ time: record.time, hasKey: describeContent(record).hasKey });
   });
   const { cleanup, compacted = cleanup === 'compact', ms, bytes } = retentionOf(finalSettingsOf(topic, target));
   const expired = target.hasHeadersAndTimes && ms !== null && firsts.some(({ time }) => time >= 0 && time < target.now - ms);

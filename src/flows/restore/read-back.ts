@@ -1,10 +1,9 @@
 // Reads the restored records back from the cluster and compares their checksum with that of the backup.
 import { addToChecksum, type RecordChecksum } from '../../backup/checksum.js';
-import { recordsOfSlice } from '../../backup/partition-reader.js';
+import { decodeSlice } from '../../backup/partition-reader.js';
 import type { RestoreRecord } from '../../backup/restore-record.js';
 import { pluralize } from '../../errors/format.js';
-import { rawRecordsOf } from '../../wire/kafka-4/raw-batch.js';
-import { FETCH_BYTES, freeBuffersPromptly } from '../backup/transfer.js';
+import { FETCH_BYTES } from '../backup/transfer.js';
 import { foreignDataError, type PartitionRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
 
@@ -17,21 +16,20 @@ export async function readBack(
   target: RestoreTarget,
   progress: (records: number, bytes: number) => void,
 ): Promise<VerifiedPartition> {
-  freeBuffersPromptly();
   const { admin, retrier, hasHeadersAndTimes } = target;
   const { topic, reader, base, to } = partition;
   const start = Math.max(earlier.verifiedTo, base);
   let [expected, found]: [RecordChecksum, RecordChecksum] = [earlier, earlier];
   for await (const slice of reader.slices(start - base, to - base))
-    expected = addToChecksum(expected, recordsOfSlice(slice), hasHeadersAndTimes);
+    expected = decodeSlice(slice, (part) => addToChecksum(expected, part.batch, hasHeadersAndTimes, part.from, part.to));
   for (let from = start; from < to;) {
-    const request = { topic, partition: partition.partition, from, maxBytes: FETCH_BYTES, timeOf: () => 0 };
+    const request = { topic, partition: partition.partition, from, maxBytes: FETCH_BYTES };
     const { batches, next } = await retrier.run(async () => {
       const fetched = await admin.log.fetchBatches(request);
       if (fetched.next === request.from) throw new Error(`its leader returned no records at offset ${request.from}`);
       return fetched;
     });
-    for (const batch of batches) found = addToChecksum(found, rawRecordsOf(batch), hasHeadersAndTimes);
+    for (const batch of batches) found = addToChecksum(found, batch, hasHeadersAndTimes);
     progress(
       next - from,
       batches.reduce((sum, { length }) => sum + length, 0),

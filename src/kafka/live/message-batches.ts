@@ -2,31 +2,42 @@
 import type { UnreadableRecord } from '../../model/kafka-admin.js';
 import type { BatchRequest } from '../../model/record-log.js';
 import { MalformedDataError } from '../../wire/bytes.js';
-import type { StoredMessage } from '../../wire/kafka-0.8/messages/message-set.js';
-import { buildBatchOfMessages, contentSizeOfMessage, RECORD_OVERHEAD_BYTES } from '../../wire/kafka-4/batch-builder.js';
+import { scanMessageSet, type MessageSetSummary } from '../../wire/kafka-0.8/messages/message-set.js';
+import { BatchBuilder, contentSizeOfMessage, RECORD_OVERHEAD_BYTES } from '../../wire/kafka-4/batch-builder.js';
 
 /** Below the default message.max.bytes, so that a restore can copy the batch as it is. */
 const BATCH_BYTES = 900_000;
-const MAX_OFFSET_DELTA = 2 ** 31 - 1;
 
-export function messagesToBatches(messages: readonly StoredMessage[], { from, timeOf }: BatchRequest): Buffer[] {
-  const groups: StoredMessage[][] = [];
-  let [group, bytes, baseOffset]: [StoredMessage[], number, number] = [[], Infinity, 0];
-  for (const message of messages) {
-    const { offset } = message;
-    if (offset < from) continue;
+export type ConversionOptions = Pick<BatchRequest, 'from' | 'times'>;
+
+export interface ConvertedMessageSet extends MessageSetSummary {
+  readonly batches: readonly Buffer[];
+}
+
+/** @throws MalformedDataError */
+export function messageSetToBatches(set: Buffer, { from, times = [] }: ConversionOptions): ConvertedMessageSet {
+  const builders: BatchBuilder[] = [];
+  let builder: BatchBuilder | undefined;
+  let step = 0;
+  const summary = scanMessageSet(set, (message) => {
+    const { offset, time } = message;
+    // A compressed message set can include records before the requested offset.
+    if (offset < from) return;
     const size = contentSizeOfMessage(message) + RECORD_OVERHEAD_BYTES;
-    if (bytes + size > BATCH_BYTES || offset - baseOffset > MAX_OFFSET_DELTA) {
-      [group, bytes, baseOffset] = [[], 0, offset];
-      groups.push(group);
-    }
-    group.push(message);
-    bytes += size;
-  }
-  return groups.map((one) => buildBatchOfMessages(one, timeOf));
+    if (builder?.hasRoomFor(offset, size) !== true) builders.push((builder = new BatchBuilder(Math.max(size, BATCH_BYTES))));
+    while (step < times.length && (times[step]?.end ?? 0) <= offset) step += 1;
+    builder.addMessage(message, time < 0 ? (times[step]?.at ?? -1) : time);
+  });
+  return { ...summary, batches: builders.map((one) => one.finish(false)) };
 }
 
 /** A backup must not skip a record. */
 export function requireReadable([first]: readonly UnreadableRecord[]): void {
   if (first !== undefined) throw new MalformedDataError(`the record at offset ${first.offset} is unreadable: ${first.reason}`);
 }
+
+/** A Buffer arrives in another thread as a plain Uint8Array. */
+export const asBuffer = ({ buffer, byteOffset, byteLength }: Uint8Array): Buffer => Buffer.from(buffer, byteOffset, byteLength);
+
+export const transferableBuffersOf = (parts: readonly Uint8Array[]): ArrayBuffer[] =>
+  parts.flatMap(({ buffer }) => (buffer instanceof ArrayBuffer ? [buffer] : []));

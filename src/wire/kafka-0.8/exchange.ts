@@ -2,7 +2,7 @@
 import type { Duplex } from 'node:stream';
 import { ByteReader } from '../bytes.js';
 import { connectWithDeadline, describeConnectionError, CHECK_BROKER_REMEDY, type ConnectionFactory, type RequestOptions } from '../dial.js';
-import { FrameDecoder, encodeFrame } from '../frames.js';
+import { FrameDecoder } from '../frames.js';
 import { encodeKafkaRequest, maxResponseBytesOf, type KafkaRequest } from './api.js';
 
 /** @throws AppError WIRE_FAILED if the response is missing, incomplete or does not match the request */
@@ -23,7 +23,7 @@ export function sendRequests<T>(
   const what = `the broker's ${requests[0]?.name ?? 'empty'} response`;
   return connectWithDeadline(dial, options, { what, detail, todo: CHECK_BROKER_REMEDY }, async (stream) => {
     try {
-      const encoded = requests.map((request, i) => encodeFrame(encodeKafkaRequest(i + 1, request)));
+      const encoded = requests.map((request, i) => encodeKafkaRequest(i + 1, request));
       const frames = await exchange(stream, decoder, encoded);
       return requests.map((request, i) => {
         const reader = new ByteReader(frames[i] ?? Buffer.alloc(0));

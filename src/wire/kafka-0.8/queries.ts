@@ -3,10 +3,10 @@ import type { BrokerMetadata } from '../../model/observed.js';
 import { CHECK_BROKER_REMEDY, requestFailedError, type ConnectionFactory, type RequestOptions } from '../dial.js';
 import { kafkaErrorName } from './error-names.js';
 import { sendRequest } from './exchange.js';
-import { fetchRequest, type FetchedPartition } from './messages/fetch.js';
+import { fetchRequest } from './messages/fetch.js';
 import { produceRequest } from './messages/produce.js';
 import { topicOffsetsRequest, type OffsetSpec, type PartitionOffset } from './messages/list-offsets.js';
-import { storedContentOf, toMessage, writeMessageSet, type KafkaMessage } from './messages/message-set.js';
+import { readMessageSet, toMessage, writeMessageSet, type KafkaMessage } from './messages/message-set.js';
 import { allTopicsMetadataRequest } from './messages/metadata.js';
 
 /** Returns the brokers and all topics with raw error codes. Used to check readiness: a registered broker may have no metadata yet. */
@@ -51,16 +51,15 @@ export async function fetchMessages(
   from: FetchPosition,
   options: RequestOptions,
 ): Promise<readonly KafkaMessage[]> {
-  const { error, messages } = await fetchPartition(dial, from, options);
+  const { error, messages } = await sendRequest(
+    dial,
+    fetchRequest(from.topic, from.partition, from.offset, from.maxBytes, readMessageSet),
+    options,
+  );
   const { topic, partition } = from;
   if (error !== 0)
     throw requestFailedError(options.host, `${topic}/${partition} could not be read: ${kafkaErrorName(error)}`, CHECK_BROKER_REMEDY);
   return messages.map(toMessage);
-}
-
-/** Like fetchMessages, but returns the full partition response, including any error code. */
-export function fetchPartition(dial: ConnectionFactory, from: FetchPosition, options: RequestOptions): Promise<FetchedPartition> {
-  return sendRequest(dial, fetchRequest(from.topic, from.partition, from.offset, from.maxBytes), options);
 }
 
 /** Returns the first message's offset once all ISRs acknowledge. After WIRE_FAILED, the messages may still have been written. */
@@ -72,11 +71,7 @@ export async function produceMessages(
 ): Promise<number> {
   // Shorter than the client's deadline, so that the broker's more specific timeout error arrives first.
   const waitMs = Math.round(options.deadlineMs * ACK_TIMEOUT_RATIO);
-  const { error, offset } = await sendRequest(
-    dial,
-    produceRequest(topic, partition, writeMessageSet(messages.map(storedContentOf)), waitMs),
-    options,
-  );
+  const { error, offset } = await sendRequest(dial, produceRequest(topic, partition, writeMessageSet(messages), waitMs), options);
   if (error !== 0)
     throw requestFailedError(options.host, `${topic}/${partition} could not be written: ${kafkaErrorName(error)}`, CHECK_BROKER_REMEDY);
   return offset;

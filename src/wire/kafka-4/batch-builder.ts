@@ -1,11 +1,13 @@
 // Builds record batches. See record-batch.ts for the format.
 import { gzipSync } from 'node:zlib';
 import type { FetchedRecord, RecordHeader } from '../../model/kafka-admin.js';
-import { crc32c } from '../crc.js';
+import { copyBytes } from '../bytes.js';
+import { crc32c, viewOf } from '../crc.js';
 import type { StoredMessage } from '../kafka-0.8/messages/message-set.js';
 import { AT, BATCH_HEADER_BYTES, LOG_OVERHEAD, type RawRecord } from './raw-batch.js';
 
 const GZIP = 1;
+const MAX_OFFSET_DELTA = 2 ** 31 - 1;
 
 /** Upper bound of the bytes that a record takes in addition to its content. */
 export const RECORD_OVERHEAD_BYTES = 21;
@@ -29,74 +31,88 @@ function varintSize(value: number): number {
 /** @param length -1 for null */
 const fieldSize = (length: number): number => varintSize(length) + Math.max(0, length);
 
-/** Builds a batch without a producer id from one or more records with ascending offsets. */
-function assemble<T extends Pick<RawRecord, 'offset'>>(
-  records: readonly T[],
-  timeOf: (record: T) => number,
-  contentSizeOf: (record: T) => number,
-  writeContent: (record: T, out: Buffer, at: number) => void,
-  compress: boolean,
-): Buffer {
-  const [first] = records;
-  const [baseOffset, baseTime] = first === undefined ? [0, -1] : [first.offset, timeOf(first)];
-  const out = Buffer.allocUnsafe(records.reduce((size, one) => size + contentSizeOf(one) + RECORD_OVERHEAD_BYTES, BATCH_HEADER_BYTES));
-  let [at, maxTime] = [BATCH_HEADER_BYTES, baseTime];
-  for (const record of records) {
-    const time = timeOf(record);
-    const timeDelta = time - baseTime;
-    const offsetDelta = record.offset - baseOffset;
-    const contentSize = contentSizeOf(record);
-    at = writeVarint(out, at, 1 + varintSize(timeDelta) + varintSize(offsetDelta) + contentSize);
-    // Records have no attributes.
-    out[at] = 0;
-    at = writeVarint(out, writeVarint(out, at + 1, timeDelta), offsetDelta);
-    writeContent(record, out, at);
-    at += contentSize;
-    maxTime = Math.max(maxTime, time);
-  }
-  const batch = compress
-    ? Buffer.concat([out.subarray(0, BATCH_HEADER_BYTES), gzipSync(out.subarray(BATCH_HEADER_BYTES, at), { level: 1 })])
-    : out.subarray(0, at);
-  batch.writeInt32BE(batch.length - LOG_OVERHEAD, AT.length);
-  batch.writeInt8(2, AT.magic);
-  batch.writeInt16BE(compress ? GZIP : 0, AT.attributes);
-  batch.writeInt32BE((records.at(-1)?.offset ?? 0) - baseOffset, AT.lastDelta);
-  batch.writeBigInt64BE(BigInt(baseTime), AT.baseTime);
-  batch.writeBigInt64BE(BigInt(maxTime), AT.maxTime);
-  batch.writeInt32BE(records.length, AT.count);
-  batch.writeBigInt64BE(BigInt(baseOffset), 0);
-  batch.writeInt32BE(-1, AT.epoch);
-  // The producer id, its epoch and the sequence are all -1.
-  batch.fill(0xff, AT.producer, AT.count);
-  batch.writeUInt32BE(crc32c(batch.subarray(AT.attributes)), AT.crc);
-  return batch;
-}
-
-/** @param records one or more, with ascending offsets */
-export const buildBatch = (records: readonly RawRecord[], compress = false): Buffer =>
-  assemble(
-    records,
-    ({ time }) => time,
-    ({ content }) => content.length,
-    ({ content }, out, at) => out.set(content, at),
-    compress,
-  );
-
 /** The size of the message's key, value and empty header list in a batch. */
 export const contentSizeOfMessage = ({ keyLength, valueLength }: StoredMessage): number =>
   fieldSize(keyLength) + fieldSize(valueLength) + 1;
 
-function copyMessage({ bytes, keyAt, keyLength, valueAt, valueLength }: StoredMessage, out: Buffer, start: number): void {
-  let at = writeVarint(out, start, keyLength);
-  if (keyLength > 0) at += bytes.copy(out, at, keyAt, keyAt + keyLength);
-  at = writeVarint(out, at, valueLength);
-  if (valueLength > 0) at += bytes.copy(out, at, valueAt, valueAt + valueLength);
-  out[at] = 0;
+/** Builds a batch without a producer id from one or more records with ascending offsets. */
+export class BatchBuilder {
+  private readonly out: Buffer;
+  private readonly view: DataView;
+  private at = BATCH_HEADER_BYTES;
+  private count = 0;
+  private baseOffset = 0;
+  private lastOffset = 0;
+  private baseTime = -1;
+  private maxTime = -1;
+
+  /** @param capacity bytes for the records, including RECORD_OVERHEAD_BYTES for each */
+  constructor(capacity: number) {
+    this.out = Buffer.allocUnsafe(BATCH_HEADER_BYTES + capacity);
+    this.view = viewOf(this.out);
+  }
+
+  hasRoomFor(offset: number, bytes: number): boolean {
+    return this.at + bytes <= this.out.length && offset - this.baseOffset <= MAX_OFFSET_DELTA;
+  }
+
+  addRecord({ offset, time, content }: RawRecord): void {
+    this.out.set(content, this.beginRecord(offset, time, content.length));
+  }
+
+  addMessage(message: StoredMessage, time: number): void {
+    const { out, view } = this;
+    const { offset, keyAt, keyLength, valueAt, valueLength } = message;
+    const start = this.beginRecord(offset, time, contentSizeOfMessage(message));
+    const keyEnd = copyBytes(message.view, keyAt, keyLength, view, writeVarint(out, start, keyLength));
+    // The last byte is the number of headers.
+    out[copyBytes(message.view, valueAt, valueLength, view, writeVarint(out, keyEnd, valueLength))] = 0;
+  }
+
+  finish(compress: boolean): Buffer {
+    const { out, at } = this;
+    const batch = compress
+      ? Buffer.concat([out.subarray(0, BATCH_HEADER_BYTES), gzipSync(out.subarray(BATCH_HEADER_BYTES, at), { level: 1 })])
+      : out.subarray(0, at);
+    batch.writeInt32BE(batch.length - LOG_OVERHEAD, AT.length);
+    batch.writeInt8(2, AT.magic);
+    batch.writeInt16BE(compress ? GZIP : 0, AT.attributes);
+    batch.writeInt32BE(this.lastOffset - this.baseOffset, AT.lastDelta);
+    batch.writeBigInt64BE(BigInt(this.baseTime), AT.baseTime);
+    batch.writeBigInt64BE(BigInt(this.maxTime), AT.maxTime);
+    batch.writeInt32BE(this.count, AT.count);
+    batch.writeBigInt64BE(BigInt(this.baseOffset), 0);
+    batch.writeInt32BE(-1, AT.epoch);
+    // The producer id, its epoch and the sequence are all -1.
+    batch.fill(0xff, AT.producer, AT.count);
+    batch.writeUInt32BE(crc32c(batch.subarray(AT.attributes)), AT.crc);
+    return batch;
+  }
+
+  /** Writes the fields before the key. @returns the position of the key */
+  private beginRecord(offset: number, time: number, contentSize: number): number {
+    if (this.count === 0) [this.baseOffset, this.baseTime, this.maxTime] = [offset, time, time];
+    const { out } = this;
+    const timeDelta = time - this.baseTime;
+    const offsetDelta = offset - this.baseOffset;
+    const attributesAt = writeVarint(out, this.at, 1 + varintSize(timeDelta) + varintSize(offsetDelta) + contentSize);
+    // Records have no attributes.
+    out[attributesAt] = 0;
+    const keyAt = writeVarint(out, writeVarint(out, attributesAt + 1, timeDelta), offsetDelta);
+    this.at = keyAt + contentSize;
+    this.count += 1;
+    this.lastOffset = offset;
+    this.maxTime = Math.max(this.maxTime, time);
+    return keyAt;
+  }
 }
 
-/** @param timeOf the timestamp for a message that has none */
-export const buildBatchOfMessages = (messages: readonly StoredMessage[], timeOf: (offset: number) => number): Buffer =>
-  assemble(messages, ({ offset, time }) => (time < 0 ? timeOf(offset) : time), contentSizeOfMessage, copyMessage, false);
+/** @param records one or more, with ascending offsets */
+export function buildBatch(records: readonly RawRecord[], compress = false): Buffer {
+  const builder = new BatchBuilder(records.reduce((size, { content }) => size + content.length + RECORD_OVERHEAD_BYTES, 0));
+  for (const record of records) builder.addRecord(record);
+  return builder.finish(compress);
+}
 
 export type RecordContent = Pick<FetchedRecord, 'key' | 'value' | 'headers'>;
 

@@ -1,7 +1,7 @@
 // Splits and inspects record batches without decoding keys, values and headers, for copying them in bulk.
 // See record-batch.ts for the format.
-import { MalformedDataError } from '../bytes.js';
-import { crc32c, shiftCrc32c } from '../crc.js';
+import { ByteReader, MalformedDataError } from '../bytes.js';
+import { crc32c, shiftCrc32c, viewOf } from '../crc.js';
 import type { StoredContent } from '../kafka-0.8/messages/message-set.js';
 import { DECOMPRESSORS } from './record-batch.js';
 
@@ -76,16 +76,75 @@ export interface RawRecord {
   readonly content: Buffer;
 }
 
-/** ByteReader's bounds checks make it too slow for millions of records. */
-class RecordCursor {
-  readonly bytes: Buffer;
-  at = 0;
+interface LocatedContent extends StoredContent {
+  readonly hasHeaders: boolean;
+}
 
-  constructor(bytes: Buffer) {
+/** Steps through the records of a batch. It creates no object per record, and avoids ByteReader, which is too slow for millions. */
+export class BatchRecords {
+  readonly count: number;
+  /** All records, decompressed. */
+  readonly view: DataView;
+  /** The fields of the current record. Its key, value and headers are in `view`, from `keyAt` up to `end`. */
+  offset = 0;
+  time = 0;
+  keyAt = 0;
+  end = 0;
+  private readonly bytes: Buffer;
+  private readonly baseOffset: number;
+  private readonly baseTime: number;
+  /** The timestamp of every record, if the broker has set it. */
+  private readonly appendTime: number | null;
+  private seen = 0;
+  private at = 0;
+
+  /** This and all methods throw if the batch is malformed. */
+  constructor(batch: Buffer) {
+    const { baseOffset, count, maxTime } = batchHeaderOf(batch);
+    const attributes = batch.readInt16BE(AT.attributes);
+    const bytes = DECOMPRESSORS[attributes & CODEC_MASK]?.(batch.subarray(BATCH_HEADER_BYTES));
+    if (bytes === undefined) throw new MalformedDataError(`unknown compression codec ${attributes & CODEC_MASK}`);
+    if (count > bytes.length) throw new MalformedDataError('invalid record count');
+    this.count = Math.max(0, count);
     this.bytes = bytes;
+    this.view = viewOf(bytes);
+    this.baseOffset = baseOffset;
+    this.baseTime = Number(batch.readBigInt64BE(AT.baseTime));
+    this.appendTime = (attributes & LOG_APPEND_TIME) === 0 ? null : maxTime;
   }
 
-  varint(): number {
+  /** Moves to the next record. @returns false after the last one */
+  advance(): boolean {
+    if (this.seen === this.count) return false;
+    this.seen += 1;
+    this.at = this.end;
+    this.end = this.varint() + this.at;
+    this.at += 1;
+    const time = this.baseTime + this.varint();
+    this.time = this.appendTime ?? time;
+    this.offset = this.baseOffset + this.varint();
+    this.keyAt = this.at;
+    if (this.end <= this.at || this.end > this.bytes.length) throw new MalformedDataError('invalid record length');
+    return true;
+  }
+
+  toRawRecord(): RawRecord {
+    return { offset: this.offset, time: this.time, content: this.bytes.subarray(this.keyAt, this.end) };
+  }
+
+  locateContent(): LocatedContent {
+    this.at = this.keyAt;
+    const keyLength = Math.max(-1, this.varint());
+    const keyAt = this.at;
+    this.at += Math.max(0, keyLength);
+    const valueLength = Math.max(-1, this.varint());
+    const valueAt = this.at;
+    this.at += Math.max(0, valueLength);
+    if (this.at >= this.end) throw new MalformedDataError('the key or value is longer than the record');
+    return { view: this.view, keyAt, keyLength, valueAt, valueLength, hasHeaders: this.varint() > 0 };
+  }
+
+  private varint(): number {
     for (let value = 0, unit = 1; unit <= 2 ** 63; unit *= 0x80) {
       const byte = this.bytes[this.at++];
       if (byte === undefined) break;
@@ -96,51 +155,21 @@ class RecordCursor {
   }
 }
 
-/** @param read gets the cursor at the record's key, and the position of the record's end */
-function mapRecords<T>(batch: Buffer, read: (cursor: RecordCursor, end: number, offset: number, time: number) => T): T[] {
-  const { baseOffset, count, maxTime } = batchHeaderOf(batch);
-  const attributes = batch.readInt16BE(AT.attributes);
-  const bytes = DECOMPRESSORS[attributes & CODEC_MASK]?.(batch.subarray(BATCH_HEADER_BYTES));
-  if (bytes === undefined) throw new MalformedDataError(`unknown compression codec ${attributes & CODEC_MASK}`);
-  const baseTime = Number(batch.readBigInt64BE(AT.baseTime));
-  const cursor = new RecordCursor(bytes);
-  const records: T[] = [];
-  while (records.length < count) {
-    const end = cursor.varint() + cursor.at;
-    cursor.at += 1;
-    const time = baseTime + cursor.varint();
-    const offset = baseOffset + cursor.varint();
-    if (end <= cursor.at || end > bytes.length) throw new MalformedDataError('invalid record length');
-    records.push(read(cursor, end, offset, (attributes & LOG_APPEND_TIME) === 0 ? time : maxTime));
-    cursor.at = end;
-  }
+/** @throws Error if the batch is malformed */
+export function rawRecordsOf(batch: Buffer): RawRecord[] {
+  const records: RawRecord[] = [];
+  for (const cursor = new BatchRecords(batch); cursor.advance();) records.push(cursor.toRawRecord());
   return records;
 }
 
-/** @throws Error if the batch is malformed */
-export const rawRecordsOf = (batch: Buffer): RawRecord[] =>
-  mapRecords(batch, ({ bytes, at }, end, offset, time) => ({ offset, time, content: bytes.subarray(at, end) }));
-
-export interface LocatedContent extends StoredContent {
-  readonly hasHeaders: boolean;
-}
-
-function locateContent(cursor: RecordCursor, end: number): LocatedContent {
-  const keyLength = Math.max(-1, cursor.varint());
-  const keyAt = cursor.at;
-  cursor.at += Math.max(0, keyLength);
-  const valueLength = Math.max(-1, cursor.varint());
-  const valueAt = cursor.at;
-  cursor.at += Math.max(0, valueLength);
-  if (cursor.at >= end) throw new MalformedDataError('the key or value is longer than the record');
-  return { bytes: cursor.bytes, keyAt, keyLength, valueAt, valueLength, hasHeaders: cursor.varint() > 0 };
-}
-
-/** @throws Error if the batch is malformed */
-export const locateContents = (batch: Buffer): LocatedContent[] => mapRecords(batch, locateContent);
-
 /** @throws MalformedDataError */
-export const locateContentOf = ({ content }: RawRecord): LocatedContent => locateContent(new RecordCursor(content), content.length);
+export function describeContent({ content }: RawRecord): { readonly hasKey: boolean; readonly hasHeaders: boolean } {
+  const reader = new ByteReader(content);
+  const keyLength = reader.varint();
+  reader.take(Math.max(0, keyLength));
+  reader.take(Math.max(0, reader.varint()));
+  return { hasKey: keyLength >= 0, hasHeaders: reader.varint() > 0 };
+}
 
 /** Rewrites the header in place, as a non-transactional producer would send the batch. @param producerId -1 for none */
 export function setProducer(batch: Buffer, producerId: number, sequence: number): Buffer {

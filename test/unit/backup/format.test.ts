@@ -10,7 +10,6 @@ import type { PartitionCopy, TopicCopy } from '../../../src/backup/manifest.js';
 import { BackupPartition, recordsOfSlice } from '../../../src/backup/partition-reader.js';
 import { producibleBatches } from '../../../src/backup/rebatch.js';
 import { segmentsOf, SegmentWriter } from '../../../src/backup/segments.js';
-import { crc32c } from '../../../src/wire/crc.js';
 import { buildBatch, encodeContent } from '../../../src/wire/kafka-4/batch-builder.js';
 import { batchHeaderOf, hasValidCrc, rawRecordsOf, setProducer, type RawRecord } from '../../../src/wire/kafka-4/raw-batch.js';
 import { corrupted, fuzzBinaryParser } from '../../support/fuzz-bytes.js';
@@ -118,10 +117,6 @@ describe('the data files of a partition', () => {
       }
     });
   });
-});
-
-it('computes the check value of CRC-32C', () => {
-  expect(crc32c(Buffer.from('123456789'))).toBe(0xe3069283);
 });
 
 describe('a backup directory', () => {

@@ -79,6 +79,20 @@ describe('backup', () => {
     expect(await backUpOn(101)).toMatchObject([{ records: 13, newRecords: 6, lost: 4 }]);
   });
 
+  it('reports the records that retention deletes during the run', async () => {
+    await backUpOn(100);
+    [log.end, log.openFrom] = [100, 20];
+    const fetchBatches: BackupSource['log']['fetchBatches'] = async (request) => {
+      if (request.from < log.first) throw new Error('OFFSET_OUT_OF_RANGE');
+      const fetched = await source.log.fetchBatches(request);
+      [log.first, log.openFrom] = [50, 100];
+      return fetched;
+    };
+    const { topics } = await runBackup({ ...source, log: { ...source.log, fetchBatches } }, { dir, topics: [], keepMs: null }, options);
+    expect(topics).toMatchObject([{ records: 70, lost: 30 }]);
+    expect((await checkBackup(dir, options)).exitCode).toBe(0);
+  });
+
   it('prunes the files that are older than --keep', async () => {
     for (const day of [100, 120]) await backUpOn(day);
     expect(await backUpOn(140)).toMatchObject([{ records: 20, newRecords: 10 }]);

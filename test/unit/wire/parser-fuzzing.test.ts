@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteReader, ByteWriter, MalformedDataError } from '../../../src/wire/bytes.js';
-import { toMessage } from '../../../src/wire/kafka-0.8/messages/message-set.js';
+import { readMessageSet, toMessage } from '../../../src/wire/kafka-0.8/messages/message-set.js';
 import { parseZooKeeperConf, parseMntr, parseSrvr, parseFourLetterWordError } from '../../../src/wire/zookeeper/four-letter-responses.js';
 import { FrameDecoder, encodeFrame } from '../../../src/wire/frames.js';
 import type { KafkaRequest } from '../../../src/wire/kafka-0.8/api.js';
@@ -84,7 +84,7 @@ describe('broker responses', () => {
     ['OffsetFetch', read(offsetFetchRequest('g', [])), [committed]],
     ['OffsetCommit', read(offsetCommitRequest('g', [], 0)), [commitResponse]],
     ['Produce', read(produceRequest('t', 0, Buffer.alloc(0), 1000)), [appended]],
-    ['Fetch', read(fetchRequest('t', 0, 0, 4096)), [fetched]],
+    ['Fetch', read(fetchRequest('t', 0, 0, 4096, readMessageSet)), [fetched]],
   ] as const)('%s', (_name, parse, responses) => {
     fuzz(parse, responses, isMalformed);
   });
@@ -93,16 +93,16 @@ describe('broker responses', () => {
     fuzzBinaryParser(fc.constantFrom(-12, -1, 0, 13), (length) => {
       const set = new ByteWriter().i64(0n).i32(length).raw(Buffer.alloc(20)).toBuffer();
       const body = new ByteWriter().list(['t'], (w, name) => w.string16(name).list([0], (p, id) => p.i32(id).i16(0).i64(0n).bytes32(set)));
-      expect(() => read(fetchRequest('t', 0, 0, 4096))(body.toBuffer())).toThrow(`invalid message size ${length} at`);
+      expect(() => read(fetchRequest('t', 0, 0, 4096, readMessageSet))(body.toBuffer())).toThrow(`invalid message size ${length} at`);
     });
   });
 
   it('messages are read as written, except for a truncated one', () => {
     const partition = (bytes: Buffer): unknown => {
-      const response = fetchRequest('t', 0, 0, 4096).read(new ByteReader(bytes));
+      const response = fetchRequest('t', 0, 0, 4096, readMessageSet).read(new ByteReader(bytes));
       return { ...response, messages: response.messages.map(toMessage) };
     };
-    expect(partition(fetched)).toEqual({ error: 0, end: 3, messages: written, unreadable: [], truncated: null });
+    expect(partition(fetched)).toEqual({ error: 0, end: 3, next: 3, messages: written, unreadable: [], truncated: null });
     const cut = new ByteWriter().list(['t'], (w, name) =>
       w.string16(name).list([0], (p, id) => p.i32(id).i16(0).i64(3n).bytes32(Buffer.concat(messages).subarray(0, -1))),
     );

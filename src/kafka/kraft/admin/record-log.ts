@@ -1,7 +1,6 @@
 // Reads and writes whole record batches, for backups and restores.
 import type { PartitionId } from '../../../model/plan/replicas.js';
 import { BatchRejectedError, type BatchRequest, type ClusterIds, type FetchedBatches, type RecordLog } from '../../../model/record-log.js';
-import { readMessageSet } from '../../../wire/kafka-0.8/messages/message-set.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName } from '../../../wire/kafka-4/errors.js';
@@ -10,7 +9,7 @@ import { batchHeaderOf, hasValidCrc, isFormatV2, rawRecordsOf, splitBatches } fr
 import { abortedBatchFilter } from '../../../wire/kafka-4/record-batch.js';
 import { arrayField, booleanField, nullableField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
-import { messagesToBatches, requireReadable } from '../../live/message-batches.js';
+import { messageSetToBatches, requireReadable } from '../../live/message-batches.js';
 import { withAnyBroker, withBroker, type AdminContext } from './connections.js';
 import { retryWhileCoordinatorLoads } from './group-coordinator.js';
 import { produceRecords } from './produce-latency.js';
@@ -59,13 +58,9 @@ export function committedBatchesOf(
   const change = entries.findIndex((entry) => isFormatV2(entry) !== isFormatV2(first));
   const sameFormat = change < 0 ? entries : entries.slice(0, change);
   if (!isFormatV2(first)) {
-    const { messages, unreadable } = readMessageSet(Buffer.concat(sameFormat));
+    const { batches, unreadable, next } = messageSetToBatches(Buffer.concat(sameFormat), request);
     requireReadable(unreadable);
-    return {
-      batches: messagesToBatches(messages, request),
-      next: Math.max(from, (messages.at(-1)?.offset ?? -1) + 1),
-      end: lastStableOffset,
-    };
+    return { batches, next: Math.max(from, next ?? 0), end: lastStableOffset };
   }
   const isVisible = abortedBatchFilter(abortedTransactions ?? []);
   let next = from;

@@ -5,7 +5,7 @@ import type { ReadResult } from '../../../model/read-result.js';
 import { kafkaErrorName } from '../../../wire/kafka-0.8/error-names.js';
 import { sendRequests } from '../../../wire/kafka-0.8/exchange.js';
 import { fetchRequest } from '../../../wire/kafka-0.8/messages/fetch.js';
-import { toMessage } from '../../../wire/kafka-0.8/messages/message-set.js';
+import { readMessageSet, toMessage } from '../../../wire/kafka-0.8/messages/message-set.js';
 import { readOffsetCommitRecord, type OffsetCommitRecord } from '../../../wire/kafka-0.8/offset-record.js';
 import { OFFSETS_TOPIC } from '../../../cluster/internal-topics.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
@@ -85,7 +85,7 @@ async function scanPartitions(
     pending = pending.filter(({ id }) => !done.has(partitionName(id)));
     if (pending.length === 0) return done;
     const bytes = Math.max(MIN_FETCH_BYTES, Math.floor(FETCH_BYTES_PER_BROKER / pending.length));
-    const requests = pending.map(({ id, from }) => fetchRequest(id.topic, id.partition, from, bytes));
+    const requests = pending.map(({ id, from }) => fetchRequest(id.topic, id.partition, from, bytes, readMessageSet));
     const responses = await sendRequests(dial, requests, options);
     pending = pending.map((span, i) => {
       const { error = 0, messages = [], unreadable = [] } = responses[i] ?? {};

@@ -2,14 +2,15 @@
 import { BatchRejectedError, type BatchRequest, type ClusterIds, type FetchedBatches, type RecordLog } from '../../../model/record-log.js';
 import { kafkaErrorName } from '../../../wire/kafka-0.8/error-names.js';
 import { sendRequest } from '../../../wire/kafka-0.8/exchange.js';
-import { writeMessageSet } from '../../../wire/kafka-0.8/messages/message-set.js';
+import { MessageSetWriter } from '../../../wire/kafka-0.8/messages/message-set.js';
 import { produceRequest } from '../../../wire/kafka-0.8/messages/produce.js';
-import { locateContents } from '../../../wire/kafka-4/raw-batch.js';
+import { BatchRecords } from '../../../wire/kafka-4/raw-batch.js';
 import type { ZooKeeperClient } from '../../../wire/zookeeper/client.js';
 import { brokerConnectionFor, type BrokerRequestContext } from '../../live/broker-connection.js';
+import { convertMessageSet } from '../../live/conversion-thread.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
-import { messagesToBatches, requireReadable } from '../../live/message-batches.js';
-import { fetchStoredMessages } from './records.js';
+import { requireReadable } from '../../live/message-batches.js';
+import { fetchMessageSet } from './records.js';
 
 type RequestContext = Omit<BrokerRequestContext, 'metadata'>;
 
@@ -25,15 +26,20 @@ export async function readZkClusterIds(client: ZooKeeperClient, chroot: string):
 }
 
 export async function fetchMessageBatches(leaders: LeaderRouter, context: RequestContext, request: BatchRequest): Promise<FetchedBatches> {
-  const { messages, unreadable, next, end } = await fetchStoredMessages(leaders, context, request, request.from, request.maxBytes);
+  const { batches, unreadable, next, end } = await fetchMessageSet(leaders, context, request, (set) => convertMessageSet(set, request));
   requireReadable(unreadable);
-  return { batches: messagesToBatches(messages, request), next, end };
+  return { batches, next, end };
 }
 
 function messageSetOf(batch: Buffer): Buffer {
-  const messages = locateContents(batch);
-  if (messages.some(({ hasHeaders }) => hasHeaders)) throw new BatchRejectedError('Kafka 0.8 cannot store record headers');
-  return writeMessageSet(messages);
+  const records = new BatchRecords(batch);
+  const writer = new MessageSetWriter(records.count, records.view.byteLength);
+  while (records.advance()) {
+    const content = records.locateContent();
+    if (content.hasHeaders) throw new BatchRejectedError('Kafka 0.8 cannot store record headers');
+    writer.add(content);
+  }
+  return writer.toBuffer();
 }
 
 const MESSAGE_TOO_LARGE = 10;

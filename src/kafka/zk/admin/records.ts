@@ -4,10 +4,9 @@ import { partitionName, type PartitionId } from '../../../model/plan/replicas.js
 import type { ReadResult } from '../../../model/source.js';
 import { KAFKA_ERROR, kafkaErrorName } from '../../../wire/kafka-0.8/error-names.js';
 import { sendRequest } from '../../../wire/kafka-0.8/exchange.js';
-import type { FetchedPartition } from '../../../wire/kafka-0.8/messages/fetch.js';
+import { fetchRequest, type FetchedPartition } from '../../../wire/kafka-0.8/messages/fetch.js';
 import { listOffsetsRequest, segmentOffsetsRequest, type OffsetSpec } from '../../../wire/kafka-0.8/messages/list-offsets.js';
-import { toMessage } from '../../../wire/kafka-0.8/messages/message-set.js';
-import { fetchPartition } from '../../../wire/kafka-0.8/queries.js';
+import { readMessageSet, toMessage, type MessageSetSummary } from '../../../wire/kafka-0.8/messages/message-set.js';
 import { brokerConnectionFor, type BrokerRequestContext } from '../../live/broker-connection.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 
@@ -82,30 +81,33 @@ export async function fetchRecords(
   from: number,
   maxBytes: number,
 ): Promise<FetchedRecords> {
-  const { messages, ...rest } = await fetchStoredMessages(leaders, context, partition, from, maxBytes);
-  return { ...rest, records: messages.map((message) => ({ ...toMessage(message), time: null })) };
+  const { messages, unreadable, next, end } = await fetchMessageSet(leaders, context, { ...partition, from, maxBytes }, readMessageSet);
+  // A compressed message set can include records before the requested offset.
+  const records = messages.filter(({ offset }) => offset >= from).map((message) => ({ ...toMessage(message), time: null }));
+  return { unreadable, next, end, records };
 }
 
-type FetchedMessages = Omit<FetchedRecords, 'records'> & Pick<FetchedPartition, 'messages'>;
+type FetchRange = PartitionId & { readonly from: number; readonly maxBytes: number };
+type FetchProgress = Omit<FetchedRecords, 'records'>;
 
 /** @throws AppError WIRE_FAILED */
-export async function fetchStoredMessages(
+export async function fetchMessageSet<T extends MessageSetSummary>(
   leaders: LeaderRouter,
   context: RequestContext,
-  partition: PartitionId,
-  from: number,
-  maxBytes: number,
-): Promise<FetchedMessages> {
+  { from, maxBytes, ...partition }: FetchRange,
+  readSet: (set: Buffer) => T | Promise<T>,
+): Promise<T & FetchProgress> {
   const name = partitionName(partition);
   const answers = await leaders.request([partition], async (broker, _led, metadata) => {
     const { dial, options } = brokerConnectionFor(broker, { ...context, metadata });
-    const request = { ...partition, offset: from };
-    const answer = await fetchPartition(dial, { ...request, maxBytes }, options);
-    const needed = answer.messages.length + answer.unreadable.length > 0 ? 0 : (answer.truncated?.bytes ?? 0);
-    const complete =
-      needed === 0 || needed > MAX_RECORD_BYTES
-        ? answer
-        : await fetchPartition(dial, { ...request, maxBytes: needed }, { ...options, deadlineMs: LARGE_FETCH_TIMEOUT_MS });
+    const fetch = async (bytes: number, deadlineMs: number): Promise<FetchedPartition & T> => {
+      const request = fetchRequest(partition.topic, partition.partition, from, bytes, (set) => ({ set }));
+      const { set, ...header } = await sendRequest(dial, request, { ...options, deadlineMs });
+      return { ...header, ...(await readSet(set)) };
+    };
+    const answer = await fetch(maxBytes, options.deadlineMs);
+    const needed = answer.next === null ? (answer.truncated?.bytes ?? 0) : 0;
+    const complete = needed === 0 || needed > MAX_RECORD_BYTES ? answer : await fetch(needed, LARGE_FETCH_TIMEOUT_MS);
     const { error } = complete;
     // These two errors can mean that leadership has moved, so they allow a retry. Any other error is final.
     const leaderMoved = error === KAFKA_ERROR.notLeaderForPartition || error === KAFKA_ERROR.unknownTopicOrPartition;
@@ -120,7 +122,7 @@ export async function fetchStoredMessages(
     throw readError(name, `offset ${from} is out of range`, todo);
   }
   if (error !== 0) throw readError(name, `its leader returned ${kafkaErrorName(error)}`, 'Check "fams-ops logs kafka".');
-  return messagesFrom(answer.value, from);
+  return { ...answer.value, ...progressOf(answer.value, from) };
 }
 
 const readError = (name: string, reason: string, todo: string): AppError =>
@@ -130,11 +132,7 @@ const formatMb = (bytes: number): string => `${Math.ceil(bytes / 1e6)} MB`;
 const tooLarge = (bytes: number): string =>
   `the record is ${formatMb(bytes)}, which exceeds the read limit of ${formatMb(MAX_RECORD_BYTES)}`;
 
-/** A compressed message set can include records before the requested offset. */
-function messagesFrom({ messages, unreadable, truncated, end }: FetchedPartition, from: number): FetchedMessages {
-  const wanted = messages.filter(({ offset }) => offset >= from);
-  const oversized = messages.length + unreadable.length === 0 && truncated !== null;
-  const skipped = oversized ? [{ offset: truncated.offset, reason: tooLarge(truncated.bytes) }] : unreadable;
-  const next = Math.max(from, ...[wanted.at(-1), skipped.at(-1)].map((last) => (last?.offset ?? -1) + 1));
-  return { messages: wanted, unreadable: skipped, next, end };
+function progressOf({ next, unreadable, truncated, end }: FetchedPartition & MessageSetSummary, from: number): FetchProgress {
+  if (next !== null || truncated === null) return { unreadable, next: Math.max(from, next ?? 0), end };
+  return { unreadable: [{ offset: truncated.offset, reason: tooLarge(truncated.bytes) }], next: Math.max(from, truncated.offset + 1), end };
 }

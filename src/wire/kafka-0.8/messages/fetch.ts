@@ -10,9 +10,8 @@
 //       partition_id, message_set_size => INT32   error => INT16   high_watermark => INT64
 import { MalformedDataError, type ByteReader } from '../../bytes.js';
 import { KAFKA_API_KEYS, type KafkaRequest } from '../api.js';
-import { readMessageSet, type MessageSet } from './message-set.js';
 
-export interface FetchedPartition extends MessageSet {
+export interface FetchedPartition {
   readonly error: number;
   /** High watermark: the offset after the last message that clients can read. */
   readonly end: number;
@@ -23,7 +22,13 @@ const MAX_WAIT_MS = 100;
 /** Allowance for the response fields before the message set, including the topic name. */
 const RESPONSE_OVERHEAD_BYTES = 1024;
 
-export const fetchRequest = (topic: string, partition: number, offset: number, maxBytes: number): KafkaRequest<FetchedPartition> => ({
+export const fetchRequest = <T>(
+  topic: string,
+  partition: number,
+  offset: number,
+  maxBytes: number,
+  readSet: (set: Buffer) => T,
+): KafkaRequest<FetchedPartition & T> => ({
   name: 'Fetch',
   api: KAFKA_API_KEYS.fetch,
   maxResponseBytes: maxBytes + RESPONSE_OVERHEAD_BYTES,
@@ -36,14 +41,15 @@ export const fetchRequest = (topic: string, partition: number, offset: number, m
   read: (reader) => {
     const [fetched] = reader.list(readTopic).flat();
     if (fetched === undefined) throw new MalformedDataError('the Fetch response omits the requested partition');
-    return fetched;
+    const { set, ...header } = fetched;
+    return { ...header, ...readSet(set) };
   },
 });
 
-function readTopic(reader: ByteReader): FetchedPartition[] {
+function readTopic(reader: ByteReader): (FetchedPartition & { readonly set: Buffer })[] {
   reader.string16();
   return reader.list((partition) => {
     partition.i32();
-    return { error: partition.i16(), end: partition.i64Number(), ...readMessageSet(partition.bytes32() ?? Buffer.alloc(0)) };
+    return { error: partition.i16(), end: partition.i64Number(), set: partition.bytes32() ?? Buffer.alloc(0) };
   });
 }

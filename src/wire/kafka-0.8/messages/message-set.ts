@@ -6,7 +6,7 @@
 //   crc => INT32, covers the remaining fields   magic, attributes => INT8   key, value => BYTES
 //
 // The value of a compressed message is a message set. Inner messages have absolute offsets; the wrapper has the offset of the last one.
-import { ByteReader, MalformedDataError } from '../../bytes.js';
+import { copyBytes, MalformedDataError } from '../../bytes.js';
 import { messageCrc, viewOf } from '../../crc.js';
 import { describeConnectionError } from '../../dial.js';
 import { decompress } from '../../compression/decompress.js';
@@ -20,7 +20,7 @@ export interface KafkaMessage {
 
 /** Where a message's key and value are. A backup copies millions of messages, and creating two Buffers for each would double its time. */
 export interface StoredContent {
-  readonly bytes: Buffer;
+  readonly view: DataView;
   readonly keyAt: number;
   /** -1 for null. */
   readonly keyLength: number;
@@ -34,20 +34,21 @@ export interface StoredMessage extends StoredContent {
   readonly time: number;
 }
 
-export const storedContentOf = ({ key, value }: Omit<KafkaMessage, 'offset'>): StoredContent => ({
-  bytes: Buffer.concat([key, value].filter((part) => part !== null)),
+const storedContentOf = ({ key, value }: Omit<KafkaMessage, 'offset'>): StoredContent => ({
+  view: viewOf(Buffer.concat([key, value].filter((part) => part !== null))),
   keyAt: 0,
   keyLength: key?.length ?? -1,
   valueAt: key?.length ?? 0,
   valueLength: value?.length ?? -1,
 });
 
-const slice = (bytes: Buffer, at: number, length: number): Buffer | null => (length < 0 ? null : bytes.subarray(at, at + length));
+const slice = ({ buffer, byteOffset }: DataView, at: number, length: number): Buffer | null =>
+  length < 0 ? null : Buffer.from(buffer, byteOffset + at, length);
 
-export const toMessage = ({ offset, bytes, keyAt, keyLength, valueAt, valueLength }: StoredMessage): KafkaMessage => ({
+export const toMessage = ({ offset, view, keyAt, keyLength, valueAt, valueLength }: StoredMessage): KafkaMessage => ({
   offset,
-  key: slice(bytes, keyAt, keyLength),
-  value: slice(bytes, valueAt, valueLength),
+  key: slice(view, keyAt, keyLength),
+  value: slice(view, valueAt, valueLength),
 });
 
 /** A corrupt message, or a corrupt compressed message set that ends at this offset. */
@@ -57,11 +58,16 @@ export interface UnreadableMessage {
   readonly reason: string;
 }
 
-export interface MessageSet {
-  readonly messages: readonly StoredMessage[];
+export interface MessageSetSummary {
+  /** The offset after the last complete message, readable or not; null if there is none. */
+  readonly next: number | null;
   readonly unreadable: readonly UnreadableMessage[];
   /** The message truncated by the fetch size limit, if any, and the fetch size that it needs. */
   readonly truncated: { readonly offset: number; readonly bytes: number } | null;
+}
+
+export interface MessageSet extends MessageSetSummary {
+  readonly messages: readonly StoredMessage[];
 }
 
 /** Offset and size fields before each message. */
@@ -78,31 +84,38 @@ const MAX_DECOMPRESSED_BYTES = 128 << 20;
 
 /** Throws MalformedDataError if the next message cannot be located. @param inner inside a compressed message, which cannot nest */
 export function readMessageSet(set: Buffer, inner = false): MessageSet {
-  const view = viewOf(set);
   const messages: StoredMessage[] = [];
+  return { ...scanMessageSet(set, (message) => messages.push(message), inner), messages };
+}
+
+/** Like `readMessageSet`, but keeps no message, which spares the garbage collector in a backup. */
+export function scanMessageSet(set: Buffer, visit: (message: StoredMessage) => void, inner = false): MessageSetSummary {
+  const view = viewOf(set);
   const unreadable: UnreadableMessage[] = [];
+  let next: number | null = null;
   for (let at = 0; at + LOG_OVERHEAD <= set.length;) {
-    const header = new ByteReader(set, at);
-    const offset = header.i64Number();
-    const size = header.i32();
+    const offset = view.getInt32(at) * 2 ** 32 + view.getUint32(at + 4);
+    const size = view.getInt32(at + 8);
+    if (!Number.isSafeInteger(offset)) throw new MalformedDataError(`invalid offset at position ${at}`);
     if (size < MIN_MESSAGE_BYTES) throw new MalformedDataError(`invalid message size ${size} at position ${at}`);
     const start = at + LOG_OVERHEAD;
     at = start + size;
-    if (at > set.length) return { messages, unreadable, truncated: { offset, bytes: LOG_OVERHEAD + size } };
+    if (at > set.length) return { next, unreadable, truncated: { offset, bytes: LOG_OVERHEAD + size } };
+    next = offset + 1;
     try {
-      const message = locateMessage(offset, set, view, start, at);
+      const message = locateMessage(offset, view, start, at);
       const attributes = view.getUint8(start + CRC_BYTES + 1);
-      if ((attributes & CODEC_MASK) === 0) messages.push(message);
+      if ((attributes & CODEC_MASK) === 0) visit(message);
       else if (inner) throw new MalformedDataError('nested compression is not allowed');
-      else for (const one of innerMessagesOf(message, view.getUint8(start + CRC_BYTES), attributes)) messages.push(one);
+      else for (const one of innerMessagesOf(message, view.getUint8(start + CRC_BYTES), attributes)) visit(one);
     } catch (error) {
       unreadable.push({ offset, reason: describeConnectionError(error) });
     }
   }
-  return { messages, unreadable, truncated: null };
+  return { next, unreadable, truncated: null };
 }
 
-function locateMessage(offset: number, bytes: Buffer, view: DataView, start: number, end: number): StoredMessage {
+function locateMessage(offset: number, view: DataView, start: number, end: number): StoredMessage {
   if (view.getInt32(start) !== messageCrc(view, start + CRC_BYTES, end)) throw new MalformedDataError('CRC mismatch');
   const magic = view.getInt8(start + CRC_BYTES);
   if (magic !== 0 && magic !== 1) throw new MalformedDataError(`message format v${magic} is not supported by Kafka 0.8`);
@@ -111,7 +124,7 @@ function locateMessage(offset: number, bytes: Buffer, view: DataView, start: num
   const keyLength = lengthBefore(view, keyAt, end);
   const valueAt = keyAt + Math.max(0, keyLength) + LENGTH_BYTES;
   const valueLength = lengthBefore(view, valueAt, end);
-  return { offset, time: magic === 1 ? Number(view.getBigInt64(timeAt)) : -1, bytes, keyAt, keyLength, valueAt, valueLength };
+  return { offset, time: magic === 1 ? Number(view.getBigInt64(timeAt)) : -1, view, keyAt, keyLength, valueAt, valueLength };
 }
 
 /** The length of the BYTES field whose content starts at `at`. */
@@ -138,23 +151,42 @@ function innerMessagesOf(wrapper: StoredMessage, magic: number, attributes: numb
 }
 
 /** Writes an uncompressed message set. The broker assigns the offsets. */
-export function writeMessageSet(messages: readonly StoredContent[]): Buffer {
-  const sizeOf = ({ keyLength, valueLength }: StoredContent): number =>
-    MIN_MESSAGE_BYTES + Math.max(0, keyLength) + Math.max(0, valueLength);
-  const set = Buffer.alloc(messages.reduce((sum, message) => sum + LOG_OVERHEAD + sizeOf(message), 0));
-  const view = viewOf(set);
-  const writeBytes = (at: number, bytes: Buffer, from: number, length: number): number => {
-    view.setInt32(at, length);
-    return at + LENGTH_BYTES + (length > 0 ? bytes.copy(set, at + LENGTH_BYTES, from, from + length) : 0);
-  };
-  let at = 0;
-  for (const message of messages) {
-    const { bytes, keyAt, keyLength, valueAt, valueLength } = message;
-    // The offset, magic and attributes stay 0.
-    const crcAt = at + LOG_OVERHEAD;
-    view.setInt32(crcAt - LENGTH_BYTES, sizeOf(message));
-    at = writeBytes(writeBytes(crcAt + CRC_BYTES + 2, bytes, keyAt, keyLength), bytes, valueAt, valueLength);
-    view.setInt32(crcAt, messageCrc(view, crcAt + CRC_BYTES, at));
+export class MessageSetWriter {
+  private readonly set: Buffer;
+  private readonly view: DataView;
+  private at = 0;
+
+  /** @param contentBytes at least the total size of the keys and values */
+  constructor(messages: number, contentBytes: number) {
+    this.set = Buffer.allocUnsafe(messages * (LOG_OVERHEAD + MIN_MESSAGE_BYTES) + contentBytes);
+    this.view = viewOf(this.set);
   }
-  return set;
+
+  add({ view: source, keyAt, keyLength, valueAt, valueLength }: StoredContent): void {
+    const { view } = this;
+    const crcAt = this.at + LOG_OVERHEAD;
+    // The offset, magic and attributes are 0.
+    view.setFloat64(this.at, 0);
+    view.setInt16(crcAt + CRC_BYTES, 0);
+    view.setInt32(crcAt + CRC_BYTES + 2, keyLength);
+    const keyEnd = copyBytes(source, keyAt, keyLength, view, crcAt + CRC_BYTES + 2 + LENGTH_BYTES);
+    view.setInt32(keyEnd, valueLength);
+    this.at = copyBytes(source, valueAt, valueLength, view, keyEnd + LENGTH_BYTES);
+    view.setInt32(crcAt - LENGTH_BYTES, this.at - crcAt);
+    view.setInt32(crcAt, messageCrc(view, crcAt + CRC_BYTES, this.at));
+  }
+
+  toBuffer(): Buffer {
+    return this.set.subarray(0, this.at);
+  }
+}
+
+export function writeMessageSet(messages: readonly Omit<KafkaMessage, 'offset'>[]): Buffer {
+  const contents = messages.map(storedContentOf);
+  const writer = new MessageSetWriter(
+    contents.length,
+    contents.reduce((sum, { view }) => sum + view.byteLength, 0),
+  );
+  for (const content of contents) writer.add(content);
+  return writer.toBuffer();
 }

@@ -4,16 +4,16 @@ import fc from 'fast-check';
 import { snappyCompress } from 'hysnappy';
 import { describe, expect, it } from 'vitest';
 import { ByteWriter, MalformedDataError } from '../../../../src/wire/bytes.js';
+import { messageSetToBatches } from '../../../../src/kafka/live/message-batches.js';
 import { decompress } from '../../../../src/wire/compression/decompress.js';
 import {
+  MessageSetWriter,
   readMessageSet,
-  storedContentOf,
   toMessage,
   writeMessageSet,
   type KafkaMessage,
 } from '../../../../src/wire/kafka-0.8/messages/message-set.js';
-import { buildBatchOfMessages } from '../../../../src/wire/kafka-4/batch-builder.js';
-import { locateContents } from '../../../../src/wire/kafka-4/raw-batch.js';
+import { BatchRecords } from '../../../../src/wire/kafka-4/raw-batch.js';
 import { decodeRecordBatches } from '../../../../src/wire/kafka-4/record-batch.js';
 import { corrupted, fuzzBinaryParser } from '../../../support/fuzz-bytes.js';
 import { bytesOf } from '../fixture.js';
@@ -78,18 +78,25 @@ it('reads an uncompressed message set', () => {
 it('writes a readable message set with all offsets 0, for the broker to assign', () => {
   fuzzBinaryParser(messages, (written) => {
     const sent = written.map((message) => ({ ...message, offset: 0 }));
-    expectIntact(writeMessageSet(written.map(storedContentOf)), sent);
+    expectIntact(writeMessageSet(written), sent);
   });
 });
 
 it('converts messages to a record batch and back', () => {
   fuzzBinaryParser(messages, (written) => {
-    const batch = buildBatchOfMessages(readMessageSet(messageSet(written)).messages, (offset) => 1e12 - offset);
+    const { batches } = messageSetToBatches(messageSet(written), {
+      from: 0,
+      times: written.map(({ offset }) => ({ end: offset + 1, at: 1e12 - offset })),
+    });
+    const batch = Buffer.concat(batches);
     const { records } = decodeRecordBatches(batch, []);
     expect(textOf(records)).toEqual(textOf(written));
     expect(records.map(({ time }) => time)).toEqual(written.map(({ offset }) => 1e12 - offset));
     const sent = messageSet(written.map((message) => ({ ...message, offset: 0 })));
-    expect(writeMessageSet(locateContents(batch)).toString('hex')).toBe(sent.toString('hex'));
+    const cursor = new BatchRecords(batch);
+    const writer = new MessageSetWriter(cursor.count, cursor.view.byteLength);
+    while (cursor.advance()) writer.add(cursor.locateContent());
+    expect(writer.toBuffer().toString('hex')).toBe(sent.toString('hex'));
   });
 });
 
@@ -128,6 +135,7 @@ describe.each(CODECS)('a message set compressed with %s', (_name, codec, compres
     const read = readMessageSet(set);
     expect({ ...read, messages: read.messages.map(toMessage) }).toEqual({
       messages: [before, after],
+      next: 7,
       unreadable: [{ offset: 5, reason }],
       truncated: null,
     });

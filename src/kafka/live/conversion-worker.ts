@@ -1,0 +1,18 @@
+// The entry point of the thread that conversion-thread.ts starts.
+import { parentPort } from 'node:worker_threads';
+import { errorMessageOf } from '../../errors/reason.js';
+import type { ConversionJob, ConversionReply } from './conversion-thread.js';
+import { messageSetToBatches, transferableBuffersOf, asBuffer } from './message-batches.js';
+
+function convert({ set, ...options }: ConversionJob): ConversionReply {
+  try {
+    return messageSetToBatches(asBuffer(set), options);
+  } catch (error) {
+    return { problem: errorMessageOf(error) };
+  }
+}
+
+parentPort?.on('message', (job: ConversionJob) => {
+  const reply = convert(job);
+  parentPort?.postMessage(reply, 'batches' in reply ? transferableBuffersOf(reply.batches) : []);
+});

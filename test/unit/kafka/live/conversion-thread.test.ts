@@ -1,0 +1,35 @@
+// Message sets that are large enough to be converted on a second thread.
+import { expect, it } from 'vitest';
+import { convertMessageSet } from '../../../../src/kafka/live/conversion-thread.js';
+import { MalformedDataError } from '../../../../src/wire/bytes.js';
+import { decodeRecordBatches } from '../../../../src/wire/kafka-4/record-batch.js';
+import { messageSet } from '../../../support/message-set.js';
+
+const COUNT = 3000;
+const textOf = (offset: number): string => `${offset} `.padEnd(offset % 1100, 'x');
+const largeSet = (first: number): Buffer =>
+  messageSet(Array.from({ length: COUNT }, (_, i) => ({ offset: first + i, key: null, value: Buffer.from(textOf(first + i)) })));
+
+it('returns to each caller its own records, from the requested offset on and with their substitute timestamps', async () => {
+  await Promise.all(
+    [0, 50_000, 100_000].map(async (first) => {
+      const times = [
+        { end: first + 100, at: 1000 },
+        { end: Infinity, at: 2000 },
+      ];
+      const { batches, next } = await convertMessageSet(largeSet(first), { from: first + 7, times });
+      const { records } = decodeRecordBatches(Buffer.concat(batches), []);
+      const offsets = Array.from({ length: COUNT - 7 }, (_, i) => first + 7 + i);
+      expect([batches.length, next]).toEqual([2, first + COUNT]);
+      expect(records.map(({ offset, time, value }) => [offset, time, value?.toString()])).toEqual(
+        offsets.map((offset) => [offset, offset < first + 100 ? 1000 : 2000, textOf(offset)]),
+      );
+    }),
+  );
+});
+
+it('reports a malformed set and a corrupt message', async () => {
+  await expect(convertMessageSet(largeSet(0).fill(0, 8, 12), { from: 0 })).rejects.toThrow(MalformedDataError);
+  const { unreadable } = await convertMessageSet(largeSet(0).fill(1, 12, 16), { from: 0 });
+  expect(unreadable).toEqual([{ offset: 0, reason: 'CRC mismatch' }]);
+});

@@ -1,0 +1,23 @@
+// Compares the checksums with those of kafkajs and zlib.
+import { createRequire } from 'node:module';
+import { crc32 } from 'node:zlib';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { crc32c, messageCrc, viewOf } from '../../../src/wire/crc.js';
+import { fuzzBinaryParser } from '../../support/fuzz-bytes.js';
+
+const kafkajsCrc32c = createRequire(import.meta.url)('kafkajs/src/protocol/recordBatch/crc32C') as (bytes: Buffer) => number;
+
+/** Unaligned, and on both sides of the size from which the addon is used. */
+const inputs = fc
+  .tuple(fc.uint8Array({ minLength: 1, maxLength: 99 }), fc.nat({ max: 7 }), fc.oneof(fc.nat({ max: 40 }), fc.nat({ max: 20_000 })))
+  .map(([pattern, start, length]) => Buffer.alloc(start + length, pattern).subarray(start));
+
+it('computes CRC-32C', () => {
+  expect(crc32c(Buffer.from('123456789'))).toBe(0xe3069283);
+  fuzzBinaryParser(inputs, (bytes) => expect(crc32c(bytes)).toBe(kafkajsCrc32c(bytes) >>> 0));
+});
+
+it('computes CRC-32', () => {
+  fuzzBinaryParser(inputs, (bytes) => expect(messageCrc(viewOf(bytes), 0, bytes.length)).toBe(crc32(bytes) | 0));
+});
