@@ -2,7 +2,8 @@
 import { crc32 } from 'node:zlib';
 import { copyBytes } from '../wire/bytes.js';
 import { viewOf } from '../wire/crc.js';
-import { BatchRecords } from '../wire/kafka-4/raw-batch.js';
+import { freeBuffers } from '../wire/free-buffers.js';
+import { RecordCursor } from '../wire/kafka-4/raw-batch.js';
 
 export interface RecordChecksum {
   readonly records: number;
@@ -18,7 +19,7 @@ const TIME_BYTES = 8;
  * @throws Error if the batch is malformed
  */
 export function addToChecksum(checksum: RecordChecksum, batch: Buffer, withTimes: boolean, from = 0, to = Infinity): RecordChecksum {
-  const cursor = new BatchRecords(batch);
+  const cursor = new RecordCursor(batch);
   // One call per batch is several times faster than one per record.
   const bytes = Buffer.allocUnsafe(cursor.count * TIME_BYTES + cursor.view.byteLength);
   const view = viewOf(bytes);
@@ -27,8 +28,10 @@ export function addToChecksum(checksum: RecordChecksum, batch: Buffer, withTimes
   for (let index = 0; index < to && cursor.advance(); index += 1) {
     if (index < from) continue;
     view.setFloat64(at, withTimes ? cursor.time : 0);
-    at = copyBytes(cursor.view, cursor.keyAt, cursor.end - cursor.keyAt, view, at + TIME_BYTES);
+    at = copyBytes(cursor.view, cursor.contentStart, cursor.contentEnd - cursor.contentStart, view, at + TIME_BYTES);
     records += 1;
   }
-  return { records, crc: at === 0 ? checksum.crc : crc32(bytes.subarray(0, at), checksum.crc) };
+  const crc = at === 0 ? checksum.crc : crc32(bytes.subarray(0, at), checksum.crc);
+  freeBuffers([bytes]);
+  return { records, crc };
 }

@@ -102,3 +102,14 @@ export async function readVerifiedFile(path: string, sha256: string): Promise<Bu
   if (sha256Of([bytes]) !== sha256) throw damagedBackupError(path, 'a file is truncated or does not match its checksum');
   return bytes;
 }
+
+/** Returns fewer bytes if the file is shorter. */
+export async function readStart(path: string, length: number): Promise<Buffer> {
+  const handle = await open(path, 'r');
+  try {
+    const { buffer, bytesRead } = await handle.read(Buffer.allocUnsafe(length), 0, length, 0);
+    return buffer.subarray(0, bytesRead);
+  } finally {
+    await handle.close();
+  }
+}

@@ -1,8 +1,10 @@
 // Reads the backup of one partition as a fixed sequence of records. An index counts records from the first one that the backup still holds.
 import { errorMessageOf } from '../errors/reason.js';
+import { freeBuffers } from '../wire/free-buffers.js';
 import { batchHeaderOf, rawRecordsOf, type BatchHeader, type RawRecord } from '../wire/kafka-4/raw-batch.js';
 import { damagedBackupError } from './files.js';
-import { readSegment, type Segment } from './segments.js';
+import { readAhead } from './read-ahead.js';
+import { readFirstBatch, readSegment, type Segment } from './segments.js';
 
 export interface BatchSlice {
   readonly batch: Buffer;
@@ -26,6 +28,13 @@ export function decodeSlice<T>(slice: BatchSlice, decode: (slice: BatchSlice) =>
   }
 }
 
+interface LoadedSegment {
+  readonly path: string;
+  /** The index of its first record. */
+  readonly start: number;
+  readonly batches: readonly Buffer[];
+}
+
 export class BackupPartition {
   readonly records: number;
   private readonly segments: readonly Segment[];
@@ -35,24 +44,46 @@ export class BackupPartition {
     this.records = segments.reduce((sum, { records }) => sum + records, 0);
   }
 
-  /** @throws AppError BACKUP_INVALID */
+  /** A slice's memory is freed when the iteration moves on or ends, so copy what must last. @throws AppError BACKUP_INVALID */
   async *slices(from: number, to: number): AsyncGenerator<BatchSlice> {
-    let start = 0;
-    for (const segment of this.segments) {
+    for await (const { path, start, batches } of readAhead(this.readSegments(from, to))) {
       let at = start;
-      start += segment.records;
-      if (start <= from || at >= to || from >= to) continue;
-      for (const batch of await readSegment(segment)) {
-        const { count } = batchHeaderOf(batch);
-        if (at + count > from && at < to) yield { batch, from: Math.max(0, from - at), to: Math.min(count, to - at), path: segment.path };
-        at += count;
+      try {
+        for (const batch of batches) {
+          const { count } = batchHeaderOf(batch);
+          if (at + count > from && at < to) yield { batch, from: Math.max(0, from - at), to: Math.min(count, to - at), path };
+          at += count;
+        }
+      } finally {
+        freeBuffers(batches);
       }
     }
   }
 
+  private async *readSegments(from: number, to: number): AsyncGenerator<LoadedSegment, void> {
+    let end = 0;
+    for (const segment of this.segments) {
+      const start = end;
+      end += segment.records;
+      if (end > from && start < to && from < to) yield { path: segment.path, start, batches: await readSegment(segment) };
+    }
+  }
+
   async recordAt(index: number): Promise<RawRecord | undefined> {
-    for await (const slice of this.slices(index, index + 1)) return recordsOfSlice(slice)[0];
+    for await (const slice of this.slices(index, index + 1)) {
+      const [record] = recordsOfSlice(slice);
+      return record && { ...record, content: Buffer.from(record.content) };
+    }
     return undefined;
+  }
+
+  /** Like `recordAt(0)`, but reads one batch instead of a whole file. */
+  async firstRecord(): Promise<RawRecord | undefined> {
+    const [segment] = this.segments;
+    const batch = segment && (await readFirstBatch(segment));
+    return segment === undefined || batch === undefined
+      ? this.recordAt(0)
+      : recordsOfSlice({ batch, from: 0, to: 1, path: segment.path })[0];
   }
 
   /** The index of the first record at or after each source offset, across gaps; `records` if there is none. */

@@ -1,21 +1,29 @@
 // Turns the batches of a backup into batches that a broker accepts. Large ones are copied as they are; the others are merged or split.
 import { BatchRejectedError } from '../model/record-log.js';
-import { buildBatch, RECORD_OVERHEAD_BYTES } from '../wire/kafka-4/batch-builder.js';
-import { BATCH_HEADER_BYTES, batchHeaderOf, type RawRecord } from '../wire/kafka-4/raw-batch.js';
+import { BatchBuilder, RECORD_OVERHEAD_BYTES } from '../wire/kafka-4/batch-builder.js';
+import { BATCH_HEADER_BYTES, batchHeaderOf } from '../wire/kafka-4/raw-batch.js';
 import { recordsOfSlice, type BatchSlice } from './partition-reader.js';
 
 /** Each batch costs a round trip, so smaller ones are merged. */
 const MIN_COPIED_BYTES = 128 << 10;
 const MAX_MERGED_BYTES = 1_000_000;
 
+interface MergedBatch {
+  readonly builder: BatchBuilder;
+  count: number;
+  compress: boolean;
+  /** The source offset and size of the first record, for the error message. */
+  readonly firstOffset: number;
+  readonly firstBytes: number;
+}
+
 /** @param maxBytes the topic's max.message.bytes. @throws BatchRejectedError for a record that exceeds it even when compressed */
-export async function* producibleBatches(slices: AsyncIterable<BatchSlice>, maxBytes: number): AsyncGenerator<Buffer, void> {
+export async function* producibleBatches(slices: AsyncIterable<BatchSlice>, maxBytes: number): AsyncGenerator<Buffer> {
   const limit = Math.min(maxBytes, MAX_MERGED_BYTES) - BATCH_HEADER_BYTES;
-  let pending: RawRecord[] = [];
-  let [bytes, compress] = [0, false];
+  let pending: MergedBatch | undefined;
   const flush = (): Buffer[] => {
-    const batches = pending.length === 0 ? [] : [encodeWithin(pending, compress, maxBytes)];
-    [pending, bytes, compress] = [[], 0, false];
+    const batches = pending === undefined ? [] : [finishWithin(pending, maxBytes)];
+    pending = undefined;
     return batches;
   };
   for await (const slice of slices) {
@@ -29,23 +37,26 @@ export async function* producibleBatches(slices: AsyncIterable<BatchSlice>, maxB
     }
     for (const record of recordsOfSlice(slice)) {
       const size = record.content.length + RECORD_OVERHEAD_BYTES;
-      if (bytes + size > limit) yield* flush();
-      pending.push(record);
-      bytes += size;
-      compress ||= isCompressed;
+      if (pending?.builder.hasRoomFor(pending.count, size) === false) yield* flush();
+      pending ??= {
+        builder: new BatchBuilder(Math.max(size, limit)),
+        count: 0,
+        compress: false,
+        firstOffset: record.offset,
+        firstBytes: record.content.length,
+      };
+      pending.builder.addRecord({ ...record, offset: pending.count });
+      pending.count += 1;
+      pending.compress ||= isCompressed;
     }
   }
   yield* flush();
 }
 
-function encodeWithin(records: readonly RawRecord[], compress: boolean, maxBytes: number): Buffer {
-  const consecutive = records.map((record, offset) => ({ ...record, offset }));
+function finishWithin({ builder, compress, firstOffset, firstBytes }: MergedBatch, maxBytes: number): Buffer {
   for (const attempt of [compress, !compress]) {
-    const batch = buildBatch(consecutive, attempt);
+    const batch = builder.finish(attempt);
     if (batch.length <= maxBytes) return batch;
   }
-  const [first] = records;
-  throw new BatchRejectedError(
-    `the record from offset ${first?.offset ?? 0} has ${first?.content.length ?? 0} bytes, but max.message.bytes is ${maxBytes}`,
-  );
+  throw new BatchRejectedError(`the record from offset ${firstOffset} has ${firstBytes} bytes, but max.message.bytes is ${maxBytes}`);
 }

@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { errorMessageOf } from '../errors/reason.js';
-import { batchHeaderOf, isFormatV2, splitBatches } from '../wire/kafka-4/raw-batch.js';
-import { damagedBackupError, listDirectory, PartialFile, readVerifiedFile } from './files.js';
+import { AT, batchHeaderOf, hasValidCrc, isFormatV2, LOG_OVERHEAD, splitBatches } from '../wire/kafka-4/raw-batch.js';
+import { damagedBackupError, listDirectory, PartialFile, readStart, readVerifiedFile } from './files.js';
 import type { PartitionCopy, TopicCopy } from './manifest.js';
 
 export interface Segment {
@@ -105,4 +105,15 @@ export async function readSegment({ path, sha256, records }: Segment): Promise<r
     throw damagedBackupError(path, errorMessageOf(error), error);
   }
   throw damagedBackupError(path, `a file does not hold the ${records} records that its name states`);
+}
+
+/** Checks the batch's CRC, but not the file's checksum. @returns undefined after any problem, which `readSegment` can describe */
+export async function readFirstBatch({ path, bytes }: Segment): Promise<Buffer | undefined> {
+  const read = (length: number): Promise<Buffer> => readStart(path, Math.min(bytes, length));
+  try {
+    const [batch] = splitBatches(await read(LOG_OVERHEAD + (await read(LOG_OVERHEAD)).readInt32BE(AT.length)));
+    return batch !== undefined && isFormatV2(batch) && hasValidCrc(batch) ? batch : undefined;
+  } catch {
+    return undefined;
+  }
 }

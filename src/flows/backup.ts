@@ -6,6 +6,7 @@ import { sumOver } from '../backup/manifest.js';
 import { partitionDirOf, readSegment, segmentsOf } from '../backup/segments.js';
 import { AppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
+import { freeBuffers } from '../wire/free-buffers.js';
 import { withDirectoryLock } from './backup/directory-lock.js';
 import { externalSource, type ExternalSourceOptions } from './backup/external-source.js';
 import { runBackup, type BackupRequest } from './backup/run-backup.js';
@@ -50,7 +51,7 @@ export async function checkBackup(dir: string, { sink, signal }: FlowOptions): P
     forEachInParallel(partitions, async ({ saved, path }) => {
       for (const segment of await segmentsOf(path, saved)) {
         signal.throwIfAborted();
-        await readSegment(segment);
+        freeBuffers(await readSegment(segment));
         checkedFiles += 1;
         progress(segment.bytes, segment.bytes);
       }

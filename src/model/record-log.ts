@@ -2,7 +2,7 @@
 import type { PartitionId } from './plan/replicas.js';
 
 export interface FetchedBatches {
-  /** Committed records from the requested offset on, with their original offsets. No batch is empty. */
+  /** Committed records from the requested offset on, with their original offsets. No batch is empty. The caller may free them. */
   readonly batches: readonly Buffer[];
   readonly next: number;
   /** End of the readable records: the last stable offset. */
@@ -15,13 +15,13 @@ export interface ClusterIds {
   readonly topics: ReadonlyMap<string, string>;
 }
 
-/** Timestamps for records that have none, as on Kafka 0.8. A record gets the time of the first step that ends after its offset. */
-export type SubstituteTimes = readonly { readonly end: number; readonly at: number }[];
+/** Timestamps for records that have none, as on Kafka 0.8. A record gets that of the first entry with a higher `endOffset`. */
+export type SubstituteTimes = readonly { readonly endOffset: number; readonly timestamp: number }[];
 
 export interface BatchRequest extends PartitionId {
   readonly from: number;
   readonly maxBytes: number;
-  readonly times?: SubstituteTimes;
+  readonly substituteTimes?: SubstituteTimes;
 }
 
 export interface RecordReader {

@@ -4,25 +4,25 @@ export class MalformedDataError extends Error {
   override readonly name = 'MalformedDataError';
 }
 
-/** Up to this length, a loop is faster than creating the two arrays that a native copy needs. */
+/** Up to this length, a loop is faster than creating the two Uint8Array views that `set()` needs. */
 const MAX_LOOP_COPY_BYTES = 512;
 
 /** @param length -1 copies nothing. @returns the position in `target` after the copy */
-export function copyBytes(source: DataView, from: number, length: number, target: DataView, to: number): number {
+export function copyBytes(source: DataView, sourceStart: number, length: number, target: DataView, targetStart: number): number {
   if (length > MAX_LOOP_COPY_BYTES) {
     new Uint8Array(target.buffer, target.byteOffset, target.byteLength).set(
-      new Uint8Array(source.buffer, source.byteOffset + from, length),
-      to,
+      new Uint8Array(source.buffer, source.byteOffset + sourceStart, length),
+      targetStart,
     );
-    return to + length;
+    return targetStart + length;
   }
   let done = 0;
   for (; done + 8 <= length; done += 8) {
-    target.setInt32(to + done, source.getInt32(from + done, true), true);
-    target.setInt32(to + done + 4, source.getInt32(from + done + 4, true), true);
+    target.setInt32(targetStart + done, source.getInt32(sourceStart + done, true), true);
+    target.setInt32(targetStart + done + 4, source.getInt32(sourceStart + done + 4, true), true);
   }
-  for (; done < length; done += 1) target.setUint8(to + done, source.getUint8(from + done));
-  return to + done;
+  for (; done < length; done += 1) target.setUint8(targetStart + done, source.getUint8(sourceStart + done));
+  return targetStart + done;
 }
 
 export class ByteReader {

@@ -42,8 +42,8 @@ function loadCrc32c(): typeof portableCrc32c {
   }
 }
 
-/** Only commands that read large batches gain from loading the addon. */
-const MIN_ADDON_BYTES = 4096;
+/** Shorter inputs use JavaScript, so most commands never load the native addon. */
+const MIN_ADDON_BYTES = 256;
 let bulkCrc32c: typeof portableCrc32c | undefined;
 
 export const crc32c = (bytes: Buffer): number => (bytes.length < MIN_ADDON_BYTES ? portableCrc32c : (bulkCrc32c ??= loadCrc32c()))(bytes);

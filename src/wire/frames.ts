@@ -7,10 +7,10 @@ export const encodeFrame = (body: Buffer): Buffer => new ByteWriter().raw(body).
 
 export class FrameDecoder {
   private readonly limit: () => number;
-  private chunks: Buffer[] = [];
-  private bufferedBytes = 0;
-  /** Size of the current frame including its prefix; undefined until the prefix is complete. */
-  private frameBytes: number | undefined;
+  private readonly prefix = Buffer.alloc(PREFIX_BYTES);
+  /** The prefix until it is complete, then the body. Chunks are copied at once, because keeping them costs full garbage collections. */
+  private target = this.prefix;
+  private filled = 0;
 
   /** @param limit maximum body size; a larger frame is rejected as soon as its prefix arrives, before it is buffered */
   constructor(limit: number | (() => number)) {
@@ -18,38 +18,26 @@ export class FrameDecoder {
   }
 
   get pendingBytes(): number {
-    return this.bufferedBytes;
+    return this.filled + (this.target === this.prefix ? 0 : PREFIX_BYTES);
   }
 
   /** Returns the frame bodies that this chunk completes. Throws MalformedDataError for an invalid size. */
   push(chunk: Buffer): Buffer[] {
-    this.chunks.push(chunk);
-    this.bufferedBytes += chunk.length;
     const bodies: Buffer[] = [];
-    for (let size = this.frameLength(); size <= this.bufferedBytes; size = this.frameLength()) {
-      const all = this.mergeChunks();
-      bodies.push(all.subarray(PREFIX_BYTES, size));
-      this.chunks = [all.subarray(size)];
-      this.bufferedBytes -= size;
-      this.frameBytes = undefined;
+    for (let at = 0; ; this.filled = 0) {
+      const copied = chunk.copy(this.target, this.filled, at);
+      at += copied;
+      this.filled += copied;
+      if (this.filled < this.target.length) return bodies;
+      if (this.target !== this.prefix) bodies.push(this.target);
+      this.target = this.target === this.prefix ? Buffer.allocUnsafe(this.bodyLength()) : this.prefix;
     }
-    return bodies;
   }
 
-  private frameLength(): number {
-    if (this.frameBytes !== undefined) return this.frameBytes;
-    if (this.bufferedBytes < PREFIX_BYTES) return Infinity;
-    const length = this.mergeChunks().readInt32BE();
+  private bodyLength(): number {
+    const length = this.prefix.readInt32BE();
     const max = this.limit();
     if (length < 0 || length > max) throw new MalformedDataError(`invalid frame size ${length} (maximum ${max})`);
-    return (this.frameBytes = PREFIX_BYTES + length);
-  }
-
-  private mergeChunks(): Buffer {
-    const [first = Buffer.alloc(0), ...more] = this.chunks;
-    if (more.length === 0) return first;
-    const all = Buffer.concat(this.chunks);
-    this.chunks = [all];
-    return all;
+    return length;
   }
 }

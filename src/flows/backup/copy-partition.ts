@@ -1,18 +1,20 @@
 // Backs up the new records of one partition.
 import { EMPTY_PARTITION } from '../../backup/copies.js';
 import type { PartitionCopy } from '../../backup/manifest.js';
+import { readAhead } from '../../backup/read-ahead.js';
 import { chainFrom, listSegments, SegmentWriter, type Segment } from '../../backup/segments.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
 import type { FetchedBatches, SubstituteTimes } from '../../model/record-log.js';
+import { freeBuffers } from '../../wire/free-buffers.js';
 import { timestampsFrom, type BackupSource } from './source.js';
-import { readAhead, type Retrier } from './transfer.js';
+import { type Retrier } from './transfer.js';
 import { FETCH_BYTES, readOffset } from './transfer.js';
 
 /** A file is closed at the first fetch that takes it past this size. */
 const SEGMENT_BYTES = 3 << 20;
 /** A 0.8 broker scans its log message by message to find where a fetch starts, so fewer and larger fetches halve its work. */
-const LEGACY_FETCH_BYTES = 4 << 20;
+const LEGACY_FETCH_BYTES = 8 << 20;
 
 export interface PartitionJob extends PartitionId {
   readonly dir: string;
@@ -70,6 +72,7 @@ export class PartitionCopier {
         if (next === from) this.heldBack = Math.max(0, end - next);
         const before = writer.bytes;
         await writer.append(batches);
+        freeBuffers(batches);
         progress(Math.min(next, end) - from, writer.bytes - before);
         this.position = next;
         if (writer.bytes < SEGMENT_BYTES) continue;
@@ -83,12 +86,12 @@ export class PartitionCopier {
     this.saved = { ...this.saved, position: this.position, lost: this.saved.lost + this.lost, heldBack: this.heldBack };
   }
 
-  /** Ends early, after an empty result, at an open transaction. */
+  /** If an open transaction blocks the partition, yields one empty range and stops. */
   private async *fetchUpTo(end: number): AsyncGenerator<FetchedRange, void> {
     const { retrier, samples, now } = this.context;
-    const times = timestampsFrom(samples, this.job, now);
+    const substituteTimes = timestampsFrom(samples, this.job, now);
     for (let position = this.position; position < end;) {
-      const range = await retrier.run(() => this.fetch(position, times));
+      const range = await retrier.run(() => this.fetch(position, substituteTimes));
       yield range;
       if (range.next === range.from) return;
       position = range.next;
@@ -116,12 +119,12 @@ export class PartitionCopier {
     this.position = first;
   }
 
-  private async fetch(position: number, times: SubstituteTimes): Promise<FetchedRange> {
+  private async fetch(position: number, substituteTimes: SubstituteTimes): Promise<FetchedRange> {
     const { source } = this.context;
     const { topic, partition } = this.job;
     const maxBytes = source.isLegacy ? LEGACY_FETCH_BYTES : FETCH_BYTES;
     const attempt = async (from: number): Promise<FetchedRange> => {
-      const fetched = await source.log.fetchBatches({ topic, partition, from, maxBytes, times });
+      const fetched = await source.log.fetchBatches({ topic, partition, from, maxBytes, substituteTimes });
       if (fetched.next === from && fetched.end > from) throw new Error(`its leader returned no records at offset ${from}`);
       return { ...fetched, from };
     };

@@ -52,5 +52,5 @@ export function inventorySource({ cluster, resolved, live, facts, metadata }: Ka
 /** Gives a record the time of the first sample that contains it. That is never too early, so retention never deletes it too soon. */
 export function timestampsFrom(samples: OffsetSamples | null, partition: PartitionId, now: number): SubstituteTimes {
   const series = samples === null ? [] : currentSeriesOf(samples, partition, 0, now);
-  return [...series, { end: Infinity, at: now }].map(({ end, at }) => ({ end, at: Math.round(at) }));
+  return [...series, { end: Infinity, at: now }].map(({ end, at }) => ({ endOffset: end, timestamp: Math.round(at) }));
 }

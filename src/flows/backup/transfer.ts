@@ -13,7 +13,7 @@ import { MalformedDataError } from '../../wire/bytes.js';
 export const DATA_REQUEST_MS = 60_000;
 export const FETCH_BYTES = 1 << 20;
 
-/** Enough to keep three brokers busy. In a restore, each holds one backup file in memory. */
+/** Enough to keep three brokers busy. In a restore, each holds two backup files in memory. */
 const PARALLEL_PARTITIONS = 3;
 
 /**
@@ -21,21 +21,6 @@ const PARALLEL_PARTITIONS = 3;
  * background thread, and counts them against a small heap. V8 reads these flags at each collection, so they are safe to change.
  */
 export const tuneGcForBulkTransfer = (): void => setFlagsFromString('--no-concurrent-array-buffer-sweeping --heap-growing-percent=300');
-
-/** Requests the next item while the caller works on the current one. */
-export async function* readAhead<T>(items: AsyncGenerator<T, void>): AsyncGenerator<T, void> {
-  try {
-    for (let current = await items.next(); current.done !== true;) {
-      const next = items.next();
-      // The rejection is handled below, or is irrelevant if the caller has stopped.
-      next.catch(() => undefined);
-      yield current.value;
-      current = await next;
-    }
-  } finally {
-    await items.return();
-  }
-}
 
 /** After a failure, no further item is started. Rejects once the running ones have ended. */
 export async function forEachInParallel<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {

@@ -95,7 +95,7 @@ async function topicNotes(topic: TopicRestore, { identity }: Backup, target: Res
   const { name, copy, state, partitions } = topic;
   const firsts: { readonly time: number; readonly hasKey: boolean }[] = [];
   await forEachInParallel(partitions, async ({ reader }) => {
-    const record = await reader.recordAt(0);
+    const record = await reader.firstRecord();
     if (record !== undefined) firsts.push({ time: record.time, hasKey: describeContent(record).hasKey });
   });
   const { cleanup, compacted = cleanup === 'compact', ms, bytes } = retentionOf(finalSettingsOf(topic, target));

@@ -3,6 +3,7 @@ import { addToChecksum, type RecordChecksum } from '../../backup/checksum.js';
 import { decodeSlice } from '../../backup/partition-reader.js';
 import type { RestoreRecord } from '../../backup/restore-record.js';
 import { pluralize } from '../../errors/format.js';
+import { freeBuffers } from '../../wire/free-buffers.js';
 import { FETCH_BYTES } from '../backup/transfer.js';
 import { foreignDataError, type PartitionRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
@@ -34,6 +35,7 @@ export async function readBack(
       next - from,
       batches.reduce((sum, { length }) => sum + length, 0),
     );
+    freeBuffers(batches);
     from = next;
   }
   if (found.records !== expected.records || found.crc !== expected.crc)

@@ -7,7 +7,7 @@ import { errorMessageOf } from '../../errors/reason.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { BatchRejectedError } from '../../model/record-log.js';
 import { batchHeaderOf, rawRecordsOf, setProducer } from '../../wire/kafka-4/raw-batch.js';
-import { FETCH_BYTES, readAhead, readOffset } from '../backup/transfer.js';
+import { FETCH_BYTES, readOffset } from '../backup/transfer.js';
 import { foreignDataError, type PartitionRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
 
@@ -51,7 +51,7 @@ async function writeFrom(
   { target, producerId, maxBytes, progress }: WriteContext,
 ): Promise<void> {
   const { reader, base, to } = partition;
-  for await (const batch of readAhead(producibleBatches(reader.slices(state.end - base, to - base), maxBytes))) {
+  for await (const batch of producibleBatches(reader.slices(state.end - base, to - base), maxBytes)) {
     target.live.signal.throwIfAborted();
     const { count } = batchHeaderOf(batch);
     // With the offset as the sequence number, the broker rejects any batch that would leave a gap or a duplicate.

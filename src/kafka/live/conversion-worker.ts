@@ -1,8 +1,9 @@
 // The entry point of the thread that conversion-thread.ts starts.
 import { parentPort } from 'node:worker_threads';
 import { errorMessageOf } from '../../errors/reason.js';
+import { freeBuffers, transferListOf } from '../../wire/free-buffers.js';
 import type { ConversionJob, ConversionReply } from './conversion-thread.js';
-import { messageSetToBatches, transferableBuffersOf, asBuffer } from './message-batches.js';
+import { messageSetToBatches, asBuffer } from './message-batches.js';
 
 function convert({ set, ...options }: ConversionJob): ConversionReply {
   try {
@@ -14,5 +15,6 @@ function convert({ set, ...options }: ConversionJob): ConversionReply {
 
 parentPort?.on('message', (job: ConversionJob) => {
   const reply = convert(job);
-  parentPort?.postMessage(reply, 'batches' in reply ? transferableBuffersOf(reply.batches) : []);
+  freeBuffers([job.set]);
+  parentPort?.postMessage(reply, 'batches' in reply ? transferListOf(reply.batches) : []);
 });

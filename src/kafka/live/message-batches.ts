@@ -8,25 +8,25 @@ import { BatchBuilder, contentSizeOfMessage, RECORD_OVERHEAD_BYTES } from '../..
 /** Below the default message.max.bytes, so that a restore can copy the batch as it is. */
 const BATCH_BYTES = 900_000;
 
-export type ConversionOptions = Pick<BatchRequest, 'from' | 'times'>;
+export type ConversionOptions = Pick<BatchRequest, 'from' | 'substituteTimes'>;
 
 export interface ConvertedMessageSet extends MessageSetSummary {
   readonly batches: readonly Buffer[];
 }
 
 /** @throws MalformedDataError */
-export function messageSetToBatches(set: Buffer, { from, times = [] }: ConversionOptions): ConvertedMessageSet {
+export function messageSetToBatches(set: Buffer, { from, substituteTimes = [] }: ConversionOptions): ConvertedMessageSet {
   const builders: BatchBuilder[] = [];
   let builder: BatchBuilder | undefined;
-  let step = 0;
+  let timeIndex = 0;
   const summary = scanMessageSet(set, (message) => {
     const { offset, time } = message;
     // A compressed message set can include records before the requested offset.
     if (offset < from) return;
     const size = contentSizeOfMessage(message) + RECORD_OVERHEAD_BYTES;
     if (builder?.hasRoomFor(offset, size) !== true) builders.push((builder = new BatchBuilder(Math.max(size, BATCH_BYTES))));
-    while (step < times.length && (times[step]?.end ?? 0) <= offset) step += 1;
-    builder.addMessage(message, time < 0 ? (times[step]?.at ?? -1) : time);
+    while (timeIndex < substituteTimes.length && (substituteTimes[timeIndex]?.endOffset ?? 0) <= offset) timeIndex += 1;
+    builder.addMessage(message, time < 0 ? (substituteTimes[timeIndex]?.timestamp ?? -1) : time);
   });
   return { ...summary, batches: builders.map((one) => one.finish(false)) };
 }
@@ -38,6 +38,3 @@ export function requireReadable([first]: readonly UnreadableRecord[]): void {
 
 /** A Buffer arrives in another thread as a plain Uint8Array. */
 export const asBuffer = ({ buffer, byteOffset, byteLength }: Uint8Array): Buffer => Buffer.from(buffer, byteOffset, byteLength);
-
-export const transferableBuffersOf = (parts: readonly Uint8Array[]): ArrayBuffer[] =>
-  parts.flatMap(({ buffer }) => (buffer instanceof ArrayBuffer ? [buffer] : []));

@@ -52,6 +52,7 @@ export class BatchBuilder {
     this.view = viewOf(this.out);
   }
 
+  /** False if the buffer is full, or the offset delta would exceed INT32. */
   hasRoomFor(offset: number, bytes: number): boolean {
     return this.at + bytes <= this.out.length && offset - this.baseOffset <= MAX_OFFSET_DELTA;
   }

@@ -81,15 +81,15 @@ interface LocatedContent extends StoredContent {
 }
 
 /** Steps through the records of a batch. It creates no object per record, and avoids ByteReader, which is too slow for millions. */
-export class BatchRecords {
+export class RecordCursor {
   readonly count: number;
   /** All records, decompressed. */
   readonly view: DataView;
-  /** The fields of the current record. Its key, value and headers are in `view`, from `keyAt` up to `end`. */
+  /** The fields of the current record. Its content (key, value and headers) is a range of `view`. */
   offset = 0;
   time = 0;
-  keyAt = 0;
-  end = 0;
+  contentStart = 0;
+  contentEnd = 0;
   private readonly bytes: Buffer;
   private readonly baseOffset: number;
   private readonly baseTime: number;
@@ -117,30 +117,30 @@ export class BatchRecords {
   advance(): boolean {
     if (this.seen === this.count) return false;
     this.seen += 1;
-    this.at = this.end;
-    this.end = this.varint() + this.at;
+    this.at = this.contentEnd;
+    this.contentEnd = this.varint() + this.at;
     this.at += 1;
     const time = this.baseTime + this.varint();
     this.time = this.appendTime ?? time;
     this.offset = this.baseOffset + this.varint();
-    this.keyAt = this.at;
-    if (this.end <= this.at || this.end > this.bytes.length) throw new MalformedDataError('invalid record length');
+    this.contentStart = this.at;
+    if (this.contentEnd <= this.at || this.contentEnd > this.bytes.length) throw new MalformedDataError('invalid record length');
     return true;
   }
 
   toRawRecord(): RawRecord {
-    return { offset: this.offset, time: this.time, content: this.bytes.subarray(this.keyAt, this.end) };
+    return { offset: this.offset, time: this.time, content: this.bytes.subarray(this.contentStart, this.contentEnd) };
   }
 
   locateContent(): LocatedContent {
-    this.at = this.keyAt;
+    this.at = this.contentStart;
     const keyLength = Math.max(-1, this.varint());
     const keyAt = this.at;
     this.at += Math.max(0, keyLength);
     const valueLength = Math.max(-1, this.varint());
     const valueAt = this.at;
     this.at += Math.max(0, valueLength);
-    if (this.at >= this.end) throw new MalformedDataError('the key or value is longer than the record');
+    if (this.at >= this.contentEnd) throw new MalformedDataError('the key or value is longer than the record');
     return { view: this.view, keyAt, keyLength, valueAt, valueLength, hasHeaders: this.varint() > 0 };
   }
 
@@ -158,7 +158,7 @@ export class BatchRecords {
 /** @throws Error if the batch is malformed */
 export function rawRecordsOf(batch: Buffer): RawRecord[] {
   const records: RawRecord[] = [];
-  for (const cursor = new BatchRecords(batch); cursor.advance();) records.push(cursor.toRawRecord());
+  for (const cursor = new RecordCursor(batch); cursor.advance();) records.push(cursor.toRawRecord());
   return records;
 }
 

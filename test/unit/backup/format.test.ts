@@ -63,6 +63,7 @@ describe('the data files of a partition', () => {
         const indexOf = (matches: (record: RawRecord) => boolean): number => (all.some(matches) ? all.findIndex(matches) : all.length);
         const partition = new BackupPartition(await segmentsOf(dir, saved));
         expect(await readAll(dir, saved)).toEqual(all);
+        expect(await partition.firstRecord()).toEqual(all[0]);
         expect((await partition.indexesOf([offset])).get(offset)).toBe(indexOf((record) => record.offset >= offset));
         expect(await partition.indexAfter(time)).toBe(indexOf((record) => record.time > time));
       }),
@@ -90,6 +91,23 @@ describe('the data files of a partition', () => {
       }),
       RUNS,
     ));
+
+  it('stay intact when records of large files, whose memory is freed early, are merged into one batch', async () => {
+    const recordAt = (offset: number): RawRecord => ({
+      offset,
+      time: offset,
+      content: encodeContent({ key: null, value: Buffer.alloc(100_000, offset) }),
+    });
+    // The gaps rule out copying the batches.
+    const groups = [0, 10, 20].map((first) => [first, first + 2].map(recordAt));
+    const { dir, saved } = await writePartition(groups);
+    const partition = new BackupPartition(await segmentsOf(dir, saved));
+    const hexOf = ({ content }: RawRecord): string => content.toString('hex');
+    const found: string[][] = [];
+    for await (const batch of producibleBatches(partition.slices(0, saved.records), 1_000_000)) found.push(rawRecordsOf(batch).map(hexOf));
+    expect(found).toEqual([groups.flat().map(hexOf)]);
+    expect((await partition.recordAt(3))?.content.equals(recordAt(12).content)).toBe(true);
+  });
 
   it('are reported as damaged if one is changed, truncated or missing', () =>
     fc.assert(

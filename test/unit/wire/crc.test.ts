@@ -10,7 +10,7 @@ const kafkajsCrc32c = createRequire(import.meta.url)('kafkajs/src/protocol/recor
 
 /** Unaligned, and on both sides of the size from which the addon is used. */
 const inputs = fc
-  .tuple(fc.uint8Array({ minLength: 1, maxLength: 99 }), fc.nat({ max: 7 }), fc.oneof(fc.nat({ max: 40 }), fc.nat({ max: 20_000 })))
+  .tuple(fc.uint8Array({ minLength: 1, maxLength: 99 }), fc.nat({ max: 7 }), fc.oneof(fc.nat({ max: 40 }), fc.nat({ max: 2000 })))
   .map(([pattern, start, length]) => Buffer.alloc(start + length, pattern).subarray(start));
 
 it('computes CRC-32C', () => {

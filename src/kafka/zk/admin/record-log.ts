@@ -1,10 +1,11 @@
 // Reads and writes the messages of Kafka 0.8 as record batches, for backups and restores.
 import { BatchRejectedError, type BatchRequest, type ClusterIds, type FetchedBatches, type RecordLog } from '../../../model/record-log.js';
+import { freeBuffers } from '../../../wire/free-buffers.js';
 import { kafkaErrorName } from '../../../wire/kafka-0.8/error-names.js';
 import { sendRequest } from '../../../wire/kafka-0.8/exchange.js';
 import { MessageSetWriter } from '../../../wire/kafka-0.8/messages/message-set.js';
 import { produceRequest } from '../../../wire/kafka-0.8/messages/produce.js';
-import { BatchRecords } from '../../../wire/kafka-4/raw-batch.js';
+import { RecordCursor } from '../../../wire/kafka-4/raw-batch.js';
 import type { ZooKeeperClient } from '../../../wire/zookeeper/client.js';
 import { brokerConnectionFor, type BrokerRequestContext } from '../../live/broker-connection.js';
 import { convertMessageSet } from '../../live/conversion-thread.js';
@@ -32,7 +33,7 @@ export async function fetchMessageBatches(leaders: LeaderRouter, context: Reques
 }
 
 function messageSetOf(batch: Buffer): Buffer {
-  const records = new BatchRecords(batch);
+  const records = new RecordCursor(batch);
   const writer = new MessageSetWriter(records.count, records.view.byteLength);
   while (records.advance()) {
     const content = records.locateContent();
@@ -55,6 +56,7 @@ export const kafka08RecordLog = (leaders: LeaderRouter, context: RequestContext,
       metadata: await leaders.metadata(),
     });
     const { error, offset } = await sendRequest(dial, produceRequest(topic, partition, messageSet, context.deadlineMs / 2), options);
+    freeBuffers([messageSet]);
     if (error !== 0) throw new (error === MESSAGE_TOO_LARGE ? BatchRejectedError : Error)(`its leader returned ${kafkaErrorName(error)}`);
     return offset;
   },

@@ -88,7 +88,7 @@ export async function fetchRecords(
 }
 
 type FetchRange = PartitionId & { readonly from: number; readonly maxBytes: number };
-type FetchProgress = Omit<FetchedRecords, 'records'>;
+type FetchSummary = Omit<FetchedRecords, 'records'>;
 
 /** @throws AppError WIRE_FAILED */
 export async function fetchMessageSet<T extends MessageSetSummary>(
@@ -96,7 +96,7 @@ export async function fetchMessageSet<T extends MessageSetSummary>(
   context: RequestContext,
   { from, maxBytes, ...partition }: FetchRange,
   readSet: (set: Buffer) => T | Promise<T>,
-): Promise<T & FetchProgress> {
+): Promise<T & FetchSummary> {
   const name = partitionName(partition);
   const answers = await leaders.request([partition], async (broker, _led, metadata) => {
     const { dial, options } = brokerConnectionFor(broker, { ...context, metadata });
@@ -122,7 +122,7 @@ export async function fetchMessageSet<T extends MessageSetSummary>(
     throw readError(name, `offset ${from} is out of range`, todo);
   }
   if (error !== 0) throw readError(name, `its leader returned ${kafkaErrorName(error)}`, 'Check "fams-ops logs kafka".');
-  return { ...answer.value, ...progressOf(answer.value, from) };
+  return { ...answer.value, ...summarizeFetch(answer.value, from) };
 }
 
 const readError = (name: string, reason: string, todo: string): AppError =>
@@ -132,7 +132,8 @@ const formatMb = (bytes: number): string => `${Math.ceil(bytes / 1e6)} MB`;
 const tooLarge = (bytes: number): string =>
   `the record is ${formatMb(bytes)}, which exceeds the read limit of ${formatMb(MAX_RECORD_BYTES)}`;
 
-function progressOf({ next, unreadable, truncated, end }: FetchedPartition & MessageSetSummary, from: number): FetchProgress {
+/** Reports an oversized record as unreadable, and skips it. */
+function summarizeFetch({ next, unreadable, truncated, end }: FetchedPartition & MessageSetSummary, from: number): FetchSummary {
   if (next !== null || truncated === null) return { unreadable, next: Math.max(from, next ?? 0), end };
   return { unreadable: [{ offset: truncated.offset, reason: tooLarge(truncated.bytes) }], next: Math.max(from, truncated.offset + 1), end };
 }

@@ -88,7 +88,7 @@ export function readMessageSet(set: Buffer, inner = false): MessageSet {
   return { ...scanMessageSet(set, (message) => messages.push(message), inner), messages };
 }
 
-/** Like `readMessageSet`, but keeps no message, which spares the garbage collector in a backup. */
+/** Like `readMessageSet`, but calls `visit` for each message instead of collecting them, which reduces garbage collection. */
 export function scanMessageSet(set: Buffer, visit: (message: StoredMessage) => void, inner = false): MessageSetSummary {
   const view = viewOf(set);
   const unreadable: UnreadableMessage[] = [];
@@ -157,8 +157,8 @@ export class MessageSetWriter {
   private at = 0;
 
   /** @param contentBytes at least the total size of the keys and values */
-  constructor(messages: number, contentBytes: number) {
-    this.set = Buffer.allocUnsafe(messages * (LOG_OVERHEAD + MIN_MESSAGE_BYTES) + contentBytes);
+  constructor(messageCount: number, contentBytes: number) {
+    this.set = Buffer.allocUnsafe(messageCount * (LOG_OVERHEAD + MIN_MESSAGE_BYTES) + contentBytes);
     this.view = viewOf(this.set);
   }
 

@@ -13,11 +13,11 @@ const largeSet = (first: number): Buffer =>
 it('returns to each caller its own records, from the requested offset on and with their substitute timestamps', async () => {
   await Promise.all(
     [0, 50_000, 100_000].map(async (first) => {
-      const times = [
-        { end: first + 100, at: 1000 },
-        { end: Infinity, at: 2000 },
+      const substituteTimes = [
+        { endOffset: first + 100, timestamp: 1000 },
+        { endOffset: Infinity, timestamp: 2000 },
       ];
-      const { batches, next } = await convertMessageSet(largeSet(first), { from: first + 7, times });
+      const { batches, next } = await convertMessageSet(largeSet(first), { from: first + 7, substituteTimes });
       const { records } = decodeRecordBatches(Buffer.concat(batches), []);
       const offsets = Array.from({ length: COUNT - 7 }, (_, i) => first + 7 + i);
       expect([batches.length, next]).toEqual([2, first + COUNT]);

@@ -13,7 +13,7 @@ import {
   writeMessageSet,
   type KafkaMessage,
 } from '../../../../src/wire/kafka-0.8/messages/message-set.js';
-import { BatchRecords } from '../../../../src/wire/kafka-4/raw-batch.js';
+import { RecordCursor } from '../../../../src/wire/kafka-4/raw-batch.js';
 import { decodeRecordBatches } from '../../../../src/wire/kafka-4/record-batch.js';
 import { corrupted, fuzzBinaryParser } from '../../../support/fuzz-bytes.js';
 import { bytesOf } from '../fixture.js';
@@ -86,14 +86,14 @@ it('converts messages to a record batch and back', () => {
   fuzzBinaryParser(messages, (written) => {
     const { batches } = messageSetToBatches(messageSet(written), {
       from: 0,
-      times: written.map(({ offset }) => ({ end: offset + 1, at: 1e12 - offset })),
+      substituteTimes: written.map(({ offset }) => ({ endOffset: offset + 1, timestamp: 1e12 - offset })),
     });
     const batch = Buffer.concat(batches);
     const { records } = decodeRecordBatches(batch, []);
     expect(textOf(records)).toEqual(textOf(written));
     expect(records.map(({ time }) => time)).toEqual(written.map(({ offset }) => 1e12 - offset));
     const sent = messageSet(written.map((message) => ({ ...message, offset: 0 })));
-    const cursor = new BatchRecords(batch);
+    const cursor = new RecordCursor(batch);
     const writer = new MessageSetWriter(cursor.count, cursor.view.byteLength);
     while (cursor.advance()) writer.add(cursor.locateContent());
     expect(writer.toBuffer().toString('hex')).toBe(sent.toString('hex'));
