@@ -3,7 +3,6 @@ import { errorMessageOf } from '../errors/reason.js';
 import { freeBuffers } from '../wire/free-buffers.js';
 import { batchHeaderOf, rawRecordsOf, type BatchHeader, type RawRecord } from '../wire/kafka-4/raw-batch.js';
 import { damagedBackupError } from './files.js';
-import { readAhead } from './read-ahead.js';
 import { readFirstBatch, readSegment, type Segment } from './segments.js';
 
 export interface BatchSlice {
@@ -28,13 +27,6 @@ export function decodeSlice<T>(slice: BatchSlice, decode: (slice: BatchSlice) =>
   }
 }
 
-interface LoadedSegment {
-  readonly path: string;
-  /** The index of its first record. */
-  readonly start: number;
-  readonly batches: readonly Buffer[];
-}
-
 export class BackupPartition {
   readonly records: number;
   private readonly segments: readonly Segment[];
@@ -46,26 +38,21 @@ export class BackupPartition {
 
   /** A slice's memory is freed when the iteration moves on or ends, so copy what must last. @throws AppError BACKUP_INVALID */
   async *slices(from: number, to: number): AsyncGenerator<BatchSlice> {
-    for await (const { path, start, batches } of readAhead(this.readSegments(from, to))) {
-      let at = start;
+    let end = 0;
+    for (const segment of this.segments) {
+      let at = end;
+      end += segment.records;
+      if (end <= from || at >= to || from >= to) continue;
+      const batches = await readSegment(segment);
       try {
         for (const batch of batches) {
           const { count } = batchHeaderOf(batch);
-          if (at + count > from && at < to) yield { batch, from: Math.max(0, from - at), to: Math.min(count, to - at), path };
+          if (at + count > from && at < to) yield { batch, from: Math.max(0, from - at), to: Math.min(count, to - at), path: segment.path };
           at += count;
         }
       } finally {
         freeBuffers(batches);
       }
-    }
-  }
-
-  private async *readSegments(from: number, to: number): AsyncGenerator<LoadedSegment, void> {
-    let end = 0;
-    for (const segment of this.segments) {
-      const start = end;
-      end += segment.records;
-      if (end > from && start < to && from < to) yield { path: segment.path, start, batches: await readSegment(segment) };
     }
   }
 

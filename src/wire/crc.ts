@@ -26,7 +26,7 @@ export const viewOf = (bytes: Buffer): DataView => new DataView(bytes.buffer, by
 
 function portableCrc32c(bytes: Buffer): number {
   let crc = -1;
-  for (let at = 0; at < bytes.length; at += 1) crc = (crc >>> 8) ^ (CRC32C_TABLE[(crc ^ (bytes[at] ?? 0)) & 0xff] ?? 0);
+  for (const byte of bytes) crc = (crc >>> 8) ^ (CRC32C_TABLE[(crc ^ byte) & 0xff] ?? 0);
   return ~crc >>> 0;
 }
 

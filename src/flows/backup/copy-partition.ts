@@ -1,15 +1,14 @@
 // Backs up the new records of one partition.
 import { EMPTY_PARTITION } from '../../backup/copies.js';
 import type { PartitionCopy } from '../../backup/manifest.js';
-import { readAhead } from '../../backup/read-ahead.js';
 import { chainFrom, listSegments, SegmentWriter, type Segment } from '../../backup/segments.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
 import type { FetchedBatches, SubstituteTimes } from '../../model/record-log.js';
 import { freeBuffers } from '../../wire/free-buffers.js';
+import { readAhead } from './read-ahead.js';
 import { timestampsFrom, type BackupSource } from './source.js';
-import { type Retrier } from './transfer.js';
-import { FETCH_BYTES, readOffset } from './transfer.js';
+import { FETCH_BYTES, readOffset, type Retrier } from './transfer.js';
 
 /** A file is closed at the first fetch that takes it past this size. */
 const SEGMENT_BYTES = 3 << 20;
@@ -49,11 +48,13 @@ export class PartitionCopier {
   /** Lost offsets before `position` that `saved` does not count yet. */
   private lost = 0;
   private heldBack = 0;
+  private fetchBytes: number;
 
   constructor(job: PartitionJob, context: CopyContext) {
     this.job = job;
     this.context = context;
     this.saved = { ...(job.saved ?? EMPTY_PARTITION), heldBack: 0 };
+    this.fetchBytes = context.source.isLegacy ? LEGACY_FETCH_BYTES : FETCH_BYTES;
     this.position = this.saved.position;
   }
 
@@ -122,15 +123,16 @@ export class PartitionCopier {
   private async fetch(position: number, substituteTimes: SubstituteTimes): Promise<FetchedRange> {
     const { source } = this.context;
     const { topic, partition } = this.job;
-    const maxBytes = source.isLegacy ? LEGACY_FETCH_BYTES : FETCH_BYTES;
     const attempt = async (from: number): Promise<FetchedRange> => {
-      const fetched = await source.log.fetchBatches({ topic, partition, from, maxBytes, substituteTimes });
+      const fetched = await source.log.fetchBatches({ topic, partition, from, maxBytes: this.fetchBytes, substituteTimes });
       if (fetched.next === from && fetched.end > from) throw new Error(`its leader returned no records at offset ${from}`);
       return { ...fetched, from };
     };
     try {
       return await attempt(position);
     } catch (error) {
+      // A large fetch can time out on a slow link.
+      this.fetchBytes = FETCH_BYTES;
       // Retention may have overtaken the backup.
       const first = await readOffset(source, this.job, 'first');
       if (first <= position) throw error;

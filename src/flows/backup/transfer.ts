@@ -13,8 +13,10 @@ import { MalformedDataError } from '../../wire/bytes.js';
 export const DATA_REQUEST_MS = 60_000;
 export const FETCH_BYTES = 1 << 20;
 
-/** Enough to keep three brokers busy. In a restore, each holds two backup files in memory. */
-const PARALLEL_PARTITIONS = 3;
+/** Each partition in progress holds two fetches or one backup file in memory. */
+const PARALLEL_READS = 3;
+/** Higher, because a write waits for the followers. */
+export const PARALLEL_WRITES = 6;
 
 /**
  * By default, V8 runs a full collection for every 10 MB of records, which takes a quarter of the CPU time: it frees dead Buffers late, on a
@@ -23,7 +25,7 @@ const PARALLEL_PARTITIONS = 3;
 export const tuneGcForBulkTransfer = (): void => setFlagsFromString('--no-concurrent-array-buffer-sweeping --heap-growing-percent=300');
 
 /** After a failure, no further item is started. Rejects once the running ones have ended. */
-export async function forEachInParallel<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
+export async function forEachInParallel<T>(items: readonly T[], work: (item: T) => Promise<void>, width = PARALLEL_READS): Promise<void> {
   const queue = items.toReversed();
   const worker = async (): Promise<void> => {
     try {
@@ -32,7 +34,7 @@ export async function forEachInParallel<T>(items: readonly T[], work: (item: T) 
       queue.length = 0;
     }
   };
-  for (const result of await Promise.allSettled(Array.from({ length: PARALLEL_PARTITIONS }, worker)))
+  for (const result of await Promise.allSettled(Array.from({ length: width }, worker)))
     if (result.status === 'rejected') throw toAppError(result.reason);
 }
 

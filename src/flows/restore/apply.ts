@@ -5,7 +5,7 @@ import type { RestoreRecord } from '../../backup/restore-record.js';
 import { effectiveTopicSetting } from '../../cluster/topic-settings.js';
 import { AppError } from '../../errors/app-error.js';
 import type { ClusterIds } from '../../model/record-log.js';
-import { forEachInParallel, progressReporter, tuneGcForBulkTransfer } from '../backup/transfer.js';
+import { forEachInParallel, PARALLEL_WRITES, progressReporter, tuneGcForBulkTransfer } from '../backup/transfer.js';
 import { withProgressMessage } from '../run/phase.js';
 import { finalSettingsOf, recordsToWrite, type TopicRestore } from './plan-topic.js';
 import { formatCrc, readBack } from './read-back.js';
@@ -50,16 +50,20 @@ export async function restoreRecords(
   );
   tuneGcForBulkTransfer();
   await withProgressMessage(sink, 'Restoring', () =>
-    forEachInParallel(items, ({ topic, partition, saved }) => {
-      const maxBytes = maxBatchBytesOf(topic, target);
-      return writePartition(partition, {
-        target,
-        producerId: saved?.producerId ?? producerId,
-        maxBytes,
-        isResumed: topic.record !== undefined,
-        progress: written,
-      });
-    }),
+    forEachInParallel(
+      items,
+      ({ topic, partition, saved }) => {
+        const maxBytes = maxBatchBytesOf(topic, target);
+        return writePartition(partition, {
+          target,
+          producerId: saved?.producerId ?? producerId,
+          maxBytes,
+          isResumed: topic.record !== undefined,
+          progress: written,
+        });
+      },
+      PARALLEL_WRITES,
+    ),
   );
   sink({ kind: 'note', text: 'All records are written. Reading them back to compare the checksums.' });
   const unverified = items.reduce(

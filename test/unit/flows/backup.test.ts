@@ -93,6 +93,14 @@ describe('backup', () => {
     expect((await checkBackup(dir, options)).exitCode).toBe(0);
   });
 
+  it('fetches less at a time from Kafka 0.8 after a timeout', async () => {
+    log.end = 10;
+    const fetchBatches: BackupSource['log']['fetchBatches'] = (request) =>
+      request.maxBytes > 1 << 20 ? Promise.reject(new Error('Timed out')) : source.log.fetchBatches(request);
+    const slow = { ...source, isLegacy: true, log: { ...source.log, fetchBatches } };
+    expect((await runBackup(slow, { dir, topics: [], keepMs: null }, options)).topics).toMatchObject([{ records: 10 }]);
+  });
+
   it('prunes the files that are older than --keep', async () => {
     for (const day of [100, 120]) await backUpOn(day);
     expect(await backUpOn(140)).toMatchObject([{ records: 20, newRecords: 10 }]);
