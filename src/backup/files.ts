@@ -104,7 +104,7 @@ export async function readVerifiedFile(path: string, sha256: string): Promise<Bu
 }
 
 /** Returns fewer bytes if the file is shorter. */
-export async function readStart(path: string, length: number): Promise<Buffer> {
+export async function readFirstBytes(path: string, length: number): Promise<Buffer> {
   const handle = await open(path, 'r');
   try {
     const { buffer, bytesRead } = await handle.read(Buffer.allocUnsafe(length), 0, length, 0);

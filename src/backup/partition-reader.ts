@@ -36,7 +36,7 @@ export class BackupPartition {
     this.records = segments.reduce((sum, { records }) => sum + records, 0);
   }
 
-  /** A slice's memory is freed when the iteration moves on or ends, so copy what must last. @throws AppError BACKUP_INVALID */
+  /** A slice and its records are valid only until the next one is requested or the loop ends. @throws AppError BACKUP_INVALID */
   async *slices(from: number, to: number): AsyncGenerator<BatchSlice> {
     let end = 0;
     for (const segment of this.segments) {

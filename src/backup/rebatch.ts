@@ -17,7 +17,11 @@ interface MergedBatch {
   readonly firstBytes: number;
 }
 
-/** @param maxBytes the topic's max.message.bytes. @throws BatchRejectedError for a record that exceeds it even when compressed */
+/**
+ * Like a slice, a batch is valid only until the next one is requested.
+ * @param maxBytes the topic's max.message.bytes
+ * @throws BatchRejectedError for a record that exceeds it even when compressed
+ */
 export async function* producibleBatches(slices: AsyncIterable<BatchSlice>, maxBytes: number): AsyncGenerator<Buffer> {
   const limit = Math.min(maxBytes, MAX_MERGED_BYTES) - BATCH_HEADER_BYTES;
   let pending: MergedBatch | undefined;

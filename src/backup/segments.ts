@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { errorMessageOf } from '../errors/reason.js';
 import { AT, batchHeaderOf, hasValidCrc, isFormatV2, LOG_OVERHEAD, splitBatches } from '../wire/kafka-4/raw-batch.js';
-import { damagedBackupError, listDirectory, PartialFile, readStart, readVerifiedFile } from './files.js';
+import { damagedBackupError, listDirectory, PartialFile, readFirstBytes, readVerifiedFile } from './files.js';
 import type { PartitionCopy, TopicCopy } from './manifest.js';
 
 export interface Segment {
@@ -109,7 +109,7 @@ export async function readSegment({ path, sha256, records }: Segment): Promise<r
 
 /** Checks the batch's CRC, but not the file's checksum. @returns undefined after any problem, which `readSegment` can describe */
 export async function readFirstBatch({ path, bytes }: Segment): Promise<Buffer | undefined> {
-  const read = (length: number): Promise<Buffer> => readStart(path, Math.min(bytes, length));
+  const read = (length: number): Promise<Buffer> => readFirstBytes(path, Math.min(bytes, length));
   try {
     const [batch] = splitBatches(await read(LOG_OVERHEAD + (await read(LOG_OVERHEAD)).readInt32BE(AT.length)));
     return batch !== undefined && isFormatV2(batch) && hasValidCrc(batch) ? batch : undefined;

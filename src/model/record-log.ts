@@ -15,7 +15,7 @@ export interface ClusterIds {
   readonly topics: ReadonlyMap<string, string>;
 }
 
-/** Timestamps for records that have none, as on Kafka 0.8. A record gets that of the first entry with a higher `endOffset`. */
+/** For records without a timestamp, as on Kafka 0.8. Each gets the timestamp of the first entry whose `endOffset` is above its offset. */
 export type SubstituteTimes = readonly { readonly endOffset: number; readonly timestamp: number }[];
 
 export interface BatchRequest extends PartitionId {

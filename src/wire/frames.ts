@@ -8,7 +8,7 @@ export const encodeFrame = (body: Buffer): Buffer => new ByteWriter().raw(body).
 export class FrameDecoder {
   private readonly limit: () => number;
   private readonly prefix = Buffer.alloc(PREFIX_BYTES);
-  /** The prefix until it is complete, then the body. Chunks are copied at once, because keeping them costs full garbage collections. */
+  /** The prefix until it is complete, then the body. Chunks are copied on arrival, because retaining them triggers full garbage collections. */
   private target = this.prefix;
   private filled = 0;
 

@@ -11,9 +11,9 @@ export const transferListOf = (views: readonly Uint8Array[]): ArrayBuffer[] => [
   ...new Set(views.flatMap(({ buffer }) => (buffer instanceof ArrayBuffer && buffer.byteLength >= MIN_BYTES ? [buffer] : []))),
 ];
 
-/** Nothing else may refer to their memory. */
+/** Frees the whole allocation of each large Buffer. All other views of it silently become empty. */
 export function freeBuffers(buffers: readonly Uint8Array[]): void {
   if (closedPort === undefined) (closedPort = new MessageChannel().port1).close();
-  // A closed port still takes over the memory, and drops it.
+  // Transferring an ArrayBuffer detaches it. The port is closed, so the message is discarded and the memory is freed.
   closedPort.postMessage(null, transferListOf(buffers));
 }

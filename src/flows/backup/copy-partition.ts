@@ -48,13 +48,14 @@ export class PartitionCopier {
   /** Lost offsets before `position` that `saved` does not count yet. */
   private lost = 0;
   private heldBack = 0;
-  private fetchBytes: number;
+  private fetchBytes = FETCH_BYTES;
+  private maxFetchBytes: number;
 
   constructor(job: PartitionJob, context: CopyContext) {
     this.job = job;
     this.context = context;
     this.saved = { ...(job.saved ?? EMPTY_PARTITION), heldBack: 0 };
-    this.fetchBytes = context.source.isLegacy ? LEGACY_FETCH_BYTES : FETCH_BYTES;
+    this.maxFetchBytes = context.source.isLegacy ? LEGACY_FETCH_BYTES : FETCH_BYTES;
     this.position = this.saved.position;
   }
 
@@ -126,18 +127,25 @@ export class PartitionCopier {
     const attempt = async (from: number): Promise<FetchedRange> => {
       const fetched = await source.log.fetchBatches({ topic, partition, from, maxBytes: this.fetchBytes, substituteTimes });
       if (fetched.next === from && fetched.end > from) throw new Error(`its leader returned no records at offset ${from}`);
+      this.adjustFetchSize(fetched.batches);
       return { ...fetched, from };
     };
     try {
       return await attempt(position);
     } catch (error) {
-      // A large fetch can time out on a slow link.
-      this.fetchBytes = FETCH_BYTES;
+      // After any failure, use small fetches for the rest of this partition, in case a large one timed out.
+      this.fetchBytes = this.maxFetchBytes = FETCH_BYTES;
       // Retention may have overtaken the backup.
       const first = await readOffset(source, this.job, 'first');
       if (first <= position) throw error;
       return attempt(first);
     }
+  }
+
+  /** Compressed 0.8 messages are stored uncompressed, so a full-size fetch of them would take many times the memory. */
+  private adjustFetchSize(batches: readonly Buffer[]): void {
+    const expansion = batches.reduce((sum, { length }) => sum + length, 0) / this.fetchBytes;
+    this.fetchBytes = Math.max(FETCH_BYTES, Math.floor(this.maxFetchBytes / Math.max(1, expansion)));
   }
 
   private append({ next, records, bytes }: Segment): void {

@@ -15,7 +15,7 @@ export const FETCH_BYTES = 1 << 20;
 
 /** Each partition in progress holds two fetches or one backup file in memory. */
 const PARALLEL_READS = 3;
-/** Higher, because a write waits for the followers. */
+/** More partitions than for reads, because an acks=all produce request mostly waits for replication. */
 export const PARALLEL_WRITES = 6;
 
 /**

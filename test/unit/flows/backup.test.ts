@@ -93,12 +93,22 @@ describe('backup', () => {
     expect((await checkBackup(dir, options)).exitCode).toBe(0);
   });
 
-  it('fetches less at a time from Kafka 0.8 after a timeout', async () => {
-    log.end = 10;
-    const fetchBatches: BackupSource['log']['fetchBatches'] = (request) =>
-      request.maxBytes > 1 << 20 ? Promise.reject(new Error('Timed out')) : source.log.fetchBatches(request);
-    const slow = { ...source, isLegacy: true, log: { ...source.log, fetchBatches } };
-    expect((await runBackup(slow, { dir, topics: [], keepMs: null }, options)).topics).toMatchObject([{ records: 10 }]);
+  it.each([
+    { name: 'grows for uncompressed messages', valueBytes: 900_000, linkMb: 8, expected: [1, 8, 8] },
+    { name: 'stays small for messages that expand ninefold', valueBytes: 9_000_000, linkMb: 8, expected: [1, 1, 1] },
+    { name: 'stays small after a timeout', valueBytes: 900_000, linkMb: 1, expected: [1, 8, 1, 1] },
+  ])('uses a fetch size on Kafka 0.8 that $name', async ({ valueBytes, linkMb, expected }) => {
+    log.end = 3;
+    const sizes: number[] = [];
+    const content = encodeContent({ key: null, value: Buffer.alloc(valueBytes) });
+    const fetchBatches: BackupSource['log']['fetchBatches'] = ({ from, maxBytes }) => {
+      sizes.push(maxBytes / 2 ** 20);
+      if (maxBytes > linkMb * 2 ** 20) return Promise.reject(new Error('Timed out'));
+      return Promise.resolve({ batches: [buildBatch([{ offset: from, time: 1, content }])], next: from + 1, end: log.end });
+    };
+    const legacy = { ...source, isLegacy: true, log: { ...source.log, fetchBatches } };
+    expect((await runBackup(legacy, { dir, topics: [], keepMs: null }, options)).topics).toMatchObject([{ records: 3 }]);
+    expect(sizes).toEqual(expected);
   });
 
   it('prunes the files that are older than --keep', async () => {
