@@ -3,13 +3,13 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Files that take a minute or more, slowest first. */
 const LONG = [
+  'world/mutations',
+  'world/world',
   'unit/service/supervise',
   'cli/secret-leaks',
   'unit/apply/executors-killed',
   'cluster/commands-kraft',
   'cluster/commands-zookeeper',
-  'world/mutations',
-  'world/world',
 ].map((name) => `/test/${name}.test.ts`);
 
 export class LongestFirst extends BaseSequencer {
