@@ -1,7 +1,9 @@
 // Runs a preferred leader election. A partition whose preferred replica is out of sync keeps its current leader.
 import { partitionsNotLedByPreferred } from '../../cluster/topics.js';
 import { toAppError } from '../../errors/app-error.js';
+import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { GatePollResult } from '../../model/live.js';
+import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { waitUntil } from '../wait.js';
 import {
   catchAsFailedResult,
@@ -12,33 +14,47 @@ import {
 } from './executor.js';
 
 const ELECT_MS = 60_000;
+/** The next batch is sent after this long even if the previous one is not complete, because a controller failover can drop a request. */
+const BATCH_MS = 3000;
 
 export const preferredElectionExecutor: ActionExecutor<'elect', ClusterExecutorContext> = {
   run: (actions, { cluster }) => Promise.all(actions.map(() => catchAsFailedResult(() => elect(cluster)))),
 };
 
-/** Resends the election request until every preferred replica is the leader, because a controller failover can drop it. */
+/**
+ * Elects in batches that double in size. The old leaders resign at once, but the new leader takes over a batch one partition after
+ * another, slowly at first if its JVM has just started. Clients of the whole batch wait until it has finished.
+ */
 async function elect({ admin, ...context }: ClusterActionContext): Promise<ExecutorResult> {
-  const requests = { given: 0 };
+  const { clock } = context;
+  const batches: { sent: number; last: readonly PartitionId[]; lastSentAt: number } = { sent: 0, last: [], lastSentAt: -Infinity };
+  const poll = async (): Promise<GatePollResult> => {
+    const metadata = await admin.metadata();
+    const misplaced = partitionsNotLedByPreferred(metadata);
+    const left = misplaced.length;
+    const detail = left === 0 ? 'the new leaders are taking over' : `${left} partitions are not on their preferred leader`;
+    const pending = { done: false, left, detail, giveUp: left > 0 && metadata.reassigning.length > 0 };
+    if (clock.now() - batches.lastSentAt < BATCH_MS && !(await isServedByNewLeaders(batches.last, misplaced, admin))) return pending;
+    if (left === 0) return { done: true, detail: 'leaders are balanced' };
+    // An election requested during a reassignment would wait for that to finish.
+    if (metadata.electing.length > 0 || metadata.reassigning.length > 0) return pending;
+    const batch = misplaced.slice(0, 2 ** batches.sent);
+    if (await admin.electPreferred(batch)) Object.assign(batches, { sent: batches.sent + 1, last: batch, lastSentAt: clock.now() });
+    return pending;
+  };
   await waitUntil({
     ...context,
     waitsFor: 'the preferred leader election to finish',
     deadlineMs: ELECT_MS,
     todo: ['Check "fams-ops verify --only kafka.preferred". Kafka also rebalances leaders automatically every 300 s.'],
-    poll: async (): Promise<GatePollResult> => {
-      try {
-        const metadata = await admin.metadata();
-        const misplaced = partitionsNotLedByPreferred(metadata);
-        if (misplaced.length === 0) return { done: true, detail: 'leaders are balanced' };
-        // An election requested during a reassignment would wait for that to finish.
-        if (metadata.electing.length === 0 && metadata.reassigning.length === 0)
-          requests.given += (await admin.electPreferred(misplaced)) ? 1 : 0;
-        const detail = `${misplaced.length} partitions are not on their preferred leader`;
-        return { done: false, left: misplaced.length, detail, giveUp: metadata.reassigning.length > 0 };
-      } catch (error) {
-        return { done: false, detail: toAppError(error).message };
-      }
-    },
+    poll: () => poll().catch((error: unknown) => ({ done: false, detail: toAppError(error).message })),
   });
-  return { result: requests.given > 0 ? 'changed' : 'ok' };
+  return { result: batches.sent > 0 ? 'changed' : 'ok' };
+}
+
+/** The metadata names a new leader before that broker accepts requests for the partition. */
+async function isServedByNewLeaders(batch: readonly PartitionId[], misplaced: readonly PartitionId[], admin: KafkaAdmin): Promise<boolean> {
+  const names = new Set(batch.map(partitionName));
+  if (misplaced.some((partition) => names.has(partitionName(partition)))) return false;
+  return [...(await admin.listOffsets(batch, 'end')).values()].every(({ ok }) => ok);
 }
