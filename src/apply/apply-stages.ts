@@ -60,13 +60,16 @@ async function applyInParallel(stage: Stage, context: ApplyContext, ledger: Acti
 
 /** @returns false if the user stopped the stage before its last action */
 async function applySerially(stage: Stage, context: ApplyContext, ledger: ActionResultCollector): Promise<boolean> {
-  let remaining = stage.actions;
+  const files = stage.actions.filter(({ kind }) => kind === 'file');
+  let remaining = stage.actions.filter(({ kind }) => kind !== 'file');
   while (remaining.length > 0) {
     if (context.signal.aborted) throw interruptedRunError(`during stage "${stage.title}"`);
     const action = await nextAction(remaining, context);
     if (!(await context.pacing.before(action))) return false;
     await checkBeforeAction(action, context);
     try {
+      const hostFiles = files.filter(({ host }) => host === action.host);
+      await runActions(hostFiles, context, ledger);
       await runActions([action], context, ledger);
       await passGates(stage.after, context);
     } catch (error) {

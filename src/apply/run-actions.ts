@@ -8,7 +8,7 @@ import type { ActionResultCollector } from './ledger.js';
 
 /**
  * Executors get no abort signal, so an action that has started always runs to completion.
- * @param actions one or more consecutive actions of the same kind on the same host
+ * @param actions consecutive actions of the same kind on the same host
  * @throws AppError of the first failed action
  */
 export async function runActions(actions: readonly Action[], context: ApplyContext, ledger: ActionResultCollector): Promise<void> {

@@ -22,6 +22,7 @@ import { planControllerUnblocking, controllersBlockingJoin, replacedHostNotes, w
 import { hasStaleSecret, changedStartupFiles, restartAction, restartReason } from './restart.js';
 import { startAction, stopAction } from './service-actions.js';
 import { stopOrphansStage, orphanedServiceNotes, orphanedServices, type OrphanedService } from './orphans.js';
+import { deferSoftwareSwitch } from './start-scripts.js';
 import { planTopics } from './topics.js';
 
 /** If `metadata` is unreadable, topic changes are planned just before they run. `users` are the stages for users and ACLs. */
@@ -32,7 +33,7 @@ export function planProvision(
   users: readonly Stage[] = [],
 ): Plan {
   const resolved = dropUnreachableHosts(fullCluster, facts);
-  const services = planServices(resolved, facts, []);
+  const services = deferSoftwareSwitch(planServices(resolved, facts, []), resolved, facts);
   const topics = metadata.ok ? planTopics(resolved, metadata.value) : { actions: [], reassignments: [], notes: [TOPICS_LATER] };
   const actions = metadata.ok ? [...planClusterSettings(resolved, fullCluster.cluster, metadata.value), ...topics.actions] : [];
   const stage: Stage = { id: 'topics', title: 'Create and update topics', actions, width: 'all', after: [] };
@@ -60,7 +61,7 @@ export function planLaunch(fullCluster: ResolvedCluster, facts: FactsByHost): Pl
 /** Plans only the quorum members of an existing cluster. They never bootstrap a new quorum, even if their disks are empty. */
 export function planQuorum(fullCluster: ResolvedCluster, facts: FactsByHost): readonly Stage[] {
   const quorum = filterComponents(fullCluster, (component) => component === quorumComponent(fullCluster.specs));
-  return planServices(dropUnreachableHosts(quorum, facts), facts, [], true);
+  return deferSoftwareSwitch(planServices(dropUnreachableHosts(quorum, facts), facts, [], true), quorum, facts);
 }
 
 /** Stages that prepare the hosts and then start or restart the services. @param orphans orphaned services to stop */

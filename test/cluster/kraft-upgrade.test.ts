@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Bed } from '../support/bed.js';
 import { bedAvailable, startBed } from '../support/bed.js';
 import { describeRun, Fams, type CheckJson, type CliRun } from '../support/fams.js';
-import { Faults } from '../support/faults.js';
+import { BASE, Faults } from '../support/faults.js';
 import { fillCache } from '../support/kafka-jars.js';
 import { fromManual } from '../support/manual-page.js';
 import { listed, recount } from '../support/recount.js';
@@ -83,6 +83,9 @@ streaming:
     await setVersion('4.3.9', ', bundle: broken.tgz');
     const run = await fams.run('provision');
     expect(run.error.code, describeRun(run)).toBe('SERVICE_FAILED');
+    // A node that restarts outside the upgrade still starts the old release.
+    const restarted = await bed.user(2, ['sh', `${BASE}/bin/service.sh`, 'restart', BASE, 'kafka', '60', '2']);
+    expect(restarted.code, restarted.stderr).toBe(0);
     expect((await versions()).filter((version) => version === OLD)).toHaveLength(5);
     await setVersion(OLD);
     await succeed('provision');

@@ -6,7 +6,10 @@ export interface Stage {
   readonly id: string;
   readonly title: string;
   readonly actions: readonly Action[];
-  /** `all`: hosts in parallel, actions in order on each host. `one`: one action at a time, each only when its component is safe to stop. */
+  /**
+   * `all`: hosts in parallel, actions in order on each host. `one`: one action at a time, each only when its component is safe to stop;
+   * a host's files are written just before its action.
+   */
   readonly width: 'all' | 'one';
   /** Set if the actions deliberately target hosts outside --limit. */
   readonly ignoresLimit?: true;

@@ -16,6 +16,7 @@ import type { ComponentRuntime } from '../../../src/model/component-runtime.js';
 import type { LiveCluster, GatePollResult } from '../../../src/model/live.js';
 import type { Risk } from '../../../src/model/plan/risk.js';
 import type { Stage } from '../../../src/model/plan/stage.js';
+import type { HostSession } from '../../../src/model/session.js';
 import { instantClock } from '../../support/instant-clock.js';
 import { createAdmin } from '../../../src/kafka/live/generations.js';
 import { componentRuntimes } from '../../../src/components/live.js';
@@ -25,9 +26,8 @@ const { signal } = new AbortController();
 const live: LiveCluster = {
   signal,
   isReachable: () => true,
-  session: () => {
-    throw new Error('no session');
-  },
+  // The executors are stubs, which never use the session.
+  session: (host) => ({ host }) as HostSession,
   dial: () => Promise.reject(new Error('no connection')),
 };
 
@@ -189,7 +189,11 @@ describe('the hooks around a restart', () => {
   };
   const stage: Stage = { id: 'roll:kafka', title: 'Restart kafka', actions: [action], width: 'one', after: [] };
 
-  async function applyRestart(kafka: Partial<ComponentRuntime>, change: (context: ApplyContext) => Partial<ApplyContext> = () => ({})) {
+  async function applyRestart(
+    kafka: Partial<ComponentRuntime>,
+    change: (context: ApplyContext) => Partial<ApplyContext> = () => ({}),
+    actions = stage.actions,
+  ) {
     const calls: string[] = [];
     const note = (call: string): Promise<boolean> => Promise.resolve(calls.push(call) > 0);
     const { context } = contextOf(kafka);
@@ -199,10 +203,23 @@ describe('the hooks around a restart', () => {
       onAborted: (_: unknown, error: AppError) => error.withTodo('bring it back'),
     };
     const restart = { run: () => note('restart').then(() => [{ result: 'changed' }] as const) };
-    const changed = { ...context, pacing, executors: { ...allExecutors, 'service-restart': restart } };
-    const ended = await applyStages([stage], { ...changed, ...change(changed) }).catch((error: unknown) => error);
+    const file = {
+      run: ([first]: readonly Action[]) => note(`write on ${first?.host ?? ''}`).then(() => [{ result: 'changed' }] as const),
+    };
+    const changed = { ...context, pacing, executors: { ...allExecutors, 'service-restart': restart, file } };
+    const ended = await applyStages([{ ...stage, actions }], { ...changed, ...change(changed) }).catch((error: unknown) => error);
     return { calls, ended };
   }
+
+  it("enclose the write of the host's start script, which happens only once the restart is safe", async () => {
+    const script = (host: string): Action => ({ ...action, id: host, host, kind: 'file', path: service.run, text: '', mode: 0o700 });
+    const actions = [script('n1'), action, script('n2'), { ...action, id: 'restart n2 kafka', host: 'n2' }];
+    const risks = [[], [{ name: 'min-isr', detail: '', lasting: true } as const]];
+    const kafka = { lastToStop: () => Promise.resolve('n1'), stopRisks: () => Promise.resolve({ risks: risks.shift() ?? [], detail: '' }) };
+    const { calls, ended } = await applyRestart(kafka, undefined, actions);
+    expect(calls).toEqual(['before', 'write on n2', 'restart', 'after', 'before', 'after']);
+    expect(ended).toMatchObject({ code: 'RISK_REFUSED' });
+  });
 
   it('include the after hook if the restart is refused, because the host is still available', async () => {
     const refused = { stopRisks: () => Promise.resolve({ risks: [{ name: 'min-isr', detail: '', lasting: true } as const], detail: '' }) };

@@ -76,6 +76,26 @@ describe('planProvision', () => {
     expect(summaries(() => ({}))).toEqual(['restart kafka: its files have changed since it started']);
   });
 
+  it('switches a running node to another release just before its restart, and a stopped node before its start', () => {
+    const onOldRelease = ({ files, services }: HostFacts, isRunning: boolean): Partial<HostFacts> => ({
+      files: Object.fromEntries(
+        Object.entries(files).map(([path, file]) => [
+          path,
+          path.endsWith('/kafka.run') && file.kind === 'file' ? fileOf(file.text?.replaceAll('0.8.2.1', '0.8.2.0') ?? '', file.mode) : file,
+        ]),
+      ),
+      services: { ...services, kafka: runningService('another', isRunning ? {} : { state: 'stopped' }) },
+    });
+    const plan = (isRunning: boolean): readonly unknown[] =>
+      planProvision(
+        THREE,
+        changed('10.0.0.2', (facts) => onOldRelease(facts, isRunning)),
+        EMPTY_METADATA,
+      ).stages.map((stage) => [stage.id, ...kinds(stage)].join(' '));
+    expect(plan(true)).toEqual(['roll:kafka file service-restart', 'leaders elect']);
+    expect(plan(false)).toEqual(['prepare file', 'start:kafka service-start', 'leaders elect']);
+  });
+
   it('fixes a file mode without reporting a content change', () => {
     const path = '/home/fams/.fams-ops/fams/bin/supervise.sh';
     const facts = changed('10.0.0.1', (before) => {
