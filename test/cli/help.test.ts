@@ -2,7 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { IS_FULL_RUN } from '../support/full-run.js';
 import { CliSandbox } from './cli-process.js';
+
+/** A plain command, one with arguments, one with subcommands, and a subcommand. */
+const SAMPLE = ['provision', 'exec', 'topics', 'groups:reset'];
 
 let sandbox: CliSandbox;
 beforeAll(() => {
@@ -25,7 +29,14 @@ describe('help', () => {
     expect(listed).toEqual(expect.arrayContaining(Object.keys(commands).filter((name) => !name.includes(':'))));
   });
 
-  it.each(Object.entries(commands))('for %s has a summary and an example', async (name, { summary }) => {
+  it('has a summary and an example for every command', () => {
+    const incomplete = Object.entries(commands).filter(([, { summary, examples = [] }]) => !summary || examples.length === 0);
+    expect(incomplete).toEqual([]);
+  });
+
+  const rendered = Object.entries(commands).filter(([name]) => IS_FULL_RUN || SAMPLE.includes(name));
+
+  it.each(rendered)('for %s has a summary and an example', async (name, { summary }) => {
     const words = name.split(':');
     const { code, stdout, stderr } = await sandbox.run(...words, '--help');
     expect([code, stderr]).toEqual([0, '']);

@@ -112,6 +112,7 @@ export const CHANGE_ROWS: readonly Row[] = [
   {
     command: 'provision',
     title: 'refuses an inventory with different data directories',
+    slow: true,
     test: async (cluster) => {
       const before = await cluster.services();
       await cluster.writeInventory({ brokerConfig: { ...RETENTION, 'log.dirs': '/home/fams/elsewhere' } });

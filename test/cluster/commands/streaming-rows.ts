@@ -45,6 +45,7 @@ export const STREAMING_ROWS: readonly Row[] = [
   {
     command: 'launch',
     title: 'and provision change nothing the second time',
+    slow: true,
     test: async (cluster) => {
       const run = await cluster.fams.run('launch');
       // Late batches depend on the load of the test machine.

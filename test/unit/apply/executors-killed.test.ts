@@ -5,9 +5,13 @@ import { afterEach, expect, test } from 'vitest';
 import type { ExecutorResult, ExecutorContext } from '../../../src/apply/executors/executor.js';
 import { hostActionExecutors } from '../../../src/apply/executors/executors.js';
 import { bundle, dir, file, identity, record, remove } from '../../support/actions.js';
+import { IS_FULL_RUN } from '../../support/full-run.js';
 import { KillPoints } from '../../support/kill-points.js';
 import { testBundle, testUse } from '../../support/test-bundle.js';
 import { treeOf } from '../../support/tree.js';
+
+/** After this many, the quick run tries only every third kill point. */
+const EXHAUSTIVE_KILL_POINTS = IS_FULL_RUN ? Infinity : 15;
 
 const hosts: KillPoints[] = [];
 
@@ -17,14 +21,14 @@ afterEach(() => {
 
 type Attempt = (context: ExecutorContext, home: string) => Promise<readonly ExecutorResult[]>;
 
-/** @returns the number of kill points tried; `prepare` sets up a new host for each of them */
+/** @returns the number of commands, rounded up to the step; `prepare` sets up a new host for each of them */
 async function killEverywhere(
   prepare: (points: KillPoints) => ExecutorContext['bundles'],
   attempt: Attempt,
   between: (points: KillPoints) => void = () => undefined,
 ): Promise<number> {
   let expected: Readonly<Record<string, string>> | undefined;
-  for (let n = 0; ; n++) {
+  for (let n = 0; ; n += n < EXHAUSTIVE_KILL_POINTS ? 1 : 3) {
     const points = new KillPoints();
     hosts.push(points);
     const { home, base } = points.host;
