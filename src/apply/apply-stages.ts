@@ -1,4 +1,5 @@
 // Applies stages in order: on all hosts in parallel where that is safe, one action at a time where the service must stay available.
+import { instancesOf } from '../cluster/instances.js';
 import { AppError, toAppError } from '../errors/app-error.js';
 import { componentsRestartedBy, type Action, type ActionKind, type ActionReport } from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';
@@ -66,10 +67,9 @@ async function applySerially(stage: Stage, context: ApplyContext, ledger: Action
     if (context.signal.aborted) throw interruptedRunError(`during stage "${stage.title}"`);
     const action = await nextAction(remaining, context);
     if (!(await context.pacing.before(action))) return false;
-    await checkBeforeAction(action, context);
+    const hostFiles = files.filter(({ host }) => host === action.host);
+    await prepareAction(action, hostFiles, context, ledger);
     try {
-      const hostFiles = files.filter(({ host }) => host === action.host);
-      await runActions(hostFiles, context, ledger);
       await runActions([action], context, ledger);
       await passGates(stage.after, context);
     } catch (error) {
@@ -81,12 +81,21 @@ async function applySerially(stage: Stage, context: ApplyContext, ledger: Action
   return true;
 }
 
-/** @throws AppError RISK_REFUSED or INTERRUPTED, with the host unchanged. The user's post-restart hook still runs. */
-async function checkBeforeAction(action: Action, context: ApplyContext): Promise<void> {
+/**
+ * Waits until the action is safe, then writes its files.
+ * @throws AppError such as RISK_REFUSED or INTERRUPTED, with the services still running. The user's post-restart hook still runs.
+ */
+async function prepareAction(
+  action: Action,
+  files: readonly Action[],
+  context: ApplyContext,
+  ledger: ActionResultCollector,
+): Promise<void> {
   try {
     const stopped = action.kind === 'service-stop' ? [action.component] : componentsRestartedBy(action);
     for (const component of stopped.toReversed()) await waitUntilSafeToStop({ ...action, component }, context);
     if (context.signal.aborted) throw interruptedRunError(`before changing ${action.host}`);
+    await runActions(files, context, ledger);
   } catch (thrown) {
     const { pacing } = context;
     const error = toAppError(thrown);
@@ -100,13 +109,22 @@ async function checkBeforeAction(action: Action, context: ApplyContext): Promise
 
 const isStop = (kind: ActionKind): boolean => kind === 'service-stop' || kind === 'service-restart';
 
-/** The quorum leader and the active controller stop last. Checked before each step, because leadership moves when a node stops. */
+/**
+ * The quorum leader and the active controller stop last. Checked before each step, because leadership moves when a node stops.
+ * If a node hangs, it is the only one that is safe to stop, so it goes first.
+ */
 async function nextAction(remaining: readonly Action[], { runtimes, resolved, live }: ApplyContext): Promise<Action> {
   const [first] = remaining;
   if (first === undefined) throw new Error('no actions left');
   if (remaining.length === 1 || !isStop(first.kind)) return first;
-  const last = await runtimes[first.component].lastToStop(resolved, live);
-  return remaining.find((action) => action.host !== last) ?? first;
+  const runtime = runtimes[first.component];
+  const last = await runtime.lastToStop(resolved, live);
+  const candidates = remaining.filter(({ host }) => host !== last);
+  for (const action of candidates.length > 1 ? candidates : []) {
+    const instance = instancesOf(resolved, action.component).find(({ host }) => host.name === action.host);
+    if (instance !== undefined && (await runtime.stopRisks(instance, resolved, live)).risks.length === 0) return action;
+  }
+  return candidates[0] ?? first;
 }
 
 /** Batches a host's consecutive actions of one kind. Bundles are slow, so each is its own batch and Ctrl-C takes effect between them. */

@@ -22,7 +22,7 @@ import { planControllerUnblocking, controllersBlockingJoin, replacedHostNotes, w
 import { hasStaleSecret, changedStartupFiles, restartAction, restartReason } from './restart.js';
 import { startAction, stopAction } from './service-actions.js';
 import { stopOrphansStage, orphanedServiceNotes, orphanedServices, type OrphanedService } from './orphans.js';
-import { deferSoftwareSwitch } from './start-scripts.js';
+import { deferSoftwareSwitch } from './software-switch.js';
 import { planTopics } from './topics.js';
 
 /** If `metadata` is unreadable, topic changes are planned just before they run. `users` are the stages for users and ACLs. */

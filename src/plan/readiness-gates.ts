@@ -4,7 +4,7 @@ import { quorumComponent } from '../cluster/quorum-members.js';
 import { placedInstancesOf } from '../cluster/instances.js';
 import type { ComponentName } from '../model/cluster.js';
 import type { ComponentSpec } from '../model/component.js';
-import type { FactsByHost } from '../model/facts.js';
+import type { FactsByHost, ServiceFacts } from '../model/facts.js';
 import type { ClusterMetadata } from '../model/observed.js';
 import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
@@ -21,13 +21,15 @@ export interface ObservedCluster {
 /** A service that is not ready after this time is considered stuck. A broker with many unflushed segments takes minutes to register. */
 const MAX_STARTUP_MS = 600_000;
 
-/** Whether any of these components started recently on any host, by that host's clock. An unknown start time counts as recent. */
+/** An unknown start time counts as recent. @param clockMs the time on the service's host */
+export const startedRecently = ({ startedAt }: ServiceFacts, clockMs: number): boolean =>
+  startedAt === null || clockMs - Date.parse(startedAt) < MAX_STARTUP_MS;
+
 export function anyServiceStartedRecently(facts: FactsByHost, components: readonly ComponentName[]): boolean {
   return [...facts.values()].some(({ services, clockMs }) =>
     components.some((component) => {
       const service = services[component];
-      if (service === undefined || !isServiceActive(service)) return false;
-      return service.startedAt === null || clockMs - Date.parse(service.startedAt) < MAX_STARTUP_MS;
+      return service !== undefined && isServiceActive(service) && startedRecently(service, clockMs);
     }),
   );
 }

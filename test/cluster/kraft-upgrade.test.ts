@@ -31,10 +31,10 @@ describe.skipIf(!available.ok)(`Kafka upgrade${available.ok ? '' : `: ${availabl
   let stream: Streaming;
   let producer: Awaited<ReturnType<typeof startSteadyProducer>>;
 
-  const setVersion = (version: string, more = ''): Promise<void> =>
+  const setVersion = (version: string, more = '', hostKeys = ''): Promise<void> =>
     fams.writeText(`cluster: fams
 ssh: { identityFile: ${bed.keyFile} }
-hosts: [${HOSTS.map((host) => `{ address: ${bed.address(host)}, roles: [controller, kafka${host === 1 ? ', spark-master, spark-worker, calculator, producer' : ''}] }`).join(', ')}]
+hosts: [${HOSTS.map((host) => `{ address: ${bed.address(host)}, roles: [controller, kafka${host === 1 ? ', spark-master, spark-worker, calculator, producer' : ''}]${host === 1 ? '' : hostKeys} }`).join(', ')}]
 access: open
 kafka: { version: ${version}, heap: 256m${more} }
 controller: { heap: 128m }
@@ -139,6 +139,13 @@ streaming:
     });
   });
 
+  it('refuses to finalize while a start script names the old release, as after a killed rollback', async () => {
+    await bed.user(2, ['sed', '-i', `s/${NEW}/${OLD}/g`, `${BASE}/bin/kafka.run`]);
+    const { error } = await fams.run('provision', '--finalize', '--yes', '--limit', bed.address(1));
+    expect(error).toMatchObject({ code: 'RISK_REFUSED', what: expect.stringContaining(`would start Kafka ${OLD}`) as unknown });
+    await succeed('provision');
+  });
+
   it('finalizes only after confirmation, and removes the releases that can no longer run', async () => {
     expect((await fams.run(...manual('provision --finalize'))).error.code).toBe('QUESTION_UNANSWERED');
     expect(await installed(1)).toBe(`kafka_2.13-${OLD} kafka_2.13-4.3.9 kafka_2.13-${NEW}`);
@@ -146,6 +153,23 @@ streaming:
     expect(await featureLevels()).toMatch(/metadata\.version.*FinalizedVersionLevel: 4\.4-IV2[^]*share\.version.*FinalizedVersionLevel: 2/);
     expect(await installed(1)).toBe(`kafka_2.13-${NEW}`);
     expect((await succeed('provision', '--finalize')).result.changes).toBe(0);
+  });
+
+  it('changes Java in a rolling restart', async () => {
+    const javaHome = '/home/fams/other-java';
+    // The test bed has only one Java, so a copy stands in for the new one.
+    const script = `home=$(dirname "$(dirname "$(readlink -f "$(command -v java)")")") && cp -RL "$home" ${javaHome} 2>/dev/null; test -x ${javaHome}/bin/java`;
+    for (const host of [2, 3]) expect((await bed.user(host, ['sh', '-c', script])).code).toBe(0);
+    await setVersion(NEW, '', `, java: { home: ${javaHome} }`);
+    await succeed(...manual('provision'));
+    for (const host of [2, 3]) {
+      const running = await bed.user(host, [
+        'sh',
+        '-c',
+        `for name in controller kafka; do read -r pid _ <${BASE}/run/$name.child; readlink /proc/$pid/exe; done`,
+      ]);
+      expect(running.stdout).toBe(`${javaHome}/bin/java\n`.repeat(2));
+    }
   });
 
   it('has lost no record and no page view', async () => {

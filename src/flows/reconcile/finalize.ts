@@ -4,12 +4,15 @@ import { formatLevels, levelsAbove, runningKafkaVersions } from '../../cluster/f
 import { AppError } from '../../errors/app-error.js';
 import { formatList } from '../../errors/format.js';
 import { refusal } from '../../errors/refusal.js';
+import { deployedVersions } from '../../kafka/index.js';
 import type { RegisteredNode } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { planFinalization, upgradeNotes } from '../../plan/upgrade.js';
 import type { ClusterObservation } from '../run/observe.js';
 import type { Run } from '../run/run.js';
 import type { ReconcileDecision } from './reconcile.js';
+
+const PROVISION_FIRST = 'Run "fams-ops provision" without --finalize first. Finalize once the applications work with the new release.';
 
 /** Appends the finalization to the decision, or refuses it. */
 export async function addFinalization(decision: ReconcileDecision, observed: ClusterObservation, run: Run): Promise<ReconcileDecision> {
@@ -25,8 +28,13 @@ export async function addFinalization(decision: ReconcileDecision, observed: Clu
       3,
     );
     const reason = pending.length > 0 ? `not every node runs Kafka ${version}: ${nodes}` : 'the feature levels cannot be read';
-    const todo = ['Run "fams-ops provision" without --finalize first. Finalize once the applications work with the new release.'];
-    return { ...decision, refusals: refusal('RISK_REFUSED', `Cannot finalize, because ${reason}.`, { todo }) };
+    return { ...decision, refusals: refusal('RISK_REFUSED', `Cannot finalize, because ${reason}.`, { todo: [PROVISION_FIRST] }) };
+  }
+  // An interrupted rollback leaves such a script, and --limit could exclude its host from this run.
+  const stale = deployedVersions(resolved, facts).find((deployed) => deployed !== version);
+  if (stale !== undefined) {
+    const problem = `Cannot finalize, because a node would start Kafka ${stale} at its next restart.`;
+    return { ...decision, refusals: refusal('RISK_REFUSED', problem, { todo: [PROVISION_FIRST] }) };
   }
   const raised = levelsAbove(await admin.features.releaseDefaults(), features.finalized);
   const stages = planFinalization(observed, raised);

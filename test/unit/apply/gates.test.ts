@@ -189,6 +189,9 @@ describe('the hooks around a restart', () => {
   };
   const stage: Stage = { id: 'roll:kafka', title: 'Restart kafka', actions: [action], width: 'one', after: [] };
 
+  const script = (host: string): Action => ({ ...action, id: host, host, kind: 'file', path: service.run, text: '', mode: 0o700 });
+  const twoHosts = [script('n1'), action, script('n2'), { ...action, id: 'restart n2 kafka', host: 'n2' }];
+
   async function applyRestart(
     kafka: Partial<ComponentRuntime>,
     change: (context: ApplyContext) => Partial<ApplyContext> = () => ({}),
@@ -212,13 +215,27 @@ describe('the hooks around a restart', () => {
   }
 
   it("enclose the write of the host's start script, which happens only once the restart is safe", async () => {
-    const script = (host: string): Action => ({ ...action, id: host, host, kind: 'file', path: service.run, text: '', mode: 0o700 });
-    const actions = [script('n1'), action, script('n2'), { ...action, id: 'restart n2 kafka', host: 'n2' }];
     const risks = [[], [{ name: 'min-isr', detail: '', lasting: true } as const]];
     const kafka = { lastToStop: () => Promise.resolve('n1'), stopRisks: () => Promise.resolve({ risks: risks.shift() ?? [], detail: '' }) };
-    const { calls, ended } = await applyRestart(kafka, undefined, actions);
+    const { calls, ended } = await applyRestart(kafka, undefined, twoHosts);
     expect(calls).toEqual(['before', 'write on n2', 'restart', 'after', 'before', 'after']);
     expect(ended).toMatchObject({ code: 'RISK_REFUSED' });
+  });
+
+  it('include the after hook if the start script cannot be written, because the service keeps running', async () => {
+    const file = { run: () => Promise.reject(new Error('no space left')) };
+    const failing = ({ executors }: ApplyContext): Partial<ApplyContext> => ({ executors: { ...executors, file } });
+    expect((await applyRestart({}, failing, [script('n1'), action])).calls).toEqual(['before', 'after']);
+  });
+
+  it('begin with a node that hangs, because no other node is safe to stop until it is restarted', async () => {
+    const recovered = { is: false };
+    const stopRisks: ComponentRuntime['stopRisks'] = ({ host }) => {
+      recovered.is ||= host.name === 'n2';
+      return Promise.resolve({ risks: recovered.is ? [] : [{ name: 'min-isr', detail: '', lasting: false }], detail: '' });
+    };
+    const { calls } = await applyRestart({ stopRisks }, undefined, twoHosts);
+    expect(calls.filter((call) => call.startsWith('write'))).toEqual(['write on n2', 'write on n1']);
   });
 
   it('include the after hook if the restart is refused, because the host is still available', async () => {

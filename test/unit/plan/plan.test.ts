@@ -76,24 +76,24 @@ describe('planProvision', () => {
     expect(summaries(() => ({}))).toEqual(['restart kafka: its files have changed since it started']);
   });
 
-  it('switches a running node to another release just before its restart, and a stopped node before its start', () => {
-    const onOldRelease = ({ files, services }: HostFacts, isRunning: boolean): Partial<HostFacts> => ({
+  it.each([
+    ['a running node just before its restart', {}, ['roll:kafka file file service-restart']],
+    ['a stopped node before its start', { state: 'stopped' }, ['prepare file file', 'start:kafka service-start']],
+    ['a node that keeps crashing at once', { restarts: 3, startedAt: null }, ['prepare file file', 'roll:kafka service-restart']],
+  ] as const)('switches the release of %s', (_, service, expected) => {
+    const facts = changed('10.0.0.2', ({ files, services }) => ({
       files: Object.fromEntries(
         Object.entries(files).map(([path, file]) => [
           path,
-          path.endsWith('/kafka.run') && file.kind === 'file' ? fileOf(file.text?.replaceAll('0.8.2.1', '0.8.2.0') ?? '', file.mode) : file,
+          /kafka\.(?:run|before)$/.test(path) && file.kind === 'file'
+            ? fileOf(file.text?.replaceAll('0.8.2.1', '0.8.2.0') ?? '', file.mode)
+            : file,
         ]),
       ),
-      services: { ...services, kafka: runningService('another', isRunning ? {} : { state: 'stopped' }) },
-    });
-    const plan = (isRunning: boolean): readonly unknown[] =>
-      planProvision(
-        THREE,
-        changed('10.0.0.2', (facts) => onOldRelease(facts, isRunning)),
-        EMPTY_METADATA,
-      ).stages.map((stage) => [stage.id, ...kinds(stage)].join(' '));
-    expect(plan(true)).toEqual(['roll:kafka file service-restart', 'leaders elect']);
-    expect(plan(false)).toEqual(['prepare file', 'start:kafka service-start', 'leaders elect']);
+      services: { ...services, kafka: runningService('another', service) },
+    }));
+    const { stages } = planProvision(THREE, facts, EMPTY_METADATA);
+    expect(stages.map((stage) => [stage.id, ...kinds(stage)].join(' '))).toEqual([...expected, 'leaders elect']);
   });
 
   it('fixes a file mode without reporting a content change', () => {
