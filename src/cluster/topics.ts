@@ -52,3 +52,9 @@ export const metadataOf = (brokers: ClusterMetadata['brokers'], topics: readonly
   reassigning: [],
   electing: [],
 });
+
+const CREATION_MS_PER_PARTITION = 200;
+
+/** How long creating topics may take without visible progress. After electing the leaders, Kafka 0.8 rereads ZooKeeper for every replica. */
+export const topicCreationMs = (partitionCounts: readonly number[]): number =>
+  CREATION_MS_PER_PARTITION * partitionCounts.reduce((most, count) => Math.max(most, count), 0);

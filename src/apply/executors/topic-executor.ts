@@ -1,7 +1,7 @@
 // Shared by topic-create and topic-alter: applies all changes of a stage at once, then confirms them with every broker.
 import { KAFKA_COMPONENT, desiredBrokerRegistration, sameBrokerRegistration } from '../../cluster/brokers.js';
 import { pluralize, formatList } from '../../errors/format.js';
-import { indexByName, isPartitionOffline, registeredBrokerIds } from '../../cluster/topics.js';
+import { indexByName, isPartitionOffline, registeredBrokerIds, topicCreationMs } from '../../cluster/topics.js';
 import { instancesOf } from '../../cluster/instances.js';
 import { toAppError, type AppError } from '../../errors/app-error.js';
 import type { HostName } from '../../model/cluster.js';
@@ -90,7 +90,7 @@ async function waitForLeaders(
     await waitUntil({
       ...context,
       waitsFor: `all brokers to report leaders for ${formatList(names, 3)}`,
-      deadlineMs: STALL_MS,
+      deadlineMs: STALL_MS + topicCreationMs(actions.map(({ topic }) => topic.partitions)),
       todo: [],
       poll: async () => {
         const { waiting, leaderless, ...poll } = await pollLeaders(left, context);

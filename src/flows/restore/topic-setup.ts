@@ -1,7 +1,7 @@
 // Creates the topics of a restore, and turns their retention and compaction off and on again.
 import { waitUntil } from '../../apply/wait.js';
 import { isStaging, STAGING_CONFIGS } from '../../cluster/staging.js';
-import { indexByName, isPartitionOffline } from '../../cluster/topics.js';
+import { indexByName, isPartitionOffline, topicCreationMs } from '../../cluster/topics.js';
 import { AppError } from '../../errors/app-error.js';
 import { formatList, pluralize } from '../../errors/format.js';
 import { errorMessageOf } from '../../errors/reason.js';
@@ -94,7 +94,7 @@ async function waitForTopics(
     ...run.options,
     clock: run.dependencies.clock,
     waitsFor,
-    deadlineMs: SETTLE_MS,
+    deadlineMs: SETTLE_MS + topicCreationMs(topics.map(({ copy }) => copy.partitions.length)),
     todo: ['Run "fams-ops verify" to find the cause.'],
     poll,
   });

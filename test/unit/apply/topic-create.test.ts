@@ -11,7 +11,7 @@ const bulkTopic = topic('bulk', PARTITIONS, 3);
 const cluster = resolvedCluster({ topics: [bulkTopic] });
 
 /** Simulates a controller that elects `perSecond` leaders per second. Brokers report a topic only once all its leaders are elected. */
-function create(perSecond: number) {
+function create(perSecond: number, reportedAtMs = 0) {
   let now = 0;
   let created = false;
   const metadata = (): ClusterMetadata => ({
@@ -36,7 +36,7 @@ function create(perSecond: number) {
   });
   const respond = () => {
     const { brokers, topics } = metadata();
-    const reported = topics.filter(({ partitions }) => partitions.every(({ leader }) => leader >= 0));
+    const reported = topics.filter(({ partitions }) => now >= reportedAtMs && partitions.every(({ leader }) => leader >= 0));
     return Promise.resolve({
       brokers,
       topics: reported.map(({ name, partitions }) => ({ name, error: 0, partitions: partitions.map((one) => ({ ...one, error: 0 })) })),
@@ -68,6 +68,10 @@ function create(perSecond: number) {
 
 it('keeps waiting as long as more partitions get a leader', async () => {
   expect(await create(5)).toEqual([{ result: 'changed' }]);
+});
+
+it('allows for the minutes that Kafka 0.8 takes to announce a large topic after electing its leaders', async () => {
+  expect(await create(1000, 150_000)).toEqual([{ result: 'changed' }]);
 });
 
 it('fails with the number of leaderless partitions if the controller stalls', async () => {
