@@ -1,8 +1,8 @@
 // Compares the checksums with those of kafkajs and zlib.
-import { createRequire } from 'node:module';
+import Module, { createRequire } from 'node:module';
 import { crc32 } from 'node:zlib';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { crc32c, messageCrc, viewOf } from '../../../src/wire/crc.js';
 import { fuzzBinaryParser } from '../../support/fuzz-bytes.js';
 
@@ -16,6 +16,17 @@ const inputs = fc
 it('computes CRC-32C', () => {
   expect(crc32c(Buffer.from('123456789'))).toBe(0xe3069283);
   fuzzBinaryParser(inputs, (bytes) => expect(crc32c(bytes)).toBe(kafkajsCrc32c(bytes) >>> 0));
+});
+
+it('computes CRC-32C without the optional addon', async () => {
+  // The query gives a separate instance of the module, which has not loaded the addon yet.
+  const fresh = await vi.importActual<{ crc32c: typeof crc32c }>('../../../src/wire/crc.ts?without-addon');
+  const require = vi.spyOn(Module.prototype, 'require').mockImplementationOnce(() => {
+    throw new Error('Cannot find module');
+  });
+  const bytes = Buffer.alloc(5000, 'fams-ops');
+  expect(fresh.crc32c(bytes)).toBe(kafkajsCrc32c(bytes) >>> 0);
+  expect(require).toHaveBeenCalledExactlyOnceWith('@node-rs/crc32');
 });
 
 it('computes CRC-32', () => {

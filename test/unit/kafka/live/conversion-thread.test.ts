@@ -1,5 +1,6 @@
 // Message sets that are large enough to be converted on a second thread.
-import { expect, it } from 'vitest';
+import { Worker } from 'node:worker_threads';
+import { expect, it, vi } from 'vitest';
 import { convertMessageSet } from '../../../../src/kafka/live/conversion-thread.js';
 import { MalformedDataError } from '../../../../src/wire/bytes.js';
 import { decodeRecordBatches } from '../../../../src/wire/kafka-4/record-batch.js';
@@ -32,4 +33,20 @@ it('reports a malformed set and a corrupt message', async () => {
   await expect(convertMessageSet(largeSet(0).fill(0, 8, 12), { from: 0 })).rejects.toThrow(MalformedDataError);
   const { unreadable } = await convertMessageSet(largeSet(0).fill(1, 12, 16), { from: 0 });
   expect(unreadable).toEqual([{ offset: 0, reason: 'CRC mismatch' }]);
+});
+
+it('converts on the main thread after the second thread has failed', async () => {
+  // The query gives a separate instance of the module, so that the other tests keep their thread.
+  const fresh = await vi.importActual<{ convertMessageSet: typeof convertMessageSet }>(
+    '../../../../src/kafka/live/conversion-thread.ts?failing',
+  );
+  const post = vi.spyOn(Worker.prototype, 'postMessage').mockImplementation(function (this: Worker) {
+    setImmediate(() => {
+      this.emit('error', new Error('out of memory'));
+      void this.terminate();
+    });
+  });
+  await expect(fresh.convertMessageSet(largeSet(0), { from: 0 })).rejects.toThrow('out of memory');
+  expect(await fresh.convertMessageSet(largeSet(0), { from: 0 })).toMatchObject({ next: COUNT });
+  expect(post).toHaveBeenCalledOnce();
 });
