@@ -81,10 +81,10 @@ describe.skipIf(!available.ok)(`recovery${available.ok ? '' : `: ${available.rea
   });
 
   it('a service that cannot start fails the run with its last output, and the other brokers keep running', async () => {
-    await fams.write(HOSTS, 'kafka: { config: { offsets.commit.required.acks: 7 } }');
+    await fams.write(HOSTS, 'kafka: { config: { kafka.metrics.reporters: no.such.Reporter } }');
     const run = await fams.run('provision');
     expect([run.code, run.error.code], describeRun(run)).toEqual([1, 'SERVICE_FAILED']);
-    expect(run.error.what).toMatch(/offsets\.commit\.required\.acks/);
+    expect(run.error.what).toMatch(/no\.such\.Reporter/);
     expect((await kcat.metadata()).brokers).toHaveLength(2);
     await fams.write(HOSTS);
     await succeeds('provision');
