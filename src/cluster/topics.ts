@@ -55,6 +55,6 @@ export const metadataOf = (brokers: ClusterMetadata['brokers'], topics: readonly
 
 const CREATION_MS_PER_PARTITION = 200;
 
-/** How long creating topics may take without visible progress. After electing the leaders, Kafka 0.8 rereads ZooKeeper for every replica. */
+/** Extra timeout for topic creation. After electing the leaders, Kafka 0.8 reads each replica's state, with no visible progress. */
 export const topicCreationMs = (partitionCounts: readonly number[]): number =>
   CREATION_MS_PER_PARTITION * partitionCounts.reduce((most, count) => Math.max(most, count), 0);

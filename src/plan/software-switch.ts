@@ -25,7 +25,7 @@ function isDeferrableSwitch(action: Action, { placed }: ResolvedCluster, facts: 
   const host = facts.get(action.host);
   const [deployed, service] = [host?.files[action.path], host?.services[action.component]];
   if (node === undefined || host === undefined || service === undefined || deployed?.kind !== 'file') return false;
-  // A node that keeps crashing, as after a failed upgrade, blocks the rolling restart. Switched at once, it recovers with its next start.
+  // A crash-looping node, as after a failed upgrade, would block the rolling restart. Update it first, so that its next start recovers it.
   if (service.restarts > 0 && startedRecently(service, host.clockMs)) return false;
   return node.layout.bundles.some(({ dir }) => action.text.includes(`${dir}/`) && deployed.text?.includes(`${dir}/`) === false);
 }

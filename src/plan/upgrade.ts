@@ -63,7 +63,7 @@ export function upgradeNotes({ resolved, facts, metadata }: ObservedCluster): re
   const others = new Set(runningKafkaVersions(resolved, facts).flatMap((node) => (node.version === version ? [] : (node.version ?? []))));
   if (others.size > 0)
     return [
-      `Kafka ${formatList([...others])} will be replaced by ${version} in a rolling restart. If a node fails to start, the nodes that are still running keep their release; set kafka.version back and run provision again.`,
+      `Kafka ${formatList([...others])} will be replaced by ${version} in a rolling restart. If a node fails to start, the run stops there. To roll back, set kafka.version back and run provision again.`,
     ];
   const features = metadata.ok ? metadata.value.features : undefined;
   if (features === undefined || !isUnfinalized(features)) return [];

@@ -68,12 +68,12 @@ const SERVICES: readonly RemedyCase[] = [
   {
     name: 'a service crashed repeatedly',
     inject: async (scene) => {
-      await breakStartScript(scene);
+      // Editing the start script would reset the restart count.
       await waitUntil('a second restart', 60_000, async () => {
         const restarts = Number(await scene.faults.run(HOST, ['cat', `${BASE}/run/kafka.restarts`]));
-        return restarts > 1 || `${restarts} restarts`;
+        if (restarts < 2) await scene.faults.signal(HOST, 'kafka', 'KILL');
+        return restarts >= 2 || `${restarts} restarts`;
       });
-      await fixStartScript(scene);
       await runOk(scene, 'start', 'kafka', '--limit', HOST_ADDRESS);
     },
     finding: { id: 'host.service', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /crashed and was restarted \d+ times/ },

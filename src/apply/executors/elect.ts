@@ -32,7 +32,7 @@ async function elect({ admin, ...context }: ClusterActionContext): Promise<Execu
     const metadata = await admin.metadata();
     const misplaced = partitionsNotLedByPreferred(metadata);
     const left = misplaced.length;
-    const detail = left === 0 ? 'the new leaders are taking over' : `${left} partitions are not on their preferred leader`;
+    const detail = left === 0 ? 'the new leaders do not accept requests yet' : `${left} partitions are not on their preferred leader`;
     const pending = { done: false, left, detail, giveUp: left > 0 && metadata.reassigning.length > 0 };
     if (clock.now() - batches.lastSentAt < BATCH_MS && !(await isServedByNewLeaders(batches.last, misplaced, admin))) return pending;
     if (left === 0) return { done: true, detail: 'leaders are balanced' };

@@ -33,7 +33,7 @@ export async function addFinalization(decision: ReconcileDecision, observed: Clu
   // An interrupted rollback leaves such a script, and --limit could exclude its host from this run.
   const stale = deployedVersions(resolved, facts).find((deployed) => deployed !== version);
   if (stale !== undefined) {
-    const problem = `Cannot finalize, because a node would start Kafka ${stale} at its next restart.`;
+    const problem = `Cannot finalize, because a node's start script would start Kafka ${stale} at its next restart.`;
     return { ...decision, refusals: refusal('RISK_REFUSED', problem, { todo: [PROVISION_FIRST] }) };
   }
   const raised = levelsAbove(await admin.features.releaseDefaults(), features.finalized);
