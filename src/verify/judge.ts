@@ -61,10 +61,11 @@ function judgeOne(check: Check, evidence: CheckEvidence, resolved: ResolvedClust
   const judged = unread.some(({ host }) => host === null)
     ? []
     : runJudge(check, { evidence: withoutHosts(evidence, inconclusiveHosts), resolved, hosts, placed });
+  const isNoHostRead = hosts.every((host) => unread.some((source) => source.host === host));
   // If data for a target could not be read, drop its passing findings, and append the read error to its other findings.
   const findings = judged.flatMap((finding): readonly PartialReport[] => {
     const missing = unread.find((source) => isAboutHost(finding, source));
-    if (missing === undefined) return [finding];
+    if (missing === undefined) return isNoHostRead && finding.status === 'ok' ? [] : [finding];
     return finding.status === 'ok' || missing.inconclusive ? [] : [{ ...finding, message: `${finding.message}: ${missing.reason}` }];
   });
   const unreported = unread.filter(

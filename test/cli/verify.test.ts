@@ -28,6 +28,13 @@ afterAll(() => {
 
 const verify = (...args: readonly string[]): Promise<CliResult> => sandbox.run('verify', ...args);
 
+it.each(['0.8.2.1', '4.4.0'])('no check passes if no host of a Kafka %s cluster is reachable', async (version) => {
+  const inventory = `cluster: shut\nssh: { port: 1 }\nhosts: [127.0.0.1, 127.0.0.2, 127.0.0.3]\nkafka: { version: ${version} }\n`;
+  const ended = await verify('-i', sandbox.write(`shut-${version}.yaml`, inventory), '--json');
+  const { checks } = parseDocument(ended).result as { readonly checks: readonly { readonly status: string }[] };
+  expect([ended.code, checks.filter(({ status }) => status === 'ok')]).toEqual([4, []]);
+});
+
 describe('the list of checks', () => {
   it('includes every check and needs no inventory', async () => {
     const { code, stdout, stderr } = await verify('--list');
