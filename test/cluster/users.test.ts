@@ -147,7 +147,10 @@ describe.skipIf(process.platform !== 'linux')('users with access: closed', () =>
     const password = passwordIn('report.properties');
     expect(password).toHaveLength(32);
     const second = await fams('client-config', '--user', 'report', '--output', 'report.properties');
-    expect(second.error).toMatchObject({ code: 'RISK_REFUSED', todo: [expect.stringContaining('--new-password')] });
+    expect(second.error).toMatchObject({
+      code: 'RISK_REFUSED',
+      todo: [expect.stringContaining('--new-password'), expect.stringContaining('--keep-password')],
+    });
     // The password must stay unchanged if the output file cannot be written.
     const third = await fams('client-config', '--user', 'report', '--output', 'users.yaml', '--new-password');
     expect(third.error?.code).toBe('OUTPUT_FAILED');
