@@ -6,7 +6,9 @@ import type { OffsetSamples } from '../../src/model/offset-samples.js';
 import type { Bed } from './bed.js';
 
 const BASE = '/home/fams/.fams-ops/fams';
-const SAMPLE_EVERY_SECOND = `cd ${BASE}; kill "$(cut -d ' ' -f 1 run/kafka.marks.pid)"; setsid sh bin/marks.sh ${BASE} kafka 1 </dev/null >/dev/null 2>&1 &`;
+/** A new sampler exits if the old one is still alive, so `end_marks` waits for the old one to stop. */
+const SAMPLE_EVERY_SECOND = `cd ${BASE}; run=${BASE}/run/kafka; . bin/process.sh; end_marks
+setsid sh bin/marks.sh ${BASE} kafka 1 </dev/null >/dev/null 2>&1 &`;
 
 export class OffsetSamplers {
   readonly #bed: Bed;
