@@ -17,7 +17,7 @@ export const LOCKING: readonly Mutant[] = [
   {
     name: 'the lock is not acquired',
     file: LOCK,
-    functions: { acquireAll: '(places) => ({ mine: places, others: [], errors: [] })' },
+    functions: { acquireAll: '(places) => ({ acquired: places, others: [], errors: [] })' },
     reported: /the lock is held on only 0 hosts/,
   },
   {
