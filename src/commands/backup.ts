@@ -54,6 +54,9 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
       dir: args.dir,
       topics: flags.topics ?? [],
       keepMs: flags.keep === undefined ? null : parseKeepDuration(flags.keep),
+      exclude: [],
+      checkEveryMs: null,
+      allowDataLoss: false,
       external: bootstrapServer === undefined ? null : { bootstrapServer, commandConfig, zookeeper },
       metricsFile: flags['metrics-file'] ?? null,
     });

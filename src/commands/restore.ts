@@ -38,6 +38,9 @@ export default class Restore extends BaseCommand<typeof Restore, RestoreResult> 
       until: flags.until === undefined ? null : parseUntil(flags.until),
       staging: flags.staging,
       acls: flags.acls,
+      exclude: [],
+      copy: null,
+      allowDataLoss: false,
       planOnly: flags.plan,
       showPlan: (plan) => {
         for (const text of restorePlanLines(plan)) flow.sink({ kind: 'note', text });

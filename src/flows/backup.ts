@@ -24,17 +24,17 @@ export interface BackupOptions extends FlowOptions, BackupRequest {
 }
 
 export async function backup(options: BackupOptions): Promise<Outcome<BackupResult>> {
-  const { external, metricsFile, signal } = options;
+  return options.external === null
+    ? withKafkaAdmin(options, (context) => backUpFrom(inventorySource(context), options))
+    : backUpFrom(await externalSource(options.external, options.signal), options);
+}
+
+export async function backUpFrom(source: BackupSource, options: BackupOptions): Promise<Outcome<BackupResult>> {
   const request = { ...options, dir: resolve(options.dir) };
-  const run = async (source: BackupSource): Promise<Outcome<BackupResult>> => {
-    const result = await withDirectoryLock(request.dir, () => runBackup(source, request, options));
-    const outcome = outcomeOf(external === null ? source.name : null, result);
-    if (metricsFile !== null && outcome.ok) await writeMetrics(metricsFile, source.name);
-    return outcome;
-  };
-  return external === null
-    ? withKafkaAdmin(options, (context) => run(inventorySource(context)))
-    : run(await externalSource(external, signal));
+  const result = await withDirectoryLock(request.dir, () => runBackup(source, request, options));
+  const outcome = outcomeOf(options.external === null ? source.name : null, result);
+  if (options.metricsFile !== null && outcome.ok) await writeMetrics(options.metricsFile, source.name);
+  return outcome;
 }
 
 /** Verifies every file against its checksum and the manifest. Needs no cluster. @throws AppError BACKUP_INVALID */

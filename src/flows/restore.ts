@@ -4,7 +4,7 @@ import { openBackup, type Backup } from '../backup/directory.js';
 import { AppError } from '../errors/app-error.js';
 import { pluralize } from '../errors/format.js';
 import { parseTime } from './positions.js';
-import { applyAndRecordChange } from './reconcile/recorded-change.js';
+import { applyAndRecordChange, type ChangeRecord } from './reconcile/recorded-change.js';
 import { findUnmanagedAccess, restoreAccess, type UnmanagedAccess } from './restore/access.js';
 import { restoreRecords, type RestoredPartition } from './restore/apply.js';
 import { recordsToWrite, type TopicRestore } from './restore/plan-topic.js';
@@ -15,7 +15,7 @@ import { applyFinalConfigs } from './restore/topic-setup.js';
 import { requireConfirmation } from './run/confirm.js';
 import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
 import { withProgressMessage } from './run/phase.js';
-import { withCommandRun, type Run } from './run/run.js';
+import { withCommandRun } from './run/run.js';
 import { SKIP_UNREACHABLE } from './run/unreachable-hosts.js';
 
 export interface RestoreOptions extends FlowOptions, RestoreRequest {
@@ -29,6 +29,8 @@ export interface RestoredTopic {
   readonly name: string;
   /** The topic's name in the backup. */
   readonly source: string;
+  /** The id of the topic's copy in the backup. */
+  readonly copy: string;
   readonly created: boolean;
   /** The number of records that this run writes. */
   readonly newRecords: number;
@@ -57,34 +59,47 @@ export async function restore(options: RestoreOptions): Promise<Outcome<RestoreR
   // Reports a wrong --topics or --as before connecting to any host.
   chooseTopics(backup, options);
   const subject = [backup.dir, ...(options.staging ? ['--staging'] : [])];
-  return withCommandRun({ command: 'restore', subject, installs: null, hostPolicy: SKIP_UNREACHABLE }, options, async (run) => {
-    const { target, topics, result: planned } = await prepare(backup, options, run);
-    if (options.planOnly) return successOutcome(run.cluster.name, planned);
-    options.showPlan(planned);
-    await requireConfirmation(options, 'restore', `Restore ${pluralize(topics.length, 'topic')} into the cluster "${run.cluster.name}"?`);
-    const changes = planned.topics.map(({ name, newRecords }) => ({
-      of: `topic ${name}`,
-      what: `restored ${pluralize(newRecords, 'record')} from a backup of ${planned.source}`,
-      hosts: [],
-    }));
-    const { result, hasHotListFailed } = await applyAndRecordChange(run, { changes, clockOffsetMs: target.now - Date.now() }, (locked) =>
-      apply(backup, options, locked),
-    );
-    const isComplete =
-      backup.manifest.missing.length === 0 && !hasHotListFailed && result.groups.every(({ outcome }) => outcome === 'restored');
-    return { cluster: run.cluster.name, ok: isComplete, exitCode: isComplete ? 0 : 3, result };
-  });
+  return withCommandRun({ command: 'restore', subject, installs: null, hostPolicy: SKIP_UNREACHABLE }, options, (run) =>
+    restoreInto(backup, options, {
+      observe: () => observeTarget(run),
+      underLock: (record, work) => applyAndRecordChange(run, record, async (locked) => work(await observeTarget(locked))),
+    }),
+  );
+}
+
+export interface RestoreCluster {
+  readonly observe: () => Promise<RestoreTarget>;
+  /** Observes the cluster again under its lock, runs `work`, and adds the changes to the history. */
+  readonly underLock: <T>(record: ChangeRecord, work: (target: RestoreTarget) => Promise<T>) => Promise<T>;
+}
+
+export async function restoreInto(backup: Backup, options: RestoreOptions, cluster: RestoreCluster): Promise<Outcome<RestoreResult>> {
+  const target = await cluster.observe();
+  const { name: clusterName } = target.resolved.cluster;
+  const { topics, result: planned } = await prepare(backup, options, target);
+  if (options.planOnly) return successOutcome(clusterName, planned);
+  options.showPlan(planned);
+  await requireConfirmation(options, 'restore', `Restore ${pluralize(topics.length, 'topic')} into the cluster "${clusterName}"?`);
+  const changes = planned.topics.map(({ name, newRecords }) => ({
+    of: `topic ${name}`,
+    what: `restored ${pluralize(newRecords, 'record')} from a backup of ${planned.source}`,
+    hosts: [],
+  }));
+  const { result, hasHotListFailed } = await cluster.underLock({ changes, clockOffsetMs: target.now - Date.now() }, (locked) =>
+    apply(backup, options, locked),
+  );
+  const isComplete =
+    backup.manifest.missing.length === 0 && !hasHotListFailed && result.groups.every(({ outcome }) => outcome === 'restored');
+  return { cluster: clusterName, ok: isComplete, exitCode: isComplete ? 0 : 3, result };
 }
 
 interface PreparedRestore {
-  readonly target: RestoreTarget;
   readonly topics: readonly TopicRestore[];
   readonly result: RestoreResult;
 }
 
-async function prepare(backup: Backup, options: RestoreOptions, run: Run): Promise<PreparedRestore> {
-  const target = await observeTarget(run);
-  const { topics, notes } = await withProgressMessage(run.options.sink, 'Planning the restore', () => planRestore(backup, options, target));
+async function prepare(backup: Backup, options: RestoreOptions, target: RestoreTarget): Promise<PreparedRestore> {
+  const { topics, notes } = await withProgressMessage(target.sink, 'Planning the restore', () => planRestore(backup, options, target));
   const result: RestoreResult = {
     source: backup.identity.source,
     at: new Date(backup.manifest.at).toISOString(),
@@ -93,6 +108,7 @@ async function prepare(backup: Backup, options: RestoreOptions, run: Run): Promi
     topics: topics.map((topic) => ({
       name: topic.name,
       source: topic.copy.topic,
+      copy: topic.copy.directory,
       created: topic.state === undefined,
       newRecords: recordsToWrite(topic),
       groups: topic.copy.groups.map(({ name }) => name),
@@ -103,16 +119,16 @@ async function prepare(backup: Backup, options: RestoreOptions, run: Run): Promi
     access: { ...(await findUnmanagedAccess(backup.manifest, target)), restored: options.acls },
     notes,
   };
-  return { target, topics, result };
+  return { topics, result };
 }
 
 /** Plans again, because another run may have changed the cluster before the lock was acquired. */
 async function apply(
   backup: Backup,
   options: RestoreOptions,
-  run: Run,
+  target: RestoreTarget,
 ): Promise<{ readonly result: RestoreResult; readonly hasHotListFailed: boolean }> {
-  const { target, topics, result } = await prepare(backup, options, run);
+  const { topics, result } = await prepare(backup, options, target);
   const verified = await restoreRecords(topics, backup, target);
   if (options.acls) await restoreAccess(result.access, target);
   const written = {
@@ -121,7 +137,7 @@ async function apply(
     topics: result.topics.map((topic) => ({ ...topic, partitions: verified.get(topic.name) ?? [] })),
   };
   if (options.staging) return { result: written, hasHotListFailed: false };
-  const groups = await withProgressMessage(run.options.sink, 'Restoring the group offsets', () => restoreGroups(topics, target));
+  const groups = await withProgressMessage(target.sink, 'Restoring the group offsets', () => restoreGroups(topics, target));
   const hotList = await restoreHotList(topics, target);
   await applyFinalConfigs(topics, target);
   const notes = [...result.notes, ...(hotList === null ? [] : [hotList.note])];

@@ -10,8 +10,9 @@ import type {
   FeatureLevels,
   GroupWithOffsets,
   LogDirectory,
+  OffsetToCommit,
   RegisteredNode,
-  TopicPartitionOffset,
+  TopicState,
 } from './observed.js';
 import type { TopicChange } from './plan/action.js';
 import type { PartitionId, Reassignment, UncleanElection } from './plan/replicas.js';
@@ -68,7 +69,7 @@ export interface KafkaAdmin {
   /** Lists consumer groups with their members and offsets. `registered` is faster, but may omit groups without members. */
   groups(which?: 'all' | 'registered'): Promise<ConsumerGroupList>;
   /** Commits to the group's offset storage; a running consumer would overwrite the offsets. Returns an error or null per offset. */
-  commitOffsets(group: GroupWithOffsets, offsets: readonly TopicPartitionOffset[]): Promise<readonly (Error | null)[]>;
+  commitOffsets(group: GroupWithOffsets, offsets: readonly OffsetToCommit[]): Promise<readonly (Error | null)[]>;
   /**
    * @param topic delete only the group's offsets for this topic; null deletes the whole group
    * @throws AppError RISK_REFUSED if a consumer has just joined; nothing is deleted then
@@ -172,9 +173,14 @@ export interface FetchedRecords {
 /** `deadlineMs` is the timeout per request, 6 s by default. Pass `recent` metadata to avoid looking up the partition leaders again. */
 export type KafkaAdminFactory = (resolved: ResolvedCluster, live: LiveCluster, deadlineMs?: number, recent?: ClusterMetadata) => KafkaAdmin;
 
+/** `inherited` has every broker default that the cluster reports. */
+export type TopicConfigs = Pick<TopicState, 'config' | 'inherited'>;
+
 /** The read-only operations that a backup needs. They are also available for clusters that fams-ops does not manage. */
 export interface ReadOnlyCluster extends Pick<KafkaAdmin, 'metadata' | 'listOffsets' | 'groups'> {
   readonly log: RecordReader;
+  /** One result per topic, by name. The topics in `metadata` need not have their configs. */
+  readonly topicConfigs: (topics: readonly TopicState[]) => Promise<ReadonlyMap<string, ReadResult<TopicConfigs>>>;
   /** Null on Kafka versions without ACLs and quotas. */
   readonly readAccess: (() => Promise<{ readonly acls: readonly Acl[]; readonly quotas: readonly ClientQuota[] }>) | null;
 }

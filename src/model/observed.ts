@@ -236,6 +236,8 @@ export interface CommittedPartitionOffset extends PartitionId {
   readonly lag?: number;
   /** The committed offset; null if there is none or it could not be read. */
   readonly committed: number | null;
+  /** The metadata that the consumer committed with the offset; absent if it is empty. */
+  readonly metadata?: string;
   /** Commit time in epoch ms, by the hosts' clocks; null if unknown. An offset in ZooKeeper is rewritten only when it changes. */
   readonly committedAt: number | null;
   /** The component that stores the offset; null if there is no offset. */
@@ -252,6 +254,11 @@ export interface ConsumerGroupList {
 
 export interface TopicPartitionOffset extends PartitionId {
   readonly offset: number;
+}
+
+export interface OffsetToCommit extends TopicPartitionOffset {
+  /** Share groups and offsets in ZooKeeper cannot store it. */
+  readonly metadata?: string;
 }
 
 /** A consumer group with the start and end offsets of the partitions that it reads. */

@@ -2,11 +2,13 @@
 import type { PartitionId } from './plan/replicas.js';
 
 export interface FetchedBatches {
-  /** Committed records from the requested offset on, with their original offsets. No batch is empty. The caller may free them. */
+  /** Committed records from the requested offset on, with their original offsets. No batch is empty. */
   readonly batches: readonly Buffer[];
   readonly next: number;
   /** End of the readable records: the last stable offset. */
   readonly end: number;
+  /** The leader epochs of the first and last batch in the response, counting skipped ones. Absent if it has no batch, or no epochs. */
+  readonly epochs?: { readonly first: number; readonly last: number };
 }
 
 /** Null or missing where the cluster has no ids. A topic that is deleted and created again gets a new one. */
@@ -26,6 +28,8 @@ export interface BatchRequest extends PartitionId {
 
 export interface RecordReader {
   ids(): Promise<ClusterIds>;
+  /** The current leader epoch by partition name. Omits partitions whose epoch the cluster does not report. */
+  leaderEpochs(): Promise<ReadonlyMap<string, number>>;
   /** Throws if the leader does not respond, the offset is out of range or a record is corrupt. */
   fetchBatches(request: BatchRequest): Promise<FetchedBatches>;
 }
@@ -39,3 +43,6 @@ export interface RecordLog extends RecordReader {
 
 /** A broker has rejected a batch, and would reject it again. */
 export class BatchRejectedError extends Error {}
+
+/** The batch exceeds a size limit, possibly only after the broker has compressed it again. Smaller batches may be accepted. */
+export class BatchTooLargeError extends BatchRejectedError {}

@@ -31,8 +31,14 @@ export async function readSourceState(
   patterns: readonly string[],
   previous: Manifest | null,
 ): Promise<SourceState> {
-  const metadata = await source.withDefaults(await source.metadata());
-  const missing: string[] = [];
+  const listed = await source.metadata();
+  const configs = await source.topicConfigs(listed.topics);
+  const configured = listed.topics.map((topic) => {
+    const read = configs.get(topic.name);
+    return read?.ok === true ? { ...topic, ...read.value } : { ...topic, config: {} };
+  });
+  const metadata = { ...listed, topics: configured };
+  const missing = [...configs.values()].flatMap((read) => (read.ok ? [] : [read.reason]));
   const tolerate =
     (what: string) =>
     (error: unknown): null => {

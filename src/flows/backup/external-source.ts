@@ -1,4 +1,5 @@
 // The source of backup --bootstrap-server: a cluster that fams-ops does not manage, reached directly and only read.
+import { systemClock } from '../../apply/system-clock.js';
 import { brokerAddress } from '../../cluster/brokers.js';
 import { AppError } from '../../errors/app-error.js';
 import { errorMessageOf } from '../../errors/reason.js';
@@ -85,7 +86,10 @@ export async function externalSource(
     name: bootstrap.map(brokerAddress).toSorted().join(),
     isLegacy,
     internalTopics: [],
-    withDefaults: (metadata) => Promise.resolve(metadata),
+    clock: systemClock,
+    clockOffsetMs: null,
+    brokerStarts: '',
+    restoreRecords: () => Promise.resolve(new Map()),
     samples: () => Promise.resolve(null),
     hotList: () => Promise.resolve(null),
   };

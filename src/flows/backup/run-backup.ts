@@ -15,13 +15,18 @@ import { readSourceState, type SourceState } from './cluster-state.js';
 import { PartitionCopier, type PartitionJob } from './copy-partition.js';
 import type { BackupSource } from './source.js';
 import { lostRecordLines, summarizeBackup, type BackupResult, type TopicAdditions } from './summary.js';
-import { forEachInParallel, tuneGcForBulkTransfer, progressReporter, Retrier } from './transfer.js';
+import { forEachInParallel, progressReporter, Retrier } from './transfer.js';
 
 export interface BackupRequest {
   readonly dir: string;
   readonly topics: readonly string[];
   /** Null keeps everything. */
   readonly keepMs: number | null;
+  readonly exclude: readonly string[];
+  /** Verify the checksums of all files if the last verification is this old; null never does. */
+  readonly checkEveryMs: number | null;
+  /** Accept the loss of files that cannot be fetched again. */
+  readonly allowDataLoss: boolean;
 }
 
 interface TopicRun {
@@ -58,7 +63,7 @@ export async function runBackup(source: BackupSource, request: BackupRequest, { 
     .reduce((sum, { saved, first, end }) => sum + Math.max(0, (end ?? 0) - Math.max(saved?.position ?? 0, first ?? 0)), 0);
   const isContinuation = current.every(({ copy }) => copy.firstBackup < now);
   const samples = total === 0 ? null : await source.samples(isContinuation ? (previous?.at ?? 0) : 0);
-  const context = { source, retrier: new Retrier(source, signal), samples, now, progress: progressReporter(sink, total) };
+  const context = { source, retrier: new Retrier(source, signal, source.clock), samples, now, progress: progressReporter(sink, total) };
   const runs = current.map((entry): TopicRun => ({
     copy: entry.copy,
     copiers: jobsOf(entry).map((job) => new PartitionCopier(job, context)),
@@ -143,7 +148,6 @@ async function copyAll(runs: readonly TopicRun[], signal: AbortSignal): Promise<
   const items = runs.flatMap(({ copy, copiers }) =>
     copiers.map((copier, partition) => ({ copier, name: partitionName({ topic: copy.topic, partition }) })),
   );
-  tuneGcForBulkTransfer();
   await forEachInParallel(items, ({ copier, name }) =>
     copier.run().catch((error: unknown) => {
       if (signal.aborted || (error instanceof AppError && error.code === 'OUTPUT_FAILED')) throw error;

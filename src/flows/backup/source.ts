@@ -1,17 +1,22 @@
 // The cluster that a backup reads: the one in the inventory.
+import { systemClock } from '../../apply/system-clock.js';
+import type { RestoreRecords } from '../../backup/restore-record.js';
+import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { currentSeriesOf } from '../../cluster/offset-samples/rate.js';
 import { HOT_LIST_SNAPSHOT_TOPIC } from '../../cluster/snapshot-topic.js';
 import { withTopicDefaults } from '../../cluster/topic-settings.js';
+import { medianHostTime } from '../../evidence/cluster-clock.js';
 import { kafkaGenerationOf } from '../../kafka/index.js';
 import { createAdmin, readOffsetSamples } from '../../kafka/live.js';
+import type { Clock } from '../../model/clock.js';
 import type { ReadOnlyCluster } from '../../model/kafka-admin.js';
-import type { ClusterMetadata } from '../../model/observed.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
 import type { SubstituteTimes } from '../../model/record-log.js';
 import { readCommittedSnapshot } from '../../streaming/live.js';
 import { readBrokerConfigs } from '../topics/broker-configs.js';
 import type { KafkaAdminContext } from '../topics/kafka-context.js';
+import { readRestoreRecords } from './restore-records.js';
 import { DATA_REQUEST_MS } from './transfer.js';
 
 export interface BackupSource extends ReadOnlyCluster {
@@ -19,8 +24,14 @@ export interface BackupSource extends ReadOnlyCluster {
   readonly isLegacy: boolean;
   /** The topics that fams-ops keeps for itself. */
   readonly internalTopics: readonly string[];
-  /** Adds the configs that the topics inherit from the brokers. */
-  readonly withDefaults: (metadata: ClusterMetadata) => Promise<ClusterMetadata>;
+  /** Times the retries. */
+  readonly clock: Clock;
+  /** How far the hosts' clocks are ahead of the local one, in ms; null if unknown. */
+  readonly clockOffsetMs: number | null;
+  /** Changes whenever a broker restarts; empty if restarts cannot be observed. */
+  readonly brokerStarts: string;
+  /** The restores into this cluster; empty if its hosts cannot be read. */
+  readonly restoreRecords: () => Promise<RestoreRecords>;
   /** Null if records have their own timestamps, or there are no samples. @param since time of the previous backup, or 0 */
   readonly samples: (since: number) => Promise<OffsetSamples | null>;
   readonly hotList: () => Promise<{ readonly topic: string; readonly snapshot: Buffer } | null>;
@@ -28,7 +39,7 @@ export interface BackupSource extends ReadOnlyCluster {
 
 const HOUR_MS = 3_600_000;
 
-export function inventorySource({ cluster, resolved, live, facts, metadata }: KafkaAdminContext): BackupSource {
+export function inventorySource({ cluster, connections, resolved, live, facts, metadata }: KafkaAdminContext): BackupSource {
   const admin = createAdmin(resolved, live, DATA_REQUEST_MS, metadata);
   const { users } = admin;
   const isLegacy = !kafkaGenerationOf(cluster.software.kafka.version).supports.acls;
@@ -38,7 +49,17 @@ export function inventorySource({ cluster, resolved, live, facts, metadata }: Ka
     isLegacy,
     internalTopics: cluster.topics.filter(({ internal }) => internal).map(({ name }) => name),
     readAccess: users && (async () => ({ acls: await users.listAcls(), quotas: (await users.read()).quotas ?? [] })),
-    withDefaults: async (current) => withTopicDefaults(current, await readBrokerConfigs(admin, resolved, facts)),
+    topicConfigs: async (selected) => {
+      const { topics } = withTopicDefaults({ ...metadata, topics: selected }, await readBrokerConfigs(admin, resolved, facts));
+      return new Map(topics.map((topic) => [topic.name, { ok: true, value: topic }]));
+    },
+    clock: systemClock,
+    clockOffsetMs: medianHostTime(facts) - Date.now(),
+    brokerStarts: [...facts]
+      .map(([host, { services }]) => [host, services[KAFKA_COMPONENT]?.pid, services[KAFKA_COMPONENT]?.startedAt].join())
+      .toSorted()
+      .join(),
+    restoreRecords: () => readRestoreRecords(cluster, connections, live.signal),
     samples: async (since) =>
       isLegacy ? readOffsetSamples(resolved, live, Date.now() - since < 1.5 * HOUR_MS ? '2 hours' : '5 weeks') : null,
     hotList: async () => {

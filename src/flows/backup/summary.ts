@@ -12,6 +12,8 @@ export interface TopicAdditions {
 
 export interface BackedUpTopic extends TopicAdditions {
   readonly name: string;
+  /** The id of this copy of the topic, for restore --copy. */
+  readonly copy: string;
   readonly partitions: number;
   readonly records: number;
   readonly bytes: number;
@@ -46,6 +48,7 @@ export function summarizeBackup(
 ): BackupResult {
   const topics = manifest.copies.map((copy) => ({
     name: copy.topic,
+    copy: copy.directory,
     partitions: copy.partitions.length,
     records: sumOver(copy, 'records'),
     bytes: sumOver(copy, 'bytes'),

@@ -1,7 +1,6 @@
 // Shared by backup and restore: parallelism, retries and progress.
-import { setTimeout as sleep } from 'node:timers/promises';
-import { setFlagsFromString } from 'node:v8';
 import { AppError, toAppError } from '../../errors/app-error.js';
+import type { Clock } from '../../model/clock.js';
 import type { EventSink } from '../../model/event.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
@@ -17,12 +16,6 @@ export const FETCH_BYTES = 1 << 20;
 const PARALLEL_READS = 3;
 /** More partitions than for reads, because an acks=all produce request mostly waits for replication. */
 export const PARALLEL_WRITES = 6;
-
-/**
- * By default, V8 runs a full collection for every 10 MB of records, which takes a quarter of the CPU time: it frees dead Buffers late, on a
- * background thread, and counts them against a small heap. V8 reads these flags at each collection, so they are safe to change.
- */
-export const tuneGcForBulkTransfer = (): void => setFlagsFromString('--no-concurrent-array-buffer-sweeping --heap-growing-percent=300');
 
 /** After a failure, no further item is started. Rejects once the running ones have ended. */
 export async function forEachInParallel<T>(items: readonly T[], work: (item: T) => Promise<void>, width = PARALLEL_READS): Promise<void> {
@@ -46,15 +39,17 @@ const PAUSE_MS = 1000;
 export class Retrier {
   private readonly cluster: Pick<KafkaAdmin, 'metadata'>;
   private readonly signal: AbortSignal;
+  private readonly clock: Clock;
   private refresh: Promise<unknown> | undefined;
   private hasGivenUp = false;
 
-  constructor(cluster: Pick<KafkaAdmin, 'metadata'>, signal: AbortSignal) {
+  constructor(cluster: Pick<KafkaAdmin, 'metadata'>, signal: AbortSignal, clock: Clock) {
+    this.clock = clock;
     this.cluster = cluster;
     this.signal = signal;
   }
 
-  /** Returns when the request should be repeated. @param since when it first failed, as a `performance.now()` value @throws `error` */
+  /** Returns when the request should be repeated. @param since when it first failed, by the clock @throws `error` */
   async pause(error: unknown, since: number): Promise<void> {
     this.signal.throwIfAborted();
     const isPermanent =
@@ -62,9 +57,10 @@ export class Retrier {
       error instanceof MalformedDataError ||
       (error instanceof AppError && error.code !== 'WIRE_FAILED');
     if (isPermanent) throw error;
-    this.hasGivenUp ||= performance.now() - since > RETRY_MS;
+    this.hasGivenUp ||= this.clock.now() - since > RETRY_MS;
     if (this.hasGivenUp) throw error;
-    this.refresh ??= sleep(PAUSE_MS)
+    this.refresh ??= this.clock
+      .sleep(PAUSE_MS, this.signal)
       .then(() => this.cluster.metadata())
       .catch(() => undefined)
       .finally(() => (this.refresh = undefined));
@@ -77,7 +73,7 @@ export class Retrier {
       try {
         return await request();
       } catch (error) {
-        await this.pause(error, (since ??= performance.now()));
+        await this.pause(error, (since ??= this.clock.now()));
       }
     }
   }

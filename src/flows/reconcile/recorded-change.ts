@@ -4,7 +4,7 @@ import type { ClusterChange } from '../../model/history.js';
 import type { Run } from '../run/run.js';
 import { lockHostsOf, withClusterLock } from './locked-run.js';
 
-interface ChangeRecord {
+export interface ChangeRecord {
   readonly changes: readonly ClusterChange[];
   /** Offset of the hosts' clocks from the local clock, in ms; positive if the hosts are ahead. */
   readonly clockOffsetMs: number;

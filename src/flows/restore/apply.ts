@@ -5,11 +5,11 @@ import type { RestoreRecord } from '../../backup/restore-record.js';
 import { effectiveTopicSetting } from '../../cluster/topic-settings.js';
 import { AppError } from '../../errors/app-error.js';
 import type { ClusterIds } from '../../model/record-log.js';
-import { forEachInParallel, PARALLEL_WRITES, progressReporter, tuneGcForBulkTransfer } from '../backup/transfer.js';
+import { forEachInParallel, PARALLEL_WRITES, progressReporter } from '../backup/transfer.js';
 import { withProgressMessage } from '../run/phase.js';
 import { finalSettingsOf, recordsToWrite, type TopicRestore } from './plan-topic.js';
 import { formatCrc, readBack } from './read-back.js';
-import { saveRestoreRecords, type RestoreTarget } from './target.js';
+import type { RestoreTarget } from './target.js';
 import { stageTopics } from './topic-setup.js';
 import { writePartition } from './write-partition.js';
 
@@ -26,7 +26,7 @@ export async function restoreRecords(
   backup: Backup,
   target: RestoreTarget,
 ): Promise<ReadonlyMap<string, readonly RestoredPartition[]>> {
-  const { sink } = target.run.options;
+  const { sink } = target;
   const records = new Map([...target.records].filter(([name]) => target.ids.topics.has(name)));
   const version = Math.max(0, ...[...target.records.values()].map((record) => record.version));
   const producerId = await target.retrier.run(() => target.admin.log.newProducerId());
@@ -37,7 +37,7 @@ export async function restoreRecords(
         topicId: ids.topics.get(topic.name) ?? null,
         version: version + step,
       });
-    await saveRestoreRecords(target, records);
+    await target.saveRecords(records);
   };
   // Staging overwrites the configs of an existing topic, so they are recorded first. A new topic has no id until it is created.
   await record(target.ids, 1);
@@ -48,7 +48,6 @@ export async function restoreRecords(
     sink,
     topics.reduce((sum, topic) => sum + recordsToWrite(topic), 0),
   );
-  tuneGcForBulkTransfer();
   await withProgressMessage(sink, 'Restoring', () =>
     forEachInParallel(
       items,
@@ -78,7 +77,7 @@ export async function restoreRecords(
         saved.partitions[partition.partition] = await readBack(partition, earlier, target, read);
     }),
   );
-  await saveRestoreRecords(target, new Map([...records].map(([name, saved]) => [name, { ...saved, version: version + 3 }])));
+  await target.saveRecords(new Map([...records].map(([name, saved]) => [name, { ...saved, version: version + 3 }])));
   return new Map(topics.map(({ name }) => [name, records.get(name)?.partitions.map(toRestoredPartition) ?? []]));
 }
 

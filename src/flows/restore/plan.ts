@@ -16,6 +16,11 @@ import type { RestoreTarget } from './target.js';
 
 export interface RestoreRequest {
   readonly topics: readonly string[];
+  readonly exclude: readonly string[];
+  /** The id of a copy, which also selects its topic. */
+  readonly copy: string | null;
+  /** Restore what is left if files of the backup are missing. */
+  readonly allowDataLoss: boolean;
   readonly as: string | null;
   /** Epoch ms. */
   readonly until: number | null;

@@ -1,26 +1,27 @@
-// The cluster that a restore writes to, and the record of restores on its hosts.
-import { writeFiles } from '../../apply/executors/script-results.js';
-import { mergeRestoreRecords, renderRestoreRecords, type RestoreRecords } from '../../backup/restore-record.js';
-import { majorityOf } from '../../cluster/quorum-members.js';
+// The cluster that a restore writes to.
+import type { RestoreRecords } from '../../backup/restore-record.js';
 import { withTopicDefaults } from '../../cluster/topic-settings.js';
 import { AppError } from '../../errors/app-error.js';
 import { medianHostTime } from '../../evidence/cluster-clock.js';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
 import { kafkaGenerationOf } from '../../kafka/index.js';
+import type { Clock } from '../../model/clock.js';
+import type { EventSink } from '../../model/event.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { ConfigValue } from '../../model/kafka-config.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import type { ClusterIds } from '../../model/record-log.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
+import { readRestoreRecords, saveRestoreRecords } from '../backup/restore-records.js';
 import { DATA_REQUEST_MS, Retrier } from '../backup/transfer.js';
-import { lockHostsOf } from '../reconcile/locked-run.js';
 import type { Run } from '../run/run.js';
 import { readBrokerConfigs } from '../topics/broker-configs.js';
 import { requireClusterMetadata } from '../topics/kafka-context.js';
 
 export interface RestoreTarget {
-  readonly run: Run;
+  readonly sink: EventSink;
+  /** Times the retries and waits. */
+  readonly clock: Clock;
   readonly resolved: ResolvedCluster;
   readonly live: LiveCluster;
   readonly admin: KafkaAdmin;
@@ -31,16 +32,12 @@ export interface RestoreTarget {
   readonly defaults: Readonly<Record<string, string>>;
   readonly ids: ClusterIds;
   readonly records: RestoreRecords;
+  readonly saveRecords: (records: RestoreRecords) => Promise<void>;
   /** False for Kafka 0.8. */
   readonly hasHeadersAndTimes: boolean;
   /** By the hosts' clocks. */
   readonly now: number;
 }
-
-const READ_MS = 30_000;
-const MAX_RECORD_FILE_BYTES = 64 << 20;
-
-const recordPath = (base: string): string => `${base}/conf/restores.json`;
 
 export async function observeTarget(run: Run): Promise<RestoreTarget> {
   const observation = await run.observe(run.options);
@@ -52,32 +49,20 @@ export async function observeTarget(run: Run): Promise<RestoreTarget> {
   const admin = run.dependencies.createAdmin(resolved, live, DATA_REQUEST_MS, metadata);
   const configs = await readBrokerConfigs(admin, resolved, facts);
   const [{ topicDefaults = new Map<string, ConfigValue>() } = {}] = configs.values();
-  const texts = lockHostsOf(run.cluster, run.connections).places.map(async ({ session, base }) => {
-    const options = { deadlineMs: READ_MS, maxOutput: MAX_RECORD_FILE_BYTES, signal: live.signal };
-    return (await session.run(loadRemoteScript('secret'), [recordPath(base)], options)).stdout;
-  });
+  const { clock } = run.dependencies;
   return {
-    run,
+    sink: run.options.sink,
+    clock,
     resolved,
     live,
     admin,
-    retrier: new Retrier(admin, live.signal),
+    retrier: new Retrier(admin, live.signal, clock),
     metadata: withTopicDefaults(metadata, configs),
     defaults: Object.fromEntries([...topicDefaults].map(([key, { value }]) => [key, value ?? ''])),
     ids: await admin.log.ids(),
-    records: mergeRestoreRecords(await Promise.all(texts)),
+    records: await readRestoreRecords(run.cluster, run.connections, live.signal),
+    saveRecords: (records) => saveRestoreRecords(run.cluster, run.connections, records),
     hasHeadersAndTimes: kafkaGenerationOf(run.cluster.software.kafka.version).supports.acls,
     now: medianHostTime(facts),
   };
-}
-
-/** Writes to the hosts of the cluster lock. A majority is enough, because each run reads a majority too. */
-export async function saveRestoreRecords({ run }: RestoreTarget, records: RestoreRecords): Promise<void> {
-  const { places, members } = lockHostsOf(run.cluster, run.connections);
-  const text = renderRestoreRecords(records);
-  const results = await Promise.all(
-    places.map(({ session, base }) => writeFiles({ session, base, bundles: {} }, [{ path: recordPath(base), mode: '644', text }])),
-  );
-  const errors = results.flatMap((result) => (result.result === 'failed' ? [result.error] : []));
-  if (errors[0] !== undefined && places.length - errors.length < majorityOf(members)) throw errors[0];
 }

@@ -73,7 +73,7 @@ function throwFirst(verb: string, topics: readonly { readonly name: string }[], 
 
 async function waitForTopics(
   topics: readonly TopicRestore[],
-  { admin, run, retrier }: RestoreTarget,
+  { admin, live, sink, clock, retrier }: RestoreTarget,
   waitsFor: string,
   isDone: (state: TopicState, topic: TopicRestore, metadata: ClusterMetadata) => boolean,
 ): Promise<void> {
@@ -91,8 +91,9 @@ async function waitForTopics(
     };
   };
   await waitUntil({
-    ...run.options,
-    clock: run.dependencies.clock,
+    signal: live.signal,
+    sink,
+    clock,
     waitsFor,
     deadlineMs: SETTLE_MS + topicCreationMs(topics.map(({ copy }) => copy.partitions.length)),
     todo: ['Run "fams-ops verify" to find the cause.'],

@@ -1,5 +1,4 @@
 // Writes the missing records of one partition, exactly once. The backup is a fixed sequence, so the target's end offset says how far it got.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { producibleBatches } from '../../backup/rebatch.js';
 import { isUnderReplicated } from '../../cluster/topics.js';
 import { AppError } from '../../errors/app-error.js';
@@ -34,7 +33,7 @@ export async function writePartition(partition: PartitionRestore, context: Write
       await writeFrom(state, partition, context);
       return;
     } catch (error) {
-      if (state.end > failedAt) [failingSince, failedAt] = [performance.now(), state.end];
+      if (state.end > failedAt) [failingSince, failedAt] = [target.clock.now(), state.end];
       state.isCertain = false;
       await target.retrier.pause(error, failingSince ?? 0).catch((final: unknown) => {
         throw target.live.signal.aborted || (final instanceof AppError && final.code !== 'WIRE_FAILED')
@@ -62,10 +61,10 @@ async function writeFrom(
   }
 }
 
-async function findStableEnd(partition: PartitionRestore, { target: { admin, live }, producerId }: WriteContext): Promise<number> {
+async function findStableEnd(partition: PartitionRestore, { target: { admin, live, clock }, producerId }: WriteContext): Promise<number> {
   const end = await readOffset(admin, partition, 'end');
   if (producerId >= 0 || end >= partition.to) return end;
-  await sleep(QUIET_MS, undefined, { signal: live.signal });
+  await clock.sleep(QUIET_MS, live.signal);
   // The end offset is the high watermark. It can lag behind the leader's log for as long as a follower in the ISR does.
   const { topics } = await admin.metadata();
   const state = topics.find(({ name }) => name === partition.topic)?.partitions[partition.partition];

@@ -9,7 +9,7 @@ import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ClusterMetadata, TopicState } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { connectToCluster } from '../run/connections.js';
+import { connectToCluster, type HostConnections } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import { observeCluster, type ClusterObservation } from '../run/observe.js';
 import type { FlowOptions } from '../run/options.js';
@@ -17,6 +17,7 @@ import { requireReachableHosts, SKIP_UNREACHABLE } from '../run/unreachable-host
 
 export interface KafkaAdminContext {
   readonly cluster: Cluster;
+  readonly connections: HostConnections;
   readonly resolved: ResolvedCluster;
   readonly facts: FactsByHost;
   /** Hosts that could not be observed, with the error. */
@@ -39,7 +40,7 @@ export async function withKafkaAdmin<R>(options: FlowOptions, work: (context: Ka
     const metadata = requireClusterMetadata(observation);
     const live = { ...connections.live, signal: options.signal };
     const admin = createAdmin(resolved, live, undefined, metadata);
-    return await work({ cluster, resolved, facts, unread: factErrors, metadata, admin, live });
+    return await work({ cluster, connections, resolved, facts, unread: factErrors, metadata, admin, live });
   } finally {
     connections.close();
   }

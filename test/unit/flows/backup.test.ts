@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { systemClock } from '../../../src/apply/system-clock.js';
 import { openBackup } from '../../../src/backup/directory.js';
 import { checkBackup } from '../../../src/flows/backup.js';
 import { readClientSecurity } from '../../../src/flows/backup/client-properties.js';
@@ -17,6 +18,7 @@ import { buildBatch, encodeContent } from '../../../src/wire/kafka-4/batch-build
 import { metadataOf } from '../../../src/cluster/topics.js';
 
 const DAY_MS = 86_400_000;
+const DEFAULTS = { exclude: [], checkEveryMs: null, allowDataLoss: false };
 let dir: string;
 let log: { first: number; end: number; config: Record<string, string>; openFrom?: number; isCorrupt?: true };
 const options = { sink: () => undefined, signal: new AbortController().signal } as unknown as FlowOptions;
@@ -32,13 +34,18 @@ const source: BackupSource = {
         [{ name: 'orders', config: log.config, partitions: [{ partition: 0, leader: 0, replicas: [0], isr: [0] }] }],
       ),
     ),
-  withDefaults: (metadata) => Promise.resolve(metadata),
+  topicConfigs: (topics) => Promise.resolve(new Map(topics.map((topic) => [topic.name, { ok: true, value: topic }]))),
+  clock: systemClock,
+  clockOffsetMs: null,
+  brokerStarts: '',
+  restoreRecords: () => Promise.resolve(new Map()),
   listOffsets: (_, at) => Promise.resolve(new Map([['orders/0', { ok: true, value: log[at] }]])),
   groups: () => Promise.resolve({ groups: [], missing: [] }),
   readAccess: null,
   samples: () => Promise.resolve(null),
   hotList: () => Promise.resolve(null),
   log: {
+    leaderEpochs: () => Promise.resolve(new Map()),
     ids: () => Promise.resolve({ cluster: 'c', topics: new Map([['orders', 't']]) }),
     fetchBatches: ({ from }) => {
       if (log.isCorrupt) return Promise.reject(new MalformedDataError('CRC mismatch'));
@@ -57,7 +64,7 @@ const source: BackupSource = {
 async function backUpOn(day: number): Promise<BackupResult['topics']> {
   vi.spyOn(Date, 'now').mockReturnValue(day * DAY_MS);
   log.end += 10;
-  const { topics } = await runBackup(source, { dir, topics: [], keepMs: 30 * DAY_MS }, options);
+  const { topics } = await runBackup(source, { ...DEFAULTS, dir, topics: [], keepMs: 30 * DAY_MS }, options);
   const files = readdirSync(dir, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.log'));
   expect((await checkBackup(dir, options)).result.checkedFiles).toBe(files.length);
   return topics;
@@ -88,7 +95,11 @@ describe('backup', () => {
       [log.first, log.openFrom] = [50, 100];
       return fetched;
     };
-    const { topics } = await runBackup({ ...source, log: { ...source.log, fetchBatches } }, { dir, topics: [], keepMs: null }, options);
+    const { topics } = await runBackup(
+      { ...source, log: { ...source.log, fetchBatches } },
+      { ...DEFAULTS, dir, topics: [], keepMs: null },
+      options,
+    );
     expect(topics).toMatchObject([{ records: 70, lost: 30 }]);
     expect((await checkBackup(dir, options)).exitCode).toBe(0);
   });
@@ -107,7 +118,7 @@ describe('backup', () => {
       return Promise.resolve({ batches: [buildBatch([{ offset: from, time: 1, content }])], next: from + 1, end: log.end });
     };
     const legacy = { ...source, isLegacy: true, log: { ...source.log, fetchBatches } };
-    expect((await runBackup(legacy, { dir, topics: [], keepMs: null }, options)).topics).toMatchObject([{ records: 3 }]);
+    expect((await runBackup(legacy, { ...DEFAULTS, dir, topics: [], keepMs: null }, options)).topics).toMatchObject([{ records: 3 }]);
     expect(sizes).toEqual(expected);
   });
 
@@ -163,17 +174,22 @@ describe('backup', () => {
     await expect(backUpOn(100)).rejects.toMatchObject({ code: 'NOT_READY' });
     const other = { name: 'payments', config: {}, partitions: [] };
     const metadata = async (): ReturnType<BackupSource['metadata']> => metadataOf([], [...(await source.metadata()).topics, other]);
-    const { missing } = await runBackup({ ...source, metadata }, { dir, topics: ['payments'], keepMs: null }, options);
+    const { missing } = await runBackup({ ...source, metadata }, { ...DEFAULTS, dir, topics: ['payments'], keepMs: null }, options);
     expect(missing).toEqual(['Could not read orders/0: CRC mismatch.']);
   });
 
   it('lets --until select a topic up to the backup that found it deleted', async () => {
     await backUpOn(100);
     vi.spyOn(Date, 'now').mockReturnValue(102 * DAY_MS);
-    await runBackup({ ...source, metadata: () => Promise.resolve(metadataOf([], [])) }, { dir, topics: [], keepMs: null }, options);
+    await runBackup(
+      { ...source, metadata: () => Promise.resolve(metadataOf([], [])) },
+      { ...DEFAULTS, dir, topics: [], keepMs: null },
+      options,
+    );
     const backup = await openBackup(dir);
     const chosen = (until: number | null): number =>
-      chooseTopics(backup, { topics: [], as: null, until, staging: false, acls: false }).length;
+      chooseTopics(backup, { topics: [], exclude: [], copy: null, allowDataLoss: false, as: null, until, staging: false, acls: false })
+        .length;
     expect([chosen(101 * DAY_MS), chosen(103 * DAY_MS), chosen(null)]).toEqual([1, 0, 0]);
   });
 

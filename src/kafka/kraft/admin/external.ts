@@ -126,7 +126,9 @@ export function externalCluster(
         missing: [...configProblem, ...failures],
       };
     },
+    topicConfigs: (topics) => Promise.resolve(new Map(topics.map((topic) => [topic.name, { ok: true, value: topic }]))),
     log: {
+      leaderEpochs: () => Promise.resolve(new Map()),
       ids: () => withBootstrap(readClusterIds),
       fetchBatches: async (request) => withNode(await leaders.leaderOf(request), (broker) => fetchCommittedBatches(broker, request)),
     },

@@ -21,6 +21,7 @@ export function kraftRecordLog(leaders: LeaderRouter, context: AdminContext): Re
     withBroker(context, await leaders.leaderOf(partition), talk);
   return {
     ids: () => withAnyBroker(context, readClusterIds),
+    leaderEpochs: () => Promise.resolve(new Map()),
     fetchBatches: (request) => withLeader(request, (broker) => fetchCommittedBatches(broker, request)),
     newProducerId: () => withAnyBroker(context, initProducerId),
     produceBatch: (partition, batch) => withLeader(partition, (broker) => produceBatch(broker, partition, batch)),

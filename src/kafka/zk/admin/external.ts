@@ -53,7 +53,9 @@ export function externalZkCluster(
             missing: ['Kafka 0.8 keeps consumer groups and topic configs in ZooKeeper; pass --zookeeper to include them.'],
           })
         : readGroupOffsets(leaders, context, 'all'),
+    topicConfigs: (topics) => Promise.resolve(new Map(topics.map((topic) => [topic.name, { ok: true, value: topic }]))),
     log: {
+      leaderEpochs: () => Promise.resolve(new Map()),
       ids: () => (ensemble === null ? Promise.resolve({ cluster: null, topics: new Map() }) : inSession(ensemble, readZkClusterIds)),
       fetchBatches: (request) => fetchMessageBatches(leaders, context, request),
     },

@@ -47,6 +47,7 @@ const MESSAGE_TOO_LARGE = 10;
 
 export const kafka08RecordLog = (leaders: LeaderRouter, context: RequestContext, ids: () => Promise<ClusterIds>): RecordLog => ({
   ids,
+  leaderEpochs: () => Promise.resolve(new Map()),
   fetchBatches: (request) => fetchMessageBatches(leaders, context, request),
   newProducerId: () => Promise.resolve(-1),
   produceBatch: async ({ topic, partition }, batch) => {
