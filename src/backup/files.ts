@@ -1,6 +1,6 @@
 // File operations and errors of a backup directory.
 import { createHash } from 'node:crypto';
-import { mkdir, open, readdir, readFile, rename, rm, type FileHandle } from 'node:fs/promises';
+import { link, mkdir, open, readdir, readFile, rename, rm, type FileHandle } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { AppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
@@ -8,12 +8,39 @@ import { errorMessageOf } from '../errors/reason.js';
 export const sha256Of = (chunks: readonly Buffer[]): string =>
   chunks.reduce((hash, chunk) => hash.update(chunk), createHash('sha256')).digest('hex');
 
-export const damagedBackupError = (file: string, problem: string, cause?: unknown): AppError =>
-  new AppError('BACKUP_INVALID', `The backup is damaged: ${problem}.`, {
-    where: { file },
-    todo: ['Copy the file from another copy of the backup. If there is none, start a new backup in another directory.'],
-    cause,
-  });
+const DATA_FILE_REMEDY = [
+  'Copy the file from another copy of the backup.',
+  'Or move it out of the backup if it is still there, and run "fams-ops backup" on this directory, which fetches what Kafka still has.',
+  'To restore without the records of a file that is gone, add --allow data-loss to "fams-ops restore".',
+];
+
+export const damagedBackupError = (file: string, problem: string, cause?: unknown, todo = DATA_FILE_REMEDY): AppError =>
+  new AppError('BACKUP_INVALID', `The backup is damaged: ${problem}.`, { where: { file }, todo, cause });
+
+const DAMAGE_CODES = ['ENOENT', 'ENOTDIR', 'EIO'];
+
+/** False for a file that may be intact, but cannot be read at the moment, as without the permission. */
+export const isDamage = (error: unknown): error is AppError =>
+  error instanceof AppError && error.code === 'BACKUP_INVALID' && !(error.cause instanceof UnreadableFileError);
+
+/** A rejection handler that turns damage into a value. */
+export const orIfDamaged =
+  <T>(fallback: T) =>
+  (error: unknown): T => {
+    if (isDamage(error)) return fallback;
+    throw error;
+  };
+
+class UnreadableFileError extends Error {}
+
+export const backupReadError = (file: string, cause: unknown, todo?: string[]): AppError =>
+  DAMAGE_CODES.some((code) => hasErrorCode(cause, code))
+    ? damagedBackupError(file, `a file cannot be read (${errorMessageOf(cause)})`, cause, todo)
+    : new AppError('BACKUP_INVALID', `Cannot read the backup: ${errorMessageOf(cause)}.`, {
+        where: { file },
+        todo: ['Check the path and its permissions.'],
+        cause: new UnreadableFileError(errorMessageOf(cause), { cause }),
+      });
 
 export const backupWriteError = (file: string, cause: unknown): AppError =>
   new AppError('OUTPUT_FAILED', `Could not write the backup: ${errorMessageOf(cause)}.`, {
@@ -24,15 +51,19 @@ export const backupWriteError = (file: string, cause: unknown): AppError =>
 
 export const hasErrorCode = (error: unknown, code: string): boolean => error instanceof Error && 'code' in error && error.code === code;
 
-/** Empty if the directory does not exist. */
+/** Empty if there is no such directory. */
 export const listDirectory = (dir: string): Promise<readonly string[]> =>
   readdir(dir).catch((error: unknown) => {
-    if (hasErrorCode(error, 'ENOENT')) return [];
-    throw new AppError('BACKUP_INVALID', `Cannot read the backup: ${errorMessageOf(error)}.`, {
-      where: { file: dir },
-      todo: ['Check the path and its permissions.'],
-    });
+    if (hasErrorCode(error, 'ENOENT') || hasErrorCode(error, 'ENOTDIR')) return [];
+    throw backupReadError(dir, error);
   });
+
+async function syncDirectory(dir: string): Promise<void> {
+  const directory = await open(dir, 'r');
+  // Some network file systems cannot sync a directory.
+  await directory.sync().catch(() => undefined);
+  await directory.close();
+}
 
 /** After a crash or a power cut, the file is either complete or absent. Records can be confidential, so only the owner has access. */
 export class PartialFile {
@@ -59,10 +90,7 @@ export class PartialFile {
       await handle.close();
       await rename(this.path, join(this.dir, name));
       this.handle = undefined;
-      const directory = await open(this.dir, 'r');
-      // Some network file systems cannot sync a directory.
-      await directory.sync().catch(() => undefined);
-      await directory.close();
+      await syncDirectory(this.dir);
     });
   }
 
@@ -94,12 +122,27 @@ export async function writeImmutableFile(path: string, chunks: readonly Buffer[]
   await file.commit(basename(path));
 }
 
+/** Gives a file a second name. On a file system without hard links, copies it. */
+export async function shareImmutableFile(from: string, to: string): Promise<void> {
+  try {
+    await mkdir(dirname(to), { recursive: true, mode: 0o700 });
+    await link(from, to);
+    await syncDirectory(dirname(to));
+  } catch {
+    await writeImmutableFile(to, [await readBackupFile(from)]);
+  }
+}
+
 /** @throws AppError BACKUP_INVALID */
-export async function readVerifiedFile(path: string, sha256: string): Promise<Buffer> {
-  const bytes = await readFile(path).catch((error: unknown) => {
-    throw damagedBackupError(path, `a file cannot be read (${errorMessageOf(error)})`, error);
+export const readBackupFile = (path: string, todo?: string[]): Promise<Buffer> =>
+  readFile(path).catch((error: unknown) => {
+    throw backupReadError(path, error, todo);
   });
-  if (sha256Of([bytes]) !== sha256) throw damagedBackupError(path, 'a file is truncated or does not match its checksum');
+
+/** @throws AppError BACKUP_INVALID */
+export async function readVerifiedFile(path: string, sha256: string, todo?: string[]): Promise<Buffer> {
+  const bytes = await readBackupFile(path, todo);
+  if (sha256Of([bytes]) !== sha256) throw damagedBackupError(path, 'a file is truncated or does not match its checksum', undefined, todo);
   return bytes;
 }
 

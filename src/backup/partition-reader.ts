@@ -1,6 +1,5 @@
 // Reads the backup of one partition as a fixed sequence of records. An index counts records from the first one that the backup still holds.
 import { errorMessageOf } from '../errors/reason.js';
-import { freeBuffers } from '../wire/free-buffers.js';
 import { batchHeaderOf, rawRecordsOf, type BatchHeader, type RawRecord } from '../wire/kafka-4/raw-batch.js';
 import { damagedBackupError } from './files.js';
 import { readFirstBatch, readSegment, type Segment } from './segments.js';
@@ -29,39 +28,40 @@ export function decodeSlice<T>(slice: BatchSlice, decode: (slice: BatchSlice) =>
 
 export class BackupPartition {
   readonly records: number;
-  private readonly segments: readonly Segment[];
+  readonly segments: readonly Segment[];
 
   constructor(segments: readonly Segment[]) {
     this.segments = segments;
     this.records = segments.reduce((sum, { records }) => sum + records, 0);
   }
 
-  /** A slice and its records are valid only until the next one is requested or the loop ends. @throws AppError BACKUP_INVALID */
+  /** @throws AppError BACKUP_INVALID */
   async *slices(from: number, to: number): AsyncGenerator<BatchSlice> {
     let end = 0;
     for (const segment of this.segments) {
       let at = end;
       end += segment.records;
       if (end <= from || at >= to || from >= to) continue;
-      const batches = await readSegment(segment);
-      try {
-        for (const batch of batches) {
-          const { count } = batchHeaderOf(batch);
-          if (at + count > from && at < to) yield { batch, from: Math.max(0, from - at), to: Math.min(count, to - at), path: segment.path };
-          at += count;
-        }
-      } finally {
-        freeBuffers(batches);
+      for (const batch of await readSegment(segment)) {
+        const { count } = batchHeaderOf(batch);
+        if (at + count > from && at < to) yield { batch, from: Math.max(0, from - at), to: Math.min(count, to - at), path: segment.path };
+        at += count;
       }
     }
   }
 
+  /** The content is copied, so that the record does not keep its file in memory. */
   async recordAt(index: number): Promise<RawRecord | undefined> {
     for await (const slice of this.slices(index, index + 1)) {
       const [record] = recordsOfSlice(slice);
       return record && { ...record, content: Buffer.from(record.content) };
     }
     return undefined;
+  }
+
+  /** The highest timestamp; -1 if there is no record. */
+  get maxTime(): number {
+    return this.segments.reduce((max, { maxTime }) => Math.max(max, maxTime), -1);
   }
 
   /** Like `recordAt(0)`, but reads one batch instead of a whole file. */
@@ -118,6 +118,61 @@ export class BackupPartition {
     }
     return start;
   }
+
+  /** A lower bound of the records from `index` on whose timestamps are not after `time`. Stops reading at the first file without one. */
+  async countNotAfter(time: number, index: number): Promise<number> {
+    let [count, end, isReading] = [0, 0, true];
+    for (const segment of this.segments) {
+      const start = end;
+      end += segment.records;
+      if (end <= index) continue;
+      const before = count;
+      if (segment.maxTime <= time) count += end - Math.max(start, index);
+      else if (isReading)
+        for await (const slice of this.slices(Math.max(start, index), end))
+          count += recordsOfSlice(slice).filter((record) => record.time <= time).length;
+      isReading = count > before || start <= index;
+    }
+    return count;
+  }
+
+  /** The size of the records from index `from` up to `to`. It is an estimate for a part of a file. */
+  bytesBetween(from: number, to: number): number {
+    let [bytes, end] = [0, 0];
+    for (const segment of this.segments) {
+      const start = end;
+      end += segment.records;
+      const wanted = Math.min(end, to) - Math.max(start, from);
+      if (wanted > 0) bytes += Math.round((segment.bytes * wanted) / segment.records);
+    }
+    return bytes;
+  }
+}
+
+/** From the earliest first record of a partition to the highest timestamp, ISO 8601 UTC. */
+export interface TimeRange {
+  readonly from: string;
+  readonly to: string;
+}
+
+const MAX_DATE = 8.64e15;
+
+/** Null if there is no record with a timestamp. */
+export function timeRangeOf(firstRecords: readonly RawRecord[], readers: readonly BackupPartition[]): TimeRange | null {
+  const from = firstRecords.reduce((min, { time }) => (time < 0 ? min : Math.min(min, time)), Infinity);
+  const to = readers.reduce((max, { maxTime }) => Math.max(max, maxTime), from);
+  // A producer can set any timestamp, such as one in nanoseconds.
+  const format = (time: number): string => new Date(Math.min(MAX_DATE, time)).toISOString();
+  return from === Infinity ? null : { from: format(from), to: format(to) };
+}
+
+export async function firstRecordsOf(readers: readonly BackupPartition[]): Promise<readonly RawRecord[]> {
+  const records: RawRecord[] = [];
+  for (const reader of readers) {
+    const record = await reader.firstRecord();
+    if (record !== undefined) records.push({ ...record, content: Buffer.from(record.content) });
+  }
+  return records;
 }
 
 /** Decodes only the batches that `mayMatch`. @returns the number of records if none matches */

@@ -1,6 +1,6 @@
 // The data files of one partition. Each holds record batches, and its name describes it, so that no index has to be rewritten.
 import { createHash } from 'node:crypto';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { errorMessageOf } from '../errors/reason.js';
 import { AT, batchHeaderOf, hasValidCrc, isFormatV2, LOG_OVERHEAD, splitBatches } from '../wire/kafka-4/raw-batch.js';
 import { damagedBackupError, listDirectory, PartialFile, readFirstBytes, readVerifiedFile } from './files.js';
@@ -37,26 +37,32 @@ export async function listSegments(dir: string): Promise<readonly Segment[]> {
   });
 }
 
-/** The segments that follow each other without a hole, starting at offset `from` and ending at or before `to`. */
-export function chainFrom(segments: readonly Segment[], from: number, to = Infinity): readonly Segment[] {
-  const chain: Segment[] = [];
-  for (const segment of segments) if (segment.from === (chain.at(-1)?.next ?? from) && segment.next <= to) chain.push(segment);
-  return chain;
-}
+type SegmentName = Omit<Segment, 'path'>;
 
-/** The segments that the manifest promises. @throws AppError BACKUP_INVALID if one is missing */
-export async function segmentsOf(dir: string, { first, next, records }: PartitionCopy): Promise<readonly Segment[]> {
-  const chain = chainFrom(await listSegments(dir), first, next);
-  const end = chain.at(-1)?.next ?? first;
-  if (end !== next) throw damagedBackupError(dir, `the file that starts at offset ${end} is missing`);
-  if (chain.reduce((sum, segment) => sum + segment.records, 0) !== records)
-    throw damagedBackupError(dir, `the files do not hold the ${records} records that the manifest lists`);
-  return chain;
-}
+export const segmentIn = (dir: string, name: SegmentName): Segment => {
+  const { from, next, records, bytes, maxTime, writtenAt, sha256 } = name;
+  return {
+    ...name,
+    path: join(dir, `${[String(from).padStart(16, '0'), next, records, bytes, maxTime, writtenAt, sha256].join('-')}.log`),
+  };
+};
+
+export const withSegment = (saved: PartitionCopy, { next, records, bytes }: Segment): PartitionCopy => ({
+  ...saved,
+  next,
+  position: Math.max(saved.position, next),
+  records: saved.records + records,
+  bytes: saved.bytes + bytes,
+});
+
+/** A file is closed at the first fetch that takes it past this size. */
+export const SEGMENT_BYTES = 3 << 20;
 
 /** Writes one segment. Batches go to disk at once, so that their memory can be reused. */
 export class SegmentWriter {
   bytes = 0;
+  largestBatch = 0;
+  lastBatch: Buffer | undefined;
   private readonly dir: string;
   private readonly file: PartialFile;
   private readonly hash = createHash('sha256');
@@ -73,6 +79,8 @@ export class SegmentWriter {
       const { count, maxTime } = batchHeaderOf(batch);
       this.hash.update(batch);
       this.bytes += batch.length;
+      this.largestBatch = Math.max(this.largestBatch, batch.length);
+      this.lastBatch = batch;
       this.records += count;
       this.maxTime = Math.min(Number.MAX_SAFE_INTEGER, Math.max(this.maxTime, maxTime));
     }
@@ -81,16 +89,25 @@ export class SegmentWriter {
 
   async commit({ from, next, writtenAt }: Pick<Segment, 'from' | 'next' | 'writtenAt'>): Promise<Segment> {
     const { records, bytes, maxTime } = this;
-    const sha256 = this.hash.digest('hex');
-    const name = `${[String(from).padStart(16, '0'), next, records, bytes, maxTime, writtenAt, sha256].join('-')}.log`;
-    await this.file.commit(name);
-    return { path: join(this.dir, name), from, next, records, bytes, maxTime, writtenAt, sha256 };
+    const segment = segmentIn(this.dir, { from, next, records, bytes, maxTime, writtenAt, sha256: this.hash.digest('hex') });
+    await this.file.commit(basename(segment.path));
+    return segment;
   }
 
   /** Does nothing after `commit`. */
   discard(): Promise<void> {
     return this.file.discard();
   }
+}
+
+export async function writeSegment(
+  dir: string,
+  batches: readonly Buffer[],
+  range: Pick<Segment, 'from' | 'next' | 'writtenAt'>,
+): Promise<Segment> {
+  const writer = new SegmentWriter(dir);
+  await writer.append(batches);
+  return writer.commit(range);
 }
 
 /** @returns the batches. @throws AppError BACKUP_INVALID */

@@ -60,3 +60,9 @@ export const topicPatternsFlag = Flags.string({
   helpValue: 'PATTERN,',
   summary: 'Only these topics. * matches any text.',
 });
+
+export const excludedTopicsFlag = Flags.string({ ...commaSeparated, helpValue: 'PATTERN,', summary: 'Leave these topics out.' });
+
+/** Variant of --allow for the commands whose only risk is a backup with lost files. */
+export const allowLostFilesFlag = (summary: string) =>
+  Flags.string({ multiple: true, multipleNonGreedy: true, options: ['data-loss'], helpValue: 'data-loss', summary });

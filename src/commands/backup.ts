@@ -1,6 +1,6 @@
 import { Args, Flags } from '@oclif/core';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
-import { topicPatternsFlag } from '../cli/flags.js';
+import { allowLostFilesFlag, excludedTopicsFlag, topicPatternsFlag } from '../cli/flags.js';
 import type { BackupResult } from '../flows/backup/summary.js';
 import type { FlowOptions, Outcome } from '../flows/run/options.js';
 import { backupProblemLines, formatBackupResult } from '../views/backup.js';
@@ -8,7 +8,7 @@ import { backupProblemLines, formatBackupResult } from '../views/backup.js';
 export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
   static override summary = 'Back up topics, group offsets and ACLs while the cluster runs';
   static override description =
-    'Saves committed records, topic configs, consumer group offsets, the hot list, ACLs and quotas to a local directory. Each further run adds only what is new. Exits with 3 if something could not be saved.';
+    'Saves committed records, topic configs, consumer group offsets, the hot list, ACLs and quotas to a local directory. Each further run adds only what is new, and fetches missing files again. Exits with 3 if something could not be saved.';
   static override examples = [
     { command: '<%= config.bin %> <%= command.id %> /backups/shop --keep 30d', description: 'Back up all topics and prune old files' },
     { command: '<%= config.bin %> <%= command.id %> /backups/shop --check', description: 'Verify the files; needs no cluster' },
@@ -20,14 +20,20 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
   static override args = { dir: Args.string({ required: true, description: 'Directory of the backup. It is created if necessary.' }) };
   static override flags = {
     topics: topicPatternsFlag,
+    exclude: excludedTopicsFlag,
     keep: Flags.string({
       helpValue: 'DURATION',
       summary: 'Delete files that are older than this, such as 30d. The latest values in compacted topics are kept.',
     }),
     check: Flags.boolean({
-      exclusive: ['topics', 'keep', 'bootstrap-server', 'metrics-file'],
-      summary: 'Only verify the files in the directory.',
+      exclusive: ['topics', 'exclude', 'keep', 'check-every', 'allow', 'bootstrap-server', 'metrics-file'],
+      summary: 'Only verify the files in the directory, and list its copies.',
     }),
+    'check-every': Flags.string({
+      helpValue: 'DURATION',
+      summary: 'First verify all checksums if that was last done this long ago, such as 7d, and fetch damaged files again.',
+    }),
+    allow: allowLostFilesFlag('Accept the loss of files that cannot be fetched again.'),
     'bootstrap-server': Flags.string({
       helpValue: 'HOST:PORT',
       summary: 'Read this cluster instead of the one in the inventory (Kafka 0.8.2, or 2.1 and later).',
@@ -46,17 +52,17 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
   };
 
   protected override async act({ flags, args }: CommandInput<typeof Backup>, flow: FlowOptions): Promise<Outcome<BackupResult>> {
-    const { backup, checkBackup, parseKeepDuration } = await import('../flows/backup.js');
+    const { backup, checkBackup, parseBackupDuration } = await import('../flows/backup.js');
     if (flags.check) return checkBackup(args.dir, flow);
     const { 'bootstrap-server': bootstrapServer, 'command-config': commandConfig = null, zookeeper = null } = flags;
     return backup({
       ...flow,
       dir: args.dir,
       topics: flags.topics ?? [],
-      keepMs: flags.keep === undefined ? null : parseKeepDuration(flags.keep),
-      exclude: [],
-      checkEveryMs: null,
-      allowDataLoss: false,
+      keepMs: flags.keep === undefined ? null : parseBackupDuration('--keep', flags.keep),
+      exclude: flags.exclude ?? [],
+      checkEveryMs: flags['check-every'] === undefined ? null : parseBackupDuration('--check-every', flags['check-every']),
+      allowDataLoss: flags.allow !== undefined,
       external: bootstrapServer === undefined ? null : { bootstrapServer, commandConfig, zookeeper },
       metricsFile: flags['metrics-file'] ?? null,
     });

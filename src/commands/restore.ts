@@ -1,6 +1,6 @@
 import { Args, Flags } from '@oclif/core';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
-import { topicPatternsFlag } from '../cli/flags.js';
+import { allowLostFilesFlag, excludedTopicsFlag, topicPatternsFlag } from '../cli/flags.js';
 import type { RestoreResult } from '../flows/restore.js';
 import type { FlowOptions, Outcome } from '../flows/run/options.js';
 import { restorePlanLines, restoreResultLines } from '../views/restore.js';
@@ -19,12 +19,15 @@ export default class Restore extends BaseCommand<typeof Restore, RestoreResult> 
   static override args = { dir: Args.string({ required: true, description: 'Directory of the backup.' }) };
   static override flags = {
     topics: topicPatternsFlag,
-    as: Flags.string({ helpValue: 'NAME', summary: 'Restore the one selected topic under this name.' }),
+    exclude: excludedTopicsFlag,
+    copy: Flags.string({ helpValue: 'ID', summary: 'Restore this copy of a topic. "backup --check" lists the copies.' }),
+    as: Flags.string({ helpValue: 'NAME', summary: 'Restore the one selected topic under this name, without group offsets.' }),
     until: Flags.string({ helpValue: 'TIME', summary: 'In each partition, stop before the first record that is newer than this.' }),
     staging: Flags.boolean({
       summary: 'Leave retention and compaction off, and skip group offsets and the hot list, because more rounds follow.',
     }),
     acls: Flags.boolean({ summary: 'Also restore the ACLs and quotas that the inventory does not manage.' }),
+    allow: allowLostFilesFlag('Restore the remaining records if files of the backup are missing.'),
     plan: Flags.boolean({ summary: 'Show the plan without applying it.' }),
   };
 
@@ -38,9 +41,9 @@ export default class Restore extends BaseCommand<typeof Restore, RestoreResult> 
       until: flags.until === undefined ? null : parseUntil(flags.until),
       staging: flags.staging,
       acls: flags.acls,
-      exclude: [],
-      copy: null,
-      allowDataLoss: false,
+      exclude: flags.exclude ?? [],
+      copy: flags.copy ?? null,
+      allowDataLoss: flags.allow !== undefined,
       planOnly: flags.plan,
       showPlan: (plan) => {
         for (const text of restorePlanLines(plan)) flow.sink({ kind: 'note', text });

@@ -1,20 +1,21 @@
 // backup: saves the records, configs, group offsets, ACLs and quotas of a running cluster to a directory. It only reads from the cluster.
 import { rename, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { openBackup } from '../backup/directory.js';
-import { sumOver } from '../backup/manifest.js';
-import { partitionDirOf, readSegment, segmentsOf } from '../backup/segments.js';
+import { openBackup, requireIntactIdentityFile } from '../backup/directory.js';
+import { damagedBackupError } from '../backup/files.js';
+import { describeDamage } from '../backup/partition-files.js';
+import { BackupPartition, firstRecordsOf, timeRangeOf, type TimeRange } from '../backup/partition-reader.js';
 import { AppError } from '../errors/app-error.js';
+import { pluralize } from '../errors/format.js';
 import { errorMessageOf } from '../errors/reason.js';
-import { freeBuffers } from '../wire/free-buffers.js';
 import { withDirectoryLock } from './backup/directory-lock.js';
 import { externalSource, type ExternalSourceOptions } from './backup/external-source.js';
+import { gapNotes } from './backup/gaps.js';
+import { inspectCopies, verifyChecksums } from './backup/repair.js';
 import { runBackup, type BackupRequest } from './backup/run-backup.js';
 import { inventorySource, type BackupSource } from './backup/source.js';
 import { summarizeBackup, type BackupResult } from './backup/summary.js';
-import { forEachInParallel, progressReporter } from './backup/transfer.js';
 import type { FlowOptions, Outcome } from './run/options.js';
-import { withProgressMessage } from './run/phase.js';
 import { withKafkaAdmin } from './topics/kafka-context.js';
 
 export interface BackupOptions extends FlowOptions, BackupRequest {
@@ -38,26 +39,37 @@ export async function backUpFrom(source: BackupSource, options: BackupOptions): 
 }
 
 /** Verifies every file against its checksum and the manifest. Needs no cluster. @throws AppError BACKUP_INVALID */
-export async function checkBackup(dir: string, { sink, signal }: FlowOptions): Promise<Outcome<BackupResult>> {
+export async function checkBackup(dir: string, flow: FlowOptions): Promise<Outcome<BackupResult>> {
   const opened = await openBackup(resolve(dir));
-  const { copies } = opened.manifest;
-  const partitions = copies.flatMap((copy) => copy.partitions.map((saved, i) => ({ saved, path: partitionDirOf(opened.dir, copy, i) })));
-  const progress = progressReporter(
-    sink,
-    copies.reduce((sum, copy) => sum + sumOver(copy, 'bytes'), 0),
-  );
-  let checkedFiles = 0;
-  await withProgressMessage(sink, 'Verifying the backup', () =>
-    forEachInParallel(partitions, async ({ saved, path }) => {
-      for (const segment of await segmentsOf(path, saved)) {
-        signal.throwIfAborted();
-        freeBuffers(await readSegment(segment));
-        checkedFiles += 1;
-        progress(segment.bytes, segment.bytes);
-      }
-    }),
-  );
-  return outcomeOf(null, { ...summarizeBackup(opened), checkedFiles });
+  await requireIntactIdentityFile(opened);
+  const partitions = await inspectCopies(opened.dir, opened.manifest.copies);
+  const { checkedFiles, damaged } = await verifyChecksums(partitions, flow);
+  const errors = [
+    ...partitions.flatMap(({ dir: path, files }) =>
+      files.isIntact ? [] : [damagedBackupError(files.wrongSize[0]?.path ?? path, describeDamage(files))],
+    ),
+    ...damaged.map(({ error }) => error),
+  ];
+  // A backup that has pruned in the meantime has not damaged anything.
+  if (errors.length > 0 && (await openBackup(opened.dir)).manifest.at !== opened.manifest.at) return checkBackup(dir, flow);
+  if (errors.length > 0) throw combined(errors);
+  const readers = new Map<string, BackupPartition[]>(opened.manifest.copies.map(({ directory }) => [directory, []]));
+  for (const { copy, files } of partitions) readers.get(copy.directory)?.push(new BackupPartition(files.segments));
+  const ranges = new Map<string, TimeRange | null>();
+  for (const [copy, own] of readers) ranges.set(copy, timeRangeOf(await firstRecordsOf(own), own));
+  const summary = summarizeBackup(opened);
+  const topics = summary.topics.map((topic) => ({ ...topic, timeRange: ranges.get(topic.copy) ?? null }));
+  return outcomeOf(null, { ...summary, topics, checkedFiles, notes: opened.manifest.copies.flatMap(gapNotes) });
+}
+
+function combined(errors: readonly AppError[]): AppError {
+  const [first, second] = errors;
+  if (first !== undefined && second === undefined) return first;
+  const causes = errors.map(({ code, message, where }) => new AppError(code, message, { where, todo: [] }));
+  return new AppError('BACKUP_INVALID', `The backup is damaged in ${pluralize(errors.length, 'place')}.`, {
+    causes,
+    todo: first?.todo ?? [],
+  });
 }
 
 function outcomeOf(cluster: string | null, result: BackupResult): Outcome<BackupResult> {
@@ -89,10 +101,12 @@ async function writeMetrics(file: string, cluster: string): Promise<void> {
 
 const UNIT_MS: Readonly<Record<string, number>> = { h: 3_600_000, d: 86_400_000, w: 604_800_000 };
 
-/** @throws AppError USAGE */
-export function parseKeepDuration(text: string): number {
+/** `m` is not a unit, because users read it as months. @throws AppError USAGE */
+export function parseBackupDuration(flag: string, text: string): number {
   const [, count, unit = ''] = /^([1-9]\d{0,4})([hdw])$/.exec(text) ?? [];
   if (count === undefined)
-    throw new AppError('USAGE', `--keep ${text} is not a valid duration.`, { todo: ['Use hours, days or weeks, such as 48h, 30d or 8w.'] });
+    throw new AppError('USAGE', `${flag} ${text} is not a valid duration.`, {
+      todo: ['Use hours, days or weeks, such as 48h, 30d or 8w.'],
+    });
   return Number(count) * (UNIT_MS[unit] ?? 0);
 }

@@ -1,15 +1,19 @@
 // restore: writes the topics of a backup into the cluster, proves the result by reading it back, and restores the group offsets.
 import { resolve } from 'node:path';
 import { openBackup, type Backup } from '../backup/directory.js';
+import { sumOf, sumOver } from '../backup/manifest.js';
+import type { TimeRange } from '../backup/partition-reader.js';
 import { AppError } from '../errors/app-error.js';
 import { pluralize } from '../errors/format.js';
 import { parseTime } from './positions.js';
 import { applyAndRecordChange, type ChangeRecord } from './reconcile/recorded-change.js';
 import { findUnmanagedAccess, restoreAccess, type UnmanagedAccess } from './restore/access.js';
-import { restoreRecords, type RestoredPartition } from './restore/apply.js';
-import { recordsToWrite, type TopicRestore } from './restore/plan-topic.js';
-import { chooseTopics, planRestore, type RestoreRequest } from './restore/plan.js';
-import { restoreGroups, restoreHotList, type RestoredGroup } from './restore/positions.js';
+import { restoredPartitionsOf, RestoreLedger, restoreRecords, type RestoredPartition } from './restore/apply.js';
+import { selectTopics } from './restore/choose.js';
+import { groupsOf, restoreGroups, type RestoredGroup } from './restore/groups.js';
+import { restoreHotList } from './restore/hot-list.js';
+import { recordsToWrite, type RestoreRequest } from './restore/plan-topic.js';
+import { planRestore, type RestorePlan } from './restore/plan.js';
 import { observeTarget, type RestoreTarget } from './restore/target.js';
 import { applyFinalConfigs } from './restore/topic-setup.js';
 import { requireConfirmation } from './run/confirm.js';
@@ -31,10 +35,17 @@ export interface RestoredTopic {
   readonly source: string;
   /** The id of the topic's copy in the backup. */
   readonly copy: string;
+  /** When the last successful backup of that copy began, ISO 8601 UTC. */
+  readonly lastBackup: string;
+  /** What the copy holds. The time range is null if it has no records. */
+  readonly timeRange: TimeRange | null;
+  readonly records: number;
+  readonly bytes: number;
   readonly created: boolean;
-  /** The number of records that this run writes. */
+  /** What this run writes. */
   readonly newRecords: number;
-  /** Names of the groups that have offsets in the backup. */
+  readonly newBytes: number;
+  /** Names of the groups that have offsets for the topic in the backup. */
   readonly groups: readonly string[];
   /** Empty with --plan. */
   readonly partitions: readonly RestoredPartition[];
@@ -57,7 +68,7 @@ export interface RestoreResult {
 export async function restore(options: RestoreOptions): Promise<Outcome<RestoreResult>> {
   const backup = await openBackup(resolve(options.dir));
   // Reports a wrong --topics or --as before connecting to any host.
-  chooseTopics(backup, options);
+  selectTopics(backup, options);
   const subject = [backup.dir, ...(options.staging ? ['--staging'] : [])];
   return withCommandRun({ command: 'restore', subject, installs: null, hostPolicy: SKIP_UNREACHABLE }, options, (run) =>
     restoreInto(backup, options, {
@@ -76,50 +87,53 @@ export interface RestoreCluster {
 export async function restoreInto(backup: Backup, options: RestoreOptions, cluster: RestoreCluster): Promise<Outcome<RestoreResult>> {
   const target = await cluster.observe();
   const { name: clusterName } = target.resolved.cluster;
-  const { topics, result: planned } = await prepare(backup, options, target);
+  const { result: planned } = await prepare(backup, options, target);
   if (options.planOnly) return successOutcome(clusterName, planned);
   options.showPlan(planned);
-  await requireConfirmation(options, 'restore', `Restore ${pluralize(topics.length, 'topic')} into the cluster "${clusterName}"?`);
+  await requireConfirmation(options, 'restore', `Restore ${pluralize(planned.topics.length, 'topic')} into the cluster "${clusterName}"?`);
   const changes = planned.topics.map(({ name, newRecords }) => ({
     of: `topic ${name}`,
     what: `restored ${pluralize(newRecords, 'record')} from a backup of ${planned.source}`,
     hosts: [],
   }));
-  const { result, hasHotListFailed } = await cluster.underLock({ changes, clockOffsetMs: target.now - Date.now() }, (locked) =>
+  const { result, isComplete } = await cluster.underLock({ changes, clockOffsetMs: target.now - Date.now() }, (locked) =>
     apply(backup, options, locked),
   );
-  const isComplete =
-    backup.manifest.missing.length === 0 && !hasHotListFailed && result.groups.every(({ outcome }) => outcome === 'restored');
   return { cluster: clusterName, ok: isComplete, exitCode: isComplete ? 0 : 3, result };
 }
 
 interface PreparedRestore {
-  readonly topics: readonly TopicRestore[];
+  readonly plan: RestorePlan;
   readonly result: RestoreResult;
 }
 
 async function prepare(backup: Backup, options: RestoreOptions, target: RestoreTarget): Promise<PreparedRestore> {
-  const { topics, notes } = await withProgressMessage(target.sink, 'Planning the restore', () => planRestore(backup, options, target));
+  const plan = await withProgressMessage(target.sink, 'Planning the restore', () => planRestore(backup, options, target));
   const result: RestoreResult = {
     source: backup.identity.source,
     at: new Date(backup.manifest.at).toISOString(),
     applied: false,
     staging: options.staging,
-    topics: topics.map((topic) => ({
+    topics: plan.topics.map((topic) => ({
       name: topic.name,
       source: topic.copy.topic,
       copy: topic.copy.directory,
+      lastBackup: new Date(topic.copy.lastBackup).toISOString(),
+      timeRange: topic.timeRange,
+      records: sumOver(topic.copy, 'records'),
+      bytes: sumOver(topic.copy, 'bytes'),
       created: topic.state === undefined,
       newRecords: recordsToWrite(topic),
-      groups: topic.copy.groups.map(({ name }) => name),
+      newBytes: sumOf(topic.partitions, ({ reader, base, from, to }) => reader.bytesBetween(from - base, to - base)),
+      groups: groupsOf(topic).map(({ name }) => name),
       partitions: [],
     })),
     groups: [],
     hotList: false,
     access: { ...(await findUnmanagedAccess(backup.manifest, target)), restored: options.acls },
-    notes,
+    notes: plan.notes,
   };
-  return { topics, result };
+  return { plan, result };
 }
 
 /** Plans again, because another run may have changed the cluster before the lock was acquired. */
@@ -127,23 +141,27 @@ async function apply(
   backup: Backup,
   options: RestoreOptions,
   target: RestoreTarget,
-): Promise<{ readonly result: RestoreResult; readonly hasHotListFailed: boolean }> {
-  const { topics, result } = await prepare(backup, options, target);
-  const verified = await restoreRecords(topics, backup, target);
+): Promise<{ readonly result: RestoreResult; readonly isComplete: boolean }> {
+  const began = target.clock.now();
+  const { plan, result } = await prepare(backup, options, target);
+  const ledger = new RestoreLedger(target);
+  await restoreRecords(plan.topics, backup, ledger, target);
   if (options.acls) await restoreAccess(result.access, target);
-  const written = {
-    ...result,
-    applied: true,
-    topics: result.topics.map((topic) => ({ ...topic, partitions: verified.get(topic.name) ?? [] })),
-  };
-  if (options.staging) return { result: written, hasHotListFailed: false };
-  const groups = await withProgressMessage(target.sink, 'Restoring the group offsets', () => restoreGroups(topics, target));
-  const hotList = await restoreHotList(topics, target);
-  await applyFinalConfigs(topics, target);
+  const topics = result.topics.map((topic) => ({ ...topic, partitions: restoredPartitionsOf(ledger.get(topic.name)) }));
+  const written = { ...result, applied: true, topics };
+  if (options.staging) return { result: written, isComplete: plan.isComplete };
+  const groups = await withProgressMessage(target.sink, 'Restoring the group offsets', () =>
+    restoreGroups(plan.groups, plan.topics, ledger, target, target.now + target.clock.now() - began),
+  );
+  const hotList = await restoreHotList(plan.topics, target);
+  await applyFinalConfigs(
+    plan.topics.filter(({ isFinished }) => !isFinished),
+    target,
+  );
   const notes = [...result.notes, ...(hotList === null ? [] : [hotList.note])];
   return {
     result: { ...written, groups, hotList: hotList?.outcome === 'restored', notes },
-    hasHotListFailed: hotList?.outcome === 'failed',
+    isComplete: plan.isComplete && hotList?.outcome !== 'failed' && groups.every(({ outcome }) => outcome === 'restored'),
   };
 }
 

@@ -2,21 +2,28 @@
 import { quotaEntityName } from '../cluster/quotas.js';
 import { formatList, pluralize } from '../errors/format.js';
 import { escapeInvisibleChars } from '../errors/visible-name.js';
-import { formatLocalTime } from '../flows/positions.js';
 import type { RestoreResult } from '../flows/restore.js';
 import { formatAcl } from '../flows/restore/access.js';
+import { formatDecimalBytes } from '../plan/replicas/stages.js';
 import { formatTable } from '../terminal/table.js';
+import { formatIsoTime } from './backup.js';
 
 const MAX_LISTED = 20;
 
 export function restorePlanLines(result: RestoreResult): readonly string[] {
-  const { source, at, topics, staging, notes } = result;
-  const lines = topics.map(({ name, source: original, created, newRecords, groups }) => {
+  const { source, topics, staging, notes } = result;
+  const lines = topics.flatMap(({ name, source: original, copy, lastBackup, timeRange, created, groups, ...counts }) => {
     const offsets = staging || groups.length === 0 ? '' : `, and the offsets of ${formatList(groups.map(escapeInvisibleChars), 3)}`;
-    return `  ${name}${name === original ? '' : ` (from ${original})`}: ${created ? 'create the topic, ' : ''}write ${pluralize(newRecords, 'record')}${offsets}`;
+    const range = timeRange === null ? '' : ` from ${formatIsoTime(timeRange.from)} to ${formatIsoTime(timeRange.to)}`;
+    return [
+      `  ${name}${name === original ? '' : ` (from ${original})`}: ${created ? 'create the topic, ' : ''}write ${amount(counts.newRecords, counts.newBytes)}${offsets}`,
+      `    copy ${copy}, last backed up at ${formatIsoTime(lastBackup)}: ${amount(counts.records, counts.bytes)}${range}`,
+    ];
   });
-  return [`Restore from the backup of ${source} at ${formatLocalTime(Date.parse(at))}:`, ...lines, ...accessLines(result), ...notes];
+  return [`Restore from the backup of ${source}:`, ...lines, ...accessLines(result), ...notes];
 }
+
+const amount = (records: number, bytes: number): string => `${pluralize(records, 'record')} (${formatDecimalBytes(bytes)})`;
 
 function accessLines({ access: { acls, quotas, restored }, applied }: RestoreResult): readonly string[] {
   const entries = [...acls.map(formatAcl), ...quotas.map((quota) => `Quota of ${quotaEntityName(quota)}: ${JSON.stringify(quota.values)}`)];

@@ -57,7 +57,8 @@ describe.each([
 describe('monitor --backup', () => {
   const NAME = String.raw`my 'backups' "100%" $HOME {{ .x }} \\%n`;
   let dir: string;
-  const options = (): string => `--quiet -i ${sandbox.dir}/plain.yaml --metrics-file /var/lib/node_exporter/fams-backup.prom`;
+  const options = (): string =>
+    `--check-every 7d --quiet -i ${sandbox.dir}/plain.yaml --metrics-file /var/lib/node_exporter/fams-backup.prom`;
 
   beforeAll(async () => {
     dir = join(sandbox.dir, NAME);

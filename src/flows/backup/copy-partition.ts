@@ -1,81 +1,95 @@
-// Backs up the new records of one partition.
-import { EMPTY_PARTITION } from '../../backup/copies.js';
-import type { PartitionCopy } from '../../backup/manifest.js';
-import { chainFrom, listSegments, SegmentWriter, type Segment } from '../../backup/segments.js';
-import type { OffsetSamples } from '../../model/offset-samples.js';
+// Backs up the new records of one partition, as long as its log continues what is already saved.
+import { markOfLastRecord } from '../../backup/checksum.js';
+import { orIfDamaged } from '../../backup/files.js';
+import type { PartitionCopy, RecordMark } from '../../backup/manifest.js';
+import { removeSegmentsAfter } from '../../backup/partition-files.js';
+import { listSegments, readSegment, SEGMENT_BYTES, SegmentWriter, withSegment, type Segment } from '../../backup/segments.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
-import type { FetchedBatches, SubstituteTimes } from '../../model/record-log.js';
-import { freeBuffers } from '../../wire/free-buffers.js';
+import type { SubstituteTimes } from '../../model/record-log.js';
+import { compareTail, knownEndOf, type KnownEnd } from './continuity.js';
+import { PartitionLog, type FetchedRange, type LogAccess } from './partition-log.js';
 import { readAhead } from './read-ahead.js';
-import { timestampsFrom, type BackupSource } from './source.js';
-import { FETCH_BYTES, readOffset, type Retrier } from './transfer.js';
+import { readLeaderships } from './source.js';
 
-/** A file is closed at the first fetch that takes it past this size. */
-const SEGMENT_BYTES = 3 << 20;
-/** A 0.8 broker scans its log message by message to find where a fetch starts, so fewer and larger fetches halve its work. */
-const LEGACY_FETCH_BYTES = 8 << 20;
+/** A compacted partition is given up if the backup has not come closer to its end for this long. */
+const CATCH_UP_MS = 600_000;
 
-export interface PartitionJob extends PartitionId {
-  readonly dir: string;
-  /** Undefined for a partition that the backup does not have yet. */
-  readonly saved: PartitionCopy | undefined;
-  /** The partition's offsets when the run began; null if they could not be read. */
+/** A partition when the run began. What could not be read is null. */
+export interface PartitionBounds {
   readonly first: number | null;
   readonly end: number | null;
+  readonly leadership: string | null;
 }
 
-export interface CopyContext {
-  readonly source: BackupSource;
-  readonly retrier: Retrier;
-  readonly samples: OffsetSamples | null;
+export interface PartitionJob extends PartitionId, PartitionBounds {
+  readonly dir: string;
+  readonly saved: PartitionCopy;
+  /** Whether the partition's first records count as lost if Kafka has deleted them. Not so for the first backup of a topic. */
+  readonly isExpectedWhole: boolean;
+  readonly mayBeCompacted: boolean;
+}
+
+export interface CopyContext extends LogAccess {
+  readonly substituteTimes: (partition: PartitionId) => Promise<SubstituteTimes>;
   readonly now: number;
   readonly progress: (offsets: number, bytes: number) => void;
 }
 
-interface FetchedRange extends FetchedBatches {
-  /** Later than the requested offset if retention has deleted that one. */
-  readonly from: number;
-}
+class TruncatedLogError extends Error {}
 
 export class PartitionCopier {
+  readonly job: PartitionJob;
   /** What is safely on disk, even if `run` has failed. */
   saved: PartitionCopy;
-  /** Why the partition could not be read to its end. */
-  failure: string | undefined;
-  private readonly job: PartitionJob;
+  /** Whether the log differs from the saved records, so that the topic needs a new copy. */
+  isTruncated = false;
+  /** The offset up to which Kafka has deleted records that were not saved. */
+  lostUpTo = 0;
+  /** When the oldest file was written that a killed run has left. */
+  adoptedAt = Infinity;
   private readonly context: CopyContext;
+  private readonly log: PartitionLog;
   private position: number;
   /** Lost offsets before `position` that `saved` does not count yet. */
   private lost = 0;
-  private heldBack = 0;
-  private fetchBytes = FETCH_BYTES;
-  private maxFetchBytes: number;
+  /** The last batch of the last committed file. It is decoded only once, at the end. */
+  private lastBatch: Buffer | undefined;
 
   constructor(job: PartitionJob, context: CopyContext) {
     this.job = job;
     this.context = context;
-    this.saved = { ...(job.saved ?? EMPTY_PARTITION), heldBack: 0 };
-    this.maxFetchBytes = context.source.isLegacy ? LEGACY_FETCH_BYTES : FETCH_BYTES;
+    this.log = new PartitionLog(job, context);
+    this.saved = { ...job.saved, heldBack: 0 };
     this.position = this.saved.position;
   }
 
   async run(): Promise<void> {
-    const { job } = this;
-    const { source, retrier, progress } = this.context;
-    const end = job.end ?? (await retrier.run(() => readOffset(source, job, 'end')));
-    if (this.position >= end) return;
-    await this.adoptSegments();
-    if (this.position > end) throw new Error('it has fewer records than an interrupted backup had saved');
-    this.skipTo(job.first ?? 0);
-    let writer = new SegmentWriter(job.dir);
+    const { job, log } = this;
+    if (this.position === job.end && this.saved.leadership === job.leadership) return;
+    const first = job.first ?? (await log.offset('first'));
+    await this.adoptSegments(first);
+    // After a leader change, Kafka 0.8 reports a lower end offset for a moment.
+    const end = job.end === null || job.end < this.position ? await log.offset('end') : job.end;
     try {
-      for await (const { from, batches, next } of readAhead(this.fetchUpTo(end))) {
+      if (end < this.position) throw new TruncatedLogError();
+      await this.copy(first, end);
+    } catch (error) {
+      if (!(error instanceof TruncatedLogError)) throw error;
+      this.isTruncated = true;
+    }
+  }
+
+  private async copy(first: number, end: number): Promise<void> {
+    const { job } = this;
+    let writer = new SegmentWriter(job.dir);
+    let heldBack = 0;
+    try {
+      for await (const { from, batches, next } of readAhead(this.fetchUpTo(first, end))) {
         this.skipTo(from);
-        if (next === from) this.heldBack = Math.max(0, end - next);
+        if (next === from) heldBack = Math.max(0, end - next);
         const before = writer.bytes;
         await writer.append(batches);
-        freeBuffers(batches);
-        progress(Math.min(next, end) - from, writer.bytes - before);
+        this.context.progress(Math.max(0, Math.min(next, end) - from), writer.bytes - before);
         this.position = next;
         if (writer.bytes < SEGMENT_BYTES) continue;
         await this.commit(writer);
@@ -84,74 +98,106 @@ export class PartitionCopier {
       if (writer.bytes > 0) await this.commit(writer);
     } finally {
       await writer.discard();
+      this.markTail();
     }
-    this.saved = { ...this.saved, position: this.position, lost: this.saved.lost + this.lost, heldBack: this.heldBack };
+    this.skipTo(first);
+    const leadership = job.leadership ?? undefined;
+    this.saved = { ...this.saved, position: this.position, lost: this.saved.lost + this.lost, heldBack, leadership };
   }
 
   /** If an open transaction blocks the partition, yields one empty range and stops. */
-  private async *fetchUpTo(end: number): AsyncGenerator<FetchedRange, void> {
-    const { retrier, samples, now } = this.context;
-    const substituteTimes = timestampsFrom(samples, this.job, now);
-    for (let position = this.position; position < end;) {
-      const range = await retrier.run(() => this.fetch(position, substituteTimes));
+  private async *fetchUpTo(first: number, end: number): AsyncGenerator<FetchedRange, void> {
+    const { job, log } = this;
+    const start = knownEndOf(this.saved);
+    let [position, lastBatch]: [number, Buffer | undefined] = [start.position, undefined];
+    if (Math.max(position, first) >= end) return await this.requireContinuity(start, first, true);
+    const substituteTimes = await this.context.substituteTimes(job);
+    const requireProgress = this.catchUpWatch();
+    for (let epoch: number | undefined, target = end, isFirst = true; position < target; isFirst = false) {
+      const { errors } = log;
+      const range = await log.fetch(Math.max(position, first), substituteTimes);
+      // Records that replace truncated ones have a new leader epoch. The comparison follows the fetch, so that it covers that too.
+      if (epoch === undefined || range.epochs?.first !== epoch || log.errors > errors) {
+        const tail = lastBatch && markOfLastRecord(lastBatch);
+        await this.requireContinuity(tail === undefined ? { ...start, position } : { tail, from: tail.offset, position }, first, isFirst);
+      }
       yield range;
       if (range.next === range.from) return;
-      position = range.next;
+      [position, lastBatch, epoch] = [range.next, range.batches.at(-1) ?? lastBatch, range.epochs?.last];
+      // Compaction may have removed a key's record because of a newer one beyond `end`.
+      if (job.mayBeCompacted) target = Math.max(end, range.end);
+      if (position >= end) requireProgress(target - position);
     }
   }
 
-  private async commit(writer: SegmentWriter): Promise<void> {
-    this.append(await writer.commit({ from: this.saved.next, next: this.position, writtenAt: this.context.now }));
+  private catchUpWatch(): (lag: number) => void {
+    const { clock } = this.context.source;
+    let [least, since] = [Infinity, 0];
+    return (lag) => {
+      if (lag < least) [least, since] = [lag, clock.now()];
+      if (clock.now() - since > CATCH_UP_MS) throw new Error('it is compacted, and grows faster than the backup can read it');
+    };
   }
 
-  /** Continues after the files of a killed run. */
-  private async adoptSegments(): Promise<void> {
+  private async requireContinuity(known: KnownEnd, first: number, isFromEarlierRun: boolean): Promise<void> {
+    const { job, context } = this;
+    const state = await compareTail(this.log, known, first);
+    if (state === 'same') return;
+    if (state === 'absent' && job.mayBeCompacted && job.leadership !== null) {
+      const isSameLeadership =
+        (!isFromEarlierRun || job.saved.leadership === job.leadership) &&
+        (await context.retrier.run(() => readLeaderships(context.source)))(job) === job.leadership;
+      if (isSameLeadership) return;
+    }
+    throw new TruncatedLogError();
+  }
+
+  private markTail(): void {
+    const { lastBatch } = this;
+    this.lastBatch = undefined;
+    if (lastBatch === undefined) return;
+    // A stale tail would look like a truncation if the batch cannot be decoded.
+    this.saved = { ...this.saved, tail: undefined };
+    this.saved = { ...this.saved, tail: markOfLastRecord(lastBatch) };
+  }
+
+  private async commit(writer: SegmentWriter): Promise<void> {
+    const segment = await writer.commit({ from: this.saved.next, next: this.position, writtenAt: this.context.now });
+    const { lost, largestBatch } = this.saved;
+    this.saved = { ...withSegment(this.saved, segment), lost: lost + this.lost };
+    if (largestBatch !== undefined) this.saved.largestBatch = Math.max(largestBatch, writer.largestBatch);
+    [this.lost, this.lastBatch] = [0, writer.lastBatch];
+  }
+
+  /** Continues after the files of a killed run. Also finds the last record, which fams-ops 0.5.0 did not put into the manifest. */
+  private async adoptSegments(first: number): Promise<void> {
     const before = this.saved;
-    for (const segment of chainFrom(await listSegments(this.job.dir), before.next)) this.append(segment);
-    this.position = this.saved.position;
+    const listed = await listSegments(this.job.dir);
+    const adopted: Segment[] = [];
+    for (const segment of listed) if (segment.from === (adopted.at(-1)?.next ?? before.next)) adopted.push(segment);
+    let tail: RecordMark | undefined;
+    while (adopted.length > 0 && (tail = await lastRecordIn(adopted.at(-1))) === undefined) adopted.pop();
+    tail ??= before.tail ?? (await lastRecordIn(listed.find(({ next }) => next === before.next)));
+    const saved = adopted.reduce(withSegment, before);
+    if (listed.some(({ from }) => from >= saved.next)) await removeSegmentsAfter(this.job.dir, saved.next);
     // The killed run may have skipped deleted records without getting to report them.
-    const skipped = this.position - before.position - (this.saved.records - before.records);
-    const lost = this.job.saved === undefined ? 0 : Math.max(0, Math.min(skipped, (this.job.first ?? 0) - before.position));
-    this.saved = { ...this.saved, lost: before.lost + lost };
+    const skipped = saved.position - before.position - (saved.records - before.records);
+    const lost = this.job.isExpectedWhole || before.position > 0 ? Math.max(0, Math.min(skipped, first - before.position)) : 0;
+    if (lost > 0) this.lostUpTo = Math.min(first, saved.position);
+    this.saved = { ...saved, tail, lost: before.lost + lost, ...(adopted.length > 0 && { largestBatch: undefined }) };
+    this.position = saved.position;
+    this.adoptedAt = adopted[0]?.writtenAt ?? Infinity;
   }
 
   private skipTo(first: number): void {
     if (first <= this.position) return;
-    if (this.job.saved !== undefined || this.saved.next > 0) this.lost += first - this.position;
+    if (this.job.isExpectedWhole || this.position > 0) [this.lost, this.lostUpTo] = [this.lost + first - this.position, first];
     this.position = first;
   }
+}
 
-  private async fetch(position: number, substituteTimes: SubstituteTimes): Promise<FetchedRange> {
-    const { source } = this.context;
-    const { topic, partition } = this.job;
-    const attempt = async (from: number): Promise<FetchedRange> => {
-      const fetched = await source.log.fetchBatches({ topic, partition, from, maxBytes: this.fetchBytes, substituteTimes });
-      if (fetched.next === from && fetched.end > from) throw new Error(`its leader returned no records at offset ${from}`);
-      this.adjustFetchSize(fetched.batches);
-      return { ...fetched, from };
-    };
-    try {
-      return await attempt(position);
-    } catch (error) {
-      // After any failure, use small fetches for the rest of this partition, in case a large one timed out.
-      this.fetchBytes = this.maxFetchBytes = FETCH_BYTES;
-      // Retention may have overtaken the backup.
-      const first = await readOffset(source, this.job, 'first');
-      if (first <= position) throw error;
-      return attempt(first);
-    }
-  }
-
-  /** Compressed 0.8 messages are stored uncompressed, so a full-size fetch of them would take many times the memory. */
-  private adjustFetchSize(batches: readonly Buffer[]): void {
-    const expansion = batches.reduce((sum, { length }) => sum + length, 0) / this.fetchBytes;
-    this.fetchBytes = Math.max(FETCH_BYTES, Math.floor(this.maxFetchBytes / Math.max(1, expansion)));
-  }
-
-  private append({ next, records, bytes }: Segment): void {
-    const { saved } = this;
-    const totals = { records: saved.records + records, bytes: saved.bytes + bytes, lost: saved.lost + this.lost };
-    this.saved = { ...saved, ...totals, next, position: Math.max(saved.position, next) };
-    this.lost = 0;
-  }
+/** Undefined if the file is damaged. */
+async function lastRecordIn(segment: Segment | undefined): Promise<RecordMark | undefined> {
+  const batch = segment && (await readSegment(segment).catch(orIfDamaged([]))).at(-1);
+  return batch && markOfLastRecord(batch);
 }

@@ -1,189 +1,235 @@
-// One run of a backup: decides what is new, copies it, prunes, and commits the manifest.
+// One run of a backup: copies what is new, repairs, prunes, and commits the manifest.
 import { rm } from 'node:fs/promises';
-import { copiesByTopic, matchesTopicPatterns, newCopy, reasonForNewCopy } from '../../backup/copies.js';
-import { claimDirectory, commitManifest, readManifest } from '../../backup/directory.js';
-import { sumOver, type TopicCopy } from '../../backup/manifest.js';
-import { planPruning } from '../../backup/prune.js';
-import { partitionDirOf } from '../../backup/segments.js';
+import { compactionOf, copiesByTopic } from '../../backup/copies.js';
+import { claimDirectory, commitManifest } from '../../backup/directory.js';
+import { sumOf, type Manifest, type TopicCopy } from '../../backup/manifest.js';
+import { setAside } from '../../backup/partition-files.js';
+import { planPruning, type PrunedBackup } from '../../backup/prune.js';
+import { rebuildCopies } from '../../backup/rebuild.js';
+import { isVerified, restoreIdOf } from '../../backup/restore-record.js';
+import { isSelected, matchesAnyPattern, type TopicSelection } from '../../backup/topic-patterns.js';
 import { AppError } from '../../errors/app-error.js';
-import { formatList, pluralize } from '../../errors/format.js';
+import { formatList } from '../../errors/format.js';
 import { errorMessageOf } from '../../errors/reason.js';
-import { partitionName } from '../../model/plan/replicas.js';
 import type { FlowOptions } from '../run/options.js';
 import { withProgressMessage } from '../run/phase.js';
-import { readSourceState, type SourceState } from './cluster-state.js';
-import { PartitionCopier, type PartitionJob } from './copy-partition.js';
-import type { BackupSource } from './source.js';
+import { couldNotRead, readGroups, readSourceState, restoreInto, type SourceState, type SourceTopic } from './cluster-state.js';
+import { reviewGaps } from './gaps.js';
+import { inspectCopies, verifyChecksums } from './repair.js';
+import { substituteTimesOf, type BackupSource } from './source.js';
 import { lostRecordLines, summarizeBackup, type BackupResult, type TopicAdditions } from './summary.js';
+import { TopicBackup, type TopicContext } from './topic-backup.js';
 import { forEachInParallel, progressReporter, Retrier } from './transfer.js';
 
-export interface BackupRequest {
+export interface BackupRequest extends TopicSelection {
   readonly dir: string;
-  readonly topics: readonly string[];
   /** Null keeps everything. */
   readonly keepMs: number | null;
-  readonly exclude: readonly string[];
   /** Verify the checksums of all files if the last verification is this old; null never does. */
   readonly checkEveryMs: number | null;
   /** Accept the loss of files that cannot be fetched again. */
   readonly allowDataLoss: boolean;
 }
 
-interface TopicRun {
-  readonly copy: TopicCopy;
-  readonly copiers: readonly PartitionCopier[];
+/** A truncation, and then missing files of the new copy, can each cause another pass. */
+const MAX_PASSES = 4;
+const MAX_CLOCK_OFFSET_MS = 3_600_000;
+
+const REBUILT_MANIFEST =
+  'The manifest was missing or damaged, and was rebuilt from the data files. Earlier copies have lost their configs and group offsets, and --keep leaves them alone.';
+
+/** What a run tells the user. `failures` end it with an error, and `missing` make it partial. */
+interface Report {
+  readonly failures: string[];
+  readonly missing: string[];
+  readonly notes: string[];
 }
 
 /** @throws AppError NOT_READY if a partition could not be read; the others are saved, and the manifest says what is missing */
-export async function runBackup(source: BackupSource, request: BackupRequest, { sink, signal }: FlowOptions): Promise<BackupResult> {
-  const { dir, keepMs } = request;
+export async function runBackup(source: BackupSource, request: BackupRequest, flow: FlowOptions): Promise<BackupResult> {
+  const { dir, keepMs, checkEveryMs } = request;
   const now = Date.now();
-  const cutoff = keepMs === null ? -Infinity : now - keepMs;
   const ids = await source.log.ids();
-  const identity = await claimDirectory(dir, { source: source.name, clusterId: ids.cluster, isLegacy: source.isLegacy });
-  const previous = await readManifest(dir);
-  const state = await withProgressMessage(sink, 'Reading topics and groups', () => readSourceState(source, ids, request.topics, previous));
-  const notes: string[] = [];
-  const known = copiesByTopic(previous?.copies ?? []);
-  const current = state.topics.map((topic) => ({
-    topic,
-    copy: continuedCopy(topic, known.get(topic.topic)?.at(-1), { now, cutoff, notes, isPartial: state.missing.length > 0 }),
-  }));
-  const jobsOf = ({ topic, copy }: (typeof current)[number]): readonly PartitionJob[] =>
-    topic.ends.map((end, partition) => ({
-      topic: copy.topic,
-      partition,
-      dir: partitionDirOf(dir, copy, partition),
-      saved: copy.partitions[partition],
-      first: topic.firsts[partition] ?? null,
-      end,
-    }));
-  const total = current
-    .flatMap(jobsOf)
-    .reduce((sum, { saved, first, end }) => sum + Math.max(0, (end ?? 0) - Math.max(saved?.position ?? 0, first ?? 0)), 0);
-  const isContinuation = current.every(({ copy }) => copy.firstBackup < now);
-  const samples = total === 0 ? null : await source.samples(isContinuation ? (previous?.at ?? 0) : 0);
-  const context = { source, retrier: new Retrier(source, signal, source.clock), samples, now, progress: progressReporter(sink, total) };
-  const runs = current.map((entry): TopicRun => ({
-    copy: entry.copy,
-    copiers: jobsOf(entry).map((job) => new PartitionCopier(job, context)),
-  }));
-  await withProgressMessage(sink, 'Backing up', () => copyAll(runs, signal));
-  const failures = runs.flatMap(({ copiers }) => copiers.flatMap(({ failure }) => failure ?? []));
-  const updated = runs.map((run) => updatedCopy(run, now));
-  const copies = mergeCopies(previous?.copies ?? [], updated, state.existing, { now, notes });
-  // After a failure, an old file may be the only copy of its records.
-  const pruned = await planPruning(
-    dir,
-    copies,
-    cutoff,
-    (topic) => keepMs !== null && failures.length === 0 && matchesTopicPatterns(topic, request.topics),
-  );
-  const manifest = {
+  const { identity, manifest: previous } = await claimDirectory(dir, {
+    source: source.name,
+    clusterId: ids.cluster,
+    isLegacy: source.isLegacy,
+  });
+  // A clock that was ahead must not suspend the verification.
+  const isCheckDue = checkEveryMs !== null && Math.abs(now - (previous?.checkedAt ?? -Infinity)) >= checkEveryMs;
+  if (isCheckDue && previous !== null)
+    for (const { segment } of (await verifyChecksums(await inspectCopies(dir, previous.copies), flow)).damaged) await setAside(segment);
+  const state = await withProgressMessage(flow.sink, 'Reading topics and groups', () => readSourceState(source, ids, request, previous));
+  const { copies: before, hasLostDetails = false } =
+    previous === null ? await rebuildCopies(dir, state.existing, now) : { copies: previous.copies };
+  const report: Report = { failures: [], missing: [...state.missing, ...(hasLostDetails ? [REBUILT_MANIFEST] : [])], notes: [] };
+  const { clockOffsetMs } = source;
+  const isClockAhead = (clockOffsetMs ?? 0) < -MAX_CLOCK_OFFSET_MS;
+  if (keepMs !== null && isClockAhead)
+    report.notes.push("The local clock is ahead of the hosts' clocks, so --keep counts back from theirs.");
+  const cutoff = keepMs === null ? -Infinity : now + Math.min(0, clockOffsetMs ?? 0) - keepMs;
+  const context = { ...flow, source, dir, now, cutoff, clockOffsetMs, backupId: identity.id };
+  const { copies, additions } = await backUpTopics(state, before, previous?.at ?? 0, context, report);
+  const pruned = await prune(copies, state, request, context, report);
+  const gaps = await reviewGaps(pruned.copies, request);
+  const isReported = ({ topic, closedAt }: TopicCopy): boolean => closedAt === null && !matchesAnyPattern(topic, request.exclude);
+  const manifest: Manifest = {
     at: now,
-    copies: [...pruned.copies],
+    identity,
+    checkedAt: isCheckDue && previous !== null ? now : previous?.checkedAt,
+    copies: [...gaps.copies],
     acls: state.acls,
     quotas: state.quotas,
-    missing: [...state.missing, ...pruned.copies.flatMap((copy) => (copy.closedAt === null ? copy.failures : []))],
+    missing: [...new Set([...report.missing, ...report.failures, ...gaps.copies.filter(isReported).flatMap(({ failures }) => failures)])],
   };
   await commitManifest(dir, manifest);
   for (const path of pruned.obsolete) await rm(path, { recursive: true, force: true });
-  const result = summarizeBackup({ dir, identity, manifest }, new Map(runs.map((run) => [run.copy.directory, additionsOf(run)])));
-  if (failures.length > 0) throw incompleteBackupError(failures, result);
-  return { ...result, prunedBytes: pruned.bytes, notes: [...notes, ...updated.flatMap(heldBackNotes)] };
+  const summary = summarizeBackup({ dir, identity, manifest }, additions);
+  if (report.failures.length > 0) throw incompleteBackupError([...report.failures], [...gaps.problems, ...lostRecordLines(summary)]);
+  return {
+    ...summary,
+    prunedBytes: pruned.bytes,
+    missing: [...summary.missing, ...gaps.problems],
+    notes: [...report.notes, ...gaps.notes],
+  };
 }
 
-const incompleteBackupError = (failures: readonly string[], result: BackupResult): AppError =>
-  new AppError('NOT_READY', [`The backup is incomplete. ${formatList(failures, 3)}`, ...lostRecordLines(result)].join(' '), {
+const incompleteBackupError = (failures: readonly string[], others: readonly string[]): AppError =>
+  new AppError('NOT_READY', [`The backup is incomplete. ${formatList(failures, 3)}`, ...others].join(' '), {
     todo: ['The other partitions are saved. Repair the cluster ("fams-ops verify" shows the cause), then run the same command again.'],
   });
 
-function updatedCopy({ copy, copiers }: TopicRun, now: number): TopicCopy {
-  const failures = copiers.flatMap(({ failure }) => failure ?? []);
-  const stuck = copiers.flatMap(({ saved }, partition) => {
-    const before = copy.partitions[partition];
-    return saved.heldBack > 0 && before !== undefined && before.heldBack > 0 && before.position === saved.position
-      ? [
-          `A transaction has blocked ${partitionName({ topic: copy.topic, partition })} at offset ${saved.position} since the previous backup.`,
-        ]
-      : [];
-  });
-  return {
-    ...copy,
-    lastBackup: failures.length === 0 ? now : copy.lastBackup,
-    partitions: copiers.map(({ saved }) => saved),
-    failures: [...failures, ...stuck],
-  };
+type RunContext = Omit<TopicContext, 'retrier' | 'substituteTimes' | 'progress'> & Pick<FlowOptions, 'sink'>;
+
+interface SavedTopics {
+  readonly copies: readonly TopicCopy[];
+  /** By the id of each copy. */
+  readonly additions: ReadonlyMap<string, TopicAdditions>;
 }
 
-interface RunContext {
-  readonly now: number;
-  readonly cutoff: number;
-  readonly notes: string[];
-  readonly isPartial: boolean;
-}
-
-function continuedCopy(
-  topic: SourceState['topics'][number],
-  last: TopicCopy | undefined,
-  { now, cutoff, notes, isPartial }: RunContext,
-): TopicCopy {
-  const reason = last && (last.closedAt === null ? reasonForNewCopy(last, topic, now, cutoff) : 'it was created again');
-  if (typeof reason === 'string')
-    notes.push(`Started a new full copy of ${topic.topic}, because ${reason}. "restore --until" can still use the earlier one.`);
-  const copy = last !== undefined && reason === null ? last : newCopy(topic, last, now);
-  // What could not be read this time keeps its value from the previous run.
-  const earlierGroups = isPartial ? copy.groups.filter(({ name }) => !topic.groups.some((group) => group.name === name)) : [];
-  return {
-    ...copy,
-    topicId: topic.topicId ?? copy.topicId,
-    replicationFactor: topic.replicationFactor,
-    config: isPartial ? { ...copy.config, ...topic.config } : topic.config,
-    groups: [...topic.groups, ...earlierGroups],
-    hotList: topic.hotList ?? (isPartial ? copy.hotList : null),
-  };
-}
-
-async function copyAll(runs: readonly TopicRun[], signal: AbortSignal): Promise<void> {
-  const items = runs.flatMap(({ copy, copiers }) =>
-    copiers.map((copier, partition) => ({ copier, name: partitionName({ topic: copy.topic, partition }) })),
-  );
-  await forEachInParallel(items, ({ copier, name }) =>
-    copier.run().catch((error: unknown) => {
-      if (signal.aborted || (error instanceof AppError && error.code === 'OUTPUT_FAILED')) throw error;
-      copier.failure = `Could not read ${name}: ${errorMessageOf(error).replace(/\.$/, '')}.`;
-    }),
-  );
-}
-
-function mergeCopies(
+async function backUpTopics(
+  state: SourceState,
   before: readonly TopicCopy[],
-  updated: readonly TopicCopy[],
-  existing: ReadonlySet<string>,
-  { now, notes }: Pick<RunContext, 'now' | 'notes'>,
-): readonly TopicCopy[] {
-  const byTopic = new Map(updated.map((copy) => [copy.topic, copy]));
-  const others = before.filter(({ topic, directory }) => byTopic.get(topic)?.directory !== directory);
-  for (const { topic, closedAt } of others)
-    if (closedAt === null && !existing.has(topic))
-      notes.push(`Topic ${topic} was deleted from the cluster. Its records stay in the backup.`);
-  return [
-    ...others.map((copy) => ({ ...copy, closedAt: copy.closedAt ?? (byTopic.has(copy.topic) || !existing.has(copy.topic) ? now : null) })),
-    ...updated,
-  ];
+  previousAt: number,
+  run: RunContext,
+  report: Report,
+): Promise<SavedTopics> {
+  const { source, sink, signal, now } = run;
+  const known = new Map(copiesByTopic(before));
+  const topics = state.topics.filter((topic) => canBackUp(topic, report));
+  const lastCopyOf = ({ topic }: SourceTopic): TopicCopy | undefined => known.get(topic)?.at(-1);
+  const offsetsLeft = sumOf(topics, (topic) => {
+    const saved = lastCopyOf(topic)?.topicId === topic.topicId ? (lastCopyOf(topic)?.partitions ?? []) : [];
+    return sumOf([...topic.partitions.entries()], ([i, { first, end }]) =>
+      Math.max(0, (end ?? 0) - Math.max(saved[i]?.position ?? 0, first ?? 0)),
+    );
+  });
+  const [recentTimes, allTimes] = [substituteTimesOf(source, previousAt, now), substituteTimesOf(source, 0, now)];
+  const context = { ...run, retrier: new Retrier(source, signal, source.clock), progress: progressReporter(sink, offsetsLeft) };
+  const backups = topics.map((topic) => {
+    const isUpToDate = (lastCopyOf(topic)?.lastBackup ?? -1) >= previousAt;
+    return new TopicBackup(
+      topic,
+      known.get(topic.topic) ?? [],
+      { ...context, substituteTimes: allTimes },
+      isUpToDate ? recentTimes : allTimes,
+    );
+  });
+  await withProgressMessage(sink, 'Backing up', () => runPasses(backups));
+  const replaced = await findReplacedTopics(topics, context, report);
+  const hasFetched = backups.some(({ finished }) => finished.some(({ copier: { job, saved } }) => saved.position !== job.saved.position));
+  const later = hasFetched ? (await readGroups(source, new Set(topics.map(({ topic }) => topic)))).groups : undefined;
+  const additions = new Map<string, TopicAdditions>();
+  for (const backup of backups) {
+    const { topic } = backup.topic;
+    const [reason, groups] = [replaced.get(topic), later?.get(topic) ?? backup.topic.groups];
+    known.set(topic, await (reason === undefined ? backup.finish(groups, state.hasAllOffsets) : backup.discard(reason)));
+    for (const { copy, copier } of backup.finished) {
+      const { newRecords = 0, newBytes = 0, lost = 0 } = additions.get(copy) ?? {};
+      const { job, saved } = copier;
+      additions.set(copy, {
+        newRecords: newRecords + saved.records - job.saved.records,
+        newBytes: newBytes + saved.bytes - job.saved.bytes,
+        lost: lost + TopicBackup.lostOf(copier, groups),
+      });
+    }
+    report.failures.push(...backup.failures);
+    report.notes.push(...backup.notes);
+  }
+  const copies = [...known.values()].flat().map((copy) => {
+    if (copy.closedAt !== null || state.existing.has(copy.topic)) return copy;
+    report.notes.push(`Topic ${copy.topic} was deleted from the cluster. Its records stay in the backup.`);
+    return { ...copy, closedAt: now };
+  });
+  return { copies, additions };
 }
 
-const additionsOf = ({ copy, copiers }: TopicRun): TopicAdditions => ({
-  newRecords: copiers.reduce((sum, { saved }) => sum + saved.records, 0) - sumOver(copy, 'records'),
-  newBytes: copiers.reduce((sum, { saved }) => sum + saved.bytes, 0) - sumOver(copy, 'bytes'),
-  lost: copiers.reduce((sum, { saved }) => sum + saved.lost, 0) - sumOver(copy, 'lost'),
-});
+/** Without the record of a restore, its unfinished topic could be taken for the latest state. */
+function canBackUp({ topic, isStaging, restore, partitions }: SourceTopic, { missing, notes }: Report): boolean {
+  if (!isStaging || restore !== undefined) return true;
+  const isEmpty = partitions.every(({ first, end }) => end !== null && first === end);
+  (isEmpty ? notes : missing).push(`${topic} is being restored, and was skipped.`);
+  return false;
+}
 
-function heldBackNotes(copy: TopicCopy): readonly string[] {
-  const count = sumOver(copy, 'heldBack');
-  return count === 0
-    ? []
-    : [
-        `An open transaction holds back the last ${pluralize(count, 'offset')} of ${copy.topic}. A later backup will add the committed records.`,
-      ];
+async function runPasses(backups: readonly TopicBackup[]): Promise<void> {
+  await forEachInParallel(backups, (backup) => backup.begin());
+  for (let pass = 1, pending = backups; pending.length > 0; pass += 1) {
+    const passes = pending.map((backup) => ({ backup, copiers: backup.nextPass() }));
+    await forEachInParallel(
+      passes.flatMap(({ backup, copiers }) => copiers.map((copier) => ({ backup, copier }))),
+      ({ backup, copier }) => backup.attempt(copier.job, () => copier.run()),
+    );
+    const again: TopicBackup[] = [];
+    await forEachInParallel(passes, async ({ backup, copiers }) => {
+      if (await backup.afterPass(copiers, pass < MAX_PASSES)) again.push(backup);
+    });
+    pending = again;
+  }
+}
+
+/** Records are fetched by topic name, so they may have come from a topic that took its place during the run. @returns reasons by topic */
+async function findReplacedTopics(
+  topics: readonly SourceTopic[],
+  { source, retrier, signal }: Pick<TopicContext, 'source' | 'retrier' | 'signal'>,
+  report: Report,
+): Promise<ReadonlyMap<string, string>> {
+  const reasons = new Map<string, string>();
+  try {
+    const [ids, restores] = await retrier.run(() => Promise.all([source.log.ids(), source.restoreRecords()]));
+    for (const { topic, topicId, restore } of topics) {
+      const [laterId = topicId, laterRestore] = [ids.topics.get(topic), restoreInto(topic, topicId, restores)];
+      if (laterId !== topicId) reasons.set(topic, 'it was created again during the backup');
+      else if (laterRestore !== undefined && restoreIdOf(laterRestore) !== (restore && restoreIdOf(restore)))
+        reasons.set(topic, 'a restore into it began during the backup');
+    }
+  } catch (error) {
+    signal.throwIfAborted();
+    // The cluster may just have been lost, so what was fetched is kept.
+    report.failures.push(couldNotRead('the topic ids at the end of the backup', errorMessageOf(error)));
+  }
+  return reasons;
+}
+
+/** Nothing is pruned on incomplete knowledge, because an old file may then be the only copy of its records. */
+function prune(
+  copies: readonly TopicCopy[],
+  state: SourceState,
+  request: BackupRequest,
+  { dir, cutoff, backupId }: RunContext,
+  report: Report,
+): Promise<PrunedBackup> {
+  const unknown = state.topics.filter(({ configs }) => configs === null || compactionOf(configs) === null).map(({ topic }) => topic);
+  const inUse = [...state.restores].flatMap(([name, record]) =>
+    record.backup === backupId && record.topicId === state.existing.get(name) && (state.staged.has(name) || !isVerified(record))
+      ? [record.copy]
+      : [],
+  );
+  const isPruning = request.keepMs !== null && report.failures.length === 0;
+  const restoring = copies.filter(({ directory }) => inUse.includes(directory)).map(({ topic }) => topic);
+  if (isPruning && unknown.length > 0) report.notes.push(`--keep does not prune ${formatList(unknown)}, whose cleanup.policy is unknown.`);
+  if (isPruning && restoring.length > 0)
+    report.notes.push(`--keep does not prune ${formatList(restoring)} until its restore has finished.`);
+  const kept = new Set([...unknown, ...state.staged, ...restoring]);
+  return planPruning(dir, copies, cutoff, ({ topic }) => isPruning && isSelected(topic, request) && !kept.has(topic));
 }

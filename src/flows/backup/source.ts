@@ -1,4 +1,5 @@
 // The cluster that a backup reads: the one in the inventory.
+import { crc32 } from 'node:zlib';
 import { systemClock } from '../../apply/system-clock.js';
 import type { RestoreRecords } from '../../backup/restore-record.js';
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
@@ -11,7 +12,7 @@ import { createAdmin, readOffsetSamples } from '../../kafka/live.js';
 import type { Clock } from '../../model/clock.js';
 import type { ReadOnlyCluster } from '../../model/kafka-admin.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
-import type { PartitionId } from '../../model/plan/replicas.js';
+import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import type { SubstituteTimes } from '../../model/record-log.js';
 import { readCommittedSnapshot } from '../../streaming/live.js';
 import { readBrokerConfigs } from '../topics/broker-configs.js';
@@ -30,7 +31,7 @@ export interface BackupSource extends ReadOnlyCluster {
   readonly clockOffsetMs: number | null;
   /** Changes whenever a broker restarts; empty if restarts cannot be observed. */
   readonly brokerStarts: string;
-  /** The restores into this cluster; empty if its hosts cannot be read. */
+  /** The restores into this cluster; empty if fams-ops does not manage it. */
   readonly restoreRecords: () => Promise<RestoreRecords>;
   /** Null if records have their own timestamps, or there are no samples. @param since time of the previous backup, or 0 */
   readonly samples: (since: number) => Promise<OffsetSamples | null>;
@@ -70,8 +71,25 @@ export function inventorySource({ cluster, connections, resolved, live, facts, m
   };
 }
 
-/** Gives a record the time of the first sample that contains it. That is never too early, so retention never deletes it too soon. */
-export function timestampsFrom(samples: OffsetSamples | null, partition: PartitionId, now: number): SubstituteTimes {
-  const series = samples === null ? [] : currentSeriesOf(samples, partition, 0, now);
-  return [...series, { end: Infinity, at: now }].map(({ end, at }) => ({ endOffset: end, timestamp: Math.round(at) }));
+/** A partition's leadership changes with its leader epoch, and when any broker restarts. It is null if the epoch is unknown. */
+export async function readLeaderships({ log, brokerStarts }: BackupSource): Promise<(partition: PartitionId) => string | null> {
+  const epochs = await log.leaderEpochs();
+  const starts = crc32(brokerStarts).toString(16);
+  return (partition) => {
+    const epoch = epochs.get(partitionName(partition));
+    return epoch === undefined ? null : `${epoch}-${starts}`;
+  };
+}
+
+/**
+ * Gives a record the time of the first sample that contains it. That is never too early, so retention never deletes it too soon.
+ * The samples are read when they are first needed.
+ */
+export function substituteTimesOf(source: BackupSource, since: number, now: number): (partition: PartitionId) => Promise<SubstituteTimes> {
+  let reading: Promise<OffsetSamples | null> | undefined;
+  return async (partition) => {
+    const samples = await (reading ??= source.samples(since));
+    const series = samples === null ? [] : currentSeriesOf(samples, partition, 0, now);
+    return [...series, { end: Infinity, at: now }].map(({ end, at }) => ({ endOffset: end, timestamp: Math.round(at) }));
+  };
 }

@@ -1,6 +1,7 @@
 // The result of backup and backup --check.
 import type { Backup } from '../../backup/directory.js';
 import { sumOver } from '../../backup/manifest.js';
+import type { TimeRange } from '../../backup/partition-reader.js';
 import { pluralize } from '../../errors/format.js';
 
 export interface TopicAdditions {
@@ -18,8 +19,11 @@ export interface BackedUpTopic extends TopicAdditions {
   readonly records: number;
   readonly bytes: number;
   readonly groups: readonly string[];
-  /** ISO 8601 UTC. */
+  /** When the first run and the last successful run of this copy began, ISO 8601 UTC. */
+  readonly firstBackup: string;
   readonly lastBackup: string;
+  /** Only with --check; null for a copy without records. */
+  readonly timeRange: TimeRange | null;
   /** False for a topic that was deleted, and for an earlier copy of a topic. */
   readonly current: boolean;
 }
@@ -41,7 +45,7 @@ export interface BackupResult {
   readonly notes: readonly string[];
 }
 
-/** @param additions by the directory of each copy */
+/** @param additions by the id of each copy */
 export function summarizeBackup(
   { dir, identity, manifest }: Backup,
   additions: ReadonlyMap<string, TopicAdditions> = new Map(),
@@ -54,6 +58,8 @@ export function summarizeBackup(
     bytes: sumOver(copy, 'bytes'),
     ...(additions.get(copy.directory) ?? { newRecords: 0, newBytes: 0, lost: 0 }),
     groups: copy.groups.map(({ name }) => name),
+    firstBackup: new Date(copy.firstBackup).toISOString(),
+    timeRange: null,
     lastBackup: new Date(copy.lastBackup).toISOString(),
     current: copy.closedAt === null,
   }));

@@ -1,13 +1,15 @@
 // Carries out a restore under the cluster lock: stage the topics, record the restore, write, read back, and finish.
-import type { RecordChecksum } from '../../backup/checksum.js';
+import { randomUUID } from 'node:crypto';
 import type { Backup } from '../../backup/directory.js';
-import type { RestoreRecord } from '../../backup/restore-record.js';
-import { effectiveTopicSetting } from '../../cluster/topic-settings.js';
+import { sumOf } from '../../backup/manifest.js';
+import { restoreIdOf, type RecordedPartition, type RestoreRecord } from '../../backup/restore-record.js';
+import { isStaging } from '../../cluster/staging.js';
 import { AppError } from '../../errors/app-error.js';
 import type { ClusterIds } from '../../model/record-log.js';
 import { forEachInParallel, PARALLEL_WRITES, progressReporter } from '../backup/transfer.js';
 import { withProgressMessage } from '../run/phase.js';
-import { finalSettingsOf, recordsToWrite, type TopicRestore } from './plan-topic.js';
+import { maxBatchBytesOf } from './final-config.js';
+import { recordsToWrite, type PartitionRestore, type TopicRestore } from './plan-topic.js';
 import { formatCrc, readBack } from './read-back.js';
 import type { RestoreTarget } from './target.js';
 import { stageTopics } from './topic-setup.js';
@@ -20,92 +22,104 @@ export interface RestoredPartition {
   readonly checksum: string;
 }
 
-/** @returns the verified partitions by topic */
+/** The records of all restores into the cluster, as this run changes them. */
+export class RestoreLedger {
+  private readonly target: RestoreTarget;
+  private readonly records: Map<string, RestoreRecord>;
+  private version: number;
+
+  constructor(target: RestoreTarget) {
+    this.target = target;
+    this.records = new Map([...target.records].filter(([name]) => target.ids.topics.has(name)));
+    this.version = [...target.records.values()].reduce((max, { version }) => Math.max(max, version), 0);
+  }
+
+  get(topic: string): RestoreRecord | undefined {
+    return this.records.get(topic);
+  }
+
+  /** Changes the records of these topics, and saves all. */
+  update(
+    topics: readonly TopicRestore[],
+    change: (topic: TopicRestore, record: RestoreRecord | undefined) => RestoreRecord | undefined,
+  ): Promise<void> {
+    this.version += 1;
+    for (const topic of topics) {
+      const record = change(topic, this.records.get(topic.name));
+      if (record !== undefined) this.records.set(topic.name, { ...record, version: this.version });
+    }
+    return this.target.saveRecords(this.records);
+  }
+}
+
 export async function restoreRecords(
   topics: readonly TopicRestore[],
   backup: Backup,
+  ledger: RestoreLedger,
   target: RestoreTarget,
-): Promise<ReadonlyMap<string, readonly RestoredPartition[]>> {
+): Promise<void> {
   const { sink } = target;
-  const records = new Map([...target.records].filter(([name]) => target.ids.topics.has(name)));
-  const version = Math.max(0, ...[...target.records.values()].map((record) => record.version));
+  const open = topics.filter(({ isFinished }) => !isFinished);
   const producerId = await target.retrier.run(() => target.admin.log.newProducerId());
-  const record = async (ids: ClusterIds, step: number): Promise<void> => {
-    for (const topic of topics)
-      records.set(topic.name, {
-        ...recordOf(topic, backup, producerId),
-        topicId: ids.topics.get(topic.name) ?? null,
-        version: version + step,
-      });
-    await target.saveRecords(records);
-  };
   // Staging overwrites the configs of an existing topic, so they are recorded first. A new topic has no id until it is created.
-  await record(target.ids, 1);
-  await stageTopics(topics, target);
-  await record(await awaitTopicIds(topics, target), 2);
-  const items = topics.flatMap((topic) => topic.partitions.map((partition) => ({ topic, partition, saved: records.get(topic.name) })));
-  const written = progressReporter(
-    sink,
-    topics.reduce((sum, topic) => sum + recordsToWrite(topic), 0),
-  );
-  await withProgressMessage(sink, 'Restoring', () =>
-    forEachInParallel(
-      items,
-      ({ topic, partition, saved }) => {
-        const maxBytes = maxBatchBytesOf(topic, target);
-        return writePartition(partition, {
-          target,
-          producerId: saved?.producerId ?? producerId,
-          maxBytes,
-          isResumed: topic.record !== undefined,
-          progress: written,
-        });
-      },
-      PARALLEL_WRITES,
-    ),
-  );
+  await ledger.update(open, (topic) => recordOf(topic, backup, producerId, target.ids));
+  await stageTopics(open, target);
+  const ids = await awaitTopicIds(open, target);
+  await ledger.update(open, ({ name }, record) => record && { ...record, topicId: ids.topics.get(name) ?? null });
+  const items = topics.flatMap((topic) => topic.partitions.filter(({ from, to }) => from <= to).map((partition) => ({ topic, partition })));
+  const written = progressReporter(sink, sumOf(topics, recordsToWrite));
+  const write = ({ topic, partition }: (typeof items)[number]): Promise<void> =>
+    writePartition(partition, {
+      target,
+      producerId: topic.record?.producerId ?? producerId,
+      maxBytes: maxBatchBytesOf(topic, target),
+      isResumed: topic.record !== undefined && !topic.isFinished,
+      isStaged: topic.state === undefined || isStaging(topic.state) || topic.record === undefined,
+      progress: written,
+    });
+  await withProgressMessage(sink, 'Restoring', () => forEachInParallel(items, write, PARALLEL_WRITES));
   sink({ kind: 'note', text: 'All records are written. Reading them back to compare the checksums.' });
-  const unverified = items.reduce(
-    (sum, { partition: one, saved }) => sum + one.to - (saved?.partitions[one.partition]?.verifiedTo ?? 0),
-    0,
+  const partitions = open.flatMap((topic) => topic.partitions);
+  const read = progressReporter(
+    sink,
+    sumOf(partitions, ({ to, verified }) => to - verified.verifiedTo),
   );
-  const read = progressReporter(sink, unverified);
+  const verified = new Map<PartitionRestore, RecordedPartition>();
   await withProgressMessage(sink, 'Reading the records back', () =>
-    forEachInParallel(items, async ({ partition, saved }) => {
-      const earlier = saved?.partitions[partition.partition];
-      if (saved !== undefined && earlier !== undefined)
-        saved.partitions[partition.partition] = await readBack(partition, earlier, target, read);
+    forEachInParallel(partitions, async (partition) => {
+      verified.set(partition, await readBack(partition, target, read));
     }),
   );
-  await target.saveRecords(new Map([...records].map(([name, saved]) => [name, { ...saved, version: version + 3 }])));
-  return new Map(topics.map(({ name }) => [name, records.get(name)?.partitions.map(toRestoredPartition) ?? []]));
+  await ledger.update(open, (topic, record) => record && { ...record, partitions: recordedPartitionsOf(topic, verified) });
 }
 
-const toRestoredPartition = ({ records, crc }: RecordChecksum, partition: number): RestoredPartition => ({
-  partition,
-  records,
-  checksum: formatCrc(crc),
-});
+export const restoredPartitionsOf = (record: RestoreRecord | undefined): readonly RestoredPartition[] =>
+  record?.partitions.map(({ records, crc }, partition) => ({ partition, records, checksum: formatCrc(crc) })) ?? [];
 
-function maxBatchBytesOf(topic: TopicRestore, target: RestoreTarget): number {
-  const config = { ...topic.finalConfig, ...topic.state?.config };
-  return Number(effectiveTopicSetting({ ...finalSettingsOf(topic, target), config }, 'max.message.bytes'));
+const recordedPartitionsOf = (
+  { copy, partitions }: TopicRestore,
+  verified: ReadonlyMap<PartitionRestore, RecordedPartition> = new Map(),
+): RecordedPartition[] =>
+  partitions.map((one) => ({
+    ...(verified.get(one) ?? one.verified),
+    to: one.to,
+    gapRecords: copy.partitions[one.partition]?.gaps?.records,
+  }));
+
+function recordOf(topic: TopicRestore, { identity }: Backup, producerId: number, ids: ClusterIds): RestoreRecord {
+  const { name, copy, record, finalConfig } = topic;
+  return {
+    id: record === undefined ? randomUUID() : restoreIdOf(record),
+    backup: identity.id,
+    copy: copy.directory,
+    topicId: ids.topics.get(name) ?? null,
+    producerId: record?.producerId ?? producerId,
+    finalConfig,
+    partitions: recordedPartitionsOf(topic),
+    commits: record === undefined ? [] : record.commits,
+    version: 0,
+  };
 }
-
-const recordOf = (
-  { copy, record, partitions, finalConfig }: TopicRestore,
-  { identity }: Backup,
-  producerId: number,
-): Omit<RestoreRecord, 'topicId' | 'version'> => ({
-  backup: identity.id,
-  copy: copy.directory,
-  producerId: record?.producerId ?? producerId,
-  finalConfig,
-  partitions: partitions.map(
-    ({ partition, base }) =>
-      record?.partitions[partition] ?? { base: base - (copy.partitions[partition]?.pruned ?? 0), verifiedTo: base, records: 0, crc: 0 },
-  ),
-});
 
 /** The broker that responds may not have heard of a new topic yet. */
 const awaitTopicIds = (topics: readonly TopicRestore[], { admin, retrier }: RestoreTarget): Promise<ClusterIds> =>

@@ -1,86 +1,189 @@
-// Plans the restore of one topic: where each partition continues, and which configs the topic gets afterwards.
+// Plans the restore of one topic: which copy it continues, and where each partition does.
 import type { Backup } from '../../backup/directory.js';
-import type { TopicCopy } from '../../backup/manifest.js';
-import type { RestoreRecord } from '../../backup/restore-record.js';
-import { partitionDirOf, segmentsOf } from '../../backup/segments.js';
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { instancesOf } from '../../cluster/instances.js';
-import { defaultMinIsr, MIN_ISR_KEY } from '../../cluster/min-insync-replicas.js';
+import { sumOf, type PartitionCopy, type TopicCopy } from '../../backup/manifest.js';
+import { inspectPartition, segmentsOf, withGaps } from '../../backup/partition-files.js';
+import { BackupPartition } from '../../backup/partition-reader.js';
+import { isVerified, linesUp, startOffsetOf, type RecordedPartition, type RestoreRecord } from '../../backup/restore-record.js';
+import { partitionDirOf } from '../../backup/segments.js';
 import { isStaging } from '../../cluster/staging.js';
+import { retentionOf } from '../../cluster/topic-settings.js';
 import { AppError } from '../../errors/app-error.js';
 import { pluralize } from '../../errors/format.js';
-import { INVENTORY_DEFAULTS } from '../../inventory/build/defaults.js';
-import { validateConfigValue } from '../../inventory/rules/values.js';
-import { kafkaReleaseOf } from '../../kafka/index.js';
 import type { Topic } from '../../model/cluster.js';
 import type { TopicState } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
-import type { ResolvedCluster } from '../../model/resolved.js';
-import { BackupPartition } from '../../backup/partition-reader.js';
+import type { RestoreSelection, TopicCopies } from './choose.js';
+import { finalConfigOf, finalSettingsOf, type RestoredTopicName } from './final-config.js';
 import type { RestoreTarget } from './target.js';
+
+export interface RestoreRequest extends RestoreSelection {
+  /** Restore what is left if files of the backup are missing. */
+  readonly allowDataLoss: boolean;
+  /** Leave retention and compaction off, and skip the group offsets and the hot list. */
+  readonly staging: boolean;
+  /** Also restore the ACLs and quotas that the inventory does not manage. */
+  readonly acls: boolean;
+}
 
 export interface PartitionRestore extends PartitionId {
   readonly reader: BackupPartition;
   /** The target offset of the reader's first record. */
   readonly base: number;
-  /** The target's end offset now, and after the restore. */
+  /** The target's log start offset and end offset now. `from` is beyond `to` if producers have resumed. */
+  readonly first: number;
   readonly from: number;
+  /** The offset after the last restored record. */
   readonly to: number;
+  /** What earlier runs have read back. */
+  readonly verified: RecordedPartition;
 }
 
-export interface TopicRestore {
-  readonly name: string;
-  readonly copy: TopicCopy;
-  /** Undefined if the topic must be created. */
-  readonly state: TopicState | undefined;
+export interface TopicRestore extends RestoredTopicName {
   /** Undefined if this restore has not begun. */
   readonly record: RestoreRecord | undefined;
   readonly partitions: readonly PartitionRestore[];
   readonly finalConfig: Topic['config'];
+  /** True if an earlier run has written every record and applied the configs. The topic is then not staged again. */
+  readonly isFinished: boolean;
 }
 
-export interface TopicChoice {
-  readonly name: string;
-  readonly copy: TopicCopy;
-  readonly until: number | null;
-}
-
-export const foreignDataError = (name: string, problem: string): AppError =>
+export const foreignDataError = (name: string, problem: string, ...remedies: readonly string[]): AppError =>
   new AppError('DATA_REFUSED', `Cannot restore into ${name}: ${problem}.`, {
     todo: [
+      ...remedies,
       `Restore under another name with --topics TOPIC --as NAME, or stop its producers and delete it first with "fams-ops topics delete ${name}".`,
     ],
   });
 
+interface PlanContext {
+  readonly backup: Backup;
+  readonly request: RestoreRequest;
+  readonly target: RestoreTarget;
+}
+
+interface LogBounds {
+  readonly first: number;
+  readonly end: number;
+}
+
+type ExistingTopic = Omit<RestoredTopicName, 'copy'> & {
+  readonly bounds: readonly LogBounds[];
+  readonly stored: RestoreRecord | undefined;
+};
+
 /** @throws AppError DATA_REFUSED if the topic has other records, BACKUP_INVALID if a file is missing */
-export async function planTopicRestore({ name, copy, until }: TopicChoice, backup: Backup, target: RestoreTarget): Promise<TopicRestore> {
+export async function planTopicRestore(copies: TopicCopies, chosen: TopicCopy, context: PlanContext): Promise<TopicRestore> {
+  const { backup, request, target } = context;
+  const name = request.as ?? chosen.topic;
   const state = target.metadata.topics.find((topic) => topic.name === name);
-  const stored = target.records.get(name);
-  const isSameTopic = state !== undefined && stored?.topicId === (target.ids.topics.get(name) ?? null);
-  const record = isSameTopic && stored.backup === backup.identity.id && stored.copy === copy.directory ? stored : undefined;
-  const existing = await offsetsOf(state, target);
-  if (record === undefined && existing.some(({ first, end }) => end > first))
-    throw foreignDataError(name, 'it has records that do not come from this backup');
+  const [topicId = null, found] = [target.ids.topics.get(name), target.records.get(name)];
+  const stored = state !== undefined && found?.topicId === topicId ? found : undefined;
+  const existing = { name, state, stored, bounds: await boundsOf(state, target) };
+  const isEmpty = existing.bounds.every(({ first, end }) => first === end);
+  const begun = stored?.backup === backup.identity.id ? copies.find(({ directory }) => directory === stored.copy) : undefined;
+  // A newer copy of the target itself holds only what this restore wrote, and what followed it.
+  const isContinued =
+    begun === chosen ||
+    (request.copy === null &&
+      ((chosen.topicId === topicId && name === chosen.topic) || (request.until ?? Infinity) <= (begun?.lastBackup ?? -1)));
+  if (begun !== undefined && stored !== undefined && isContinued) {
+    const continued = await planFrom(begun, stored, existing, context).catch((error: unknown) => {
+      if (isEmpty && error instanceof AppError && error.code === 'DATA_REFUSED') return null;
+      throw error;
+    });
+    if (continued !== null && !(isEmpty && mustStartOver(continued, chosen, context))) return continued;
+  } else if (!isEmpty)
+    throw begun === undefined
+      ? foreignDataError(name, 'it has records that do not come from this backup')
+      : foreignDataError(
+          name,
+          `it has records from copy ${begun.directory}, but this restore would use copy ${chosen.directory}`,
+          `To continue with the first one, add --copy ${begun.directory}.`,
+        );
+  return planFrom(chosen, undefined, existing, context);
+}
+
+/** Everything that was restored has been deleted since. It is written again, unless new records follow or retention would delete it at once. */
+function mustStartOver(topic: TopicRestore, chosen: TopicCopy, { request, target }: PlanContext): boolean {
+  const { copy, partitions, state } = topic;
+  if (partitions.every(({ first, verified }) => first <= startOffsetOf(verified))) return false;
+  if (state !== undefined && isStaging(state)) return true;
+  if (recordsToWrite(topic) > 0) return chosen.directory !== copy.directory;
+  const { ms } = retentionOf(finalSettingsOf(topic, target));
+  const hasExpired = ms !== null && partitions.every(({ reader }) => reader.maxTime < target.now - ms);
+  return request.staging || !hasExpired || chosen.partitions.some(({ records }, i) => records > (copy.partitions[i]?.records ?? 0));
+}
+
+async function planFrom(
+  listed: TopicCopy,
+  record: RestoreRecord | undefined,
+  existing: ExistingTopic,
+  context: PlanContext,
+): Promise<TopicRestore> {
+  const { backup, request, target } = context;
+  const { name, state, stored, bounds } = existing;
+  const copy = request.allowDataLoss ? await withMissingFilesAsGaps(backup.dir, listed) : listed;
+  const isStaged = state !== undefined && isStaging(state);
+  // fams-ops 0.5.0 did not record how far a run was going to write.
+  const wasVerified = record !== undefined && isVerified(record) && (!isStaged || record.id !== undefined);
   const partitions: PartitionRestore[] = [];
   for (const [partition, saved] of copy.partitions.entries()) {
     const reader = new BackupPartition(await segmentsOf(partitionDirOf(backup.dir, copy, partition), saved));
-    const { first = 0, end: from = 0 } = existing[partition] ?? {};
-    const begun = record?.partitions[partition];
-    const base = begun === undefined ? first : begun.base + saved.pruned;
-    const to = base + (until === null ? reader.records : await reader.indexAfter(until));
-    if (from < base) throw foreignDataError(name, `--keep has pruned records of partition ${partition} that it still lacks`);
-    if (from > to)
-      throw foreignDataError(name, `partition ${partition} has ${pluralize(from - to, 'record')} more than this restore would write`);
-    partitions.push({ topic: name, partition, reader, base, from, to });
+    const { first = 0, end = 0 } = bounds[partition] ?? {};
+    const place = { topic: name, partition, reader, first, from: end };
+    partitions.push(await planPartition(place, saved, record?.partitions[partition], { until: request.until, wasVerified }));
   }
-  const earlierConfig = isSameTopic && isStaging(state) ? stored.finalConfig : undefined;
-  return { name, copy, state, record, partitions, finalConfig: finalConfigOf({ name, copy, until }, state, earlierConfig, target) };
+  const topic = { name, copy, state, record, partitions };
+  const resumed = partitions.find(({ from, to }) => from > to);
+  if (resumed !== undefined && (recordsToWrite(topic) > 0 || (request.staging && !isStaged))) throw foreignRecordsError(resumed);
+  return {
+    ...topic,
+    finalConfig: finalConfigOf(topic, isStaged ? stored?.finalConfig : undefined, target),
+    isFinished: wasVerified && !isStaged && !request.staging && partitions.every(({ to, verified }) => to === verified.verifiedTo),
+  };
 }
 
-async function offsetsOf(
-  state: TopicState | undefined,
-  { admin }: RestoreTarget,
-): Promise<readonly { readonly first: number; readonly end: number }[]> {
+export const foreignRecordsError = ({ topic, partition, from, verified }: PartitionRestore): AppError =>
+  foreignDataError(
+    topic,
+    `another producer has added ${pluralize(from - verified.verifiedTo, 'record')} to partition ${partition} since it was restored`,
+  );
+
+async function planPartition(
+  place: Omit<PartitionRestore, 'base' | 'to' | 'verified'>,
+  saved: PartitionCopy,
+  recorded: RecordedPartition | undefined,
+  { until, wasVerified }: { readonly until: number | null; readonly wasVerified: boolean },
+): Promise<PartitionRestore> {
+  const { topic, partition, reader, first, from } = place;
+  const refuse = (problem: string): AppError => foreignDataError(topic, `partition ${partition} ${problem}`);
+  const hasBegun = recorded !== undefined && from > startOffsetOf(recorded);
+  if (!hasBegun && from > first) throw refuse('has records that do not come from this backup');
+  const base = hasBegun ? recorded.base + saved.pruned : first;
+  const unverified = { base: base - saved.pruned, verifiedTo: Math.max(base, first), records: 0, crc: 0 };
+  // After a truncation of the target, the records are written and read back again.
+  const verified = hasBegun && from >= recorded.verifiedTo ? recorded : unverified;
+  const to = base + (until === null ? reader.records : await reader.indexAfter(until));
+  const planned = { ...place, base, to, verified };
+  if (from < base) throw refuse('still lacks records that --keep has since pruned');
+  if (!(await linesUp(verified, saved, reader)))
+    throw refuse('was restored from files that have since been lost, or without files that are now there');
+  if (to < verified.verifiedTo || (from > to && verified.verifiedTo < to && !wasVerified))
+    throw refuse(`has ${pluralize(from - to, 'record')} more than this restore would write`);
+  if (from > verified.verifiedTo && verified === recorded && wasVerified && to > verified.verifiedTo) throw foreignRecordsError(planned);
+  if (first > Math.max(base, verified.verifiedTo) && to > verified.verifiedTo)
+    throw refuse('has lost restored records before they were read back');
+  return planned;
+}
+
+async function withMissingFilesAsGaps(dir: string, copy: TopicCopy): Promise<TopicCopy> {
+  const partitions: PartitionCopy[] = [];
+  for (const [i, saved] of copy.partitions.entries())
+    partitions.push(withGaps(saved, await inspectPartition(partitionDirOf(dir, copy, i), saved)));
+  return { ...copy, partitions };
+}
+
+async function boundsOf(state: TopicState | undefined, { admin }: RestoreTarget): Promise<readonly LogBounds[]> {
   const ids = state?.partitions.map(({ partition }) => ({ topic: state.name, partition })) ?? [];
   if (ids.length === 0) return [];
   const [firsts, ends] = [await admin.listOffsets(ids, 'first'), await admin.listOffsets(ids, 'end')];
@@ -94,39 +197,13 @@ async function offsetsOf(
   });
 }
 
-/** The inventory wins, then an existing topic's own configs, then those in the backup that the target supports. */
-function finalConfigOf(
-  { name, copy }: TopicChoice,
-  state: TopicState | undefined,
-  earlier: Topic['config'] | undefined,
-  { resolved }: RestoreTarget,
-): Topic['config'] {
-  const { topics, software } = resolved.cluster;
-  const declared = topics.find((topic) => topic.name === name)?.config;
-  const own = state === undefined || isStaging(state) ? earlier : state.config;
-  const { known } = kafkaReleaseOf(software.kafka.version).topicKeys;
-  // The minimum ISR and tiered storage depend on the cluster, not on the data.
-  const portable = Object.entries(copy.config).filter(([key, value]) => {
-    const definition = Object.hasOwn(known, key) ? known[key] : undefined;
-    return (
-      definition !== undefined && key !== MIN_ISR_KEY && !key.startsWith('remote.') && validateConfigValue(value, definition) === undefined
-    );
-  });
-  const minIsr = defaultMinIsr(replicationFactorOf(copy, resolved));
-  return declared ?? own ?? { ...Object.fromEntries(portable), [MIN_ISR_KEY]: String(minIsr) };
+export const recordsToWrite = ({ partitions }: Pick<TopicRestore, 'partitions'>): number =>
+  sumOf(partitions, ({ from, to }) => Math.max(0, to - from));
+
+/** Maps each source offset to the target offset of the first record at or after it. */
+export async function translateOffsets(
+  { reader, base, to }: PartitionRestore,
+  offsets: readonly number[],
+): Promise<ReadonlyMap<number, number>> {
+  return new Map([...(await reader.indexesOf(offsets))].map(([offset, index]) => [offset, Math.min(to, base + index)]));
 }
-
-/** A restored topic is at least as safe as a declared one would be by default. */
-export function replicationFactorOf({ replicationFactor }: TopicCopy, resolved: ResolvedCluster): number {
-  return Math.min(instancesOf(resolved, KAFKA_COMPONENT).length, Math.max(replicationFactor, INVENTORY_DEFAULTS.topic.replicationFactor));
-}
-
-export const finalSettingsOf = (
-  { finalConfig, state }: TopicRestore,
-  { defaults }: RestoreTarget,
-): Pick<TopicState, 'config' | 'inherited'> => ({
-  config: finalConfig,
-  inherited: { ...defaults, ...state?.inherited },
-});
-
-export const recordsToWrite = ({ partitions }: TopicRestore): number => partitions.reduce((sum, { from, to }) => sum + to - from, 0);

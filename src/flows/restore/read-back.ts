@@ -1,28 +1,29 @@
 // Reads the restored records back from the cluster and compares their checksum with that of the backup.
-import { addToChecksum, type RecordChecksum } from '../../backup/checksum.js';
-import { decodeSlice } from '../../backup/partition-reader.js';
-import type { RestoreRecord } from '../../backup/restore-record.js';
+import { addToChecksum, markOf, type RecordChecksum } from '../../backup/checksum.js';
+import { decodeSlice, recordsOfSlice, type BatchSlice } from '../../backup/partition-reader.js';
+import type { RecordedPartition } from '../../backup/restore-record.js';
 import { pluralize } from '../../errors/format.js';
-import { freeBuffers } from '../../wire/free-buffers.js';
 import { FETCH_BYTES } from '../backup/transfer.js';
 import { foreignDataError, type PartitionRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
 
-export type VerifiedPartition = RestoreRecord['partitions'][number];
-
 /** Continues from where an earlier run has verified. @throws AppError DATA_REFUSED if the records differ */
 export async function readBack(
   partition: PartitionRestore,
-  earlier: VerifiedPartition,
   target: RestoreTarget,
   progress: (records: number, bytes: number) => void,
-): Promise<VerifiedPartition> {
+): Promise<RecordedPartition> {
   const { admin, retrier, hasHeadersAndTimes } = target;
-  const { topic, reader, base, to } = partition;
+  const { topic, reader, base, to, verified: earlier } = partition;
   const start = Math.max(earlier.verifiedTo, base);
   let [expected, found]: [RecordChecksum, RecordChecksum] = [earlier, earlier];
-  for await (const slice of reader.slices(start - base, to - base))
+  let lastSlice: BatchSlice | undefined;
+  for await (const slice of reader.slices(start - base, to - base)) {
     expected = decodeSlice(slice, (part) => addToChecksum(expected, part.batch, hasHeadersAndTimes, part.from, part.to));
+    lastSlice = slice;
+  }
+  const [lastCrc = earlier.lastCrc] =
+    lastSlice === undefined ? [] : recordsOfSlice({ ...lastSlice, from: lastSlice.to - 1 }).map((one) => markOf(one).crc);
   for (let from = start; from < to;) {
     const request = { topic, partition: partition.partition, from, maxBytes: FETCH_BYTES };
     const { batches, next } = await retrier.run(async () => {
@@ -35,7 +36,6 @@ export async function readBack(
       next - from,
       batches.reduce((sum, { length }) => sum + length, 0),
     );
-    freeBuffers(batches);
     from = next;
   }
   if (found.records !== expected.records || found.crc !== expected.crc)
@@ -43,7 +43,7 @@ export async function readBack(
       topic,
       `partition ${partition.partition} differs from the backup (${describe(found)} instead of ${describe(expected)})`,
     );
-  return { base: earlier.base, verifiedTo: Math.max(to, earlier.verifiedTo), records: found.records, crc: found.crc };
+  return { base: earlier.base, verifiedTo: Math.max(to, earlier.verifiedTo), records: found.records, crc: found.crc, lastCrc };
 }
 
 export const formatCrc = (crc: number): string => crc.toString(16).padStart(8, '0');

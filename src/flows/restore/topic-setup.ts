@@ -10,7 +10,8 @@ import type { Topic } from '../../model/cluster.js';
 import type { TopicAlteration } from '../../model/kafka-admin.js';
 import type { GatePollResult } from '../../model/live.js';
 import type { ClusterMetadata, TopicState } from '../../model/observed.js';
-import { replicationFactorOf, type TopicRestore } from './plan-topic.js';
+import { layoutOf } from './final-config.js';
+import type { TopicRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
 
 const SETTLE_MS = 120_000;
@@ -22,12 +23,12 @@ export async function stageTopics(topics: readonly TopicRestore[], target: Resto
   const staging = Object.fromEntries(Object.entries(STAGING_CONFIGS).filter(([key]) => Object.hasOwn(known, key)));
   const created = topics
     .filter(({ state }) => state === undefined)
-    .map(({ name, copy, finalConfig }): Topic => {
-      const declared = resolved.cluster.topics.find((topic) => topic.name === name);
-      const partitions = Math.max(copy.partitions.length, declared?.partitions ?? 0);
-      const replicationFactor = declared?.replicationFactor ?? replicationFactorOf(copy, resolved);
-      return { name, partitions, replicationFactor, config: { ...finalConfig, ...staging }, internal: false };
-    });
+    .map((topic): Topic => ({
+      name: topic.name,
+      ...layoutOf(topic, target),
+      config: { ...topic.finalConfig, ...staging },
+      internal: false,
+    }));
   const changes = topics.flatMap(({ name, copy, state }): readonly TopicAlteration[] => {
     const partitions = state !== undefined && state.partitions.length < copy.partitions.length ? copy.partitions.length : null;
     return state === undefined || (partitions === null && isStaging(state))

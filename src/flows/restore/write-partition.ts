@@ -1,10 +1,10 @@
 // Writes the missing records of one partition, exactly once. The backup is a fixed sequence, so the target's end offset says how far it got.
-import { producibleBatches } from '../../backup/rebatch.js';
+import { halved, producibleBatches, type BatchLimits } from '../../backup/rebatch.js';
 import { isUnderReplicated } from '../../cluster/topics.js';
 import { AppError } from '../../errors/app-error.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
-import { BatchRejectedError } from '../../model/record-log.js';
+import { BatchRejectedError, BatchTooLargeError } from '../../model/record-log.js';
 import { batchHeaderOf, rawRecordsOf, setProducer } from '../../wire/kafka-4/raw-batch.js';
 import { FETCH_BYTES, readOffset } from '../backup/transfer.js';
 import { foreignDataError, type PartitionRestore } from './plan-topic.js';
@@ -19,18 +19,26 @@ export interface WriteContext {
   readonly maxBytes: number;
   /** Whether an earlier run may have left a write in flight. */
   readonly isResumed: boolean;
+  /** If not, compaction may have removed restored records. */
+  readonly isStaged: boolean;
   readonly progress: (records: number, bytes: number) => void;
+}
+
+interface WriteState {
+  end: number;
+  isCertain: boolean;
+  limits: BatchLimits;
 }
 
 /** @throws AppError DATA_REFUSED after a foreign write, TOPIC_FAILED if the broker rejects a record or stays unavailable */
 export async function writePartition(partition: PartitionRestore, context: WriteContext): Promise<void> {
   const { target, isResumed } = context;
-  const state = { end: partition.from, isCertain: !isResumed };
+  const state: WriteState = { end: partition.from, isCertain: !isResumed, limits: { maxBytes: context.maxBytes } };
   for (let failingSince: number | undefined, failedAt = -1; ;) {
     try {
       if (!state.isCertain) state.end = await findStableEnd(partition, context);
-      if (!state.isCertain || state.end > partition.base) await requireMatchingTail(partition, state.end, target);
-      await writeFrom(state, partition, context);
+      if (!state.isCertain || state.end > partition.base) await requireMatchingTail(partition, state.end, context);
+      while (!(await writeFrom(state, partition, context))) state.limits = halved(state.limits);
       return;
     } catch (error) {
       if (state.end > failedAt) [failingSince, failedAt] = [target.clock.now(), state.end];
@@ -44,21 +52,23 @@ export async function writePartition(partition: PartitionRestore, context: Write
   }
 }
 
-async function writeFrom(
-  state: { end: number },
-  partition: PartitionRestore,
-  { target, producerId, maxBytes, progress }: WriteContext,
-): Promise<void> {
+/** @returns false if a batch was too large, which happens when the broker compresses it with another codec */
+async function writeFrom(state: WriteState, partition: PartitionRestore, { target, producerId, progress }: WriteContext): Promise<boolean> {
   const { reader, base, to } = partition;
-  for await (const batch of producibleBatches(reader.slices(state.end - base, to - base), maxBytes)) {
+  for await (const batch of producibleBatches(reader.slices(state.end - base, to - base), state.limits)) {
     target.live.signal.throwIfAborted();
     const { count } = batchHeaderOf(batch);
     // With the offset as the sequence number, the broker rejects any batch that would leave a gap or a duplicate.
-    const offset = await target.admin.log.produceBatch(partition, setProducer(batch, producerId, state.end));
+    const offset = await target.admin.log.produceBatch(partition, setProducer(batch, producerId, state.end)).catch((error: unknown) => {
+      if (error instanceof BatchTooLargeError && count > 1) return null;
+      throw error;
+    });
+    if (offset === null) return false;
     if (offset !== state.end) throw foreignWriteError(partition, state.end);
     state.end += count;
     progress(count, batch.length);
   }
+  return true;
 }
 
 async function findStableEnd(partition: PartitionRestore, { target: { admin, live, clock }, producerId }: WriteContext): Promise<number> {
@@ -73,7 +83,7 @@ async function findStableEnd(partition: PartitionRestore, { target: { admin, liv
   return end;
 }
 
-async function requireMatchingTail(partition: PartitionRestore, end: number, { admin }: RestoreTarget): Promise<void> {
+async function requireMatchingTail(partition: PartitionRestore, end: number, { target: { admin }, isStaged }: WriteContext): Promise<void> {
   const { topic, reader, base, to } = partition;
   if (end > to) throw foreignWriteError(partition, to);
   if (end <= base || end <= (await readOffset(admin, partition, 'first'))) return;
@@ -84,19 +94,22 @@ async function requireMatchingTail(partition: PartitionRestore, end: number, { a
     maxBytes: FETCH_BYTES,
   });
   const [found] = batches.slice(0, 1).flatMap(rawRecordsOf);
+  if (!isStaged && found?.offset !== end - 1) return;
   if (found?.content.equals((await reader.recordAt(end - 1 - base))?.content ?? Buffer.alloc(0)) !== true)
     throw foreignWriteError(partition, end - 1);
 }
 
-export const foreignWriteError = ({ topic, partition }: PartitionId, offset: number): AppError =>
+const foreignWriteError = ({ topic, partition }: PartitionId, offset: number): AppError =>
   foreignDataError(topic, `another producer has written to partition ${partition}, near offset ${offset}`);
 
-const writeError = (partition: PartitionId, cause: unknown): AppError =>
+export const writeError = (partition: PartitionId, cause: unknown): AppError =>
   new AppError('TOPIC_FAILED', `Could not restore ${partitionName(partition)}: ${errorMessageOf(cause).replace(/\.$/, '')}.`, {
     todo: [
-      cause instanceof BatchRejectedError
-        ? `If the record is too large, raise max.message.bytes of ${partition.topic}. Then run the same command again to continue.`
-        : 'Run "fams-ops verify" to find the cause, then run the same command again to continue.',
+      cause instanceof BatchTooLargeError
+        ? `Raise max.message.bytes of ${partition.topic}: in the inventory, followed by "fams-ops provision". Then run the same command again.`
+        : cause instanceof BatchRejectedError
+          ? `Change the config of ${partition.topic} that causes the rejection, then run the same command again to continue.`
+          : 'Run "fams-ops verify" to find the cause, then run the same command again to continue.',
     ],
     cause,
   });

@@ -7,9 +7,10 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { EMPTY_PARTITION, newCopy } from '../../../src/backup/copies.js';
 import { claimDirectory, commitManifest, openBackup } from '../../../src/backup/directory.js';
 import type { PartitionCopy, TopicCopy } from '../../../src/backup/manifest.js';
+import { segmentsOf } from '../../../src/backup/partition-files.js';
 import { BackupPartition, recordsOfSlice } from '../../../src/backup/partition-reader.js';
 import { producibleBatches } from '../../../src/backup/rebatch.js';
-import { segmentsOf, SegmentWriter } from '../../../src/backup/segments.js';
+import { SegmentWriter } from '../../../src/backup/segments.js';
 import { buildBatch, encodeContent } from '../../../src/wire/kafka-4/batch-builder.js';
 import { batchHeaderOf, hasValidCrc, rawRecordsOf, setProducer, type RawRecord } from '../../../src/wire/kafka-4/raw-batch.js';
 import { corrupted, fuzzBinaryParser } from '../../support/fuzz-bytes.js';
@@ -75,10 +76,9 @@ describe('the data files of a partition', () => {
       fc.asyncProperty(batches, fc.nat(5), fc.integer({ min: 1500, max: 4000 }), async (groups, from, maxBytes) => {
         const { dir, saved } = await writePartition(groups);
         const found: RawRecord[] = [];
-        for await (const batch of producibleBatches(
-          new BackupPartition(await segmentsOf(dir, saved)).slices(from, saved.records),
+        for await (const batch of producibleBatches(new BackupPartition(await segmentsOf(dir, saved)).slices(from, saved.records), {
           maxBytes,
-        )) {
+        })) {
           expect([batch.length <= maxBytes, batchHeaderOf(batch).isAsProduced, hasValidCrc(setProducer(batch, maxBytes, from))]).toEqual([
             true,
             true,
@@ -91,23 +91,6 @@ describe('the data files of a partition', () => {
       }),
       RUNS,
     ));
-
-  it('stay intact when records of large files, whose memory is freed early, are merged into one batch', async () => {
-    const recordAt = (offset: number): RawRecord => ({
-      offset,
-      time: offset,
-      content: encodeContent({ key: null, value: Buffer.alloc(100_000, offset) }),
-    });
-    // The gaps rule out copying the batches.
-    const groups = [0, 10, 20].map((first) => [first, first + 2].map(recordAt));
-    const { dir, saved } = await writePartition(groups);
-    const partition = new BackupPartition(await segmentsOf(dir, saved));
-    const hexOf = ({ content }: RawRecord): string => content.toString('hex');
-    const found: string[][] = [];
-    for await (const batch of producibleBatches(partition.slices(0, saved.records), 1_000_000)) found.push(rawRecordsOf(batch).map(hexOf));
-    expect(found).toEqual([groups.flat().map(hexOf)]);
-    expect((await partition.recordAt(3))?.content.equals(recordAt(12).content)).toBe(true);
-  });
 
   it('are reported as damaged if one is changed, truncated or missing', () =>
     fc.assert(
@@ -139,7 +122,7 @@ describe('the data files of a partition', () => {
 
 describe('a backup directory', () => {
   const SOURCE = { source: 'shop', clusterId: 'a', isLegacy: false };
-  const copy = newCopy({ topic: 'orders', topicId: 't', replicationFactor: 3, config: {}, ends: [], tombstoneMs: 0 }, undefined, 1);
+  const copy = newCopy('orders', 't', undefined, 1);
   const backupWith = async (change: Partial<TopicCopy>): Promise<string> => {
     const dir = newDir();
     await claimDirectory(dir, SOURCE);

@@ -11,7 +11,7 @@ import { withDirectoryLock } from '../../../src/flows/backup/directory-lock.js';
 import { runBackup } from '../../../src/flows/backup/run-backup.js';
 import type { BackupSource } from '../../../src/flows/backup/source.js';
 import type { BackupResult } from '../../../src/flows/backup/summary.js';
-import { chooseTopics } from '../../../src/flows/restore/plan.js';
+import { selectTopics } from '../../../src/flows/restore/choose.js';
 import type { FlowOptions } from '../../../src/flows/run/options.js';
 import { MalformedDataError } from '../../../src/wire/bytes.js';
 import { buildBatch, encodeContent } from '../../../src/wire/kafka-4/batch-builder.js';
@@ -31,7 +31,7 @@ const source: BackupSource = {
     Promise.resolve(
       metadataOf(
         [{ id: 0, host: 'a', port: 1 }],
-        [{ name: 'orders', config: log.config, partitions: [{ partition: 0, leader: 0, replicas: [0], isr: [0] }] }],
+        [{ name: 'orders', config: log.config, inherited: { 'cleanup.policy': 'delete' }, partitions: [{ partition: 0, leader: 0, replicas: [0], isr: [0] }] }],
       ),
     ),
   topicConfigs: (topics) => Promise.resolve(new Map(topics.map((topic) => [topic.name, { ok: true, value: topic }]))),
@@ -113,7 +113,8 @@ describe('backup', () => {
     const sizes: number[] = [];
     const content = encodeContent({ key: null, value: Buffer.alloc(valueBytes) });
     const fetchBatches: BackupSource['log']['fetchBatches'] = ({ from, maxBytes }) => {
-      sizes.push(maxBytes / 2 ** 20);
+      // Smaller fetches only compare the last record.
+      if (maxBytes >= 2 ** 20) sizes.push(maxBytes / 2 ** 20);
       if (maxBytes > linkMb * 2 ** 20) return Promise.reject(new Error('Timed out'));
       return Promise.resolve({ batches: [buildBatch([{ offset: from, time: 1, content }])], next: from + 1, end: log.end });
     };
@@ -188,8 +189,7 @@ describe('backup', () => {
     );
     const backup = await openBackup(dir);
     const chosen = (until: number | null): number =>
-      chooseTopics(backup, { topics: [], exclude: [], copy: null, allowDataLoss: false, as: null, until, staging: false, acls: false })
-        .length;
+      selectTopics(backup, { topics: [], exclude: [], copy: null, as: null, until }).topics.length;
     expect([chosen(101 * DAY_MS), chosen(103 * DAY_MS), chosen(null)]).toEqual([1, 0, 0]);
   });
 

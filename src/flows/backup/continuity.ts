@@ -1,0 +1,66 @@
+// Compares saved records with the log. Kafka reuses offsets after an unclean leader election, a power cut or a return to a cold copy.
+import { isSameRecord, markOf } from '../../backup/checksum.js';
+import { orIfDamaged } from '../../backup/files.js';
+import type { Truncation } from '../../backup/inherit.js';
+import type { PartitionCopy, RecordMark } from '../../backup/manifest.js';
+import { inspectPartition } from '../../backup/partition-files.js';
+import { recordsOfSlice } from '../../backup/partition-reader.js';
+import { readSegment, type Segment } from '../../backup/segments.js';
+import type { PartitionLog } from './partition-log.js';
+
+/** `absent`: the log has no record there, which compaction can explain as well as truncation. */
+export type TailState = 'same' | 'absent' | 'changed';
+
+/** What a backup knows about the end of a log: no record from `from` up to `position` but `tail`. */
+export interface KnownEnd {
+  readonly tail: RecordMark | undefined;
+  readonly from: number;
+  readonly position: number;
+}
+
+export const knownEndOf = ({ tail, next, position }: PartitionCopy): KnownEnd => ({ tail, from: tail?.offset ?? next, position });
+
+/** A truncation drops the end of a log, so if the end is unchanged, so is the rest. @param first the log start offset */
+export async function compareTail(log: PartitionLog, { tail, from, position }: KnownEnd, first: number): Promise<TailState> {
+  let reached = Math.max(from, first);
+  let isPending = tail !== undefined && tail.offset >= first;
+  for await (const excerpt of log.excerpts(reached, position)) {
+    if (excerpt.from > (tail?.offset ?? Infinity)) isPending = false;
+    for (const record of excerpt.records) {
+      if (tail === undefined || !isSameRecord(tail, markOf(record))) return 'changed';
+      isPending = false;
+    }
+    reached = excerpt.next;
+  }
+  return reached < position ? 'changed' : isPending ? 'absent' : 'same';
+}
+
+/** Searches the files backwards for the last record that the log still has. Reads only as far as the truncation went. */
+export async function findTruncation(log: PartitionLog, dir: string, saved: PartitionCopy): Promise<Truncation> {
+  const [first, end] = [await log.offset('first'), await log.offset('end')];
+  const { segments } = await inspectPartition(dir, saved);
+  for (const segment of segments.toReversed()) {
+    if (segment.from >= end || segment.next <= first) continue;
+    const tail = await lastCommonRecord(log, segment, first, end);
+    if (tail !== undefined) return { at: tail.offset + 1, tail };
+  }
+  // What Kafka has deleted cannot be compared, and may well be from before the truncation.
+  return { at: Math.min(first, saved.position), tail: undefined };
+}
+
+/** The last record before the first difference. Records in Kafka 0.8 have no timestamps, so a later one may be equal by chance. */
+async function lastCommonRecord(log: PartitionLog, segment: Segment, first: number, end: number): Promise<RecordMark | undefined> {
+  const batches = await readSegment(segment).catch(orIfDamaged([]));
+  const marks = batches.flatMap((batch) => recordsOfSlice({ batch, from: 0, to: Infinity, path: segment.path }).map(markOf));
+  let common: RecordMark | undefined;
+  let index = 0;
+  for await (const { from, records } of log.excerpts(Math.max(first, segment.from), Math.min(end, segment.next))) {
+    while ((marks[index]?.offset ?? Infinity) < from && common === undefined) index += 1;
+    for (const record of records) {
+      const mark = marks[index++];
+      if (mark === undefined || !isSameRecord(mark, markOf(record))) return common;
+      common = mark;
+    }
+  }
+  return common;
+}

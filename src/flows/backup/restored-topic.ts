@@ -1,0 +1,103 @@
+// A topic that a restore has filled gets a new copy, which must neither lack nor hide the records of the copy that they came from.
+import { isSameRecord, markOf } from '../../backup/checksum.js';
+import { EMPTY_PARTITION } from '../../backup/copies.js';
+import { orIfDamaged } from '../../backup/files.js';
+import { inheritRestored } from '../../backup/inherit.js';
+import type { PartitionCopy, TopicCopy } from '../../backup/manifest.js';
+import { removeSegmentsAfter, segmentsOf } from '../../backup/partition-files.js';
+import { BackupPartition } from '../../backup/partition-reader.js';
+import { isVerified, linesUp, restoreIdOf, startOffsetOf, type RestoreRecord } from '../../backup/restore-record.js';
+import { partitionDirOf } from '../../backup/segments.js';
+import type { SourceTopic } from './cluster-state.js';
+
+/** A restore of a topic under its own name, from this backup. */
+export interface RestoreOrigin {
+  readonly dir: string;
+  readonly record: RestoreRecord;
+  readonly source: TopicCopy;
+}
+
+/** Whether the copy holds records from before the restore. Continuing it would then save them twice. */
+export function predatesRestore(copy: TopicCopy, record: RestoreRecord): boolean {
+  if (copy.inherited !== undefined && (copy.restore !== undefined || copy.isUnfinished !== true))
+    return copy.restore?.id !== restoreIdOf(record);
+  // The manifest is rebuilt or from fams-ops 0.5.0, so only the offsets can tell.
+  return record.partitions.every((restored, i) => (copy.partitions[i]?.next ?? 0) <= startOffsetOf(restored));
+}
+
+interface OriginPartition {
+  readonly reader: BackupPartition;
+  /** The offset in the topic of the reader's first record. */
+  readonly base: number;
+}
+
+/** Null if files of the source are gone, so that its records no longer line up with the topic's. */
+async function openOrigin({ dir, record, source }: RestoreOrigin, partition: number): Promise<OriginPartition | null> {
+  const [saved, restored] = [source.partitions[partition], record.partitions[partition]];
+  if (saved === undefined || restored === undefined) return null;
+  const reader = new BackupPartition(await segmentsOf(partitionDirOf(dir, source, partition), saved));
+  return (await linesUp(restored, saved, reader)) ? { reader, base: restored.base + saved.pruned } : null;
+}
+
+/** Takes the verified records from the source copy instead of Kafka, where retention may already have deleted them. */
+export async function withRestoredRecords(copy: TopicCopy, origin: RestoreOrigin, topic: SourceTopic, now: number): Promise<TopicCopy> {
+  const partitions: PartitionCopy[] = [];
+  for (const [partition, { first, end }] of topic.partitions.entries()) {
+    const [saved = EMPTY_PARTITION, restored] = [copy.partitions[partition], origin.record.partitions[partition]];
+    const from = Math.max(saved.position, restored === undefined ? 0 : startOffsetOf(restored));
+    const next = saved.truncated === undefined ? Math.min(restored?.verifiedTo ?? 0, end ?? Infinity) : 0;
+    const inherit = async (): Promise<PartitionCopy> => {
+      const opened = await openOrigin(origin, partition);
+      // What --keep has since pruned from the source may still be in Kafka.
+      if (opened === null || opened.base >= next || opened.base > Math.max(from, first ?? 0)) return saved;
+      const dir = partitionDirOf(origin.dir, copy, partition);
+      await removeSegmentsAfter(dir, saved.next);
+      return inheritRestored({ segments: opened.reader.segments, base: opened.base, from, next }, dir, saved, now);
+    };
+    partitions.push(from < next ? await inherit().catch(orIfDamaged(saved)) : saved);
+  }
+  return { ...copy, partitions };
+}
+
+export interface RestoreStanding {
+  /** Whether a restore should use the source copy rather than the copy of the restored topic. */
+  readonly defersToSource: boolean;
+  /** Whether records of other producers are then left out. */
+  readonly hidesRecords: boolean;
+}
+
+export async function restoreStandingOf(
+  copy: TopicCopy,
+  origin: RestoreOrigin,
+  { isStaging }: SourceTopic,
+  isCompacted: boolean,
+): Promise<RestoreStanding> {
+  const { record, source } = origin;
+  const isWhole = source.partitions.every(({ pruned, records }, i) => {
+    const restored = record.partitions[i];
+    return restored === undefined ? records === 0 : restored.verifiedTo >= restored.base + pruned + records;
+  });
+  const isFinished = !isStaging && isVerified(record);
+  // A compacted topic that was restored with --until has other live values than its source.
+  if (isFinished && (isWhole || isCompacted)) return { defersToSource: false, hidesRecords: false };
+  const hasOwn = await hasOwnRecords(copy, origin);
+  const defersToSource = !hasOwn || (!isFinished && !isWhole);
+  return { defersToSource, hidesRecords: defersToSource && hasOwn };
+}
+
+/** A foreign write stops a restore or shifts its records, so the last record of each partition tells. */
+async function hasOwnRecords(copy: TopicCopy, origin: RestoreOrigin): Promise<boolean> {
+  for (const [partition, { tail }] of copy.partitions.entries()) {
+    const restored = origin.record.partitions[partition];
+    if (tail === undefined || tail.offset < (restored?.verifiedTo ?? 0)) continue;
+    if (tail.offset >= (restored?.to ?? Infinity)) return true;
+    const isRestored = async (): Promise<boolean> => {
+      const opened = await openOrigin(origin, partition);
+      const record = opened && (await opened.reader.recordAt(tail.offset - opened.base));
+      // Kafka 0.8 does not store the timestamp.
+      return record !== null && record !== undefined && isSameRecord(markOf({ ...record, offset: tail.offset }), { ...tail, time: -1 });
+    };
+    if (!(await isRestored().catch(orIfDamaged(false)))) return true;
+  }
+  return false;
+}

@@ -1,0 +1,35 @@
+// Pure: the group offsets that a copy keeps, and what they say about its records.
+import type { SavedGroup } from '../../backup/manifest.js';
+import { indexByName } from '../../cluster/topics.js';
+
+/** What could not be read this time keeps its value from the previous run. */
+export function withEarlierOffsets(groups: readonly SavedGroup[], earlier: readonly SavedGroup[]): SavedGroup[] {
+  const merged = new Map(indexByName(earlier));
+  for (const group of groups) {
+    const read = new Map(group.offsets);
+    const { offsets = [], metadata = [] } = merged.get(group.name) ?? {};
+    const isUnread = ([partition]: readonly [number, unknown]): boolean => !read.has(partition);
+    merged.set(group.name, {
+      ...group,
+      offsets: [...group.offsets, ...offsets.filter(isUnread)],
+      metadata: [...(group.metadata ?? []), ...metadata.filter(isUnread)],
+    });
+  }
+  return [...merged.values()];
+}
+
+/** @param later the groups at the end of the run */
+export function markMovedGroups(groups: readonly SavedGroup[], later: readonly SavedGroup[]): SavedGroup[] {
+  const byName = indexByName(later);
+  return groups.map((group) => {
+    const before = new Map(group.offsets);
+    const hasMoved = byName.get(group.name)?.offsets.some(([partition, offset]) => before.get(partition) !== offset) === true;
+    return hasMoved ? { ...group, hasMoved } : group;
+  });
+}
+
+/** Kafka Streams deletes the records of a repartition topic once its group has committed them. @returns the offset up to which it may have */
+export function purgedUpTo(topic: string, partition: number, groups: readonly SavedGroup[]): number {
+  const owners = topic.endsWith('-repartition') ? groups.filter(({ name }) => topic.startsWith(`${name}-`)) : [];
+  return owners.reduce((max, { offsets }) => Math.max(max, offsets.find(([one]) => one === partition)?.[1] ?? 0), 0);
+}
