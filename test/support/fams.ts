@@ -99,6 +99,7 @@ export interface ResultJson {
     readonly name: string;
     readonly records: number;
     readonly bytes: number;
+    readonly copy?: string;
     readonly newRecords?: number;
     readonly lost?: number;
     readonly current?: boolean;
