@@ -2,14 +2,13 @@
 import { Worker } from 'node:worker_threads';
 import { packageFileUrl } from '../../package/files.js';
 import { MalformedDataError } from '../../wire/bytes.js';
-import { transferListOf } from '../../wire/free-buffers.js';
 import type { MessageSetSummary } from '../../wire/kafka-0.8/messages/message-set.js';
 import { asBuffer, messageSetToBatches, type ConversionOptions, type ConvertedMessageSet } from './message-batches.js';
 
 export type ConversionJob = ConversionOptions & { readonly set: Uint8Array };
 export type ConversionReply = (MessageSetSummary & { readonly batches: readonly Uint8Array[] }) | { readonly problem: string };
 
-/** A smaller set is not worth starting a thread, and may be in Node's shared Buffer pool, which cannot be transferred. */
+/** A smaller set is not worth starting a thread. */
 const MIN_THREAD_BYTES = 512 << 10;
 
 class ConversionThread {
@@ -29,7 +28,9 @@ class ConversionThread {
 
   run(job: ConversionJob): Promise<ConversionReply> {
     return new Promise((resolve, reject) => {
-      this.worker.postMessage(job, transferListOf([job.set]));
+      // Transferring the caller's memory would empty every other view of it.
+      const set = new Uint8Array(job.set);
+      this.worker.postMessage({ ...job, set }, [set.buffer]);
       this.worker.ref();
       this.waiting.push({ resolve, reject });
     });
@@ -48,7 +49,7 @@ async function runOnThread(job: ConversionJob): Promise<ConversionReply> {
   }
 }
 
-/** Takes over the memory of `set`, which the caller must not use again. @throws MalformedDataError */
+/** @throws MalformedDataError */
 export async function convertMessageSet(set: Buffer, { from, substituteTimes = [] }: ConversionOptions): Promise<ConvertedMessageSet> {
   if (thread === null || set.length < MIN_THREAD_BYTES) return messageSetToBatches(set, { from, substituteTimes });
   const reply = await runOnThread({ set, from, substituteTimes });

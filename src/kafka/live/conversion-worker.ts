@@ -1,7 +1,6 @@
 // The entry point of the thread that conversion-thread.ts starts.
 import { parentPort } from 'node:worker_threads';
 import { errorMessageOf } from '../../errors/reason.js';
-import { freeBuffers, transferListOf } from '../../wire/free-buffers.js';
 import type { ConversionJob, ConversionReply } from './conversion-thread.js';
 import { messageSetToBatches, asBuffer } from './message-batches.js';
 
@@ -15,6 +14,7 @@ function convert({ set, ...options }: ConversionJob): ConversionReply {
 
 parentPort?.on('message', (job: ConversionJob) => {
   const reply = convert(job);
-  freeBuffers([job.set]);
-  parentPort?.postMessage(reply, 'batches' in reply ? transferListOf(reply.batches) : []);
+  // Each batch has an allocation of its own, which is too large for Node's shared Buffer pool.
+  const owned = 'batches' in reply ? reply.batches.flatMap(({ buffer }) => (buffer instanceof ArrayBuffer ? [buffer] : [])) : [];
+  parentPort?.postMessage(reply, owned);
 });

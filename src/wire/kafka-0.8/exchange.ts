@@ -3,7 +3,6 @@ import type { Duplex } from 'node:stream';
 import { ByteReader } from '../bytes.js';
 import { connectWithDeadline, describeConnectionError, CHECK_BROKER_REMEDY, type ConnectionFactory, type RequestOptions } from '../dial.js';
 import { FrameDecoder } from '../frames.js';
-import { freeBuffers } from '../free-buffers.js';
 import { encodeKafkaRequest, maxResponseBytesOf, type KafkaRequest } from './api.js';
 
 /** @throws AppError WIRE_FAILED if the response is missing, incomplete or does not match the request */
@@ -26,8 +25,6 @@ export function sendRequests<T>(
     try {
       const encoded = requests.map((request, i) => encodeKafkaRequest(i + 1, request));
       const frames = await exchange(stream, decoder, encoded);
-      // The responses prove that the requests are no longer in a send buffer.
-      freeBuffers(encoded);
       return requests.map((request, i) => {
         const reader = new ByteReader(frames[i] ?? Buffer.alloc(0));
         if (reader.i32() !== i + 1) throw new Error('the response has the wrong correlation id');

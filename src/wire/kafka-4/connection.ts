@@ -3,7 +3,6 @@ import type { Duplex } from 'node:stream';
 import { ByteReader, ByteWriter, MalformedDataError } from '../bytes.js';
 import { requestFailedError } from '../dial.js';
 import { FrameDecoder } from '../frames.js';
-import { freeBuffers } from '../free-buffers.js';
 import { apiVersionsCall } from './handshake.js';
 import type { KafkaApiCall } from './call.js';
 import { messageCodecOf, type ProtocolStruct } from './codec.js';
@@ -97,8 +96,6 @@ export class KafkaConnection {
         return;
       }
       const complete = (bytes: Buffer): void => {
-        // The response proves that the request is no longer in a send buffer.
-        freeBuffers([request]);
         const decoded = decodeResponse(name, version, bytes);
         if (!response(decoded)) throw new MalformedDataError(`the ${name} response lacks required fields`);
         resolve(decoded);

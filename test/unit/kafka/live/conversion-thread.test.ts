@@ -29,6 +29,12 @@ it('returns to each caller its own records, from the requested offset on and wit
   );
 });
 
+it("leaves the caller's buffer intact", async () => {
+  const set = largeSet(0);
+  await convertMessageSet(set, { from: 0 });
+  expect(set.length).toBe(largeSet(0).length);
+});
+
 it('reports a malformed set and a corrupt message', async () => {
   await expect(convertMessageSet(largeSet(0).fill(0, 8, 12), { from: 0 })).rejects.toThrow(MalformedDataError);
   const { unreadable } = await convertMessageSet(largeSet(0).fill(1, 12, 16), { from: 0 });
