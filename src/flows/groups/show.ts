@@ -14,7 +14,7 @@ import { partitionOwnerLookup } from './owners.js';
 import { summarizeGroup, type GroupSummary } from './summary.js';
 import { readTimeLagInputs } from './time.js';
 
-export interface GroupPartitionDetails extends Omit<CommittedPartitionOffset, 'committedAt' | 'lag'> {
+export interface GroupPartitionDetails extends Omit<CommittedPartitionOffset, 'committedAt' | 'lag' | 'metadata'> {
   readonly committedAt: string | null;
   /** Log start and end offsets; null if the leader did not report them. */
   readonly first: number | null;

@@ -31,7 +31,8 @@ export async function readGroupsWithOffsets(
   { topics }: ClusterMetadata,
   which: 'all' | 'registered',
 ): Promise<GroupsWithOffsets> {
-  const { groups: listed, missing } = await admin.groups(which);
+  const { groups: stored, missing } = await admin.groups(which);
+  const listed = stored.map(withoutCommitMetadata);
   const byName = new Map(topics.map((topic) => [topic.name, topic]));
   const groups = which === 'all' ? listed.map((group) => withAllPartitions(group, byName)) : listed;
   const existing = new Set(
@@ -57,6 +58,12 @@ export async function readGroupsWithOffsets(
     (entry.committed ?? -1) >= (markersFrom.get(partitionName(entry)) ?? Infinity) ? { ...entry, onlyMarkersLeft: true } : entry;
   return { groups: compared.map((group) => ({ ...group, partitions: group.partitions.map(withMarkers) })), missing };
 }
+
+/** Commit metadata is application data. Only backups need it, and it must not reach reports or diagnostic archives. */
+const withoutCommitMetadata = (group: GroupWithOffsets): GroupWithOffsets => ({
+  ...group,
+  partitions: group.partitions.map(({ metadata: _, ...entry }) => entry),
+});
 
 function withAllPartitions(group: GroupWithOffsets, topics: ReadonlyMap<string, TopicState>): GroupWithOffsets {
   const known = new Set(group.partitions.map(partitionName));

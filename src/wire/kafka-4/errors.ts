@@ -167,14 +167,33 @@ const REMEDIES: Readonly<Record<string, string>> = {
   TOPIC_AUTHORIZATION_FAILED: AUTHORIZATION_REMEDY,
 } satisfies Partial<Record<KafkaErrorName, string>>;
 
+const DENIED_RESOURCES: Readonly<Record<string, string>> = {
+  CLUSTER_AUTHORIZATION_FAILED: 'cluster',
+  GROUP_AUTHORIZATION_FAILED: 'group',
+  TOPIC_AUTHORIZATION_FAILED: 'topic',
+} satisfies Partial<Record<KafkaErrorName, string>>;
+
+/** The ACL operation that a request needs. Kafka's authorization errors tell only the resource type. */
+export type RequiredOperation = 'Read' | 'Write' | 'Describe' | 'DescribeConfigs';
+
+export const missingPermission = (operation: RequiredOperation, resource: string): string =>
+  `the user lacks the ${operation} permission on ${resource}`;
+
+/** Replaces the broker's message for an authorization error, which can be a dump of the whole request. */
+function denialDetail(resource: string, operation: RequiredOperation | undefined): string {
+  return operation === undefined ? `the user lacks a permission on the ${resource}` : missingPermission(operation, `the ${resource}`);
+}
+
 /** Converts the error code of a response item to an AppError. Returns null on success or if the error is in `accepted`. */
 export function brokerErrorOf(
   { errorCode, errorMessage }: { readonly errorCode: number; readonly errorMessage?: string | null },
   accepted: readonly KafkaErrorName[] = [],
+  operation?: RequiredOperation,
 ): AppError | null {
   const name = protocolErrorName(errorCode);
   if (name === 'NONE' || accepted.some((one) => one === name)) return null;
-  const detail = errorMessage ?? '';
+  const denied = DENIED_RESOURCES[name];
+  const detail = denied === undefined ? (errorMessage ?? '') : denialDetail(denied, operation);
   return new AppError('WIRE_FAILED', detail === '' ? name : `${detail} (${name})`, {
     todo: [REMEDIES[name] ?? 'Check the cluster with "fams-ops verify", then run the command again.'],
   });

@@ -1,6 +1,7 @@
 // Describes, creates and deletes Kafka ACLs.
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
+import { protocolErrorName } from '../../../wire/kafka-4/errors.js';
 import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import type { Acl, ManagedAcl, AclChange, CredentialsAndAcls } from '../../../model/acls.js';
 import { throwOnErrorCode } from './throw-on-error.js';
@@ -95,9 +96,15 @@ export const readAcls = async (broker: BrokerClient): Promise<ClassifiedAcls> =>
 export const listAcls = async (broker: BrokerClient): Promise<readonly Acl[]> =>
   (await describeAllAcls(broker)).filter(({ resourceName }) => resourceName !== MANAGED_MARKER.group).map(namedAcl);
 
+/** DescribeAcls needs this permission on every Kafka version. The filter keeps the response small. */
+export async function mayDescribeCluster(broker: BrokerClient): Promise<boolean> {
+  const request = { ...MATCH_ALL, resourceTypeFilter: RESOURCES.cluster, operation: OPERATIONS.describe, permissionType: ANY };
+  return protocolErrorName((await broker.send(describeCall, request)).errorCode) !== 'CLUSTER_AUTHORIZATION_FAILED';
+}
+
 async function describeAllAcls(broker: BrokerClient): Promise<readonly ProtocolAcl[]> {
   const response = await broker.send(describeCall, { ...MATCH_ALL, operation: ANY, permissionType: ANY });
-  throwOnErrorCode(broker, 'Could not describe the ACLs', response, ['SECURITY_DISABLED']);
+  throwOnErrorCode(broker, 'Could not describe the ACLs', response, ['SECURITY_DISABLED'], 'Describe');
   return response.resources.flatMap(({ acls, ...resource }) => acls.map((entry) => ({ ...resource, ...entry })));
 }
 

@@ -1,7 +1,7 @@
 import type { ConfigSource, EffectiveConfig } from '../../../model/kafka-config.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { arrayField, booleanField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import { throwOnErrorCode } from './throw-on-error.js';
 
 export const topicResource = (name: string) => ({ resourceType: 2, resourceName: name });
@@ -22,7 +22,9 @@ export const describeConfigs = defineKafkaApiCall(
         errorMessage: nullableField(stringField),
         resourceType: numberField,
         resourceName: stringField,
-        configs: arrayField(structField({ name: stringField, value: nullableField(stringField), configSource: numberField })),
+        configs: arrayField(
+          structField({ name: stringField, value: nullableField(stringField), configSource: numberField, isSensitive: booleanField }),
+        ),
       }),
     ),
   }),

@@ -1,7 +1,7 @@
 // Resetting and deleting the offsets of groups. Share groups have requests of their own for both.
 import { AppError } from '../../../errors/app-error.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
-import type { GroupWithOffsets, TopicPartitionOffset } from '../../../model/observed.js';
+import type { GroupWithOffsets, OffsetToCommit, TopicPartitionOffset } from '../../../model/observed.js';
 import { groupByTopic, partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
@@ -69,7 +69,7 @@ const activeMembersError = (name: string): AppError =>
 export async function commitOffsets(
   context: AdminContext,
   { name, type }: GroupWithOffsets,
-  offsets: readonly TopicPartitionOffset[],
+  offsets: readonly OffsetToCommit[],
 ): Promise<readonly (Error | null)[]> {
   const write = type === 'share' ? writeStartOffsets : writeCommitted;
   const results = await withCoordinator(context, name, (broker) =>
@@ -92,11 +92,15 @@ export async function commitOffsets(
 async function writeCommitted(
   broker: BrokerClient,
   groupId: string,
-  offsets: readonly TopicPartitionOffset[],
+  offsets: readonly OffsetToCommit[],
 ): Promise<readonly PartitionResult[]> {
   const topics = [...groupByTopic(offsets)].map(([name, entries]) => ({
     name,
-    partitions: entries.map(({ partition, offset }) => ({ partitionIndex: partition, committedOffset: offset, committedMetadata: '' })),
+    partitions: entries.map(({ partition, offset, metadata = '' }) => ({
+      partitionIndex: partition,
+      committedOffset: offset,
+      committedMetadata: metadata,
+    })),
   }));
   const response = await broker.send(offsetCommit, { groupId, topics });
   return response.topics.flatMap(({ name, partitions }) =>

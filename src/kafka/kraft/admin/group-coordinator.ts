@@ -61,7 +61,7 @@ export async function requestResultsByGroup<G extends GroupResponse, T>(
     groups
       .filter(({ errorCode }) => protocolErrorName(errorCode) !== 'GROUP_ID_NOT_FOUND')
       .map((group): [string, ReadResult<T>] => {
-        const error = brokerErrorOf(group);
+        const error = brokerErrorOf(group, [], 'Describe');
         return [group.groupId, error === null ? { ok: true, value: valueOf(group) } : { ok: false, reason: error.message }];
       }),
   );

@@ -11,6 +11,13 @@ export type OffsetsByGroup = ReadonlyMap<string, ReadResult<readonly CommittedPa
 /** OffsetFetch and OffsetCommit v10+ require topic ids. */
 export const LAST_VERSION_WITH_TOPIC_NAMES = 9;
 
+export const fetchedOffsetField = structField({
+  partitionIndex: numberField,
+  committedOffset: numberField,
+  metadata: nullableField(stringField),
+  errorCode: numberField,
+});
+
 const offsetFetch = defineKafkaApiCall(
   'OffsetFetch',
   structField({
@@ -24,7 +31,7 @@ const offsetFetch = defineKafkaApiCall(
         topics: arrayField(
           structField({
             name: stringField,
-            partitions: arrayField(structField({ partitionIndex: numberField, committedOffset: numberField, errorCode: numberField })),
+            partitions: arrayField(fetchedOffsetField),
           }),
         ),
       }),
@@ -36,12 +43,24 @@ const offsetFetch = defineKafkaApiCall(
 export const readCommittedOffsets = (broker: BrokerClient, names: readonly string[]): Promise<OffsetsByGroup> =>
   requestResultsByGroup(
     () => broker.send(offsetFetch, { groups: names.map((groupId) => ({ groupId, topics: null })) }),
-    ({ topics }) =>
-      topics.flatMap(({ name, partitions }) =>
-        partitions.map(({ partitionIndex, committedOffset, errorCode }) =>
-          toCommittedPartition(name, partitionIndex, committedOffset, errorCode),
-        ),
-      ),
+    ({ topics }) => committedPartitionsOf(topics),
+  );
+
+interface FetchedOffset {
+  readonly partitionIndex: number;
+  readonly committedOffset: number;
+  readonly metadata: string | null;
+  readonly errorCode: number;
+}
+
+export const committedPartitionsOf = (
+  topics: readonly { readonly name: string; readonly partitions: readonly FetchedOffset[] }[],
+): readonly CommittedPartitionOffset[] =>
+  topics.flatMap(({ name, partitions }) =>
+    partitions.map(({ partitionIndex, committedOffset, metadata, errorCode }) => ({
+      ...toCommittedPartition(name, partitionIndex, committedOffset, errorCode),
+      ...(metadata !== null && metadata !== '' && { metadata }),
+    })),
   );
 
 const describeShareOffsets = defineKafkaApiCall(

@@ -4,7 +4,13 @@ import { escapeInvisibleChars } from '../../../errors/visible-name.js';
 import { errorMessageOf } from '../../../errors/reason.js';
 import { pluralize, formatList } from '../../../errors/format.js';
 import type { ConsumerGroupType } from '../../../model/groups.js';
-import type { ClusterMetadata, GroupWithOffsets, CommittedPartitionOffset, ConsumerGroupList } from '../../../model/observed.js';
+import type {
+  BrokerMetadata,
+  ClusterMetadata,
+  GroupWithOffsets,
+  CommittedPartitionOffset,
+  ConsumerGroupList,
+} from '../../../model/observed.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
@@ -26,7 +32,7 @@ const listGroups = defineKafkaApiCall(
   }),
 );
 
-interface ListedGroup {
+export interface ListedGroup {
   readonly groupId: string;
   /** Empty if no member has ever joined. */
   readonly protocolType: string;
@@ -52,7 +58,10 @@ export async function readGroups(leaders: LeaderRouter, context: AdminContext): 
 }
 
 /** Warns about groups whose coordinator is offline. ListGroups omits them without an error. */
-export function offlineCoordinatorWarnings({ topics, brokers }: Pick<ClusterMetadata, 'topics' | 'brokers'>): readonly string[] {
+export function offlineCoordinatorWarnings({
+  topics,
+  brokers,
+}: Pick<ClusterMetadata | BrokerMetadata, 'topics' | 'brokers'>): readonly string[] {
   const partitions = topics.find(({ name }) => name === OFFSETS_TOPIC)?.partitions ?? [];
   const offline = partitions.filter(({ leader }) => !brokers.some(({ id }) => id === leader));
   if (offline.length === 0) return [];
@@ -82,15 +91,15 @@ async function readBrokerGroups(context: AdminContext, id: number, existing: Rea
   return { groups: lists.flatMap(({ groups }) => groups), missing };
 }
 
-const unreadableWarning = (groups: readonly ListedGroup[], reason: string): string =>
+export const unreadableWarning = (groups: readonly ListedGroup[], reason: string): string =>
   `Could not read ${pluralize(groups.length, 'group')} (${formatList(groups.map(({ groupId }) => escapeInvisibleChars(groupId)))}): ${reason}.`;
 
-async function listBrokerGroups(broker: BrokerClient): Promise<readonly ListedGroup[]> {
+export async function listBrokerGroups(broker: BrokerClient): Promise<readonly ListedGroup[]> {
   const response = await retryWhileCoordinatorLoads(
     () => broker.send(listGroups, {}),
     ({ errorCode }) => [errorCode],
   );
-  throwOnErrorCode(broker, 'Could not list the groups', response);
+  throwOnErrorCode(broker, 'Could not list the groups', response, [], 'Describe');
   return response.groups;
 }
 

@@ -38,8 +38,14 @@ const metadata = defineKafkaApiCall(
 );
 
 /** The metadata that this broker serves to clients. */
-export async function readBrokerMetadata(broker: BrokerClient): Promise<BrokerMetadata> {
-  const { brokers, topics } = await broker.send(metadata, { topics: null, allowAutoTopicCreation: false });
+export const readBrokerMetadata = (broker: BrokerClient): Promise<BrokerMetadata> => readTopicMetadata(broker, null);
+
+/** @param names null for all topics that the user may describe */
+export async function readTopicMetadata(broker: BrokerClient, names: readonly string[] | null): Promise<BrokerMetadata> {
+  const { brokers, topics } = await broker.send(metadata, {
+    topics: names?.map((name) => ({ name })) ?? null,
+    allowAutoTopicCreation: false,
+  });
   // Kafka's offline replicas include those on stopped brokers. Keep only the ones on running brokers.
   const running = new Set(brokers.map(({ nodeId }) => nodeId));
   const offlineOf = (replicas: readonly number[]): Pick<PartitionState, 'offline'> => {
@@ -103,7 +109,7 @@ export async function readReassignments(broker: BrokerClient): Promise<Reassignm
 /** Topic configs for which the safety checks also need the broker default, if the topic does not override it. */
 const INHERITED_KEYS: readonly string[] = [MIN_ISR_KEY, 'cleanup.policy'];
 /** Limits the response size: each topic returns about 30 configs. */
-const TOPICS_PER_REQUEST = 500;
+export const TOPICS_PER_REQUEST = 500;
 
 type TopicConfigs = Pick<TopicState, 'config' | 'inherited'>;
 
@@ -113,13 +119,13 @@ interface ClusterConfigs {
   readonly cluster: Readonly<Record<string, string>>;
 }
 
-export async function readConfigs(broker: BrokerClient, names: readonly string[], withCluster = true): Promise<ClusterConfigs> {
+async function readConfigs(broker: BrokerClient, names: readonly string[]): Promise<ClusterConfigs> {
   const topics = new Map<string, TopicConfigs>();
   let cluster: ClusterConfigs['cluster'] = {};
   for (let at = 0; at === 0 || at < names.length; at += TOPICS_PER_REQUEST) {
     const batch = names.slice(at, at + TOPICS_PER_REQUEST).map((name) => ({ ...topicResource(name), configurationKeys: null }));
     const { results } = await broker.send(describeConfigs, {
-      resources: at === 0 && withCluster ? [{ ...CLUSTER_DEFAULT_RESOURCE, configurationKeys: null }, ...batch] : batch,
+      resources: at === 0 ? [{ ...CLUSTER_DEFAULT_RESOURCE, configurationKeys: null }, ...batch] : batch,
     });
     for (const result of results) {
       const { resourceType, resourceName, configs } = result;

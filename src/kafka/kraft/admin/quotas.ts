@@ -33,7 +33,7 @@ const describeQuotas = defineKafkaApiCall(
 
 export async function readClientQuotas(broker: BrokerClient): Promise<readonly ClientQuota[]> {
   const response = await broker.send(describeQuotas, { components: [], strict: false });
-  throwOnErrorCode(broker, 'Could not describe the client quotas', response);
+  throwOnErrorCode(broker, 'Could not describe the client quotas', response, [], 'DescribeConfigs');
   return (response.entries ?? []).map((entry) => ({
     entity: Object.fromEntries(entry.entity.map(({ entityType, entityName }) => [entityType, entityName])),
     values: Object.fromEntries(entry.values.map(({ key, value }) => [key, value])),

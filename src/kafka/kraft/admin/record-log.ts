@@ -1,30 +1,43 @@
 // Reads and writes whole record batches, for backups and restores.
-import type { PartitionId } from '../../../model/plan/replicas.js';
-import { BatchRejectedError, type BatchRequest, type ClusterIds, type FetchedBatches, type RecordLog } from '../../../model/record-log.js';
+import { AppError } from '../../../errors/app-error.js';
+import { errorMessageOf } from '../../../errors/reason.js';
+import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
+import {
+  BatchRejectedError,
+  BatchTooLargeError,
+  type BatchRequest,
+  type ClusterIds,
+  type FetchedBatches,
+  type RecordLog,
+} from '../../../model/record-log.js';
+import { MalformedDataError } from '../../../wire/bytes.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { protocolErrorName } from '../../../wire/kafka-4/errors.js';
+import { brokerErrorOf, missingPermission, protocolErrorName, type KafkaErrorName } from '../../../wire/kafka-4/errors.js';
 import { buildBatch } from '../../../wire/kafka-4/batch-builder.js';
-import { batchHeaderOf, hasValidCrc, isFormatV2, rawRecordsOf, splitBatches } from '../../../wire/kafka-4/raw-batch.js';
+import { AT, batchHeaderOf, hasValidCrc, isFormatV2, rawRecordsOf, splitBatches } from '../../../wire/kafka-4/raw-batch.js';
 import { abortedBatchFilter } from '../../../wire/kafka-4/record-batch.js';
 import { arrayField, booleanField, nullableField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 import { messageSetToBatches, requireReadable } from '../../live/message-batches.js';
 import { withAnyBroker, withBroker, type AdminContext } from './connections.js';
 import { retryWhileCoordinatorLoads } from './group-coordinator.js';
-import { produceRecords } from './produce-latency.js';
+import { produceRecords, type ProduceResult } from './produce-latency.js';
 import { fetchFrom, READ_COMMITTED, type PartitionFetchResult } from './records.js';
 import { throwOnErrorCode } from './throw-on-error.js';
+
+/** Runs a callback on a connection, which turns whatever the callback throws into a retriable WIRE_FAILED. */
+export type WithConnection = <T>(talk: (broker: BrokerClient) => Promise<T>) => Promise<T>;
 
 export function kraftRecordLog(leaders: LeaderRouter, context: AdminContext): RecordLog {
   const withLeader = async <T>(partition: PartitionId, talk: (broker: BrokerClient) => Promise<T>): Promise<T> =>
     withBroker(context, await leaders.leaderOf(partition), talk);
   return {
     ids: () => withAnyBroker(context, readClusterIds),
-    leaderEpochs: () => Promise.resolve(new Map()),
-    fetchBatches: (request) => withLeader(request, (broker) => fetchCommittedBatches(broker, request)),
+    leaderEpochs: () => withAnyBroker(context, readCurrentLeaderEpochs),
+    fetchBatches: (request) => fetchCommittedBatches((talk) => withLeader(request, talk), request),
     newProducerId: () => withAnyBroker(context, initProducerId),
-    produceBatch: (partition, batch) => withLeader(partition, (broker) => produceBatch(broker, partition, batch)),
+    produceBatch: (partition, batch) => produceBatch((talk) => withLeader(partition, talk), partition, batch),
   };
 }
 
@@ -40,10 +53,42 @@ export async function readClusterIds(broker: BrokerClient): Promise<ClusterIds> 
   return { cluster: clusterId, topics: new Map(topics.flatMap(({ name, topicId }) => (/^A*$/.test(topicId) ? [] : [[name, topicId]]))) };
 }
 
-export async function fetchCommittedBatches(broker: BrokerClient, request: BatchRequest): Promise<FetchedBatches> {
-  const fetched = await fetchFrom(broker, request, request.from, request.maxBytes, READ_COMMITTED);
-  if (fetched.errorCode !== 0) throw new Error(`its leader returned ${protocolErrorName(fetched.errorCode)}`);
-  return committedBatchesOf(fetched, request);
+const describeLeaderEpochs = defineKafkaApiCall(
+  'Metadata',
+  describeIds.request,
+  structField({
+    topics: arrayField(
+      structField({ name: stringField, partitions: arrayField(structField({ partitionIndex: numberField, leaderEpoch: numberField })) }),
+    ),
+  }),
+);
+
+export async function readCurrentLeaderEpochs(broker: BrokerClient): Promise<ReadonlyMap<string, number>> {
+  const { topics } = await broker.send(describeLeaderEpochs, { topics: null, allowAutoTopicCreation: false });
+  return new Map(
+    topics.flatMap(({ name: topic, partitions }) =>
+      partitions
+        .filter(({ leaderEpoch }) => leaderEpoch >= 0)
+        .map(({ partitionIndex: partition, leaderEpoch }) => [partitionName({ topic, partition }), leaderEpoch]),
+    ),
+  );
+}
+
+/** The response is interpreted outside the callback, so that permanent errors keep their class. */
+export async function fetchCommittedBatches(withLeader: WithConnection, request: BatchRequest): Promise<FetchedBatches> {
+  const fetched = await withLeader((broker) => fetchFrom(broker, request, request.from, request.maxBytes, READ_COMMITTED));
+  const error = protocolErrorName(fetched.errorCode);
+  if (error === 'TOPIC_AUTHORIZATION_FAILED')
+    throw new AppError('TOPIC_FAILED', missingPermission('Read', `topic ${request.topic}`), {
+      todo: ['Grant the permission, then run the same command again.'],
+    });
+  if (error !== 'NONE') throw new (error === 'CORRUPT_MESSAGE' ? MalformedDataError : Error)(`its leader returned ${error}`);
+  try {
+    return committedBatchesOf(fetched, request);
+  } catch (cause) {
+    // The decompressors throw errors of their own.
+    throw cause instanceof MalformedDataError ? cause : new MalformedDataError(errorMessageOf(cause), { cause });
+  }
 }
 
 /** Drops transaction markers, aborted records, and records before the requested offset. @throws MalformedDataError */
@@ -74,7 +119,12 @@ export function committedBatchesOf(
     const wanted = rawRecordsOf(batch).filter(({ offset }) => offset >= from);
     return wanted.length === 0 ? [] : [buildBatch(wanted, isCompressed)];
   });
-  return { batches, next, end: lastStableOffset };
+  return { batches, next, end: lastStableOffset, ...epochsOf(first, sameFormat.at(-1) ?? first) };
+}
+
+function epochsOf(firstBatch: Buffer, lastBatch: Buffer): Pick<FetchedBatches, 'epochs'> {
+  const [first, last] = [firstBatch.readInt32BE(AT.epoch), lastBatch.readInt32BE(AT.epoch)];
+  return first < 0 || last < 0 ? {} : { epochs: { first, last } };
 }
 
 const initProducerIdCall = defineKafkaApiCall(
@@ -93,17 +143,34 @@ async function initProducerId(broker: BrokerClient): Promise<number> {
   return response.producerId;
 }
 
+const SIZE_ERRORS: readonly string[] = ['MESSAGE_TOO_LARGE', 'RECORD_LIST_TOO_LARGE'] satisfies KafkaErrorName[];
 const PERMANENT_ERRORS: readonly string[] = [
-  'MESSAGE_TOO_LARGE',
-  'RECORD_LIST_TOO_LARGE',
+  'CORRUPT_MESSAGE',
   'INVALID_RECORD',
   'INVALID_TIMESTAMP',
-  'CORRUPT_MESSAGE',
-];
+  'INVALID_REQUEST',
+  'INVALID_REQUIRED_ACKS',
+  'INVALID_TOPIC_EXCEPTION',
+  'POLICY_VIOLATION',
+  'CLUSTER_AUTHORIZATION_FAILED',
+  'TOPIC_AUTHORIZATION_FAILED',
+  'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
+  'UNSUPPORTED_COMPRESSION_TYPE',
+  'UNSUPPORTED_FOR_MESSAGE_FORMAT',
+  'UNSUPPORTED_VERSION',
+] satisfies KafkaErrorName[];
 
-async function produceBatch(broker: BrokerClient, { topic, partition }: PartitionId, batch: Buffer): Promise<number> {
-  const written = await produceRecords(broker, topic, partition, batch);
-  if (written.ok) return written.value;
-  const isPermanent = PERMANENT_ERRORS.some((name) => written.reason.includes(name));
-  throw new (isPermanent ? BatchRejectedError : Error)(`its leader returned ${written.reason}`);
+/** The response is interpreted outside the callback, so that permanent errors keep their class. */
+async function produceBatch(withLeader: WithConnection, { topic, partition }: PartitionId, batch: Buffer): Promise<number> {
+  const result = await withLeader((broker) => produceRecords(broker, topic, partition, batch));
+  if (result.errorCode !== 0) throw produceErrorOf(result);
+  return result.baseOffset;
+}
+
+function produceErrorOf(result: ProduceResult): Error {
+  const name = protocolErrorName(result.errorCode);
+  const reason = brokerErrorOf(result, [], name === 'TOPIC_AUTHORIZATION_FAILED' ? 'Write' : undefined)?.message ?? name;
+  const message = reason === name ? `its leader returned ${name}` : `its leader rejected the batch: ${reason}`;
+  if (SIZE_ERRORS.includes(name)) return new BatchTooLargeError(message);
+  return PERMANENT_ERRORS.includes(name) ? new BatchRejectedError(message) : new Error(message);
 }

@@ -20,7 +20,7 @@ import { chrootOf, ensembleEndpoints, readMetadataFromEndpoint } from './ensembl
 import { LeaderRouter } from '../../live/leader-router.js';
 import { requireDeployedProperties } from '../../static-config.js';
 import { parseZkBrokerConfig, zkTopicDeletionSetting } from '../config/node-config.js';
-import { readZkClusterIds, kafka08RecordLog } from './record-log.js';
+import { readZkClusterIds, readZkLeaderEpochs, kafka08RecordLog } from './record-log.js';
 import { fetchRecords, readStartOrEndOffsets, readOffsetBoundsAtTime } from './records.js';
 import { alterTopicZnodes, markTopicForDeletion, createTopicZnodes } from './topic-znodes.js';
 
@@ -78,7 +78,7 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
     commitOffsets: async (group, offsets) => commitOffsets({ ...context, metadata: await leaders.metadata() }, inSession, group, offsets),
     deleteGroup: async (group, topic) => deleteGroup({ ...context, metadata: await leaders.metadata() }, inSession, group, topic),
     produceLatencyMs: () => measureZkProduceLatency(resolved, live),
-    log: kafka08RecordLog(leaders, context, () => inSession(readZkClusterIds)),
+    log: kafka08RecordLog(leaders, context, { ids: () => inSession(readZkClusterIds), leaderEpochs: () => inSession(readZkLeaderEpochs) }),
     features: null,
     throttle: null,
     users: null,

@@ -5,7 +5,7 @@ import { sendRequest, sendRequests } from '../../../wire/kafka-0.8/exchange.js';
 import { consumerMetadataRequest, type CoordinatorResponse } from '../../../wire/kafka-0.8/messages/consumer-metadata.js';
 import { offsetFetchRequest, type CommittedOffset } from '../../../wire/kafka-0.8/messages/offset-fetch.js';
 import { offsetCommitRequest } from '../../../wire/kafka-0.8/messages/offset-commit.js';
-import type { TopicPartitionOffset } from '../../../model/observed.js';
+import type { OffsetToCommit } from '../../../model/observed.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import { OFFSETS_TOPIC } from '../../../cluster/internal-topics.js';
 import { brokerConnectionFor, type BrokerRequestContext } from '../../live/broker-connection.js';
@@ -42,7 +42,7 @@ export async function readKafkaStoredOffsets(
 /** `at` is the commit timestamp in epoch ms. Returns an error message for each offset, in order, or null on success. */
 export async function commitOffsetsToKafka(
   group: string,
-  offsets: readonly TopicPartitionOffset[],
+  offsets: readonly OffsetToCommit[],
   at: number,
   context: BrokerRequestContext,
 ): Promise<readonly (string | null)[]> {

@@ -2,9 +2,10 @@
 import { sameBrokerRegistration } from '../../../cluster/brokers.js';
 import { metadataOf } from '../../../cluster/topics.js';
 import { AppError } from '../../../errors/app-error.js';
-import type { ReadOnlyCluster } from '../../../model/kafka-admin.js';
+import type { ReadOnlyCluster, TopicConfigs } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';
-import type { ClusterMetadata, RegisteredBroker } from '../../../model/observed.js';
+import type { ClusterMetadata, RegisteredBroker, TopicState } from '../../../model/observed.js';
+import type { ReadResult } from '../../../model/read-result.js';
 import type { ZooKeeperClient } from '../../../wire/zookeeper/client.js';
 import { withZooKeeper } from '../../../wire/zookeeper/with-zookeeper.js';
 import type { ExternalEnsemble } from '../../live/broker-connection.js';
@@ -12,7 +13,7 @@ import { LeaderRouter } from '../../live/leader-router.js';
 import { readMetadataFromEndpoint } from './ensemble.js';
 import { readGroupOffsets } from './group-offsets.js';
 import { readClusterMetadata } from './metadata.js';
-import { fetchMessageBatches, readZkClusterIds } from './record-log.js';
+import { fetchMessageBatches, readZkClusterIds, readZkLeaderEpochs } from './record-log.js';
 import { readStartOrEndOffsets } from './records.js';
 
 /** Without ZooKeeper there are no ids, topic configs or groups. @param live dials host names directly */
@@ -43,6 +44,11 @@ export function externalZkCluster(
   };
   const leaders = new LeaderRouter(() => (ensemble === null ? fromBrokers() : fromZooKeeper(ensemble)));
   const context = { resolved: ensemble ?? { servers: [], chroot: '' }, live, deadlineMs };
+  // The topic's znodes, which `metadata` has read, hold only its own configs. A 0.8 broker does not report its defaults.
+  const configsOf = ({ config }: TopicState): ReadResult<TopicConfigs> =>
+    ensemble === null
+      ? { ok: false, reason: 'Kafka 0.8 keeps them in ZooKeeper; pass --zookeeper to include them' }
+      : { ok: true, value: { config } };
   return {
     metadata: () => leaders.refresh(),
     listOffsets: (partitions, at) => readStartOrEndOffsets(leaders, context, partitions, at),
@@ -50,12 +56,12 @@ export function externalZkCluster(
       ensemble === null
         ? Promise.resolve({
             groups: [],
-            missing: ['Kafka 0.8 keeps consumer groups and topic configs in ZooKeeper; pass --zookeeper to include them.'],
+            missing: ['Kafka 0.8 keeps consumer groups in ZooKeeper; pass --zookeeper to include them.'],
           })
         : readGroupOffsets(leaders, context, 'all'),
-    topicConfigs: (topics) => Promise.resolve(new Map(topics.map((topic) => [topic.name, { ok: true, value: topic }]))),
+    topicConfigs: (topics) => Promise.resolve(new Map(topics.map((topic) => [topic.name, configsOf(topic)]))),
     log: {
-      leaderEpochs: () => Promise.resolve(new Map()),
+      leaderEpochs: () => (ensemble === null ? Promise.resolve(new Map()) : inSession(ensemble, readZkLeaderEpochs)),
       ids: () => (ensemble === null ? Promise.resolve({ cluster: null, topics: new Map() }) : inSession(ensemble, readZkClusterIds)),
       fetchBatches: (request) => fetchMessageBatches(leaders, context, request),
     },

@@ -1,7 +1,7 @@
 // Resets and deletes consumer group offsets in both ZooKeeper and Kafka. A consumer that is migrating from ZooKeeper to Kafka commits to
 // both and resumes from the higher offset, so a change to only one store would be lost.
 import { AppError } from '../../../errors/app-error.js';
-import type { GroupWithOffsets, TopicPartitionOffset } from '../../../model/observed.js';
+import type { GroupWithOffsets, OffsetToCommit } from '../../../model/observed.js';
 import type { ZooKeeperClient } from '../../../wire/zookeeper/client.js';
 import type { BrokerRequestContext } from '../../live/broker-connection.js';
 import { commitOffsetsToKafka } from './coordinators.js';
@@ -22,7 +22,7 @@ export async function commitOffsets(
   context: BrokerRequestContext,
   inSession: SessionRunner,
   group: GroupWithOffsets,
-  offsets: readonly TopicPartitionOffset[],
+  offsets: readonly OffsetToCommit[],
 ): Promise<readonly (Error | null)[]> {
   const { name } = group;
   const usesKafka = commitsToKafka(group);

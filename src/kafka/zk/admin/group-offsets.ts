@@ -90,10 +90,10 @@ export function mergeGroupOffsets(
     const unknown = (reason: string): CommittedPartitionOffset => ({ ...entry, committed: null, committedAt: null, storage: null, reason });
     if (typeof fetched === 'string') return unknown(fetched);
     const commit = logged.get(partitionName(entry));
-    const { offset, error } = fetched.get(partitionName(entry)) ?? { offset: commit?.offset ?? null, error: 0 };
+    const { offset, error, ...stored } = fetched.get(partitionName(entry)) ?? { offset: commit?.offset ?? null, error: 0 };
     if (error !== 0) return unknown(`the group coordinator returned ${kafkaErrorName(error)}`);
     if (offset === null) return { ...entry, committed, committedAt, storage: committed === null ? null : 'zookeeper', reason: '' };
-    return { ...entry, committed: offset, committedAt: commit?.at ?? null, storage: 'kafka', reason: '' };
+    return { ...entry, ...stored, committed: offset, committedAt: commit?.at ?? null, storage: 'kafka', reason: '' };
   };
   const isKnown = ({ committed, owner, reason }: CommittedPartitionOffset): boolean =>
     committed !== null || owner !== null || reason !== '';

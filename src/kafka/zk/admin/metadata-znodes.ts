@@ -25,6 +25,8 @@ export function parsePartitionStateZnode(json: string): Pick<PartitionState, 'le
   return { leader: integerField(fields, 'leader'), isr: integerList(fields['isr'], 'isr') };
 }
 
+export const parseLeaderEpoch = (stateJson: string): number => integerField(parseObject(stateJson), 'leader_epoch');
+
 /** Makes `leader` the only ISR member and bumps the leader epoch so brokers accept the change. Null if any ISR member is not `lost`. */
 export function withSoleIsrMember(json: string, lost: readonly number[], leader: number): string | null {
   const fields = parseObject(json);

@@ -1,14 +1,16 @@
 import { AppError } from '../../../errors/app-error.js';
+import { errorMessageOf } from '../../../errors/reason.js';
 import type { FetchedRecords, OffsetBounds } from '../../../model/kafka-admin.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import type { ReadResult } from '../../../model/source.js';
+import { MalformedDataError } from '../../../wire/bytes.js';
 import { KAFKA_ERROR, kafkaErrorName } from '../../../wire/kafka-0.8/error-names.js';
 import { sendRequest } from '../../../wire/kafka-0.8/exchange.js';
 import { fetchRequest, type FetchedPartition } from '../../../wire/kafka-0.8/messages/fetch.js';
 import { listOffsetsRequest, segmentOffsetsRequest, type OffsetSpec } from '../../../wire/kafka-0.8/messages/list-offsets.js';
 import { readMessageSet, toMessage, type MessageSetSummary } from '../../../wire/kafka-0.8/messages/message-set.js';
 import { brokerConnectionFor, type BrokerRequestContext } from '../../live/broker-connection.js';
-import type { LeaderRouter } from '../../live/leader-router.js';
+import type { LeaderRouter, PartitionLeaderRequest } from '../../live/leader-router.js';
 
 /** Larger records are skipped, because each record must fit in memory. */
 const MAX_RECORD_BYTES = 64 << 20;
@@ -81,7 +83,14 @@ export async function fetchRecords(
   from: number,
   maxBytes: number,
 ): Promise<FetchedRecords> {
-  const { messages, unreadable, next, end } = await fetchMessageSet(leaders, context, { ...partition, from, maxBytes }, readMessageSet);
+  const { messages, unreadable, next, end } = await fetchMessageSet(
+    leaders,
+    context,
+    { ...partition, from, maxBytes },
+    readMessageSet,
+  ).catch((error: unknown) => {
+    throw error instanceof MalformedDataError ? readError(partitionName(partition), error.message, 'Check "fams-ops logs kafka".') : error;
+  });
   // A compressed message set can include records before the requested offset.
   const records = messages.filter(({ offset }) => offset >= from).map((message) => ({ ...toMessage(message), time: null }));
   return { unreadable, next, end, records };
@@ -90,7 +99,7 @@ export async function fetchRecords(
 type FetchRange = PartitionId & { readonly from: number; readonly maxBytes: number };
 type FetchSummary = Omit<FetchedRecords, 'records'>;
 
-/** @throws AppError WIRE_FAILED */
+/** @throws AppError WIRE_FAILED, or MalformedDataError if `readSet` does */
 export async function fetchMessageSet<T extends MessageSetSummary>(
   leaders: LeaderRouter,
   context: RequestContext,
@@ -98,7 +107,7 @@ export async function fetchMessageSet<T extends MessageSetSummary>(
   readSet: (set: Buffer) => T | Promise<T>,
 ): Promise<T & FetchSummary> {
   const name = partitionName(partition);
-  const answers = await leaders.request([partition], async (broker, _led, metadata) => {
+  const fetchFromLeader: PartitionLeaderRequest<FetchedPartition & T> = async (broker, _led, metadata) => {
     const { dial, options } = brokerConnectionFor(broker, { ...context, metadata });
     const fetch = async (bytes: number, deadlineMs: number): Promise<FetchedPartition & T> => {
       const request = fetchRequest(partition.topic, partition.partition, from, bytes, (set) => ({ set }));
@@ -113,8 +122,12 @@ export async function fetchMessageSet<T extends MessageSetSummary>(
     const leaderMoved = error === KAFKA_ERROR.notLeaderForPartition || error === KAFKA_ERROR.unknownTopicOrPartition;
     const reason = `its leader returned ${kafkaErrorName(error)}`;
     return new Map([[name, leaderMoved ? { ok: false, reason } : { ok: true, value: complete }]]);
-  });
+  };
+  const answers = await leaders.request([partition], (...request) =>
+    fetchFromLeader(...request).catch((cause: unknown) => new Map([[name, { ok: false, reason: errorMessageOf(cause), cause } as const]])),
+  );
   const answer = answers.get(name);
+  if (answer?.ok === false && answer.cause instanceof MalformedDataError) throw answer.cause;
   if (answer?.ok !== true) throw readError(name, answer?.reason ?? 'its leader returned no result', 'Run "fams-ops verify" for details.');
   const { error } = answer.value;
   if (error === KAFKA_ERROR.offsetOutOfRange) {

@@ -9,7 +9,7 @@
 //   topic => topic_name [partition]
 //     partition => partition_id error
 //       partition_id => INT32   error => INT16
-import type { TopicPartitionOffset } from '../../../model/observed.js';
+import type { OffsetToCommit } from '../../../model/observed.js';
 import { groupByTopic, type PartitionId } from '../../../model/plan/replicas.js';
 import { KAFKA_API_KEYS, type KafkaRequest } from '../api.js';
 
@@ -18,7 +18,7 @@ const NO_GENERATION = -1;
 /** @param timestamp commit timestamp in epoch ms; Kafka expires the offsets one day later */
 export const offsetCommitRequest = (
   group: string,
-  offsets: readonly TopicPartitionOffset[],
+  offsets: readonly OffsetToCommit[],
   timestamp: number,
 ): KafkaRequest<readonly (PartitionId & { readonly error: number })[]> => ({
   name: 'OffsetCommit',
@@ -32,7 +32,9 @@ export const offsetCommitRequest = (
       .list([...groupByTopic(offsets)], (w, [topic, partitions]) =>
         w
           .string16(topic)
-          .list(partitions, (p, { partition, offset }) => p.i32(partition).i64(BigInt(offset)).i64(BigInt(timestamp)).string16('')),
+          .list(partitions, (p, { partition, offset, metadata = '' }) =>
+            p.i32(partition).i64(BigInt(offset)).i64(BigInt(timestamp)).string16(metadata),
+          ),
       ),
   read: (reader) =>
     reader

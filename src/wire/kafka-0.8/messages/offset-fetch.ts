@@ -13,6 +13,8 @@ import { KAFKA_API_KEYS, type KafkaRequest } from '../api.js';
 export interface CommittedOffset extends PartitionId {
   /** Null if no offset is committed, or on error. */
   readonly offset: number | null;
+  /** Absent if it is empty. */
+  readonly metadata?: string;
   readonly error: number;
 }
 
@@ -32,9 +34,9 @@ export const offsetFetchRequest = (group: string, requested: readonly PartitionI
         const topic = r.string16() ?? '';
         return r.list((item) => {
           const [partition, offset] = [item.i32(), item.i64Number()];
-          item.string16();
+          const metadata = item.string16() ?? '';
           const error = item.i16();
-          return { topic, partition, offset: error === 0 && offset >= 0 ? offset : null, error };
+          return { topic, partition, offset: error === 0 && offset >= 0 ? offset : null, error, ...(metadata !== '' && { metadata }) };
         });
       })
       .flat(),
