@@ -9,7 +9,8 @@ const MANAGE_OPERATIONS = ['describe', 'read', 'write', 'create', 'delete', 'alt
 
 /** ACL operations per inventory key. Delete also covers purging records. Idempotent writes need no extra ACL. */
 const REQUIRED_OPERATIONS = [
-  { key: 'read', on: 'topic', operations: ['describe', 'read'] },
+  // MirrorMaker 2 and backups read the configs of the topics that they copy.
+  { key: 'read', on: 'topic', operations: ['describe', 'read', 'describeConfigs'] },
   { key: 'write', on: 'topic', operations: ['describe', 'write'] },
   { key: 'manage', on: 'topic', operations: MANAGE_OPERATIONS },
   { key: 'groups', on: 'group', operations: ['read'] },
@@ -24,7 +25,9 @@ export function requiredAclsOf(user: KafkaUser): readonly ManagedAcl[] {
   const all = REQUIRED_OPERATIONS.flatMap(({ key, on, operations }) =>
     (user[key] ?? []).flatMap((name) => operations.map((operation) => ({ user: user.name, operation, on, ...patternOf(name) }))),
   );
-  return [...new Map(all.map((acl) => [keyOf(acl), acl])).values()];
+  // The streaming jobs never read configs.
+  const needed = isStreamingJobUser(user.name) ? all.filter(({ operation }) => operation !== 'describeConfigs') : all;
+  return [...new Map(needed.map((acl) => [keyOf(acl), acl])).values()];
 }
 
 /** `orders-*` becomes a prefixed ACL. A lone `*` is Kafka's own wildcard. */
@@ -54,11 +57,15 @@ export function diffUserAcls(user: KafkaUser, { acls, managedUsers }: Credential
   return { missing: subtractAcls(wanted, actual), extra: subtractAcls(actual, wanted), isManaged: managedUsers.includes(user.name) };
 }
 
+/** Whether only `read` requires this ACL and consumers work without it. Earlier releases of fams-ops did not create it. */
+export const isOptionalAcl = (acl: ManagedAcl, user: KafkaUser): boolean =>
+  acl.operation === 'describeConfigs' && !requiredAclsOf({ ...user, read: [] }).some((other) => sameAcl(acl, other));
+
 /** Users whose ACLs fams-ops manages, but who are no longer in the inventory. */
 export const usersRemovedFromInventory = (users: readonly KafkaUser[], { managedUsers }: CredentialsAndAcls): readonly string[] =>
   managedUsers.filter((name) => !users.some((user) => user.name === name) && !isStreamingJobUser(name)).toSorted();
 
-/** One phrase per resource: `read and write topic orders-*`. Describe is omitted if another operation implies it. */
+/** One phrase per resource: `read and write topic orders-*`. Describe is omitted next to any other operation, DescribeConfigs next to Read. */
 export function describeAcls(acls: readonly ManagedAcl[]): readonly string[] {
   const operations = new Map<string, AclOperation[]>();
   for (const { operation, on, name, pattern } of acls) {
@@ -66,7 +73,9 @@ export function describeAcls(acls: readonly ManagedAcl[]): readonly string[] {
     operations.set(resource, [...(operations.get(resource) ?? []), operation]);
   }
   return [...operations].map(([resource, allowed]) => {
-    const shown = allowed.length === 1 ? allowed : allowed.filter((operation) => operation !== 'describe');
+    const omitted: readonly AclOperation[] = allowed.includes('read') ? ['describe', 'describeConfigs'] : ['describe'];
+    const shown = allowed.length === 1 ? allowed : allowed.filter((operation) => !omitted.includes(operation));
+    if (shown.join() === 'describeConfigs') return `describe the configs of ${resource}`;
     return `${MANAGE_OPERATIONS.every((operation) => allowed.includes(operation)) ? 'manage' : shown.join(' and ')} ${resource}`;
   });
 }

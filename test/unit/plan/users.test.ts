@@ -38,14 +38,28 @@ describe('aclsOf', () => {
   it('turns the permissions of a user into ACLs', () => {
     const all = user('app', { read: ['user-*', 'orders'], write: ['orders'], groups: ['*'], transactions: ['app-*'] });
     expect(requiredAclsOf(all).map(({ operation, on, name, pattern }) => `${operation} ${on} ${name} ${pattern}`)).toEqual([
-      ...['describe topic user- prefix', 'read topic user- prefix', 'describe topic orders exactly', 'read topic orders exactly'],
+      ...['describe topic user- prefix', 'read topic user- prefix', 'describeConfigs topic user- prefix'],
+      ...['describe topic orders exactly', 'read topic orders exactly', 'describeConfigs topic orders exactly'],
       ...['write topic orders exactly', 'read group * exactly'],
       ...['describe transactions app- prefix', 'write transactions app- prefix'],
     ]);
   });
+
+  it('gives the streaming jobs no DescribeConfigs', () => {
+    expect(requiredAclsOf(user('CN=calculator', { read: ['views'] })).map(({ operation }) => operation)).toEqual(['describe', 'read']);
+  });
 });
 
 describe('planUsers', () => {
+  it('adds DescribeConfigs for a reader that an earlier release created', () => {
+    const reader = user('report', { read: ['orders'] });
+    const acls = (['describe', 'read'] as const).map((operation) => acl('report', { operation, name: 'orders' }));
+    expect(summaries([reader], { ...EMPTY_SECURITY_STATE, acls, managedUsers: ['report'] })).toEqual([
+      'user report: create ACLs to describe the configs of topic orders',
+    ]);
+    expect(summaries([reader], EMPTY_SECURITY_STATE)).toEqual(['user report: create ACLs to read topic orders']);
+  });
+
   it('creates the ACLs of a new user, then plans nothing', () => {
     expect(summaries([SHOP], EMPTY_SECURITY_STATE)).toEqual(['user shop: create ACLs to write topic orders']);
     expect(

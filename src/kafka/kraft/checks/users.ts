@@ -2,7 +2,7 @@
 import { hasPassword } from '../../../cluster/credentials.js';
 import { currentQuotaOf, describeQuota, hasQuotaDrift } from '../../../cluster/quotas.js';
 import { describeUnmanagedPrincipal, findUnmanagedPrincipals, type UnmanagedPrincipal } from '../../../cluster/unmanaged-access.js';
-import { diffUserAcls, usersRemovedFromInventory, describeAcls } from '../../../cluster/acls.js';
+import { diffUserAcls, usersRemovedFromInventory, describeAcls, isOptionalAcl } from '../../../cluster/acls.js';
 import { formatList } from '../../../errors/format.js';
 import { check } from '../../../evidence/check.js';
 import type { Finding } from '../../../model/check.js';
@@ -22,7 +22,8 @@ export const kafkaUsers = check({
   limits: {},
   explain:
     'Compares the ACLs and quota of each user with the inventory. A missing ACL blocks an application, and an extra one grants too much; both ' +
-    'are warnings that "fams-ops provision" fixes. A user that was removed from the inventory but can still authenticate is also a ' +
+    'are warnings that "fams-ops provision" fixes. A missing DescribeConfigs ACL for read is only a note. ' +
+    'A user that was removed from the inventory but can still authenticate is also a ' +
     'warning. ACLs and SCRAM credentials that fams-ops did not create are reported by principal, with the command that removes them; ' +
     'fams-ops never deletes them itself. A credential with the name of a super user is critical. An ACL for User:*, a deny or ' +
     'per-host ACL for a user in the inventory, and a credential with the name of the producer or the calculator are warnings. ' +
@@ -58,11 +59,14 @@ function judgeUser(user: KafkaUser, state: CredentialsAndAcls): Finding {
     ...(missing.length === 0 ? [] : [`is missing ACLs to ${formatList(describeAcls(missing), 3)}`]),
     ...(tooMany.length === 0 ? [] : [`has ACLs to ${formatList(describeAcls(tooMany), 3)}, which the inventory does not grant`]),
   ];
-  if (mismatches > 0) return warn(target, mismatches, parts.join('; '), 'Run "fams-ops provision" to apply the ACLs from the inventory.');
+  const fix = 'Run "fams-ops provision" to apply the ACLs from the inventory.';
+  if (tooMany.length > 0 || missing.some((acl) => !isOptionalAcl(acl, user))) return warn(target, mismatches, parts.join('; '), fix);
   if (hasQuotaDrift(user, state)) {
     const message = `has the quota ${describeQuota(currentQuotaOf(name, state))}, but the inventory specifies ${describeQuota(user.quota ?? {})}`;
     return warn(target, 1, message, 'Run "fams-ops provision" to apply the quota from the inventory.');
   }
+  // Upgrading fams-ops must not make a healthy cluster degraded.
+  if (mismatches > 0) return okFindingWithAdvice(target, mismatches, parts.join('; '), fix);
   if (!hasPassword(name, state))
     return okFindingWithAdvice(
       target,

@@ -47,6 +47,14 @@ describe('kafka.users', () => {
     ]);
   });
 
+  it('only notes a missing DescribeConfigs ACL, unless the user manages the topic', () => {
+    const without = (user: KafkaUser) =>
+      of({ acls: requiredAclsOf(user).filter(({ operation }) => operation !== 'describeConfigs') }, [user]);
+    const message = 'is missing ACLs to describe the configs of topic orders';
+    expect(without({ ...SHOP, read: ['orders'] })).toEqual([['ok user shop', message, APPLY_ACLS]]);
+    expect(without({ ...SHOP, read: ['orders'], manage: ['orders'] })).toEqual([['warn user shop', message, APPLY_ACLS]]);
+  });
+
   it('warns of a user that has left the inventory and can still authenticate', () => {
     const [, left] = of({ managedUsers: ['shop', 'old'], credentials: [credential('shop'), credential('old')] });
     expect(left).toMatchObject(['warn user old', expect.any(String), expect.stringContaining('"fams-ops provision --remove-user old"')]);
