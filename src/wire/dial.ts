@@ -26,6 +26,8 @@ interface WaitDescription {
   /** Describes the progress so far, for the timeout error. */
   readonly detail: () => string;
   readonly todo: string;
+  /** The time that is left if the deadline has been extended; consulted whenever the timeout expires. */
+  readonly remainingMs?: () => number;
 }
 
 export const CHECK_ZOOKEEPER_REMEDY = 'Check ZooKeeper on that host with "fams-ops status" and "fams-ops logs zookeeper".';
@@ -44,7 +46,12 @@ export async function withRequestTimeout<T>(work: Promise<T>, options: RequestOp
   const limit = new Promise<never>((_, reject) => {
     const onAbort = (): void => reject(requestAbortedError(signal, host, wait.what));
     const timeoutMessage = (): string => `Timed out after ${deadlineMs} ms waiting for ${wait.what}; last status: ${wait.detail()}`;
-    const timer = setTimeout(() => reject(requestFailedError(host, timeoutMessage(), wait.todo)), deadlineMs);
+    const onTimeout = (): void => {
+      const remainingMs = wait.remainingMs?.() ?? 0;
+      if (remainingMs > 0) timer = setTimeout(onTimeout, remainingMs);
+      else reject(requestFailedError(host, timeoutMessage(), wait.todo));
+    };
+    let timer = setTimeout(onTimeout, deadlineMs);
     whenAborted(signal, onAbort);
     if (signal?.aborted) onAbort();
     cleanUp = () => {

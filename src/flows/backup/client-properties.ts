@@ -61,7 +61,7 @@ async function tlsOf(get: Getter, dir: string, fail: Fail): Promise<NonNullable<
   if (own?.includes('ENCRYPTED') === true)
     throw fail('The client key is encrypted.', 'Decrypt a copy with "openssl pkey -in KEY -out key.pem".');
   return {
-    ...(trusted !== undefined && { ca: blocks(trusted, /CERTIFICATE/) }),
+    ...(trusted !== undefined && { ca: blocks(trusted, /CERTIFICATE/), allowPartialTrustChain: true }),
     ...(own !== undefined && { cert: blocks(own, /CERTIFICATE/), key: blocks(own, /PRIVATE KEY/) }),
   };
 }

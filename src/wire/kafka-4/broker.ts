@@ -11,7 +11,13 @@ import { authenticateSasl, type SaslLogin } from './sasl.js';
 
 export interface ConnectionSecurity {
   /** PEM: the trusted CAs (default: the public ones), and a client certificate and key for mTLS. Null for plaintext. */
-  readonly tls: { readonly ca?: string; readonly cert?: string; readonly key?: string } | null;
+  readonly tls: {
+    readonly ca?: string;
+    readonly cert?: string;
+    readonly key?: string;
+    /** Set to trust every certificate in `ca` as Java does, even if it is not a self-signed root. */
+    readonly allowPartialTrustChain?: true;
+  } | null;
   /** Set to accept a trusted certificate for any host name. */
   readonly skipNameCheck?: true;
   readonly sasl?: SaslLogin;
@@ -36,6 +42,8 @@ export interface BrokerClient {
 }
 
 const IDLE_TIMEOUT_MS = 2000;
+/** The most by which throttling extends a deadline. A batch that exceeds the whole quota window is throttled forever. */
+const MAX_THROTTLED_MS = 300_000;
 
 /** Shares connections to one cluster's brokers, because a TLS handshake costs more than most requests. */
 export class BrokerConnectionPool {
@@ -49,15 +57,18 @@ export class BrokerConnectionPool {
     use: (broker: BrokerClient) => Promise<T>,
   ): Promise<T> {
     const { host, deadlineMs } = options;
-    const deadline = performance.now() + deadlineMs;
+    const startedAt = performance.now();
     const entry = this.acquire(name, dial, options);
+    // A throttled fetch delays every request on the connection, so the timeout starts again when the throttling ends.
+    const remainingMs = (): number =>
+      Math.max(startedAt, Math.min(entry.throttledUntil, startedAt + MAX_THROTTLED_MS)) + deadlineMs - performance.now();
     let lastApi: string | undefined;
     let finished = false;
     const work = async (): Promise<T> => {
       const connection = await entry.connection;
       return use({
         host,
-        remainingMs: () => Math.max(1, Math.round(deadline - performance.now())),
+        remainingMs: () => Math.max(1, Math.round(remainingMs())),
         certificate: () => entry.tlsSocket?.getPeerX509Certificate()?.toString() ?? null,
         supports: (api) => connection.supports(api),
         send: (call, request) => {
@@ -67,16 +78,19 @@ export class BrokerConnectionPool {
         },
       });
     };
-    const detail = (): string => (lastApi === undefined ? entry.detail : `connected, no ${lastApi} response`);
+    const detail = (): string => {
+      if (lastApi === undefined) return entry.detail;
+      return entry.throttledUntil > startedAt ? 'connected, throttled by a client quota' : `connected, no ${lastApi} response`;
+    };
     entry.refCount += 1;
     clearTimeout(entry.idleTimer);
     try {
-      return await withRequestTimeout(work(), options, { what: "the broker's response", detail, todo: CHECK_BROKER_REMEDY });
+      return await withRequestTimeout(work(), options, { what: "the broker's response", detail, todo: CHECK_BROKER_REMEDY, remainingMs });
     } finally {
       finished = true;
       entry.refCount -= 1;
       // After a timeout, stop reusing the connection, but leave it open for in-flight requests, whose deadlines may be later.
-      if (performance.now() >= deadline) entry.timedOut = true;
+      if (remainingMs() <= 0) entry.timedOut = true;
       if (entry.refCount === 0) entry.idleTimer = setTimeout(() => entry.close(), entry.timedOut ? 0 : IDLE_TIMEOUT_MS).unref();
     }
   }
@@ -108,6 +122,10 @@ class PooledConnection {
     this.access = options.access;
     this.connection = this.open(dial, options);
     this.connection.catch(() => this.close());
+  }
+
+  get throttledUntil(): number {
+    return this.established?.throttledUntil ?? 0;
   }
 
   isReusableFor(access: ConnectionSecurity): boolean {

@@ -25,6 +25,8 @@ interface InFlightRequest {
 }
 
 export class KafkaConnection {
+  /** After a fetch above a quota, the broker reads no request from this connection until this time, by `performance.now()`. */
+  throttledUntil = 0;
   private readonly host: string;
   private readonly stream: Duplex;
   private readonly decoder = new FrameDecoder(MAX_RESPONSE_BYTES);
@@ -98,6 +100,9 @@ export class KafkaConnection {
       const complete = (bytes: Buffer): void => {
         const decoded = decodeResponse(name, version, bytes);
         if (!response(decoded)) throw new MalformedDataError(`the ${name} response lacks required fields`);
+        const { throttleTimeMs } = decoded;
+        if (name === 'Fetch' && typeof throttleTimeMs === 'number' && throttleTimeMs > 0)
+          this.throttledUntil = performance.now() + throttleTimeMs;
         resolve(decoded);
       };
       this.inFlight.set(correlationId, { complete, fail: reject });

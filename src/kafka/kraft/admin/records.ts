@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { AppError } from '../../../errors/app-error.js';
 import { errorMessageOf } from '../../../errors/reason.js';
 import type { FetchedRecords, OffsetBounds } from '../../../model/kafka-admin.js';
@@ -130,6 +131,7 @@ const fetch = defineKafkaApiCall(
   }),
   structField({
     errorCode: numberField,
+    throttleTimeMs: numberField,
     responses: arrayField(
       structField({
         topic: stringField,
@@ -156,7 +158,10 @@ export interface PartitionFetchResult {
   readonly abortedTransactions: readonly AbortedTransaction[] | null;
 }
 
-/** A broker always returns the first batch in full, even if it exceeds `maxBytes`. */
+/** The limit for reading a tiered record on Kafka 3.6 and 3.7. With `minBytes: 0`, a local read still returns at once. */
+const REMOTE_READ_MS = 30_000;
+
+/** A broker always returns the first batch in full, even if it exceeds `maxBytes`. Waits while a quota throttles the fetch. */
 export async function fetchFrom(
   broker: BrokerClient,
   { topic, partition }: PartitionId,
@@ -165,8 +170,16 @@ export async function fetchFrom(
   isolationLevel: number,
 ): Promise<PartitionFetchResult> {
   const topics = [{ topic, partitions: [{ partition, fetchOffset: from, partitionMaxBytes: maxBytes }] }];
-  const { errorCode, responses } = await broker.send(fetch, { maxWaitMs: 0, minBytes: 0, maxBytes, isolationLevel, topics });
-  return responses[0]?.partitions[0] ?? { errorCode: errorCode || -1, lastStableOffset: -1, records: null, abortedTransactions: null };
+  for (;;) {
+    const maxWaitMs = Math.min(REMOTE_READ_MS, Math.ceil(broker.remainingMs() / 2));
+    const { errorCode, throttleTimeMs, responses } = await broker.send(fetch, { maxWaitMs, minBytes: 0, maxBytes, isolationLevel, topics });
+    const result = responses[0]?.partitions[0];
+    if (result !== undefined) return result;
+    if (errorCode !== 0 || throttleTimeMs <= 0)
+      return { errorCode: errorCode || -1, lastStableOffset: -1, records: null, abortedTransactions: null };
+    // A client above its quota gets a response without partitions. The loop ends at the deadline, when `send` throws.
+    await sleep(throttleTimeMs, undefined, { ref: false });
+  }
 }
 
 const SINGLE_RECORD_FETCH_BYTES = 65_536;

@@ -34,6 +34,16 @@ const fetchResponse = (partition: ProtocolStruct): ProtocolStruct => ({
   responses: [{ topic: 'orders', partitions: [{ lastStableOffset: 9, ...partition }] }],
 });
 
+function throttledOnce(throttleTimeMs: number): () => ProtocolStruct {
+  const pending = [{ throttleTimeMs }];
+  return () => pending.pop() ?? fetchResponse({ records: batchAt(0) });
+}
+
+it('lets topics tail wait for a throttle that is longer than its timeout', async () => {
+  const { admin } = await start({ Fetch: throttledOnce(3100) }, 3000);
+  expect(await admin.fetch(ORDERS, 0, 1000)).toMatchObject({ records: [{ offset: 0 }] });
+});
+
 describe.each(['admin', 'external'] as const)('fetchBatches of the %s client', (client) => {
   const fetchWith = async (partition: ProtocolStruct, from = 0) =>
     (await start({ Fetch: () => fetchResponse(partition) }))[client].log.fetchBatches({ ...REQUEST, from });
@@ -43,6 +53,19 @@ describe.each(['admin', 'external'] as const)('fetchBatches of the %s client', (
     expect([fetched.batches.length, fetched.epochs]).toEqual([1, { first: 2, last: 5 }]);
     expect(await fetchWith({ records: batchAt(0) })).not.toHaveProperty('epochs');
     expect(await fetchWith({})).not.toHaveProperty('epochs');
+  });
+
+  it('gives the broker time to read tiered records', async () => {
+    const broker = await start({ Fetch: () => fetchResponse({}) });
+    await broker[client].log.fetchBatches(REQUEST);
+    const { maxWaitMs, minBytes } = broker.requests.find(({ api }) => api === 'Fetch')?.body ?? {};
+    expect(maxWaitMs).toBeGreaterThan(1000);
+    expect(minBytes).toBe(0);
+  });
+
+  it('goes on after a throttled fetch', async () => {
+    const broker = await start({ Fetch: throttledOnce(10) });
+    expect(await broker[client].log.fetchBatches(REQUEST)).toMatchObject({ next: 1 });
   });
 
   it('reports corrupt data as permanent', async () => {
