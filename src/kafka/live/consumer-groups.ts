@@ -62,7 +62,10 @@ export async function readGroupsWithOffsets(
 /** Commit metadata is application data. Only backups need it, and it must not reach reports or diagnostic archives. */
 const withoutCommitMetadata = (group: GroupWithOffsets): GroupWithOffsets => ({
   ...group,
-  partitions: group.partitions.map(({ metadata: _, ...entry }) => entry),
+  partitions: group.partitions.map((entry) => {
+    const { metadata, ...rest } = entry;
+    return metadata === undefined ? entry : rest;
+  }),
 });
 
 function withAllPartitions(group: GroupWithOffsets, topics: ReadonlyMap<string, TopicState>): GroupWithOffsets {
