@@ -127,10 +127,7 @@ it('names each permission that the credentials lack, and reads the rest', async 
   });
   await expect(source.log.fetchBatches({ ...denied, from: 0, maxBytes: 1000 })).rejects.toMatchObject({ code: 'TOPIC_FAILED' });
   await expect(source.readAccess?.()).rejects.toThrow(/ACLs: the user lacks the Describe permission on the cluster \(\w+\)$/);
-  expect((await source.groups()).missing).toEqual([
-    expect.stringContaining('Describe permission on the cluster'),
-    expect.stringContaining('Describe permission on topic __consumer_offsets'),
-  ]);
+  expect((await source.groups()).missing).toEqual([expect.stringContaining('Describe permission on the cluster')]);
 });
 
 it('reads commit metadata and the offsets of share groups', async () => {
@@ -163,6 +160,7 @@ it('reports that groups may be missing while a coordinator is offline', async ()
   await commit('any', await createTopic('coordinated'));
   const offsets = { topic: '__consumer_offsets', partition: 0 };
   await moveTo(offsets, [2]);
+  const unprivileged = await loginWith('unprivileged', [['read', 'topic', 'none']]);
   const jvm = cluster.nodes[2]?.jvm;
   // After a kill, the only replica would not become the leader again.
   jvm?.signal('SIGTERM');
@@ -171,6 +169,7 @@ it('reports that groups may be missing while a coordinator is offline', async ()
     await eventually(async () =>
       expect((await foreign.groups()).missing).toEqual([expect.stringContaining('no leader for 1 of 3 partitions')]),
     );
+    await eventually(async () => expect((await unprivileged.groups()).missing.join()).toContain('a broker is offline'));
   } finally {
     jvm?.start();
     await eventually(async () => expect((await foreign.groups()).missing.join()).toBe(''));

@@ -3,9 +3,11 @@ import { addToChecksum, markOf, type RecordChecksum } from '../../backup/checksu
 import { decodeSlice, recordsOfSlice, type BatchSlice } from '../../backup/partition-reader.js';
 import type { RecordedPartition } from '../../backup/restore-record.js';
 import { pluralize } from '../../errors/format.js';
+import type { FetchedBatches } from '../../model/record-log.js';
 import { FETCH_BYTES } from '../backup/transfer.js';
 import { foreignDataError, type PartitionRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
+import { writeError } from './write-partition.js';
 
 /** Continues from where an earlier run has verified. @throws AppError DATA_REFUSED if the records differ */
 export async function readBack(
@@ -26,10 +28,13 @@ export async function readBack(
     lastSlice === undefined ? [] : recordsOfSlice({ ...lastSlice, from: lastSlice.to - 1 }).map((one) => markOf(one).crc);
   for (let from = start; from < to;) {
     const request = { topic, partition: partition.partition, from, maxBytes: FETCH_BYTES };
-    const { batches, next } = await retrier.run(async () => {
+    const fetch = async (): Promise<FetchedBatches> => {
       const fetched = await admin.log.fetchBatches(request);
       if (fetched.next === request.from) throw new Error(`its leader returned no records at offset ${request.from}`);
       return fetched;
+    };
+    const { batches, next } = await retrier.run(fetch).catch((error: unknown) => {
+      throw target.live.signal.aborted ? error : writeError(partition, error);
     });
     for (const batch of batches) found = addToChecksum(found, batch, hasHeadersAndTimes);
     progress(

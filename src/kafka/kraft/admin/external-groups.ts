@@ -1,5 +1,6 @@
 // The group offsets of a cluster that fams-ops does not manage. ListGroups omits groups without an error, so this also reports when it may.
 import { OFFSETS_TOPIC } from '../../../cluster/internal-topics.js';
+import { registeredBrokerIds } from '../../../cluster/topics.js';
 import { errorMessageOf } from '../../../errors/reason.js';
 import type { BrokerMetadata, ConsumerGroupList, RegisteredBroker } from '../../../model/observed.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
@@ -9,7 +10,8 @@ import { arrayField, nullableField, numberField, stringField, structField } from
 import { mayDescribeCluster } from './acls.js';
 import { committedPartitionsOf, fetchedOffsetField, readShareOffsets, type OffsetsByGroup } from './group-offsets.js';
 import { listBrokerGroups, offlineCoordinatorWarnings, unreadableWarning, type ListedGroup } from './groups.js';
-import { readTopicMetadata } from './metadata.js';
+import { readBrokerMetadata, readTopicMetadata } from './metadata.js';
+import { readRegisteredBrokers } from './nodes.js';
 import type { WithConnection } from './record-log.js';
 
 /** From v8 on, OffsetFetch has another layout, which brokers before Kafka 3.0 lack. */
@@ -36,18 +38,29 @@ export async function readExternalGroups(
   // While a coordinator moves, two brokers may list the same group.
   const distinct = new Map(lists.flatMap(({ groups }) => groups).map((group) => [group.name, group]));
   const unlisted = `${MAY_BE_MISSING}: ${missingPermission('Describe', 'the cluster')}, which is needed to list all groups.`;
+  const isHidden = before.topics.some(({ error }) => protocolErrorName(error) === 'TOPIC_AUTHORIZATION_FAILED');
+  const warnings = isHidden ? await withBootstrap(offlineBrokerWarnings) : coordinatorWarnings(before, after);
   return {
     groups: [...distinct.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1)),
-    missing: [...(listsAllGroups ? [] : [unlisted]), ...coordinatorWarnings(before, after), ...lists.flatMap(({ missing }) => missing)],
+    missing: [...(listsAllGroups ? [] : [unlisted]), ...warnings, ...lists.flatMap(({ missing }) => missing)],
   };
+}
+
+/** For a user who cannot see the coordinators, any offline broker may be one of them. */
+async function offlineBrokerWarnings(broker: BrokerClient): Promise<readonly string[]> {
+  const { brokers, topics } = await readBrokerMetadata(broker);
+  const running = registeredBrokerIds({ brokers });
+  const hasOfflineReplica = topics.some(({ partitions }) =>
+    partitions.some(({ replicas, offline }) => offline !== undefined || replicas.some((id) => !running.has(id))),
+  );
+  // Only Kafka 4 lists fenced brokers.
+  const registered = broker.supports('DescribeCluster') ? await readRegisteredBrokers(broker).catch(() => null) : null;
+  if (!hasOfflineReplica && registered?.brokers.some(({ fenced }) => fenced) !== true) return [];
+  return [`${MAY_BE_MISSING}: a broker is offline, and ${missingPermission('Describe', `topic ${OFFSETS_TOPIC}`)}.`];
 }
 
 /** @param before the metadata of the offsets topic before the groups were listed */
 function coordinatorWarnings(before: BrokerMetadata, after: BrokerMetadata): readonly string[] {
-  if (before.topics.some(({ error }) => protocolErrorName(error) === 'TOPIC_AUTHORIZATION_FAILED'))
-    return [
-      `${MAY_BE_MISSING}: ${missingPermission('Describe', `topic ${OFFSETS_TOPIC}`)}, which is needed to detect offline coordinators.`,
-    ];
   const offline = offlineCoordinatorWarnings(before);
   if (offline.length > 0) return offline;
   const leadersIn = ({ topics }: BrokerMetadata): string =>
