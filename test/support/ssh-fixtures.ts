@@ -1,18 +1,16 @@
 // SSH servers, operators and assertions for connection tests. Everything is stopped after each test.
-import { afterEach, expect } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 import type { AppError } from '../../src/errors/app-error.js';
 import type { SshConnectOptions } from '../../src/hosts/connect-hosts.js';
 import type { Host } from '../../src/model/cluster.js';
 import { connectOne, operator, sessionTo, type Operator } from './operator.js';
 import { startSshServer, type ServerOptions, type TestServer } from './ssh-server.js';
 
-const stops: (() => unknown)[] = [];
-afterEach(async () => {
-  for (const stop of stops.splice(0).reverse()) await stop();
-});
-
+/** Not an `afterEach` at the top of this module: test files share loaded modules, so only the first file of a worker would get the hook. */
 export function onCleanup(stop: () => unknown): void {
-  stops.push(stop);
+  onTestFinished(async () => {
+    await stop();
+  });
 }
 
 export async function start(options: ServerOptions = {}): Promise<TestServer> {
