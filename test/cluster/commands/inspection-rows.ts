@@ -1,6 +1,6 @@
 // Rows for the commands that report on a healthy cluster.
 import { once } from 'node:events';
-import { mkdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { expect } from 'vitest';
@@ -11,6 +11,9 @@ import { HOSTS } from './generations.js';
 import { nonEmptyLines, stdoutOf } from './kafka-tools.js';
 import type { Row } from './row.js';
 import { DEADLINE_MS, ORDERS, PARTITIONS, sum } from './shared-cluster.js';
+
+/** Oldest first. The log is rotated at 10 MB, which can happen during any row. */
+const BROKER_LOGS = ['log/kafka.log.1', 'log/kafka.log'];
 
 export const INSPECTION_ROWS: readonly Row[] = [
   {
@@ -98,7 +101,8 @@ export const INSPECTION_ROWS: readonly Row[] = [
       for (const host of HOSTS) {
         const printed = lines.filter((one) => one.host === cluster.bed.address(host) && one.line.trim() !== '').map(({ line }) => line);
         expect(printed).not.toEqual([]);
-        expect(await cluster.shell(host, `tail -n 5000 ${BASE}/log/kafka.log`)).toEqual(expect.arrayContaining(printed));
+        const logged = await cluster.shell(host, `cd ${BASE} && cat ${BROKER_LOGS.join(' ')} 2>/dev/null | tail -n 5000`);
+        expect(logged).toEqual(expect.arrayContaining(printed));
       }
     },
   },
@@ -115,15 +119,23 @@ export const INSPECTION_ROWS: readonly Row[] = [
     title: "archives the check results and each broker's metadata, config and log, without private keys",
     test: async (cluster) => {
       const [archive, folder] = [join(cluster.bed.home, 'diag.tar.gz'), join(cluster.bed.home, 'diag')];
+      // The archive has only the end of each log, which need not include any particular line of the broker's.
+      const markerOf = (host: number): string => `a recent line on host ${host}`;
+      for (const host of HOSTS)
+        await cluster.shell(host, `test -f ${BASE}/log/kafka.log && echo '${markerOf(host)}' >>${BASE}/log/kafka.log`);
       expect((await cluster.succeeds('diag', '--output', archive)).result).toMatchObject({ missing: [] });
       mkdirSync(folder);
       await execa('tar', ['-xzf', archive, '-C', folder, '--strip-components', '1']);
       const read = (path: string): string => readFileSync(join(folder, path), 'utf8');
       expect(JSON.parse(read('verdict.json'))).toMatchObject({ status: 'ok' });
-      for (const host of HOSTS.map((number) => `hosts/${cluster.bed.address(number)}`)) {
+      for (const number of HOSTS) {
+        const host = `hosts/${cluster.bed.address(number)}`;
         expect(read(`${host}/kafka/metadata.json`)).toContain(`"${ORDERS}"`);
         expect(read(`${host}/conf/server.properties`)).toMatch(/^log\.retention\.hours=48$/m);
-        expect(read(`${host}/log/kafka.log`)).toMatch(/started/);
+        const logs = BROKER_LOGS.map((name) => `${host}/${name}`).filter((path) => existsSync(join(folder, path)));
+        const logged = logs.map(read).join('');
+        expect(logged).toContain(markerOf(number));
+        expect(logged).toMatch(/^\d{4}-\d\d-\d\d[ T][\d:,]+ (?:INFO|WARN) /m);
         expect(read(`${host}/process/kafka.threads`)).toMatch(/^Full thread dump/m);
       }
       const keys = await execa('grep', ['-rlE', '-e', '-----BEGIN [A-Z ]*PRIVATE KEY', folder], { reject: false });
