@@ -3,9 +3,11 @@ import { execFile } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { TestHost, type ShellName } from './test-shells.js';
+import { waitUntil } from './wait-until.js';
 
 const TEMPLATES = new URL('../../templates/', import.meta.url);
 const SCRIPTS = ['process', 'boot', 'restart', 'marks', 'supervise', 'service'].map((name) => `service/${name}.sh`);
+const SIGNAL_DEADLINE_MS = 60_000;
 
 export interface ScriptResult {
   readonly code: number;
@@ -56,8 +58,8 @@ export class TestService {
     return existsSync(file) ? readFileSync(file, 'utf8') : '';
   }
 
-  /** The pid in the `child` or `pid` file; undefined if that process is not alive. */
-  pid(name: 'child' | 'pid'): number | undefined {
+  /** The pid in that file; undefined if the process is not alive. */
+  pid(name: 'child' | 'pid' | 'marks.pid'): number | undefined {
     let text: string;
     try {
       text = this.text(name);
@@ -85,12 +87,26 @@ export function signal(pid: number | undefined, name: NodeJS.Signals): void {
   process.kill(pid, name);
 }
 
+/** Signals are asynchronous: until the process has exited, the scripts still find it alive. */
+export async function terminate(pid: number | undefined, name: 'SIGTERM' | 'SIGKILL'): Promise<void> {
+  signal(pid, name);
+  await waitUntil(`process ${String(pid)} to exit`, SIGNAL_DEADLINE_MS, () => Promise.resolve(!isAlive(pid ?? 0) || 'alive'));
+}
+
+export async function suspend(pid: number | undefined): Promise<void> {
+  signal(pid, 'SIGSTOP');
+  await waitUntil(`process ${String(pid)} to stop`, SIGNAL_DEADLINE_MS, () => Promise.resolve(stateOf(pid ?? 0) === 'T' || 'running'));
+}
+
 /** False for a zombie. */
-export function isAlive(pid: number): boolean {
+export const isAlive = (pid: number): boolean => !['Z', 'X'].includes(stateOf(pid));
+
+/** The state letter in /proc; X (dead) if there is no such process. */
+function stateOf(pid: number): string {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    return !/^[ZX]/.test(stat.slice(stat.lastIndexOf(') ') + 2));
+    return stat.charAt(stat.lastIndexOf(') ') + 2);
   } catch {
-    return false;
+    return 'X';
   }
 }

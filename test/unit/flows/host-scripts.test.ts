@@ -8,7 +8,7 @@ import { loadRemoteScript } from '../../../src/hosts/session/scripts.js';
 import type { ScriptOutcome } from '../../../src/model/session.js';
 import { parseHostOsLimits } from '../../../src/verify/preflight/parse-limits.js';
 import { SHELLS } from '../../support/test-shells.js';
-import { signal, TestService } from '../../support/test-service.js';
+import { signal, suspend, TestService } from '../../support/test-service.js';
 
 const TIMEOUT_MS = 30_000;
 /** Handles SIGQUIT like a JVM. A shell trap cannot do this, because background processes start with the signal ignored. */
@@ -152,7 +152,7 @@ describe.each(SHELLS)('%s', (shell) => {
         code: 1,
         stderr: expect.stringMatching(/has not installed a SIGQUIT handler/) as string,
       });
-      signal(pid, 'SIGSTOP');
+      await suspend(pid);
       expect(await run(it, 'diag-threads', it.base, 'kafka', '1')).toMatchObject({
         code: 1,
         stderr: expect.stringMatching(/is suspended by a signal/) as string,

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { SHELLS } from '../../support/test-shells.js';
-import { TestService } from '../../support/test-service.js';
+import { terminate, TestService } from '../../support/test-service.js';
 
 const LONG = 180_000;
 const open: TestService[] = [];
@@ -121,7 +121,7 @@ describe.each(SHELLS)('%s', (shell) => {
     await it.sh('-c', command);
     expect(it.pid('child')).toBe(undefined);
     await it.call('start');
-    for (const name of ['pid', 'child'] as const) process.kill(it.pid(name) ?? 0, 'SIGKILL');
+    for (const name of ['pid', 'child'] as const) await terminate(it.pid(name), 'SIGKILL');
     await it.sh('-c', command);
     expect(it.pid('child')).toBeGreaterThan(0);
     expect(existsSync(join(it.base, 'run', 'kafka.down'))).toBe(false);

@@ -1,11 +1,10 @@
 // The offset sampler, run against a simulated broker data directory in every supported shell.
 import { mkdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import { parseOffsetSamples, type HostOffsetSamples } from '../../../src/cluster/offset-samples/ring-parser.js';
 import { loadRemoteScript } from '../../../src/hosts/session/scripts.js';
-import { isAlive, signal, TestService } from '../../support/test-service.js';
+import { isAlive, terminate, TestService } from '../../support/test-service.js';
 import { SHELLS, type ShellName } from '../../support/test-shells.js';
 import { waitUntil } from '../../support/wait-until.js';
 
@@ -51,8 +50,7 @@ class Broker {
 
   /** The pid of the offset sampler, or undefined if it is not running. */
   get marks(): number | undefined {
-    const pid = this.service.has('marks.pid') ? Number(this.service.text('marks.pid').split(' ')[0]) : 0;
-    return pid > 0 && isAlive(pid) ? pid : undefined;
+    return this.service.pid('marks.pid');
   }
 
   async read(...replica: readonly string[]): Promise<HostOffsetSamples> {
@@ -85,12 +83,16 @@ describe.concurrent.each(SHELLS)('%s', (shell) => {
       const { service } = broker;
       await service.call('start');
       await waitUntil('the sampler', LONG, () => Promise.resolve(broker.marks !== undefined || 'none'));
-      signal(broker.marks, 'SIGTERM');
+      // A new sampler exits if the old one is still alive.
+      await terminate(broker.marks, 'SIGTERM');
       const counts = [];
-      for (const life of [4000, 4500]) {
+      for (const samples of [2, 4]) {
         const ended = service.sh(join(service.base, 'bin', 'marks.sh'), service.base, 'kafka', '1');
-        await sleep(life);
-        signal(broker.marks, 'SIGKILL');
+        await waitUntil(`${samples} samples`, LONG, async () => {
+          const { length } = endsOf(await broker.read(), 'page-views-0');
+          return (length >= samples && broker.marks !== undefined) || `${length} samples`;
+        });
+        await terminate(broker.marks, 'SIGKILL');
         await ended;
         counts.push((await broker.read()).times.length);
       }
@@ -119,7 +121,7 @@ describe.concurrent.each(SHELLS)('%s', (shell) => {
       await waitUntil('the sampler', LONG, () => Promise.resolve(broker.marks !== undefined || 'none'));
       const first = broker.marks;
       expect((await service.call('marks')).stdout).toBe('changed no\n');
-      signal(first, 'SIGKILL');
+      await terminate(first, 'SIGKILL');
       expect((await service.call('marks')).stdout).toBe('changed yes\n');
       const second = broker.marks;
       expect(second).toBeGreaterThan(0);

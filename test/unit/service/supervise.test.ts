@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, writeFileS
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { SHELLS } from '../../support/test-shells.js';
-import { isAlive, signal, TestService } from '../../support/test-service.js';
+import { isAlive, signal, suspend, terminate, TestService } from '../../support/test-service.js';
 import { waitUntil } from '../../support/wait-until.js';
 
 const LONG = 180_000;
@@ -64,11 +64,7 @@ describe.each(SHELLS)('%s', (shell) => {
     const it = service(`echo begun; ${FOREVER}`);
     await it.call('start');
     const [supervisor, process] = [it.pid('pid'), it.pid('child')];
-    signal(supervisor, 'SIGKILL');
-    signal(process, 'SIGKILL');
-    await waitUntil('both processes to exit', LONG, () =>
-      Promise.resolve([supervisor, process].every((pid) => !isAlive(pid ?? 0)) || 'alive'),
-    );
+    for (const pid of [supervisor, process]) await terminate(pid, 'SIGKILL');
     await Promise.all(Array.from({ length: 10 }, () => it.call('start')));
     expect(it.out.match(/begun/g)).toHaveLength(2);
     // A supervisor that lost the race may still be exiting after every start has returned.
@@ -178,8 +174,7 @@ describe.each(SHELLS)('%s', (shell) => {
     const it = service(`echo begun; ${FOREVER}`);
     await it.call('start');
     const orphan = it.pid('child');
-    signal(it.pid('pid'), 'SIGKILL');
-    await waitUntil('the supervisor to exit', LONG, () => Promise.resolve(it.pid('pid') === undefined || 'alive'));
+    await terminate(it.pid('pid'), 'SIGKILL');
     expect(await it.call('start')).toMatchObject({ code: 4, stdout: `state orphan\npid ${String(orphan)}\nchanged no\n` });
     // Even a manually started supervisor must not start a second process.
     await it.sh(join(it.base, 'bin', 'supervise.sh'), it.base, 'kafka');
@@ -207,7 +202,7 @@ describe.each(SHELLS)('%s', (shell) => {
     const it = service(FOREVER);
     await it.call('start');
     const pid = it.pid('child');
-    signal(pid, 'SIGSTOP');
+    await suspend(pid);
     const stop = await it.call('stop', '1');
     expect(stop).toMatchObject({ code: 3 });
     expect(stop.stderr).toContain(`the process (pid ${String(pid)}) is suspended`);
@@ -218,7 +213,7 @@ describe.each(SHELLS)('%s', (shell) => {
   test('stops a suspended supervisor', { timeout: LONG }, async () => {
     const it = service(FOREVER);
     await it.call('start');
-    signal(it.pid('pid'), 'SIGSTOP');
+    await suspend(it.pid('pid'));
     expect(await it.call('stop', '20')).toMatchObject({ code: 0, stdout: 'state stopped\nchanged yes\n' });
   });
 
@@ -243,7 +238,7 @@ describe.each(SHELLS)('%s', (shell) => {
       await waitUntil('a supervisor', LONG, () => Promise.resolve(it.pid('pid') !== undefined || 'none'));
       await new Promise((resolve) => setTimeout(resolve, 2 * round));
       const supervisor = it.pid('pid');
-      if (supervisor !== undefined) signal(supervisor, 'SIGKILL');
+      if (supervisor !== undefined) await terminate(supervisor, 'SIGKILL');
       await start;
       const second = await it.call('start');
       // The process is recorded before its first command.
