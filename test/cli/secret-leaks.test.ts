@@ -1,9 +1,10 @@
-// Runs every command with canary secrets, and searches for them in process arguments, output and written files.
+// Runs commands with canary secrets, and searches for them in process arguments, output and written files.
 import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
+import { IS_FULL_RUN } from '../support/full-run.js';
 import { newKey, startSshServer, type ServerOptions } from '../support/ssh-server.js';
 import { CliSandbox, type CliResult } from './cli-process.js';
 
@@ -60,6 +61,9 @@ const COMMAND_ARGS: Readonly<Record<string, readonly string[] | null>> = {
 };
 /** The commands with the most detailed errors on failing hosts. The others fail in the same code paths. */
 const COMMANDS_FOR_FAILING_HOSTS = ['check', 'diag', 'exec', 'launch', 'logs', 'provision', 'start', 'verify'];
+/** Commands that handle the secrets, write files or print what a host returns. `npm run test:full` runs every command. */
+const REPRESENTATIVE_COMMANDS = ['client-config', 'diag', 'exec', 'launch', 'plan', 'provision', 'render', 'destroy'];
+const COMMANDS_FOR_WORKING_HOSTS = IS_FULL_RUN ? Object.keys(COMMAND_ARGS) : REPRESENTATIVE_COMMANDS;
 const CONCURRENCY = 4;
 
 const HOSTS: Readonly<Record<string, readonly [ServerOptions, ServerOptions]>> = {
@@ -166,7 +170,7 @@ it.runIf(process.platform === 'linux').each(Object.keys(HOSTS))(
     const { desk: sandbox, canaries } = fixture;
     const before = filesWithCanaries(fixture);
     const stop = watchArguments(sandbox);
-    const results = await runAll(sandbox, name === 'fail' ? COMMANDS_FOR_FAILING_HOSTS : Object.keys(COMMAND_ARGS));
+    const results = await runAll(sandbox, name === 'fail' ? COMMANDS_FOR_FAILING_HOSTS : COMMANDS_FOR_WORKING_HOSTS);
     const leaking = [...results].filter(([, { stdout, stderr }]) => canaries.some((text) => (stdout + stderr).includes(text)));
     expect(leaking.map(([command]) => command)).toEqual([]);
     expect(filesWithCanaries(fixture).filter((path) => !before.includes(path))).toEqual([]);

@@ -10,7 +10,7 @@ import { IS_FULL_RUN } from './full-run.js';
 
 export type ShellName = 'dash' | 'bash' | 'busybox';
 
-const WANTED_SHELLS: readonly ShellName[] = IS_FULL_RUN ? ['dash', 'bash', 'busybox'] : ['dash', 'busybox'];
+const WANTED_SHELLS: readonly ShellName[] = IS_FULL_RUN ? ['dash', 'bash', 'busybox'] : ['dash'];
 export const SHELLS = WANTED_SHELLS.filter((name) => findInPath(name) !== undefined);
 
 /** A temporary directory with that shell as `sh` first in PATH. */

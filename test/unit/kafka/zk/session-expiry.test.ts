@@ -4,9 +4,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeEach, describe, expect, it } from 'vitest';
-import { findInPath } from '../../../../scripts/tools.mjs';
+import { afterAll, describe, expect, it } from 'vitest';
 import { layoutOf, resolvedFor } from '../../../support/cluster.js';
+import { SHELLS } from '../../../support/test-shells.js';
 import { waitUntil } from '../../../support/wait-until.js';
 
 const LONG = 60_000;
@@ -15,7 +15,7 @@ afterAll(() => {
   rmSync(root, { recursive: true });
 });
 
-const SHELLS: readonly (readonly [string, ...string[]])[] = [['dash'], ['bash', '--posix'], ['busybox', 'sh']];
+const SHELL_ARGS = { dash: [], bash: ['--posix'], busybox: ['sh'] };
 
 const OWN_REGISTRATION = '{"jmx_port":-1,"timestamp":"1448000000000","host":"10.0.0.1","version":1,"port":9092}\ncZxid = 0x1';
 const OWN_REORDERED = '{"host":"10.0.0.1","version":1,"jmx_port":-1,"port":9092}\ncZxid = 0x1';
@@ -67,11 +67,8 @@ function broker(answers: readonly string[], { ran = true } = {}) {
   };
 }
 
-describe.each(SHELLS.map((command) => [command[0], command] as const))('%s', (_name, [shell, ...args]) => {
-  beforeEach(({ skip }) => {
-    skip(findInPath(shell) === undefined, `${shell} is not installed`);
-  });
-
+describe.each(SHELLS)('%s', (shell) => {
+  const args = SHELL_ARGS[shell];
   const run = async ({ script }: { readonly script: string }): Promise<string> =>
     (await promisify(execFile)(shell, [...args, script], { timeout: LONG })).stdout;
 
