@@ -34,6 +34,7 @@ export interface CliProcess {
 /** A temporary directory that is both the working directory and the home directory of the CLI. */
 export class CliSandbox {
   readonly dir = mkdtempSync(join(tmpdir(), 'fams-cli-'));
+  readonly env: NodeJS.ProcessEnv = { PATH: process.env['PATH'], TMPDIR: process.env['TMPDIR'], HOME: this.dir, LANG: 'C.UTF-8' };
   private readonly children = new Set<ChildProcessWithoutNullStreams>();
 
   /** @returns the name, for use as an argument */
@@ -66,8 +67,7 @@ export class CliSandbox {
   }
 
   command([file = '', ...args]: readonly string[], extraEnv: NodeJS.ProcessEnv = {}): CliProcess {
-    const { PATH, TMPDIR } = process.env;
-    const child = spawn(file, args, { cwd: this.dir, env: { PATH, TMPDIR, HOME: this.dir, LANG: 'C.UTF-8', ...extraEnv } });
+    const child = spawn(file, args, { cwd: this.dir, env: { ...this.env, ...extraEnv } });
     this.children.add(child);
     child.once('exit', () => this.children.delete(child));
     child.stdin.end();

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { GOOD, tarOf } from '../unit/bundle/archives.js';
 import { expectDocumented } from './documented.js';
 import { CliSandbox, parseDocument, type CliResult } from './cli-process.js';
+import { ResidentCli } from './resident-cli.js';
 
 const ARTICLE = fileURLToPath(new URL('../../inventory/article.yaml', import.meta.url));
 const STACK = /^\s+at .*[(/].*:\d+:\d+\)?$/m;
@@ -22,13 +23,16 @@ kafka:
 `;
 
 let sandbox: CliSandbox;
+let cli: ResidentCli;
 beforeAll(() => {
   sandbox = new CliSandbox();
+  cli = new ResidentCli(sandbox);
   sandbox.write('kafka.tgz', gzipSync(tarOf(GOOD)));
   sandbox.write('closed.yaml', CLOSED);
   sandbox.write('broken.yaml', BROKEN);
 });
 afterAll(() => {
+  cli.stop();
   sandbox.remove();
 });
 
@@ -36,7 +40,7 @@ afterAll(() => {
 async function runTextAndJson(...args: readonly string[]): Promise<{ plain: CliResult; said: ReturnType<typeof parseDocument> }> {
   const end = args.indexOf('--');
   const json = end === -1 ? [...args, '--json'] : args.toSpliced(end, 0, '--json');
-  const [plain, jsonRun] = await Promise.all([sandbox.run(...args), sandbox.run(...json)]);
+  const [plain, jsonRun] = [await cli.run(...args), await cli.run(...json)];
   const doc = parseDocument(jsonRun);
   expect(jsonRun.code, jsonRun.stderr).toBe(plain.code);
   expect(doc).toMatchObject({ schemaVersion: 1, ok: plain.code === 0 });
@@ -48,6 +52,17 @@ async function runTextAndJson(...args: readonly string[]): Promise<{ plain: CliR
 
 /** Formats an error as it appears on stderr: cause, location and remedy. */
 const errorText = (what: string, where: string, todo: string): string => `error: ${what}\n  at: ${where}\n  do: ${todo}\n`;
+
+it.each([
+  [0, ['client-config', '-i', ARTICLE]],
+  [2, ['verfy']],
+  [2, ['plan', '-i', 'broken.yaml', '--json']],
+  [4, ['plan', '-i', 'closed.yaml', '--offline']],
+])('a process exits with %d after %j, with the same output as the resident CLI of the other tests', async (code, args) => {
+  const ended = await sandbox.run(...args);
+  expect(ended.code).toBe(code);
+  expect(await cli.run(...args)).toEqual(ended);
+});
 
 describe('a successful command', () => {
   it('render writes only the files that it lists', async () => {
@@ -236,7 +251,7 @@ it('docs/commands.md and docs/json.md are up to date (run "node scripts/commands
 });
 
 it('command results match the examples in docs/json.md', async () => {
-  const show = async (...args: readonly string[]): Promise<unknown> => parseDocument(await sandbox.run(...args, '--json')).result;
+  const show = async (...args: readonly string[]): Promise<unknown> => parseDocument(await cli.run(...args, '--json')).result;
   expectDocumented('render', await show('render', '-i', ARTICLE, '-o', 'shown'));
   expectDocumented('client-config', await show('client-config', '-i', ARTICLE));
   expectDocumented('init', await show('init', '10.0.0.1', '-i', 'shown.yaml'));

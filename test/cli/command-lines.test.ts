@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { IS_FULL_RUN } from '../support/full-run.js';
-import { CliSandbox } from './cli-process.js';
+import { CliSandbox, type CliResult } from './cli-process.js';
+import { ResidentCli } from './resident-cli.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -59,27 +60,49 @@ function usesNewFlag(line: string): boolean {
 }
 const lines = IS_FULL_RUN ? runnable : runnable.filter(usesNewFlag);
 
+/** Lines that run until Ctrl-C, read stdin or need a shell for more than splitting the arguments. */
+const NEEDS_OWN_PROCESS = /^fams-ops (?:hot|web|topics[ :]produce)\b| (?:-|-f|--follow|--watch|--debug)(?: |=|$)|[|&;>]/;
+
 let sandbox: CliSandbox;
+let cli: ResidentCli;
 beforeAll(() => {
   sandbox = new CliSandbox();
+  cli = new ResidentCli(sandbox);
   mkdirSync(join(sandbox.dir, 'inventory'));
-  for (const name of ['inventory/fams.yaml', 'inventory/article.yaml']) sandbox.write(name, INVENTORY);
+  // With next.yaml in place, `init` cannot create it with the docs' addresses for the later lines to connect to.
+  for (const name of ['inventory/fams.yaml', 'inventory/article.yaml', 'next.yaml']) sandbox.write(name, INVENTORY);
   sandbox.write('events.txt', 'page1|1|0.5|1\n');
 });
 afterAll(() => {
+  cli.stop();
   sandbox.remove();
 });
 
-describe.concurrent('the command lines in the docs and the help are valid', () => {
+/** Replaces the addresses that a line would connect to, and moves its absolute paths into the sandbox. */
+const confined = (line: string): string =>
+  line
+    .replace(/(--bootstrap-server|--zookeeper) \S+/g, '$1 127.0.0.1:1')
+    .replace(/--with \S+/, '--with 127.0.0.9')
+    .replaceAll(' /', ` ${sandbox.dir}/`);
+
+function expectAccepted({ code, stdout, stderr }: CliResult): void {
+  expect(`${stdout}${stderr}`).not.toMatch(USAGE_ERROR);
+  expect(code).not.toBe(70);
+}
+
+describe('the command lines in the docs and the help are valid', () => {
   it('finds the command lines', () => {
     expect(lines.length).toBeGreaterThan(60);
   });
 
-  it.each(lines)('%s', { timeout: 120_000 }, async (line) => {
+  it.each(lines.filter((line) => !NEEDS_OWN_PROCESS.test(line)))('%s', async (line) => {
+    const { stdout } = await sandbox.shell(`printf '%s\\0' ${confined(line)}`);
+    expectAccepted(await cli.run(...stdout.split('\0').slice(1, -1)));
+  });
+
+  it.concurrent.each(lines.filter((line) => NEEDS_OWN_PROCESS.test(line)))('%s', { timeout: 120_000 }, async (line) => {
     // Interrupt commands that run until Ctrl-C, such as `hot`. A usage error would have been printed by then.
     const program = 'fams-ops() { timeout -s INT 6 "$node" "$run" "$@"; }; node=$1 run=$2';
-    const { code, stdout, stderr } = await sandbox.shell(`${program}; ${line} </dev/null`);
-    expect(`${stdout}${stderr}`).not.toMatch(USAGE_ERROR);
-    expect(code).not.toBe(70);
+    expectAccepted(await sandbox.shell(`${program}; ${confined(line)} </dev/null`));
   });
 });

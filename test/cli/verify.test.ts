@@ -9,12 +9,15 @@ import { allChecks } from '../../src/verify/select-checks.js';
 import { violations, type Schema } from '../unit/views/json-schema.js';
 import { parseExposition } from '../unit/views/parse-exposition.js';
 import { CliSandbox, parseDocument, CLI_PATH, type CliResult } from './cli-process.js';
+import { ResidentCli } from './resident-cli.js';
 
 const schema = JSON.parse(readFileSync(new URL('../../docs/verify.schema.json', import.meta.url), 'utf8')) as Schema;
 
 let sandbox: CliSandbox;
+let cli: ResidentCli;
 beforeAll(() => {
   sandbox = new CliSandbox();
+  cli = new ResidentCli(sandbox);
   // A local cluster with no running services: the hosts are reachable, but the checks fail.
   const bare = renderDemoInventory({ name: 'bare', root: sandbox.dir, addresses: ['127.0.0.1'] });
   sandbox.write('bare.yaml', bare);
@@ -23,10 +26,11 @@ beforeAll(() => {
   sandbox.write('shut.yaml', 'cluster: shut\nssh: { port: 1 }\nhosts: [127.0.0.1]\n');
 });
 afterAll(() => {
+  cli.stop();
   sandbox.remove();
 });
 
-const verify = (...args: readonly string[]): Promise<CliResult> => sandbox.run('verify', ...args);
+const verify = (...args: readonly string[]): Promise<CliResult> => cli.run('verify', ...args);
 
 it.each(['0.8.2.1', '4.4.0'])('no check passes if no host of a Kafka %s cluster is reachable', async (version) => {
   const inventory = `cluster: shut\nssh: { port: 1 }\nhosts: [127.0.0.1, 127.0.0.2, 127.0.0.3]\nkafka: { version: ${version} }\n`;
@@ -111,7 +115,8 @@ describe('--format nagios', () => {
     ['an unknown check', ['--only', 'kafka.irs'], 3, 'UNKNOWN'],
     ['an unknown flag', ['--fats', '-i', 'bare.yaml'], 3, 'UNKNOWN'],
   ])('prints a status line for %s', async (_, args, exit, word) => {
-    const { code, stdout, stderr } = await verify('--format', 'nagios', ...args);
+    // Nagios acts on the exit status, so this uses a process of its own.
+    const { code, stdout, stderr } = await sandbox.run('verify', '--format', 'nagios', ...args);
     expect(stdout).toMatch(new RegExp(`^FAMS-OPS ${word}: \\S.*\\n`));
     expect([code, stderr]).toEqual([exit, '']);
   });
