@@ -1,5 +1,5 @@
 // Line splitting and rate limiting for the producer's input, and parsing of its summary line.
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { parseProducerSummary } from '../../../../src/flows/feed/counts.js';
 import { limitLineRate, normalizeNewlines, chunkAtLineEnds } from '../../../../src/flows/feed/lines.js';
 
@@ -56,13 +56,16 @@ describe('input lines', () => {
 
 describe('the rate limit', () => {
   it('applies across blocks', async () => {
-    const startedAt = performance.now();
-    const { blocks } = await collect(
-      limitLineRate(source(['1\n2\n3\n4\n5\n', '6\n7\n8\n9\n10\n11']), { perSecond: 20, signal: new AbortController().signal }),
-    );
-    expect(blocks.join('')).toBe('1\n2\n3\n4\n5\n6\n7\n8\n9\n10\n11');
-    // The first line is sent immediately, the eleventh after half a second.
-    expect(performance.now() - startedAt).toBeGreaterThan(450);
+    // The clock advances only when a block arrives. It stands still after line 4, which leaves one line of that second for the next block.
+    let now = 0;
+    vi.spyOn(performance, 'now').mockImplementation(() => now);
+    const blocks: string[] = [];
+    const limit = { perSecond: 2, signal: new AbortController().signal };
+    for await (const block of limitLineRate(source(['1\n2\n3\n4\n', '5\n6\n7']), limit)) {
+      blocks.push(`${now}: ${Buffer.from(block).toString()}`);
+      if (blocks.length !== 3) now += 1000;
+    }
+    expect(blocks).toEqual(['0: 1\n', '1000: 2\n3\n', '2000: 4\n', '2000: 5\n', '3000: 6\n7']);
   });
 
   it('yields nothing after an abort', async () => {
