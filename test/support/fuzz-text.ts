@@ -2,13 +2,14 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { AppError } from '../../src/errors/app-error.js';
+import { cpuTimer } from './cpu-time.js';
+import { FUZZ_SEED, interruptAfter, MAX_GROWTH_BYTES, memoryMeter, RUN_FACTOR } from './fuzz-limits.js';
 
-const SEED = 821;
 const RUNS = 100;
 const LONG = 1 << 16;
 /** CPU time, which does not depend on machine load. A quadratic parser takes far longer. */
 const MAX_CPU_MS = 1000;
-const MAX_HEAP_BYTES = 256 << 20;
+const HANG_MS = 30_000;
 
 interface Edit {
   readonly at: number;
@@ -46,7 +47,18 @@ const inflated = (valid: readonly string[], long: number): fc.Arbitrary<string> 
     return text.slice(0, from) + part.repeat(Math.ceil(long / part.length)) + text.slice(from);
   });
 
+/** Characters and tokens whose long runs make a careless regular expression backtrack. */
+const FILLERS = [' ', '\t', '\n', '\\', '\\\n', '"', '-', '*', '%', '${', ',', '0', 'a', 'a '];
+
+/** Valid text with a long run of one filler, which need not occur in it. */
+const stretched = (valid: readonly string[], long: number): fc.Arbitrary<string> =>
+  fc
+    .tuple(fc.constantFrom(...valid), fc.noBias(fc.nat(9999)), fc.noBias(fc.constantFrom(...FILLERS)))
+    .map(([text, at, filler]) => edited(text, { at, cut: 0, put: filler.repeat(long / filler.length) }));
+
 interface FuzzOptions {
+  /** Texts built from the format's grammar, which reach further into the parser than corrupted ones. */
+  readonly generated?: fc.Arbitrary<string>;
   /** Defaults to accepting an AppError. */
   readonly isClear?: (error: unknown) => boolean;
   /** Lower this for slow parsers. */
@@ -59,19 +71,28 @@ interface FuzzOptions {
 export async function fuzzTextParser(
   valid: readonly string[],
   parse: (text: string) => unknown,
-  { isClear = (error) => error instanceof AppError, runs = RUNS, long = LONG }: FuzzOptions = {},
+  { generated, isClear = (error) => error instanceof AppError, runs = RUNS, long = LONG }: FuzzOptions = {},
 ): Promise<void> {
   for (const text of valid) await parse(text);
   const take = async (text: string): Promise<void> => {
-    const [cpu, heap] = [process.cpuUsage(), process.memoryUsage().heapUsed];
+    const [cpuMs, growth] = [cpuTimer(), memoryMeter()];
     try {
-      await parse(text);
+      await interruptAfter(
+        HANG_MS,
+        () => parse(text),
+        () => JSON.stringify(text.slice(0, 1000)),
+      );
     } catch (error) {
       if (!isClear(error)) throw error;
     }
-    expect(process.cpuUsage(cpu).user / 1000).toBeLessThan(MAX_CPU_MS);
-    expect(process.memoryUsage().heapUsed - heap).toBeLessThan(MAX_HEAP_BYTES);
+    expect(cpuMs()).toBeLessThan(MAX_CPU_MS);
+    expect(growth()).toBeLessThan(MAX_GROWTH_BYTES);
   };
-  await fc.assert(fc.asyncProperty(corrupted(valid), take), { seed: SEED, numRuns: runs });
-  await fc.assert(fc.asyncProperty(inflated(valid, long), take), { seed: SEED, numRuns: Math.ceil(runs / 10) });
+  const check = (texts: fc.Arbitrary<string>, count: number): Promise<void> =>
+    fc.assert(fc.asyncProperty(texts, take), { seed: FUZZ_SEED, numRuns: Math.ceil(count * RUN_FACTOR) });
+  await check(corrupted(valid), runs);
+  if (generated !== undefined) await check(generated, 3 * runs);
+  // Shrinking a long text would repeat its slow parse hundreds of times.
+  await check(fc.noShrink(inflated(valid, long)), runs / 10);
+  await check(fc.noShrink(stretched(valid, long)), runs / 3);
 }

@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseJavaClassFile, javaReleaseOf } from '../../../src/bundle/archive/class-file.js';
 import { inspectApplicationJar } from '../../../src/bundle/application-jar.js';
+import { FUZZ_TIMEOUT_MS } from '../../support/fuzz-limits.js';
 import { fuzzTextParser } from '../../support/fuzz-text.js';
 
 const SOURCES = {
@@ -80,7 +81,7 @@ describe('an application jar', { tags: ['javac'] }, () => {
     expect(await inspect(jar, 'a.Query', '2.13')).toMatchObject({ isStateful: true });
   });
 
-  it('yields a result or one clear error however it is corrupted', async () => {
+  it('yields a result or one clear error however it is corrupted', { timeout: FUZZ_TIMEOUT_MS }, async () => {
     const damaged = join(dir, 'damaged.jar');
     const take = async (text: string): Promise<unknown> => {
       writeFileSync(damaged, Buffer.from(text, 'latin1'));

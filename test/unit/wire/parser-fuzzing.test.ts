@@ -35,16 +35,9 @@ import {
   zookeeperMultiRequest,
   setZNodeDataRequest,
 } from '../../../src/wire/zookeeper/requests.js';
-import { corrupted, fuzzBinaryParser } from '../../support/fuzz-bytes.js';
+import { corrupted, countValues, fuzzBinaryParser } from '../../support/fuzz-bytes.js';
 import { messageBytes } from '../../support/message-set.js';
 import { responseOf, bytesOf } from './fixture.js';
-
-/** Counts the nested values, including arrays and objects. */
-function size(value: unknown): number {
-  if (value instanceof ByteReader || Buffer.isBuffer(value) || typeof value !== 'object' || value === null) return 1;
-  const parts: readonly unknown[] = value instanceof Map ? [...value.entries()] : Object.values(value);
-  return parts.reduce<number>((sum, part) => sum + size(part), 1);
-}
 
 function fuzz(parse: (bytes: Buffer) => unknown, responses: readonly Buffer[], isClear: (error: unknown) => boolean): void {
   fuzzBinaryParser(corrupted(responses), (bytes) => {
@@ -54,7 +47,7 @@ function fuzz(parse: (bytes: Buffer) => unknown, responses: readonly Buffer[], i
     } catch (error) {
       if (!isClear(error)) throw error;
     }
-    expect(size(value)).toBeLessThan(8 * bytes.length + 50);
+    expect(countValues(value)).toBeLessThan(8 * bytes.length + 50);
   });
 }
 

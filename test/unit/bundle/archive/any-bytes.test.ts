@@ -4,13 +4,14 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { inspectArchive } from '../../../../src/bundle/archive/inspection.js';
 import { kafkaProduct } from '../../../../src/bundle/products/kafka.js';
+import { FUZZ_TIMEOUT_MS } from '../../../support/fuzz-limits.js';
 import { fuzzTextParser } from '../../../support/fuzz-text.js';
 import { BYTES, EXPECTED, GOOD, scratch, tarOf } from '../archives.js';
 
 it.each([
   ['tar', tarOf(GOOD)],
   ['tar.gz', BYTES],
-])('a corrupted %s file yields a result or one clear error', async (_, valid) => {
+])('a corrupted %s file yields a result or one clear error', { timeout: FUZZ_TIMEOUT_MS }, async (_, valid) => {
   const path = join(scratch(), 'archive');
   const inspect = async (text: string): Promise<void> => {
     writeFileSync(path, Buffer.from(text, 'latin1'));

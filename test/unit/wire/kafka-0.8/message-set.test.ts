@@ -1,7 +1,6 @@
 // Kafka 0.8 message sets with every codec. A corrupt message is reported and does not hide its neighbours.
 import { crc32, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
-import { snappyCompress } from 'hysnappy';
 import { describe, expect, it } from 'vitest';
 import { ByteWriter, MalformedDataError } from '../../../../src/wire/bytes.js';
 import { messageSetToBatches } from '../../../../src/kafka/live/message-batches.js';
@@ -15,36 +14,10 @@ import {
 } from '../../../../src/wire/kafka-0.8/messages/message-set.js';
 import { RecordCursor } from '../../../../src/wire/kafka-4/raw-batch.js';
 import { decodeRecordBatches } from '../../../../src/wire/kafka-4/record-batch.js';
+import { lz4, sized, snappy, xerial } from '../../../support/compressors.js';
 import { corrupted, fuzzBinaryParser } from '../../../support/fuzz-bytes.js';
 import { bytesOf } from '../fixture.js';
 import { compressedSet, messageBytes, messageSet } from '../../../support/message-set.js';
-
-const snappy = (bytes: Buffer): Buffer => Buffer.from(snappyCompress(bytes));
-
-/** The snappy-java stream format, in blocks of 100 bytes. */
-function xerial(bytes: Buffer): Buffer {
-  const writer = new ByteWriter().raw(Buffer.from('82534e4150505900', 'hex')).i32(1).i32(1);
-  for (let at = 0; at < bytes.length; at += 100) writer.bytes32(snappy(bytes.subarray(at, at + 100)));
-  return writer.toBuffer();
-}
-
-/** Prefixes a block with its little-endian size. */
-const sized = (block: Buffer, stored: boolean): Buffer => {
-  const size = Buffer.alloc(4);
-  size.writeUInt32LE(block.length + (stored ? 0x80000000 : 0));
-  return Buffer.concat([size, block]);
-};
-
-/** An LZ4 frame of 100-byte blocks that alternate between uncompressed and literals only. */
-function lz4(bytes: Buffer): Buffer {
-  const blocks: Buffer[] = [];
-  for (let at = 0; at < bytes.length; at += 100) {
-    const block = bytes.subarray(at, at + 100);
-    const length = block.length < 15 ? [block.length << 4] : [0xf0, block.length - 15];
-    blocks.push(at % 200 === 0 ? sized(block, true) : sized(Buffer.concat([Buffer.from(length), block]), false));
-  }
-  return Buffer.concat([Buffer.from('04224d18604000', 'hex'), ...blocks, Buffer.alloc(4)]);
-}
 
 const CODECS = [
   ['gzip', 1, gzipSync],
