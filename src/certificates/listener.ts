@@ -2,7 +2,7 @@
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
 import { isIP } from 'node:net';
 import type { ListenerCertificate } from '../model/pki.js';
-import { certificatesIn } from './parse.js';
+import { certificatesIn, isIntact } from './parse.js';
 
 export class CertificateError extends Error {
   readonly remedy: string;
@@ -42,9 +42,12 @@ function readCertificates(file: PemFile): readonly X509Certificate[] {
   try {
     return blocks.map((block) => new X509Certificate(block.replace(/^[ \t]+/gm, '')));
   } catch {
-    throw new CertificateError(`${file.path} contains a damaged certificate`, 'Copy the file again from your CA.');
+    throw damagedCertificateError(file);
   }
 }
+
+const damagedCertificateError = ({ path }: PemFile): CertificateError =>
+  new CertificateError(`${path} contains a damaged certificate`, 'Copy the file again from your CA.');
 
 /** Null if the key is encrypted and there is no passphrase. @throws CertificateError */
 export function readPrivateKey(file: PemFile, passphrase: string | undefined): KeyObject | null {
@@ -84,7 +87,12 @@ export function buildChain(certificateFile: PemFile, caFile: PemFile, now: numbe
     throw new CertificateError(`${certificateFile.path} contains no server certificate`, 'Use the certificate that your CA issued.');
   // A CA may ship both a current and an expired or cross-signed version of a certificate.
   const candidates = [...trusted, ...own].toSorted((a, b) => Number(isValidAt(b, now)) - Number(isValidAt(a, now)));
-  const path = [leaf];
+  // Only the chain must be intact: a CA bundle may also have certificates with key types that Node.js does not know.
+  const intact = (one: X509Certificate): X509Certificate => {
+    if (!isIntact(one)) throw damagedCertificateError(own.includes(one) ? certificateFile : caFile);
+    return one;
+  };
+  const path = [intact(leaf)];
   for (let last = leaf; !isSelfSigned(last);) {
     const child = last;
     const issuer = candidates.find((one) => one.ca && !path.includes(one) && isIssuedBy(child, one));
@@ -93,7 +101,7 @@ export function buildChain(certificateFile: PemFile, caFile: PemFile, now: numbe
         `the certificate of "${oneLine(child.issuer)}", which issued ${subjectOf(child)}, is in neither ${certificateFile.path} nor ${caFile.path}`,
         'Append the missing intermediate certificate to tls.certificate, or put the missing root certificate in tls.ca.',
       );
-    path.push((last = issuer));
+    path.push((last = intact(issuer)));
   }
   const root = path.at(-1) ?? leaf;
   if (!trusted.some(({ raw }) => raw.equals(root.raw)))

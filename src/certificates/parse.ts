@@ -50,9 +50,20 @@ function parseCached(pem: string): X509Certificate | null {
 
 function parse(pem: string): X509Certificate | null {
   try {
-    return new X509Certificate(pem);
+    const certificate = new X509Certificate(pem);
+    return isIntact(certificate) ? certificate : null;
   } catch {
     return null;
+  }
+}
+
+/** OpenSSL decodes the dates and the public key only when they are used, so it accepts a certificate in which they are damaged. */
+export function isIntact(certificate: X509Certificate): boolean {
+  try {
+    const { validFrom, validTo, publicKey } = certificate;
+    return publicKey.type === 'public' && !Number.isNaN(Date.parse(validFrom) + Date.parse(validTo));
+  } catch {
+    return false;
   }
 }
 
