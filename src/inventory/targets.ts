@@ -31,8 +31,9 @@ function expandBraces(text: string): readonly string[] {
   return (first === undefined ? inside.split(',') : numberRange(Number(first), Number(last))).map((part) => `${before}${part}${after}`);
 }
 
-/** Keeps an empty argument so that it is rejected, but ignores a trailing comma. */
-const splitList = (text: string): readonly string[] => (text.includes(',') ? text.split(/ *, */).filter((part) => part !== '') : [text]);
+/** Keeps an empty argument so that it is rejected, but ignores a trailing comma. The lookbehind keeps a run of spaces linear. */
+const splitList = (text: string): readonly string[] =>
+  text.includes(',') ? text.split(/(?:(?<! ) +)?, */).filter((part) => part !== '') : [text];
 
 /** Expands `10.0.0.1-3` and `10.0.0.1-10.0.0.3`. */
 function expandRange(text: string): readonly string[] {

@@ -20,10 +20,11 @@ function logicalLines(text: string): readonly string[] {
   for (const rawLine of text.split(/\r\n|\n|\r/)) {
     const line = rawLine.replace(/^[ \t\f]+/, '');
     if (pending === null && (line === '' || /^[#!]/.test(line))) continue;
-    const joined: string = (pending ?? '') + line;
-    const continues = (/\\+$/.exec(line)?.[0].length ?? 0) % 2 === 1;
+    // Without the lookbehind, the search would restart at every backslash of a run and take quadratic time.
+    const continues = (/(?<!\\)\\+$/.exec(line)?.[0].length ?? 0) % 2 === 1;
+    const joined: string = (pending ?? '') + (continues ? line.slice(0, -1) : line);
     if (!continues) lines.push(joined);
-    pending = continues ? joined.slice(0, -1) : null;
+    pending = continues ? joined : null;
   }
   return pending === null ? lines : [...lines, pending];
 }

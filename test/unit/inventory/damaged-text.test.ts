@@ -1,8 +1,10 @@
 // Fuzz tests with corrupted or very long inventories and command-line arguments.
-import { describe, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { parseSshTargets } from '../../../src/inventory/targets.js';
 import { changeHostAddress } from '../../../src/inventory/text/change-address.js';
 import { parseListenAddress } from '../../../src/views/web/address.js';
+import { cpuTimer } from '../../support/cpu-time.js';
+import { FUZZ_TIMEOUT_MS } from '../../support/fuzz-limits.js';
 import { fuzzTextParser } from '../../support/fuzz-text.js';
 import { parse } from './read.js';
 
@@ -18,7 +20,7 @@ hosts:
 topics: [{ name: clicks, partitions: 3 }]
 `;
 
-describe('parsing yields a value or one clear error', () => {
+describe('parsing yields a value or one clear error', { timeout: FUZZ_TIMEOUT_MS }, () => {
   it('for an inventory, also when a host is replaced', () =>
     fuzzTextParser(
       [INVENTORY],
@@ -32,4 +34,11 @@ describe('parsing yields a value or one clear error', () => {
     fuzzTextParser(['fams@10.0.0.1-3:22', '10.0.0.{1,2,7}', 'a.example.org,b.example.org'], (text) => parseSshTargets([text])));
   it('for the listen address of the dashboard', () =>
     fuzzTextParser(['127.0.0.1:8090', '[::1]:8090'], (text) => parseListenAddress(text, '--web')));
+});
+
+it('splits a list of addresses at commas with spaces around them, in linear time', () => {
+  expect(parseSshTargets(['a  ,  b, ,c,']).map(({ address }) => address)).toEqual(['a', 'b', 'c']);
+  const cpuMs = cpuTimer();
+  expect(() => parseSshTargets([`a,b${' '.repeat(60_000)}c`])).toThrow();
+  expect(cpuMs()).toBeLessThan(1000);
 });

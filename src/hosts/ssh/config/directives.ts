@@ -32,7 +32,7 @@ export function parseSshDirectives(text: string, file: string, system: boolean):
 }
 
 function parseLine(text: string, at: Pick<SshDirective, 'file' | 'line' | 'system'>): readonly SshDirective[] {
-  const [, keyword = '', rest = ''] = /^\s*"?([^\s=#"]+)"?(?:\s*=\s*|\s+|$)(.*?)\s*$/.exec(text) ?? [];
+  const [, keyword = '', rest = ''] = /^\s*"?([^\s=#"]+)"?(?:\s*=\s*|\s+|$)(.*)$/s.exec(text.trimEnd()) ?? [];
   if (keyword === '') return [];
   const words = splitArguments(rest);
   if (words === null) throw sshConfigError(at.file, at.line, 'unterminated quote');

@@ -3,7 +3,7 @@ import { expandHome } from '../../paths.js';
 import { sshConfigError, type SshDirective } from './directives.js';
 import type { MatchedSshDirectives } from './match.js';
 import { portByServiceName } from './service-port.js';
-import { expandSshCommandTokens, expandSshTokens, type SshTokenValues } from './tokens.js';
+import { expandSshCommandTokens, expandSshTokens, variableOf, type SshTokenValues } from './tokens.js';
 import { findUnsupportedSshDirectives, type UnsupportedSshDirective } from './unsupported.js';
 
 export interface SshConfigEntry {
@@ -76,13 +76,16 @@ export function toSshConfigEntry(
     knownHosts: hostKeyPolicy(values.firstArg('stricthostkeychecking')),
     knownHostsFiles: fileList('userknownhostsfile'),
     globalKnownHostsFiles: fileList('globalknownhostsfile'),
-    family: FAMILIES[values.firstArg('addressfamily')?.toLowerCase() ?? ''] ?? 0,
+    family: FAMILIES.get(values.firstArg('addressfamily')?.toLowerCase() ?? '') ?? 0,
     bindAddress: values.firstArg('bindaddress'),
     unsupported: findUnsupportedSshDirectives(values, place),
   };
 }
 
-const FAMILIES: Readonly<Record<string, 4 | 6>> = { inet: 4, inet6: 6 };
+const FAMILIES = new Map<string, 4 | 6>([
+  ['inet', 4],
+  ['inet6', 6],
+]);
 
 const isNone = (word: string | null): boolean => word?.toLowerCase() === 'none';
 const isYes = (word: string | null): boolean => word?.toLowerCase() === 'yes' || word?.toLowerCase() === 'true';
@@ -110,7 +113,7 @@ function hostKeyPolicy(word: string | null): SshConfigEntry['knownHosts'] {
 function agentPath(text: string, env: NodeJS.ProcessEnv, path: (text: string) => string): string | null {
   if (text === 'SSH_AUTH_SOCK') return null;
   if (isNone(text)) return 'none';
-  return /^\$\w/.test(text) ? (env[text.slice(1)] ?? 'none') : path(text);
+  return /^\$\w/.test(text) ? (variableOf(env, text.slice(1)) ?? 'none') : path(text);
 }
 
 export function parsePortDirective(at: SshDirective | undefined): number | null {

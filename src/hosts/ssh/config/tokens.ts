@@ -16,6 +16,9 @@ export interface SshTokenValues {
   readonly jump: string;
 }
 
+/** Ignores inherited members such as `constructor`. */
+export const variableOf = (env: NodeJS.ProcessEnv, name: string): string | undefined => (Object.hasOwn(env, name) ? env[name] : undefined);
+
 /** @throws AppError for an unknown token or an unset environment variable */
 export function expandSshTokens(at: SshDirective, text: string, tokens: SshTokenValues, env: NodeJS.ProcessEnv): string {
   const { name, host, port, user, localUser, home, keyName, jump } = tokens;
@@ -35,8 +38,9 @@ export function expandSshTokens(at: SshDirective, text: string, tokens: SshToken
     r: user,
     u: localUser,
   };
-  return text.replace(/%(.?)|\$\{([^}]*)\}/gs, (token, letter: string | undefined, variable: string | undefined) => {
-    const value = variable === undefined ? values[letter ?? ''] : env[variable];
+  // The length limit keeps a run of unclosed `${` from taking quadratic time.
+  return text.replace(/%(.?)|\$\{([^}]{0,256})\}/gs, (token, letter: string | undefined, variable: string | undefined) => {
+    const value = variable === undefined ? values[letter ?? ''] : variableOf(env, variable);
     if (value !== undefined) return value;
     const reason = variable === undefined ? `unknown token ${token}` : `environment variable ${variable} is not set`;
     throw sshConfigError(at.file, at.line, `${at.keyword} ${text}: ${reason}`);

@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { generateKeyPairSync } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, it } from 'vitest';
+import fc from 'fast-check';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { toSshConfigEntry } from '../../../../src/hosts/ssh/config/entry.js';
 import { parseSshDirectives } from '../../../../src/hosts/ssh/config/directives.js';
 import { evaluateSshConfig } from '../../../../src/hosts/ssh/config/match.js';
@@ -12,6 +13,8 @@ import { hostKeyError } from '../../../../src/hosts/ssh/host-keys/host-key-failu
 import { checkHostKey, knownHostKeyTypes, parseKnownHosts } from '../../../../src/hosts/ssh/host-keys/known-hosts.js';
 import { PrivateKeyCache } from '../../../../src/hosts/ssh/keys/private-keys.js';
 import { resolveSshRoute } from '../../../../src/hosts/ssh/route.js';
+import { cpuTimer } from '../../../support/cpu-time.js';
+import { FUZZ_TIMEOUT_MS } from '../../../support/fuzz-limits.js';
 import { fuzzTextParser } from '../../../support/fuzz-text.js';
 import { sshHost } from '../../../support/operator.js';
 import { newKey } from '../../../support/ssh-server.js';
@@ -32,6 +35,36 @@ Match final localnetwork 10.0.0.0/8
 Include conf.d/%n
 `;
 
+const KEYWORDS = [
+  ...['Host', 'Match', 'Include', 'HostName', 'Port', 'User', 'Tag', 'IdentityFile', 'IdentitiesOnly', 'IdentityAgent', 'CertificateFile'],
+  ...['ProxyJump', 'ProxyCommand', 'HostKeyAlias', 'StrictHostKeyChecking', 'UserKnownHostsFile', 'GlobalKnownHostsFile', 'AddressFamily'],
+  ...['BindAddress', 'CanonicalizeHostname', 'RevokedHostKeys', 'ControlPath', 'constructor', '__proto__'],
+];
+const ARGUMENTS = [
+  ...[
+    '*',
+    '!web1',
+    'web?',
+    'all',
+    'final',
+    '!final',
+    'host',
+    'exec',
+    'user=u',
+    'tagged',
+    'localnetwork',
+    '127.0.0.0/8',
+    '::1/129',
+    'fe80::1%lo/64',
+  ],
+  ...['none', 'yes', 'no', 'inet6', '22', '65536', 'ssh', '~', '~/a', '%h', '%C', '%', '${A}', '$A', '""', '"a b"', 'a@b:1,[::1]:2', '#'],
+  ...['constructor', '__proto__', '$constructor', '${constructor}'],
+];
+const directive = fc
+  .tuple(fc.constantFrom(...KEYWORDS), fc.constantFrom(' ', '=', ' = '), fc.array(fc.constantFrom(...ARGUMENTS), { maxLength: 3 }))
+  .map(([keyword, separator, args]) => `${keyword}${separator}${args.join(' ')}\n`);
+const generatedConfig = fc.array(directive, { maxLength: 5 }).map((lines) => lines.join(''));
+
 const tokens = { name: 'web1', host: 'web1', port: 22, user: 'u', localUser: 'me', home: '/h', keyName: 'web1', jump: '' };
 const account = { home: '/h', user: 'me' };
 
@@ -43,15 +76,33 @@ async function evaluateConfig(text: string): Promise<unknown> {
   const values = await evaluateSshConfig(directives, target, outside);
   const place = (): string => 'config';
   rejectUnsafeSshDirectives(values, place);
-  return toSshConfigEntry(values, tokens, { home: '/h', env: {}, place });
+  // Cloning fails on a function, which a lookup of `constructor` in a plain object yields.
+  return structuredClone(toSshConfigEntry(values, tokens, { home: '/h', env: {}, place }));
 }
 
-describe('corrupt input yields a value or one clear error:', () => {
+it('does not take the name of an Object member for a variable or an address family', async () => {
+  expect(await evaluateConfig('IdentityAgent $constructor\nAddressFamily constructor\n')).toMatchObject({
+    identityAgent: 'none',
+    family: 0,
+  });
+  await expect(evaluateConfig('IdentityFile ${constructor}\n')).rejects.toThrow('environment variable constructor is not set');
+});
+
+it.each([
+  ['spaces between arguments', `IdentityFile a${' '.repeat(60_000)}b  `, ['a']],
+  ['unclosed variables', `IdentityFile ${'${'.repeat(30_000)}`, ['${'.repeat(30_000)]],
+])('reads a long run of %s in linear time', async (_what, line, identityFiles) => {
+  const cpuMs = cpuTimer();
+  expect(await evaluateConfig(line)).toMatchObject({ identityFiles });
+  expect(cpuMs()).toBeLessThan(500);
+});
+
+describe('corrupt input yields a value or one clear error:', { timeout: FUZZ_TIMEOUT_MS }, () => {
   let dir: string;
   beforeAll(() => (dir = mkdtempSync(join(tmpdir(), 'fams-ops-any-'))));
   afterAll(() => rmSync(dir, { recursive: true }));
 
-  it('ssh_config', () => fuzzTextParser([CONFIG], evaluateConfig));
+  it('ssh_config', () => fuzzTextParser([CONFIG], evaluateConfig, { generated: generatedConfig }));
 
   it('known_hosts, including the error for an unknown key', async () => {
     const [hop] = await resolveSshRoute(sshHost(22), () => evaluateConfig('') as never, account);

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import fc from 'fast-check';
 import { formatPropertyLines } from '../../../../src/service/files/properties.js';
 import { readProperties } from '../../../../src/service/files/properties-parser.js';
+import { cpuTimer } from '../../../support/cpu-time.js';
 
 const read = (text: string): Readonly<Record<string, string>> => Object.fromEntries(readProperties(text));
 
@@ -23,6 +24,12 @@ describe('readProperties', () => {
         },
       ),
     );
+  });
+
+  it('reads a long run of backslashes in linear time', () => {
+    const cpuMs = cpuTimer();
+    expect(read(`key=${'\\'.repeat(100_000)}x`)).toEqual({ key: `${'\\'.repeat(50_000)}x` });
+    expect(cpuMs()).toBeLessThan(1000);
   });
 
   it('reads a hand-written file as Java does', () => {
