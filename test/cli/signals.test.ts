@@ -12,8 +12,10 @@ import { GOOD, tarOf } from '../unit/bundle/archives.js';
 import { CliSandbox, parseDocument, CLI_PATH } from './cli-process.js';
 
 const ARTICLE = fileURLToPath(new URL('../../inventory/article.yaml', import.meta.url));
-/** A run that ignored the signal would end with 130 too, but only when the login times out. */
-const BEFORE_LOGIN_DEADLINE_MS = DEFAULT_CONNECT_TIMEOUTS.loginMs * 0.8;
+/** Disables the login timeout. Otherwise a run that ignored the signal would also end with 130, only later. */
+const NO_LOGIN_TIMEOUT = `const original = setTimeout;
+globalThis.setTimeout = (callback, ms, ...args) => original(callback, ms === ${DEFAULT_CONNECT_TIMEOUTS.loginMs} ? 2 ** 30 : ms, ...args);`;
+const WITHOUT_LOGIN_TIMEOUT = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(NO_LOGIN_TIMEOUT)}` };
 
 let sandbox: CliSandbox;
 beforeAll(() => {
@@ -46,28 +48,24 @@ describe('Ctrl-C', () => {
   it.each([['plan'], ['status'], ['verify', '--fast'], ['exec', '--', 'true']])(
     'interrupts %s while a host is unresponsive',
     async (name, ...more) => {
-      const { child, ended } = sandbox.start([name, '-i', 'silent.yaml', '--offline', '--json', ...more]);
+      const { child, ended } = sandbox.start([name, '-i', 'silent.yaml', '--offline', '--json', ...more], WITHOUT_LOGIN_TIMEOUT);
       await once(silent, 'connection');
-      const startMs = performance.now();
       child.kill('SIGINT');
       const done = await ended;
       expect(done.stderr).toContain('Interrupt again to exit immediately');
       expect(done.code, done.stderr).toBe(130);
       expect(parseDocument(done)).toMatchObject({ ok: false, error: { code: 'INTERRUPTED', exitCode: 130 } });
-      expect(performance.now() - startMs).toBeLessThan(BEFORE_LOGIN_DEADLINE_MS);
     },
   );
 
   it.each([['logs', 'kafka', '-f'], ['verify', '--watch'], ['hot']])(
     'exits the live view %s immediately, without mentioning a current step',
     async (...args) => {
-      const { child, ended } = sandbox.start([...args, '-i', 'silent.yaml']);
+      const { child, ended } = sandbox.start([...args, '-i', 'silent.yaml'], WITHOUT_LOGIN_TIMEOUT);
       await once(silent, 'connection');
-      const startMs = performance.now();
       child.kill('SIGINT');
       const { code, stderr } = await ended;
       expect([code, stderr.includes('current step')]).toEqual([130, false]);
-      expect(performance.now() - startMs).toBeLessThan(BEFORE_LOGIN_DEADLINE_MS);
     },
   );
 

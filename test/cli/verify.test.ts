@@ -135,12 +135,13 @@ describe('--format prometheus', () => {
 
   it('replaces the output file with a world-readable one and leaves no temporary file', async () => {
     sandbox.write('fams.prom', 'stale metrics\n');
+    const began = Math.floor(Date.now() / 1000);
     const { code, stdout } = await verify('--fast', '--format=prometheus', '--output', 'fams.prom', '-i', 'bare.yaml');
     expect([code, stdout]).toEqual([0, '']);
     const path = join(sandbox.dir, 'fams.prom');
-    expect(
-      Math.abs((value(readFileSync(path, 'utf8'), 'fams_ops_verify_last_run_timestamp_seconds') ?? 0) - Date.now() / 1000),
-    ).toBeLessThan(30);
+    const lastRun = value(readFileSync(path, 'utf8'), 'fams_ops_verify_last_run_timestamp_seconds');
+    expect(lastRun).toBeGreaterThanOrEqual(began);
+    expect(lastRun).toBeLessThanOrEqual(Math.ceil(Date.now() / 1000));
     expect(statSync(path).mode & 0o777).toBe(0o644);
     expect(readdirSync(sandbox.dir).filter((name) => name.includes('fams.prom'))).toEqual(['fams.prom']);
   });

@@ -125,10 +125,11 @@ it('ignores forged lists, whatever epoch and time they claim', SLOW, async () =>
     documentAt(0, { epoch: 4 }),
     'nonsense',
   ];
+  const began = Date.now();
   const { exitCode, result } = await runHotOnce([documentAt(2500), ...forged, documentAt(500), ...forged], '3 17');
   expect(exitCode).toBe(0);
   expect(result).toMatchObject({ epoch: 3, stale: false, foreign: 8, top: [{ page: 'ours' }] });
-  expect(result.ageMs).toBeLessThan(20_000);
+  expect(result.ageMs).toBeLessThanOrEqual(500 + Date.now() - began);
 });
 
 it('finds the list behind more unrecognized records than the first fetch returns', SLOW, async () => {

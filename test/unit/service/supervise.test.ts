@@ -113,10 +113,13 @@ describe.each(SHELLS)('%s', (shell) => {
 
   test('records the time of the next retry, and clears it once the process is running', { timeout: LONG }, async () => {
     const it = service('exit 7');
+    const began = Math.floor(Date.now() / 1000);
     await it.call('start');
     await waitUntil('a pause', LONG, () => Promise.resolve(it.has('retry') || it.out));
     const [seconds, ...words] = it.text('retry').trim().split(' ');
-    expect(Math.abs(Number(seconds) - Date.now() / 1000)).toBeLessThan(30);
+    expect(Number(seconds)).toBeGreaterThanOrEqual(began);
+    // The longest backoff is 30 s.
+    expect(Number(seconds)).toBeLessThan(Date.now() / 1000 + 30);
     expect(words.join(' ')).toMatch(/^it exited with status 7 after \d s$/);
     it.runs(FOREVER);
     await it.call('start');

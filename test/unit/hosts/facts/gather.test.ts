@@ -40,7 +40,7 @@ describe.each(SHELLS)('%s', (shell) => {
   }
 
   test('reports the user, system, memory and clock', { timeout: LONG }, async () => {
-    const at = host();
+    const [at, began] = [host(), Date.now()];
     const facts = await gather(at);
     expect(facts).toMatchObject({ host: 'h1', hostname: hostname(), user: userInfo().username, uid: userInfo().uid });
     expect(facts).toMatchObject({ missingTools: [], homeWritable: true });
@@ -49,7 +49,7 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(facts.cpus).toBeGreaterThan(0);
     expect(facts.memory.totalKb).toBeGreaterThan(facts.memory.availableKb);
     expect(Math.abs(facts.clockMs - facts.operatorClockMs)).toBeLessThanOrEqual(facts.clockErrorMs + 1);
-    expect(facts.clockErrorMs).toBeLessThan(5000);
+    expect(facts.clockErrorMs, 'half the round trip, plus rounding').toBeLessThan((Date.now() - began) / 2 + 1000);
     // A missing home directory counts as writable if it can be created.
     expect(await gather(at, { home: `${at.home}/not/yet` })).toMatchObject({ homeWritable: true });
     expect(await gather(at, { home: '/dev/null/nowhere' })).toMatchObject({ homeWritable: false });
