@@ -11,11 +11,44 @@ const SINGLE_SEGMENT = 0x20;
 /** The smallest zstd window that fits a block of any size, and its Window_Descriptor byte. */
 const SMALL_WINDOW = { bytes: 128 << 10, code: 0x38 };
 
+/** The window of the highest compression level, and the limit of the reference decoder. */
+const MAX_WINDOW_BYTES = 128 << 20;
+
 export function decompressZstd(bytes: Buffer, maxBytes: number): Buffer {
+  if (largestAllocation(bytes) > Math.max(maxBytes, MAX_WINDOW_BYTES)) throw decompressionLimitError(maxBytes);
   const small = withSmallWindow(bytes);
   const data = (small === null ? null : decode(small, Math.min(maxBytes, SMALL_WINDOW.bytes))) ?? decode(bytes, maxBytes);
   if (data === null) throw decompressionLimitError(maxBytes);
   return data;
+}
+
+const SKIPPABLE_MAGIC = 0x184d2a5;
+const HAS_CHECKSUM = 0x04;
+const RLE_BLOCK = 1;
+
+/** The decoder allocates the window that a frame declares before it reads a block. It reports malformed input itself. */
+function largestAllocation(bytes: Buffer): number {
+  let largest = 0;
+  for (let at = 0; at + WINDOW_AT < bytes.length;) {
+    if (bytes.readUInt32LE(at) >>> 4 === SKIPPABLE_MAGIC && at + 8 <= bytes.length) {
+      at += 8 + bytes.readUInt32LE(at + 4);
+      continue;
+    }
+    if (!bytes.subarray(at, at + MAGIC.length).equals(MAGIC)) break;
+    const [descriptor, window] = [bytes.readUInt8(at + DESCRIPTOR_AT), bytes.readUInt8(at + WINDOW_AT)];
+    const isSingleSegment = (descriptor & SINGLE_SEGMENT) !== 0;
+    const sizeAt = at + WINDOW_AT + (isSingleSegment ? 0 : 1) + ([0, 1, 2, 4][descriptor & 3] ?? 0);
+    at = sizeAt + ([isSingleSegment ? 1 : 0, 2, 4, 8][descriptor >> 6] ?? 0);
+    const contentSize = bytes.subarray(sizeAt, at).reduceRight((size, byte) => size * 256 + byte, 0);
+    largest = Math.max(largest, isSingleSegment ? contentSize : 2 ** (10 + (window >> 3)) * (1 + (window & 7) / 8));
+    for (let isLast = false; !isLast && at + 3 <= bytes.length;) {
+      const header = bytes.readUIntLE(at, 3);
+      isLast = (header & 1) !== 0;
+      at += 3 + (((header >> 1) & 3) === RLE_BLOCK ? 1 : header >> 3);
+    }
+    if ((descriptor & HAS_CHECKSUM) !== 0) at += 4;
+  }
+  return largest;
 }
 
 /** Copies a small frame with a smaller declared window: Java clients' 2 MiB window slows decoding from 0.03 to 2 ms. Null if no gain. */

@@ -18,6 +18,11 @@ it('rejects output above the size limit', () => {
   expect(() => decompressZstd(FRAME, 200_000)).toThrow('exceeds 200000 bytes');
 });
 
+it.each(['28b52ffda00000002009000061', '28b52ffd00a009000061'])('rejects the frame %s, which would allocate 512 MiB or more', (hex) => {
+  for (const before of [[], [FRAME]])
+    expect(() => decompressZstd(Buffer.concat([...before, Buffer.from(hex, 'hex')]), 1 << 20)).toThrow('exceeds 1048576 bytes');
+});
+
 it('rejects a truncated frame', () => {
   for (let length = 1; length < FRAME.length; length += 1)
     expect(() => decompressZstd(FRAME.subarray(0, length), 1 << 20), `${length}`).toThrow();
