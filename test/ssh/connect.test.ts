@@ -1,8 +1,8 @@
 // Each kind of connection failure has its own error message.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
-import { describe, expect, it } from 'vitest';
+import { connect, createServer, Socket, type AddressInfo } from 'node:net';
+import { describe, expect, it, vi } from 'vitest';
 import { connectHosts } from '../../src/hosts/connect-hosts.js';
 import type { Host } from '../../src/model/cluster.js';
 import { localHost, nonInteractive, sshHost } from '../support/operator.js';
@@ -32,12 +32,19 @@ describe('connecting', () => {
       code: 'HOST_UNREACHABLE',
       message: expect.stringMatching(/connection refused; nothing is listening on 127\.0\.0\.1 port/) as string,
     });
-    const unknown = await failure(as(), sshHost(22, { host: 'no-such-host.invalid' }));
+    // The resolver rejects an empty label without sending a query.
+    const unknown = await failure(as(), sshHost(22, { host: 'no-such-host..invalid' }));
     expect(unknown).toMatchObject({
       code: 'HOST_UNREACHABLE',
-      message: expect.stringMatching(/could not resolve hostname no-such-host\.invalid/) as string,
+      message: expect.stringMatching(/could not resolve hostname no-such-host\.\.invalid/) as string,
     });
-    expect(await failure(as(), sshHost(22, { host: '255.255.255.255' }))).toMatchObject({ code: 'HOST_UNREACHABLE' });
+    vi.spyOn(Socket.prototype, 'connect').mockImplementation(function (this: Socket) {
+      return this.destroy(Object.assign(new Error('connect ENETUNREACH'), { code: 'ENETUNREACH' }));
+    });
+    expect(await failure(as(), sshHost(server.port))).toMatchObject({
+      code: 'HOST_UNREACHABLE',
+      message: expect.stringMatching(/no route/) as string,
+    });
   });
 
   it('distinguishes a silent server from a non-SSH service', async () => {
