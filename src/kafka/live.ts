@@ -4,7 +4,7 @@ export { controllerRuntime } from './kraft/quorum/live.js';
 export { createBrokerRuntime } from './live/broker.js';
 export { readGroupsWithOffsets, shellQuoteGroupName, type GroupsWithOffsets } from './live/consumer-groups.js';
 export { diagnosticQueries, type DiagnosticQuery } from './live/diagnostics.js';
-export { chooseUncleanLeaders, createAdmin, lostVoterIdentityReader, openProducer } from './live/generations.js';
+export { chooseUncleanLeaders, createAdmin, lostVoterIdentityReader } from './live/generations.js';
 export { readOffsetSamples, type OffsetSampleWindow } from './live/offset-samples.js';
 export { availableMemberHosts, quorumMembers } from './live/quorum.js';
 export {

@@ -37,7 +37,10 @@ export interface RecordReader {
 export interface RecordLog extends RecordReader {
   /** -1 on Kafka versions without idempotent producers. */
   newProducerId(): Promise<number>;
-  /** Writes one batch with acks=all and returns its base offset. After an error, the batch may still have been written. */
+  /**
+   * Writes one batch with acks=all and returns its base offset. After an error, the batch may still have been written, unless the error is
+   * a BatchRejectedError, BatchNotWrittenError or ProducerStateError.
+   */
   produceBatch(partition: PartitionId, batch: Buffer): Promise<number>;
 }
 
@@ -46,3 +49,22 @@ export class BatchRejectedError extends Error {}
 
 /** The batch exceeds a size limit, possibly only after the broker has compressed it again. Smaller batches may be accepted. */
 export class BatchTooLargeError extends BatchRejectedError {}
+
+/** This attempt has certainly not written the batch, and a later one may succeed. */
+export class BatchNotWrittenError extends Error {}
+
+/** The leader does not expect this sequence number: its state of the producer has expired, or its log was truncated. */
+export class ProducerStateError extends Error {}
+
+/** An earlier attempt has written the batch, at an offset that the leader no longer knows. */
+export class DuplicateBatchError extends Error {}
+
+/** Kafka 0.8: the batch was sent to this broker, which may have written it. */
+export class UnacknowledgedBatchError extends Error {
+  readonly leader: number;
+
+  constructor(message: string, leader: number, options?: ErrorOptions) {
+    super(message, options);
+    this.leader = leader;
+  }
+}

@@ -8,7 +8,7 @@ import type { ProduceResult } from '../../flows/topics/produce.js';
 export default class TopicsProduce extends BaseCommand<typeof TopicsProduce, ProduceResult> {
   static override summary = 'Write lines to a topic';
   static override description =
-    "Writes one record per line with acks=all, and reports how many were acknowledged. A record with a key goes to the same partition as with Kafka's Java producer.";
+    "Writes one record per line with acks=all, and reports how many were acknowledged. A record with a key goes to the same partition as with Kafka's Java producer. After a failure, the error says which lines are stored and how to resume.";
   static override examples = [
     { command: 'echo hello | <%= config.bin %> <%= command.id %> orders', description: 'Write one record' },
     {
@@ -33,6 +33,10 @@ export default class TopicsProduce extends BaseCommand<typeof TopicsProduce, Pro
       summary: 'Add this header to every record (Kafka 4). Can be repeated.',
     }),
     partition: Flags.integer({ min: 0, helpValue: 'N', summary: 'Write all records to this partition.' }),
+    lines: Flags.string({
+      helpValue: 'RANGES',
+      summary: 'Write only these lines, such as 3,7-9,20-. @FILE reads the ranges from a file.',
+    }),
     input: Flags.string({
       options: ['text', 'json'],
       helpValue: 'text|json',
@@ -50,6 +54,7 @@ export default class TopicsProduce extends BaseCommand<typeof TopicsProduce, Pro
       keySeparator: flags['key-separator']?.replaceAll('\\t', '\t') ?? null,
       headers: (flags.header ?? []).map(parseHeaderFlag),
       partition: flags.partition ?? null,
+      lines: flags.lines ?? null,
       json: flags.input === 'json',
     });
   }

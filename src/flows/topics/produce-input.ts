@@ -1,7 +1,9 @@
 // Parses the input of `topics produce`: one record per line, as plain text or as the JSON of `topics tail --json`.
+import { isUtf8 } from 'node:buffer';
 import { AppError } from '../../errors/app-error.js';
 import type { RecordHeader } from '../../model/kafka-admin.js';
 import type { RecordContent } from '../../wire/kafka-4/batch-builder.js';
+import { requirePlainLines } from './produce-encoding.js';
 
 export interface InputRecord extends RecordContent {
   /** Epoch ms; null for the current time. */
@@ -20,11 +22,15 @@ const RETURN = 0x0d;
 const BYTE_ORDER_MARK = Buffer.from('\uFEFF');
 const MAX_LINE_BYTES = 64 << 20;
 
-/** Yields the complete lines of each chunk, without their LF or CRLF, so that slow input is sent as it arrives. */
+/**
+ * Yields the complete lines of each chunk, without their LF or CRLF, so that slow input is sent as it arrives.
+ * @throws AppError USAGE before the first line if the input is compressed or in another encoding
+ */
 export async function* linesOf(input: AsyncIterable<Buffer>): AsyncGenerator<readonly Buffer[]> {
   let [pending, pendingBytes, isFirst]: [Buffer[], number, boolean] = [[], 0, true];
-  const finish = (last: Buffer): Buffer => {
+  const finish = (last: Buffer, isUnterminated = false): Buffer => {
     const whole = pending.length === 0 ? last : Buffer.concat([...pending, last]);
+    if (isFirst) requirePlainLines(whole, isUnterminated);
     const start = isFirst && whole.subarray(0, BYTE_ORDER_MARK.length).equals(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK.length : 0;
     [pending, pendingBytes, isFirst] = [[], 0, false];
     return whole.subarray(start, whole.at(-1) === RETURN ? -1 : undefined);
@@ -39,11 +45,13 @@ export async function* linesOf(input: AsyncIterable<Buffer>): AsyncGenerator<rea
     if (pendingBytes > MAX_LINE_BYTES) throw new Error(`the line is longer than ${MAX_LINE_BYTES >> 20} MiB`);
     yield lines;
   }
-  if (pendingBytes > 0) yield [finish(Buffer.alloc(0))];
+  if (pendingBytes > 0) yield [finish(Buffer.alloc(0), true)];
 }
 
 /** Null for a line without a record. Throws an Error with the reason if the line is invalid. */
 export function parseInputLine(line: Buffer, { keySeparator, json, headers }: InputFormat): InputRecord | null {
+  // Decoding would silently replace the invalid bytes.
+  if (json && !isUtf8(line)) throw new Error('it is not valid UTF-8; convert the input with iconv');
   if (json) return line.toString().trim() === '' ? null : fromJson(line.toString(), headers);
   if (keySeparator === null) return { key: null, value: line, headers, time: null };
   const at = line.indexOf(keySeparator);

@@ -1,27 +1,33 @@
 // topics produce: writes lines from standard input or a file to a topic.
-import { randomInt } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { addAbortSignal } from 'node:stream';
+import { systemClock } from '../../apply/system-clock.js';
 import { KAFKA_INTERNAL_TOPICS } from '../../cluster/internal-topics.js';
 import { isStaging } from '../../cluster/staging.js';
+import { effectiveTopicSetting, withTopicDefaults } from '../../cluster/topic-settings.js';
 import { isCompacted } from '../../cluster/topics.js';
 import { AppError } from '../../errors/app-error.js';
-import { pluralize } from '../../errors/format.js';
-import { errorMessageOf } from '../../errors/reason.js';
-import { openProducer } from '../../kafka/live.js';
+import { disableMaxListenersWarning, whenAborted } from '../../errors/signals.js';
+import { createAdmin } from '../../kafka/live.js';
 import type { TopicState } from '../../model/observed.js';
-import { CHECK_BROKER_REMEDY } from '../../wire/dial.js';
-import type { OutgoingRecord, RecordProducer } from '../../wire/kafka-4/producer.js';
+import { DATA_REQUEST_MS, Retrier } from '../backup/transfer.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
+import { readBrokerConfigs } from './broker-configs.js';
 import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from './kafka-context.js';
-import { linesOf, parseInputLine, type InputFormat } from './produce-input.js';
+import { produceError } from './produce-failure.js';
+import type { InputFormat } from './produce-input.js';
+import { ALL_LINES, parseLinesFlag } from './produce-line-ranges.js';
+import { produceLines } from './produce-lines.js';
+import type { ProduceContext } from './produce-read-back.js';
 
 export interface ProduceOptions extends FlowOptions, InputFormat {
   readonly topic: string;
   /** Null reads standard input. */
   readonly file: string | null;
   readonly partition: number | null;
+  /** The value of --lines; null selects all lines. */
+  readonly lines: string | null;
 }
 
 export interface ProduceResult {
@@ -30,7 +36,10 @@ export interface ProduceResult {
   readonly acknowledged: number;
 }
 
-/** @throws AppError USAGE for an invalid line, TOPIC_FAILED if a broker rejects records; both say how many were written before */
+/** After Ctrl-C, the current round gets this long to finish, so that the outcome of every line is known. */
+const INTERRUPT_GRACE_MS = 10_000;
+
+/** @throws AppError USAGE for an invalid line, TOPIC_FAILED or INTERRUPTED; each says which lines are stored */
 export async function produceToTopic(options: ProduceOptions): Promise<Outcome<ProduceResult>> {
   const { topic, file, keySeparator } = options;
   if (keySeparator === '') throw new AppError('USAGE', '--key-separator is empty.', { todo: ['For example: --key-separator :'] });
@@ -39,18 +48,36 @@ export async function produceToTopic(options: ProduceOptions): Promise<Outcome<P
       where: { file },
       todo: ['Check the path, or omit it to read standard input.'],
     });
-  return withKafkaAdmin(options, async (context) => {
-    const state = requireWritableTopic(options, context);
-    const producer = await openProducer(context.resolved, context.live, context.metadata).catch((error: unknown) => {
-      throw new AppError('WIRE_FAILED', `Could not connect to the brokers: ${errorMessageOf(error)}`, { todo: [CHECK_BROKER_REMEDY] });
-    });
-    try {
-      const input = addAbortSignal(options.signal, file === null ? process.stdin : createReadStream(file));
-      return successOutcome(context.cluster.name, { topic, acknowledged: await sendAll(input, state, producer, options) });
-    } finally {
-      await producer.close();
-    }
+  const lines = options.lines === null ? ALL_LINES : await parseLinesFlag(options.lines);
+  const requests = new AbortController();
+  let graceMs = 0;
+  options.signal.throwIfAborted();
+  whenAborted(options.signal, () => setTimeout(() => requests.abort(options.signal.reason), graceMs).unref());
+  return withKafkaAdmin({ ...options, signal: disableMaxListenersWarning(requests.signal) }, async (context) => {
+    const produceContext = await produceContextOf(requireWritableTopic(options, context), context);
+    const input = addAbortSignal(options.signal, file === null ? process.stdin : createReadStream(file));
+    // The stream can fail before it is read, and reading it then reports the error.
+    input.on('error', () => undefined);
+    graceMs = INTERRUPT_GRACE_MS;
+    const report = await produceLines(input, { ...options, lines }, produceContext, options.signal).finally(() => input.destroy());
+    if (report.failures.length > 0) throw await produceError(topic, report, options.signal.aborted);
+    return successOutcome(context.cluster.name, { topic, acknowledged: report.acknowledged });
   });
+}
+
+async function produceContextOf(state: TopicState, context: KafkaAdminContext): Promise<ProduceContext> {
+  const { resolved, facts, metadata, live } = context;
+  const configs = await readBrokerConfigs(context.admin, resolved, facts);
+  const [configured = state] = withTopicDefaults({ ...metadata, topics: [state] }, configs).topics;
+  const maxBytes = effectiveTopicSetting(configured, 'max.message.bytes');
+  const topic = {
+    name: state.name,
+    partitions: state.partitions.length,
+    maxBytes: maxBytes === '' ? Infinity : Number(maxBytes),
+    isCompacted: isCompacted({ ...configured.inherited, ...configured.config }),
+  };
+  const admin = createAdmin(resolved, live, DATA_REQUEST_MS, metadata);
+  return { topic, admin, retrier: new Retrier(admin, live.signal, systemClock), clock: systemClock, signal: live.signal };
 }
 
 function requireWritableTopic({ topic, partition }: ProduceOptions, { cluster, metadata }: KafkaAdminContext): TopicState {
@@ -66,53 +93,4 @@ function requireWritableTopic({ topic, partition }: ProduceOptions, { cluster, m
       todo: [`Use a partition from 0 to ${state.partitions.length - 1}.`],
     });
   return state;
-}
-
-async function sendAll(
-  input: AsyncIterable<Buffer>,
-  topic: TopicState,
-  producer: RecordProducer,
-  options: ProduceOptions,
-): Promise<number> {
-  const { partitionerFor } = await import('../../wire/kafka-4/producer.js');
-  const partitionOfKey = partitionerFor(topic.partitions.length);
-  const needsKeys = isCompacted({ ...topic.inherited, ...topic.config });
-  let [acknowledged, lineNumber, nextPartition] = [0, 0, randomInt(topic.partitions.length)];
-  const toRecord = (line: Buffer): OutgoingRecord | null => {
-    const record = parseInputLine(line, options);
-    if (record === null) return null;
-    // On Kafka 0.8, a record without a key would stop the log cleaner.
-    if (needsKeys && record.key === null) throw new Error('it has no key, but the topic is compacted');
-    const partition = options.partition ?? (record.key === null ? nextPartition++ % topic.partitions.length : partitionOfKey(record.key));
-    return { ...record, partition, time: record.time ?? Date.now() };
-  };
-  const send = async (records: readonly OutgoingRecord[]): Promise<void> => {
-    if (records.length === 0) return;
-    await producer.send(topic.name, records).catch((cause: unknown) => {
-      const problem = `Could not write to ${topic.name}: ${errorMessageOf(cause).replace(/\.$/, '')}. The first ${pluralize(acknowledged, 'record')} were acknowledged, and up to ${records.length} more may have been written.`;
-      throw new AppError('TOPIC_FAILED', problem, { todo: ['Fix the cause, then send the remaining lines.'], cause });
-    });
-    acknowledged += records.length;
-  };
-  let records: OutgoingRecord[] = [];
-  try {
-    for await (const lines of linesOf(input)) {
-      for (const line of lines) {
-        const record = toRecord(line);
-        if (record !== null) records.push(record);
-        lineNumber += 1;
-      }
-      await send(records);
-      records = [];
-    }
-  } catch (cause) {
-    if (cause instanceof AppError || options.signal.aborted) throw cause;
-    await send(records);
-    const problem = `Cannot use line ${lineNumber + 1}: ${errorMessageOf(cause)}. The ${pluralize(acknowledged, 'record')} before it were acknowledged.`;
-    throw new AppError('USAGE', problem, {
-      todo: [`Correct the line, then send the input from there on: tail -n +${lineNumber + 1}`],
-      cause,
-    });
-  }
-  return acknowledged;
 }

@@ -3,14 +3,11 @@ import type { QuorumMember } from '../../cluster/quorum.js';
 import type { HostName } from '../../model/cluster.js';
 import type { KafkaAdminFactory } from '../../model/kafka-admin.js';
 import type { LiveCluster } from '../../model/live.js';
-import type { ClusterMetadata, ProduceConsumeResult } from '../../model/observed.js';
+import type { ProduceConsumeResult } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import type { EvidenceReadContext } from '../../model/source.js';
-import type { RecordProducer } from '../../wire/kafka-4/producer.js';
-import { openKraftProducer } from '../kraft/admin/producer.js';
 import { controllerStatusSource } from '../kraft/quorum/live/sources.js';
 import { toQuorumMembers as controllersAsMembers } from '../kraft/quorum/live/voters.js';
-import { openZkProducer } from '../zk/admin/producer.js';
 import { zkRepliesToQuorumMembers } from '../zk/zookeeper/live/ensemble.js';
 import { readZkServerReplies } from '../zk/zookeeper/live/sources.js';
 import { kafkaGenerationOf } from '../generations.js';
@@ -36,7 +33,6 @@ interface GenerationOps {
   readonly lostVote: typeof readLostVoterIdentity | null;
   readonly probeSender: ProbeRecordSenderFactory;
   readonly consoleTools: ConsoleTools;
-  readonly openProducer: (resolved: ResolvedCluster, live: LiveCluster, metadata: ClusterMetadata) => Promise<RecordProducer>;
   readonly readQuorumMembers: (context: EvidenceReadContext) => Promise<readonly QuorumMember[]>;
 }
 
@@ -47,7 +43,6 @@ const GENERATION_OPS: Readonly<Record<string, GenerationOps>> = {
     lostVote: null,
     probeSender: zkProbeSender,
     consoleTools: zkConsoleTools,
-    openProducer: openZkProducer,
     readQuorumMembers: async (context) => zkRepliesToQuorumMembers(await readZkServerReplies(context)),
   },
   '4': {
@@ -56,7 +51,6 @@ const GENERATION_OPS: Readonly<Record<string, GenerationOps>> = {
     lostVote: readLostVoterIdentity,
     probeSender: kraftProbeSender,
     consoleTools: kraftConsoleTools,
-    openProducer: openKraftProducer,
     readQuorumMembers: async (context) => controllersAsMembers(await context.once(controllerStatusSource)),
   },
 };
@@ -89,5 +83,3 @@ export const createProbeSender: ProbeRecordSenderFactory = (resolved, ...rest) =
 
 export const readQuorumMembers: GenerationOps['readQuorumMembers'] = (context) =>
   generationOps(context.resolved).readQuorumMembers(context);
-
-export const openProducer: GenerationOps['openProducer'] = (resolved, ...rest) => generationOps(resolved).openProducer(resolved, ...rest);

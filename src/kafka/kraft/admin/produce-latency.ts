@@ -42,7 +42,7 @@ const produce = defineKafkaApiCall(
 export interface ProduceResult {
   readonly errorCode: number;
   readonly errorMessage: string | null;
-  /** Valid only if there is no error. */
+  /** With an error, -1 unless the leader had already appended the batch. */
   readonly baseOffset: number;
 }
 

@@ -3,8 +3,11 @@ import { AppError } from '../../../errors/app-error.js';
 import { errorMessageOf } from '../../../errors/reason.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import {
+  BatchNotWrittenError,
   BatchRejectedError,
   BatchTooLargeError,
+  DuplicateBatchError,
+  ProducerStateError,
   type BatchRequest,
   type ClusterIds,
   type FetchedBatches,
@@ -159,10 +162,25 @@ const PERMANENT_ERRORS: readonly string[] = [
   'UNSUPPORTED_FOR_MESSAGE_FORMAT',
   'UNSUPPORTED_VERSION',
 ] satisfies KafkaErrorName[];
+const PRODUCER_STATE_ERRORS: readonly string[] = ['OUT_OF_ORDER_SEQUENCE_NUMBER', 'UNKNOWN_PRODUCER_ID'] satisfies KafkaErrorName[];
+/** A leader that resigns while it waits for the replicas also returns one of these, but with the offset of the appended batch. */
+const BEFORE_APPEND_ERRORS: readonly string[] = [
+  'NOT_LEADER_OR_FOLLOWER',
+  'LEADER_NOT_AVAILABLE',
+  'UNKNOWN_TOPIC_OR_PARTITION',
+  'NOT_ENOUGH_REPLICAS',
+] satisfies KafkaErrorName[];
 
 /** The response is interpreted outside the callback, so that permanent errors keep their class. */
 async function produceBatch(withLeader: WithConnection, { topic, partition }: PartitionId, batch: Buffer): Promise<number> {
-  const result = await withLeader((broker) => produceRecords(broker, topic, partition, batch));
+  let isSent = false;
+  const send = (broker: BrokerClient): Promise<ProduceResult> => {
+    isSent = true;
+    return produceRecords(broker, topic, partition, batch);
+  };
+  const result = await withLeader(send).catch((cause: unknown) => {
+    throw isSent ? cause : new BatchNotWrittenError(errorMessageOf(cause), { cause });
+  });
   if (result.errorCode !== 0) throw produceErrorOf(result);
   return result.baseOffset;
 }
@@ -172,5 +190,8 @@ function produceErrorOf(result: ProduceResult): Error {
   const reason = brokerErrorOf(result, [], name === 'TOPIC_AUTHORIZATION_FAILED' ? 'Write' : undefined)?.message ?? name;
   const message = reason === name ? `its leader returned ${name}` : `its leader rejected the batch: ${reason}`;
   if (SIZE_ERRORS.includes(name)) return new BatchTooLargeError(message);
-  return PERMANENT_ERRORS.includes(name) ? new BatchRejectedError(message) : new Error(message);
+  if (PERMANENT_ERRORS.includes(name)) return new BatchRejectedError(message);
+  if (PRODUCER_STATE_ERRORS.includes(name)) return new ProducerStateError(message);
+  if (name === 'DUPLICATE_SEQUENCE_NUMBER') return new DuplicateBatchError(message);
+  return BEFORE_APPEND_ERRORS.includes(name) && result.baseOffset < 0 ? new BatchNotWrittenError(message) : new Error(message);
 }

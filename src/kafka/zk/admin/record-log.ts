@@ -1,8 +1,12 @@
 // Reads and writes the messages of Kafka 0.8 as record batches, for backups and restores.
-import { partitionName } from '../../../model/plan/replicas.js';
+import type { Duplex } from 'node:stream';
+import { errorMessageOf } from '../../../errors/reason.js';
+import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import {
+  BatchNotWrittenError,
   BatchRejectedError,
   BatchTooLargeError,
+  UnacknowledgedBatchError,
   type BatchRequest,
   type ClusterIds,
   type FetchedBatches,
@@ -12,7 +16,7 @@ import {
 import { KAFKA_ERROR, kafkaErrorName } from '../../../wire/kafka-0.8/error-names.js';
 import { sendRequest } from '../../../wire/kafka-0.8/exchange.js';
 import { MessageSetWriter } from '../../../wire/kafka-0.8/messages/message-set.js';
-import { produceRequest } from '../../../wire/kafka-0.8/messages/produce.js';
+import { produceRequest, type ProduceResponse } from '../../../wire/kafka-0.8/messages/produce.js';
 import { RecordCursor } from '../../../wire/kafka-4/raw-batch.js';
 import type { ZooKeeperClient } from '../../../wire/zookeeper/client.js';
 import { ZNodeReader } from '../../../wire/zookeeper/znodes.js';
@@ -72,11 +76,44 @@ function messageSetOf(batch: Buffer): Buffer {
 
 const SIZE_ERRORS: readonly number[] = [KAFKA_ERROR.messageTooLarge, KAFKA_ERROR.recordListTooLarge];
 const PERMANENT_ERRORS: readonly number[] = [KAFKA_ERROR.invalidMessage, KAFKA_ERROR.invalidMessageSize, KAFKA_ERROR.invalidTopic];
+/** A leader that resigns while it waits for the replicas also returns one of these, but with the offset of the appended messages. */
+const BEFORE_APPEND_ERRORS: readonly number[] = [
+  KAFKA_ERROR.notLeaderForPartition,
+  KAFKA_ERROR.leaderNotAvailable,
+  KAFKA_ERROR.unknownTopicOrPartition,
+  KAFKA_ERROR.notEnoughReplicas,
+];
 
-function produceErrorOf(code: number): Error {
-  const message = `its leader returned ${kafkaErrorName(code)}`;
-  if (SIZE_ERRORS.includes(code)) return new BatchTooLargeError(message);
-  return PERMANENT_ERRORS.includes(code) ? new BatchRejectedError(message) : new Error(message);
+function produceErrorOf({ error, offset }: ProduceResponse, leader: number): Error {
+  const message = `its leader returned ${kafkaErrorName(error)}`;
+  if (SIZE_ERRORS.includes(error)) return new BatchTooLargeError(message);
+  if (PERMANENT_ERRORS.includes(error)) return new BatchRejectedError(message);
+  return BEFORE_APPEND_ERRORS.includes(error) && offset < 0
+    ? new BatchNotWrittenError(message)
+    : new UnacknowledgedBatchError(message, leader);
+}
+
+async function produceBatch(leaders: LeaderRouter, context: RequestContext, id: PartitionId, batch: Buffer): Promise<number> {
+  const request = produceRequest(id.topic, id.partition, messageSetOf(batch), context.deadlineMs / 2);
+  let connectedTo: number | undefined;
+  const send = async (): Promise<{ readonly response: ProduceResponse; readonly leader: number }> => {
+    const leader = await leaders.leaderOf(id);
+    const { dial, options } = brokerConnectionFor(leader, { ...context, metadata: await leaders.metadata() });
+    const connect = async (): Promise<Duplex> => {
+      const stream = await dial();
+      connectedTo = leader;
+      return stream;
+    };
+    return { response: await sendRequest(connect, request, options), leader };
+  };
+  const { response, leader } = await send().catch((cause: unknown) => {
+    const message = errorMessageOf(cause);
+    throw connectedTo === undefined
+      ? new BatchNotWrittenError(message, { cause })
+      : new UnacknowledgedBatchError(message, connectedTo, { cause });
+  });
+  if (response.error !== 0) throw produceErrorOf(response, leader);
+  return response.offset;
 }
 
 export const kafka08RecordLog = (
@@ -87,14 +124,5 @@ export const kafka08RecordLog = (
   ...znodes,
   fetchBatches: (request) => fetchMessageBatches(leaders, context, request),
   newProducerId: () => Promise.resolve(-1),
-  produceBatch: async ({ topic, partition }, batch) => {
-    const messageSet = messageSetOf(batch);
-    const { dial, options } = brokerConnectionFor(await leaders.leaderOf({ topic, partition }), {
-      ...context,
-      metadata: await leaders.metadata(),
-    });
-    const { error, offset } = await sendRequest(dial, produceRequest(topic, partition, messageSet, context.deadlineMs / 2), options);
-    if (error !== 0) throw produceErrorOf(error);
-    return offset;
-  },
+  produceBatch: (partition, batch) => produceBatch(leaders, context, partition, batch),
 });

@@ -13,7 +13,7 @@ import { KAFKA_API_KEYS, type KafkaRequest } from '../api.js';
 
 export interface ProduceResponse {
   readonly error: number;
-  /** Offset of the first message; valid only if there is no error. */
+  /** Offset of the first message. With an error, -1 unless the leader had already appended the messages. */
   readonly offset: number;
 }
 
