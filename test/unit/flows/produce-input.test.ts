@@ -1,4 +1,5 @@
 import { Readable } from 'node:stream';
+import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { linesOf, parseInputLine } from '../../../src/flows/topics/produce-input.js';
@@ -22,6 +23,25 @@ describe('the input of topics produce', () => {
       ),
       { seed: 41 },
     ));
+
+  it.each([
+    ['iconv -f UTF-16 ', Buffer.from('\uFEFFfirst\nsecond\n', 'utf16le')],
+    ['iconv -f UTF-16 ', Buffer.from('\uFEFFfirst\nsecond\n', 'utf16le').swap16()],
+    ['iconv -f UTF-16LE', Buffer.from('first\nsecond\n', 'utf16le')],
+    ['gzip -dc', gzipSync('first\nsecond\n')],
+    ["tr '", Buffer.from('first\rsecond\r')],
+  ])('is refused before the first line if it needs %s', async (command, bytes) => {
+    const found: Buffer[] = [];
+    const read = async (): Promise<void> => {
+      for await (const lines of linesOf(Readable.from([...bytes].map((byte) => Buffer.of(byte))))) found.push(...lines);
+    };
+    await expect(read()).rejects.toMatchObject({ code: 'USAGE', todo: [expect.stringContaining(command), expect.any(String)] });
+    expect(found).toEqual([]);
+  });
+
+  it('must be UTF-8 if it is JSON', () => {
+    expect(() => parseInputLine(Buffer.from('{"value":"ü"}', 'latin1'), { ...TEXT, json: true })).toThrow('not valid UTF-8');
+  });
 
   it('is split at the first key separator', () => {
     expect(parseInputLine(Buffer.from('a→b→c'), { ...TEXT, keySeparator: '→' })).toMatchObject({

@@ -1,6 +1,12 @@
 // Leader epochs, and the errors of fetching and producing batches as the caller sees them.
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { BatchRejectedError, BatchTooLargeError } from '../../../../../src/model/record-log.js';
+import {
+  BatchNotWrittenError,
+  BatchRejectedError,
+  BatchTooLargeError,
+  DuplicateBatchError,
+  ProducerStateError,
+} from '../../../../../src/model/record-log.js';
 import { MalformedDataError } from '../../../../../src/wire/bytes.js';
 import { crc32c } from '../../../../../src/wire/crc.js';
 import { buildBatch, encodeContent } from '../../../../../src/wire/kafka-4/batch-builder.js';
@@ -108,4 +114,18 @@ it.each([
   const error = await admin.log.produceBatch(ORDERS, batchAt(0)).catch((thrown: unknown) => thrown);
   expect([error instanceof BatchRejectedError, error instanceof BatchTooLargeError]).toEqual([type !== Error, type === BatchTooLargeError]);
   expect(String(error)).toContain(name === 'TOPIC_AUTHORIZATION_FAILED' ? 'Write permission' : `not MESSAGE_TOO_LARGE (${name})`);
+});
+
+it.each([
+  ['NOT_LEADER_OR_FOLLOWER', -1, BatchNotWrittenError],
+  ['NOT_LEADER_OR_FOLLOWER', 7, Error],
+  ['REQUEST_TIMED_OUT', -1, Error],
+  ['OUT_OF_ORDER_SEQUENCE_NUMBER', -1, ProducerStateError],
+  ['UNKNOWN_PRODUCER_ID', -1, ProducerStateError],
+  ['DUPLICATE_SEQUENCE_NUMBER', -1, DuplicateBatchError],
+] as const)('produceBatch says whether %s with offset %i has written the batch', async (name, baseOffset, type) => {
+  const partitionResponses = [{ errorCode: errorCodeOf(name), baseOffset }];
+  const { admin } = await start({ Produce: () => ({ responses: [{ name: 'orders', partitionResponses }] }) });
+  const error = await admin.log.produceBatch(ORDERS, batchAt(0)).catch((thrown: unknown) => thrown);
+  expect(Object.getPrototypeOf(error)).toBe(type.prototype);
 });

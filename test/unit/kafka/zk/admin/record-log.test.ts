@@ -4,7 +4,12 @@ import { metadataOf } from '../../../../../src/cluster/topics.js';
 import { LeaderRouter } from '../../../../../src/kafka/live/leader-router.js';
 import { kafka08RecordLog } from '../../../../../src/kafka/zk/admin/record-log.js';
 import { fetchRecords } from '../../../../../src/kafka/zk/admin/records.js';
-import { BatchRejectedError, BatchTooLargeError } from '../../../../../src/model/record-log.js';
+import {
+  BatchNotWrittenError,
+  BatchRejectedError,
+  BatchTooLargeError,
+  UnacknowledgedBatchError,
+} from '../../../../../src/model/record-log.js';
 import { ByteWriter, MalformedDataError } from '../../../../../src/wire/bytes.js';
 import { KAFKA_ERROR } from '../../../../../src/wire/kafka-0.8/error-names.js';
 import { encodeRecordBatch } from '../../../../../src/wire/kafka-4/record-batch.js';
@@ -19,8 +24,8 @@ function unused(): never {
 }
 
 /** @param set makes it a Fetch response instead of a Produce response */
-async function leaderThatReturns(error: number, set?: Buffer) {
-  const writer = new ByteWriter().i32(1).string16('orders').i32(1).i32(0).i16(error).i64(1n);
+async function leaderThatReturns(error: number, set?: Buffer, offset = 1n) {
+  const writer = new ByteWriter().i32(1).string16('orders').i32(1).i32(0).i16(error).i64(offset);
   const body = (set === undefined ? writer : writer.bytes32(set)).toBuffer();
   const broker = await startFakeBroker((socket, header) => respond(socket, header, body));
   onTestFinished(() => broker.stop());
@@ -54,4 +59,13 @@ it.each([
 it('reports a malformed log to topics tail as an expected failure', async () => {
   const { leaders, context } = await leaderThatReturns(0, messageSet([RECORD]).fill(0, 8, 12));
   await expect(fetchRecords(leaders, context, ORDERS, 0, 1000)).rejects.toMatchObject({ code: 'WIRE_FAILED' });
+});
+
+it.each([
+  ['notLeaderForPartition', -1n, BatchNotWrittenError],
+  ['notLeaderForPartition', 7n, UnacknowledgedBatchError],
+  ['requestTimedOut', 7n, UnacknowledgedBatchError],
+] as const)('produceBatch says whether %s with offset %s has written the batch', async (name, offset, type) => {
+  const { log } = await leaderThatReturns(KAFKA_ERROR[name], undefined, offset);
+  await expect(log.produceBatch(ORDERS, encodeRecordBatch([RECORD], 1))).rejects.toThrow(type);
 });
