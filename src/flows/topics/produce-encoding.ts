@@ -8,7 +8,6 @@ interface ForeignFormat {
   readonly convert: string;
 }
 
-/* eslint-disable no-control-regex -- file signatures consist of control characters */
 const FOREIGN_FORMATS: readonly ForeignFormat[] = [
   { name: 'UTF-32 text', start: /^(\xff\xfe\0\0|\0\0\xfe\xff)/, convert: 'iconv -f UTF-32 -t UTF-8 FILE' },
   { name: 'UTF-16 text', start: /^(\xff\xfe|\xfe\xff)/, convert: 'iconv -f UTF-16 -t UTF-8 FILE' },
@@ -20,7 +19,6 @@ const FOREIGN_FORMATS: readonly ForeignFormat[] = [
   { name: 'compressed with bzip2', start: /^BZh[1-9]1AY&SY/, convert: 'bzip2 -dc FILE' },
   { name: 'a ZIP archive', start: /^PK\x03\x04/, convert: 'unzip -p FILE' },
 ];
-/* eslint-enable no-control-regex */
 const SIGNATURE_BYTES = 16;
 
 /** @param isOnlyLine whether the input has no LF at all @throws AppError USAGE */

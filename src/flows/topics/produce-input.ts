@@ -1,6 +1,7 @@
 // Parses the input of `topics produce`: one record per line, as plain text or as the JSON of `topics tail --json`.
 import { isUtf8 } from 'node:buffer';
 import { AppError } from '../../errors/app-error.js';
+import { errorMessageOf } from '../../errors/reason.js';
 import type { RecordHeader } from '../../model/kafka-admin.js';
 import type { RecordContent } from '../../wire/kafka-4/batch-builder.js';
 import { requirePlainLines } from './produce-encoding.js';
@@ -52,17 +53,29 @@ export async function* linesOf(input: AsyncIterable<Buffer>): AsyncGenerator<rea
 export function parseInputLine(line: Buffer, { keySeparator, json, headers }: InputFormat): InputRecord | null {
   // Decoding would silently replace the invalid bytes.
   if (json && !isUtf8(line)) throw new Error('it is not valid UTF-8; convert the input with iconv');
-  if (json) return line.toString().trim() === '' ? null : fromJson(line.toString(), headers);
+  if (json) return isBlank(line) ? null : fromJson(line.toString(), headers);
   if (keySeparator === null) return { key: null, value: line, headers, time: null };
   const at = line.indexOf(keySeparator);
+  if (at < 0 && isBlank(line)) return null;
   if (at < 0) throw new Error(`it does not contain the key separator ${JSON.stringify(keySeparator)}`);
   return { key: line.subarray(0, at), value: line.subarray(at + Buffer.byteLength(keySeparator)), headers, time: null };
 }
 
+const isBlank = (line: Buffer): boolean => line.toString().trim() === '';
+
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null;
 
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (cause) {
+    const hint = text.trimStart().startsWith('[') ? "; convert an array with jq -c '.[]'" : '';
+    throw new Error(`it is not a complete JSON object (${errorMessageOf(cause)})${hint}`, { cause });
+  }
+}
+
 function fromJson(text: string, added: readonly RecordHeader[]): InputRecord {
-  const record: unknown = JSON.parse(text);
+  const record = parseJson(text);
   if (!isObject(record) || !('value' in record)) throw new Error('it is not an object with a "value" field');
   const { key = null, value, headers = [], time = null } = record;
   if (!Array.isArray(headers)) throw new Error('"headers" is not a list');

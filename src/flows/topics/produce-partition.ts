@@ -131,13 +131,14 @@ export class PartitionWriter {
   private async determineOutcome(records: readonly LineRecord[], error: unknown): Promise<number | null> {
     const { clock, signal } = this.context;
     const deadline = clock.now() + OUTCOME_MS;
-    for (let movedAt: number | undefined; clock.now() < deadline; await clock.sleep(POLL_MS, signal)) {
+    for (let movedAt: number | undefined; clock.now() < deadline;) {
       const found = await findBatch(this.id, { records, producerId: this.producerId, from: this.searchStart.offset }, this.context);
       if (typeof found === 'number') return found;
       if (this.producerId >= 0) return null;
       // As long as the same broker leads, it can still append the batch.
       if (found === 'partial' || !(await this.hasLeaderMoved(error))) movedAt = undefined;
       else if (clock.now() - (movedAt ??= clock.now()) >= ABSENT_MS) return null;
+      await clock.sleep(POLL_MS, signal);
     }
     throw new Error(`${errorMessageOf(error)}; the log did not show the outcome within ${OUTCOME_MS / 1000} s`, { cause: error });
   }

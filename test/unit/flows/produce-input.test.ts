@@ -49,6 +49,7 @@ describe('the input of topics produce', () => {
       value: Buffer.from('b→c'),
     });
     expect(() => parseInputLine(Buffer.from('abc'), { ...TEXT, keySeparator: ':' })).toThrow('key separator');
+    expect(parseInputLine(Buffer.from(' '), { ...TEXT, keySeparator: ':' })).toBeNull();
   });
 
   it('can be JSON with binary data, tombstones, headers and a time', () => {
