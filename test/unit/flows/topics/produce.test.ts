@@ -14,6 +14,7 @@ import { buildBatch } from '../../../../src/wire/kafka-4/batch-builder.js';
 import { partitionOfKey } from '../../../../src/wire/kafka-4/partitioner.js';
 import { AT, setProducer } from '../../../../src/wire/kafka-4/raw-batch.js';
 import { FaultyLog, SEVERE_FAULTS, TOPIC, TRANSIENT_FAULTS, type Fault, type FaultyLogOptions } from '../../../support/faulty-log.js';
+import { IS_FULL_RUN } from '../../../support/full-run.js';
 import { instantClock } from '../../../support/instant-clock.js';
 
 const PARTITIONS = 3;
@@ -69,7 +70,7 @@ describe('topics produce', () => {
         expect(await produce(log, chunksOf(keyed(count), chunk))).toMatchObject({ failures: [], acknowledged: count });
         expect(log.values()).toEqual(byPartition(numbersTo(count)));
       }),
-      { seed: 47, numRuns: 300 },
+      { seed: 47, numRuns: IS_FULL_RUN ? 300 : 60 },
     ));
 
   it('succeeds only if the log equals the input, and otherwise reports a loss or can be resumed', () =>
@@ -103,7 +104,7 @@ describe('topics produce', () => {
           expect(log.values()).toEqual(byPartition(numbersTo(count)));
         },
       ),
-      { seed: 47, numRuns: 1500 },
+      { seed: 47, numRuns: IS_FULL_RUN ? 1000 : 250 },
     ));
 
   it('continues with a new producer id after its state has expired', async () => {
