@@ -1,6 +1,7 @@
 // Tests the Kafka 4 protocol client against three real nodes. Order matters: the tests share the cluster state.
 // @module-tag mvn
 // @module-tag openssl
+import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { produceRecord } from '../../src/kafka/kraft/admin/produce-latency.js';
 import { kraftAdminFactory } from '../../src/kafka/kraft/admin/admin.js';
@@ -13,11 +14,15 @@ import { readScramCredentials, deleteScramCredential, upsertScramCredential } fr
 import { PROBE_TOPIC } from '../../src/cluster/probe-topic.js';
 import type { KafkaAdmin } from '../../src/model/kafka-admin.js';
 import type { ManagedAcl } from '../../src/model/acls.js';
+import type { PartitionId } from '../../src/model/plan/replicas.js';
 import { verifyCredentials } from '../../src/wire/kafka-4/verify-credentials.js';
 import type { ConnectionSecurity } from '../../src/wire/kafka-4/broker.js';
 import { ADMIN_CONTRACT } from '../support/admin-contract.js';
 import { topic } from '../support/evidence.js';
+import { runJava } from '../support/jvm.js';
 import { Kafka4Cluster, asLiveCluster } from '../support/kafka-4-cluster.js';
+import { KAFKA_4_SOFTWARE, softwareJars } from '../support/kafka-jars.js';
+import { KAFKA_4_LOG_CONTRACT, RECORD_LOG_CONTRACT } from '../support/record-log-contract.js';
 import { waitUntil } from '../support/wait-until.js';
 
 const DEADLINE_MS = 20_000;
@@ -57,6 +62,25 @@ describe('the admin client', () => {
     expect(await admin.createTopics([topic(PROBE_TOPIC, 3, 3)], await admin.metadata())).toEqual([null]);
     await until(async () => ((await admin.produceLatencyMs()) ?? 0) > 0);
   });
+});
+
+describe('the record log', () => {
+  async function runClient({ topic: name, partition }: PartitionId, ...args: readonly string[]): Promise<void> {
+    const source = fileURLToPath(new URL('../support/java/LogContractClient.java', import.meta.url));
+    const java = ['-XX:TieredStopAtLevel=1', '-cp', `${await softwareJars(KAFKA_4_SOFTWARE)}/*`, source];
+    const { code, output } = await runJava([...java, `127.0.0.1:${cluster.nodes[0]?.ports.broker ?? 0}`, name, String(partition), ...args]);
+    expect(code, output).toBe(0);
+  }
+
+  it.each([...RECORD_LOG_CONTRACT, ...KAFKA_4_LOG_CONTRACT])('$name', ({ ask }) =>
+    ask({
+      admin,
+      isLegacy: false,
+      until,
+      transact: (partition, outcomes) => runClient(partition, 'transact', ...outcomes),
+      deleteRecords: (partition, before) => runClient(partition, 'delete-records', String(before)),
+    }),
+  );
 });
 
 describe('cluster-wide dynamic configs', () => {

@@ -18,6 +18,7 @@ import { append } from '../support/append.js';
 import { topic } from '../support/evidence.js';
 import { LoopbackCluster } from '../support/loopback-cluster.js';
 import { loopbackLive, type LoopbackLive } from '../support/loopback-live.js';
+import { RECORD_LOG_CONTRACT } from '../support/record-log-contract.js';
 import { waitUntil } from '../support/wait-until.js';
 
 const controller = new AbortController();
@@ -139,10 +140,15 @@ async function write(name: string): Promise<void> {
   for (const { partition } of partitions) await append(cluster, { topic: name, partition }, [{ value: 'v' }]);
 }
 
+const until = (condition: () => Promise<boolean>): Promise<void> =>
+  waitUntil('the condition', 60_000, async () => (await condition()) || 'not yet');
+
 describe('the admin client', () => {
   it.each(ADMIN_CONTRACT)('$name', async ({ ask }) => {
-    const until = (condition: () => Promise<boolean>): Promise<void> =>
-      waitUntil('the condition', 60_000, async () => (await condition()) || 'not yet');
     await ask({ admin: context.admin, broker: { host: 'n1', port: cluster.node(0).ports.broker }, write, until });
   });
+});
+
+describe('the record log', () => {
+  it.each(RECORD_LOG_CONTRACT)('$name', ({ ask }) => ask({ admin: context.admin, isLegacy: true, until }));
 });

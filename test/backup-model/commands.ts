@@ -1,0 +1,181 @@
+// Runs the real backup and restore flows against an in-memory cluster and a real directory.
+import { openBackup } from '../../src/backup/directory.js';
+import { mergeRestoreRecords, renderRestoreRecords } from '../../src/backup/restore-record.js';
+import { AppError } from '../../src/errors/app-error.js';
+import { errorMessageOf } from '../../src/errors/reason.js';
+import { backUpFrom, checkBackup, type BackupOptions } from '../../src/flows/backup.js';
+import type { BackupSource } from '../../src/flows/backup/source.js';
+import type { BackupResult } from '../../src/flows/backup/summary.js';
+import { Retrier } from '../../src/flows/backup/transfer.js';
+import { restoreInto, type RestoreOptions, type RestoreResult } from '../../src/flows/restore.js';
+import type { RestoreTarget } from '../../src/flows/restore/target.js';
+import type { FlowOptions, Outcome } from '../../src/flows/run/options.js';
+import type { ConsumerGroupList } from '../../src/model/observed.js';
+import { partitionName } from '../../src/model/plan/replicas.js';
+import { resolvedCluster } from '../support/evidence.js';
+import { instantClock } from '../support/instant-clock.js';
+import { kraftCluster } from '../support/kraft-facts.js';
+import { memoryAdmin, notModelled } from './memory-admin.js';
+import type { MemoryCluster } from './memory-cluster.js';
+import { SimulatedProcess, type Interruptions } from './process.js';
+import type { BackupStep } from './steps.js';
+
+export interface Exit<R> {
+  /** The exit code, or the code of the error. */
+  readonly status: number | AppError['code'] | 'killed' | 'crashed';
+  readonly result: R | null;
+  readonly message: string;
+  /** Whether the run was killed or lost a response. */
+  readonly wasInterrupted: boolean;
+}
+
+export type BackupFlags = Pick<BackupOptions, 'topics' | 'exclude' | 'keepMs' | 'checkEveryMs' | 'allowDataLoss'>;
+export type RestoreFlags = Partial<Pick<RestoreOptions, 'topics' | 'copy' | 'allowDataLoss' | 'as' | 'until' | 'staging'>>;
+
+const KAFKA_4 = kraftCluster({ hosts: ['10.0.0.1', '10.0.0.2', '10.0.0.3'] }).resolved;
+const KAFKA_08 = resolvedCluster({ topics: [] });
+
+const flowOptions = (signal: AbortSignal): FlowOptions => ({
+  inventory: 'fams.yaml',
+  limit: [],
+  offline: true,
+  acceptNewHostKeys: false,
+  questions: { interactive: false, confirm: () => Promise.resolve(true), secret: notModelled, text: notModelled },
+  sink: () => undefined,
+  signal,
+  env: {},
+});
+
+function withUnreadableGroup({ groups, missing }: ConsumerGroupList): ConsumerGroupList {
+  const unread = { committed: null, committedAt: null, reason: 'COORDINATOR_NOT_AVAILABLE' };
+  return {
+    groups: groups.map((group, i) => (i > 0 ? group : { ...group, partitions: group.partitions.map((one) => ({ ...one, ...unread })) })),
+    missing,
+  };
+}
+
+/** The machine on which fams-ops runs. */
+export class Commands {
+  /** How far its clock is ahead of the cluster's. */
+  clockAheadMs = 0;
+  readonly dir: string;
+  readonly isForeign: boolean;
+  private readonly cluster: MemoryCluster;
+
+  constructor(dir: string, cluster: MemoryCluster, isForeign: boolean) {
+    this.dir = dir;
+    this.cluster = cluster;
+    this.isForeign = isForeign;
+  }
+
+  get now(): number {
+    return this.cluster.now + this.clockAheadMs;
+  }
+
+  backup(flags: BackupFlags, interruptions: Interruptions, unreadable: BackupStep['unreadable']): Promise<Exit<BackupResult>> {
+    const external = this.isForeign ? { bootstrapServer: 'n1:9092', commandConfig: null, zookeeper: null } : null;
+    return this.run(interruptions, (process) =>
+      backUpFrom(this.source(process, unreadable), {
+        ...flowOptions(process.signal),
+        ...flags,
+        dir: this.dir,
+        external,
+        metricsFile: null,
+      }),
+    );
+  }
+
+  check(): Promise<Exit<BackupResult>> {
+    return this.run({}, ({ signal }) => checkBackup(this.dir, flowOptions(signal)));
+  }
+
+  restore(into: MemoryCluster, flags: RestoreFlags, interruptions: Interruptions = {}): Promise<Exit<RestoreResult>> {
+    return this.run(interruptions, async (process) => {
+      const defaults = { topics: [], exclude: [], copy: null, allowDataLoss: false, as: null, until: null, staging: false, acls: false };
+      const options = { ...flowOptions(process.signal), ...defaults, ...flags, dir: this.dir, planOnly: false, showPlan: () => undefined };
+      const observe = (): Promise<RestoreTarget> => Promise.resolve(targetOf(into, process));
+      return restoreInto(await openBackup(this.dir), options, { observe, underLock: async (_, work) => work(await observe()) });
+    });
+  }
+
+  private async run<R extends object>(
+    interruptions: Interruptions,
+    command: (process: SimulatedProcess) => Promise<Outcome<R>>,
+  ): Promise<Exit<R>> {
+    const process = new SimulatedProcess(interruptions);
+    const exit = await process
+      .run(
+        this.dir,
+        () => this.now,
+        () => command(process),
+      )
+      .then(
+        ({ exitCode, result }) => ({ status: exitCode, result, message: '' }),
+        (error: unknown) => ({
+          status: error instanceof AppError ? error.code : ('crashed' as const),
+          result: null,
+          message: errorMessageOf(error),
+        }),
+      );
+    if (process.signal.aborted) return { status: 'killed', result: null, message: '', wasInterrupted: true };
+    return { ...exit, wasInterrupted: process.hasTimedOut };
+  }
+
+  private source({ send }: SimulatedProcess, unreadable: BackupStep['unreadable']): BackupSource {
+    const { cluster, isForeign } = this;
+    const offline = unreadable?.what === 'partition' ? partitionName({ topic: unreadable.topic, partition: 0 }) : null;
+    const admin = memoryAdmin(cluster, send, offline);
+    const configsOf = (name: string) => {
+      const topic = cluster.topics.get(name);
+      return topic === undefined || (unreadable?.what === 'configs' && unreadable.topic === name)
+        ? { ok: false as const, reason: `Could not read the configs of ${name}.` }
+        : { ok: true as const, value: { config: topic.config, inherited: cluster.defaults } };
+    };
+    return {
+      ...admin,
+      name: 'fams',
+      isLegacy: cluster.isLegacy,
+      internalTopics: [],
+      // A foreign cluster's metadata has no configs.
+      metadata: async () => {
+        const metadata = await admin.metadata();
+        return isForeign ? { ...metadata, topics: metadata.topics.map((topic) => ({ ...topic, config: {} })) } : metadata;
+      },
+      topicConfigs: (topics) => send(() => new Map(topics.map(({ name }) => [name, configsOf(name)]))),
+      groups: async () => {
+        const list = await admin.groups();
+        if (unreadable?.what === 'groups') throw new Error('no coordinator responded');
+        return unreadable?.what === 'group' ? withUnreadableGroup(list) : list;
+      },
+      readAccess: null,
+      clock: instantClock(),
+      clockOffsetMs: isForeign ? null : -this.clockAheadMs,
+      brokerStarts: isForeign ? '' : `start-${cluster.restarts}`,
+      restoreRecords: () => send(() => mergeRestoreRecords([cluster.restoreRecordsFile])),
+      samples: () => Promise.resolve(null),
+      hotList: () => Promise.resolve(null),
+    };
+  }
+}
+
+function targetOf(cluster: MemoryCluster, { send, signal }: SimulatedProcess): RestoreTarget {
+  const [admin, clock, metadata] = [memoryAdmin(cluster, send), instantClock(), cluster.metadata()];
+  return {
+    sink: () => undefined,
+    clock,
+    resolved: cluster.isLegacy ? KAFKA_08 : KAFKA_4,
+    live: { signal, isReachable: () => true, session: notModelled, dial: notModelled },
+    admin,
+    retrier: new Retrier(admin, signal, clock),
+    metadata: { ...metadata, topics: metadata.topics.map((topic) => ({ ...topic, inherited: cluster.defaults })) },
+    defaults: cluster.defaults,
+    ids: { cluster: 'memory', topics: new Map([...cluster.topics].map(([name, { id }]) => [name, id])) },
+    records: mergeRestoreRecords([cluster.restoreRecordsFile]),
+    saveRecords: (records) =>
+      send(() => {
+        cluster.restoreRecordsFile = renderRestoreRecords(records);
+      }),
+    hasHeadersAndTimes: !cluster.isLegacy,
+    now: cluster.now,
+  };
+}
