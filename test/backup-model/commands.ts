@@ -15,6 +15,7 @@ import { partitionName } from '../../src/model/plan/replicas.js';
 import { resolvedCluster } from '../support/evidence.js';
 import { instantClock } from '../support/instant-clock.js';
 import { kraftCluster } from '../support/kraft-facts.js';
+import { InterceptedDirectory } from './file-system.js';
 import { memoryAdmin, notModelled } from './memory-admin.js';
 import type { MemoryCluster } from './memory-cluster.js';
 import { SimulatedProcess, type Interruptions } from './process.js';
@@ -58,12 +59,12 @@ function withUnreadableGroup({ groups, missing }: ConsumerGroupList): ConsumerGr
 export class Commands {
   /** How far its clock is ahead of the cluster's. */
   clockAheadMs = 0;
-  readonly dir: string;
+  readonly directory: InterceptedDirectory;
   readonly isForeign: boolean;
   private readonly cluster: MemoryCluster;
 
   constructor(dir: string, cluster: MemoryCluster, isForeign: boolean) {
-    this.dir = dir;
+    this.directory = new InterceptedDirectory(dir);
     this.cluster = cluster;
     this.isForeign = isForeign;
   }
@@ -78,7 +79,7 @@ export class Commands {
       backUpFrom(this.source(process, unreadable), {
         ...flowOptions(process.signal),
         ...flags,
-        dir: this.dir,
+        dir: this.directory.path,
         external,
         metricsFile: null,
       }),
@@ -86,15 +87,22 @@ export class Commands {
   }
 
   check(): Promise<Exit<BackupResult>> {
-    return this.run({}, ({ signal }) => checkBackup(this.dir, flowOptions(signal)));
+    return this.run({}, ({ signal }) => checkBackup(this.directory.path, flowOptions(signal)));
   }
 
   restore(into: MemoryCluster, flags: RestoreFlags, interruptions: Interruptions = {}): Promise<Exit<RestoreResult>> {
     return this.run(interruptions, async (process) => {
       const defaults = { topics: [], exclude: [], copy: null, allowDataLoss: false, as: null, until: null, staging: false, acls: false };
-      const options = { ...flowOptions(process.signal), ...defaults, ...flags, dir: this.dir, planOnly: false, showPlan: () => undefined };
+      const options = {
+        ...flowOptions(process.signal),
+        ...defaults,
+        ...flags,
+        dir: this.directory.path,
+        planOnly: false,
+        showPlan: () => undefined,
+      };
       const observe = (): Promise<RestoreTarget> => Promise.resolve(targetOf(into, process));
-      return restoreInto(await openBackup(this.dir), options, { observe, underLock: async (_, work) => work(await observe()) });
+      return restoreInto(await openBackup(this.directory.path), options, { observe, underLock: async (_, work) => work(await observe()) });
     });
   }
 
@@ -105,7 +113,7 @@ export class Commands {
     const process = new SimulatedProcess(interruptions);
     const exit = await process
       .run(
-        this.dir,
+        this.directory,
         () => this.now,
         () => command(process),
       )

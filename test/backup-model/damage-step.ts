@@ -15,7 +15,7 @@ const FILES = { data: /\.log$/, manifest: /^manifest-/, identity: /^backup\.json
 const damagedContents = new WeakMap<World, Buffer[]>();
 
 export async function damageFile(world: World, { file, how, index }: DamageStep): Promise<void> {
-  const { dir } = world.commands;
+  const dir = world.commands.directory.path;
   // Nothing is left from which to rebuild the one or the other.
   const wouldLoseBoth = file !== 'data' && world.damage.some((other) => other.file !== 'data');
   if (!world.hasManifest || !existsSync(dir) || wouldLoseBoth) return;

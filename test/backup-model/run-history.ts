@@ -84,11 +84,13 @@ export async function runHistory(history: History, stopsAt: (rule: string) => bo
   const world = new World(history, join(root, 'backup'));
   const run = new HistoryRun(world);
   try {
-    for (const step of history.steps) {
-      await run.apply(step);
-      if (world.violations.some(({ rule }) => stopsAt(rule))) return world;
-    }
-    await run.recover();
+    await world.commands.directory.during(async () => {
+      for (const step of history.steps) {
+        await run.apply(step);
+        if (world.violations.some(({ rule }) => stopsAt(rule))) return;
+      }
+      await run.recover();
+    });
     return world;
   } finally {
     rmSync(root, { recursive: true, force: true });

@@ -106,7 +106,8 @@ function clusterSteps(topic: fc.Arbitrary<TopicName>, isDuringRun: boolean): fc.
   const produce = withOptions<ClusterStep & { do: 'produce' }>(
     record({ do: oneOf('produce'), topic, partition, keys }),
     oneIn(4, record({ transaction: oneOf('committed', 'aborted', 'open') })),
-    oneIn(12, record({ oddity: oneOf('future', 'future', 'future', 'large') })),
+    oneIn(16, record({ oddity: oneOf('future') })),
+    oneIn(150, record({ oddity: oneOf('large') })),
   );
   return weighted<ClusterStep>(
     [30, produce],

@@ -1,0 +1,152 @@
+// Histories that once broke a guarantee, shrunk. Each topic starts with two records, and each history ends with a backup.
+import { expect, it } from 'vitest';
+import { runHistory } from './run-history.js';
+import { COMPACTED_TOPIC as accounts, REPARTITION_TOPIC as repartition, type History, type Step } from './steps.js';
+
+const orders = 'orders';
+const backup: Step = { do: 'backup' };
+
+type Example = Partial<History> & Pick<History, 'steps'> & { readonly name: string };
+
+const TRUNCATION: readonly Example[] = [
+  { name: 'an unclean election', steps: [backup, { do: 'unclean-election', topic: orders, batches: 1, keys: 'a' }] },
+  { name: 'an unclean election without new records', steps: [backup, { do: 'unclean-election', topic: orders, batches: 1, keys: '' }] },
+  { name: 'a return to a cold copy', steps: [backup, { do: 'cold-copy', topic: orders, batches: 1, keys: 'a' }] },
+  {
+    name: 'a truncation on Kafka 0.8',
+    cluster: 'kafka-0.8',
+    steps: [backup, { do: 'unclean-election', topic: orders, batches: 1, keys: 'a' }],
+  },
+  {
+    name: 'a truncated compacted topic',
+    topics: [accounts],
+    steps: [backup, { do: 'cold-copy', topic: accounts, batches: 1, keys: 'B C a' }],
+  },
+];
+
+const COMPACTION: readonly Example[] = [
+  ...[6, 7, 8, 9].map((request): Example => ({
+    name: `compaction before request ${request} of the first backup`,
+    topics: [accounts],
+    steps: [
+      { do: 'produce', topic: accounts, keys: 'c d e' },
+      {
+        do: 'backup',
+        during: {
+          request,
+          steps: [
+            { do: 'produce', topic: accounts, keys: 'f f f cde f' },
+            { do: 'clean', topic: accounts },
+          ],
+        },
+      },
+    ],
+  })),
+  {
+    name: 'a short inherited delete.retention.ms',
+    cluster: 'foreign',
+    topics: [accounts],
+    inherits: true,
+    steps: [backup, { do: 'produce', topic: accounts, keys: 'A b' }, { do: 'clean-twice', topic: accounts }],
+  },
+  {
+    name: '--keep on a topic whose configs cannot be read',
+    cluster: 'foreign',
+    topics: [accounts],
+    steps: [
+      { do: 'backup', unreadable: { what: 'configs', topic: accounts } },
+      { do: 'wait', hours: 2 },
+      { do: 'backup', keepHours: 1, unreadable: { what: 'configs', topic: accounts } },
+    ],
+  },
+  {
+    name: '--until between two copies',
+    topics: [accounts],
+    steps: [backup, { do: 'produce', topic: accounts, keys: 'ab c' }, { do: 'wait', hours: 200 }],
+  },
+];
+
+const RESTORES: readonly Example[] = [
+  {
+    name: 'a backup during a staged restore',
+    steps: [
+      { do: 'produce', topic: orders, keys: 'a' },
+      backup,
+      { do: 'restore', topic: orders, into: 'deleted', staging: true, until: 0 },
+      backup,
+      { do: 'restore-again', inFull: true },
+    ],
+  },
+  { name: 'a backup after a killed restore', steps: [backup, { do: 'restore', topic: orders, into: 'deleted', killAt: 7 }, backup] },
+  { name: 'a restore into the emptied topic', steps: [backup, { do: 'restore', topic: orders, into: 'emptied' }] },
+  {
+    name: 'a foreign write into a partial restore',
+    steps: [
+      { do: 'produce', topic: orders, keys: 'a' },
+      backup,
+      { do: 'restore', topic: orders, into: 'deleted', staging: true, until: 0 },
+      { do: 'produce', topic: orders, keys: 'a' },
+      backup,
+    ],
+  },
+  {
+    name: 'a second restore of a group',
+    steps: [
+      { do: 'commit', topic: orders, percent: 60 },
+      backup,
+      { do: 'restore', topic: orders, into: 'deleted' },
+      { do: 'restore-again' },
+    ],
+  },
+  {
+    name: '--as with a group',
+    steps: [{ do: 'commit', topic: orders, percent: 60 }, backup, { do: 'restore', topic: orders, into: 'another' }],
+  },
+  { name: 'a topic that is created again and stays empty', steps: [backup, { do: 'recreate', topic: orders }] },
+  { name: 'an inherited retention', inherits: true, steps: [] },
+  {
+    name: 'batches that the broker compresses again',
+    topics: [repartition],
+    steps: [{ do: 'produce', topic: repartition, keys: 'abc def abc def' }],
+  },
+];
+
+const LOSSES: readonly Example[] = [
+  ...(['data', 'manifest', 'identity'] as const).flatMap((file) =>
+    (['remove', 'shorten', 'flip'] as const).map((how): Example => ({
+      name: `damage to the ${file} file: ${how}`,
+      steps: [backup, { do: 'damage', file, how, index: 0 }],
+    })),
+  ),
+  {
+    name: 'a missing file that Kafka no longer has',
+    steps: [backup, { do: 'damage', file: 'data', how: 'remove', index: 0 }, { do: 'delete-records', topic: orders, percent: 100 }],
+  },
+  {
+    name: 'a missing file between others of one run',
+    steps: [
+      { do: 'produce', topic: orders, keys: 'a b', oddity: 'large' },
+      backup,
+      { do: 'damage', file: 'data', how: 'remove', index: 0 },
+    ],
+  },
+  {
+    name: '--keep with a local clock that is ahead',
+    steps: [backup, { do: 'set-local-clock', hoursAhead: 1000 }, { do: 'backup', keepHours: 168 }],
+  },
+  { name: 'records that --keep has pruned', steps: [backup, { do: 'wait', hours: 50 }, { do: 'backup', keepHours: 24 }] },
+  { name: '--until with a timestamp from a fast clock', steps: [{ do: 'produce', topic: orders, keys: 'a b', oddity: 'future' }] },
+  {
+    name: 'a purged repartition topic',
+    topics: [repartition],
+    steps: [backup, { do: 'produce', topic: repartition, keys: 'a' }, { do: 'purge', topic: repartition }],
+  },
+];
+
+it.each([...TRUNCATION, ...COMPACTION, ...RESTORES, ...LOSSES])('keeps the guarantees after $name', async (example) => {
+  const { violations, trace } = await runHistory(
+    { cluster: 'kafka-4', topics: [orders], partitions: 1, inherits: false, ...example },
+    () => false,
+  );
+  expect(violations, trace.join('\n')).toEqual([]);
+});
