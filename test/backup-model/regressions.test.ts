@@ -25,7 +25,7 @@ const TRUNCATION: readonly Example[] = [
 ];
 
 const COMPACTION: readonly Example[] = [
-  ...[6, 7, 8, 9].map((request): Example => ({
+  ...[7, 8, 9, 10].map((request): Example => ({
     name: `compaction before request ${request} of the first backup`,
     topics: [accounts],
     steps: [
@@ -35,7 +35,7 @@ const COMPACTION: readonly Example[] = [
         during: {
           request,
           steps: [
-            { do: 'produce', topic: accounts, keys: 'f f f cde f' },
+            { do: 'produce', topic: accounts, keys: 'f g h cde i' },
             { do: 'clean', topic: accounts },
           ],
         },

@@ -125,6 +125,15 @@ function clusterSteps(topic: fc.Arbitrary<TopicName>, isDuringRun: boolean): fc.
 }
 
 function steps(topic: fc.Arbitrary<TopicName>): fc.Arbitrary<Step> {
+  // The new values lie several fetches beyond the end offsets that the run has read.
+  const overwriteAndClean = topic.map((name): readonly ClusterStep[] => [
+    { do: 'produce', topic: name, keys: 'g h i abc def j' },
+    { do: 'clean', topic: name },
+  ]);
+  const events = weighted<readonly ClusterStep[]>(
+    [3, fc.array(clusterSteps(topic, true), { minLength: 1, maxLength: 4 })],
+    [1, overwriteAndClean],
+  );
   const backup = withOptions<BackupStep>(
     record({ do: oneOf('backup') }),
     oneIn(8, fc.oneof(record({ only: topic }), record({ exclude: topic }))),
@@ -134,7 +143,7 @@ function steps(topic: fc.Arbitrary<TopicName>): fc.Arbitrary<Step> {
     oneIn(5, record({ killAt: upTo(50) })),
     oneIn(15, record({ timeoutAt: upTo(20) })),
     oneIn(8, record({ unreadable: record({ what: oneOf('configs', 'partition', 'groups', 'group'), topic }) })),
-    oneIn(4, record({ during: record({ request: upTo(18), steps: fc.array(clusterSteps(topic, true), { minLength: 1, maxLength: 4 }) }) })),
+    oneIn(4, record({ during: record({ request: upTo(15), steps: events }) })),
   );
   const restore = withOptions<RestoreStep>(
     record({ do: oneOf('restore'), topic, into: oneOf('deleted', 'deleted', 'emptied', 'existing', 'another') }),
