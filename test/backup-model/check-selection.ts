@@ -20,7 +20,10 @@ export async function checkUnnamedRestore(world: World): Promise<void> {
   const cluster = new MemoryCluster(world.cluster.isLegacy);
   cluster.now = world.cluster.now;
   const exit = await world.commands.restore(cluster, {});
-  if (exit.result === null) return world.report('restorable', `without --topics: ${describeExit(exit)}`);
+  if (exit.result === null) {
+    world.report('restorable', `without --topics: ${describeExit(exit)}`);
+    return;
+  }
   for (const { name, lineage, expected, prunable, lost } of world.ledgers.values()) {
     const found = idsOf(readableOf(cluster.topics.get(name)));
     const isDeleted = lineage === undefined || (lineage.restore === null && !lineage.isAmbiguous && journalOf(lineage.topic).length === 0);
@@ -55,7 +58,10 @@ async function checkOneTime(world: World, ledger: Ledger, topic: MemoryTopic, co
   if (cuts.every((cut) => idsOf(cut).size === 0)) return;
   const probe = await world.probe(name, { until });
   const subject = `${name} until step ${world.times.indexOf(until)}`;
-  if (probe.result === null) return world.report('restorable', `${subject}: ${describeExit(probe)}`);
+  if (probe.result === null) {
+    world.report('restorable', `${subject}: ${describeExit(probe)}`);
+    return;
+  }
   const found = idsOf(probe.records);
   world.reportAny('--until selects the topic of that time', `${subject} has`, without(found, own));
   const chosen = copies.find(({ copy }) => copy === probe.copy);

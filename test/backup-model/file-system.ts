@@ -64,7 +64,7 @@ export class InterceptedDirectory {
     this.descriptors.add(descriptor);
     let isOpen = true;
     const method =
-      (isWrite: boolean, name: string, toResult = (value: unknown, _buffer: unknown): unknown => value): Method =>
+      (isWrite: boolean, name: string, toResult: (value: unknown, buffer: unknown) => unknown = (value) => value): Method =>
       (...args) =>
         this.call(isWrite, () => {
           // Another file may have the descriptor by now.

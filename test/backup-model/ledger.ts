@@ -85,8 +85,9 @@ export class Ledger {
     return this.current;
   }
 
-  set lineage(lineage: Lineage) {
-    this.current = lineage;
+  /** For a restore into an empty topic. */
+  startLineage(topic: MemoryTopic, earlier: Lineage['earlier']): void {
+    this.current = { topic, earlier, restore: null, isAmbiguous: false };
   }
 
   snapshot(): Snapshot | undefined {
@@ -125,7 +126,10 @@ export class Ledger {
       lineage.isAmbiguous ||= restored.some(({ isTruncated }) => isTruncated) || (hasOtherRecords && (isStaged || restored.length === 0));
       const { source } = lineage.restore;
       const isCut = without(idsOf(source), idsOf(restored)).length > 0;
-      if (!lineage.isAmbiguous && !hasOtherRecords && (isStaged || (isCut && !this.isCompacted))) return this.expectSource(source);
+      if (!lineage.isAmbiguous && !hasOtherRecords && (isStaged || (isCut && !this.isCompacted))) {
+        this.expectSource(source);
+        return;
+      }
     }
     const isContinued = this.expected.lineage === lineage && !lineage.isAmbiguous;
     const required = isContinued ? this.expected.required : new Set<string>();

@@ -9,6 +9,20 @@ const backup: Step = { do: 'backup' };
 type Example = Partial<History> & Pick<History, 'steps'> & { readonly name: string };
 
 const TRUNCATION: readonly Example[] = [
+  {
+    name: 'a truncation that leaves only aborted records',
+    steps: [
+      { do: 'produce', topic: orders, keys: 'a', transaction: 'aborted' },
+      backup,
+      { do: 'unclean-election', topic: orders, batches: 2, keys: '' },
+      { do: 'produce', topic: orders, keys: 'c d e', transaction: 'aborted' },
+    ],
+  },
+  {
+    name: 'a return to a cold copy of a foreign cluster',
+    cluster: 'foreign',
+    steps: [backup, { do: 'cold-copy', topic: orders, batches: 2, keys: 'a b' }],
+  },
   { name: 'an unclean election', steps: [backup, { do: 'unclean-election', topic: orders, batches: 1, keys: 'a' }] },
   { name: 'an unclean election without new records', steps: [backup, { do: 'unclean-election', topic: orders, batches: 1, keys: '' }] },
   { name: 'a return to a cold copy', steps: [backup, { do: 'cold-copy', topic: orders, batches: 1, keys: 'a' }] },
@@ -47,7 +61,7 @@ const COMPACTION: readonly Example[] = [
     cluster: 'foreign',
     topics: [accounts],
     inherits: true,
-    steps: [backup, { do: 'produce', topic: accounts, keys: 'A b' }, { do: 'clean-twice', topic: accounts }],
+    steps: [backup, { do: 'clean-twice', topic: accounts, keys: 'A b' }],
   },
   {
     name: '--keep on a topic whose configs cannot be read',
@@ -58,6 +72,11 @@ const COMPACTION: readonly Example[] = [
       { do: 'wait', hours: 2 },
       { do: 'backup', keepHours: 1, unreadable: { what: 'configs', topic: accounts } },
     ],
+  },
+  {
+    name: '--until before a backup that an open transaction held back',
+    topics: [accounts],
+    steps: [{ do: 'produce', topic: accounts, keys: 'B C a', transaction: 'open' }, backup, backup, { do: 'wait', hours: 50 }],
   },
   {
     name: '--until between two copies',

@@ -85,7 +85,7 @@ async function run(
   const written = journalOf(target).filter((record) => !earlier.has(record));
   const hasBegun = target !== undefined && (written.length > 0 || exit.result !== null || isStaging(target));
   if (hasBegun && (wasEmpty || exit.status !== 'DATA_REFUSED')) {
-    if (startsAnew(before, wasEmpty, written)) ledger.lineage = { topic: target, earlier, restore: null, isAmbiguous: false };
+    if (startsAnew(before, wasEmpty, written)) ledger.startLineage(target, earlier);
     recordSource(ledger, wanted, source, flags.as !== null || world.damage.length > 0);
   } else if (ledger.lineage !== undefined && file !== cluster.restoreRecordsFile) ledger.lineage.isAmbiguous = true;
 
@@ -104,7 +104,7 @@ async function run(
 
 /** A restore into a topic that an earlier one has filled continues it, unless it writes the same records again. */
 function startsAnew(before: Lineage | undefined, wasEmpty: boolean, written: readonly LogRecord[]): boolean {
-  if (before?.restore == null) return wasEmpty;
+  if (!before?.restore) return wasEmpty;
   const known = idsOf(recordsOf(before));
   return wasEmpty && written.some(({ id }) => id !== null && known.has(id));
 }

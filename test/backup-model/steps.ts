@@ -27,8 +27,10 @@ export type ClusterStep =
   | (OnTopic & { readonly do: 'end-transactions'; readonly as: 'committed' | 'aborted' })
   | (OnPartition & { readonly do: 'delete-records' | 'commit'; readonly percent: number })
   | (OnPartition & { readonly do: 'unclean-election' | 'cold-copy'; readonly batches: number; readonly keys: string })
-  /** `clean` is compaction or retention. `clean-twice` waits for delete.retention.ms in between. `purge` is what Kafka Streams does. */
-  | (OnTopic & { readonly do: 'clean' | 'clean-twice' | 'purge' | 'delete-topic' | 'recreate' | 'add-partition' | 'move-leaders' })
+  /** Produces, then cleans before and after delete.retention.ms, which removes tombstones. */
+  | (OnTopic & { readonly do: 'clean-twice'; readonly keys: string })
+  /** `clean` is compaction or retention. `purge` is what Kafka Streams does. */
+  | (OnTopic & { readonly do: 'clean' | 'purge' | 'delete-topic' | 'recreate' | 'add-partition' | 'move-leaders' })
   | { readonly do: 'restart' }
   | { readonly do: 'wait'; readonly hours: number };
 
@@ -118,7 +120,8 @@ function clusterSteps(topic: fc.Arbitrary<TopicName>, isDuringRun: boolean): fc.
     [6, record({ do: oneOf('delete-topic', 'recreate', 'add-partition', 'move-leaders'), topic })],
     [2 * betweenRuns, record({ do: oneOf('cold-copy'), topic, partition, batches: upTo(4), keys })],
     [6 * betweenRuns, record({ do: oneOf('commit'), topic, partition, percent: oneOf(100, 0, 30, 60) })],
-    [4 * betweenRuns, record({ do: oneOf('clean-twice', 'purge'), topic })],
+    [4 * betweenRuns, record({ do: oneOf('clean-twice'), topic, keys: oneOf('', 'A c', 'B C d') })],
+    [2 * betweenRuns, record({ do: oneOf('purge'), topic })],
     [betweenRuns, record({ do: oneOf('restart') })],
     [6 * betweenRuns, record({ do: oneOf('wait'), hours: oneOf(2, 0.11, 50, 200) })],
   );

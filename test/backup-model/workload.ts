@@ -47,37 +47,48 @@ export class Workload {
     const offsetAt = (percent: number, end: number): number => log.start + Math.round(((end - log.start) * percent) / 100);
     switch (step.do) {
       case 'produce':
-        return this.produce(topic, step);
+        this.produce(topic, step);
+        break;
       case 'end-transactions':
-        return topic.partitions.forEach((one) => one.endTransaction(step.as, cluster.now));
+        for (const one of topic.partitions) one.endTransaction(step.as, cluster.now);
+        break;
       case 'delete-records':
         // Kafka refuses this for a compacted topic.
-        return isCompactedName(topic.name) ? undefined : log.deleteBefore(offsetAt(step.percent, log.lastStable));
+        if (!isCompactedName(topic.name)) log.deleteBefore(offsetAt(step.percent, log.lastStable));
+        break;
       case 'commit':
-        return this.commit('billing', topic, partition, offsetAt(step.percent, log.lastStable));
+        this.commit('billing', topic, partition, offsetAt(step.percent, log.lastStable));
+        break;
       case 'purge':
-        if (topic.name !== REPARTITION_TOPIC) return;
+        if (topic.name !== REPARTITION_TOPIC) break;
         this.commit('counter', topic, partition, log.lastStable);
-        return log.deleteBefore(log.lastStable);
+        log.deleteBefore(log.lastStable);
+        break;
       case 'unclean-election':
       case 'cold-copy':
         log.truncate(step.batches);
         if (step.do === 'cold-copy') cluster.restarts += 1;
         else log.epoch += 1;
         this.resetGroups(topic, partition, log.end);
-        return this.produce(topic, step);
+        this.produce(topic, step);
+        break;
       case 'clean-twice':
+        this.produce(topic, step);
         cluster.clean(topic);
         cluster.now += 1.5 * Number(cluster.setting(topic, 'delete.retention.ms'));
-        return cluster.clean(topic);
+        cluster.clean(topic);
+        break;
       case 'clean':
-        return cluster.clean(topic);
+        cluster.clean(topic);
+        break;
       case 'add-partition':
-        return cluster.growTopic(topic, Math.min(MAX_PARTITIONS, topic.partitions.length + 1));
+        cluster.growTopic(topic, Math.min(MAX_PARTITIONS, topic.partitions.length + 1));
+        break;
       case 'move-leaders':
-        return topic.partitions.forEach((one) => (one.epoch += 1));
+        for (const one of topic.partitions) one.epoch += 1;
+        break;
       default:
-        return cluster.deleteTopic(topic.name);
+        cluster.deleteTopic(topic.name);
     }
   }
 
