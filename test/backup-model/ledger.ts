@@ -114,7 +114,10 @@ export class Ledger {
   /** After a backup that selected this topic. @param before the topic when the run began */
   recordBackup(before: Snapshot | undefined, hasSucceeded: boolean): void {
     const { lineage } = this;
-    if (lineage !== before?.lineage) this.expected = anything();
+    const { lineage: saved } = this.expected;
+    // Once the topic is gone, a copy that a truncation has emptied may yield to the one before it.
+    const wasEmptied = saved !== null && saved !== lineage && recordsOf(saved).every(({ isTruncated }) => isTruncated);
+    if (wasEmptied || lineage !== before?.lineage) this.expected = anything();
     if (lineage === undefined || lineage !== before?.lineage) return;
     const records = recordsOf(lineage);
     // An empty topic leaves the earlier copy as the default.

@@ -26,7 +26,7 @@ interface Batch {
   readonly last: number;
   readonly epoch: number;
   readonly time: number;
-  /** Empty for a transaction marker. */
+  /** Empty for a transaction marker, or after compaction. */
   records: readonly LogRecord[];
   /** Set by the first cleaning. */
   deleteHorizon?: number;
@@ -158,7 +158,8 @@ export class PartitionLog {
       const keepsTombstones = now < (batch.deleteHorizon ?? Infinity);
       batch.deleteHorizon ??= now + tombstoneMs;
       batch.records = batch.records.filter((record) => latest.get(record.key) === record && (record.id !== null || keepsTombstones));
-      return batch.records.length > 0;
+      // The last batch stays, even if it is empty, so that a consumer can get past its offsets.
+      return batch.records.length > 0 || batch.last + 1 === limit;
     });
     this.cleanedTo = Math.max(this.cleanedTo, limit);
   }

@@ -9,6 +9,35 @@ const backup: Step = { do: 'backup' };
 type Example = Partial<History> & Pick<History, 'steps'> & { readonly name: string };
 
 const TRUNCATION: readonly Example[] = [
+  ...[10, 11, 12].map((request): Example => ({
+    name: `retention at request ${request} after a truncation`,
+    steps: [
+      { do: 'wait', hours: 200 },
+      backup,
+      { do: 'unclean-election', topic: orders, batches: 1, keys: 'd e f' },
+      { do: 'backup', during: { request, steps: [{ do: 'clean', topic: orders }] } },
+    ],
+  })),
+  {
+    name: 'a truncated restore with --until',
+    steps: [
+      { do: 'produce', topic: orders, keys: 'a b' },
+      { do: 'produce', topic: orders, keys: 'a b' },
+      backup,
+      { do: 'restore', topic: orders, into: 'deleted', until: 40 },
+      { do: 'unclean-election', topic: orders, batches: 3, keys: 'b c a' },
+    ],
+  },
+  {
+    name: 'a restore over a truncated foreign write',
+    steps: [
+      { do: 'produce', topic: orders, keys: 'b c a' },
+      backup,
+      { do: 'restore', topic: orders, into: 'emptied', timeoutAt: 9 },
+      { do: 'backup', during: { request: 4, steps: [{ do: 'produce', topic: orders, keys: 'ab c' }] } },
+      { do: 'unclean-election', topic: orders, batches: 2, keys: '' },
+    ],
+  },
   {
     name: 'a truncation that leaves only aborted records',
     steps: [
@@ -131,6 +160,19 @@ const RESTORES: readonly Example[] = [
 ];
 
 const LOSSES: readonly Example[] = [
+  {
+    name: 'a damaged manifest and data file',
+    steps: [backup, { do: 'damage', file: 'manifest', how: 'shorten', index: 0 }, { do: 'damage', file: 'data', how: 'flip', index: 0 }],
+  },
+  {
+    name: 'a fast clock before a topic is created again',
+    steps: [
+      { do: 'produce', topic: orders, keys: 'a', oddity: 'future' },
+      backup,
+      { do: 'delete-topic', topic: orders },
+      { do: 'produce', topic: orders, keys: 'a' },
+    ],
+  },
   ...(['data', 'manifest', 'identity'] as const).flatMap((file) =>
     (['remove', 'shorten', 'flip'] as const).map((how): Example => ({
       name: `damage to the ${file} file: ${how}`,
@@ -162,10 +204,13 @@ const LOSSES: readonly Example[] = [
   },
 ];
 
-it.each([...TRUNCATION, ...COMPACTION, ...RESTORES, ...LOSSES])('keeps the guarantees after $name', async (example) => {
-  const { violations, trace } = await runHistory(
-    { cluster: 'kafka-4', topics: [orders], partitions: 1, inherits: false, ...example },
-    () => false,
-  );
-  expect(violations, trace.join('\n')).toEqual([]);
-});
+it.each([...TRUNCATION, ...COMPACTION, ...RESTORES, ...LOSSES].map((example) => [example.name, example] as const))(
+  'keeps the guarantees after %s',
+  async (_, example) => {
+    const { violations, trace } = await runHistory(
+      { cluster: 'kafka-4', topics: [orders], partitions: 1, inherits: false, ...example },
+      () => false,
+    );
+    expect(violations, trace.join('\n')).toEqual([]);
+  },
+);

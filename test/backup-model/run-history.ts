@@ -55,17 +55,14 @@ class HistoryRun {
     world.trace.push('The faults are healed:');
     for (const topic of world.history.topics) applyClusterStep(world, { do: 'end-transactions', topic, as: 'committed' });
     if (this.lastRestore?.exit.wasInterrupted === true) await this.apply({ do: 'restore-again' });
-    // A topic that can no longer be restored has to be deleted.
-    for (const { name, lineage } of world.ledgers.values())
-      if (
-        lineage !== undefined &&
-        isStaging(lineage.topic) &&
-        recordsOf(lineage).some((record) => !record.isRestored || record.isTruncated)
-      ) {
+    for (let run = 1; run <= RUNS_TO_RECOVER; run++) {
+      // The operator deletes a topic whose restore cannot be finished, and any other staged one if backups keep failing.
+      for (const { name, lineage } of world.ledgers.values()) {
+        if (lineage === undefined || !isStaging(lineage.topic)) continue;
+        if (run === 1 && recordsOf(lineage).every(({ isRestored, isTruncated }) => isRestored && !isTruncated)) continue;
         world.trace.push(`    deleted ${name}`);
         world.cluster.deleteTopic(name);
       }
-    for (let run = 1; run <= RUNS_TO_RECOVER; run++) {
       const isDamaged = world.damage.some(({ file }) => file === 'data');
       const step: BackupStep = { do: 'backup', ...(isDamaged && { verify: true }), ...(isDamaged && run > 1 && { allowDataLoss: true }) };
       await this.apply(step);
