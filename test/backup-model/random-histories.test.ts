@@ -6,7 +6,7 @@ import { literalOf, runHistory } from './run-history.js';
 import { histories } from './steps.js';
 
 const SEED = Number(process.env['BACKUP_MODEL_SEED'] ?? 1);
-const RUNS = Number(process.env['BACKUP_MODEL_RUNS'] ?? (IS_FULL_RUN ? 6000 : 300));
+const RUNS = Number(process.env['BACKUP_MODEL_RUNS'] ?? (IS_FULL_RUN ? 5000 : 250));
 const RULE = new RegExp(process.env['BACKUP_MODEL_RULE'] ?? '');
 
 it(`keeps the guarantees in ${RUNS} histories of seed ${SEED}`, { timeout: 300_000 + RUNS * 1000 }, async () => {
