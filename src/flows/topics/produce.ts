@@ -15,11 +15,11 @@ import { DATA_REQUEST_MS, Retrier } from '../backup/transfer.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
 import { readBrokerConfigs } from './broker-configs.js';
 import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from './kafka-context.js';
-import { produceError } from './produce-failure.js';
-import type { InputFormat } from './produce-input.js';
-import { ALL_LINES, parseLinesFlag } from './produce-line-ranges.js';
-import { produceLines } from './produce-lines.js';
-import type { ProduceContext } from './produce-read-back.js';
+import { produceError } from './produce/failure.js';
+import type { InputFormat } from './produce/input.js';
+import { ALL_LINES, parseLinesFlag } from './produce/line-ranges.js';
+import { produceLines } from './produce/lines.js';
+import type { ProduceContext } from './produce/read-back.js';
 
 export interface ProduceOptions extends FlowOptions, InputFormat {
   readonly topic: string;

@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { linesOf, parseInputLine } from '../../../src/flows/topics/produce-input.js';
+import { linesOf, parseInputLine } from '../../../src/flows/topics/produce/input.js';
 
 const TEXT = { keySeparator: null, json: false, headers: [] };
 

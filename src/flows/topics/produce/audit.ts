@@ -1,8 +1,8 @@
 // Checks that acknowledged records are still stored. A broker accepts further batches even after it has lost all earlier ones.
-import { partitionName } from '../../model/plan/replicas.js';
-import { forEachInParallel } from '../backup/transfer.js';
-import type { PartitionWriter } from './produce-partition.js';
-import type { ProduceContext } from './produce-read-back.js';
+import { partitionName } from '../../../model/plan/replicas.js';
+import { forEachInParallel } from '../../backup/transfer.js';
+import type { PartitionWriter } from './partition.js';
+import type { ProduceContext } from './read-back.js';
 
 /** Bounds the checkpoints in memory, and how long a run continues after a loss. */
 const AUDIT_INTERVAL_MS = 10_000;

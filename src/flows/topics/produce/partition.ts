@@ -1,6 +1,6 @@
 // Writes the records of `topics produce` to one partition, in order, with one batch in flight. Other producers may write to it too.
-import { errorMessageOf } from '../../errors/reason.js';
-import type { PartitionId } from '../../model/plan/replicas.js';
+import { errorMessageOf } from '../../../errors/reason.js';
+import type { PartitionId } from '../../../model/plan/replicas.js';
 import {
   BatchNotWrittenError,
   BatchRejectedError,
@@ -8,13 +8,13 @@ import {
   DuplicateBatchError,
   ProducerStateError,
   UnacknowledgedBatchError,
-} from '../../model/record-log.js';
-import { crc32c } from '../../wire/crc.js';
-import { buildBatch, RECORD_OVERHEAD_BYTES } from '../../wire/kafka-4/batch-builder.js';
-import { BATCH_HEADER_BYTES, batchHeaderOf, setProducer } from '../../wire/kafka-4/raw-batch.js';
-import { readOffset } from '../backup/transfer.js';
-import { findBatch, isLost, POLL_MS, type Checkpoint, type ProduceContext } from './produce-read-back.js';
-import { tooLargeError, UnusableLineError, type LineRecord } from './produce-records.js';
+} from '../../../model/record-log.js';
+import { crc32c } from '../../../wire/crc.js';
+import { buildBatch, RECORD_OVERHEAD_BYTES } from '../../../wire/kafka-4/batch-builder.js';
+import { BATCH_HEADER_BYTES, batchHeaderOf, setProducer } from '../../../wire/kafka-4/raw-batch.js';
+import { readOffset } from '../../backup/transfer.js';
+import { findBatch, isLost, POLL_MS, type Checkpoint, type ProduceContext } from './read-back.js';
+import { tooLargeError, UnusableLineError, type LineRecord } from './records.js';
 
 const MAX_BATCH_BYTES = 512 << 10;
 /** Brokers expire a producer's state by the timestamps of its records, so they may not recognize a retry of older ones. */

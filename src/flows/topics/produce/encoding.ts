@@ -1,5 +1,5 @@
 // Recognizes input of `topics produce` that is not lines of text, and would otherwise be split at arbitrary bytes.
-import { AppError } from '../../errors/app-error.js';
+import { AppError } from '../../../errors/app-error.js';
 
 interface ForeignFormat {
   readonly name: string;

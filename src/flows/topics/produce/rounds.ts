@@ -1,7 +1,7 @@
 // Groups records into rounds. A round is stored completely before the next begins, which bounds both memory and what a failure leaves open.
 import { EventEmitter, once } from 'node:events';
-import { BATCH_HEADER_BYTES } from '../../wire/kafka-4/raw-batch.js';
-import type { LineRecord, TargetTopic } from './produce-records.js';
+import { BATCH_HEADER_BYTES } from '../../../wire/kafka-4/raw-batch.js';
+import type { LineRecord, TargetTopic } from './records.js';
 
 /** A round costs one request per partition, so it grows with their number. */
 const ROUND_BYTES = { perPartition: 256 << 10, min: 2 << 20, max: 16 << 20 };

@@ -2,14 +2,14 @@
 import { mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { AppError } from '../../errors/app-error.js';
-import { formatList, pluralize } from '../../errors/format.js';
-import { errorMessageOf } from '../../errors/reason.js';
-import { TopicDeletedError } from './produce-audit.js';
-import { formatRanges, mergeRanges, type LineRanges } from './produce-line-ranges.js';
-import type { ProduceReport } from './produce-lines.js';
-import { LogDivergedError } from './produce-partition.js';
-import { UnusableLineError } from './produce-records.js';
+import { AppError } from '../../../errors/app-error.js';
+import { formatList, pluralize } from '../../../errors/format.js';
+import { errorMessageOf } from '../../../errors/reason.js';
+import { TopicDeletedError } from './audit.js';
+import { formatRanges, mergeRanges, type LineRanges } from './line-ranges.js';
+import type { ProduceReport } from './lines.js';
+import { LogDivergedError } from './partition.js';
+import { UnusableLineError } from './records.js';
 
 const MAX_INLINE_LENGTH = 200;
 const FIND_CAUSE = 'Run "fams-ops verify" to find the cause';

@@ -1,12 +1,12 @@
 // The algorithm of `topics produce`: writes the input round by round, and keeps track of which lines are stored.
 import { randomInt } from 'node:crypto';
-import { forEachInParallel } from '../backup/transfer.js';
-import { TopicAudit } from './produce-audit.js';
-import { mergeRanges, rangesFrom, rangesOf, type LineRanges } from './produce-line-ranges.js';
-import { PartitionWriter } from './produce-partition.js';
-import type { ProduceContext } from './produce-read-back.js';
-import { recordsOf, UnusableLineError, type LineRecord, type RecordSelection } from './produce-records.js';
-import { roundsOf, splitByPartition } from './produce-rounds.js';
+import { forEachInParallel } from '../../backup/transfer.js';
+import { TopicAudit } from './audit.js';
+import { mergeRanges, rangesFrom, rangesOf, type LineRanges } from './line-ranges.js';
+import { PartitionWriter } from './partition.js';
+import type { ProduceContext } from './read-back.js';
+import { recordsOf, UnusableLineError, type LineRecord, type RecordSelection } from './records.js';
+import { roundsOf, splitByPartition } from './rounds.js';
 
 /** An acks=all request mostly waits for replication. */
 const PARALLEL_PARTITIONS = 24;

@@ -1,10 +1,10 @@
 // Turns the input of `topics produce` into encoded records, and stops at the first line that the topic cannot take.
-import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
-import { encodeContent } from '../../wire/kafka-4/batch-builder.js';
-import { partitionOfKey } from '../../wire/kafka-4/partitioner.js';
-import { linesOf, parseInputLine, type InputFormat, type InputRecord } from './produce-input.js';
-import { lineFilter, type LineRanges } from './produce-line-ranges.js';
+import { AppError } from '../../../errors/app-error.js';
+import { errorMessageOf } from '../../../errors/reason.js';
+import { encodeContent } from '../../../wire/kafka-4/batch-builder.js';
+import { partitionOfKey } from '../../../wire/kafka-4/partitioner.js';
+import { linesOf, parseInputLine, type InputFormat, type InputRecord } from './input.js';
+import { lineFilter, type LineRanges } from './line-ranges.js';
 
 export interface TargetTopic {
   readonly name: string;

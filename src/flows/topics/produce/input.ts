@@ -1,10 +1,10 @@
 // Parses the input of `topics produce`: one record per line, as plain text or as the JSON of `topics tail --json`.
 import { isUtf8 } from 'node:buffer';
-import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
-import type { RecordHeader } from '../../model/kafka-admin.js';
-import type { RecordContent } from '../../wire/kafka-4/batch-builder.js';
-import { requirePlainLines } from './produce-encoding.js';
+import { AppError } from '../../../errors/app-error.js';
+import { errorMessageOf } from '../../../errors/reason.js';
+import type { RecordHeader } from '../../../model/kafka-admin.js';
+import type { RecordContent } from '../../../wire/kafka-4/batch-builder.js';
+import { requirePlainLines } from './encoding.js';
 
 export interface InputRecord extends RecordContent {
   /** Epoch ms; null for the current time. */
