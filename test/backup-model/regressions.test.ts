@@ -108,6 +108,19 @@ const COMPACTION: readonly Example[] = [
     steps: [{ do: 'produce', topic: accounts, keys: 'B C a', transaction: 'open' }, backup, backup, { do: 'wait', hours: 50 }],
   },
   {
+    name: '--until after a topic was created again with an open transaction',
+    topics: [accounts],
+    steps: [
+      backup,
+      { do: 'recreate', topic: accounts },
+      { do: 'produce', topic: accounts, keys: 'a', transaction: 'open' },
+      backup,
+      { do: 'wait', hours: 200 },
+      { do: 'produce', topic: accounts, keys: 'a' },
+      { do: 'wait', hours: 2 },
+    ],
+  },
+  {
     name: '--until between two copies',
     topics: [accounts],
     steps: [backup, { do: 'produce', topic: accounts, keys: 'ab c' }, { do: 'wait', hours: 200 }],
