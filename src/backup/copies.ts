@@ -47,7 +47,7 @@ export function compactionOf(copy: Configured): boolean | null {
   return copy.inherited !== undefined && config['cleanup.policy'] === undefined ? null : isCompacted(config);
 }
 
-export const hasEverHadRecords = ({ partitions }: TopicCopy): boolean => partitions.some(({ next }) => next > 0);
+export const hasEverHadRecords = ({ partitions }: TopicCopy): boolean => partitions.some(({ next, heldBack }) => next > 0 || heldBack > 0);
 
 /**
  * The copy to restore in place of `copy`: the source of a restore that has only some of its records, or the predecessor of an unfinished

@@ -17,14 +17,18 @@ export interface CopyAtTime {
 /** @param copies of one topic, in chronological order */
 export async function copyAtTime(dir: string, copies: readonly [TopicCopy, ...TopicCopy[]], time: number): Promise<CopyAtTime> {
   const begun = copies.findLast(({ firstBackup }) => firstBackup <= time) ?? copies[0];
-  const older = usableCopy(copies, begun);
-  const later = copies.slice(copies.indexOf(begun) + 1).filter((copy) => usableCopy(copies, copy) === copy);
-  // One run can begin several copies.
-  const newer = later.findLast(({ firstBackup }) => firstBackup === later[0]?.firstBackup);
-  if (newer === undefined || (time <= older.lastBackup && older.isUnfinished !== true)) return { copy: older, other: undefined };
-  const compare = older.topicId === newer.topicId && compactionOf(newer) === true ? hasMoreCurrentValues : hasRecordsSince;
-  const isNewerBetter = !hasEverHadRecords(older) || (await compare({ dir, older, newer, time }).catch(orIfDamaged(false)));
-  return isNewerBetter ? { copy: newer, other: older } : { copy: older, other: newer };
+  const hasAllUpToTime = (copy: TopicCopy): boolean =>
+    time <= copy.lastBackup && copy.isUnfinished !== true && sumOver(copy, 'heldBack') === 0;
+  let choice: CopyAtTime = { copy: usableCopy(copies, begun), other: undefined };
+  if (hasAllUpToTime(choice.copy)) return choice;
+  for (const newer of copies.slice(copies.indexOf(begun) + 1).filter((copy) => usableCopy(copies, copy) === copy)) {
+    const older = choice.copy;
+    const compare = older.topicId === newer.topicId && compactionOf(newer) === true ? hasMoreCurrentValues : hasRecordsSince;
+    const isNewerBetter = !hasEverHadRecords(older) || (await compare({ dir, older, newer, time }).catch(orIfDamaged(false)));
+    choice = isNewerBetter ? { copy: newer, other: older } : { copy: older, other: newer };
+    if (hasAllUpToTime(newer)) break;
+  }
+  return choice;
 }
 
 interface Candidates {
@@ -43,7 +47,8 @@ async function readerOf(dir: string, copy: TopicCopy, partition: number): Promis
 async function hasRecordsSince({ dir, older, newer, time }: Candidates): Promise<boolean> {
   for (const partition of newer.partitions.keys()) {
     const [before, after] = [await readerOf(dir, older, partition), await readerOf(dir, newer, partition)];
-    const since = Math.max(older.lastBackup, before.maxTime);
+    const sharesRecords = newer.topicId === older.topicId || newer.restore !== undefined;
+    const since = sharesRecords ? Math.max(older.lastBackup, before.maxTime) : older.lastBackup;
     if (since < time && (await after.indexAfter(since)) < (await after.indexAfter(time))) return true;
   }
   return false;
@@ -67,15 +72,15 @@ async function hasMoreCurrentValues({ dir, older, newer, time }: Candidates): Pr
       });
     return keys;
   };
-  let advantage = 0;
+  let [gained, lost] = [0, 0];
   for (const partition of newer.partitions.keys()) {
     const [before, after] = [await readerOf(dir, older, partition), await readerOf(dir, newer, partition)];
     const position = newer.partitions[partition]?.truncated?.from ?? older.partitions[partition]?.position ?? 0;
     const [since = 0] = (await after.indexesOf([position])).values();
     const cut = await after.indexAfter(time);
     const [present, overwritten] = [await keysIn(after, 0, cut), await keysIn(after, cut, after.records)];
-    advantage += (await keysIn(after, since, cut)).size;
-    for (const key of await keysIn(before, 0, await before.indexAfter(time))) if (overwritten.has(key) && !present.has(key)) advantage -= 1;
+    gained += (await keysIn(after, since, cut)).size;
+    for (const key of await keysIn(before, 0, await before.indexAfter(time))) if (overwritten.has(key) && !present.has(key)) lost += 1;
   }
-  return advantage > 0;
+  return gained > 0 && gained >= lost;
 }

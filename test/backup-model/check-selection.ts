@@ -74,6 +74,9 @@ async function checkOneTime(world: World, ledger: Ledger, topic: MemoryTopic, co
   const isOrdered = topic.partitions.every(({ journal }) => journal.every(({ time }, i) => time >= (journal[i - 1]?.time ?? 0)));
   if (isCompacted && !isOrdered) return;
   const state = keyStateOf(journalOf(topic).filter((record) => record.time <= until && isCommitted(record)));
+  // If compaction has removed a current value or tombstone before any backup, no copy shows that the older value is outdated.
+  const saved = cuts.map(keyStateOf);
+  if (isCompacted && [...state].some(([key, id]) => !saved.some((values) => values.get(key) === id))) return;
   const correctIn = (records: readonly LogRecord[]): ReadonlySet<string> => {
     const values = keyStateOf(records);
     return isCompacted

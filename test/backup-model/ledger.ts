@@ -129,6 +129,12 @@ export class Ledger {
       lineage.isAmbiguous ||= restored.some(({ isTruncated }) => isTruncated) || (hasOtherRecords && (isStaged || restored.length === 0));
       const { source } = lineage.restore;
       const isCut = without(idsOf(source), idsOf(restored)).length > 0;
+      // The run may or may not have read what was produced while it ran.
+      const isRacing = hasOtherRecords && records.every((record) => record.isRestored || !before.settled.has(record));
+      if (isRacing && (isStaged || isCut)) {
+        this.expected = anything();
+        return;
+      }
       if (!lineage.isAmbiguous && !hasOtherRecords && (isStaged || (isCut && !this.isCompacted))) {
         this.expectSource(source);
         return;

@@ -25,7 +25,8 @@ export async function compareTail(log: PartitionLog, { tail, from, position }: K
   let reached = Math.max(from, first);
   let isPending = tail !== undefined && tail.offset >= first;
   for await (const excerpt of log.excerpts(reached, position)) {
-    if (excerpt.from > (tail?.offset ?? Infinity)) isPending = false;
+    // Retention has deleted it in the meantime.
+    if (excerpt.from > reached && reached === tail?.offset) isPending = false;
     for (const record of excerpt.records) {
       if (tail === undefined || !isSameRecord(tail, markOf(record))) return 'changed';
       isPending = false;
@@ -39,28 +40,39 @@ export async function compareTail(log: PartitionLog, { tail, from, position }: K
 export async function findTruncation(log: PartitionLog, dir: string, saved: PartitionCopy): Promise<Truncation> {
   const [first, end] = [await log.offset('first'), await log.offset('end')];
   const { segments } = await inspectPartition(dir, saved);
+  let dropped = saved.position;
   for (const segment of segments.toReversed()) {
     if (segment.from >= end || segment.next <= first) continue;
-    const tail = await lastCommonRecord(log, segment, first, end);
+    const { common: tail, differsAt = dropped } = await compareSegment(log, segment, first, end);
     if (tail !== undefined) return { at: tail.offset + 1, tail };
+    dropped = differsAt;
   }
   // What Kafka has deleted cannot be compared, and may well be from before the truncation.
-  return { at: Math.min(first, saved.position), tail: undefined };
+  return { at: Math.min(dropped, await log.offset('first')), tail: undefined };
 }
 
-/** The last record before the first difference. Records in Kafka 0.8 have no timestamps, so a later one may be equal by chance. */
-async function lastCommonRecord(log: PartitionLog, segment: Segment, first: number, end: number): Promise<RecordMark | undefined> {
+interface Comparison {
+  /** The last record before the first difference. */
+  readonly common: RecordMark | undefined;
+  readonly differsAt?: number;
+}
+
+/** Stops at the first difference. Records in Kafka 0.8 have no timestamps, so a later one may be equal by chance. */
+async function compareSegment(log: PartitionLog, segment: Segment, first: number, end: number): Promise<Comparison> {
   const batches = await readSegment(segment).catch(orIfDamaged([]));
   const marks = batches.flatMap((batch) => recordsOfSlice({ batch, from: 0, to: Infinity, path: segment.path }).map(markOf));
   let common: RecordMark | undefined;
-  let index = 0;
-  for await (const { from, records } of log.excerpts(Math.max(first, segment.from), Math.min(end, segment.next))) {
-    while ((marks[index]?.offset ?? Infinity) < from && common === undefined) index += 1;
+  let [index, reached] = [0, segment.from];
+  for await (const { from, next, records } of log.excerpts(Math.max(first, segment.from), Math.min(end, segment.next))) {
+    // Kafka has deleted the offsets in between.
+    while ((marks[index]?.offset ?? Infinity) < from && from > reached) index += 1;
     for (const record of records) {
       const mark = marks[index++];
-      if (mark === undefined || !isSameRecord(mark, markOf(record))) return common;
+      if (mark === undefined || !isSameRecord(mark, markOf(record)))
+        return { common, differsAt: Math.min(record.offset, mark?.offset ?? Infinity) };
       common = mark;
     }
+    reached = next;
   }
-  return common;
+  return { common };
 }

@@ -65,7 +65,8 @@ export class PartitionCopier {
 
   async run(): Promise<void> {
     const { job, log } = this;
-    if (this.position === job.end && this.saved.leadership === job.leadership) return;
+    // After a return to a cold copy, leader epochs repeat, so only the brokers' start times show that the log is unchanged.
+    if (this.position === job.end && this.saved.leadership === job.leadership && this.context.source.brokerStarts !== '') return;
     const first = job.first ?? (await log.offset('first'));
     await this.adoptSegments(first);
     // After a leader change, Kafka 0.8 reports a lower end offset for a moment.

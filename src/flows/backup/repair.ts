@@ -65,6 +65,11 @@ export async function verifyChecksums(
   return { checkedFiles: segments.length, damaged };
 }
 
+/** The files then count as missing. */
+export async function setAsideDamagedFiles(dir: string, copies: readonly TopicCopy[], flow: FlowOptions): Promise<void> {
+  for (const { segment } of (await verifyChecksums(await inspectCopies(dir, copies), flow)).damaged) await setAside(segment);
+}
+
 /**
  * Fetches what Kafka still has of the missing files. The partition must be known to continue the log.
  * @returns the partition, which still counts the records that are gone, and the number that were fetched

@@ -1,9 +1,9 @@
 // A topic that a restore has filled gets a new copy, which must neither lack nor hide the records of the copy that they came from.
-import { isSameRecord, markOf } from '../../backup/checksum.js';
+import { markOf } from '../../backup/checksum.js';
 import { EMPTY_PARTITION } from '../../backup/copies.js';
 import { orIfDamaged } from '../../backup/files.js';
 import { inheritRestored } from '../../backup/inherit.js';
-import type { PartitionCopy, TopicCopy } from '../../backup/manifest.js';
+import type { PartitionCopy, RecordMark, TopicCopy } from '../../backup/manifest.js';
 import { removeSegmentsAfter, segmentsOf } from '../../backup/partition-files.js';
 import { BackupPartition } from '../../backup/partition-reader.js';
 import { isVerified, linesUp, restoreIdOf, startOffsetOf, type RestoreRecord } from '../../backup/restore-record.js';
@@ -50,6 +50,8 @@ export async function withRestoredRecords(copy: TopicCopy, origin: RestoreOrigin
       const opened = await openOrigin(origin, partition);
       // What --keep has since pruned from the source may still be in Kafka.
       if (opened === null || opened.base >= next || opened.base > Math.max(from, first ?? 0)) return saved;
+      // The copy may end with records of another producer that Kafka has since dropped.
+      if (saved.tail !== undefined && (saved.tail.offset + 1 < from || (await wasRestored(saved.tail, opened)) !== true)) return saved;
       const dir = partitionDirOf(origin.dir, copy, partition);
       await removeSegmentsAfter(dir, saved.next);
       return inheritRestored({ segments: opened.reader.segments, base: opened.base, from, next }, dir, saved, now);
@@ -85,19 +87,27 @@ export async function restoreStandingOf(
   return { defersToSource, hidesRecords: defersToSource && hasOwn };
 }
 
+/** Null if the source copy no longer has the record that the restore wrote to that offset. */
+async function wasRestored(mark: RecordMark, { reader, base }: OriginPartition): Promise<boolean | null> {
+  if (mark.offset < base) return null;
+  const record = await reader.recordAt(mark.offset - base);
+  // Kafka 0.8 does not store the timestamp.
+  return record !== undefined && markOf(record).crc === mark.crc;
+}
+
 /** A foreign write stops a restore or shifts its records, so the last record of each partition tells. */
 async function hasOwnRecords(copy: TopicCopy, origin: RestoreOrigin): Promise<boolean> {
-  for (const [partition, { tail }] of copy.partitions.entries()) {
+  for (const [partition, { tail, truncated }] of copy.partitions.entries()) {
+    if (tail === undefined) continue;
     const restored = origin.record.partitions[partition];
-    if (tail === undefined || tail.offset < (restored?.verifiedTo ?? 0)) continue;
-    if (tail.offset >= (restored?.to ?? Infinity)) return true;
-    const isRestored = async (): Promise<boolean> => {
+    if (restored === undefined || tail.offset >= (restored.to ?? Infinity)) return true;
+    const compare = async (): Promise<boolean | null> => {
       const opened = await openOrigin(origin, partition);
-      const record = opened && (await opened.reader.recordAt(tail.offset - opened.base));
-      // Kafka 0.8 does not store the timestamp.
-      return record !== null && record !== undefined && isSameRecord(markOf({ ...record, offset: tail.offset }), { ...tail, time: -1 });
+      return opened && wasRestored(tail, opened);
     };
-    if (!(await isRestored().catch(orIfDamaged(false)))) return true;
+    const isRestored =
+      (await compare().catch(orIfDamaged(null))) ?? tail.offset < Math.min(restored.verifiedTo, truncated?.from ?? Infinity);
+    if (!isRestored) return true;
   }
   return false;
 }

@@ -3,7 +3,6 @@ import { rm } from 'node:fs/promises';
 import { compactionOf, copiesByTopic } from '../../backup/copies.js';
 import { claimDirectory, commitManifest } from '../../backup/directory.js';
 import { sumOf, type Manifest, type TopicCopy } from '../../backup/manifest.js';
-import { setAside } from '../../backup/partition-files.js';
 import { planPruning, type PrunedBackup } from '../../backup/prune.js';
 import { rebuildCopies } from '../../backup/rebuild.js';
 import { isVerified, restoreIdOf } from '../../backup/restore-record.js';
@@ -15,7 +14,7 @@ import type { FlowOptions } from '../run/options.js';
 import { withProgressMessage } from '../run/phase.js';
 import { couldNotRead, readGroups, readSourceState, restoreInto, type SourceState, type SourceTopic } from './cluster-state.js';
 import { reviewGaps } from './gaps.js';
-import { inspectCopies, verifyChecksums } from './repair.js';
+import { setAsideDamagedFiles } from './repair.js';
 import { substituteTimesOf, type BackupSource } from './source.js';
 import { lostRecordLines, summarizeBackup, type BackupResult, type TopicAdditions } from './summary.js';
 import { TopicBackup, type TopicContext } from './topic-backup.js';
@@ -57,11 +56,11 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   });
   // A clock that was ahead must not suspend the verification.
   const isCheckDue = checkEveryMs !== null && Math.abs(now - (previous?.checkedAt ?? -Infinity)) >= checkEveryMs;
-  if (isCheckDue && previous !== null)
-    for (const { segment } of (await verifyChecksums(await inspectCopies(dir, previous.copies), flow)).damaged) await setAside(segment);
+  if (isCheckDue && previous !== null) await setAsideDamagedFiles(dir, previous.copies, flow);
   const state = await withProgressMessage(flow.sink, 'Reading topics and groups', () => readSourceState(source, ids, request, previous));
   const { copies: before, hasLostDetails = false } =
     previous === null ? await rebuildCopies(dir, state.existing, now) : { copies: previous.copies };
+  if (isCheckDue && previous === null) await setAsideDamagedFiles(dir, before, flow);
   const report: Report = { failures: [], missing: [...state.missing, ...(hasLostDetails ? [REBUILT_MANIFEST] : [])], notes: [] };
   const { clockOffsetMs } = source;
   const isClockAhead = (clockOffsetMs ?? 0) < -MAX_CLOCK_OFFSET_MS;
@@ -76,7 +75,7 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   const manifest: Manifest = {
     at: now,
     identity,
-    checkedAt: isCheckDue && previous !== null ? now : previous?.checkedAt,
+    checkedAt: isCheckDue ? now : previous?.checkedAt,
     copies: [...gaps.copies],
     acls: state.acls,
     quotas: state.quotas,

@@ -49,7 +49,11 @@ export class TopicBackup {
   }
 
   async begin(): Promise<void> {
-    const { topic, context, copy } = this;
+    const { topic, context } = this;
+    // A copy from a rebuilt manifest has no configs, and may be closed now.
+    if (this.before.length > 0 && compactionOf(this.copy) === null && isSameTopic(this.copy, topic))
+      this.copy = { ...this.copy, ...topic.configs };
+    const { copy } = this;
     const reason = this.before.length === 0 ? null : reasonForNewCopy(copy, topic, context);
     if (reason !== null) this.startCopy(reason);
     // A killed run may have begun a copy with the same id before the restore.
