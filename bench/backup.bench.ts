@@ -95,10 +95,18 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
     const reads = [
       after(remove('dump'), 'baseline: kcat reads to a file', () => shell('"$@" -e -q >dump', ...kcat, '-C', '-t', 'source')),
       after(remove('backup'), 'backup', () => timeCommand('backup', ['backup', path('backup'), '--topics', 'source'])),
-      { name: 'backup with nothing new', run: () => timeCommand('backup', ['backup', path('backup'), '--topics', 'source']) },
     ];
     const title = `${RECORDS} records of 200 bytes in ${PARTITIONS} partitions`;
     printFigures(`Reading ${title}`, await runInterleaved(reads, ROUNDS));
+    const idle = [
+      after(
+        () => Promise.resolve(),
+        'baseline: verify --fast',
+        () => fams.run('verify', '--fast').then(() => undefined),
+      ),
+      { name: 'backup with nothing new', run: () => timeCommand('backup', ['backup', path('backup'), '--topics', 'source']) },
+    ];
+    printFigures(`Nothing new in ${PARTITIONS} partitions`, await runInterleaved(idle, Math.max(3, ROUNDS)));
     const writes = [
       after(recreateCopy, 'baseline: kcat writes with acks=all', () => produce('copy')),
       after(recreateCopy, 'restore without its read-back', () =>

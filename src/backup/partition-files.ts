@@ -40,7 +40,9 @@ export async function inspectPartition(dir: string, saved: PartitionCopy): Promi
   if (at < saved.next) holes.push({ from: at, next: saved.next });
   const missingRecords = Math.max(0, saved.records - sumOf(segments, ({ records }) => records));
   const wrongSize = listed.filter(({ bytes }, i) => sizes[i] !== null && sizes[i] !== bytes);
-  return { segments, wrongSize, holes, missingRecords, isIntact: missingRecords === 0 && holes.every((hole) => isAccepted(hole, saved)) };
+  // A file that was copied back into a gap could make up for the records of another that is gone.
+  const isIntact = missingRecords === 0 && (saved.gaps === undefined || holes.every((hole) => isAccepted(hole, saved)));
+  return { segments, wrongSize, holes, missingRecords, isIntact };
 }
 
 const isAccepted = (hole: OffsetRange, { gaps }: PartitionCopy): boolean =>

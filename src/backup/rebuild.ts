@@ -22,8 +22,8 @@ export async function rebuildCopies(dir: string, topicIds: ReadonlyMap<string, s
     for (const directory of ids) found.push(...(await copyFromFiles(dir, topic, directory)));
     copies.push(...inOrder(found, topicIds.get(topic), now));
   }
-  const isFirstCopy = ({ topic, topicId, directory, closedAt, partitions }: TopicCopy): boolean =>
-    closedAt === null && directory === copyIdOf(topic, topicId, undefined) && partitions.every(({ first }) => first === 0);
+  const isFirstCopy = ({ topic, topicId, directory, closedAt }: TopicCopy): boolean =>
+    closedAt === null && directory === copyIdOf(topic, topicId, undefined);
   return { copies, hasLostDetails: !copies.every(isFirstCopy) };
 }
 
@@ -54,10 +54,10 @@ async function copyFromFiles(dir: string, topic: string, directory: string): Pro
   return [{ ...newCopy(topic, null, undefined, firstBackup), directory, lastBackup, partitions }];
 }
 
-/** Each offset that no file covers may have had a record. */
+/** Each offset that no file covers may have had a record. Whether --keep has pruned the first ones is unknown. */
 async function partitionFromFiles(dir: string, listed: readonly Segment[]): Promise<PartitionCopy> {
-  const [first, next] = [listed[0]?.from ?? 0, listed.reduce((max, segment) => Math.max(max, segment.next), 0)];
-  const saved = { ...EMPTY_PARTITION, first, next, position: next, pruned: first, largestBatch: undefined };
+  const next = listed.reduce((max, segment) => Math.max(max, segment.next), 0);
+  const saved = { ...EMPTY_PARTITION, next, position: next, largestBatch: undefined };
   const { segments, holes } = await inspectPartition(dir, saved);
   const records = sumOf(segments, (segment) => segment.records) + sumOf(holes, (hole) => hole.next - hole.from);
   return { ...saved, records, bytes: sumOf(segments, ({ bytes }) => bytes) };

@@ -25,7 +25,7 @@ export async function damageFile(world: World, { file, how, index }: DamageStep)
   const path = join(dir, name);
   const bytes = readFileSync(path);
   const known = damagedContents.get(world) ?? [];
-  if (known.some((content) => content.equals(bytes))) return;
+  if (bytes.length === 0 || known.some((content) => content.equals(bytes))) return;
   const topic = file === 'data' ? (name.split(sep)[1] ?? '') : null;
   const records = topic === null ? [] : splitBatches(bytes).flatMap(rawRecordsOf);
   const ids = new Set(records.flatMap(({ content }) => keyAndIdOf(content).id ?? []));

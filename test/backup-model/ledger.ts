@@ -129,8 +129,9 @@ export class Ledger {
       lineage.isAmbiguous ||= restored.some(({ isTruncated }) => isTruncated) || (hasOtherRecords && (isStaged || restored.length === 0));
       const { source } = lineage.restore;
       const isCut = without(idsOf(source), idsOf(restored)).length > 0;
-      // The run may or may not have read what was produced while it ran.
-      const isRacing = hasOtherRecords && records.every((record) => record.isRestored || !before.settled.has(record));
+      // The run may not have read any record of another producer: they were written while it ran, or not committed.
+      const isRacing =
+        hasOtherRecords && records.every((record) => record.isRestored || !before.settled.has(record) || !isCommitted(record));
       if (isRacing && (isStaged || isCut)) {
         this.expected = anything();
         return;

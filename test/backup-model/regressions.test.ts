@@ -208,6 +208,16 @@ const LOSSES: readonly Example[] = [
     name: '--keep with a local clock that is ahead',
     steps: [backup, { do: 'set-local-clock', hoursAhead: 1000 }, { do: 'backup', keepHours: 168 }],
   },
+  {
+    name: 'the loss of the manifest and the first data file',
+    steps: [
+      backup,
+      { do: 'produce', topic: orders, keys: 'a' },
+      backup,
+      { do: 'damage', file: 'manifest', how: 'remove', index: 0 },
+      { do: 'damage', file: 'data', how: 'remove', index: 0 },
+    ],
+  },
   { name: 'records that --keep has pruned', steps: [backup, { do: 'wait', hours: 50 }, { do: 'backup', keepHours: 24 }] },
   { name: '--until with a timestamp from a fast clock', steps: [{ do: 'produce', topic: orders, keys: 'a b', oddity: 'future' }] },
   {

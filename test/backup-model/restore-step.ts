@@ -28,6 +28,13 @@ export async function startRestore(world: World, step: RestoreStep): Promise<Att
   const flags = { as: step.into === 'another' ? `${step.topic}-restored` : null, until, staging: step.staging ?? false };
   const wanted = await world.probe(step.topic, { until });
   if (wanted.copy === undefined) return undefined;
+  // A copy whose configs could not be read comes back with the default cleanup.policy, and the oracle assumes that the policy never changes.
+  if (
+    wanted.status === 3 &&
+    wanted.topic !== undefined &&
+    wanted.cluster.isCompacted(wanted.topic) !== world.ledger(step.topic).isCompacted
+  )
+    return undefined;
   const topic = cluster.topics.get(step.topic);
   if (step.into === 'deleted' || (step.into === 'emptied' && world.ledger(step.topic).isCompacted)) cluster.deleteTopic(step.topic);
   else if (step.into === 'emptied') {
