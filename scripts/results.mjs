@@ -139,6 +139,7 @@ export const RESULTS = {
           lastBackup: '2026-12-24T08:00:00.000Z',
           timeRange: null,
           current: true,
+          state: 'latest',
         },
       ],
       acls: 12,
@@ -150,7 +151,7 @@ export const RESULTS = {
     },
     notes: [
       '`lost` counts the offsets that retention deleted since the previous run. `missing` lists what could not be read, and files that are gone. Either gives exit code 3.',
-      '`current` is false for a deleted topic, and for an earlier copy of a topic.',
+      '`current` is false for a deleted topic, and for an earlier copy of a topic. `state` is `latest` or `deleted` for the copy that a restore uses, `earlier`, or `partial` for a newer copy that has only some of its records.',
       '`checkedFiles` and `timeRange` are null without `--check`. `timeRange` has `from` and `to`, as for `restore`.',
     ],
   },
@@ -445,6 +446,7 @@ export const RESULTS = {
     example: {
       source: 'shop',
       at: '2026-12-24T08:00:00.000Z',
+      until: null,
       applied: true,
       staging: false,
       topics: [

@@ -6,7 +6,16 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { AppError } from '../errors/app-error.js';
 import { formatList } from '../errors/format.js';
-import { damagedBackupError, listDirectory, orIfDamaged, readBackupFile, readVerifiedFile, sha256Of, writeImmutableFile } from './files.js';
+import {
+  damagedBackupError,
+  listDirectory,
+  orIfDamaged,
+  readBackupFile,
+  readVerifiedFile,
+  sha256Of,
+  UnreadableFileError,
+  writeImmutableFile,
+} from './files.js';
 import { BACKUP_FORMAT, backupIdentitySchema, manifestSchema, type BackupIdentity, type Manifest } from './manifest.js';
 
 const IDENTITY_FILE = 'backup.json';
@@ -19,8 +28,8 @@ export interface Backup {
 }
 
 const REBUILD_REMEDY = [
-  'Copy the file from another copy of the backup.',
-  'Or, if the cluster still runs, run "fams-ops backup" on this directory, which rebuilds the file.',
+  'If the cluster still runs, run "fams-ops backup" on this directory, which rebuilds the file.',
+  'Otherwise, copy the file from an up-to-date copy of the backup, or restore only the records with "fams-ops restore --allow data-loss".',
 ];
 
 function parseJsonFile<T>(path: string, bytes: Buffer, schema: z.ZodType<T>, todo: string[]): T {
@@ -46,11 +55,12 @@ async function requireKnownFormat(dir: string): Promise<void> {
     throw new AppError('BACKUP_INVALID', `The backup has format ${found.format}, but this fams-ops reads only format ${BACKUP_FORMAT}.`, {
       where: { file: path },
       todo: ['Update fams-ops.'],
+      cause: new UnreadableFileError(),
     });
 }
 
 /** Null if the directory holds no backup. The manifest's copy of the identity wins, because it has a checksum. */
-async function readIdentity(dir: string, manifest: Manifest | null): Promise<BackupIdentity | null> {
+export async function readIdentity(dir: string, manifest: Manifest | null): Promise<BackupIdentity | null> {
   if (manifest?.identity !== undefined) return manifest.identity;
   const names = await listDirectory(dir);
   const path = join(dir, IDENTITY_FILE);

@@ -11,7 +11,7 @@ export const sha256Of = (chunks: readonly Buffer[]): string =>
 const DATA_FILE_REMEDY = [
   'Copy the file from another copy of the backup.',
   'Or move it out of the backup if it is still there, and run "fams-ops backup" on this directory, which fetches what Kafka still has.',
-  'To restore without the records of a file that is gone, add --allow data-loss to "fams-ops restore".',
+  'To restore without its records, move it out likewise, and run "fams-ops restore" with --allow data-loss.',
 ];
 
 export const damagedBackupError = (file: string, problem: string, cause?: unknown, todo = DATA_FILE_REMEDY): AppError =>
@@ -31,7 +31,8 @@ export const orIfDamaged =
     throw error;
   };
 
-class UnreadableFileError extends Error {}
+/** The cause of a BACKUP_INVALID that says nothing about the file's content. */
+export class UnreadableFileError extends Error {}
 
 export const backupReadError = (file: string, cause: unknown, todo?: string[]): AppError =>
   DAMAGE_CODES.some((code) => hasErrorCode(cause, code))
@@ -133,6 +134,8 @@ export async function shareImmutableFile(from: string, to: string): Promise<void
   }
 }
 
+const WRONG_CHECKSUM = 'a file is truncated or does not match its checksum';
+
 /** @throws AppError BACKUP_INVALID */
 export const readBackupFile = (path: string, todo?: string[]): Promise<Buffer> =>
   readFile(path).catch((error: unknown) => {
@@ -142,8 +145,59 @@ export const readBackupFile = (path: string, todo?: string[]): Promise<Buffer> =
 /** @throws AppError BACKUP_INVALID */
 export async function readVerifiedFile(path: string, sha256: string, todo?: string[]): Promise<Buffer> {
   const bytes = await readBackupFile(path, todo);
-  if (sha256Of([bytes]) !== sha256) throw damagedBackupError(path, 'a file is truncated or does not match its checksum', undefined, todo);
+  if (sha256Of([bytes]) !== sha256) throw damagedBackupError(path, WRONG_CHECKSUM, undefined, todo);
   return bytes;
+}
+
+/** An open file whose checksum was right. All methods throw AppError BACKUP_INVALID. */
+export class VerifiedFile {
+  size = 0;
+  private readonly path: string;
+  private readonly handle: FileHandle;
+
+  private constructor(path: string, handle: FileHandle) {
+    [this.path, this.handle] = [path, handle];
+  }
+
+  static async open(path: string, sha256: string, chunkBytes: number): Promise<VerifiedFile> {
+    const handle = await open(path, 'r').catch((error: unknown) => {
+      throw backupReadError(path, error);
+    });
+    const [file, hash, chunk] = [new VerifiedFile(path, handle), createHash('sha256'), Buffer.allocUnsafe(chunkBytes)];
+    try {
+      for (let bytes = await file.readInto(chunk, 0); bytes.length > 0; bytes = await file.readInto(chunk, file.size)) {
+        hash.update(bytes);
+        file.size += bytes.length;
+      }
+      if (hash.digest('hex') !== sha256) throw damagedBackupError(path, WRONG_CHECKSUM);
+      return file;
+    } catch (error) {
+      await file.close();
+      throw error;
+    }
+  }
+
+  /** Returns fewer bytes only at the end of the file. */
+  async read(position: number, length: number): Promise<Buffer> {
+    const buffer = Buffer.allocUnsafe(Math.min(length, this.size - position));
+    for (let filled = 0; filled < buffer.length;) {
+      const { length: added } = await this.readInto(buffer.subarray(filled), position + filled);
+      if (added === 0) throw damagedBackupError(this.path, WRONG_CHECKSUM);
+      filled += added;
+    }
+    return buffer;
+  }
+
+  close(): Promise<void> {
+    return this.handle.close();
+  }
+
+  private async readInto(buffer: Buffer, position: number): Promise<Buffer> {
+    const { bytesRead } = await this.handle.read(buffer, 0, buffer.length, position).catch((error: unknown) => {
+      throw backupReadError(this.path, error);
+    });
+    return buffer.subarray(0, bytesRead);
+  }
 }
 
 /** Returns fewer bytes if the file is shorter. */

@@ -110,6 +110,8 @@ export const manifestSchema = z.object({
   identity: backupIdentitySchema.optional(),
   /** When a run last verified the checksums of all files. */
   checkedAt: time.optional(),
+  /** The patterns of --topics that have matched a topic. They stay valid after it is deleted and pruned. */
+  patterns: z.array(z.string()).optional(),
   /** The copies of each topic are in chronological order. */
   copies: z.array(copySchema),
   acls: z.array(aclSchema),

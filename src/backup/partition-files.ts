@@ -13,6 +13,8 @@ export interface PartitionFiles {
   readonly holes: readonly OffsetRange[];
   /** An upper bound of the records that are missing, not counting accepted gaps. */
   readonly missingRecords: number;
+  /** The records in files beyond the manifest. */
+  readonly unlistedRecords: number;
   readonly isIntact: boolean;
 }
 
@@ -27,7 +29,8 @@ const sizeOf = (path: string): Promise<number | null> =>
 
 /** Reads only names and sizes. */
 export async function inspectPartition(dir: string, saved: PartitionCopy): Promise<PartitionFiles> {
-  const listed = (await listSegments(dir)).filter(({ from, next }) => from >= saved.first && next <= saved.next);
+  const all = await listSegments(dir);
+  const listed = all.filter(({ from, next }) => from >= saved.first && next <= saved.next);
   const sizes = await Promise.all(listed.map(({ path }) => sizeOf(path)));
   const [segments, holes]: [Segment[], OffsetRange[]] = [[], []];
   let at = saved.first;
@@ -42,7 +45,8 @@ export async function inspectPartition(dir: string, saved: PartitionCopy): Promi
   const wrongSize = listed.filter(({ bytes }, i) => sizes[i] !== null && sizes[i] !== bytes);
   // A file that was copied back into a gap could make up for the records of another that is gone.
   const isIntact = missingRecords === 0 && (saved.gaps === undefined || holes.every((hole) => isAccepted(hole, saved)));
-  return { segments, wrongSize, holes, missingRecords, isIntact };
+  const unlistedRecords = sumOf(all, ({ from, records }) => (from >= saved.next ? records : 0));
+  return { segments, wrongSize, holes, missingRecords, unlistedRecords, isIntact };
 }
 
 const isAccepted = (hole: OffsetRange, { gaps }: PartitionCopy): boolean =>

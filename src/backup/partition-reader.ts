@@ -2,7 +2,7 @@
 import { errorMessageOf } from '../errors/reason.js';
 import { batchHeaderOf, rawRecordsOf, type BatchHeader, type RawRecord } from '../wire/kafka-4/raw-batch.js';
 import { damagedBackupError } from './files.js';
-import { readFirstBatch, readSegment, type Segment } from './segments.js';
+import { batchesIn, readFirstBatch, readSegment, type Segment } from './segments.js';
 
 export interface BatchSlice {
   readonly batch: Buffer;
@@ -42,10 +42,11 @@ export class BackupPartition {
       let at = end;
       end += segment.records;
       if (end <= from || at >= to || from >= to) continue;
-      for (const batch of await readSegment(segment)) {
+      for await (const batch of batchesIn(segment)) {
         const { count } = batchHeaderOf(batch);
         if (at + count > from && at < to) yield { batch, from: Math.max(0, from - at), to: Math.min(count, to - at), path: segment.path };
         at += count;
+        if (at >= to && at < end) return;
       }
     }
   }

@@ -1,10 +1,32 @@
 // Lists the copies of a backup from its data files: after a first run was killed, or when the manifest is lost.
 import { join } from 'node:path';
+import type { AppError } from '../errors/app-error.js';
 import { copyIdOf, EMPTY_PARTITION, newCopy } from './copies.js';
-import { listDirectory } from './files.js';
+import { openBackup, readIdentity, type Backup } from './directory.js';
+import { isDamage, listDirectory } from './files.js';
 import { directorySchema, sumOf, topicNameSchema, type PartitionCopy, type TopicCopy } from './manifest.js';
 import { inspectPartition } from './partition-files.js';
 import { copyDirOf, listSegments, type Segment } from './segments.js';
+
+export const REBUILT_MANIFEST =
+  'The manifest was missing or damaged, and was rebuilt from the data files. They do not hold topic configs, group offsets or empty partitions.';
+
+/** @param allowDataLoss whether to do without a lost manifest @throws AppError BACKUP_INVALID */
+export const openBackupForRestore = (dir: string, allowDataLoss: boolean): Promise<Backup> =>
+  openBackup(dir).catch((error: unknown) => {
+    if (allowDataLoss && isDamage(error)) return openWithoutManifest(dir, error);
+    throw error;
+  });
+
+/** Nothing is written, and every topic counts as existing. */
+async function openWithoutManifest(dir: string, cause: AppError): Promise<Backup> {
+  const identity = await readIdentity(dir, null);
+  const { copies: closed } = await rebuildCopies(dir, new Map(), 0);
+  if (identity === null || closed.length === 0) throw cause;
+  const copies = closed.map((copy, i) => ({ ...copy, closedAt: closed[i + 1]?.topic === copy.topic ? copy.lastBackup : null }));
+  const at = copies.reduce((max, { lastBackup }) => Math.max(max, lastBackup), 0);
+  return { dir, identity, manifest: { at, copies, acls: [], quotas: [], missing: [REBUILT_MANIFEST] } };
+}
 
 export interface RebuiltCopies {
   readonly copies: readonly TopicCopy[];

@@ -7,6 +7,8 @@ import type { BackupPartition } from './partition-reader.js';
 /** fams-ops 0.5.0 writes no optional field. */
 const recordSchema = z.object({
   id: z.string().optional(),
+  /** True until the topic is staged. The restore has then written nothing, and only its `finalConfig` counts. */
+  isPending: z.boolean().optional(),
   backup: z.string(),
   /** The directory of the topic's copy in the backup. */
   copy: z.string(),

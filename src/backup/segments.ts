@@ -1,10 +1,11 @@
 // The data files of one partition. Each holds record batches, and its name describes it, so that no index has to be rewritten.
 import { createHash } from 'node:crypto';
 import { basename, join } from 'node:path';
+import type { AppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
-import { AT, batchHeaderOf, hasValidCrc, isFormatV2, LOG_OVERHEAD, splitBatches } from '../wire/kafka-4/raw-batch.js';
-import { damagedBackupError, listDirectory, PartialFile, readFirstBytes, readVerifiedFile } from './files.js';
-import type { PartitionCopy, TopicCopy } from './manifest.js';
+import { AT, BATCH_HEADER_BYTES, batchHeaderOf, hasValidCrc, isFormatV2, LOG_OVERHEAD, splitBatches } from '../wire/kafka-4/raw-batch.js';
+import { damagedBackupError, listDirectory, PartialFile, readFirstBytes, VerifiedFile } from './files.js';
+import { sumOf, type PartitionCopy, type TopicCopy } from './manifest.js';
 
 export interface Segment {
   readonly path: string;
@@ -110,18 +111,55 @@ export async function writeSegment(
   return writer.commit(range);
 }
 
-/** @returns the batches. @throws AppError BACKUP_INVALID */
-export async function readSegment({ path, sha256, records }: Segment): Promise<readonly Buffer[]> {
-  const bytes = await readVerifiedFile(path, sha256);
+/** Above the usual size of a batch, so that most take one read. */
+const READ_BYTES = 1 << 20;
+
+/**
+ * Yields the batches once the file's checksum is verified. It reads a large file twice instead of keeping it in memory, where the garbage
+ * collector would find it late.
+ * @throws AppError BACKUP_INVALID
+ */
+export async function* batchesIn({ path, sha256, records, bytes }: Segment): AsyncGenerator<Buffer, void> {
+  const file = await VerifiedFile.open(path, sha256, Math.min(READ_BYTES, bytes + 1));
   try {
-    const batches = splitBatches(bytes);
-    const isComplete = batches.every(isFormatV2) && batches.reduce((sum, { length }) => sum + length, 0) === bytes.length;
-    const counts = isComplete ? batches.map((batch) => batchHeaderOf(batch).count) : [];
-    if (counts.every((count) => count > 0) && counts.reduce((sum, count) => sum + count, 0) === records) return batches;
+    let count = 0;
+    for (let at = 0, size = READ_BYTES; at < file.size;) {
+      const window = await file.read(at, size);
+      const batches = splitOrThrow(path, window);
+      if (batches.length === 0 && at + window.length >= file.size) throw damagedBackupError(path, 'a file ends within a record batch');
+      for (const batch of batches) {
+        const own = isFormatV2(batch) ? batchHeaderOf(batch).count : 0;
+        if (own <= 0 || (count += own) > records) throw wrongCountError(path, records);
+        at += batch.length;
+        yield batch;
+      }
+      // The next read begins with the batch that this one has cut off.
+      const cutOff = window.subarray(sumOf(batches, ({ length }) => length));
+      const needed = cutOff.length < LOG_OVERHEAD ? 0 : LOG_OVERHEAD + cutOff.readInt32BE(AT.length);
+      size = needed > READ_BYTES / 2 ? needed + BATCH_HEADER_BYTES : READ_BYTES;
+    }
+    if (count !== records) throw wrongCountError(path, records);
+  } finally {
+    await file.close();
+  }
+}
+
+const wrongCountError = (path: string, records: number): AppError =>
+  damagedBackupError(path, `a file does not hold the ${records} records that its name states`);
+
+function splitOrThrow(path: string, bytes: Buffer): readonly Buffer[] {
+  try {
+    return splitBatches(bytes);
   } catch (error) {
     throw damagedBackupError(path, errorMessageOf(error), error);
   }
-  throw damagedBackupError(path, `a file does not hold the ${records} records that its name states`);
+}
+
+/** @returns the batches. @throws AppError BACKUP_INVALID */
+export async function readSegment(segment: Segment): Promise<readonly Buffer[]> {
+  const batches: Buffer[] = [];
+  for await (const batch of batchesIn(segment)) batches.push(batch);
+  return batches;
 }
 
 /** Checks the batch's CRC, but not the file's checksum. @returns undefined after any problem, which `readSegment` can describe */

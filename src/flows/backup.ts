@@ -10,7 +10,7 @@ import { pluralize } from '../errors/format.js';
 import { errorMessageOf } from '../errors/reason.js';
 import { withDirectoryLock } from './backup/directory-lock.js';
 import { externalSource, type ExternalSourceOptions } from './backup/external-source.js';
-import { gapNotes } from './backup/gaps.js';
+import { gapNotes, unlistedFileNotes } from './backup/gaps.js';
 import { inspectCopies, verifyChecksums } from './backup/repair.js';
 import { runBackup, type BackupRequest } from './backup/run-backup.js';
 import { inventorySource, type BackupSource } from './backup/source.js';
@@ -59,7 +59,12 @@ export async function checkBackup(dir: string, flow: FlowOptions): Promise<Outco
   for (const [copy, own] of readers) ranges.set(copy, timeRangeOf(await firstRecordsOf(own), own));
   const summary = summarizeBackup(opened);
   const topics = summary.topics.map((topic) => ({ ...topic, timeRange: ranges.get(topic.copy) ?? null }));
-  return outcomeOf(null, { ...summary, topics, checkedFiles, notes: opened.manifest.copies.flatMap(gapNotes) });
+  return outcomeOf(null, {
+    ...summary,
+    topics,
+    checkedFiles,
+    notes: [...opened.manifest.copies.flatMap(gapNotes), ...unlistedFileNotes(partitions)],
+  });
 }
 
 function combined(errors: readonly AppError[]): AppError {

@@ -39,6 +39,8 @@ export function parseTime(text: string, now: number): number | null {
   if (stamp !== undefined) return Number(stamp);
   if (/^\d{1,2}:\d{2}(:\d{2})?$/.test(text)) return latestTimeOfDay(text, now);
   if (!/^\d{4}-\d{2}-\d{2}([T ]\d{2}:\d{2}(:\d{2}(\.\d+)?)?(Z|[-+]\d{2}:?\d{2})?)?$/.test(text)) return null;
+  // Date.parse would take February 30 for a day in March.
+  if (new Date(text.slice(0, 10)).getUTCDate() !== Number(text.slice(8, 10))) return null;
   // Date.parse would treat a bare date as UTC.
   const at = Date.parse(text.length === 10 ? `${text}T00:00` : text.replace(' ', 'T'));
   return Number.isNaN(at) ? null : at;

@@ -1,8 +1,9 @@
 // restore: writes the topics of a backup into the cluster, proves the result by reading it back, and restores the group offsets.
 import { resolve } from 'node:path';
-import { openBackup, type Backup } from '../backup/directory.js';
+import type { Backup } from '../backup/directory.js';
 import { sumOf, sumOver } from '../backup/manifest.js';
 import type { TimeRange } from '../backup/partition-reader.js';
+import { openBackupForRestore } from '../backup/rebuild.js';
 import { AppError } from '../errors/app-error.js';
 import { pluralize } from '../errors/format.js';
 import { parseTime } from './positions.js';
@@ -55,6 +56,8 @@ export interface RestoreResult {
   readonly source: string;
   /** When the last backup began, ISO 8601 UTC. */
   readonly at: string;
+  /** The time that --until was understood as; null without it. */
+  readonly until: string | null;
   readonly applied: boolean;
   readonly staging: boolean;
   readonly topics: readonly RestoredTopic[];
@@ -66,7 +69,7 @@ export interface RestoreResult {
 }
 
 export async function restore(options: RestoreOptions): Promise<Outcome<RestoreResult>> {
-  const backup = await openBackup(resolve(options.dir));
+  const backup = await openBackupForRestore(resolve(options.dir), options.allowDataLoss);
   // Reports a wrong --topics or --as before connecting to any host.
   selectTopics(backup, options);
   const subject = [backup.dir, ...(options.staging ? ['--staging'] : [])];
@@ -112,6 +115,7 @@ async function prepare(backup: Backup, options: RestoreOptions, target: RestoreT
   const result: RestoreResult = {
     source: backup.identity.source,
     at: new Date(backup.manifest.at).toISOString(),
+    until: options.until === null ? null : new Date(options.until).toISOString(),
     applied: false,
     staging: options.staging,
     topics: plan.topics.map((topic) => ({

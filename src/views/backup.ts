@@ -21,8 +21,8 @@ const withoutZone = (iso: string | undefined): string => (iso === undefined ? '-
 export function formatBackupResult(result: BackupResult): string {
   const { topics, checkedFiles, prunedBytes, directory, source, at } = result;
   const isCheck = checkedFiles !== null;
-  const rows = topics.map(({ name, copy, current, lastBackup, timeRange, partitions, records, newRecords, bytes, groups }) => [
-    current ? name : `${name} (${isCheck ? 'earlier' : `until ${formatIsoTime(lastBackup)}`})`,
+  const rows = topics.map(({ name, copy, state, lastBackup, timeRange, partitions, records, newRecords, bytes, groups }) => [
+    state === 'latest' ? name : `${name} (${state})`,
     ...[partitions, records, ...(isCheck ? [] : [newRecords])].map(String),
     formatDecimalBytes(bytes),
     String(groups.length),

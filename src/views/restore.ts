@@ -11,7 +11,7 @@ import { formatIsoTime } from './backup.js';
 const MAX_LISTED = 20;
 
 export function restorePlanLines(result: RestoreResult): readonly string[] {
-  const { source, topics, staging, notes } = result;
+  const { source, until, topics, staging, notes } = result;
   const lines = topics.flatMap(({ name, source: original, copy, lastBackup, timeRange, created, groups, ...counts }) => {
     const offsets = staging || groups.length === 0 ? '' : `, and the offsets of ${formatList(groups.map(escapeInvisibleChars), 3)}`;
     const range = timeRange === null ? '' : ` from ${formatIsoTime(timeRange.from)} to ${formatIsoTime(timeRange.to)}`;
@@ -20,7 +20,12 @@ export function restorePlanLines(result: RestoreResult): readonly string[] {
       `    copy ${copy}, last backed up at ${formatIsoTime(lastBackup)}: ${amount(counts.records, counts.bytes)}${range}`,
     ];
   });
-  return [`Restore from the backup of ${source}:`, ...lines, ...accessLines(result), ...notes];
+  return [
+    `Restore from the backup of ${source}${until === null ? '' : ` until ${formatIsoTime(until)}`}:`,
+    ...lines,
+    ...accessLines(result),
+    ...notes,
+  ];
 }
 
 const amount = (records: number, bytes: number): string => `${pluralize(records, 'record')} (${formatDecimalBytes(bytes)})`;
@@ -38,15 +43,18 @@ function accessLines({ access: { acls, quotas, restored }, applied }: RestoreRes
 
 export function restoreResultLines(result: RestoreResult): readonly string[] {
   const { topics, groups, staging, notes } = result;
+  if (topics.length === 0) return ['No topic was restored.', ...accessLines(result), ...notes];
   const rows = topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partition, records, checksum }) => [`${name}/${partition}`, String(records), checksum]),
   );
-  const namesOf = (wanted: string): string =>
+  const namesOf = (wanted: string, hasOffsets: boolean): string =>
     formatList(
-      groups.filter(({ outcome }) => outcome === wanted).map(({ name }) => escapeInvisibleChars(name)),
+      groups
+        .filter(({ outcome, offsets }) => outcome === wanted && offsets.length > 0 === hasOffsets)
+        .map(({ name }) => escapeInvisibleChars(name)),
       MAX_LISTED,
     );
-  const [restored, running] = [namesOf('restored'), namesOf('running')];
+  const [restored, settled, running] = [namesOf('restored', true), namesOf('restored', false), namesOf('running', false)];
   return [
     formatTable([['PARTITION', 'RECORDS', 'CRC-32'], ...rows]),
     '',
@@ -55,9 +63,12 @@ export function restoreResultLines(result: RestoreResult): readonly string[] {
       'record',
     )}. Every partition was read back and matches the backup.`,
     ...(restored === '' ? [] : [`Restored the offsets of ${restored}.`]),
+    ...(settled === '' ? [] : [`These groups already had their offsets: ${settled}.`]),
     ...(running === ''
       ? []
-      : [`Did not restore the offsets of running groups: ${running}. Stop their consumers and run the same command again.`]),
+      : [
+          `Did not restore the offsets of running groups: ${running}. Stop their consumers and run the same command again. A group without members counts as running for up to 5 minutes after its last commit.`,
+        ]),
     ...accessLines(result),
     ...notes,
     ...(staging ? ['Retention and compaction stay off. Finish with the same command without --staging.'] : []),

@@ -1,5 +1,5 @@
 // Runs the real backup and restore flows against an in-memory cluster and a real directory.
-import { openBackup } from '../../src/backup/directory.js';
+import { openBackupForRestore } from '../../src/backup/rebuild.js';
 import { mergeRestoreRecords, renderRestoreRecords } from '../../src/backup/restore-record.js';
 import { AppError } from '../../src/errors/app-error.js';
 import { errorMessageOf } from '../../src/errors/reason.js';
@@ -31,7 +31,7 @@ export interface Exit<R> {
 }
 
 export type BackupFlags = Pick<BackupOptions, 'topics' | 'exclude' | 'keepMs' | 'checkEveryMs' | 'allowDataLoss'>;
-export type RestoreFlags = Partial<Pick<RestoreOptions, 'topics' | 'copy' | 'allowDataLoss' | 'as' | 'until' | 'staging'>>;
+export type RestoreFlags = Partial<Pick<RestoreOptions, 'topics' | 'exclude' | 'copy' | 'allowDataLoss' | 'as' | 'until' | 'staging'>>;
 
 const KAFKA_4 = kraftCluster({ hosts: ['10.0.0.1', '10.0.0.2', '10.0.0.3'] }).resolved;
 const KAFKA_08 = resolvedCluster({ topics: [] });
@@ -102,7 +102,10 @@ export class Commands {
         showPlan: () => undefined,
       };
       const observe = (): Promise<RestoreTarget> => Promise.resolve(targetOf(into, process));
-      return restoreInto(await openBackup(this.directory.path), options, { observe, underLock: async (_, work) => work(await observe()) });
+      return restoreInto(await openBackupForRestore(this.directory.path, options.allowDataLoss), options, {
+        observe,
+        underLock: async (_, work) => work(await observe()),
+      });
     });
   }
 

@@ -218,6 +218,14 @@ const LOSSES: readonly Example[] = [
       { do: 'damage', file: 'data', how: 'remove', index: 0 },
     ],
   },
+  {
+    name: 'new records after a restore that was killed before it staged the topic',
+    steps: [
+      backup,
+      { do: 'restore', topic: orders, into: 'emptied', killAt: 9, timeoutAt: 9 },
+      { do: 'produce', topic: orders, keys: 'abc' },
+    ],
+  },
   { name: 'records that --keep has pruned', steps: [backup, { do: 'wait', hours: 50 }, { do: 'backup', keepHours: 24 }] },
   { name: '--until with a timestamp from a fast clock', steps: [{ do: 'produce', topic: orders, keys: 'a b', oddity: 'future' }] },
   {

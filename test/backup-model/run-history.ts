@@ -63,7 +63,7 @@ class HistoryRun {
         world.trace.push(`    deleted ${name}`);
         world.cluster.deleteTopic(name);
       }
-      const isDamaged = world.damage.some(({ file }) => file === 'data');
+      const isDamaged = world.damage.some(({ file }) => file === 'data') || world.hasLostManifest;
       const step: BackupStep = { do: 'backup', ...(isDamaged && { verify: true }), ...(isDamaged && run > 1 && { allowDataLoss: true }) };
       await this.apply(step);
       if (world.lastBackup?.status === 0) {

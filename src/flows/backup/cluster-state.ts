@@ -97,7 +97,7 @@ export async function readSourceState(
 /** The record of an earlier topic with the same name does not count. */
 export function restoreInto(topic: string, topicId: string | null, restores: RestoreRecords): RestoreRecord | undefined {
   const record = restores.get(topic);
-  return topicId !== null && record?.topicId === topicId ? record : undefined;
+  return topicId !== null && record?.topicId === topicId && record.isPending !== true ? record : undefined;
 }
 
 /** The leadership is read first, so that a later change is noticed by the next run. */
@@ -125,7 +125,10 @@ function selectTopics(
   const internal = new Set([...KAFKA_INTERNAL_TOPICS.keys(), PROBE_TOPIC, HOT_LIST_SNAPSHOT_TOPIC, ...internalTopics]);
   const topics = activeTopics(metadata).filter(({ name }) => !internal.has(name));
   const names = topics.map(({ name }) => name);
-  const [unmatched] = unmatchedPatterns(selection.topics, [...names, ...(previous?.copies.map(({ topic }) => topic) ?? [])]);
+  const [unmatched] = unmatchedPatterns(
+    selection.topics.filter((pattern) => previous?.patterns?.includes(pattern) !== true),
+    [...names, ...(previous?.copies.map(({ topic }) => topic) ?? [])],
+  );
   if (unmatched !== undefined)
     throw new AppError('USAGE', `No topic matches ${JSON.stringify(unmatched)}.`, {
       todo: [`Topics that can be backed up: ${formatList(names, 10) || 'none'}.`],

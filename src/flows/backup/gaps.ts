@@ -1,8 +1,8 @@
 // Reports the files that are still missing at the end of a run, or records them as gaps once the user accepts their loss.
-import type { TopicCopy } from '../../backup/manifest.js';
+import { sumOf, type TopicCopy } from '../../backup/manifest.js';
 import { describeDamage, formatRanges, withGaps } from '../../backup/partition-files.js';
 import { isSelected, type TopicSelection } from '../../backup/topic-patterns.js';
-import { pluralize } from '../../errors/format.js';
+import { formatList, pluralize } from '../../errors/format.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { inspectCopies, type InspectedPartition } from './repair.js';
 
@@ -26,6 +26,15 @@ export const gapNotes = ({ topic, directory, partitions }: TopicCopy): readonly 
           `Copy ${directory} has a gap: it lacks up to ${pluralize(gaps.records, 'record')} of ${partitionName({ topic, partition })}${gaps.ranges.length === 0 ? '' : ` (${formatRanges(gaps.ranges)})`}, whose files were lost.`,
         ],
   );
+
+export function unlistedFileNotes(partitions: readonly InspectedPartition[]): readonly string[] {
+  const affected = partitions.filter(({ files }) => files.unlistedRecords > 0);
+  if (affected.length === 0) return [];
+  const [count, topics] = [sumOf(affected, ({ files }) => files.unlistedRecords), [...new Set(affected.map(({ topic }) => topic))]];
+  return [
+    `A restore leaves out ${pluralize(count, 'record')} of ${formatList(topics)} in files that are newer than the manifest. The next backup adds them. If the cluster is gone, move the manifest away and restore with --allow data-loss.`,
+  ];
+}
 
 export async function reviewGaps(
   copies: readonly TopicCopy[],

@@ -46,7 +46,9 @@ export function reasonForNewCopy(copy: TopicCopy, topic: SourceTopic, time: RunT
   if (topic.restore !== undefined && predatesRestore(copy, topic.restore)) return 'it was restored';
   if (compactionSince(copy, topic) !== true) return null;
   const hasNewRecords = topic.partitions.some(({ end }, i) => (end ?? Infinity) > (copy.partitions[i]?.position ?? 0));
-  if (hasNewRecords && tombstoneAge(copy, topic, copy.lastBackup, time) > SCHEDULE_TOLERANCE) return TOMBSTONES_EXPIRED;
+  // A failed run may have added records without their tombstones.
+  if ((hasNewRecords || copy.failures.length > 0) && tombstoneAge(copy, topic, copy.lastBackup, time) > SCHEDULE_TOLERANCE)
+    return TOMBSTONES_EXPIRED;
   // Any file of a compacted topic may hold the latest value of a key, so only a whole copy can be pruned, once a newer one exists.
   return copy.firstBackup < time.cutoff ? 'it is compacted, and --keep can prune only whole copies of it' : null;
 }

@@ -83,7 +83,7 @@ export async function restoreStandingOf(
   // A compacted topic that was restored with --until has other live values than its source.
   if (isFinished && (isWhole || isCompacted)) return { defersToSource: false, hidesRecords: false };
   const hasOwn = await hasOwnRecords(copy, origin);
-  const defersToSource = !hasOwn || (!isFinished && !isWhole);
+  const defersToSource = !hasOwn || (isStaging && !isWhole);
   return { defersToSource, hidesRecords: defersToSource && hasOwn };
 }
 

@@ -4,7 +4,7 @@ import { compactionOf, copiesByTopic } from '../../backup/copies.js';
 import { claimDirectory, commitManifest } from '../../backup/directory.js';
 import { sumOf, type Manifest, type TopicCopy } from '../../backup/manifest.js';
 import { planPruning, type PrunedBackup } from '../../backup/prune.js';
-import { rebuildCopies } from '../../backup/rebuild.js';
+import { rebuildCopies, REBUILT_MANIFEST } from '../../backup/rebuild.js';
 import { isVerified, restoreIdOf } from '../../backup/restore-record.js';
 import { isSelected, matchesAnyPattern, type TopicSelection } from '../../backup/topic-patterns.js';
 import { AppError } from '../../errors/app-error.js';
@@ -34,9 +34,6 @@ export interface BackupRequest extends TopicSelection {
 const MAX_PASSES = 4;
 const MAX_CLOCK_OFFSET_MS = 3_600_000;
 
-const REBUILT_MANIFEST =
-  'The manifest was missing or damaged, and was rebuilt from the data files. Earlier copies have lost their configs and group offsets, and --keep leaves them alone.';
-
 /** What a run tells the user. `failures` end it with an error, and `missing` make it partial. */
 interface Report {
   readonly failures: string[];
@@ -62,6 +59,8 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
     previous === null ? await rebuildCopies(dir, state.existing, now) : { copies: previous.copies };
   if (isCheckDue && previous === null) await setAsideDamagedFiles(dir, before, flow);
   const report: Report = { failures: [], missing: [...state.missing, ...(hasLostDetails ? [REBUILT_MANIFEST] : [])], notes: [] };
+  if (previous === null && before.length > 0 && !hasLostDetails)
+    report.notes.push('The directory had no intact manifest, so this run continued after its data files.');
   const { clockOffsetMs } = source;
   const isClockAhead = (clockOffsetMs ?? 0) < -MAX_CLOCK_OFFSET_MS;
   if (keepMs !== null && isClockAhead)
@@ -70,12 +69,14 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   const context = { ...flow, source, dir, now, cutoff, clockOffsetMs, backupId: identity.id };
   const { copies, additions } = await backUpTopics(state, before, previous?.at ?? 0, context, report);
   const pruned = await prune(copies, state, request, context, report);
+  report.notes.push(...deletionNotes(before, pruned.copies, state));
   const gaps = await reviewGaps(pruned.copies, request);
   const isReported = ({ topic, closedAt }: TopicCopy): boolean => closedAt === null && !matchesAnyPattern(topic, request.exclude);
   const manifest: Manifest = {
     at: now,
     identity,
     checkedAt: isCheckDue ? now : previous?.checkedAt,
+    patterns: [...new Set([...(previous?.patterns ?? []), ...request.topics])],
     copies: [...gaps.copies],
     acls: state.acls,
     quotas: state.quotas,
@@ -93,9 +94,20 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   };
 }
 
+function deletionNotes(before: readonly TopicCopy[], after: readonly TopicCopy[], { existing }: SourceState): readonly string[] {
+  const kept = copiesByTopic(after);
+  return [...copiesByTopic(before)].flatMap(([topic, copies]) => {
+    if (!kept.has(topic)) return [`Topic ${topic} was deleted from the cluster, and --keep has now pruned the last of its records.`];
+    const isNewlyDeleted = !existing.has(topic) && copies.at(-1)?.closedAt === null;
+    return isNewlyDeleted
+      ? [`Topic ${topic} was deleted from the cluster. Its records stay in the backup, unless --keep prunes them.`]
+      : [];
+  });
+}
+
 const incompleteBackupError = (failures: readonly string[], others: readonly string[]): AppError =>
   new AppError('NOT_READY', [`The backup is incomplete. ${formatList(failures, 3)}`, ...others].join(' '), {
-    todo: ['The other partitions are saved. Repair the cluster ("fams-ops verify" shows the cause), then run the same command again.'],
+    todo: ['The other partitions are saved. Run the same command again. If it fails again, "fams-ops verify" shows the cause.'],
   });
 
 type RunContext = Omit<TopicContext, 'retrier' | 'substituteTimes' | 'progress'> & Pick<FlowOptions, 'sink'>;
@@ -136,30 +148,21 @@ async function backUpTopics(
   });
   await withProgressMessage(sink, 'Backing up', () => runPasses(backups));
   const replaced = await findReplacedTopics(topics, context, report);
-  const hasFetched = backups.some(({ finished }) => finished.some(({ copier: { job, saved } }) => saved.position !== job.saved.position));
-  const later = hasFetched ? (await readGroups(source, new Set(topics.map(({ topic }) => topic)))).groups : undefined;
+  const later = backups.some(({ hasFetched }) => hasFetched)
+    ? (await readGroups(source, new Set(topics.map(({ topic }) => topic)))).groups
+    : undefined;
   const additions = new Map<string, TopicAdditions>();
   for (const backup of backups) {
     const { topic } = backup.topic;
     const [reason, groups] = [replaced.get(topic), later?.get(topic) ?? backup.topic.groups];
     known.set(topic, await (reason === undefined ? backup.finish(groups, state.hasAllOffsets) : backup.discard(reason)));
-    for (const { copy, copier } of backup.finished) {
-      const { newRecords = 0, newBytes = 0, lost = 0 } = additions.get(copy) ?? {};
-      const { job, saved } = copier;
-      additions.set(copy, {
-        newRecords: newRecords + saved.records - job.saved.records,
-        newBytes: newBytes + saved.bytes - job.saved.bytes,
-        lost: lost + TopicBackup.lostOf(copier, groups),
-      });
-    }
+    for (const [copy, added] of backup.additions(groups)) additions.set(copy, added);
     report.failures.push(...backup.failures);
     report.notes.push(...backup.notes);
   }
-  const copies = [...known.values()].flat().map((copy) => {
-    if (copy.closedAt !== null || state.existing.has(copy.topic)) return copy;
-    report.notes.push(`Topic ${copy.topic} was deleted from the cluster. Its records stay in the backup.`);
-    return { ...copy, closedAt: now };
-  });
+  const copies = [...known.values()]
+    .flat()
+    .map((copy) => (state.existing.has(copy.topic) ? copy : { ...copy, closedAt: copy.closedAt ?? now }));
   return { copies, additions };
 }
 

@@ -1,6 +1,7 @@
 // Pure: the group offsets that a copy keeps, and what they say about its records.
 import type { SavedGroup } from '../../backup/manifest.js';
 import { indexByName } from '../../cluster/topics.js';
+import type { PartitionCopier } from './copy-partition.js';
 
 /** What could not be read this time keeps its value from the previous run. */
 export function withEarlierOffsets(groups: readonly SavedGroup[], earlier: readonly SavedGroup[]): SavedGroup[] {
@@ -28,8 +29,15 @@ export function markMovedGroups(groups: readonly SavedGroup[], later: readonly S
   });
 }
 
-/** Kafka Streams deletes the records of a repartition topic once its group has committed them. @returns the offset up to which it may have */
-export function purgedUpTo(topic: string, partition: number, groups: readonly SavedGroup[]): number {
-  const owners = topic.endsWith('-repartition') ? groups.filter(({ name }) => topic.startsWith(`${name}-`)) : [];
-  return owners.reduce((max, { offsets }) => Math.max(max, offsets.find(([one]) => one === partition)?.[1] ?? 0), 0);
+/**
+ * The offsets that Kafka deleted before they could be saved. Kafka Streams deletes the records of a repartition topic once its group has
+ * committed them, which is no loss.
+ * @param groups read as late as possible, because the purge follows the commit
+ */
+export function lostOf({ job, saved, lostUpTo }: PartitionCopier, groups: readonly SavedGroup[]): number {
+  const { topic, partition } = job;
+  const lost = saved.lost - job.saved.lost;
+  const owners = lost > 0 && topic.endsWith('-repartition') ? groups.filter(({ name }) => topic.startsWith(`${name}-`)) : [];
+  const committed = owners.reduce((max, { offsets }) => Math.max(max, offsets.find(([one]) => one === partition)?.[1] ?? 0), 0);
+  return Math.min(lost, Math.max(0, lostUpTo - committed));
 }

@@ -1,6 +1,7 @@
 // The result of backup and backup --check.
+import { copiesByTopic, usableCopy } from '../../backup/copies.js';
 import type { Backup } from '../../backup/directory.js';
-import { sumOver } from '../../backup/manifest.js';
+import { sumOver, type TopicCopy } from '../../backup/manifest.js';
 import type { TimeRange } from '../../backup/partition-reader.js';
 import { pluralize } from '../../errors/format.js';
 
@@ -26,6 +27,8 @@ export interface BackedUpTopic extends TopicAdditions {
   readonly timeRange: TimeRange | null;
   /** False for a topic that was deleted, and for an earlier copy of a topic. */
   readonly current: boolean;
+  /** A restore uses the `latest` copy, and with --topics also a `deleted` one. A `partial` one is newer, but has only some of its records. */
+  readonly state: 'latest' | 'deleted' | 'earlier' | 'partial';
 }
 
 export interface BackupResult {
@@ -50,6 +53,7 @@ export function summarizeBackup(
   { dir, identity, manifest }: Backup,
   additions: ReadonlyMap<string, TopicAdditions> = new Map(),
 ): BackupResult {
+  const byTopic = copiesByTopic(manifest.copies);
   const topics = manifest.copies.map((copy) => ({
     name: copy.topic,
     copy: copy.directory,
@@ -62,6 +66,7 @@ export function summarizeBackup(
     timeRange: null,
     lastBackup: new Date(copy.lastBackup).toISOString(),
     current: copy.closedAt === null,
+    state: stateOf(copy, byTopic.get(copy.topic) ?? []),
   }));
   return {
     directory: dir,
@@ -76,6 +81,12 @@ export function summarizeBackup(
     missing: manifest.missing,
     notes: [],
   };
+}
+
+function stateOf(copy: TopicCopy, copies: readonly TopicCopy[]): BackedUpTopic['state'] {
+  const newest = copies.at(-1) ?? copy;
+  if (copy === usableCopy(copies, newest)) return newest.closedAt === null ? 'latest' : 'deleted';
+  return usableCopy(copies, copy) === copy ? 'earlier' : 'partial';
 }
 
 export const lostRecordLines = ({ topics }: BackupResult): readonly string[] =>

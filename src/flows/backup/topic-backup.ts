@@ -4,7 +4,7 @@ import { compactionOf, EMPTY_PARTITION, hasEverHadRecords, newCopy } from '../..
 import { inheritPrefix } from '../../backup/inherit.js';
 import { sumOf, type PartitionCopy, type SavedGroup, type TopicCopy } from '../../backup/manifest.js';
 import { removeSegmentsAfter } from '../../backup/partition-files.js';
-import { restoreIdOf } from '../../backup/restore-record.js';
+import { restoreIdOf, startOffsetOf } from '../../backup/restore-record.js';
 import { copyDirOf, partitionDirOf } from '../../backup/segments.js';
 import { AppError } from '../../errors/app-error.js';
 import { formatList, pluralize } from '../../errors/format.js';
@@ -17,7 +17,8 @@ import { compactionSince, isSameTopic, reasonForNewCopy, tombstoneAge, TOMBSTONE
 import { PartitionLog } from './partition-log.js';
 import { inspectCopies, repairPartition } from './repair.js';
 import { restoreStandingOf, withRestoredRecords, type RestoreOrigin } from './restored-topic.js';
-import { markMovedGroups, purgedUpTo, withEarlierOffsets } from './saved-groups.js';
+import { lostOf, markMovedGroups, withEarlierOffsets } from './saved-groups.js';
+import type { TopicAdditions } from './summary.js';
 
 export interface TopicContext extends CopyContext, RunTime {
   readonly dir: string;
@@ -31,8 +32,6 @@ export class TopicBackup {
   /** Other reasons why the backup of the topic is incomplete. */
   readonly problems: string[] = [];
   readonly notes: string[] = [];
-  /** Of all passes, with the id of the copy that each has added to. */
-  readonly finished: { readonly copy: string; readonly copier: PartitionCopier }[] = [];
   topic: SourceTopic;
   private readonly context: TopicContext;
   private readonly recentTimes: CopyContext['substituteTimes'];
@@ -40,6 +39,9 @@ export class TopicBackup {
   private readonly before: readonly TopicCopy[];
   private earlier: readonly TopicCopy[];
   private copy: TopicCopy;
+  /** Of all passes, with the id of the copy that each has added to. */
+  private readonly finished: { readonly copy: string; readonly copier: PartitionCopier }[] = [];
+  private lostBeforeRestore: { readonly copy: string; readonly lost: number } | undefined;
 
   /** @param recentTimes covers only the records since the last backup, and is quicker to read */
   constructor(topic: SourceTopic, before: readonly TopicCopy[], context: TopicContext, recentTimes: CopyContext['substituteTimes']) {
@@ -56,9 +58,14 @@ export class TopicBackup {
     const { copy } = this;
     const reason = this.before.length === 0 ? null : reasonForNewCopy(copy, topic, context);
     if (reason !== null) this.startCopy(reason);
-    // A killed run may have begun a copy with the same id before the restore.
-    if (reason !== null && topic.restore !== undefined && this.copy.restore === undefined && isSameTopic(copy, topic))
+    if (reason !== null && topic.restore !== undefined && this.copy.restore === undefined && isSameTopic(copy, topic)) {
+      // The topic was emptied for the restore. A killed run may have begun a copy with the same id before that.
       await rm(copyDirOf(context.dir, this.copy), { recursive: true, force: true });
+      const lost = sumOf([...topic.restore.partitions.entries()], ([i, restored]) =>
+        Math.max(0, startOffsetOf(restored) - (copy.partitions[i]?.position ?? 0)),
+      );
+      this.lostBeforeRestore = { copy: copy.directory, lost };
+    }
     if (topic.restore !== undefined) this.copy = { ...this.copy, restore: { id: restoreIdOf(topic.restore), source: null } };
     const origin = this.origin();
     if (origin !== undefined && compactionSince(this.copy, topic) === false)
@@ -124,11 +131,11 @@ export class TopicBackup {
     const ids = topic.partitions.map((_, partition) => ({ topic: topic.topic, partition }));
     const next = newCopy(topic.topic, topic.topicId, copy, context.now);
     const partitions: PartitionCopy[] = [];
+    const cutPartitions = new Set(truncated?.map(({ partition }) => partition));
     if (truncated !== null) await rm(copyDirOf(context.dir, next), { recursive: true, force: true });
     for (const id of truncated === null ? [] : ids) {
       const [from, saved = EMPTY_PARTITION] = [partitionDirOf(context.dir, copy, id.partition), copy.partitions[id.partition]];
-      const isCut = truncated?.some(({ partition }) => partition === id.partition) === true;
-      const cut = isCut ? await findTruncation(new PartitionLog(id, context), from, saved) : null;
+      const cut = cutPartitions.has(id.partition) ? await findTruncation(new PartitionLog(id, context), from, saved) : null;
       partitions.push(await inheritPrefix(from, saved, partitionDirOf(context.dir, next, id.partition), cut));
     }
     this.topic = { ...topic, partitions: ids.map(await readBounds(context.source, ids)) };
@@ -178,9 +185,24 @@ export class TopicBackup {
     return record && source && { dir: this.context.dir, record, source };
   }
 
-  /** The offsets that Kafka deleted before this pass could save them. @param groups as late as possible, because a purge follows the commit */
-  static lostOf({ job, saved, lostUpTo }: PartitionCopier, groups: readonly SavedGroup[]): number {
-    return Math.min(saved.lost - job.saved.lost, Math.max(0, lostUpTo - purgedUpTo(job.topic, job.partition, groups)));
+  get hasFetched(): boolean {
+    return this.finished.some(({ copier: { job, saved } }) => saved.position !== job.saved.position);
+  }
+
+  /** By the id of each copy. @param laterGroups the topic's groups at the end of the run */
+  additions(laterGroups: readonly SavedGroup[]): ReadonlyMap<string, TopicAdditions> {
+    const { lostBeforeRestore: before } = this;
+    const additions = new Map(before && [[before.copy, { newRecords: 0, newBytes: 0, lost: before.lost }]]);
+    for (const { copy, copier } of this.finished) {
+      const { newRecords = 0, newBytes = 0, lost = 0 } = additions.get(copy) ?? {};
+      const { job, saved } = copier;
+      additions.set(copy, {
+        newRecords: newRecords + saved.records - job.saved.records,
+        newBytes: newBytes + saved.bytes - job.saved.bytes,
+        lost: lost + lostOf(copier, laterGroups),
+      });
+    }
+    return additions;
   }
 
   /** @param laterGroups the topic's groups at the end of the run @returns all copies of the topic */
@@ -188,10 +210,12 @@ export class TopicBackup {
     const { copy, topic, context, failures } = this;
     const keepsEarlier = !hasAllOffsets || failures.length > 0;
     const groups = markMovedGroups(topic.groups, laterGroups);
+    const byPartition: PartitionCopier[][] = [];
+    for (const { copier } of this.finished) (byPartition[copier.job.partition] ??= []).push(copier);
     const partitions = copy.partitions.map((saved, partition) => {
-      const copiers = this.finished.map(({ copier }) => copier).filter(({ job }) => job.partition === partition);
-      const purged = sumOf(copiers, (copier) => copier.saved.lost - copier.job.saved.lost - TopicBackup.lostOf(copier, laterGroups));
-      const lostUpTo = copiers.findLast((copier) => TopicBackup.lostOf(copier, laterGroups) > 0)?.lostUpTo ?? saved.lostUpTo;
+      const copiers = byPartition[partition] ?? [];
+      const purged = sumOf(copiers, (copier) => copier.saved.lost - copier.job.saved.lost - lostOf(copier, laterGroups));
+      const lostUpTo = copiers.findLast((copier) => lostOf(copier, laterGroups) > 0)?.lostUpTo ?? saved.lostUpTo;
       return { ...saved, lost: Math.max(0, saved.lost - purged), lostUpTo };
     });
     const updated: TopicCopy = {
@@ -212,7 +236,12 @@ export class TopicBackup {
 
   private async restoreStanding(copy: TopicCopy): Promise<TopicCopy['restore']> {
     const origin = this.origin();
-    if (origin === undefined || copy.restore === undefined) return copy.restore;
+    if (copy.restore === undefined) return undefined;
+    // Without the record of the restore, any new record may be from another producer.
+    if (origin === undefined)
+      return this.finished.some(({ copier }) => copier.saved.records > copier.job.saved.records)
+        ? { ...copy.restore, source: null }
+        : copy.restore;
     const { defersToSource, hidesRecords } = await restoreStandingOf(copy, origin, this.topic, compactionOf(copy) === true);
     if (hidesRecords)
       this.problems.push(
@@ -247,6 +276,7 @@ export class TopicBackup {
       if (known === undefined) await rm(copyDirOf(dir, copy), { recursive: true, force: true });
       else for (const i of copy.partitions.keys()) await removeSegmentsAfter(partitionDirOf(dir, copy, i), known.partitions[i]?.next ?? 0);
     }
+    this.lostBeforeRestore = undefined;
     this.finished.length = this.notes.length = this.failures.length = 0;
     this.failures.push(`Could not back up ${this.topic.topic}, because ${reason}.`);
     return this.before;

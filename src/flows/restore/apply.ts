@@ -65,7 +65,7 @@ export async function restoreRecords(
   await ledger.update(open, (topic) => recordOf(topic, backup, producerId, target.ids));
   await stageTopics(open, target);
   const ids = await awaitTopicIds(open, target);
-  await ledger.update(open, ({ name }, record) => record && { ...record, topicId: ids.topics.get(name) ?? null });
+  await ledger.update(open, ({ name }, record) => record && { ...record, isPending: undefined, topicId: ids.topics.get(name) ?? null });
   const items = topics.flatMap((topic) => topic.partitions.filter(({ from, to }) => from <= to).map((partition) => ({ topic, partition })));
   const written = progressReporter(sink, sumOf(topics, recordsToWrite));
   const write = ({ topic, partition }: (typeof items)[number]): Promise<void> =>
@@ -110,6 +110,7 @@ function recordOf(topic: TopicRestore, { identity }: Backup, producerId: number,
   const { name, copy, record, finalConfig } = topic;
   return {
     id: record === undefined ? randomUUID() : restoreIdOf(record),
+    isPending: record === undefined,
     backup: identity.id,
     copy: copy.directory,
     topicId: ids.topics.get(name) ?? null,

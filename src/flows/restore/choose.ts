@@ -82,17 +82,16 @@ export function otherCopyNotes(copies: TopicCopies, chosen: TopicCopy): readonly
   const others = copies.filter((copy) => copy !== chosen && sumOver(copy, 'records') > 0 && usableCopy(copies, copy) !== chosen);
   const describe = (copy: TopicCopy): string =>
     `${copy.directory} (${pluralize(sumOver(copy, 'records'), 'record')}, ${relationOf(copies, copy, chosen)}, last backup at ${formatLocalTime(copy.lastBackup)})`;
-  const notes =
-    others.length === 0
-      ? []
-      : [
-          `The backup has other copies of ${chosen.topic}, which --copy selects: ${formatList(others.toReversed().map(describe), MAX_LISTED_COPIES)}.`,
-        ];
-  const restored = copies.findLast(({ restore }) => restore?.source === chosen.directory);
-  if (restored === undefined || restored !== copies.at(-1)) return notes;
+  const listed = formatList(others.toReversed().map(describe), MAX_LISTED_COPIES);
+  return others.length === 0 ? [] : [`The backup has other copies of ${chosen.topic}, which --copy selects: ${listed}.`];
+}
+
+/** A restore with --until may have left records out on purpose, and this one would bring them back. */
+export function restoredStateNotes(copies: TopicCopies, { topic, directory }: TopicCopy): readonly string[] {
+  const newest = copies.at(-1);
+  if (newest?.restore?.source !== directory) return [];
   return [
-    ...notes,
-    `At the last backup, ${chosen.topic} had been restored from this copy and had ${pluralize(sumOver(restored, 'records'), 'record')}. --copy ${restored.directory} selects that state.`,
+    `At the last backup, ${topic} had been restored from this copy and had ${pluralize(sumOver(newest, 'records'), 'record')}. --copy ${newest.directory} selects that state.`,
   ];
 }
 

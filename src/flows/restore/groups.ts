@@ -20,7 +20,7 @@ export interface RestoredGroup {
 }
 
 interface TranslatedOffset extends OffsetToCommit {
-  /** What an earlier run of this restore has committed. Null if it skipped the group; undefined if that is not recorded. */
+  /** What an earlier restore has committed. Null if it skipped the group; undefined if that is not recorded. */
   readonly earlier: number | null | undefined;
   /** The partition's end offset if the topic was already in use after a restore; otherwise null. */
   readonly inUseUpTo: number | null;
@@ -38,7 +38,7 @@ export const wasInUse = ({ record, state }: TopicRestore): boolean => record !==
 export async function translateGroups(topics: readonly TopicRestore[]): Promise<readonly TranslatedGroup[]> {
   const groups = new Map<string, TranslatedGroup>();
   for (const topic of topics) {
-    const commits = topic.record?.commits && new Map(topic.record.commits);
+    const commits = topic.ownCommits && new Map(topic.ownCommits);
     const saved = groupsOf(topic).map(({ name, kind, offsets, metadata }) => ({
       name,
       kind,

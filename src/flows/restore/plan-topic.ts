@@ -12,7 +12,7 @@ import { pluralize } from '../../errors/format.js';
 import type { Topic } from '../../model/cluster.js';
 import type { TopicState } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
-import type { RestoreSelection, TopicCopies } from './choose.js';
+import { otherCopyNotes, type RestoreSelection, type TopicCopies } from './choose.js';
 import { finalConfigOf, finalSettingsOf, type RestoredTopicName } from './final-config.js';
 import type { RestoreTarget } from './target.js';
 
@@ -41,6 +41,8 @@ export interface PartitionRestore extends PartitionId {
 export interface TopicRestore extends RestoredTopicName {
   /** Undefined if this restore has not begun. */
   readonly record: RestoreRecord | undefined;
+  /** The offsets that this or an earlier restore has committed for the topic. */
+  readonly ownCommits: RestoreRecord['commits'];
   readonly partitions: readonly PartitionRestore[];
   readonly finalConfig: Topic['config'];
   /** True if an earlier run has written every record and applied the configs. The topic is then not staged again. */
@@ -51,7 +53,8 @@ export const foreignDataError = (name: string, problem: string, ...remedies: rea
   new AppError('DATA_REFUSED', `Cannot restore into ${name}: ${problem}.`, {
     todo: [
       ...remedies,
-      `Restore under another name with --topics TOPIC --as NAME, or stop its producers and delete it first with "fams-ops topics delete ${name}".`,
+      'Restore under another name with --topics TOPIC --as NAME.',
+      `Or stop its producers, run "fams-ops backup" if you need its latest records, and delete it with "fams-ops topics delete ${name}".`,
     ],
   });
 
@@ -80,7 +83,10 @@ export async function planTopicRestore(copies: TopicCopies, chosen: TopicCopy, c
   const stored = state !== undefined && found?.topicId === topicId ? found : undefined;
   const existing = { name, state, stored, bounds: await boundsOf(state, target) };
   const isEmpty = existing.bounds.every(({ first, end }) => first === end);
-  const begun = stored?.backup === backup.identity.id ? copies.find(({ directory }) => directory === stored.copy) : undefined;
+  const begun =
+    stored?.backup === backup.identity.id && stored.isPending !== true
+      ? copies.find(({ directory }) => directory === stored.copy)
+      : undefined;
   // A newer copy of the target itself holds only what this restore wrote, and what followed it.
   const isContinued =
     begun === chosen ||
@@ -94,7 +100,7 @@ export async function planTopicRestore(copies: TopicCopies, chosen: TopicCopy, c
     if (continued !== null && !(isEmpty && mustStartOver(continued, chosen, context))) return continued;
   } else if (!isEmpty)
     throw begun === undefined
-      ? foreignDataError(name, 'it has records that do not come from this backup')
+      ? foreignDataError(name, 'it has records that no restore from this backup has written', ...otherCopyNotes(copies, chosen))
       : foreignDataError(
           name,
           `it has records from copy ${begun.directory}, but this restore would use copy ${chosen.directory}`,
@@ -133,7 +139,7 @@ async function planFrom(
     const place = { topic: name, partition, reader, first, from: end };
     partitions.push(await planPartition(place, saved, record?.partitions[partition], { until: request.until, wasVerified }));
   }
-  const topic = { name, copy, state, record, partitions };
+  const topic = { name, copy, state, record, ownCommits: stored?.commits, partitions };
   const resumed = partitions.find(({ from, to }) => from > to);
   if (resumed !== undefined && (recordsToWrite(topic) > 0 || (request.staging && !isStaged))) throw foreignRecordsError(resumed);
   return {
@@ -158,7 +164,7 @@ async function planPartition(
   const { topic, partition, reader, first, from } = place;
   const refuse = (problem: string): AppError => foreignDataError(topic, `partition ${partition} ${problem}`);
   const hasBegun = recorded !== undefined && from > startOffsetOf(recorded);
-  if (!hasBegun && from > first) throw refuse('has records that do not come from this backup');
+  if (!hasBegun && from > first) throw refuse('has records that this restore has not written');
   const base = hasBegun ? recorded.base + saved.pruned : first;
   const unverified = { base: base - saved.pruned, verifiedTo: Math.max(base, first), records: 0, crc: 0 };
   // After a truncation of the target, the records are written and read back again.

@@ -3,7 +3,9 @@ import type { Backup } from '../../backup/directory.js';
 import { firstRecordsOf, timeRangeOf, type TimeRange } from '../../backup/partition-reader.js';
 import { KAFKA_INTERNAL_TOPICS } from '../../cluster/internal-topics.js';
 import { AppError } from '../../errors/app-error.js';
-import { chooseCopy, otherCopyNotes, selectTopics } from './choose.js';
+import { unlistedFileNotes } from '../backup/gaps.js';
+import { inspectCopies } from '../backup/repair.js';
+import { chooseCopy, otherCopyNotes, restoredStateNotes, selectTopics } from './choose.js';
 import { requireRecordsFit } from './fit.js';
 import { groupNotes } from './group-notes.js';
 import { readTargetGroups, translateGroups, type TranslatedGroup } from './groups.js';
@@ -37,9 +39,18 @@ export async function planRestore(backup: Backup, request: RestoreRequest, targe
       ...missingRecordNotes(topic),
       ...(request.until === null ? [] : await untilNotes(topic, request.until, other)),
       ...otherCopyNotes(copies, copies.find(({ directory }) => directory === topic.copy.directory) ?? copy),
+      ...(topic.record === undefined ? restoredStateNotes(copies, topic.copy) : []),
       ...(topic.isFinished ? [] : settingNotes(topic, firsts, isLegacy, target)),
     );
   }
+  notes.push(
+    ...unlistedFileNotes(
+      await inspectCopies(
+        backup.dir,
+        topics.map(({ copy }) => copy),
+      ),
+    ),
+  );
   const groups = request.staging ? [] : await translateGroups(topics);
   requireWork(topics, groups, request);
   if (!request.staging) notes.push(...groupNotes(topics, groups, await readTargetGroups(target), target.now));

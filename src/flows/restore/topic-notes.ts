@@ -57,6 +57,10 @@ export async function untilNotes(
   const alternative =
     other === undefined ? '' : ` Compare with --copy ${other.directory}, which was last backed up at ${formatLocalTime(other.lastBackup)}.`;
   return present([
+    omitted === 0 &&
+      other === undefined &&
+      until > copy.lastBackup &&
+      `The last backup of ${copy.topic} was before that time, so --until leaves nothing out.`,
     omitted > 0 && `--until leaves out ${pluralize(omitted, 'record')} of ${copy.topic}.`,
     older > 0 &&
       `At least ${older} of them are not newer than that time, but follow a record that is. To get them, choose a later time or leave out --until.`,

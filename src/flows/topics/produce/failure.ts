@@ -73,7 +73,8 @@ const startOfRest = ([range]: LineRanges): number | null => (range?.[1] === Infi
 function describeStored({ unwritten, unknown }: ProduceReport, argument: string): string {
   const start = startOfRest(unwritten);
   if (unwritten.length === 0) return 'no line is left to send';
-  if (start === null) return `lines ${argument} were not written, and all ${unknown.length > 0 ? 'but the following' : 'others'} were`;
+  if (start === null)
+    return `lines ${argument} were not written, and all other selected lines were${unknown.length > 0 ? ', except the following' : ''}`;
   return `nothing from line ${start} on was written, and every line before it was${unknown.length > 0 ? ', except the following' : ''}`;
 }
 

@@ -1,0 +1,181 @@
+// What backup and restore tell the user, and that their remedies help. The random histories only require that there is a note.
+import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { BackupResult } from '../../src/flows/backup/summary.js';
+import { parseUntil } from '../../src/flows/restore.js';
+import type { BackupFlags, Exit, RestoreFlags } from './commands.js';
+import { HOUR, MemoryCluster } from './memory-cluster.js';
+import { readableOf } from './records.js';
+import type { ClusterStep, History } from './steps.js';
+import { World } from './world.js';
+
+const topic = 'orders';
+let root: string;
+let world: World;
+
+/** Each topic starts with two records. */
+function begin(changes: Partial<History> = {}): void {
+  world = new World({ cluster: 'kafka-4', topics: [topic], partitions: 1, inherits: false, steps: [], ...changes }, join(root, 'backup'));
+}
+
+function happen(...steps: readonly ClusterStep[]): void {
+  for (const step of steps) world.workload.apply(step);
+}
+
+function backUp(flags: Partial<BackupFlags> = {}, beforeRequest?: (count: number) => void): Promise<Exit<BackupResult>> {
+  const defaults = { topics: [], exclude: [], keepMs: null, checkEveryMs: null, allowDataLoss: false };
+  world.cluster.now += 1000;
+  return world.commands.backup({ ...defaults, ...flags }, beforeRequest === undefined ? {} : { beforeRequest }, undefined);
+}
+
+const notesOf = async (flags: RestoreFlags = {}, name = topic): Promise<string> => (await world.probe(name, flags)).notes.join('\n');
+const restoreInPlace = (): ReturnType<World['commands']['restore']> => world.commands.restore(world.cluster, { topics: [topic] });
+
+function removeManifest(): void {
+  const { path } = world.commands.directory;
+  for (const name of readdirSync(path)) if (name.startsWith('manifest-')) rmSync(join(path, name));
+}
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'fams-ops-reports-'));
+  begin();
+});
+afterEach(() => {
+  rmSync(root, { recursive: true });
+});
+
+describe('the plan of a restore', () => {
+  it('gives the last backup of each topic, not that of the directory', async () => {
+    begin({ topics: [topic, 'accounts'] });
+    const first = await backUp();
+    happen({ do: 'wait', hours: 9 * 24 });
+    await backUp({ exclude: [topic] });
+    expect((await world.probe(topic)).result?.topics).toMatchObject([
+      { lastBackup: first.result?.at, records: 2, timeRange: { from: expect.stringMatching(/^2026-01-01/) as unknown } },
+    ]);
+  });
+
+  it('names pruned records, and the group that had not read them', async () => {
+    happen({ do: 'commit', topic, percent: 50 });
+    await backUp();
+    happen({ do: 'wait', hours: 50 }, { do: 'produce', topic, keys: 'a' });
+    await backUp({ keepMs: 24 * HOUR });
+    expect(await notesOf()).toMatch(/lacks the first 2 records of orders, which --keep.*Group billing will skip up to 1 record /s);
+  });
+
+  it('counts the older records that --until leaves out', async () => {
+    happen({ do: 'produce', topic, keys: 'a b c', oddity: 'future' });
+    await backUp();
+    expect(await notesOf({ until: world.cluster.now })).toMatch(/leaves out 3 records of orders\.\nAt least 2 of them are not newer/);
+  });
+
+  it('names the other copy if compaction may have removed values that were current', async () => {
+    begin({ topics: ['accounts'], inherits: true });
+    const [older] = (await backUp()).result?.topics ?? [];
+    happen({ do: 'produce', topic: 'accounts', keys: 'c d e' }, { do: 'wait', hours: 2 });
+    const until = world.cluster.now;
+    happen({ do: 'produce', topic: 'accounts', keys: 'a f' }, { do: 'clean', topic: 'accounts' });
+    await backUp();
+    expect(await notesOf({ until }, 'accounts')).toContain(`current at that time. Compare with --copy ${older?.copy ?? ''}`);
+  });
+
+  it('names each setting that will differ', async () => {
+    begin({ inherits: true });
+    await backUp();
+    const target = new MemoryCluster(false);
+    target.createTopic(topic, 4, { 'retention.ms': '1000' });
+    const notes = (await world.commands.restore(target, {})).result?.notes.join('\n');
+    expect(notes).toContain('partitions 4 (was 1), delete.retention.ms 86400000 (was 3600000), retention.ms 1000 (was 345600000)');
+    expect(notes).toContain('new records with a key may go to another partition');
+    expect(await notesOf()).toContain('min.insync.replicas 2 (was 1)');
+  });
+
+  it('names the groups that moved during the backup', async () => {
+    await backUp({}, () => {
+      happen({ do: 'produce', topic, keys: 'a' }, { do: 'commit', topic, percent: 100 });
+    });
+    expect(await notesOf()).toContain('will process some records a second time: billing.');
+  });
+
+  it('refuses a record that is too large before it stages the topic', async () => {
+    happen({ do: 'produce', topic, keys: 'a', oddity: 'large' });
+    await backUp();
+    const target = new MemoryCluster(false);
+    const created = target.createTopic(topic, 1, { 'max.message.bytes': '200' });
+    expect(await world.commands.restore(target, {})).toMatchObject({ status: 'TOPIC_FAILED', message: /max\.message\.bytes is 200/ });
+    expect([readableOf(created), created.config]).toEqual([[], { 'max.message.bytes': '200' }]);
+    created.config = {};
+    expect((await world.commands.restore(target, {})).status).toBe(0);
+  });
+
+  it('leaves out what --exclude matches', async () => {
+    begin({ topics: [topic, 'accounts'] });
+    await backUp();
+    const { result } = await world.commands.restore(new MemoryCluster(false), { exclude: ['acc*'] });
+    expect([result?.topics.map(({ name }) => name), result?.notes[0]]).toEqual([[topic], '--exclude leaves out accounts.']);
+  });
+
+  it('rejects a date that does not exist', () => {
+    expect(() => parseUntil('2026-02-30 09:00')).toThrow('not a valid time');
+  });
+});
+
+describe('group offsets', () => {
+  it('are committed by each of several restores within a minute', async () => {
+    world.cluster.commit('billing', [{ topic, partition: 0, offset: 1 }], 'admin');
+    await backUp();
+    for (const expected of [3, 5, 7]) {
+      happen({ do: 'delete-records', topic, percent: 100 }, { do: 'wait', hours: expected === 3 ? 1 : 0.001 * expected });
+      expect((await restoreInPlace()).result?.groups).toMatchObject([{ outcome: 'restored', offsets: [{ offset: expected }] }]);
+    }
+  });
+
+  it('are left to a consumer without a group membership, and restored once it has stopped', async () => {
+    happen({ do: 'commit', topic, percent: 50 });
+    await backUp();
+    happen({ do: 'recreate', topic });
+    world.cluster.commit('billing', [{ topic, partition: 0, offset: 2 }], 'admin');
+    expect(await restoreInPlace()).toMatchObject({ status: 3, result: { groups: [{ outcome: 'running' }] } });
+    happen({ do: 'produce', topic, keys: 'a' }, { do: 'wait', hours: 1 });
+    await backUp();
+    expect(await restoreInPlace()).toMatchObject({ status: 0, result: { groups: [{ offsets: [{ offset: 1 }] }] } });
+    happen({ do: 'commit', topic, percent: 100 });
+    expect(await restoreInPlace()).toMatchObject({ status: 0, result: { groups: [{ offsets: [] }] } });
+  });
+});
+
+describe('a backup', () => {
+  it('says when --keep prunes the last records of a deleted topic, and still accepts its name', async () => {
+    begin({ topics: [topic, 'accounts'] });
+    const flags = { topics: [topic, 'accounts'], keepMs: HOUR };
+    await backUp(flags);
+    happen({ do: 'wait', hours: 2 }, { do: 'delete-topic', topic });
+    expect((await backUp(flags)).result?.notes).toContainEqual(expect.stringContaining('pruned the last of its records'));
+    expect([(await backUp(flags)).status, (await backUp({ topics: ['typo'] })).status]).toEqual([0, 'USAGE']);
+  });
+
+  it('reports records that were deleted before a restore into the same topic', async () => {
+    await backUp();
+    happen({ do: 'produce', topic, keys: 'a b c' }, { do: 'delete-records', topic, percent: 100 });
+    await restoreInPlace();
+    expect(await backUp()).toMatchObject({ status: 3, result: { topics: [{ lost: 3 }, { lost: 0, records: 2 }] } });
+    expect((await backUp()).status).toBe(0);
+  });
+
+  it('names files that are newer than its manifest, and can be restored without one', async () => {
+    const [dir, offsite] = [world.commands.directory.path, join(root, 'offsite')];
+    await backUp();
+    cpSync(dir, offsite, { recursive: true });
+    happen({ do: 'produce', topic, keys: 'a b c' });
+    await backUp();
+    removeManifest();
+    cpSync(offsite, dir, { recursive: true });
+    expect(await notesOf()).toContain('leaves out 3 records of orders in files that are newer than the manifest');
+    removeManifest();
+    expect((await world.probe(topic)).status).toBe('BACKUP_INVALID');
+    const { status, records } = await world.probe(topic, { allowDataLoss: true });
+    expect([status, records.length]).toEqual([3, 5]);
+  });
+});
