@@ -104,7 +104,10 @@ describe('the plan of a restore', () => {
     await backUp();
     const target = new MemoryCluster(false);
     const created = target.createTopic(topic, 1, { 'max.message.bytes': '200' });
-    expect(await world.commands.restore(target, {})).toMatchObject({ status: 'TOPIC_FAILED', message: /max\.message\.bytes is 200/ });
+    expect(await world.commands.restore(target, {})).toMatchObject({
+      status: 'TOPIC_FAILED',
+      message: expect.stringContaining('max.message.bytes is 200') as unknown,
+    });
     expect([readableOf(created), created.config]).toEqual([[], { 'max.message.bytes': '200' }]);
     created.config = {};
     expect((await world.commands.restore(target, {})).status).toBe(0);

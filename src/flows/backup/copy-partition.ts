@@ -111,7 +111,10 @@ export class PartitionCopier {
     const { job, log } = this;
     const start = knownEndOf(this.saved);
     let [position, lastBatch]: [number, Buffer | undefined] = [start.position, undefined];
-    if (Math.max(position, first) >= end) return await this.requireContinuity(start, first, true);
+    if (Math.max(position, first) >= end) {
+      await this.requireContinuity(start, first, true);
+      return;
+    }
     const substituteTimes = await this.context.substituteTimes(job);
     const requireProgress = this.catchUpWatch();
     for (let epoch: number | undefined, target = end, isFirst = true; position < target; isFirst = false) {

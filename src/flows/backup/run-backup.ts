@@ -15,6 +15,7 @@ import { withProgressMessage } from '../run/phase.js';
 import { couldNotRead, readGroups, readSourceState, restoreInto, type SourceState, type SourceTopic } from './cluster-state.js';
 import { reviewGaps } from './gaps.js';
 import { setAsideDamagedFiles } from './repair.js';
+import { isRepartitionTopic } from './saved-groups.js';
 import { substituteTimesOf, type BackupSource } from './source.js';
 import { lostRecordLines, summarizeBackup, type BackupResult, type TopicAdditions } from './summary.js';
 import { TopicBackup, type TopicContext } from './topic-backup.js';
@@ -127,7 +128,10 @@ async function backUpTopics(
 ): Promise<SavedTopics> {
   const { source, sink, signal, now } = run;
   const known = new Map(copiesByTopic(before));
-  const topics = state.topics.filter((topic) => canBackUp(topic, report));
+  // Kafka Streams purges its repartition topics within seconds, so they come first.
+  const topics = state.topics
+    .filter((topic) => canBackUp(topic, report))
+    .toSorted((a, b) => Number(isRepartitionTopic(b.topic)) - Number(isRepartitionTopic(a.topic)));
   const lastCopyOf = ({ topic }: SourceTopic): TopicCopy | undefined => known.get(topic)?.at(-1);
   const offsetsLeft = sumOf(topics, (topic) => {
     const saved = lastCopyOf(topic)?.topicId === topic.topicId ? (lastCopyOf(topic)?.partitions ?? []) : [];

@@ -29,6 +29,8 @@ export function markMovedGroups(groups: readonly SavedGroup[], later: readonly S
   });
 }
 
+export const isRepartitionTopic = (topic: string): boolean => topic.endsWith('-repartition');
+
 /**
  * The offsets that Kafka deleted before they could be saved. Kafka Streams deletes the records of a repartition topic once its group has
  * committed them, which is no loss.
@@ -37,7 +39,7 @@ export function markMovedGroups(groups: readonly SavedGroup[], later: readonly S
 export function lostOf({ job, saved, lostUpTo }: PartitionCopier, groups: readonly SavedGroup[]): number {
   const { topic, partition } = job;
   const lost = saved.lost - job.saved.lost;
-  const owners = lost > 0 && topic.endsWith('-repartition') ? groups.filter(({ name }) => topic.startsWith(`${name}-`)) : [];
+  const owners = lost > 0 && isRepartitionTopic(topic) ? groups.filter(({ name }) => topic.startsWith(`${name}-`)) : [];
   const committed = owners.reduce((max, { offsets }) => Math.max(max, offsets.find(([one]) => one === partition)?.[1] ?? 0), 0);
   return Math.min(lost, Math.max(0, lostUpTo - committed));
 }

@@ -191,8 +191,7 @@ describe.each(SHELLS)('%s', (shell) => {
       server.listen(0, address, () => resolve(true));
     });
 
-  test('resolves host names', { timeout: LONG }, async () => {
-    // The resolver rejects an empty label without sending a query.
+  test('resolves host names, here without a DNS query', { timeout: LONG }, async () => {
     const { names } = await gather(host(), { names: ['localhost', '192.168.7.9', 'fe80::1', 'no-such-host..invalid', '$(touch x)'] });
     expect(names['localhost']?.some((one) => ['127.0.0.1', '::1'].includes(one))).toBe(true);
     expect(names).toMatchObject({ '192.168.7.9': ['192.168.7.9'], 'fe80::1': ['fe80::1'], 'no-such-host..invalid': [], '$(touch x)': [] });
