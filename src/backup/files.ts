@@ -46,7 +46,10 @@ export const backupReadError = (file: string, cause: unknown, todo?: string[]): 
 export const backupWriteError = (file: string, cause: unknown): AppError =>
   new AppError('OUTPUT_FAILED', `Could not write the backup: ${errorMessageOf(cause)}.`, {
     where: { file },
-    todo: ['Free up disk space or fix the permissions, then run the same command again. It continues where it stopped.'],
+    todo: [
+      'Free up disk space or fix the permissions, then run the same command again. It continues where it stopped.',
+      'Do not delete files of the backup, which would count as lost. Move the directory to a larger disk instead.',
+    ],
     cause,
   });
 

@@ -226,6 +226,16 @@ const LOSSES: readonly Example[] = [
       { do: 'produce', topic: orders, keys: 'abc' },
     ],
   },
+  {
+    name: 'the loss of restored records from both Kafka and their source copy',
+    steps: [
+      backup,
+      { do: 'restore', topic: orders, into: 'deleted' },
+      { do: 'delete-records', topic: orders, percent: 100 },
+      { do: 'damage', file: 'data', how: 'remove', index: 0 },
+      { do: 'produce', topic: orders, keys: 'a' },
+    ],
+  },
   { name: 'records that --keep has pruned', steps: [backup, { do: 'wait', hours: 50 }, { do: 'backup', keepHours: 24 }] },
   { name: '--until with a timestamp from a fast clock', steps: [{ do: 'produce', topic: orders, keys: 'a b', oddity: 'future' }] },
   {

@@ -8,7 +8,7 @@ import { parseUntil } from '../../src/flows/restore.js';
 import type { BackupFlags, Exit, RestoreFlags } from './commands.js';
 import { HOUR, MemoryCluster } from './memory-cluster.js';
 import { readableOf } from './records.js';
-import type { ClusterStep, History } from './steps.js';
+import { REPARTITION_TOPIC, type ClusterStep, type History } from './steps.js';
 import { World } from './world.js';
 
 const topic = 'orders';
@@ -149,7 +149,61 @@ describe('group offsets', () => {
   });
 });
 
+it('does not restore a repartition topic again after Kafka Streams has purged it', async () => {
+  begin({ topics: [REPARTITION_TOPIC] });
+  await backUp();
+  happen({ do: 'delete-topic', topic: REPARTITION_TOPIC });
+  await world.commands.restore(world.cluster, {});
+  happen({ do: 'purge', topic: REPARTITION_TOPIC });
+  expect(await world.commands.restore(world.cluster, {})).toMatchObject({ status: 0, result: { topics: [{ newRecords: 0 }] } });
+});
+
+describe('a topic with cleanup.policy=compact,delete', () => {
+  const expireAll = (): void => {
+    for (const log of world.cluster.topics.get(topic)?.partitions ?? []) log.deleteBefore(log.end);
+  };
+  beforeEach(async () => {
+    Object.assign(world.cluster.topics.get(topic) ?? {}, { config: { 'cleanup.policy': 'compact,delete' } });
+    await backUp();
+  });
+
+  it('keeps its restored records in the default restore after retention has deleted them', async () => {
+    happen({ do: 'delete-topic', topic });
+    await restoreInPlace();
+    expireAll();
+    expect([(await backUp()).status, (await world.probe(topic)).records.length]).toEqual([0, 2]);
+  });
+
+  it('reports records that retention deleted before it got a new copy', async () => {
+    happen({ do: 'produce', topic, keys: 'a b c' }, { do: 'wait', hours: 200 });
+    expireAll();
+    expect(await backUp()).toMatchObject({ status: 3, result: { topics: [{ lost: 3 }, { lost: 0 }] } });
+  });
+});
+
 describe('a backup', () => {
+  it('prunes nothing from a topic whose restore begins while it runs', async () => {
+    await backUp();
+    await world.commands.restore(world.cluster, { as: 'trial', until: 0, staging: true });
+    const records = world.cluster.restoreRecordsFile;
+    world.cluster.restoreRecordsFile = '';
+    happen({ do: 'wait', hours: 2 });
+    await backUp({ topics: [topic], keepMs: HOUR }, (count) => {
+      if (count === 5) world.cluster.restoreRecordsFile = records;
+    });
+    expect((await world.probe(topic)).records).toHaveLength(2);
+  });
+
+  it('accepts the loss of files of a deleted topic that it excludes', async () => {
+    begin({ topics: [topic, 'accounts'] });
+    await backUp();
+    happen({ do: 'delete-topic', topic });
+    rmSync(join(world.commands.directory.path, 'topics', topic), { recursive: true });
+    const statuses: Exit<object>['status'][] = [];
+    for (const allowDataLoss of [false, true, false]) statuses.push((await backUp({ exclude: [topic], allowDataLoss })).status);
+    expect(statuses).toEqual([3, 0, 0]);
+  });
+
   it('says when --keep prunes the last records of a deleted topic, and still accepts its name', async () => {
     begin({ topics: [topic, 'accounts'] });
     const flags = { topics: [topic, 'accounts'], keepMs: HOUR };

@@ -9,7 +9,6 @@ import type { SubstituteTimes } from '../../model/record-log.js';
 import { compareTail, knownEndOf, type KnownEnd } from './continuity.js';
 import { PartitionLog, type FetchedRange, type LogAccess } from './partition-log.js';
 import { readAhead } from './read-ahead.js';
-import { readLeaderships } from './source.js';
 
 /** A compacted partition is given up if the backup has not come closer to its end for this long. */
 const CATCH_UP_MS = 600_000;
@@ -43,6 +42,8 @@ export class PartitionCopier {
   saved: PartitionCopy;
   /** Whether the log differs from the saved records, so that the topic needs a new copy. */
   isTruncated = false;
+  /** Whether compaction has removed the record to compare. That is harmless only if the leadership is still the same after the run. */
+  reliesOnLeadership = false;
   /** The offset up to which Kafka has deleted records that were not saved. */
   lostUpTo = 0;
   /** When the oldest file was written that a killed run has left. */
@@ -144,16 +145,12 @@ export class PartitionCopier {
   }
 
   private async requireContinuity(known: KnownEnd, first: number, isFromEarlierRun: boolean): Promise<void> {
-    const { job, context } = this;
+    const { job } = this;
     const state = await compareTail(this.log, known, first);
     if (state === 'same') return;
-    if (state === 'absent' && job.mayBeCompacted && job.leadership !== null) {
-      const isSameLeadership =
-        (!isFromEarlierRun || job.saved.leadership === job.leadership) &&
-        (await context.retrier.run(() => readLeaderships(context.source)))(job) === job.leadership;
-      if (isSameLeadership) return;
-    }
-    throw new TruncatedLogError();
+    const hasSameLeadership = job.leadership !== null && (!isFromEarlierRun || job.saved.leadership === job.leadership);
+    if (state === 'changed' || !job.mayBeCompacted || !hasSameLeadership) throw new TruncatedLogError();
+    this.reliesOnLeadership = true;
   }
 
   private markTail(): void {

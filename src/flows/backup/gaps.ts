@@ -46,7 +46,7 @@ export async function reviewGaps(
     const { copy, partition, saved, files } = inspected;
     // Kafka may still have the records of a topic that this run has not read.
     const isFinal = copy.closedAt !== null || (isSelected(copy.topic, request) && copy.failures.length === 0);
-    const isAccepted = request.allowDataLoss && isFinal && isSelected(copy.topic, request);
+    const isAccepted = request.allowDataLoss && isFinal;
     if (!files.isIntact) (isAccepted ? notes : isFinal ? lost : untried).push(damageLine(inspected));
     // An intact partition with gaps may have got a file back.
     if (files.isIntact ? saved.gaps !== undefined : isAccepted) updated.get(copy)?.splice(partition, 1, withGaps(saved, files));

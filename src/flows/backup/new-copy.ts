@@ -5,7 +5,7 @@ import type { SourceTopic } from './cluster-state.js';
 import { predatesRestore } from './restored-topic.js';
 
 const DEFAULT_TOMBSTONE_MS = 86_400_000;
-/** A daily backup must not miss the default of one day by seconds. Within this tolerance, only skipped offsets cause a new copy. */
+/** A daily backup must not miss the default of one day by seconds. A tombstone's time starts only when its segment is cleaned. */
 const SCHEDULE_TOLERANCE = 1.01;
 
 export const TOMBSTONES_EXPIRED = 'its last backup is older than delete.retention.ms, so compaction may have removed tombstones since then';
@@ -27,14 +27,14 @@ export function compactionSince(copy: TopicCopy, topic: SourceTopic): boolean | 
   return answers.includes(true) ? true : topic.configs && compactionOf(topic.configs);
 }
 
-/** Without its tombstone, a restore would bring a deleted key back. @returns how many times delete.retention.ms has passed since `since` */
-export function tombstoneAge(copy: TopicCopy, topic: SourceTopic, since: number, { now, clockOffsetMs }: RunTime): number {
+/** Without its tombstone, a restore would bring a deleted key back. @param since when the last complete read began */
+export function mayHaveMissedTombstones(copy: TopicCopy, topic: SourceTopic, since: number, { now, clockOffsetMs }: RunTime): boolean {
   const known = bothConfigs(copy, topic).flatMap((configs) => effectiveConfigOf(configs)['delete.retention.ms'] ?? []);
   const tombstoneMs = known.length === 0 ? DEFAULT_TOMBSTONE_MS : Math.min(...known.map(Number));
   const jump = clockOffsetMs === null ? 0 : clockOffsetMs - (copy.clockOffsetMs ?? clockOffsetMs);
   const elapsed = now - since + Math.max(0, jump);
   // After the clock was set back, the time in between is unknown.
-  return elapsed < 0 ? Infinity : elapsed / Math.max(1, tombstoneMs);
+  return elapsed < 0 || elapsed > tombstoneMs * SCHEDULE_TOLERANCE;
 }
 
 export const isSameTopic = (copy: TopicCopy, { topicId }: SourceTopic): boolean =>
@@ -47,8 +47,7 @@ export function reasonForNewCopy(copy: TopicCopy, topic: SourceTopic, time: RunT
   if (compactionSince(copy, topic) !== true) return null;
   const hasNewRecords = topic.partitions.some(({ end }, i) => (end ?? Infinity) > (copy.partitions[i]?.position ?? 0));
   // A failed run may have added records without their tombstones.
-  if ((hasNewRecords || copy.failures.length > 0) && tombstoneAge(copy, topic, copy.lastBackup, time) > SCHEDULE_TOLERANCE)
-    return TOMBSTONES_EXPIRED;
+  if ((hasNewRecords || copy.failures.length > 0) && mayHaveMissedTombstones(copy, topic, copy.lastBackup, time)) return TOMBSTONES_EXPIRED;
   // Any file of a compacted topic may hold the latest value of a key, so only a whole copy can be pruned, once a newer one exists.
   return copy.firstBackup < time.cutoff ? 'it is compacted, and --keep can prune only whole copies of it' : null;
 }

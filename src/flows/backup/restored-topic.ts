@@ -8,6 +8,7 @@ import { removeSegmentsAfter, segmentsOf } from '../../backup/partition-files.js
 import { BackupPartition } from '../../backup/partition-reader.js';
 import { isVerified, linesUp, restoreIdOf, startOffsetOf, type RestoreRecord } from '../../backup/restore-record.js';
 import { partitionDirOf } from '../../backup/segments.js';
+import { retentionOf } from '../../cluster/topic-settings.js';
 import type { SourceTopic } from './cluster-state.js';
 
 /** A restore of a topic under its own name, from this backup. */
@@ -41,11 +42,16 @@ async function openOrigin({ dir, record, source }: RestoreOrigin, partition: num
 
 /** Takes the verified records from the source copy instead of Kafka, where retention may already have deleted them. */
 export async function withRestoredRecords(copy: TopicCopy, origin: RestoreOrigin, topic: SourceTopic, now: number): Promise<TopicCopy> {
+  if (topic.configs === null) return copy;
+  const { cleanup, compacted } = retentionOf(topic.configs);
+  // The source copy lacks the tombstones since the restore, so it can only stand in for records that retention has deleted.
+  if (cleanup === 'compact' || (compacted === true && copy.partitions.length > 0)) return copy;
   const partitions: PartitionCopy[] = [];
   for (const [partition, { first, end }] of topic.partitions.entries()) {
     const [saved = EMPTY_PARTITION, restored] = [copy.partitions[partition], origin.record.partitions[partition]];
     const from = Math.max(saved.position, restored === undefined ? 0 : startOffsetOf(restored));
-    const next = saved.truncated === undefined ? Math.min(restored?.verifiedTo ?? 0, end ?? Infinity) : 0;
+    const next =
+      saved.truncated === undefined ? Math.min(restored?.verifiedTo ?? 0, compacted === true ? (first ?? 0) : (end ?? Infinity)) : 0;
     const inherit = async (): Promise<PartitionCopy> => {
       const opened = await openOrigin(origin, partition);
       // What --keep has since pruned from the source may still be in Kafka.
@@ -56,7 +62,10 @@ export async function withRestoredRecords(copy: TopicCopy, origin: RestoreOrigin
       await removeSegmentsAfter(dir, saved.next);
       return inheritRestored({ segments: opened.reader.segments, base: opened.base, from, next }, dir, saved, now);
     };
-    partitions.push(from < next ? await inherit().catch(orIfDamaged(saved)) : saved);
+    const inherited = from < next ? await inherit().catch(orIfDamaged(saved)) : saved;
+    const deletedUpTo = Math.min(first ?? 0, next);
+    const isLost = inherited === saved && saved.next === 0 && deletedUpTo > from;
+    partitions.push(isLost ? { ...saved, position: deletedUpTo, lost: saved.lost + deletedUpTo - from, lostUpTo: deletedUpTo } : inherited);
   }
   return { ...copy, partitions };
 }

@@ -5,8 +5,9 @@ import { claimDirectory, commitManifest } from '../../backup/directory.js';
 import { sumOf, type Manifest, type TopicCopy } from '../../backup/manifest.js';
 import { planPruning, type PrunedBackup } from '../../backup/prune.js';
 import { rebuildCopies, REBUILT_MANIFEST } from '../../backup/rebuild.js';
-import { isVerified, restoreIdOf } from '../../backup/restore-record.js';
+import { isVerified, restoreIdOf, type RestoreRecords } from '../../backup/restore-record.js';
 import { isSelected, matchesAnyPattern, type TopicSelection } from '../../backup/topic-patterns.js';
+import { isRepartitionTopic } from '../../cluster/topics.js';
 import { AppError } from '../../errors/app-error.js';
 import { formatList } from '../../errors/format.js';
 import { errorMessageOf } from '../../errors/reason.js';
@@ -14,9 +15,9 @@ import type { FlowOptions } from '../run/options.js';
 import { withProgressMessage } from '../run/phase.js';
 import { couldNotRead, readGroups, readSourceState, restoreInto, type SourceState, type SourceTopic } from './cluster-state.js';
 import { reviewGaps } from './gaps.js';
+import type { LogAccess } from './partition-log.js';
 import { setAsideDamagedFiles } from './repair.js';
-import { isRepartitionTopic } from './saved-groups.js';
-import { substituteTimesOf, type BackupSource } from './source.js';
+import { readLeaderships, substituteTimesOf, type BackupSource } from './source.js';
 import { lostRecordLines, summarizeBackup, type BackupResult, type TopicAdditions } from './summary.js';
 import { TopicBackup, type TopicContext } from './topic-backup.js';
 import { forEachInParallel, progressReporter, Retrier } from './transfer.js';
@@ -46,7 +47,7 @@ interface Report {
 export async function runBackup(source: BackupSource, request: BackupRequest, flow: FlowOptions): Promise<BackupResult> {
   const { dir, keepMs, checkEveryMs } = request;
   const now = Date.now();
-  const ids = await source.log.ids();
+  let ids = await source.log.ids();
   const { identity, manifest: previous } = await claimDirectory(dir, {
     source: source.name,
     clusterId: ids.cluster,
@@ -54,7 +55,11 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   });
   // A clock that was ahead must not suspend the verification.
   const isCheckDue = checkEveryMs !== null && Math.abs(now - (previous?.checkedAt ?? -Infinity)) >= checkEveryMs;
-  if (isCheckDue && previous !== null) await setAsideDamagedFiles(dir, previous.copies, flow);
+  if (isCheckDue && previous !== null) {
+    await setAsideDamagedFiles(dir, previous.copies, flow);
+    // The verification can take hours.
+    ids = await source.log.ids();
+  }
   const state = await withProgressMessage(flow.sink, 'Reading topics and groups', () => readSourceState(source, ids, request, previous));
   const { copies: before, hasLostDetails = false } =
     previous === null ? await rebuildCopies(dir, state.existing, now) : { copies: previous.copies };
@@ -68,8 +73,8 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
     report.notes.push("The local clock is ahead of the hosts' clocks, so --keep counts back from theirs.");
   const cutoff = keepMs === null ? -Infinity : now + Math.min(0, clockOffsetMs ?? 0) - keepMs;
   const context = { ...flow, source, dir, now, cutoff, clockOffsetMs, backupId: identity.id };
-  const { copies, additions } = await backUpTopics(state, before, previous?.at ?? 0, context, report);
-  const pruned = await prune(copies, state, request, context, report);
+  const { copies, additions, restores } = await backUpTopics(state, before, previous?.at ?? 0, context, report);
+  const pruned = await prune(copies, { ...state, restores: restoresInProgress(state, restores) }, request, context, report);
   report.notes.push(...deletionNotes(before, pruned.copies, state));
   const gaps = await reviewGaps(pruned.copies, request);
   const isReported = ({ topic, closedAt }: TopicCopy): boolean => closedAt === null && !matchesAnyPattern(topic, request.exclude);
@@ -117,6 +122,8 @@ interface SavedTopics {
   readonly copies: readonly TopicCopy[];
   /** By the id of each copy. */
   readonly additions: ReadonlyMap<string, TopicAdditions>;
+  /** As of the end of the run. */
+  readonly restores: RestoreRecords;
 }
 
 async function backUpTopics(
@@ -150,8 +157,8 @@ async function backUpTopics(
       isUpToDate ? recentTimes : allTimes,
     );
   });
-  await withProgressMessage(sink, 'Backing up', () => runPasses(backups));
-  const replaced = await findReplacedTopics(topics, context, report);
+  await withProgressMessage(sink, 'Backing up', () => runPasses(backups, context));
+  const { replaced, restores } = await findReplacedTopics(topics, context, report);
   const later = backups.some(({ hasFetched }) => hasFetched)
     ? (await readGroups(source, new Set(topics.map(({ topic }) => topic)))).groups
     : undefined;
@@ -167,7 +174,7 @@ async function backUpTopics(
   const copies = [...known.values()]
     .flat()
     .map((copy) => (state.existing.has(copy.topic) ? copy : { ...copy, closedAt: copy.closedAt ?? now }));
-  return { copies, additions };
+  return { copies, additions, restores };
 }
 
 /** Without the record of a restore, its unfinished topic could be taken for the latest state. */
@@ -178,7 +185,7 @@ function canBackUp({ topic, isStaging, restore, partitions }: SourceTopic, { mis
   return false;
 }
 
-async function runPasses(backups: readonly TopicBackup[]): Promise<void> {
+async function runPasses(backups: readonly TopicBackup[], { source, retrier }: LogAccess): Promise<void> {
   await forEachInParallel(backups, (backup) => backup.begin());
   for (let pass = 1, pending = backups; pending.length > 0; pass += 1) {
     const passes = pending.map((backup) => ({ backup, copiers: backup.nextPass() }));
@@ -186,6 +193,9 @@ async function runPasses(backups: readonly TopicBackup[]): Promise<void> {
       passes.flatMap(({ backup, copiers }) => copiers.map((copier) => ({ backup, copier }))),
       ({ backup, copier }) => backup.attempt(copier.job, () => copier.run()),
     );
+    const unproven = passes.flatMap(({ copiers }) => copiers).filter(({ reliesOnLeadership }) => reliesOnLeadership);
+    const leadershipOf = unproven.length === 0 ? null : await retrier.run(() => readLeaderships(source)).catch(() => null);
+    for (const copier of unproven) copier.isTruncated ||= leadershipOf?.(copier.job) !== copier.job.leadership;
     const again: TopicBackup[] = [];
     await forEachInParallel(passes, async ({ backup, copiers }) => {
       if (await backup.afterPass(copiers, pass < MAX_PASSES)) again.push(backup);
@@ -199,7 +209,7 @@ async function findReplacedTopics(
   topics: readonly SourceTopic[],
   { source, retrier, signal }: Pick<TopicContext, 'source' | 'retrier' | 'signal'>,
   report: Report,
-): Promise<ReadonlyMap<string, string>> {
+): Promise<{ readonly replaced: ReadonlyMap<string, string>; readonly restores: RestoreRecords }> {
   const reasons = new Map<string, string>();
   try {
     const [ids, restores] = await retrier.run(() => Promise.all([source.log.ids(), source.restoreRecords()]));
@@ -209,12 +219,24 @@ async function findReplacedTopics(
       else if (laterRestore !== undefined && restoreIdOf(laterRestore) !== (restore && restoreIdOf(restore)))
         reasons.set(topic, 'a restore into it began during the backup');
     }
+    return { replaced: reasons, restores };
   } catch (error) {
     signal.throwIfAborted();
     // The cluster may just have been lost, so what was fetched is kept.
     report.failures.push(couldNotRead('the topic ids at the end of the backup', errorMessageOf(error)));
+    return { replaced: reasons, restores: new Map() };
   }
-  return reasons;
+}
+
+/** @param later the records at the end of the run. One that has changed since its start belongs to a running restore. */
+function restoresInProgress({ restores, existing, staged }: SourceState, later: RestoreRecords): RestoreRecords {
+  return new Map(
+    [...later].filter(
+      ([name, record]) =>
+        record.version !== restores.get(name)?.version ||
+        (record.topicId === existing.get(name) && (staged.has(name) || !isVerified(record))),
+    ),
+  );
 }
 
 /** Nothing is pruned on incomplete knowledge, because an old file may then be the only copy of its records. */
@@ -226,11 +248,7 @@ function prune(
   report: Report,
 ): Promise<PrunedBackup> {
   const unknown = state.topics.filter(({ configs }) => configs === null || compactionOf(configs) === null).map(({ topic }) => topic);
-  const inUse = [...state.restores].flatMap(([name, record]) =>
-    record.backup === backupId && record.topicId === state.existing.get(name) && (state.staged.has(name) || !isVerified(record))
-      ? [record.copy]
-      : [],
-  );
+  const inUse = [...state.restores.values()].flatMap(({ backup, copy }) => (backup === backupId ? [copy] : []));
   const isPruning = request.keepMs !== null && report.failures.length === 0;
   const restoring = copies.filter(({ directory }) => inUse.includes(directory)).map(({ topic }) => topic);
   if (isPruning && unknown.length > 0) report.notes.push(`--keep does not prune ${formatList(unknown)}, whose cleanup.policy is unknown.`);

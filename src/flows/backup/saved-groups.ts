@@ -1,6 +1,6 @@
 // Pure: the group offsets that a copy keeps, and what they say about its records.
 import type { SavedGroup } from '../../backup/manifest.js';
-import { indexByName } from '../../cluster/topics.js';
+import { indexByName, isRepartitionTopic } from '../../cluster/topics.js';
 import type { PartitionCopier } from './copy-partition.js';
 
 /** What could not be read this time keeps its value from the previous run. */
@@ -28,8 +28,6 @@ export function markMovedGroups(groups: readonly SavedGroup[], later: readonly S
     return hasMoved ? { ...group, hasMoved } : group;
   });
 }
-
-export const isRepartitionTopic = (topic: string): boolean => topic.endsWith('-repartition');
 
 /**
  * The offsets that Kafka deleted before they could be saved. Kafka Streams deletes the records of a repartition topic once its group has

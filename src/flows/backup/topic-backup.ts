@@ -13,7 +13,7 @@ import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { couldNotRead, readBounds, type SourceTopic } from './cluster-state.js';
 import { findTruncation } from './continuity.js';
 import { PartitionCopier, type CopyContext } from './copy-partition.js';
-import { compactionSince, isSameTopic, reasonForNewCopy, tombstoneAge, TOMBSTONES_EXPIRED, type RunTime } from './new-copy.js';
+import { compactionSince, isSameTopic, mayHaveMissedTombstones, reasonForNewCopy, TOMBSTONES_EXPIRED, type RunTime } from './new-copy.js';
 import { PartitionLog } from './partition-log.js';
 import { inspectCopies, repairPartition } from './repair.js';
 import { restoreStandingOf, withRestoredRecords, type RestoreOrigin } from './restored-topic.js';
@@ -41,7 +41,7 @@ export class TopicBackup {
   private copy: TopicCopy;
   /** Of all passes, with the id of the copy that each has added to. */
   private readonly finished: { readonly copy: string; readonly copier: PartitionCopier }[] = [];
-  private lostBeforeRestore: { readonly copy: string; readonly lost: number } | undefined;
+  private lostBetweenCopies: { readonly copy: string; readonly lost: number } | undefined;
 
   /** @param recentTimes covers only the records since the last backup, and is quicker to read */
   constructor(topic: SourceTopic, before: readonly TopicCopy[], context: TopicContext, recentTimes: CopyContext['substituteTimes']) {
@@ -58,18 +58,17 @@ export class TopicBackup {
     const { copy } = this;
     const reason = this.before.length === 0 ? null : reasonForNewCopy(copy, topic, context);
     if (reason !== null) this.startCopy(reason);
-    if (reason !== null && topic.restore !== undefined && this.copy.restore === undefined && isSameTopic(copy, topic)) {
-      // The topic was emptied for the restore. A killed run may have begun a copy with the same id before that.
-      await rm(copyDirOf(context.dir, this.copy), { recursive: true, force: true });
-      const lost = sumOf([...topic.restore.partitions.entries()], ([i, restored]) =>
-        Math.max(0, startOffsetOf(restored) - (copy.partitions[i]?.position ?? 0)),
-      );
-      this.lostBeforeRestore = { copy: copy.directory, lost };
+    if (reason !== null && isSameTopic(copy, topic)) {
+      const emptied = this.copy.restore === undefined ? topic.restore : undefined;
+      // A killed run may have begun a copy with the same id before the topic was emptied for the restore.
+      if (emptied !== undefined) await rm(copyDirOf(context.dir, this.copy), { recursive: true, force: true });
+      const starts = emptied?.partitions.map(startOffsetOf) ?? topic.partitions.map(({ first }) => first ?? 0);
+      const lost = sumOf([...starts.entries()], ([i, start]) => Math.max(0, start - (copy.partitions[i]?.position ?? 0)));
+      this.lostBetweenCopies = { copy: copy.directory, lost };
     }
     if (topic.restore !== undefined) this.copy = { ...this.copy, restore: { id: restoreIdOf(topic.restore), source: null } };
     const origin = this.origin();
-    if (origin !== undefined && compactionSince(this.copy, topic) === false)
-      this.copy = await withRestoredRecords(this.copy, origin, topic, context.now);
+    if (origin !== undefined) this.copy = await withRestoredRecords(this.copy, origin, topic, context.now);
   }
 
   nextPass(): readonly PartitionCopier[] {
@@ -122,7 +121,9 @@ export class TopicBackup {
   private mayLackTombstones({ job, saved, adoptedAt }: PartitionCopier): boolean {
     const hasSkippedOffsets = saved.position - job.saved.position > saved.records - job.saved.records;
     const since = Math.min(adoptedAt, job.saved.position > 0 ? this.copy.lastBackup : Infinity);
-    return hasSkippedOffsets && since < Infinity && tombstoneAge(this.copy, this.topic, since, { ...this.context, now: Date.now() }) > 1;
+    return (
+      hasSkippedOffsets && since < Infinity && mayHaveMissedTombstones(this.copy, this.topic, since, { ...this.context, now: Date.now() })
+    );
   }
 
   /** @param truncated null for a full copy; otherwise the new copy begins with the saved records from before the truncation */
@@ -191,7 +192,7 @@ export class TopicBackup {
 
   /** By the id of each copy. @param laterGroups the topic's groups at the end of the run */
   additions(laterGroups: readonly SavedGroup[]): ReadonlyMap<string, TopicAdditions> {
-    const { lostBeforeRestore: before } = this;
+    const { lostBetweenCopies: before } = this;
     const additions = new Map(before && [[before.copy, { newRecords: 0, newBytes: 0, lost: before.lost }]]);
     for (const { copy, copier } of this.finished) {
       const { newRecords = 0, newBytes = 0, lost = 0 } = additions.get(copy) ?? {};
@@ -276,7 +277,7 @@ export class TopicBackup {
       if (known === undefined) await rm(copyDirOf(dir, copy), { recursive: true, force: true });
       else for (const i of copy.partitions.keys()) await removeSegmentsAfter(partitionDirOf(dir, copy, i), known.partitions[i]?.next ?? 0);
     }
-    this.lostBeforeRestore = undefined;
+    this.lostBetweenCopies = undefined;
     this.finished.length = this.notes.length = this.failures.length = 0;
     this.failures.push(`Could not back up ${this.topic.topic}, because ${reason}.`);
     return this.before;

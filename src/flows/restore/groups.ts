@@ -7,7 +7,7 @@ import { isStaging } from '../../cluster/staging.js';
 import { indexByName } from '../../cluster/topics.js';
 import { AppError } from '../../errors/app-error.js';
 import type { GroupWithOffsets, OffsetToCommit, TopicPartitionOffset } from '../../model/observed.js';
-import { partitionName } from '../../model/plan/replicas.js';
+import { groupByTopic, partitionName } from '../../model/plan/replicas.js';
 import type { RestoreLedger } from './apply.js';
 import { translateOffsets, type TopicRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
@@ -84,8 +84,9 @@ export function decideGroup(group: TranslatedGroup, current: GroupWithOffsets | 
   // A group that has got its offsets and has consumed since is not moved back. Offsets from a trial on a staged topic do not count.
   const isSettled = (entry: TranslatedOffset): boolean => {
     const offset = committed.get(partitionName(entry))?.committed ?? null;
-    if (offset === null || entry.inUseUpTo === null || offset > entry.inUseUpTo) return false;
-    return entry.earlier === null ? offset === entry.offset : entry.earlier === entry.offset || offset >= entry.offset;
+    if (offset === null || entry.inUseUpTo === null) return false;
+    if (entry.earlier === entry.offset) return true;
+    return entry.earlier === null ? offset === entry.offset : offset >= entry.offset && offset <= entry.inUseUpTo;
   };
   const offsets = group.offsets.filter((entry) => !isSettled(entry));
   if (current === undefined || offsets.length === 0) return { offsets, isRunning: false };
@@ -114,33 +115,32 @@ export async function restoreGroups(
   if (groups.length === 0) return [];
   const existing = await readTargetGroups(target);
   const results: RestoredGroup[] = [];
-  for (const group of groups) {
-    const { name, kind } = group;
-    const current = existing.get(name);
-    const { offsets, isRunning } = decideGroup(group, current, now);
-    if (!isRunning && offsets.length > 0) await commit(current ?? newGroup(name, kind, offsets), offsets, target);
-    const shown = isRunning ? [] : offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
-    results.push({ name, outcome: isRunning ? 'running' : 'restored', offsets: shown });
+  const commits = new Map<string, Commit[]>();
+  try {
+    for (const group of groups) {
+      const { name, kind } = group;
+      const current = existing.get(name);
+      const { offsets, isRunning } = decideGroup(group, current, now);
+      if (!isRunning && offsets.length > 0) await commit(current ?? newGroup(name, kind, offsets), offsets, target);
+      const shown = isRunning ? [] : offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
+      results.push({ name, outcome: isRunning ? 'running' : 'restored', offsets: shown });
+      for (const [topic, own] of groupByTopic(isRunning ? [] : group.offsets)) {
+        if (!commits.has(topic)) commits.set(topic, []);
+        commits.get(topic)?.push([name, own.map(({ partition, offset }) => [partition, offset])]);
+      }
+    }
+  } finally {
+    // fams-ops 0.5.0 did not record which groups it skipped, and one that is not listed would be moved back.
+    await ledger.update(topics, (topic, record) =>
+      record === undefined || (record.commits === undefined && wasInUse(topic))
+        ? undefined
+        : { ...record, commits: [...new Map([...(record.commits ?? []), ...(commits.get(topic.name) ?? [])])] },
+    );
   }
-  const restored = groups.filter((_, i) => results[i]?.outcome === 'restored');
-  await ledger.update(topics, (topic, record) => record && { ...record, commits: commitsOf(topic, record, restored) });
   return results;
 }
 
-function commitsOf(topic: TopicRestore, { commits }: RestoreRecord, restored: readonly TranslatedGroup[]): RestoreRecord['commits'] {
-  // fams-ops 0.5.0 did not record which groups it skipped, and one that is not listed would be moved back.
-  if (commits === undefined && wasInUse(topic)) return undefined;
-  const all = new Map(commits);
-  for (const { name, offsets } of restored) {
-    const own = offsets.filter((entry) => entry.topic === topic.name);
-    if (own.length > 0)
-      all.set(
-        name,
-        own.map(({ partition, offset }) => [partition, offset]),
-      );
-  }
-  return [...all];
-}
+type Commit = NonNullable<RestoreRecord['commits']>[number];
 
 const commit = (group: GroupWithOffsets, offsets: readonly OffsetToCommit[], { admin, retrier }: RestoreTarget): Promise<void> =>
   retrier.run(async () => {

@@ -7,11 +7,13 @@ import { isVerified, linesUp, startOffsetOf, type RecordedPartition, type Restor
 import { partitionDirOf } from '../../backup/segments.js';
 import { isStaging } from '../../cluster/staging.js';
 import { retentionOf } from '../../cluster/topic-settings.js';
+import { isRepartitionTopic } from '../../cluster/topics.js';
 import { AppError } from '../../errors/app-error.js';
 import { pluralize } from '../../errors/format.js';
 import type { Topic } from '../../model/cluster.js';
 import type { TopicState } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
+import { formatLocalTime } from '../positions.js';
 import { otherCopyNotes, type RestoreSelection, type TopicCopies } from './choose.js';
 import { finalConfigOf, finalSettingsOf, type RestoredTopicName } from './final-config.js';
 import type { RestoreTarget } from './target.js';
@@ -101,10 +103,8 @@ export async function planTopicRestore(copies: TopicCopies, chosen: TopicCopy, c
   } else if (!isEmpty)
     throw begun === undefined
       ? foreignDataError(name, 'it has records that no restore from this backup has written', ...otherCopyNotes(copies, chosen))
-      : foreignDataError(
-          name,
-          `it has records from copy ${begun.directory}, but this restore would use copy ${chosen.directory}`,
-          `To continue with the first one, add --copy ${begun.directory}.`,
+      : foreignDataError(name, `it has records from copy ${begun.directory}, but this restore would use copy ${chosen.directory}`).withTodo(
+          `--copy ${begun.directory} continues with the first copy, which has nothing from after ${formatLocalTime(begun.lastBackup)}.`,
         );
   return planFrom(chosen, undefined, existing, context);
 }
@@ -114,6 +114,8 @@ function mustStartOver(topic: TopicRestore, chosen: TopicCopy, { request, target
   const { copy, partitions, state } = topic;
   if (partitions.every(({ first, verified }) => first <= startOffsetOf(verified))) return false;
   if (state !== undefined && isStaging(state)) return true;
+  // Kafka Streams empties such a topic by itself, and would process its records again.
+  if (isRepartitionTopic(topic.name)) return false;
   if (recordsToWrite(topic) > 0) return chosen.directory !== copy.directory;
   const { ms } = retentionOf(finalSettingsOf(topic, target));
   const hasExpired = ms !== null && partitions.every(({ reader }) => reader.maxTime < target.now - ms);

@@ -109,8 +109,7 @@ export function settingNotes(
   const [before = partitions, after] = [state?.partitions.length ?? declared, Math.max(partitions, declared ?? 0)];
   return present([
     changed.length > 0 && `${name} will differ from its source: ${changed.join(', ')}.`,
-    effectiveConfigOf(copy)['retention.ms'] === undefined &&
-      !wasCompacted &&
+    Object.keys(copy.inherited ?? {}).length === 0 &&
       `The backup does not record the broker defaults of ${copy.topic}, so other settings may differ too. It will have retention.ms=${ms ?? -1}.`,
     before < partitions && `${name} gets ${partitions} partitions instead of ${before}, as it had in the backup.`,
     hasKeys &&
