@@ -110,7 +110,9 @@ function checkKeys(world: World, { name, expected: { keys } }: Ledger, { records
   }
 }
 
-function checkGroups(world: World, { name, expected }: Ledger, { cluster, topic }: Probe): void {
+function checkGroups(world: World, { name, expected, prunable }: Ledger, { cluster, topic }: Probe): void {
+  // --keep prunes the offsets with the last copy of a deleted topic.
+  if (topic === undefined && prunable.size > 0) return;
   for (const { group, partition, metadata, unread } of expected.groups) {
     const subject = `${group} on ${partitionName({ topic: name, partition })}`;
     const restored = cluster.groups.get(group)?.offsets.get(partitionName({ topic: name, partition }));
