@@ -18,8 +18,8 @@ export function applyClusterStep(world: World, step: ClusterStep): void {
   world.workload.apply(step);
   const hasDeleted = step.do !== 'purge' && logs.some(({ start }, i) => start !== starts[i]);
   world.isDisturbed ||= hasDeleted || step.do === 'unclean-election' || step.do === 'cold-copy';
-  // The files of a killed first run look like a backup that has lost its manifest.
-  world.isDisturbed ||= !world.hasManifest && world.backups > 0 && (step.do === 'delete-topic' || step.do === 'recreate');
+  // Once a topic is gone or needs a second copy, the files of a killed first run look like a backup that has lost its manifest.
+  world.isDisturbed ||= !world.hasManifest && world.backups > 0 && ['delete-topic', 'recreate', 'clean'].includes(step.do);
   // Kafka may no longer have the records of a damaged file.
   world.isDisturbed ||= world.damage.length > 0 && step.do !== 'produce';
 }

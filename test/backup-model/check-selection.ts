@@ -42,8 +42,8 @@ export async function checkUntil(world: World): Promise<void> {
     const topics = cluster.allTopics.filter((topic) => topic.name === name);
     const journal = topics.flatMap(journalOf);
     // After a truncation or a restore, several copies describe the same time.
-    if (copies?.has(name) !== true || topics.some(isStaging) || journal.some(({ isRestored, isTruncated }) => isRestored || isTruncated))
-      continue;
+    const wasRestored = Boolean(world.ledger(name).lineage?.restore) || journal.some(({ isRestored }) => isRestored);
+    if (copies?.has(name) !== true || topics.some(isStaging) || wasRestored || journal.some(({ isTruncated }) => isTruncated)) continue;
     const probes = await probeCopies(world, name, copies.get(name) ?? [], await world.probe(name));
     for (const until of times.filter((_, i) => i % Math.ceil(times.length / TIMES_CHECKED) === 0)) {
       const topic = topics.find(({ createdAt, deletedAt }) => createdAt <= until && until < deletedAt);

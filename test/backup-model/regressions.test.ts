@@ -236,6 +236,17 @@ const LOSSES: readonly Example[] = [
       { do: 'produce', topic: orders, keys: 'a' },
     ],
   },
+  {
+    name: 'a restore from a copy that no backup has completed',
+    partitions: 2,
+    steps: [
+      { do: 'produce', topic: orders, partition: 1, keys: 'B C a' },
+      { do: 'backup', unreadable: { what: 'partition', topic: orders } },
+      { do: 'produce', topic: orders, partition: 1, keys: 'A b' },
+      { do: 'unclean-election', topic: orders, partition: 1, batches: 4, keys: '' },
+      { do: 'restore', topic: orders, into: 'emptied' },
+    ],
+  },
   { name: 'records that --keep has pruned', steps: [backup, { do: 'wait', hours: 50 }, { do: 'backup', keepHours: 24 }] },
   { name: '--until with a timestamp from a fast clock', steps: [{ do: 'produce', topic: orders, keys: 'a b', oddity: 'future' }] },
   {

@@ -20,8 +20,9 @@ export interface RestoreOrigin {
 
 /** Whether the copy holds records from before the restore. Continuing it would then save them twice. */
 export function predatesRestore(copy: TopicCopy, record: RestoreRecord): boolean {
-  if (copy.inherited !== undefined && (copy.restore !== undefined || copy.isUnfinished !== true))
-    return copy.restore?.id !== restoreIdOf(record);
+  // A run that fails saves its failures, so an unfinished copy without any comes from a rebuilt manifest.
+  const isRebuilt = copy.isUnfinished === true && copy.failures.length === 0 && copy.restore === undefined;
+  if (copy.inherited !== undefined && !isRebuilt) return copy.restore?.id !== restoreIdOf(record);
   // The manifest is rebuilt or from fams-ops 0.5.0, so only the offsets can tell.
   return record.partitions.every((restored, i) => (copy.partitions[i]?.next ?? 0) <= startOffsetOf(restored));
 }
