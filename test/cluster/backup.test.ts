@@ -188,7 +188,7 @@ topics:
       if (!isKafka4)
         expect(await fams.run('backup', external, ...source)).toMatchObject({
           code: 3,
-          result: { missing: [expect.stringContaining('--zookeeper')] },
+          result: { missing: [expect.stringMatching(/group.*--zookeeper/), expect.stringMatching(/config.*--zookeeper/)] },
         });
       const { topics } = (await succeed('backup', external, ...source, ...(isKafka4 ? [] : generation.entry(bed.address(1))))).result;
       expect(topics).toMatchObject([{ records: (await kcat.dump('orders')).length }, { groups: ['billing'] }]);

@@ -31,7 +31,14 @@ const source: BackupSource = {
     Promise.resolve(
       metadataOf(
         [{ id: 0, host: 'a', port: 1 }],
-        [{ name: 'orders', config: log.config, inherited: { 'cleanup.policy': 'delete' }, partitions: [{ partition: 0, leader: 0, replicas: [0], isr: [0] }] }],
+        [
+          {
+            name: 'orders',
+            config: log.config,
+            inherited: { 'cleanup.policy': 'delete' },
+            partitions: [{ partition: 0, leader: 0, replicas: [0], isr: [0] }],
+          },
+        ],
       ),
     ),
   topicConfigs: (topics) => Promise.resolve(new Map(topics.map((topic) => [topic.name, { ok: true, value: topic }]))),
