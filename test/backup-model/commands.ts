@@ -162,7 +162,10 @@ export class Commands {
       clock: instantClock(),
       clockOffsetMs: isForeign ? null : -this.clockAheadMs,
       brokerStarts: isForeign ? '' : `start-${cluster.restarts}`,
-      restoreRecords: () => send(() => mergeRestoreRecords([cluster.restoreRecordsFile])),
+      restoreRecords: () => {
+        const hasMajority = unreadable?.what !== 'restores';
+        return send(() => ({ records: mergeRestoreRecords(hasMajority ? [cluster.restoreRecordsFile] : []), hasMajority }));
+      },
       samples: () => Promise.resolve(null),
       hotList: () => Promise.resolve(null),
     };

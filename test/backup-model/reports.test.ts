@@ -221,6 +221,17 @@ describe('a backup', () => {
     expect((await backUp()).status).toBe(0);
   });
 
+  it('does not continue a directory while it may miss a restore, but still begins a new one', async () => {
+    const flags = { topics: [], exclude: [], keepMs: null, checkEveryMs: null, allowDataLoss: false };
+    const withoutMajority = (): Promise<Exit<BackupResult>> => world.commands.backup(flags, {}, { what: 'restores', topic });
+    expect((await withoutMajority()).status).toBe(0);
+    happen({ do: 'delete-records', topic, percent: 100 });
+    await restoreInPlace();
+    const { status } = await withoutMajority();
+    expect((await backUp()).status).toBe(0);
+    expect([(await world.probe(topic)).records.length, status]).toEqual([2, 'NOT_READY']);
+  });
+
   it('names files that are newer than its manifest, and can be restored without one', async () => {
     const [dir, offsite] = [world.commands.directory.path, join(root, 'offsite')];
     await backUp();

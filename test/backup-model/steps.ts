@@ -43,7 +43,7 @@ export interface BackupStep {
   readonly allowDataLoss?: true;
   readonly killAt?: number;
   readonly timeoutAt?: number;
-  readonly unreadable?: OnTopic & { readonly what: 'configs' | 'partition' | 'groups' | 'group' };
+  readonly unreadable?: OnTopic & { readonly what: 'configs' | 'partition' | 'groups' | 'group' | 'restores' };
   readonly during?: { readonly request: number; readonly steps: readonly ClusterStep[] };
 }
 

@@ -146,6 +146,26 @@ describe.skipIf(!available.ok).each(GENERATIONS)(
       expect(await restoredAs('declared-copy', topic)).toEqual([...records, 'later']);
     });
 
+    it('neither continues a backup nor restores while the record of restores is unreadable', async () => {
+      const topic = 'unreadable';
+      await faults.topics(1, '--create', '--topic', topic, '--partitions', '1', '--replication-factor', '1');
+      await kcat.produce(topic, numbered('u', 10));
+      await backUp(topic);
+      await restoredAs('unreadable-first', topic);
+      const onFile = (script: string): Promise<unknown> => faults.run(1, ['sh', '-c', `cd ~/.fams-ops/*/conf && ${script}`]);
+      await onFile('mv restores.json away && mkdir restores.json');
+      await kcat.produce(topic, ['later']);
+      for (const args of [
+        ['backup', dirOf(topic)],
+        ['restore', dirOf(topic), '--as', 'unreadable-second', '--yes'],
+      ])
+        expect(describeRun(await expectExit(1, fams, ...args, '--topics', topic))).toContain('restores.json');
+      await succeed('backup', dirOf('unreadable-new'), '--topics', topic);
+      await onFile('rmdir restores.json && mv away restores.json');
+      await backUp(topic);
+      expect(await restoredAs('unreadable-second', topic)).toEqual(await kcat.consume(topic));
+    });
+
     it.runIf(isKafka4)('restores the offsets of a running group later, after producers have resumed', async () => {
       const [topic, records] = ['consumed', numbered('c', 100)];
       const restore = ['restore', dirOf(topic), '--yes'];

@@ -47,8 +47,9 @@ export async function readSourceState(
   ids: ClusterIds,
   selection: TopicSelection,
   previous: Manifest | null,
+  readRestores: () => Promise<RestoreRecords>,
 ): Promise<SourceState> {
-  const [restores, metadata] = await Promise.all([source.restoreRecords(), source.metadata()]);
+  const [restores, metadata] = await Promise.all([readRestores(), source.metadata()]);
   const selected = selectTopics(metadata, source, selection, previous);
   const configs = await source.topicConfigs(selected);
   const { groups, missing } = await readGroups(source, new Set(selected.map(({ name }) => name)));

@@ -89,7 +89,7 @@ export async function externalSource(
     clock: systemClock,
     clockOffsetMs: null,
     brokerStarts: '',
-    restoreRecords: () => Promise.resolve(new Map()),
+    restoreRecords: () => Promise.resolve({ records: new Map(), hasMajority: true }),
     samples: () => Promise.resolve(null),
     hotList: () => Promise.resolve(null),
   };

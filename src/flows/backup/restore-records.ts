@@ -13,21 +13,34 @@ const MAX_RECORD_FILE_BYTES = 64 << 20;
 
 const recordPath = (base: string): string => `${base}/conf/restores.json`;
 
-/** @throws AppError NOT_READY if no host responds */
-export async function readRestoreRecords(cluster: Cluster, connections: HostConnections, signal: AbortSignal): Promise<RestoreRecords> {
+export interface RestoreRecordsRead {
+  readonly records: RestoreRecords;
+  /** A restore writes to a majority of the hosts, so a minority may not know of it. */
+  readonly hasMajority: boolean;
+}
+
+/** @throws AppError NOT_READY */
+export function requireMajority({ records, hasMajority }: RestoreRecordsRead, ...alternatives: readonly string[]): RestoreRecords {
+  if (hasMajority) return records;
+  throw new AppError('NOT_READY', 'Could not read the record of restores (conf/restores.json) from a majority of the metadata quorum.', {
+    todo: ['Make its hosts reachable over SSH and the file readable, then run the same command again.', ...alternatives],
+  });
+}
+
+export async function readRestoreRecords(cluster: Cluster, connections: HostConnections, signal: AbortSignal): Promise<RestoreRecordsRead> {
+  const { places, members } = lockHostsOf(cluster, connections);
   const options = { deadlineMs: READ_MS, maxOutput: MAX_RECORD_FILE_BYTES, signal };
   const results = await Promise.allSettled(
-    lockHostsOf(cluster, connections).places.map(({ session, base }) =>
-      session.run(loadRemoteScript('secret'), [recordPath(base)], options),
-    ),
+    places.map(({ session, base }) => session.run(loadRemoteScript('secret'), [recordPath(base)], options)),
   );
   signal.throwIfAborted();
-  // The file exists only after the first restore, so the exit code does not matter.
-  const texts = results.flatMap((result) => (result.status === 'fulfilled' && result.value.kind === 'exit' ? [result.value.stdout] : []));
-  if (texts.length > 0) return mergeRestoreRecords(texts);
-  throw new AppError('NOT_READY', 'Could not read the record of restores from any host of the metadata quorum.', {
-    todo: ['Run "fams-ops verify" to find the cause.'],
+  const texts = results.flatMap((result) => {
+    if (result.status === 'rejected' || result.value.kind !== 'exit') return [];
+    const { code, stdout, stderr } = result.value;
+    // The file exists only after the first restore.
+    return code === 0 || stderr.includes('No such file or directory') ? [stdout] : [];
   });
+  return { records: mergeRestoreRecords(texts), hasMajority: texts.length >= majorityOf(members) };
 }
 
 /** A majority is enough, because a restore holds the cluster lock and therefore reads a majority too. */

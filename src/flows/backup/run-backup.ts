@@ -2,6 +2,7 @@
 import { rm } from 'node:fs/promises';
 import { compactionOf, copiesByTopic } from '../../backup/copies.js';
 import { claimDirectory, commitManifest } from '../../backup/directory.js';
+import { listDirectory } from '../../backup/files.js';
 import { sumOf, type Manifest, type TopicCopy } from '../../backup/manifest.js';
 import { planPruning, type PrunedBackup } from '../../backup/prune.js';
 import { rebuildCopies, REBUILT_MANIFEST } from '../../backup/rebuild.js';
@@ -17,6 +18,7 @@ import { couldNotRead, readGroups, readSourceState, restoreInto, type SourceStat
 import { reviewGaps } from './gaps.js';
 import type { LogAccess } from './partition-log.js';
 import { setAsideDamagedFiles } from './repair.js';
+import { requireMajority } from './restore-records.js';
 import { readLeaderships, substituteTimesOf, type BackupSource } from './source.js';
 import { lostRecordLines, summarizeBackup, type BackupResult, type TopicAdditions } from './summary.js';
 import { TopicBackup, type TopicContext } from './topic-backup.js';
@@ -60,7 +62,15 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
     // The verification can take hours.
     ids = await source.log.ids();
   }
-  const state = await withProgressMessage(flow.sink, 'Reading topics and groups', () => readSourceState(source, ids, request, previous));
+  // A run that missed a restore would append the restored records to the copy that they came from.
+  const hasSavedRecords = (await listDirectory(dir)).includes('topics');
+  const readRestores = async (): Promise<RestoreRecords> => {
+    const read = await source.restoreRecords();
+    return hasSavedRecords ? requireMajority(read, 'Or back up to a new directory.') : read.records;
+  };
+  const state = await withProgressMessage(flow.sink, 'Reading topics and groups', () =>
+    readSourceState(source, ids, request, previous, readRestores),
+  );
   const { copies: before, hasLostDetails = false } =
     previous === null ? await rebuildCopies(dir, state.existing, now) : { copies: previous.copies };
   if (isCheckDue && previous === null) await setAsideDamagedFiles(dir, before, flow);
@@ -72,7 +82,7 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   if (keepMs !== null && isClockAhead)
     report.notes.push("The local clock is ahead of the hosts' clocks, so --keep counts back from theirs.");
   const cutoff = keepMs === null ? -Infinity : now + Math.min(0, clockOffsetMs ?? 0) - keepMs;
-  const context = { ...flow, source, dir, now, cutoff, clockOffsetMs, backupId: identity.id };
+  const context = { ...flow, source, dir, now, cutoff, clockOffsetMs, backupId: identity.id, readRestores };
   const { copies, additions, restores } = await backUpTopics(state, before, previous?.at ?? 0, context, report);
   const pruned = await prune(copies, { ...state, restores: restoresInProgress(state, restores) }, request, context, report);
   report.notes.push(...deletionNotes(before, pruned.copies, state));
@@ -116,7 +126,8 @@ const incompleteBackupError = (failures: readonly string[], others: readonly str
     todo: ['The other partitions are saved. Run the same command again. If it fails again, "fams-ops verify" shows the cause.'],
   });
 
-type RunContext = Omit<TopicContext, 'retrier' | 'substituteTimes' | 'progress'> & Pick<FlowOptions, 'sink'>;
+type RunContext = Omit<TopicContext, 'retrier' | 'substituteTimes' | 'progress'> &
+  Pick<FlowOptions, 'sink'> & { readonly readRestores: () => Promise<RestoreRecords> };
 
 interface SavedTopics {
   readonly copies: readonly TopicCopy[];
@@ -207,12 +218,12 @@ async function runPasses(backups: readonly TopicBackup[], { source, retrier }: L
 /** Records are fetched by topic name, so they may have come from a topic that took its place during the run. @returns reasons by topic */
 async function findReplacedTopics(
   topics: readonly SourceTopic[],
-  { source, retrier, signal }: Pick<TopicContext, 'source' | 'retrier' | 'signal'>,
+  { source, retrier, signal, readRestores }: RunContext & LogAccess,
   report: Report,
 ): Promise<{ readonly replaced: ReadonlyMap<string, string>; readonly restores: RestoreRecords }> {
   const reasons = new Map<string, string>();
   try {
-    const [ids, restores] = await retrier.run(() => Promise.all([source.log.ids(), source.restoreRecords()]));
+    const [ids, restores] = await retrier.run(() => Promise.all([source.log.ids(), readRestores()]));
     for (const { topic, topicId, restore } of topics) {
       const [laterId = topicId, laterRestore] = [ids.topics.get(topic), restoreInto(topic, topicId, restores)];
       if (laterId !== topicId) reasons.set(topic, 'it was created again during the backup');

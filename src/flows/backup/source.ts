@@ -1,7 +1,6 @@
 // The cluster that a backup reads: the one in the inventory.
 import { crc32 } from 'node:zlib';
 import { systemClock } from '../../apply/system-clock.js';
-import type { RestoreRecords } from '../../backup/restore-record.js';
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { currentSeriesOf } from '../../cluster/offset-samples/rate.js';
 import { HOT_LIST_SNAPSHOT_TOPIC } from '../../cluster/snapshot-topic.js';
@@ -17,7 +16,7 @@ import type { SubstituteTimes } from '../../model/record-log.js';
 import { readCommittedSnapshot } from '../../streaming/live.js';
 import { readBrokerConfigs } from '../topics/broker-configs.js';
 import type { KafkaAdminContext } from '../topics/kafka-context.js';
-import { readRestoreRecords } from './restore-records.js';
+import { readRestoreRecords, type RestoreRecordsRead } from './restore-records.js';
 import { DATA_REQUEST_MS } from './transfer.js';
 
 export interface BackupSource extends ReadOnlyCluster {
@@ -32,7 +31,7 @@ export interface BackupSource extends ReadOnlyCluster {
   /** Changes whenever a broker restarts; empty if restarts cannot be observed. */
   readonly brokerStarts: string;
   /** The restores into this cluster; empty if fams-ops does not manage it. */
-  readonly restoreRecords: () => Promise<RestoreRecords>;
+  readonly restoreRecords: () => Promise<RestoreRecordsRead>;
   /** Null if records have their own timestamps, or there are no samples. @param since time of the previous backup, or 0 */
   readonly samples: (since: number) => Promise<OffsetSamples | null>;
   readonly hotList: () => Promise<{ readonly topic: string; readonly snapshot: Buffer } | null>;

@@ -12,7 +12,7 @@ import type { LiveCluster } from '../../model/live.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import type { ClusterIds } from '../../model/record-log.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { readRestoreRecords, saveRestoreRecords } from '../backup/restore-records.js';
+import { readRestoreRecords, requireMajority, saveRestoreRecords } from '../backup/restore-records.js';
 import { DATA_REQUEST_MS, Retrier } from '../backup/transfer.js';
 import type { Run } from '../run/run.js';
 import { readBrokerConfigs } from '../topics/broker-configs.js';
@@ -60,7 +60,7 @@ export async function observeTarget(run: Run): Promise<RestoreTarget> {
     metadata: withTopicDefaults(metadata, configs),
     defaults: Object.fromEntries([...topicDefaults].map(([key, { value }]) => [key, value ?? ''])),
     ids: await admin.log.ids(),
-    records: await readRestoreRecords(run.cluster, run.connections, live.signal),
+    records: requireMajority(await readRestoreRecords(run.cluster, run.connections, live.signal)),
     saveRecords: (records) => saveRestoreRecords(run.cluster, run.connections, records),
     hasHeadersAndTimes: kafkaGenerationOf(run.cluster.software.kafka.version).supports.acls,
     now: medianHostTime(facts),

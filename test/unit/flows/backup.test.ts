@@ -45,7 +45,7 @@ const source: BackupSource = {
   clock: systemClock,
   clockOffsetMs: null,
   brokerStarts: '',
-  restoreRecords: () => Promise.resolve(new Map()),
+  restoreRecords: () => Promise.resolve({ records: new Map(), hasMajority: true }),
   listOffsets: (_, at) => Promise.resolve(new Map([['orders/0', { ok: true, value: log[at] }]])),
   groups: () => Promise.resolve({ groups: [], missing: [] }),
   readAccess: null,
