@@ -61,14 +61,14 @@ export function withGaps(saved: PartitionCopy, { segments, holes, missingRecords
   return { ...saved, records, bytes: sumOf(segments, ({ bytes }) => bytes), gaps };
 }
 
-export const formatRanges = (ranges: readonly OffsetRange[]): string =>
+export const formatOffsetRanges = (ranges: readonly OffsetRange[]): string =>
   `offsets ${ranges
     .slice(0, 3)
     .map(({ from, next }) => `${from} to ${next - 1}`)
     .join(', ')}${ranges.length > 3 ? ' and more' : ''}`;
 
 export const describeDamage = ({ holes, missingRecords }: PartitionFiles): string =>
-  `files with up to ${pluralize(missingRecords, 'record')} are missing or damaged${holes.length === 0 ? '' : ` (${formatRanges(holes)})`}`;
+  `files with up to ${pluralize(missingRecords, 'record')} are missing or damaged${holes.length === 0 ? '' : ` (${formatOffsetRanges(holes)})`}`;
 
 /** The segments that the manifest promises. @throws AppError BACKUP_INVALID if one is missing or has the wrong size */
 export async function segmentsOf(dir: string, saved: PartitionCopy): Promise<readonly Segment[]> {

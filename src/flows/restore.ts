@@ -38,12 +38,12 @@ export interface RestoredTopic {
   readonly copy: string;
   /** When the last successful backup of that copy began, ISO 8601 UTC. */
   readonly lastBackup: string;
-  /** What the copy holds. The time range is null if it has no records. */
+  /** The time range, record count and size of the copy. The time range is null if it has no records. */
   readonly timeRange: TimeRange | null;
   readonly records: number;
   readonly bytes: number;
   readonly created: boolean;
-  /** What this run writes. */
+  /** The record count and size that this run writes. */
   readonly newRecords: number;
   readonly newBytes: number;
   /** Names of the groups that have offsets for the topic in the backup. */

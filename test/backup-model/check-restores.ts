@@ -95,7 +95,7 @@ export function checkDefaultRestore(world: World, ledger: Ledger, probe: Probe, 
   checkKeys(world, ledger, probe);
   checkGroups(world, ledger, probe);
   checkConfigs(world, ledger, probe);
-  // What a run has saved stays in the default restore, even if that run has failed.
+  // Saved records stay in the default restore, even if that run has failed.
   if (!ledger.isCompacted) for (const id of idsOf(own)) if (found.has(id)) expected.required.add(id);
 }
 

@@ -22,7 +22,7 @@ interface GroupExpectation {
   readonly unread: ReadonlySet<string>;
 }
 
-/** What a restore without --copy and --until must give. Null fields are not checked. */
+/** The expected result of a restore without --copy and --until. Null fields are not checked. */
 export interface Expectation {
   readonly lineage: Lineage | null;
   readonly required: Set<string>;

@@ -68,7 +68,7 @@ export class PartitionLog {
     return this.open !== null;
   }
 
-  /** What a read_committed consumer gets. */
+  /** The records visible to a read_committed consumer. */
   readable(): readonly LogRecord[] {
     const { start, lastStable } = this;
     return this.batches.flatMap(({ records }) =>

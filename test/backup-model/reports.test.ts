@@ -1,4 +1,4 @@
-// What backup and restore tell the user, and that their remedies help. The random histories only require that there is a note.
+// Tests the messages of backup and restore, and their remedies. The random histories only require that there is a note.
 import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

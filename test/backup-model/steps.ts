@@ -14,7 +14,7 @@ interface OnPartition extends OnTopic {
   readonly partition?: number;
 }
 
-/** What clients and brokers do. */
+/** Client and broker events. */
 export type ClusterStep =
   | (OnPartition & {
       readonly do: 'produce';

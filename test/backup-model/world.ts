@@ -35,7 +35,7 @@ export class World {
   readonly commands: Commands;
   readonly ledgers = new Map<string, Ledger>();
   readonly violations: Violation[] = [];
-  /** What has happened, for the failure message. */
+  /** The steps so far, for the failure message. */
   readonly trace: string[] = [];
   /** The cluster's time after each step. */
   readonly times: number[] = [];

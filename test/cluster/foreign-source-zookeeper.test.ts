@@ -1,4 +1,4 @@
-// What a backup reads from a real Kafka 0.8 broker, with and without ZooKeeper. The tests are independent.
+// Tests a backup of a real Kafka 0.8 broker, with and without ZooKeeper. The tests are independent.
 // @module-tag mvn
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { externalSource } from '../../src/flows/backup/external-source.js';

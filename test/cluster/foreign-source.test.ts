@@ -1,4 +1,4 @@
-// What a backup reads from real Kafka 4 brokers, also with limited credentials, and the errors that it gets. The tests are independent.
+// Tests a backup of real Kafka 4 brokers, also with limited credentials, and the errors that it gets. The tests are independent.
 // @module-tag mvn
 // @module-tag openssl
 import { randomBytes } from 'node:crypto';

@@ -16,7 +16,7 @@ export interface LogContext {
   readonly until: (holds: () => Promise<boolean>) => Promise<void>;
 }
 
-/** What only other clients can do. */
+/** Operations that only other clients perform. */
 export interface Kafka4LogContext extends LogContext {
   /** Writes one record per transaction, with the outcome as its key and value. */
   readonly transact: (partition: PartitionId, outcomes: readonly ('committed' | 'aborted' | 'open')[]) => Promise<void>;

@@ -1,7 +1,7 @@
 // Compares saved records with the log. Kafka reuses offsets after an unclean leader election, a power cut or a return to a cold copy.
 import { isSameRecord, markOf } from '../../backup/checksum.js';
 import { orIfDamaged } from '../../backup/files.js';
-import type { Truncation } from '../../backup/inherit.js';
+import type { Truncation } from '../../backup/reuse.js';
 import type { PartitionCopy, RecordMark } from '../../backup/manifest.js';
 import { inspectPartition } from '../../backup/partition-files.js';
 import { recordsOfSlice } from '../../backup/partition-reader.js';
@@ -11,7 +11,7 @@ import type { PartitionLog } from './partition-log.js';
 /** `absent`: the log has no record there, which compaction can explain as well as truncation. */
 export type TailState = 'same' | 'absent' | 'changed';
 
-/** What a backup knows about the end of a log: no record from `from` up to `position` but `tail`. */
+/** The end of the log at the last fetch. `tail` is the only record between the offsets `from` and `position`. */
 export interface KnownEnd {
   readonly tail: RecordMark | undefined;
   readonly from: number;
@@ -47,7 +47,7 @@ export async function findTruncation(log: PartitionLog, dir: string, saved: Part
     if (tail !== undefined) return { at: tail.offset + 1, tail };
     dropped = differsAt;
   }
-  // What Kafka has deleted cannot be compared, and may well be from before the truncation.
+  // Records below the log start offset cannot be compared, and may predate the truncation.
   return { at: Math.min(dropped, await log.offset('first')), tail: undefined };
 }
 

@@ -13,7 +13,7 @@ import { readAhead } from './read-ahead.js';
 /** A compacted partition is given up if the backup has not come closer to its end for this long. */
 const CATCH_UP_MS = 600_000;
 
-/** A partition when the run began. What could not be read is null. */
+/** A partition's offsets and leadership at the start of the run. Values that could not be read are null. */
 export interface PartitionBounds {
   readonly first: number | null;
   readonly end: number | null;
@@ -38,7 +38,7 @@ class TruncatedLogError extends Error {}
 
 export class PartitionCopier {
   readonly job: PartitionJob;
-  /** What is safely on disk, even if `run` has failed. */
+  /** The state of the committed files, also after `run` has failed. */
   saved: PartitionCopy;
   /** Whether the log differs from the saved records, so that the topic needs a new copy. */
   isTruncated = false;

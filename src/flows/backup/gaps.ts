@@ -1,6 +1,6 @@
 // Reports the files that are still missing at the end of a run, or records them as gaps once the user accepts their loss.
 import { sumOf, type TopicCopy } from '../../backup/manifest.js';
-import { describeDamage, formatRanges, withGaps } from '../../backup/partition-files.js';
+import { describeDamage, formatOffsetRanges, withGaps } from '../../backup/partition-files.js';
 import { isSelected, type TopicSelection } from '../../backup/topic-patterns.js';
 import { formatList, pluralize } from '../../errors/format.js';
 import { partitionName } from '../../model/plan/replicas.js';
@@ -23,7 +23,7 @@ export const gapNotes = ({ topic, directory, partitions }: TopicCopy): readonly 
     gaps === undefined || gaps.records === 0
       ? []
       : [
-          `Copy ${directory} has a gap: it lacks up to ${pluralize(gaps.records, 'record')} of ${partitionName({ topic, partition })}${gaps.ranges.length === 0 ? '' : ` (${formatRanges(gaps.ranges)})`}, whose files were lost.`,
+          `Copy ${directory} has a gap: it lacks up to ${pluralize(gaps.records, 'record')} of ${partitionName({ topic, partition })}${gaps.ranges.length === 0 ? '' : ` (${formatOffsetRanges(gaps.ranges)})`}, whose files were lost.`,
         ],
   );
 

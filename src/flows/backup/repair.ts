@@ -1,7 +1,7 @@
 // Finds missing and damaged data files, and fetches their records again.
 import { rm } from 'node:fs/promises';
 import { isDamage } from '../../backup/files.js';
-import { batchesBefore } from '../../backup/inherit.js';
+import { batchesBefore } from '../../backup/reuse.js';
 import { sumOf, sumOver, type OffsetRange, type PartitionCopy, type TopicCopy } from '../../backup/manifest.js';
 import { inspectPartition, removeDamagedFiles, setAside, withGaps, type PartitionFiles } from '../../backup/partition-files.js';
 import { partitionDirOf, readSegment, SEGMENT_BYTES, SegmentWriter, type Segment } from '../../backup/segments.js';

@@ -2,7 +2,7 @@
 import { markOf } from '../../backup/checksum.js';
 import { EMPTY_PARTITION } from '../../backup/copies.js';
 import { orIfDamaged } from '../../backup/files.js';
-import { inheritRestored } from '../../backup/inherit.js';
+import { reuseRestoredRecords } from '../../backup/reuse.js';
 import type { PartitionCopy, RecordMark, TopicCopy } from '../../backup/manifest.js';
 import { removeSegmentsAfter, segmentsOf } from '../../backup/partition-files.js';
 import { BackupPartition } from '../../backup/partition-reader.js';
@@ -53,37 +53,37 @@ export async function withRestoredRecords(copy: TopicCopy, origin: RestoreOrigin
     const from = Math.max(saved.position, restored === undefined ? 0 : startOffsetOf(restored));
     const next =
       saved.truncated === undefined ? Math.min(restored?.verifiedTo ?? 0, compacted === true ? (first ?? 0) : (end ?? Infinity)) : 0;
-    const inherit = async (): Promise<PartitionCopy> => {
+    const reuse = async (): Promise<PartitionCopy> => {
       const opened = await openOrigin(origin, partition);
-      // What --keep has since pruned from the source may still be in Kafka.
+      // Records that --keep has pruned from the source copy may still be in Kafka.
       if (opened === null || opened.base >= next || opened.base > Math.max(from, first ?? 0)) return saved;
       // The copy may end with records of another producer that Kafka has since dropped.
       if (saved.tail !== undefined && (saved.tail.offset + 1 < from || (await wasRestored(saved.tail, opened)) !== true)) return saved;
       const dir = partitionDirOf(origin.dir, copy, partition);
       await removeSegmentsAfter(dir, saved.next);
-      return inheritRestored({ segments: opened.reader.segments, base: opened.base, from, next }, dir, saved, now);
+      return reuseRestoredRecords({ segments: opened.reader.segments, base: opened.base, from, next }, dir, saved, now);
     };
-    const inherited = from < next ? await inherit().catch(orIfDamaged(saved)) : saved;
+    const reused = from < next ? await reuse().catch(orIfDamaged(saved)) : saved;
     const deletedUpTo = Math.min(first ?? 0, next);
-    const isLost = inherited === saved && saved.next === 0 && deletedUpTo > from;
-    partitions.push(isLost ? { ...saved, position: deletedUpTo, lost: saved.lost + deletedUpTo - from, lostUpTo: deletedUpTo } : inherited);
+    const isLost = reused === saved && saved.next === 0 && deletedUpTo > from;
+    partitions.push(isLost ? { ...saved, position: deletedUpTo, lost: saved.lost + deletedUpTo - from, lostUpTo: deletedUpTo } : reused);
   }
   return { ...copy, partitions };
 }
 
-export interface RestoreStanding {
+export interface RestoreStatus {
   /** Whether a restore should use the source copy rather than the copy of the restored topic. */
   readonly defersToSource: boolean;
   /** Whether records of other producers are then left out. */
   readonly hidesRecords: boolean;
 }
 
-export async function restoreStandingOf(
+export async function restoreStatusOf(
   copy: TopicCopy,
   origin: RestoreOrigin,
   { isStaging }: SourceTopic,
   isCompacted: boolean,
-): Promise<RestoreStanding> {
+): Promise<RestoreStatus> {
   const { record, source } = origin;
   const isWhole = source.partitions.every(({ pruned, records }, i) => {
     const restored = record.partitions[i];

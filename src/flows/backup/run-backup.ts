@@ -38,7 +38,7 @@ export interface BackupRequest extends TopicSelection {
 const MAX_PASSES = 4;
 const MAX_CLOCK_OFFSET_MS = 3_600_000;
 
-/** What a run tells the user. `failures` end it with an error, and `missing` make it partial. */
+/** The messages of a run. `failures` cause exit code 1, and `missing` exit code 3. */
 interface Report {
   readonly failures: string[];
   readonly missing: string[];

@@ -3,7 +3,7 @@ import type { SavedGroup } from '../../backup/manifest.js';
 import { indexByName, isRepartitionTopic } from '../../cluster/topics.js';
 import type { PartitionCopier } from './copy-partition.js';
 
-/** What could not be read this time keeps its value from the previous run. */
+/** Offsets that could not be read keep their values from the previous run. */
 export function withEarlierOffsets(groups: readonly SavedGroup[], earlier: readonly SavedGroup[]): SavedGroup[] {
   const merged = new Map(indexByName(earlier));
   for (const group of groups) {

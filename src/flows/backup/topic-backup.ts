@@ -1,7 +1,7 @@
 // The backup of one topic in one run. It takes another pass if the first one shows that the last copy cannot be continued.
 import { rm } from 'node:fs/promises';
 import { compactionOf, EMPTY_PARTITION, hasEverHadRecords, newCopy } from '../../backup/copies.js';
-import { inheritPrefix } from '../../backup/inherit.js';
+import { reusePrefix } from '../../backup/reuse.js';
 import { sumOf, type PartitionCopy, type SavedGroup, type TopicCopy } from '../../backup/manifest.js';
 import { removeSegmentsAfter } from '../../backup/partition-files.js';
 import { restoreIdOf, startOffsetOf } from '../../backup/restore-record.js';
@@ -16,7 +16,7 @@ import { PartitionCopier, type CopyContext } from './copy-partition.js';
 import { compactionSince, isSameTopic, mayHaveMissedTombstones, reasonForNewCopy, TOMBSTONES_EXPIRED, type RunTime } from './new-copy.js';
 import { PartitionLog } from './partition-log.js';
 import { inspectCopies, repairPartition } from './repair.js';
-import { restoreStandingOf, withRestoredRecords, type RestoreOrigin } from './restored-topic.js';
+import { restoreStatusOf, withRestoredRecords, type RestoreOrigin } from './restored-topic.js';
 import { lostOf, markMovedGroups, withEarlierOffsets } from './saved-groups.js';
 import type { TopicAdditions } from './summary.js';
 
@@ -39,7 +39,7 @@ export class TopicBackup {
   private readonly before: readonly TopicCopy[];
   private earlier: readonly TopicCopy[];
   private copy: TopicCopy;
-  /** Of all passes, with the id of the copy that each has added to. */
+  /** The copiers of all passes, each with the id of the copy that it wrote to. */
   private readonly finished: { readonly copy: string; readonly copier: PartitionCopier }[] = [];
   private lostBetweenCopies: { readonly copy: string; readonly lost: number } | undefined;
 
@@ -137,7 +137,7 @@ export class TopicBackup {
     for (const id of truncated === null ? [] : ids) {
       const [from, saved = EMPTY_PARTITION] = [partitionDirOf(context.dir, copy, id.partition), copy.partitions[id.partition]];
       const cut = cutPartitions.has(id.partition) ? await findTruncation(new PartitionLog(id, context), from, saved) : null;
-      partitions.push(await inheritPrefix(from, saved, partitionDirOf(context.dir, next, id.partition), cut));
+      partitions.push(await reusePrefix(from, saved, partitionDirOf(context.dir, next, id.partition), cut));
     }
     this.topic = { ...topic, partitions: ids.map(await readBounds(context.source, ids)) };
     this.startCopy(reason);
@@ -230,12 +230,12 @@ export class TopicBackup {
       groups: keepsEarlier ? withEarlierOffsets(groups, copy.groups) : groups,
       hotList: topic.hotList ?? (keepsEarlier ? copy.hotList : null),
     };
-    const restore = await this.restoreStanding(updated);
+    const restore = await this.restoreStatus(updated);
     this.reportOpenTransactions(updated);
     return [...this.earlier, { ...updated, restore, failures: [...failures, ...this.problems] }];
   }
 
-  private async restoreStanding(copy: TopicCopy): Promise<TopicCopy['restore']> {
+  private async restoreStatus(copy: TopicCopy): Promise<TopicCopy['restore']> {
     const origin = this.origin();
     if (copy.restore === undefined) return undefined;
     // Without the record of the restore, any new record may be from another producer.
@@ -243,7 +243,7 @@ export class TopicBackup {
       return this.finished.some(({ copier }) => copier.saved.records > copier.job.saved.records)
         ? { ...copy.restore, source: null }
         : copy.restore;
-    const { defersToSource, hidesRecords } = await restoreStandingOf(copy, origin, this.topic, compactionOf(copy) === true);
+    const { defersToSource, hidesRecords } = await restoreStatusOf(copy, origin, this.topic, compactionOf(copy) === true);
     if (hidesRecords)
       this.problems.push(
         `Another producer has written to ${copy.topic} before its restore had finished. A restore uses the copy from before; "restore --copy ${copy.directory}" restores the topic as it is now.`,

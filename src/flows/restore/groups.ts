@@ -20,7 +20,7 @@ export interface RestoredGroup {
 }
 
 interface TranslatedOffset extends OffsetToCommit {
-  /** What an earlier restore has committed. Null if it skipped the group; undefined if that is not recorded. */
+  /** The offset that an earlier restore committed. Null if it skipped the group; undefined if that is not recorded. */
   readonly earlier: number | null | undefined;
   /** The partition's end offset if the topic was already in use after a restore; otherwise null. */
   readonly inUseUpTo: number | null;

@@ -36,7 +36,7 @@ export interface PartitionRestore extends PartitionId {
   readonly from: number;
   /** The offset after the last restored record. */
   readonly to: number;
-  /** What earlier runs have read back. */
+  /** The offset range and checksum that earlier runs have verified. */
   readonly verified: RecordedPartition;
 }
 

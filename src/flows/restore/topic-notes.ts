@@ -1,4 +1,4 @@
-// What the plan of a restore says about a topic: the records that it will lack, and the settings that will differ.
+// The notes on a topic in the restore plan: missing records, and configs that will differ from the source.
 import { compactionOf, effectiveConfigOf } from '../../backup/copies.js';
 import { sumOf, sumOver, type TopicCopy } from '../../backup/manifest.js';
 import { startOffsetOf } from '../../backup/restore-record.js';

@@ -40,7 +40,7 @@ export class PartitionWriter {
   private sequence = 0;
   private batchBytes: number;
   private lastLine = 0;
-  /** Of the batches since the last call of `confirm`, and of the one before them. */
+  /** One checkpoint per batch since the last call of `confirm`, plus the last one before it. */
   private checkpoints: Checkpoint[] = [];
   /** The next batch will be at or after this offset. */
   private searchStart = { offset: 0, at: -Infinity };

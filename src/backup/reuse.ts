@@ -32,7 +32,7 @@ export interface Truncation {
 }
 
 /** Takes over a partition up to its truncation, or all of it. Files that are missing in the old copy are missing in the new one. */
-export async function inheritPrefix(fromDir: string, saved: PartitionCopy, dir: string, cut: Truncation | null): Promise<PartitionCopy> {
+export async function reusePrefix(fromDir: string, saved: PartitionCopy, dir: string, cut: Truncation | null): Promise<PartitionCopy> {
   const { segments, missingRecords } = await inspectPartition(fromDir, saved);
   const next = Math.min(saved.next, cut?.at ?? Infinity);
   const kept: Segment[] = [];
@@ -74,7 +74,7 @@ export interface RestoredRange {
 }
 
 /** Appends the records that a restore has written, with the offsets that they got. @throws AppError BACKUP_INVALID */
-export async function inheritRestored(
+export async function reuseRestoredRecords(
   { segments, base, from, next }: RestoredRange,
   dir: string,
   before: PartitionCopy | undefined,
