@@ -3,6 +3,7 @@ import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { openBackup } from '../../src/backup/directory.js';
 import type { BackupResult } from '../../src/flows/backup/summary.js';
 import { parseUntil } from '../../src/flows/restore.js';
 import type { BackupFlags, Exit, RestoreFlags } from './commands.js';
@@ -193,6 +194,28 @@ describe('a backup', () => {
     });
     expect((await world.probe(topic)).records).toHaveLength(2);
   });
+
+  it('prunes nothing in a run that fails', async () => {
+    await backUp();
+    happen({ do: 'wait', hours: 2 });
+    const flags = { topics: [], exclude: [], keepMs: HOUR, checkEveryMs: null, allowDataLoss: false };
+    expect((await world.commands.backup(flags, {}, { what: 'partition', topic })).status).toBe('NOT_READY');
+    expect((await world.probe(topic)).records).toHaveLength(2);
+  });
+
+  it.each(Array.from({ length: 14 }, (_, i) => i + 1))(
+    'never succeeds with records of a topic that replaced its own at request %i',
+    async (at) => {
+      const { id } = world.cluster.topics.get(topic) ?? {};
+      const { status, result } = await backUp({}, (count) => {
+        if (count === at) happen({ do: 'recreate', topic }, { do: 'produce', topic, keys: 'a b c' });
+      });
+      const [saved] = status === 0 ? (await openBackup(world.commands.directory.path)).manifest.copies : [];
+      expect(saved === undefined ? status : result?.topics[0]?.records).toBe(
+        saved === undefined ? 'NOT_READY' : saved.topicId === id ? 2 : 3,
+      );
+    },
+  );
 
   it('accepts the loss of files of a deleted topic that it excludes', async () => {
     begin({ topics: [topic, 'accounts'] });

@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { Retrier } from '../../../../src/flows/backup/transfer.js';
 import { produceError } from '../../../../src/flows/topics/produce/failure.js';
 import { ALL_LINES, formatRanges, parseLinesFlag, rangesOf, type LineRanges } from '../../../../src/flows/topics/produce/line-ranges.js';
@@ -111,6 +111,16 @@ describe('topics produce', () => {
     const log = new FaultyLog({ ...HEALTHY, requiresState: true, faults: ['none', 'state-expires'] });
     expect((await produce(log, chunksOf(keyed(3), 1), { partition: 0 })).failures).toEqual([]);
     expect(log.values()[0]).toEqual(['1', '2', '3']);
+  });
+
+  it('reports a duplicate if the high watermark hid the first attempt and the producer state expired', async () => {
+    const log = new FaultyLog({ ...HEALTHY, faults: ['lost-response', 'state-expires'] });
+    const lagging = vi.spyOn(log.admin, 'listOffsets').mockResolvedValue(new Map([[`${TOPIC}/0`, { ok: true, value: 0 }]]));
+    let requests = 0;
+    log.onRequest = () => (++requests === 2 ? lagging.mockRestore() : undefined);
+    const report = await produce(log, chunksOf([JSON.stringify({ value: '1', time: 1 })], 1), { json: true, partition: 0 });
+    expect(log.values()[0]).toEqual(['1', '1']);
+    expect(report.failures).toMatchObject([{ message: expect.stringContaining('twice') as unknown }]);
   });
 
   it.each([
