@@ -62,12 +62,7 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
     // The verification can take hours.
     ids = await source.log.ids();
   }
-  // A run that missed a restore would append the restored records to the copy that they came from.
-  const hasSavedRecords = (await listDirectory(dir)).includes('topics');
-  const readRestores = async (): Promise<RestoreRecords> => {
-    const read = await source.restoreRecords();
-    return hasSavedRecords ? requireMajority(read, 'Or back up to a new directory.') : read.records;
-  };
+  const readRestores = await restoreReader(source, dir);
   const state = await withProgressMessage(flow.sink, 'Reading topics and groups', () =>
     readSourceState(source, ids, request, previous, readRestores),
   );
@@ -107,6 +102,15 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
     prunedBytes: pruned.bytes,
     missing: [...summary.missing, ...gaps.problems],
     notes: [...report.notes, ...gaps.notes],
+  };
+}
+
+/** A run that missed a restore would append the restored records to the copy that they came from. A new directory has no such copy. */
+async function restoreReader(source: BackupSource, dir: string): Promise<() => Promise<RestoreRecords>> {
+  const hasSavedRecords = (await listDirectory(dir)).includes('topics');
+  return async () => {
+    const read = await source.restoreRecords();
+    return hasSavedRecords ? requireMajority(read, 'Or back up to a new directory.') : read.records;
   };
 }
 
