@@ -2,8 +2,8 @@
 import { mkdir, open, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { quoteShellArg } from '../errors/shell-quote.js';
 import { resolveKafkaVersion } from '../kafka/index.js';
-import { quoteShellArg } from '../service/jvm-service.js';
 import { AppError } from '../errors/app-error.js';
 import { renderStarterInventory } from '../inventory/init.js';
 import { packageFileUrl } from '../package/files.js';

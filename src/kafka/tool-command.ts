@@ -1,5 +1,5 @@
+import { quoteShellArg } from '../errors/shell-quote.js';
 import type { PlacedInstance } from '../model/resolved.js';
-import { quoteShellArg } from '../service/jvm-service.js';
 
 export interface KafkaToolCall {
   readonly tool: string;

@@ -1,6 +1,6 @@
 // Renders the files that run a JVM as a service, and the fingerprint of those whose change requires a restart.
 import { basename } from 'node:path/posix';
-import { shellQuote } from '../hosts/session/quote.js';
+import { quoteShellArg } from '../errors/shell-quote.js';
 import type { ComponentName } from '../model/cluster.js';
 import type { SoftwareInstallPaths, DataDir, Instance, PlannedFile, ServiceDefinition } from '../model/component.js';
 import { fillTemplate } from './files/placeholders.js';
@@ -151,9 +151,6 @@ function startScript(instance: Instance, dirs: HostDirs, jvm: JvmService): strin
     arguments: args.map(quoteShellArg).join(' \\\n  '),
   });
 }
-
-/** Quotes only if necessary, to keep the script readable. */
-export const quoteShellArg = (arg: string): string => (/^[A-Za-z0-9_@%+=:,./-]+$/.test(arg) ? arg : shellQuote(arg));
 
 /** log4j expects a URL. */
 export const fileUrl = (path: string): string => `file:${path.split('/').map(encodeURIComponent).join('/')}`;

@@ -1,8 +1,8 @@
 // Paces a rolling restart: --pause prompts before each restart, --step stops after one, and the inventory's hooks run around each.
 import { dirname } from 'node:path';
+import { quoteShellArg } from '../../errors/shell-quote.js';
 import type { RollingRestartPacer } from '../../apply/pacing.js';
 import { runLocalHook } from '../../hosts/local-hook.js';
-import { quoteShellArg } from '../../service/jvm-service.js';
 import type { Action } from '../../model/plan/action.js';
 import type { RollingRestartHooks } from '../../model/cluster.js';
 import { secretEnvVarNames } from '../run/secrets.js';

@@ -1,5 +1,5 @@
 // Builds the stdin of a remote /bin/sh: a script and its arguments. The SSH command is constant, so any login shell works (csh, fish).
-import { shellQuote } from './quote.js';
+import { shellQuote } from '../../errors/shell-quote.js';
 import { loadRemoteScript } from './scripts.js';
 
 /** Printed on stdout after the login shell has run its startup files, just before it execs /bin/sh. */

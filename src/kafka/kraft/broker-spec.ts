@@ -1,4 +1,4 @@
-import { shellQuote } from '../../hosts/session/quote.js';
+import { shellQuote } from '../../errors/shell-quote.js';
 import type { Host } from '../../model/cluster.js';
 import type { ComponentSpec, Instance, Layout, PlannedFile, PortSpec, ResolvedInstances } from '../../model/component.js';
 import { instanceDirsOf, portOf } from '../../cluster/instances.js';

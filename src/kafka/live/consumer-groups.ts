@@ -1,4 +1,5 @@
 // Reads consumer groups with their committed offsets and the start and end offsets of their partitions.
+import { quoteShellArg } from '../../errors/shell-quote.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type {
@@ -13,7 +14,6 @@ import type {
 import { partitionName } from '../../model/plan/replicas.js';
 import type { EvidenceReadContext } from '../../model/source.js';
 import { readClusterTime } from '../../evidence/cluster-clock.js';
-import { quoteShellArg } from '../../service/jvm-service.js';
 import { findOffsetsWithTxnMarkerLag } from './transactions.js';
 
 export interface GroupsWithOffsets extends Pick<ConsumerGroupList, 'missing'> {

@@ -1,4 +1,4 @@
-import { shellQuote } from '../../hosts/session/quote.js';
+import { shellQuote } from '../../errors/shell-quote.js';
 import type { ComponentSpec, DataDir, Instance, Layout, PlannedFile, ResolvedInstances } from '../../model/component.js';
 import { fillTemplate } from '../../service/files/placeholders.js';
 import { instanceDirsOf, portOf } from '../../cluster/instances.js';

@@ -1,5 +1,5 @@
 // Refuses an inventory that no longer lists a data directory of an instance (exit 5).
-import { quoteShellArg } from '../../service/jvm-service.js';
+import { quoteShellArg } from '../../errors/shell-quote.js';
 import type { AppError } from '../../errors/app-error.js';
 import { hasIdentityFile, dirContainsData, instanceTitle, dirBelongsToInstance, type InstanceWithHostFacts } from './identity-files.js';
 import { refusal } from '../../errors/refusal.js';

@@ -1,5 +1,5 @@
 // Refuses data directories whose identity file is missing or belongs to another instance (exit 5).
-import { quoteShellArg } from '../../service/jvm-service.js';
+import { quoteShellArg } from '../../errors/shell-quote.js';
 import type { AppError } from '../../errors/app-error.js';
 import type { ComponentSpec, DataDir, DeployedConfigReader } from '../../model/component.js';
 import type { DirFacts, HostFacts, DataDirIdentity } from '../../model/facts.js';

@@ -5,7 +5,8 @@ import { mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { fileUrl, fingerprintFiles, quoteShellArg } from '../../../src/service/jvm-service.js';
+import { quoteShellArg } from '../../../src/errors/shell-quote.js';
+import { fileUrl, fingerprintFiles } from '../../../src/service/jvm-service.js';
 import type { Layout } from '../../../src/model/component.js';
 import { JAVA_17, KAFKA_BUNDLE, layoutOf, resolvedFor } from '../../support/cluster.js';
 

@@ -1,10 +1,11 @@
+import { quoteShellArg } from '../../../errors/shell-quote.js';
 import type { ComponentSpec, DataDir, Instance, Layout, PortSpec, ResolvedInstances } from '../../../model/component.js';
 import { instanceDirOf, instancesOf, portOf } from '../../../cluster/instances.js';
 import { kafkaDistributionDirs } from '../../distribution.js';
 import { planBundleInstall, baseDirLayout, hostDirsOf } from '../../../service/paths.js';
 import { formatPropertyLines, renderProperties } from '../../../service/files/properties.js';
 import { createNodeIdListReader } from '../../../service/files/roster.js';
-import { buildJvmService, quoteShellArg, runningConfigCopyPath } from '../../../service/jvm-service.js';
+import { buildJvmService, runningConfigCopyPath } from '../../../service/jvm-service.js';
 import { readTemplate } from '../../../service/files/templates.js';
 import { jmxExporterLayout } from '../../jmx-exporter.js';
 import { zookeeperConfigKeys } from './keys.js';

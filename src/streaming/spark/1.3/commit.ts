@@ -1,4 +1,5 @@
 // Commit settings of the calculator (the job that ranks pages) on Spark 1.3.1, where ZooKeeper tracks the committed state snapshot.
+import { quoteShellArg } from '../../../errors/shell-quote.js';
 import { AppError } from '../../../errors/app-error.js';
 import type { Cluster } from '../../../model/cluster.js';
 import type { Instance, ResolvedInstances } from '../../../model/component.js';
@@ -7,7 +8,6 @@ import { instanceEndpoint, instancesOf } from '../../../cluster/instances.js';
 import { renderProperties } from '../../../service/files/properties.js';
 import { readTemplate } from '../../../service/files/templates.js';
 import { planBundleInstall, hostDirsOf } from '../../../service/paths.js';
-import { quoteShellArg } from '../../../service/jvm-service.js';
 
 /** The parent znode for the calculators' leader election. */
 export const calculatorZnodePath = ({ name }: Pick<Cluster, 'name'>): string => `/fams-ops/${name}/calculator`;

@@ -1,4 +1,5 @@
 // Commit settings of the calculator (the job that ranks pages) on Spark 4, where it commits in a Kafka transaction.
+import { quoteShellArg } from '../../../errors/shell-quote.js';
 import type { Instance, ResolvedInstances } from '../../../model/component.js';
 import type { SnapshotTopicSettings } from '../../../model/spark-generation.js';
 import { instanceEndpoint, instancesOf } from '../../../cluster/instances.js';
@@ -7,7 +8,6 @@ import { renderProperties } from '../../../service/files/properties.js';
 import { readTemplate } from '../../../service/files/templates.js';
 import { INTERNAL_LISTENER } from '../../../kafka/index.js';
 import { planBundleInstall, hostDirsOf } from '../../../service/paths.js';
-import { quoteShellArg } from '../../../service/jvm-service.js';
 
 export const transactionalCommitConfig = (snapshots: SnapshotTopicSettings, _instance: Instance, resolved: ResolvedInstances): string => {
   const group = hotListJobGroupId(resolved.cluster);

@@ -1,6 +1,6 @@
 // The dashboard groups findings that share a remedy into one fault. The fixtures follow the findings of a real three-host cluster.
 import { describe, expect, it } from 'vitest';
-import { quoteShellArg } from '../../../../src/service/jvm-service.js';
+import { quoteShellArg } from '../../../../src/errors/shell-quote.js';
 import { groupFindingsByRemedy } from '../../../../src/views/web/faults.js';
 import { splitRemedyAtCommands } from '../../../../src/views/web/remedy.js';
 import { report } from '../verify-outcomes.js';

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { shellQuote } from '../../../../src/hosts/session/quote.js';
+import { shellQuote } from '../../../src/errors/shell-quote.js';
 
 it('passes any arguments through a real shell unchanged', () => {
   const word = fc.string({ unit: 'grapheme' }).filter((s) => !s.includes('\0'));
