@@ -14,7 +14,7 @@ export default class History extends BaseCommand<typeof History, HistoryResult> 
     { command: '<%= config.bin %> <%= command.id %> --since 2d --host 192.168.1.2', description: 'Show two days of events for one host' },
   ];
   static override flags = {
-    since: Flags.string({ helpValue: 'TIME', summary: 'Show events since this time: 2d, 12h, 09:00, 2026-12-20 or 2026-12-20T09:00.' }),
+    since: Flags.string({ helpValue: 'TIME', summary: 'Show events since this time: 1w, 2d, 12h, 09:00, 2026-12-20 or 2026-12-20T09:00.' }),
     host: Flags.string({ ...commaSeparated, helpValue: 'HOST,', summary: 'Show only events on these hosts.' }),
     lines: Flags.integer({ char: 'n', default: 20, helpValue: 'N', min: 1, max: 100_000, summary: 'Maximum number of events to show.' }),
   };

@@ -42,7 +42,7 @@ export default class Verify extends BaseCommand<typeof Verify, VerifyResult | He
     }),
     skip: Flags.string({ helpValue: 'ID,', ...commaSeparated, summary: 'Skip these checks.' }),
     fast: Flags.boolean({ summary: 'Skip the checks that start a JVM.' }),
-    deep: Flags.boolean({ exclusive: ['fast', 'watch'], summary: 'Also run checks that read all data. This release has none.' }),
+    deep: Flags.boolean({ exclusive: ['fast', 'watch'], hidden: true }),
     topic: Flags.string({ helpValue: 'NAME', summary: 'Use this topic for the console client round trip instead of the probe topic.' }),
     all: Flags.boolean({ summary: 'Also show findings that are ok.' }),
     list: Flags.boolean({ exclusive: otherModes('list'), summary: 'List the available checks. Needs no inventory or connection.' }),

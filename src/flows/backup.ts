@@ -16,7 +16,7 @@ import { runBackup, type BackupRequest } from './backup/run-backup.js';
 import { inventorySource, type BackupSource } from './backup/source.js';
 import { summarizeBackup, type BackupResult } from './backup/summary.js';
 import type { FlowOptions, Outcome } from './run/options.js';
-import { withKafkaAdmin } from './topics/kafka-context.js';
+import { withKafkaAdmin } from './run/kafka-context.js';
 
 export interface BackupOptions extends FlowOptions, BackupRequest {
   /** Null for the cluster in the inventory. */

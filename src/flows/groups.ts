@@ -10,7 +10,7 @@ import { summarizeGroup, type GroupSummary } from './groups/summary.js';
 import { readTimeLagInputs } from './groups/time.js';
 import { withProgressMessage } from './run/phase.js';
 import type { FlowOptions, Outcome } from './run/options.js';
-import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from './topics/kafka-context.js';
+import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from './run/kafka-context.js';
 import { listOpenTransactions } from './topics/transactions.js';
 
 export interface GroupsOptions extends FlowOptions {

@@ -1,5 +1,6 @@
 // Pure: parses log positions (offsets, times and keywords), accepting the spellings of Kafka's own tools, kcat and rpk.
 import { AppError } from '../errors/app-error.js';
+import { DAY_MS, parseDurationMs } from '../model/units.js';
 
 export type SeekPosition =
   | { readonly kind: 'first' | 'end' }
@@ -13,9 +14,6 @@ const KEYWORDS: Readonly<Record<string, SeekPosition>> = {
   ...Object.fromEntries(['earliest', 'beginning', 'start', 'oldest', 'first'].map((word) => [word, { kind: 'first' }] as const)),
   ...Object.fromEntries(['latest', 'end', 'newest', 'last'].map((word) => [word, { kind: 'end' }] as const)),
 };
-
-const UNIT_MS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, min: 60_000, h: 3_600_000, d: 86_400_000 };
-const DAY_MS = 86_400_000;
 
 /** Times without a zone are local. @param now epoch ms. @throws AppError USAGE */
 export function parseSeekPosition(typed: string, now: number): SeekPosition {
@@ -33,8 +31,8 @@ export function parseSeekPosition(typed: string, now: number): SeekPosition {
 
 /** @returns ms since the epoch, or null if `text` is not a time */
 export function parseTime(text: string, now: number): number | null {
-  const [, count, unit] = /^-(\d{1,9})(s|min|m|h|d)$/.exec(text) ?? [];
-  if (count !== undefined && unit !== undefined) return now - Number(count) * (UNIT_MS[unit] ?? 0);
+  const agoMs = text.startsWith('-') ? parseDurationMs(text.slice(1)) : NaN;
+  if (agoMs >= 0) return now - agoMs;
   const [, stamp] = /^s?@(\d{1,15})$/.exec(text) ?? [];
   if (stamp !== undefined) return Number(stamp);
   if (/^\d{1,2}:\d{2}(:\d{2})?$/.test(text)) return latestTimeOfDay(text, now);

@@ -6,7 +6,7 @@ import { withProgressMessage } from './run/phase.js';
 import type { FlowOptions, Outcome } from './run/options.js';
 import { readBrokerConfigs } from './topics/broker-configs.js';
 import { forecastFullDisks, topicGrowthBytesPerHour } from './topics/growth.js';
-import { withKafkaAdmin } from './topics/kafka-context.js';
+import { withKafkaAdmin } from './run/kafka-context.js';
 import { readReplicaSizes } from './topics/sizes.js';
 import {
   summarizeBrokerStorage,

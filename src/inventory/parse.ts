@@ -6,7 +6,7 @@ import { clusterFromInventory, type ClusterModelOptions } from './build/build.js
 import { INVENTORY_DEFAULTS } from './build/defaults.js';
 import type { DefaultRoleScope } from './build/roles.js';
 import { migrateDeprecatedKeys } from './deprecated.js';
-import { checkProductionSettings } from './rules/production.js';
+import { checkClientListeners } from './rules/client-listener.js';
 import { reportSchemaIssue, flattenUnionIssue, type SchemaIssue } from './text/explain.js';
 import { inventoryJsonSchema, type JsonSchema } from './schema/json-schema.js';
 import { formatKeyPath, valueAtKeyPath } from './text/path.js';
@@ -112,7 +112,7 @@ function validate(source: YamlSource, problems: InventoryProblemCollector, optio
   checkDeclaredTopics(context);
   checkKafkaInventoryRules(context);
   checkStreamingSettings(context);
-  checkProductionSettings(context);
+  checkClientListeners(context);
   checkUrlsHaveChecksum(context);
   if (options.limits) checkThresholdNames(context, options.limits);
   return cluster;

@@ -1,13 +1,13 @@
 // Parses and orders hot list documents. Any client may write to the topic, so implausible documents are skipped.
 import { z } from 'zod';
 import type { HotList } from '../model/streaming.js';
+import { DAY_MS } from '../model/units.js';
 
 /** Tolerated clock difference between two machines. */
 export const CLOCK_SKEW_TOLERANCE_MS = 5000;
 /** The largest list size that a calculator can be configured with. */
 const MAX_PAGES = 10_000;
 const MAX_PAGE_LENGTH = 1024;
-const DAY_MS = 86_400_000;
 /** Days by which a hot list's `day` may differ from its batch time: `day` is in local time and is kept when the clock is set back. */
 const MAX_DAY_OFFSET = 2;
 

@@ -2,7 +2,7 @@
 import { pluralize } from '../errors/format.js';
 import { lostRecordLines, type BackupResult } from '../flows/backup/summary.js';
 import { formatLocalTime } from '../flows/positions.js';
-import { formatDecimalBytes } from '../plan/replicas/stages.js';
+import { formatDecimalBytes } from '../model/units.js';
 import { formatTable } from '../terminal/table.js';
 
 export const backupProblemLines = (result: BackupResult): readonly string[] => [

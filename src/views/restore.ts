@@ -4,7 +4,7 @@ import { formatList, pluralize } from '../errors/format.js';
 import { escapeInvisibleChars } from '../errors/visible-name.js';
 import type { RestoreResult } from '../flows/restore.js';
 import { formatAcl } from '../flows/restore/access.js';
-import { formatDecimalBytes } from '../plan/replicas/stages.js';
+import { formatDecimalBytes } from '../model/units.js';
 import { formatTable } from '../terminal/table.js';
 import { formatIsoTime } from './backup.js';
 

@@ -1,7 +1,7 @@
 // Output of `topics`: a table of topics, then disk usage per host. Columns without useful values are omitted.
 import type { DiskFullForecast, TopicsResult } from '../flows/topics.js';
 import type { TopicSummary } from '../flows/topics/summary.js';
-import { formatDecimalBytes } from '../plan/replicas/stages.js';
+import { formatDecimalBytes } from '../model/units.js';
 import { formatTable, formatTableWithLongNames } from '../terminal/table.js';
 import { colorize } from '../terminal/terminal.js';
 import { ageText } from './groups/times.js';

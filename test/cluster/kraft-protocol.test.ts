@@ -3,7 +3,6 @@
 // @module-tag openssl
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { produceRecord } from '../../src/kafka/kraft/admin/produce-latency.js';
 import { kraftAdminFactory } from '../../src/kafka/kraft/admin/admin.js';
 import { withNodeConnection, withBroker, withAnyBroker, type AdminContext } from '../../src/kafka/kraft/admin/connections.js';
 import { readRegisteredBrokers, unregisterBroker, unregisterController } from '../../src/kafka/kraft/admin/nodes.js';
@@ -15,6 +14,7 @@ import { PROBE_TOPIC } from '../../src/cluster/probe-topic.js';
 import type { KafkaAdmin } from '../../src/model/kafka-admin.js';
 import type { ManagedAcl } from '../../src/model/acls.js';
 import type { PartitionId } from '../../src/model/plan/replicas.js';
+import { produceRecord } from '../../src/wire/kafka-4/produce.js';
 import { verifyCredentials } from '../../src/wire/kafka-4/verify-credentials.js';
 import type { ConnectionSecurity } from '../../src/wire/kafka-4/broker.js';
 import { ADMIN_CONTRACT } from '../support/admin-contract.js';

@@ -5,9 +5,10 @@ import type { OffsetSamples } from '../../model/offset-samples.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import type { PlacedInstance } from '../../model/resolved.js';
+import { HOUR_MS } from '../../model/units.js';
 import { retentionOf, effectiveTopicSetting } from '../topic-settings.js';
 import { timeUntilDiskFull, type GrowingReplica } from './time-until-full.js';
-import { HOUR_MS, writeRateOf, type WriteRate } from './rate.js';
+import { writeRateOf, type WriteRate } from './rate.js';
 
 export interface DiskForecast {
   readonly host: HostName;

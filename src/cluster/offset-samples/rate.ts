@@ -1,8 +1,8 @@
 // Hourly write rates from offset samples. Retention shrinks logs, so bytes written are not simply the difference of two sizes.
 import type { OffsetSample, OffsetSamples } from '../../model/offset-samples.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
+import { HOUR_MS } from '../../model/units.js';
 
-export const HOUR_MS = 3_600_000;
 /** A rate measured over a shorter period is useless for a forecast. */
 const MIN_PERIOD_MS = 600_000;
 

@@ -1,6 +1,6 @@
 // Predicts when a disk fills up. A topic grows only until retention starts deleting, so growth is not extrapolated indefinitely.
+import { HOUR_MS } from '../../model/units.js';
 import type { Retention } from '../topic-settings.js';
-import { HOUR_MS } from './rate.js';
 
 export interface GrowingReplica {
   readonly bytes: number;

@@ -15,7 +15,7 @@ import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import type { SubstituteTimes } from '../../model/record-log.js';
 import { readCommittedSnapshot } from '../../streaming/live.js';
 import { readBrokerConfigs } from '../topics/broker-configs.js';
-import type { KafkaAdminContext } from '../topics/kafka-context.js';
+import type { KafkaAdminContext } from '../run/kafka-context.js';
 import { readRestoreRecords, type RestoreRecordsRead } from './restore-records.js';
 import { DATA_REQUEST_MS } from './transfer.js';
 

@@ -5,7 +5,7 @@ import type { EventSink } from '../../model/event.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
 import { BatchRejectedError } from '../../model/record-log.js';
-import { formatDecimalBytes } from '../../plan/replicas/stages.js';
+import { formatDecimalBytes } from '../../model/units.js';
 import { MalformedDataError } from '../../wire/bytes.js';
 
 /** Timeout of one request that carries records. */

@@ -20,7 +20,7 @@ import type { FlowOptions } from '../run/options.js';
 import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
 import { withCommandRun, type Run } from '../run/run.js';
 import { medianHostTime } from '../groups/time.js';
-import { requireClusterMetadata } from '../topics/kafka-context.js';
+import { requireClusterMetadata } from '../run/kafka-context.js';
 import {
   defaultClientConfigName,
   exampleGroupId,

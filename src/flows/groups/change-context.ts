@@ -4,12 +4,13 @@ import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { ClusterChange } from '../../model/history.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
+import { HOUR_MS } from '../../model/units.js';
 import { applyAndRecordChange } from '../reconcile/recorded-change.js';
 import { withProgressMessage } from '../run/phase.js';
 import type { FlowOptions } from '../run/options.js';
 import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
 import { withCommandRun, type Run } from '../run/run.js';
-import { requireClusterMetadata } from '../topics/kafka-context.js';
+import { requireClusterMetadata } from '../run/kafka-context.js';
 import { requireGroup } from './lookup.js';
 import type { ObservedGroup } from './summary.js';
 import { medianHostTime } from './time.js';
@@ -65,6 +66,5 @@ export async function loadGroupChangeContext(run: Run, name: string): Promise<Gr
   };
 }
 
-const HOUR_MS = 3_600_000;
 /** Picks the shortest retention window of offset samples (and so the finest resolution) that covers the last `age` ms. */
 const sampleSpanFor = (age: number): OffsetSampleWindow => (age < 2 * HOUR_MS ? '2 hours' : age < 48 * HOUR_MS ? '2 days' : '5 weeks');

@@ -6,7 +6,7 @@ import type { FetchedRecord } from '../../model/kafka-admin.js';
 import type { CommittedPartitionOffset, GroupMember, GroupPartitionOffsets } from '../../model/observed.js';
 import { withProgressMessage } from '../run/phase.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
-import { withKafkaAdmin, type KafkaAdminContext } from '../topics/kafka-context.js';
+import { withKafkaAdmin, type KafkaAdminContext } from '../run/kafka-context.js';
 import { listOpenTransactions } from '../topics/transactions.js';
 import { findEarlierLagSnapshot, readLagSnapshots } from './lag-snapshots.js';
 import { requireGroup } from './lookup.js';

@@ -7,6 +7,6 @@ export function parseSinceFlag(input: string, now: number): number {
   const at = parseTime(/^\d+[a-z]+$/.test(text) ? `-${text}` : text, now);
   if (at !== null) return at;
   throw new AppError('USAGE', `"${input}" is not a valid time.`, {
-    todo: ['Use one of these formats: 2d, 12h, 30m, 09:00, 2026-12-20, 2026-12-20T09:00.'],
+    todo: ['Use one of these formats: 1w, 2d, 12h, 30m, 09:00, 2026-12-20, 2026-12-20T09:00.'],
   });
 }

@@ -16,7 +16,7 @@ import { readRestoreRecords, requireMajority, saveRestoreRecords } from '../back
 import { DATA_REQUEST_MS, Retrier } from '../backup/transfer.js';
 import type { Run } from '../run/run.js';
 import { readBrokerConfigs } from '../topics/broker-configs.js';
-import { requireClusterMetadata } from '../topics/kafka-context.js';
+import { requireClusterMetadata } from '../run/kafka-context.js';
 
 export interface RestoreTarget {
   readonly sink: EventSink;

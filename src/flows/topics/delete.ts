@@ -17,7 +17,7 @@ import type { ClusterObservation } from '../run/observe.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
 import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
 import { withCommandRun } from '../run/run.js';
-import { requireClusterMetadata, requireTopic } from './kafka-context.js';
+import { requireClusterMetadata, requireTopic } from '../run/kafka-context.js';
 import { findTopicDeletionBlocker } from './dependents.js';
 import { findTopicConsumerGroups, type TopicConsumerGroup } from './consumers.js';
 

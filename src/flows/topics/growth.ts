@@ -1,12 +1,13 @@
 // Pure: estimates topic growth, and when the disks will be full, from the offset samples.
 import { placedInstancesOf } from '../../cluster/instances.js';
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { HOUR_MS, writeRateOf } from '../../cluster/offset-samples/rate.js';
+import { writeRateOf } from '../../cluster/offset-samples/rate.js';
 import { DailyWriteRates, forecastDiskUsage, type DiskForecast } from '../../cluster/offset-samples/disk-forecast.js';
 import type { FactsByHost } from '../../model/facts.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import type { ClusterMetadata, TopicState } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
+import { HOUR_MS } from '../../model/units.js';
 import type { BrokerLogDirUsage } from './sizes.js';
 
 /** Growth of all replicas in the last hour, in bytes; negative if the topic shrank. Null if a partition has no samples. */

@@ -14,7 +14,7 @@ import type { TopicState } from '../../model/observed.js';
 import { DATA_REQUEST_MS, Retrier } from '../backup/transfer.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
 import { readBrokerConfigs } from './broker-configs.js';
-import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from './kafka-context.js';
+import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from '../run/kafka-context.js';
 import { produceError } from './produce/failure.js';
 import type { InputFormat } from './produce/input.js';
 import { ALL_LINES, parseLinesFlag } from './produce/line-ranges.js';

@@ -11,7 +11,7 @@ import { partitionName } from '../../model/plan/replicas.js';
 import { withProgressMessage } from '../run/phase.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { readBrokerConfigs } from './broker-configs.js';
-import { requireTopic, withKafkaAdmin } from './kafka-context.js';
+import { requireTopic, withKafkaAdmin } from '../run/kafka-context.js';
 import { findTopicConsumerGroups, type TopicConsumerGroup } from './consumers.js';
 import { readReplicaSizes, type BrokerReplicaSizes } from './sizes.js';
 import {

@@ -8,7 +8,7 @@ import type { TopicState } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { formatLocalTime, parseSeekPosition, type SeekPosition } from '../positions.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
-import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from './kafka-context.js';
+import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from '../run/kafka-context.js';
 import { startOffsetOf, type LogOffsetRange } from './tail/start-offset.js';
 import { createPrefetchingFetch, type FetchStart } from './tail/prefetch.js';
 import {

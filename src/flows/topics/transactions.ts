@@ -4,7 +4,7 @@ import { errorMessageOf } from '../../errors/reason.js';
 import { pluralize } from '../../errors/format.js';
 import type { EventSink } from '../../model/event.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
-import type { KafkaAdminContext } from './kafka-context.js';
+import type { KafkaAdminContext } from '../run/kafka-context.js';
 
 /** Never rejects: a failure is printed as a note. Returns an empty list on Kafka versions without transactions. */
 export async function listOpenTransactions(

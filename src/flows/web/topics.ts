@@ -1,5 +1,4 @@
 // Polls topics for the dashboard: end offsets often, disk usage rarely. Produce rates come from the difference between two polls.
-import { HOUR_MS } from '../../cluster/offset-samples/rate.js';
 import { KAFKA_INTERNAL_TOPICS } from '../../cluster/internal-topics.js';
 import { PROBE_TOPIC } from '../../cluster/probe-topic.js';
 import { createAdmin, readOffsetSamples } from '../../kafka/live.js';
@@ -8,6 +7,7 @@ import type { Cluster, HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
+import { HOUR_MS } from '../../model/units.js';
 import { readBrokerConfigs } from '../topics/broker-configs.js';
 import { forecastFullDisks, topicGrowthBytesPerHour } from '../topics/growth.js';
 import { readReplicaSizes, type BrokerReplicaSizes } from '../topics/sizes.js';

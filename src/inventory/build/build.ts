@@ -4,8 +4,9 @@ import { kafkaGenerationOf, kafkaReleaseOf } from '../../kafka/index.js';
 import type { Cluster, ComponentName, ComponentSettings, Host, SoftwareVersions, SshAccess } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { parseSha512 } from '../schema/fields.js';
+import { DEFAULT_METRICS_PORTS } from '../schema/metrics.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
-import { buildHostNetwork, buildMetrics, buildUsers } from './production.js';
+import { buildHostNetwork } from './host-network.js';
 import { assignRoles, type DefaultRoleScope } from './roles.js';
 import { buildStreamingSettings } from './streaming.js';
 import { buildTopicList } from './topics.js';
@@ -20,6 +21,7 @@ import {
 } from '../text/accessors.js';
 import type { HostEntryObject, Inventory, InventorySection } from '../schema/schema.js';
 import type { YamlSource } from '../text/source.js';
+import { buildUsers } from './users.js';
 
 export interface ClusterModelOptions {
   /** Home directory of the local user, used to expand `~`. */
@@ -68,6 +70,12 @@ export function clusterFromInventory(
     thresholds: inventory.verify ?? {},
     hooks: { beforeHost: inventory.hooks?.beforeHost ?? [], afterHost: inventory.hooks?.afterHost ?? [] },
   };
+}
+
+function buildMetrics({ metrics = false }: Inventory): Pick<Cluster, 'metrics'> {
+  if (metrics === false) return {};
+  const { brokerPort = DEFAULT_METRICS_PORTS.broker, quorumPort = DEFAULT_METRICS_PORTS.quorum } = metrics === true ? {} : metrics;
+  return { metrics: { broker: brokerPort, quorum: quorumPort } };
 }
 
 function buildHost(host: HostEntryObject, i: number, roles: readonly ComponentName[], context: BuildContext): Host {

@@ -1,6 +1,6 @@
 import type { StreamingAppSettings } from '../../model/cluster.js';
+import { parseDurationMs } from '../../model/units.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
-import { parseDurationMs } from '../schema/fields.js';
 import type { StreamingSection } from '../schema/streaming.js';
 
 export function buildStreamingSettings(section: StreamingSection | undefined): StreamingAppSettings {

@@ -14,6 +14,7 @@ export function checkInventoryHosts(context: InventoryRuleContext): void {
   checkMetricsPorts(context);
   checkRoleDependencies(context);
   checkUnusedSettings(context);
+  checkRacks(context);
 }
 
 const isComponent = (role: string): boolean => componentSpecs.some(({ name }) => name === role);
@@ -140,5 +141,21 @@ function checkUnusedSettings({ cluster, inventory, specs, problems, hostsValid }
     for (const { key, specs: sharing } of inventorySectionSpecs(specs))
       if (inventorySectionOf(host, key) && sharing.every(lacks)) warn(key, sharing);
     for (const spec of specs.filter(lacks)) if (spec.id && declaredNodeIdOf(host, spec) !== undefined) warn(spec.id.key, [spec]);
+  }
+}
+
+function checkRacks({ cluster, problems, hostsValid }: InventoryRuleContext): void {
+  const brokers = [...cluster.hosts.entries()].filter(([, { roles }]) => roles.includes('kafka'));
+  const someHaveRack = brokers.some(([, { rack }]) => rack !== undefined);
+  for (const [i, { rack, settings }] of brokers) {
+    const configured = settings.kafka?.config['broker.rack'];
+    if (configured !== undefined && rack !== undefined && configured !== rack)
+      problems.error(['hosts', i, 'rack'], 'differs from broker.rack in the Kafka config', 'Both mean the same. Remove broker.rack.');
+    if (rack === undefined && someHaveRack && hostsValid)
+      problems.warning(
+        ['hosts', i],
+        `${cluster.hosts[i]?.name ?? ''} has no rack, but other brokers have one`,
+        'Set rack on every broker host.',
+      );
   }
 }

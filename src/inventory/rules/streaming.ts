@@ -1,4 +1,5 @@
 // Rules for the streaming tier: its topics must be declared, and its settings must be feasible.
+import { formatList } from '../../errors/format.js';
 import type { ComponentName } from '../../model/cluster.js';
 import { heapSizeToKb } from '../../service/heap.js';
 import { validateHeap } from '../schema/fields.js';
@@ -13,6 +14,7 @@ export function checkStreamingSettings(context: InventoryRuleContext): void {
   const { cluster, problems, source } = context;
   const { producer, calculator } = cluster.streaming;
   checkExecutorMemory(context);
+  if (context.inventory.streaming === false) checkNoStreamingRoles(context);
   const has = (role: ComponentName): boolean => cluster.hosts.some((host) => host.roles.includes(role));
   // Require a job's topic only if the inventory asks for the job explicitly. Otherwise a missing topic is reported at launch.
   const isRequested = (job: ComponentName): boolean =>
@@ -64,5 +66,17 @@ function checkExecutorMemory({ cluster, problems, source }: InventoryRuleContext
   } else {
     const hint = 'Increase this value, or lower streaming.calculator.executorMemory.';
     problems.error(['spark', 'workerMemory'], `is less than the memory of one executor (${executorMemory})`, hint);
+  }
+}
+
+function checkNoStreamingRoles({ cluster, specs, problems }: InventoryRuleContext): void {
+  for (const [i, { roles }] of cluster.hosts.entries()) {
+    const streaming = specs.filter(({ name, tier }) => tier === 'streaming' && roles.includes(name)).map(({ name }) => name);
+    if (streaming.length > 0)
+      problems.error(
+        ['hosts', i, 'roles'],
+        `lists ${formatList(streaming)} although streaming is false`,
+        'Remove these roles, or remove "streaming: false".',
+      );
   }
 }

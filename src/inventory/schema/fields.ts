@@ -2,6 +2,7 @@
 
 import { isIP } from 'node:net';
 import { isSupportedKafkaVersion, SUPPORTED_VERSIONS_HINT } from '../../kafka/index.js';
+import { DAY_MS, DURATION_PATTERN, parseDurationMs } from '../../model/units.js';
 import { heapSizeToKb, isHeapSize, MIN_HEAP_KB } from '../../service/heap.js';
 
 export interface FieldValidationError {
@@ -28,7 +29,7 @@ export const FIELD_PATTERNS = {
   sha256: '^[0-9a-fA-F]{64}$',
   topic: '^[A-Za-z0-9._-]{1,249}$',
   version: '^(0\\.8\\.2\\.[0-2]|4\\.([2-9]|[1-9][0-9]+)\\.[0-9]+)$',
-  duration: '^[1-9][0-9]{0,8}(ms|s|m|h)$',
+  duration: DURATION_PATTERN,
 } as const;
 
 export const patternValidator = (pattern: string, message: string, hint: string): FieldValidator => {
@@ -168,19 +169,10 @@ export const validateHeap: FieldValidator = (text) => {
   return undefined;
 };
 
-const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
-const MAX_DURATION_MS = 24 * 3_600_000;
-
-/** Converts `500ms`, `5s`, `2m` or `1h` to milliseconds. Returns 0 for invalid input. */
-export function parseDurationMs(text: string): number {
-  const [, digits = '', unit = ''] = /^([1-9]\d{0,8})(ms|s|m|h)$/.exec(text) ?? [];
-  return Number(digits) * (UNITS_MS[unit] ?? 0);
-}
-
 export const validateDuration: FieldValidator = (text) => {
   const ms = parseDurationMs(text);
-  if (ms === 0) return { message: 'is not a valid duration', hint: 'Use a number with a unit, such as 500ms, 5s, 2m or 1h.' };
-  return ms > MAX_DURATION_MS ? { message: 'is longer than a day', hint: 'Use at most 24h.' } : undefined;
+  if (!(ms > 0)) return { message: 'is not a valid duration', hint: 'Use a number with a unit, such as 500ms, 5s, 2m or 1h.' };
+  return ms > DAY_MS ? { message: 'is longer than a day', hint: 'Use at most 24h.' } : undefined;
 };
 
 export const validateTopicName: FieldValidator = (text) =>

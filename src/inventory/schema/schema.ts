@@ -4,7 +4,8 @@ import { newestKafkaReleases } from '../../kafka/index.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import * as fields from './fields.js';
-import { advertiseSchema, metricsSchema, rackSchema, tlsSchema } from './production.js';
+import { metricsSchema } from './metrics.js';
+import { advertiseSchema, tlsSchema } from './client-listener.js';
 import { connectionSchema, hostSshSchema, javaSchema, pathsSchema, sshSchema, validatedStringSchema } from './shared.js';
 import { configSchema, section, EXTRA_KAFKA_SPARK_FIELDS } from './section.js';
 import { streamingSchema } from './streaming.js';
@@ -12,6 +13,21 @@ import { clientAuthSchemaFields } from './users.js';
 import { inventorySectionSpecs } from '../sections.js';
 
 const { FIELD_PATTERNS } = fields;
+
+const RACK = '^[A-Za-z0-9][A-Za-z0-9._/-]{0,62}$';
+
+const rackSchema = z
+  .union([
+    validatedStringSchema(
+      fields.patternValidator(RACK, 'is not a valid rack name', 'Use up to 63 letters, digits and . _ - /.'),
+      'A rack name.',
+      {
+        pattern: RACK,
+      },
+    ),
+    z.int().min(0),
+  ])
+  .meta({ description: 'Rack or availability zone of the host. The replicas of each partition are spread over the racks.' });
 
 const topicSchema = z
   .strictObject({

@@ -1,5 +1,6 @@
 // Schema of `access` and `users`: client authentication and ACLs.
 import { z } from 'zod';
+import { parseByteRate } from '../../model/units.js';
 import { patternValidator, type FieldValidator } from './fields.js';
 import { validatedStringSchema } from './shared.js';
 
@@ -38,16 +39,9 @@ const idListSchema = (description: string) =>
     .meta({ description })
     .optional();
 
-const BYTE_UNITS: Readonly<Record<string, number>> = { '': 1, k: 1e3, m: 1e6, g: 1e9, ki: 2 ** 10, mi: 2 ** 20, gi: 2 ** 30 };
-
-/** Converts `5MB`, `512 KiB/s` or a number of bytes. NaN for invalid input. */
-export function parseByteRate(rate: string | number): number {
-  const [, digits, unit = ''] = /^(\d{1,12}(?:\.\d{1,6})?) ?(?:([kKMG]i?)?B)?(?:\/s)?$/.exec(String(rate)) ?? [];
-  return Math.round(Number(digits) * (BYTE_UNITS[unit.toLowerCase()] ?? NaN));
-}
-
+/** `Mb` is refused, because it usually means megabits. */
 const validateByteRate: FieldValidator = (text) =>
-  parseByteRate(text) >= 1 && Number.isSafeInteger(parseByteRate(text))
+  !/[KMGT]i?b/.test(text) && parseByteRate(text) >= 1 && Number.isSafeInteger(parseByteRate(text))
     ? undefined
     : { message: 'is not a valid rate', hint: 'Use bytes per second, such as 500kB, 5MB or 1GiB.' };
 

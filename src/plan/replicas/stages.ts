@@ -5,6 +5,7 @@ import type { Action } from '../../model/plan/action.js';
 import type { HostName } from '../../model/cluster.js';
 import { partitionName, type Reassignment } from '../../model/plan/replicas.js';
 import type { Stage } from '../../model/plan/stage.js';
+import { formatDecimalBytes } from '../../model/units.js';
 import { preferredElectionStage } from '../preferred-election.js';
 import { batchReassignments } from './reassignments.js';
 
@@ -36,13 +37,4 @@ function reassignAction(move: Reassignment, host: HostName, { pauseAboveMs, thro
   const summary = bytes === 0 ? `${partitionName(move)}: ${lists}` : `${partitionName(move)}: ${lists}, ${formatDecimalBytes(bytes)}`;
   const id = `${host}/kafka/reassign/${partitionName(move)}`;
   return { id, host, component: KAFKA_COMPONENT, kind: 'reassign', summary, risks: [], move, pauseAboveMs, throttle };
-}
-
-const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'] as const;
-
-/** Formats a size in decimal units: `512 MB`. */
-export function formatDecimalBytes(bytes: number): string {
-  const unit = Math.min(UNITS.length - 1, Math.max(0, Math.floor(Math.log10(Math.max(1, bytes)) / 3)));
-  const value = bytes / 1000 ** unit;
-  return `${value < 10 && unit > 0 ? value.toFixed(1) : String(Math.round(value))} ${UNITS[unit] ?? 'B'}`;
 }

@@ -1,11 +1,11 @@
 // Dashboard tables of hosts, topics and consumer groups. Rows take their status from the findings, so that both agree.
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
-import { HOUR_MS } from '../../cluster/offset-samples/rate.js';
 import { CLUSTER_FINDING_TARGET } from '../../evidence/findings.js';
 import type { GroupSummary } from '../../flows/groups/summary.js';
 import type { HostOverview, HealthOverview, ServiceOverview } from '../../flows/web/overview.js';
 import type { TopicOverview, TopicsOverview } from '../../flows/web/topics.js';
 import type { CheckReport } from '../../model/check.js';
+import { HOUR_MS } from '../../model/units.js';
 import { formatUnreadablePartitions } from '../groups.js';
 import type { FindingView, GroupView, GroupsView, HostView, HostsView, TopicView, TopicsView, DisplayStatus } from './events.js';
 import { roundToHundredths, sanitizeDisplayName, sanitizeDisplayText } from './text.js';

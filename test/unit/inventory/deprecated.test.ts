@@ -1,6 +1,7 @@
 // Backward compatibility with the keys, limits, check ids, commands and flags listed in `released.json`.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import Verify from '../../../src/commands/verify.js';
 import { zkTopicConfigKeys } from '../../../src/kafka/zk/config/keys.js';
 import { componentSpecs } from '../../../src/components/specs.js';
 import { explainChecks } from '../../../src/flows/check.js';
@@ -63,7 +64,7 @@ describe('released names', () => {
     for (const id of released.hostChecks) expect(explainChecks(id).ok).toBe(true);
   });
 
-  it('commands and flags are still documented', () => {
+  it('commands and flags are still documented, or accepted but hidden', () => {
     const sections = new Map(
       read('../../../docs/commands.md')
         .split(/^(?=##)/m)
@@ -72,7 +73,8 @@ describe('released names', () => {
     const gone = Object.entries(released.commands).flatMap(([command, flags]) =>
       flags.filter((flag) => sections.get(command === 'every' ? 'Every command' : command)?.includes(flag) !== true),
     );
-    expect(gone).toEqual([]);
+    expect(gone).toEqual(['--deep']);
+    expect(Verify.flags.deep.hidden).toBe(true);
   });
 });
 

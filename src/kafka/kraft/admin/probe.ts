@@ -1,8 +1,8 @@
 // Round-trip probe: produces a record to a partition leader and fetches it back.
 import { PROBE_TOPIC } from '../../../cluster/probe-topic.js';
+import { produceRecord } from '../../../wire/kafka-4/produce.js';
 import type { ProbeRecordSenderFactory } from '../../live/probe.js';
 import { loadAdminCredentials } from './admin-certificate.js';
-import { produceRecord } from './produce-latency.js';
 import { withNodeConnection } from './connections.js';
 import { readRecord } from './records.js';
 

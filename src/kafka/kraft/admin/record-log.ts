@@ -18,6 +18,7 @@ import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { brokerErrorOf, missingPermission, protocolErrorName, type KafkaErrorName } from '../../../wire/kafka-4/errors.js';
 import { buildBatch } from '../../../wire/kafka-4/batch-builder.js';
+import { produceRecords, type ProduceResult } from '../../../wire/kafka-4/produce.js';
 import { AT, batchHeaderOf, hasValidCrc, isFormatV2, rawRecordsOf, splitBatches } from '../../../wire/kafka-4/raw-batch.js';
 import { abortedBatchFilter } from '../../../wire/kafka-4/record-batch.js';
 import { arrayField, booleanField, nullableField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
@@ -25,7 +26,6 @@ import type { LeaderRouter } from '../../live/leader-router.js';
 import { messageSetToBatches, requireReadable } from '../../live/message-batches.js';
 import { withAnyBroker, withBroker, type AdminContext } from './connections.js';
 import { retryWhileCoordinatorLoads } from './group-coordinator.js';
-import { produceRecords, type ProduceResult } from './produce-latency.js';
 import { fetchFrom, READ_COMMITTED, type PartitionFetchResult } from './records.js';
 import { throwOnErrorCode } from './throw-on-error.js';
 

@@ -5,9 +5,9 @@ import { MIN_ISR_KEY } from '../../../cluster/min-insync-replicas.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { ConfigValue, NodeConfig, TopicDeletionPolicy } from '../../../model/kafka-config.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
+import { HOUR_MS } from '../../../model/units.js';
 import { deployedProperties, inheritedTopicConfigValue, parseStaticConfig, type TopicConfigSynonyms } from '../../static-config.js';
 
-const HOUR_MS = 3_600_000;
 const MAX_LONG = '9223372036854775807';
 
 const DEFAULTS: Readonly<Record<string, string>> = {

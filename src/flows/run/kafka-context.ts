@@ -1,4 +1,4 @@
-// Shared setup for the topic and group commands: observes the hosts, reads the metadata and creates an admin client. Read-only.
+// Setup for commands that use the Kafka API: observes the hosts, reads the metadata and creates an admin client. Read-only.
 import { createAdmin } from '../../kafka/live.js';
 import { AppError } from '../../errors/app-error.js';
 import { nearestName } from '../../errors/nearest.js';
@@ -9,11 +9,11 @@ import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ClusterMetadata, TopicState } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { connectToCluster, type HostConnections } from '../run/connections.js';
-import { withProgressMessage } from '../run/phase.js';
-import { observeCluster, type ClusterObservation } from '../run/observe.js';
-import type { FlowOptions } from '../run/options.js';
-import { requireReachableHosts, SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
+import { connectToCluster, type HostConnections } from './connections.js';
+import { withProgressMessage } from './phase.js';
+import { observeCluster, type ClusterObservation } from './observe.js';
+import type { FlowOptions } from './options.js';
+import { requireReachableHosts, SKIP_UNREACHABLE } from './unreachable-hosts.js';
 
 export interface KafkaAdminContext {
   readonly cluster: Cluster;

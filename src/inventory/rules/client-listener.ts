@@ -1,14 +1,12 @@
-// Rules for `advertise`, `rack`, `tls` and `streaming: false`.
+// Rules for `advertise` and `tls`, which configure the client listener.
 import { formatList } from '../../errors/format.js';
 import { advertisedClientEndpoints, kafkaGenerationOf } from '../../kafka/index.js';
 import { formatKeyPath, type KeyPath } from '../text/path.js';
 import { hostEntryLabel, type InventoryRuleContext } from './context.js';
 
-export function checkProductionSettings(context: InventoryRuleContext): void {
-  const { cluster, inventory, problems, source } = context;
+export function checkClientListeners(context: InventoryRuleContext): void {
+  const { cluster, problems, source } = context;
   const { version } = cluster.software.kafka;
-  checkRacks(context);
-  if (inventory.streaming === false) checkNoStreamingRoles(context);
   const hostPaths = cluster.hosts.flatMap((_, i) => ['advertise', 'tls'].map((key) => ['hosts', i, key]));
   const paths = [['tls'], ...hostPaths].filter((path) => source.has(path));
   if (kafkaGenerationOf(version).supports.acls) {
@@ -63,33 +61,5 @@ function checkTls({ cluster, problems, source }: InventoryRuleContext, paths: re
       `lacks ${formatList(missing)} for ${hostEntryLabel(i)}`,
       'Set certificate, key and ca, at the top level or on the host.',
     );
-  }
-}
-
-function checkRacks({ cluster, problems, hostsValid }: InventoryRuleContext): void {
-  const brokers = [...cluster.hosts.entries()].filter(([, { roles }]) => roles.includes('kafka'));
-  const someHaveRack = brokers.some(([, { rack }]) => rack !== undefined);
-  for (const [i, { rack, settings }] of brokers) {
-    const configured = settings.kafka?.config['broker.rack'];
-    if (configured !== undefined && rack !== undefined && configured !== rack)
-      problems.error(['hosts', i, 'rack'], 'differs from broker.rack in the Kafka config', 'Both mean the same. Remove broker.rack.');
-    if (rack === undefined && someHaveRack && hostsValid)
-      problems.warning(
-        ['hosts', i],
-        `${cluster.hosts[i]?.name ?? ''} has no rack, but other brokers have one`,
-        'Set rack on every broker host.',
-      );
-  }
-}
-
-function checkNoStreamingRoles({ cluster, specs, problems }: InventoryRuleContext): void {
-  for (const [i, { roles }] of cluster.hosts.entries()) {
-    const streaming = specs.filter(({ name, tier }) => tier === 'streaming' && roles.includes(name)).map(({ name }) => name);
-    if (streaming.length > 0)
-      problems.error(
-        ['hosts', i, 'roles'],
-        `lists ${formatList(streaming)} although streaming is false`,
-        'Remove these roles, or remove "streaming: false".',
-      );
   }
 }
