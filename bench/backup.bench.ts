@@ -78,25 +78,30 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
     await shell('head -c "$1" /dev/urandom | base64 -w 200 >records', String(RECORDS * 150));
     await produce('source');
   }, 3_600_000);
-  afterAll(() => bed.stop());
+  afterAll(async () => {
+    console.log(`  Peak memory: ${[...peakMb].map(([name, mb]) => `${name} ${mb.toFixed(0)} MB`).join(', ')}`);
+    await bed.stop();
+  });
 
-  it('copies records', async () => {
-    const after = (prepare: () => Promise<unknown>, name: string, run: () => Promise<number | undefined>): Contender => ({
-      name,
-      run: async () => {
-        await prepare();
-        // Otherwise one contender waits for the disk to write what another has left in the page cache.
-        await shell('sync');
-        const began = performance.now();
-        return (await run()) ?? performance.now() - began;
-      },
-    });
+  const after = (prepare: () => Promise<unknown>, name: string, run: () => Promise<number | undefined>): Contender => ({
+    name,
+    run: async () => {
+      await prepare();
+      // Otherwise one contender waits for the disk to write what another has left in the page cache.
+      await shell('sync');
+      const began = performance.now();
+      return (await run()) ?? performance.now() - began;
+    },
+  });
+  const backup = (): Promise<number> => timeCommand('backup', ['backup', path('backup'), '--topics', 'source']);
+  const title = `${RECORDS} records of 200 bytes in ${PARTITIONS} partitions`;
+
+  it('reads', async () => {
     const remove = (name: string) => () => rm(path(name), { recursive: true, force: true });
     const reads = [
       after(remove('dump'), 'baseline: kcat reads to a file', () => shell('"$@" -e -q >dump', ...kcat, '-C', '-t', 'source')),
-      after(remove('backup'), 'backup', () => timeCommand('backup', ['backup', path('backup'), '--topics', 'source'])),
+      after(remove('backup'), 'backup', backup),
     ];
-    const title = `${RECORDS} records of 200 bytes in ${PARTITIONS} partitions`;
     printFigures(`Reading ${title}`, await runInterleaved(reads, ROUNDS));
     const idle = [
       after(
@@ -104,9 +109,13 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
         'baseline: verify --fast',
         () => fams.run('verify', '--fast').then(() => undefined),
       ),
-      { name: 'backup with nothing new', run: () => timeCommand('backup', ['backup', path('backup'), '--topics', 'source']) },
+      { name: 'backup with nothing new', run: backup },
     ];
     printFigures(`Nothing new in ${PARTITIONS} partitions`, await runInterleaved(idle, Math.max(3, ROUNDS)));
+  });
+
+  it('writes', async () => {
+    await backup();
     const writes = [
       after(recreateCopy, 'baseline: kcat writes with acks=all', () => produce('copy')),
       after(recreateCopy, 'restore without its read-back', () =>
@@ -114,6 +123,5 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
       ),
     ];
     printFigures(`Writing ${title}`, await runInterleaved(writes, ROUNDS));
-    console.log(`  Peak memory: ${[...peakMb].map(([name, mb]) => `${name} ${mb.toFixed(0)} MB`).join(', ')}`);
   });
 });
