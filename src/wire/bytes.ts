@@ -73,17 +73,6 @@ export class ByteReader {
     throw new MalformedDataError(`varint longer than 5 bytes before position ${this.at}`);
   }
 
-  /** Zigzag-encoded VARINT or VARLONG, as used in records; at most 53 bits. */
-  varint(): number {
-    let value = 0;
-    for (let unit = 1; unit <= 2 ** 49; unit *= 2 ** 7) {
-      const byte = this.bytes.readUInt8(this.skip(1));
-      value += (byte & 0x7f) * unit;
-      if (byte < 0x80) return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
-    }
-    throw new MalformedDataError(`varint longer than 8 bytes before position ${this.at}`);
-  }
-
   take(length: number): Buffer {
     return this.advance(length);
   }
@@ -179,11 +168,6 @@ export class ByteWriter {
       if (rest < 0x80) return this.raw(Buffer.from([...bytes, rest]));
       bytes.push((rest % 0x80) | 0x80);
     }
-  }
-
-  /** Writes a zigzag-encoded varint. */
-  varint(value: number): this {
-    return this.uvarint(value < 0 ? -2 * value - 1 : 2 * value);
   }
 
   i16(value: number): this {

@@ -1,8 +1,7 @@
 // One partition of the in-memory cluster: batches, transactions, producer state, retention, compaction and truncation.
 import type { BatchRequest, FetchedBatches } from '../../src/model/record-log.js';
-import { ByteReader } from '../../src/wire/bytes.js';
 import { buildBatch } from '../../src/wire/kafka-4/batch-builder.js';
-import { AT, type RawRecord } from '../../src/wire/kafka-4/raw-batch.js';
+import { AT, decodeContent, type RawRecord } from '../../src/wire/kafka-4/raw-batch.js';
 
 interface Transaction {
   state: 'open' | 'committed' | 'aborted';
@@ -39,12 +38,9 @@ const MAX_ID_BYTES = 16;
 const CACHED_BATCHES = 5;
 
 export function keyAndIdOf(content: Buffer): Pick<LogRecord, 'key' | 'id'> {
-  const reader = new ByteReader(content);
-  const field = (): string | null => {
-    const length = reader.varint();
-    return length < 0 ? null : reader.take(length).toString('latin1', 0, MAX_ID_BYTES).trimEnd();
-  };
-  return { key: field(), id: field() };
+  const { key, value } = decodeContent(content);
+  const textOf = (field: Buffer | null): string | null => field?.toString('latin1', 0, MAX_ID_BYTES).trimEnd() ?? null;
+  return { key: textOf(key), id: textOf(value) };
 }
 
 export const isCommitted = ({ transaction }: LogRecord): boolean => transaction === null || transaction.state === 'committed';

@@ -6,7 +6,7 @@ import type { BackupSource } from '../../src/flows/backup/source.js';
 import { zkAdminFactory } from '../../src/kafka/zk/admin/admin.js';
 import type { KafkaAdmin } from '../../src/model/kafka-admin.js';
 import { BatchTooLargeError } from '../../src/model/record-log.js';
-import { encodeRecordBatch } from '../../src/wire/kafka-4/record-batch.js';
+import { encodeRecordBatch } from '../../src/wire/kafka-4/batch-builder.js';
 import { LoopbackCluster } from '../support/loopback-cluster.js';
 import { loopbackLive, type LoopbackLive } from '../support/loopback-live.js';
 import { waitUntil } from '../support/wait-until.js';

@@ -10,8 +10,8 @@ import type { KafkaAdmin, ReadOnlyCluster, UserAdmin } from '../../src/model/kaf
 import type { LiveCluster } from '../../src/model/live.js';
 import type { PartitionId } from '../../src/model/plan/replicas.js';
 import { BatchRejectedError, BatchTooLargeError } from '../../src/model/record-log.js';
+import { encodeRecordBatch } from '../../src/wire/kafka-4/batch-builder.js';
 import type { ConnectionSecurity } from '../../src/wire/kafka-4/broker.js';
-import { encodeRecordBatch } from '../../src/wire/kafka-4/record-batch.js';
 import { topic } from '../support/evidence.js';
 import { dialTcp } from '../support/fake-server.js';
 import { asLiveCluster, Kafka4Cluster } from '../support/kafka-4-cluster.js';

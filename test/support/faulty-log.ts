@@ -11,9 +11,8 @@ import {
   type BatchRequest,
   type FetchedBatches,
 } from '../../src/model/record-log.js';
-import { ByteReader } from '../../src/wire/bytes.js';
 import { buildBatch, encodeContent } from '../../src/wire/kafka-4/batch-builder.js';
-import { AT, hasValidCrc, rawRecordsOf, setProducer } from '../../src/wire/kafka-4/raw-batch.js';
+import { AT, hasValidCrc, rawRecordsOf, setProducer, decodeContent } from '../../src/wire/kafka-4/raw-batch.js';
 
 /** A rolling restart causes these, and a producer must get past them. */
 export const TRANSIENT_FAULTS = ['none', 'not-leader', 'lost-request', 'lost-response', 'other-producer'] as const;
@@ -165,7 +164,5 @@ export class FaultyLog {
 const OTHER_CONTENT = encodeContent({ key: null, value: Buffer.from(OTHER_VALUE) });
 
 function valueOf(content: Buffer): string {
-  const reader = new ByteReader(content);
-  reader.take(Math.max(0, reader.varint()));
-  return reader.take(reader.varint()).toString();
+  return String(decodeContent(content).value);
 }

@@ -4,7 +4,7 @@ import { recordsOfSlice, type BatchSlice } from '../../backup/partition-reader.j
 import { producibleBatches } from '../../backup/rebatch.js';
 import { AppError } from '../../errors/app-error.js';
 import { BatchRejectedError } from '../../model/record-log.js';
-import { describeContent } from '../../wire/kafka-4/raw-batch.js';
+import { decodeContent } from '../../wire/kafka-4/raw-batch.js';
 import { maxBatchBytesOf } from './final-config.js';
 import type { TopicRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
@@ -20,7 +20,7 @@ export async function requireRecordsFit(topic: TopicRestore, isLegacy: boolean, 
     if (!mustDropHeaders && (topic.copy.partitions[partition]?.largestBatch ?? sourceLimit) <= maxBytes) continue;
     for await (const slice of reader.slices(from - base, to - base)) {
       target.live.signal.throwIfAborted();
-      if (mustDropHeaders && recordsOfSlice(slice).some((record) => describeContent(record).hasHeaders))
+      if (mustDropHeaders && recordsOfSlice(slice).some(({ content }) => decodeContent(content).headers.length > 0))
         throw new AppError('DATA_REFUSED', `Cannot restore ${topic.name}: its records have headers, which Kafka 0.8 cannot store.`, {
           todo: ['Restore into a Kafka 4 cluster, or leave the topic out with --exclude.'],
         });

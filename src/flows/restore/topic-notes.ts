@@ -5,7 +5,7 @@ import { startOffsetOf } from '../../backup/restore-record.js';
 import { isStaging } from '../../cluster/staging.js';
 import { retentionOf } from '../../cluster/topic-settings.js';
 import { pluralize } from '../../errors/format.js';
-import { describeContent, type RawRecord } from '../../wire/kafka-4/raw-batch.js';
+import { decodeContent, type RawRecord } from '../../wire/kafka-4/raw-batch.js';
 import { gapNotes } from '../backup/gaps.js';
 import { formatLocalTime } from '../positions.js';
 import { finalSettingsOf, layoutOf } from './final-config.js';
@@ -103,7 +103,7 @@ export function settingNotes(
   const { name, copy, state } = topic;
   const { cleanup, compacted = cleanup === 'compact', ms, bytes } = retentionOf(finalSettingsOf(topic, target));
   const expired = target.hasHeadersAndTimes && ms !== null && firsts.some(({ time }) => time >= 0 && time < target.now - ms);
-  const hasKeys = firsts.some((record) => describeContent(record).hasKey);
+  const hasKeys = firsts.some(({ content }) => decodeContent(content).key !== null);
   const [wasCompacted, changed, { partitions }] = [compactionOf(copy) === true, differences(topic, target), layoutOf(topic, target)];
   const declared = target.resolved.cluster.topics.find((one) => one.name === name)?.partitions;
   const [before = partitions, after] = [state?.partitions.length ?? declared, Math.max(partitions, declared ?? 0)];

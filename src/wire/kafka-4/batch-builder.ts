@@ -1,10 +1,10 @@
-// Builds record batches. See record-batch.ts for the format.
+// Builds record batches. See raw-batch.ts for the format.
 import { gzipSync } from 'node:zlib';
-import type { FetchedRecord, RecordHeader } from '../../model/kafka-admin.js';
+import type { RecordHeader } from '../../model/kafka-admin.js';
 import { copyBytes } from '../bytes.js';
 import { crc32c, viewOf } from '../crc.js';
 import type { StoredMessage } from '../kafka-0.8/messages/message-set.js';
-import { AT, BATCH_HEADER_BYTES, LOG_OVERHEAD, type RawRecord } from './raw-batch.js';
+import { AT, BATCH_HEADER_BYTES, LOG_OVERHEAD, type RawRecord, type RecordContent } from './raw-batch.js';
 
 const GZIP = 1;
 const MAX_OFFSET_DELTA = 2 ** 31 - 1;
@@ -115,7 +115,9 @@ export function buildBatch(records: readonly RawRecord[], compress = false): Buf
   return builder.finish(compress);
 }
 
-export type RecordContent = Pick<FetchedRecord, 'key' | 'value' | 'headers'>;
+/** Builds an uncompressed batch. @param time timestamp of all records, in epoch ms */
+export const encodeRecordBatch = (records: readonly RecordContent[], time: number): Buffer =>
+  buildBatch(records.map((record, offset) => ({ offset, time, content: encodeContent(record) })));
 
 export function encodeContent({ key, value, headers = NO_HEADERS }: RecordContent): Buffer {
   let size = bytesFieldSize(key) + bytesFieldSize(value) + varintSize(headers.length);

@@ -1,9 +1,9 @@
 // The Produce request.
 import type { ReadResult } from '../../model/read-result.js';
+import { encodeRecordBatch } from './batch-builder.js';
 import type { BrokerClient } from './broker.js';
 import { defineKafkaApiCall } from './call.js';
 import { protocolErrorName } from './errors.js';
-import { encodeRecordBatch } from './record-batch.js';
 import { bytesField, arrayField, nullableField, numberField, structField, stringField } from './shape.js';
 
 /** Produce v13+ requires topic ids. */

@@ -1,9 +1,19 @@
-// Splits and inspects record batches without decoding keys, values and headers, for copying them in bulk.
-// See record-batch.ts for the format.
-import { ByteReader, MalformedDataError } from '../bytes.js';
+// Splits and reads record batches (message format v2, since Kafka 0.11). Content is decoded only on request, for copying in bulk.
+//
+// RecordBatch => baseOffset batchLength partitionLeaderEpoch magic crc attributes lastOffsetDelta baseTimestamp maxTimestamp
+//                producerId producerEpoch baseSequence [Record]
+//   baseOffset, baseTimestamp, maxTimestamp, producerId => INT64   magic => INT8   attributes, producerEpoch => INT16
+//   batchLength, partitionLeaderEpoch, lastOffsetDelta, baseSequence => INT32   crc => UINT32, CRC-32C of the remaining fields
+// Record => length attributes timestampDelta offsetDelta key value [Header]   lengths and deltas are varints
+// Header => key value
+import { gunzipSync } from 'node:zlib';
+import type { FetchedRecord } from '../../model/kafka-admin.js';
+import { MalformedDataError } from '../bytes.js';
+import { decompressLz4 } from '../compression/lz4.js';
+import { decompressSnappy } from '../compression/snappy.js';
+import { decompressZstd } from '../compression/zstd.js';
 import { crc32c, shiftCrc32c, viewOf } from '../crc.js';
 import type { StoredContent } from '../kafka-0.8/messages/message-set.js';
-import { DECOMPRESSORS } from './record-batch.js';
 
 /** Positions of the header fields. */
 export const AT = {
@@ -22,9 +32,21 @@ export const BATCH_HEADER_BYTES = 61;
 export const LOG_OVERHEAD = 12;
 const CODEC_MASK = 0x07;
 const LOG_APPEND_TIME = 0x08;
-const CONTROL = 0x20;
+export const TRANSACTIONAL = 0x10;
+/** Marks a control batch, which holds a transaction marker instead of user records. */
+export const CONTROL = 0x20;
 /** Compaction has replaced the base timestamp with the time at which tombstones may be deleted. */
 const DELETE_HORIZON = 0x40;
+/** Guards against decompression bombs: 1 MB can expand to 1 GB of zeros. */
+const MAX_DECOMPRESSED_BYTES = 128 << 20;
+
+const DECOMPRESSORS: readonly ((bytes: Buffer) => Buffer)[] = [
+  (bytes) => bytes,
+  (bytes) => gunzipSync(bytes, { maxOutputLength: MAX_DECOMPRESSED_BYTES }),
+  (bytes) => decompressSnappy(bytes, MAX_DECOMPRESSED_BYTES),
+  (bytes) => decompressLz4(bytes, MAX_DECOMPRESSED_BYTES),
+  (bytes) => decompressZstd(bytes, MAX_DECOMPRESSED_BYTES),
+];
 
 export interface BatchHeader {
   readonly baseOffset: number;
@@ -80,8 +102,34 @@ interface LocatedContent extends StoredContent {
   readonly hasHeaders: boolean;
 }
 
-/** Steps through the records of a batch. It creates no object per record, and avoids ByteReader, which is too slow for millions. */
-export class RecordCursor {
+/** Reads the fields of records. It avoids ByteReader, which is too slow for millions of them. */
+class FieldReader {
+  protected readonly bytes: Buffer;
+  protected at = 0;
+
+  constructor(bytes: Buffer) {
+    this.bytes = bytes;
+  }
+
+  varint(): number {
+    for (let value = 0, unit = 1; unit <= 2 ** 63; unit *= 0x80) {
+      const byte = this.bytes[this.at++];
+      if (byte === undefined) break;
+      value += (byte & 0x7f) * unit;
+      if (byte < 0x80) return (value & 1) === 0 ? value / 2 : -(value + 1) / 2;
+    }
+    throw new MalformedDataError('invalid varint in a record');
+  }
+
+  nullableBytes(): Buffer | null {
+    const length = this.varint();
+    if (length > this.bytes.length - this.at) throw new MalformedDataError('a field is longer than its record');
+    return length < 0 ? null : this.bytes.subarray(this.at, (this.at += length));
+  }
+}
+
+/** Steps through the records of a batch without creating an object for each. */
+export class RecordCursor extends FieldReader {
   readonly count: number;
   /** All records, decompressed. */
   readonly view: DataView;
@@ -90,13 +138,11 @@ export class RecordCursor {
   time = 0;
   contentStart = 0;
   contentEnd = 0;
-  private readonly bytes: Buffer;
   private readonly baseOffset: number;
   private readonly baseTime: number;
   /** The timestamp of every record, if the broker has set it. */
   private readonly appendTime: number | null;
   private seen = 0;
-  private at = 0;
 
   /** This and all methods throw if the batch is malformed. */
   constructor(batch: Buffer) {
@@ -104,9 +150,9 @@ export class RecordCursor {
     const attributes = batch.readInt16BE(AT.attributes);
     const bytes = DECOMPRESSORS[attributes & CODEC_MASK]?.(batch.subarray(BATCH_HEADER_BYTES));
     if (bytes === undefined) throw new MalformedDataError(`unknown compression codec ${attributes & CODEC_MASK}`);
-    if (count > bytes.length) throw new MalformedDataError('invalid record count');
-    this.count = Math.max(0, count);
-    this.bytes = bytes;
+    if (count < 0 || count > bytes.length) throw new MalformedDataError('invalid record count');
+    super(bytes);
+    this.count = count;
     this.view = viewOf(bytes);
     this.baseOffset = baseOffset;
     this.baseTime = Number(batch.readBigInt64BE(AT.baseTime));
@@ -143,16 +189,6 @@ export class RecordCursor {
     if (this.at >= this.contentEnd) throw new MalformedDataError('the key or value is longer than the record');
     return { view: this.view, keyAt, keyLength, valueAt, valueLength, hasHeaders: this.varint() > 0 };
   }
-
-  private varint(): number {
-    for (let value = 0, unit = 1; unit <= 2 ** 63; unit *= 0x80) {
-      const byte = this.bytes[this.at++];
-      if (byte === undefined) break;
-      value += (byte & 0x7f) * unit;
-      if (byte < 0x80) return (value & 1) === 0 ? value / 2 : -(value + 1) / 2;
-    }
-    throw new MalformedDataError('invalid varint in a record');
-  }
 }
 
 /** @throws Error if the batch is malformed */
@@ -162,13 +198,16 @@ export function rawRecordsOf(batch: Buffer): RawRecord[] {
   return records;
 }
 
+export type RecordContent = Pick<FetchedRecord, 'key' | 'value' | 'headers'>;
+
 /** @throws MalformedDataError */
-export function describeContent({ content }: RawRecord): { readonly hasKey: boolean; readonly hasHeaders: boolean } {
-  const reader = new ByteReader(content);
-  const keyLength = reader.varint();
-  reader.take(Math.max(0, keyLength));
-  reader.take(Math.max(0, reader.varint()));
-  return { hasKey: keyLength >= 0, hasHeaders: reader.varint() > 0 };
+export function decodeContent(content: Buffer): Required<RecordContent> {
+  const reader = new FieldReader(content);
+  const [key, value, count] = [reader.nullableBytes(), reader.nullableBytes(), reader.varint()];
+  if (count < 0 || count > content.length) throw new MalformedDataError(`invalid header count ${count}`);
+  const headers = [];
+  while (headers.length < count) headers.push({ key: reader.nullableBytes()?.toString() ?? '', value: reader.nullableBytes() });
+  return { key, value, headers };
 }
 
 /** Rewrites the header in place, as a non-transactional producer would send the batch. @param producerId -1 for none */

@@ -9,7 +9,7 @@ import { buildBatch, encodeContent } from '../../../src/wire/kafka-4/batch-build
 import {
   AT,
   BATCH_HEADER_BYTES,
-  describeContent,
+  decodeContent,
   isFormatV2,
   LOG_OVERHEAD,
   rawRecordsOf,
@@ -68,7 +68,7 @@ function readBatches(bytes: Buffer): void {
     if (!(error instanceof MalformedDataError)) throw error;
   }
   allowClearError(() => {
-    for (const batch of splitBatches(bytes).filter(isFormatV2)) rawRecordsOf(batch).forEach(describeContent);
+    for (const batch of splitBatches(bytes).filter(isFormatV2)) rawRecordsOf(batch).forEach(({ content }) => decodeContent(content));
   });
 }
 

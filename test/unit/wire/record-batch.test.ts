@@ -2,7 +2,8 @@
 import fc from 'fast-check';
 import { createRequire } from 'node:module';
 import { describe, expect, it } from 'vitest';
-import { decodeRecordBatches, startsWithTransactionMarker, encodeRecordBatch } from '../../../src/wire/kafka-4/record-batch.js';
+import { encodeRecordBatch } from '../../../src/wire/kafka-4/batch-builder.js';
+import { decodeRecordBatches, startsWithTransactionMarker } from '../../../src/wire/kafka-4/record-batch.js';
 
 const require = createRequire(import.meta.url);
 interface Encoded {
@@ -72,6 +73,26 @@ describe('record batches', () => {
       records: [{ offset: 5 }, { offset: 6 }, { offset: 7, key: null, time: TIME }],
       next: 8,
     });
+  });
+
+  it('are written as kafkajs writes them', async () => {
+    const ours = encodeRecordBatch(
+      ['a', 'b'.repeat(300)].map((value) => ({ key: null, value: Buffer.from(value) })),
+      TIME,
+    );
+    const theirs = await batch(0, -1, 'a', 'b'.repeat(300));
+    // Without a producer id, kafkajs writes 0 for the leader epoch, the producer epoch and the sequence, and Java writes -1.
+    theirs
+      .fill(0xff, 12, 16)
+      .fill(0xff, 51, 57)
+      .writeUInt32BE(crc32c(theirs.subarray(AT.attributes)), AT.crc);
+    expect(ours).toEqual(theirs);
+  });
+
+  it('in an older format are reported as unreadable, and do not hide the next batch', async () => {
+    const old = (await batch(4, -1, 'a')).fill(1, 16, 17);
+    const read = decodeRecordBatches(Buffer.concat([old, await batch(5, -1, 'b')]));
+    expect([read.unreadable.map(({ offset }) => offset), valuesIn(read)]).toEqual([[4], ['b']]);
   });
 
   it('keep their headers', async () => {

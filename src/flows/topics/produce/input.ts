@@ -3,7 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { AppError } from '../../../errors/app-error.js';
 import { errorMessageOf } from '../../../errors/reason.js';
 import type { RecordHeader } from '../../../model/kafka-admin.js';
-import type { RecordContent } from '../../../wire/kafka-4/batch-builder.js';
+import type { RecordContent } from '../../../wire/kafka-4/raw-batch.js';
 import { requirePlainLines } from './encoding.js';
 
 export interface InputRecord extends RecordContent {

@@ -117,7 +117,7 @@ export function committedBatchesOf(
     const { baseOffset, lastOffset, count, isControl, isCompressed } = batchHeaderOf(batch);
     if (!hasValidCrc(batch)) requireReadable([{ offset: baseOffset, reason: 'CRC mismatch' }]);
     next = Math.max(next, lastOffset + 1);
-    if (!isVisible(batch.subarray(12), lastOffset) || isControl || count === 0) return [];
+    if (!isVisible(batch, lastOffset) || isControl || count === 0) return [];
     if (baseOffset >= from) return [batch];
     const wanted = rawRecordsOf(batch).filter(({ offset }) => offset >= from);
     return wanted.length === 0 ? [] : [buildBatch(wanted, isCompressed)];

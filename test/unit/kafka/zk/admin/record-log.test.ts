@@ -12,7 +12,7 @@ import {
 } from '../../../../../src/model/record-log.js';
 import { ByteWriter, MalformedDataError } from '../../../../../src/wire/bytes.js';
 import { KAFKA_ERROR } from '../../../../../src/wire/kafka-0.8/error-names.js';
-import { encodeRecordBatch } from '../../../../../src/wire/kafka-4/record-batch.js';
+import { encodeRecordBatch } from '../../../../../src/wire/kafka-4/batch-builder.js';
 import { messageSet } from '../../../../support/message-set.js';
 import { respond, startFakeBroker } from '../../../wire/kafka-0.8/fake-broker.js';
 
