@@ -1,9 +1,10 @@
 // The local cache directory. Any file in it may be deleted, corrupted or written by two runs at once.
-import { createHash, randomUUID } from 'node:crypto';
-import { mkdir, mkdtemp, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { createHash } from 'node:crypto';
+import { mkdir, mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { errorMessageOf } from '../errors/reason.js';
+import { writeFileAtomically } from '../files/atomic-write.js';
 import type { ArchiveInspection } from './archive/inspection.js';
 import type { FileStatFingerprint } from './file-hash.js';
 import { bundleMissingError } from './errors.js';
@@ -77,14 +78,12 @@ export async function saveArchiveInspection(
 ): Promise<void> {
   if (Date.now() - stamp.changedMs < MIN_FILE_AGE_MS) return;
   const path = inspectionPathOf(cacheDir, archive);
-  const temporary = `${path}.${randomUUID()}`;
   const cached: CachedInspection = { rules: RULES_VERSION, archive: resolve(archive), stamp: stamp.text, inspection };
   try {
     await mkdir(join(path, '..'), { recursive: true });
-    await writeFile(temporary, `${JSON.stringify(cached, null, 2)}\n`);
-    await rename(temporary, path);
+    await writeFileAtomically(path, `${JSON.stringify(cached, null, 2)}\n`);
   } catch {
-    await rm(temporary, { force: true }).catch(() => undefined);
+    // The next run inspects the archive again.
   }
 }
 

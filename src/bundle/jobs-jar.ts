@@ -1,11 +1,12 @@
 // Builds the jobs jar from jobs/ with Maven when its sources change, and packages it as a bundle.
-import { createHash, randomUUID } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { cp, mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { AppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
+import { writeFileAtomically } from '../files/atomic-write.js';
 import type { SoftwareArchiveIdentity } from '../model/component.js';
 import { packageFileUrl } from '../package/files.js';
 import { withTempDirectory } from './cache.js';
@@ -43,8 +44,8 @@ export async function obtainSparkJobsBundle(
   const packed = await packTarball(SPARK_JOBS_BUNDLE.directory, [{ path: JAR, mode: MODE, content: await readFile(path) }]);
   const archive = join(options.cacheDir, `${SPARK_JOBS_BUNDLE.directory}-${digest.slice(0, 32)}.tgz`);
   const existing = await readFile(archive).catch(() => null);
-  if (existing?.equals(packed) !== true)
-    await withTempDirectory(options.cacheDir, (dir) => writeAtomically(archive, packed, join(dir, JAR)));
+  // withTempDirectory creates the cache, or explains why it is not writable.
+  if (existing?.equals(packed) !== true) await withTempDirectory(options.cacheDir, () => writeFileAtomically(archive, packed));
   return {
     ...SPARK_JOBS_BUNDLE,
     digest,
@@ -89,8 +90,8 @@ export async function obtainJobsJar(
   const built = await build(module, jobsDir, options);
   try {
     await mkdir(join(path, '..'), { recursive: true });
-    await writeAtomically(path, built, `${path}.${randomUUID()}`);
-    await writeAtomically(stampPathOf(path), stampText(sources, hashOf(built)), `${stampPathOf(path)}.${randomUUID()}`);
+    await writeFileAtomically(path, built);
+    await writeFileAtomically(stampPathOf(path), stampText(sources, hashOf(built)));
   } catch (error) {
     const todo = ['Run the command once as the owner of that directory.'];
     throw bundleMissingError(`Could not save the jobs jar: ${errorMessageOf(error)}`, { file: path }, todo, error);
@@ -163,11 +164,6 @@ function filesOf(jobsDir: string, part: string): readonly string[] {
   if (!statSync(join(jobsDir, part)).isDirectory()) return [part];
   const entries = readdirSync(join(jobsDir, part), { recursive: true, withFileTypes: true });
   return entries.filter((entry) => entry.isFile()).map((entry) => relative(jobsDir, join(entry.parentPath, entry.name)));
-}
-
-async function writeAtomically(path: string, content: Buffer | string, temporary: string): Promise<void> {
-  await writeFile(temporary, content);
-  await rename(temporary, path);
 }
 
 const stampPathOf = (jar: string): string => `${jar}.built-from`;

@@ -1,8 +1,9 @@
 // Extracts the Kafka protocol schemas, with their licence, from the locked kafka-clients jar at build time.
 import { createHash } from 'node:crypto';
-import { mkdir, open, readFile, rename, writeFile } from 'node:fs/promises';
+import { mkdir, open, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { writeFileAtomically } from '../files/atomic-write.js';
 import { packageFileUrl } from '../package/files.js';
 import { ZipReader } from './archive/zip-reader.js';
 import { withTempDirectory } from './cache.js';
@@ -33,16 +34,8 @@ export async function extractProtocolSchemas(names: readonly string[], options: 
     await mkdir(folder, { recursive: true });
     for (const [i, name] of LICENCES.entries()) await writeFile(join(folder, name), texts[i] ?? '');
     // messages.json is written last, because it marks the folder as complete.
-    await writeFile(join(dir, 'messages.json'), `${jsonPrefixOf(source)}${JSON.stringify(schemas)}}\n`);
-    await copyAtomically(join(dir, 'messages.json'), file);
+    await writeFileAtomically(file, `${jsonPrefixOf(source)}${JSON.stringify(schemas)}}\n`);
   });
-}
-
-/** Copies first, because rename() does not work across file systems. */
-async function copyAtomically(from: string, to: string): Promise<void> {
-  const part = `${to}.part`;
-  await writeFile(part, await readFile(from));
-  await rename(part, to);
 }
 
 const stampOf = ({ sha256 }: PinnedJar, names: readonly string[]): string =>

@@ -1,10 +1,10 @@
 // Lock files next to the inventory, for releases that fams-ops ships none for. The first run writes one, and later runs verify against it.
-import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { AppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
+import { writeFileAtomically } from '../files/atomic-write.js';
 import type { BundleCacheOptions } from './from-cache.js';
 import { readBundleLockFile, type BundleLockFile } from './lock.js';
 import type { RequiredRelease, SoftwareProduct } from './product.js';
@@ -46,12 +46,9 @@ export async function createLockFile(
   const { resolveKafkaLockFile } = await import('./maven/resolve-kafka.js');
   const lock = await resolveKafkaLockFile(wanted, options);
   const file = lockPathOf(product, wanted, dir);
-  const part = `${file}.${randomUUID()}`;
   try {
-    await writeFile(part, `${JSON.stringify(lock, null, 2)}\n`);
-    await rename(part, file);
+    await writeFileAtomically(file, `${JSON.stringify(lock, null, 2)}\n`);
   } catch (cause) {
-    await rm(part, { force: true }).catch(() => undefined);
     const todo = ["Make the inventory's directory writable, then run the same command again."];
     throw new AppError('OUTPUT_FAILED', `Could not write the lock file: ${errorMessageOf(cause)}`, { where: { file }, todo, cause });
   }

@@ -57,7 +57,7 @@ export const groups = (options: GroupsOptions): Promise<Outcome<GroupsResult>> =
     const summaries = appGroups
       .filter(({ partitions }) => topic === null || partitions.some((place) => place.topic === topic))
       .map((group) => summarizeGroup(group, { ...timing, earlier: findEarlierLagSnapshot(earlierPolls, group.name, timing.now) }));
-    saveLagSnapshot(cluster.name, options.env, earlierPolls, appGroups, timing);
+    await saveLagSnapshot(cluster.name, options.env, earlierPolls, appGroups, timing);
     const groupPartitions = appGroups.flatMap(({ partitions }) => partitions).filter((place) => topic === null || place.topic === topic);
     const reading = consoleGroups.filter(({ members }) => members !== null && members.length > 0).length;
     const sampledSince = timing.samples?.since ?? null;

@@ -1,10 +1,9 @@
 // Atomically writes a .tar.gz of text files that only its owner can read.
-import { randomUUID } from 'node:crypto';
-import { createWriteStream } from 'node:fs';
-import { open, rename, rm, stat } from 'node:fs/promises';
+import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { Header, Pax, type HeaderData } from 'tar';
+import { writeFileAtomically } from '../../files/atomic-write.js';
 
 export interface ArchiveEntry {
   /** Relative to the top-level directory, separated by `/`. */
@@ -16,18 +15,9 @@ const BLOCK_BYTES = 512;
 
 /** Puts the entries in the directory `top`; returns the archive's size in bytes. Replaces an existing file only after syncing to disk. */
 export async function writeArchive(to: string, top: string, entries: readonly ArchiveEntry[], at: Date): Promise<number> {
-  const tempPath = `${to}.${randomUUID()}.part`;
-  try {
-    await pipeline(tarBytes(top, entries, at), createGzip(), createWriteStream(tempPath, { flags: 'wx', mode: 0o600 }));
-    const file = await open(tempPath, 'r+');
-    await file.sync().finally(() => file.close());
-    const { size } = await stat(tempPath);
-    await rename(tempPath, to);
-    return size;
-  } catch (error) {
-    await rm(tempPath, { force: true });
-    throw error;
-  }
+  const archive = await pipeline(tarBytes(top, entries, at), createGzip(), buffer);
+  await writeFileAtomically(to, archive, 0o600);
+  return archive.length;
 }
 
 function* tarBytes(top: string, entries: readonly ArchiveEntry[], mtime: Date): Generator<Buffer> {

@@ -1,8 +1,9 @@
 // Writes client config files. They contain a password, so only the owner can read them. Unrelated files are never overwritten.
-import { open, readFile, rename, rm, stat, type FileHandle } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { readFile, stat } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import { AppError } from '../../errors/app-error.js';
 import { errorMessageOf } from '../../errors/reason.js';
+import { PartialFile, temporaryPathFor } from '../../files/atomic-write.js';
 import { isGeneratedClientConfig, type ClientSettings } from './formats.js';
 
 interface PrivateFile {
@@ -25,13 +26,13 @@ const writeError = (path: string, reason: string, todo: string, cause?: unknown)
 
 /** @param canReplace whether an existing file with this content may be replaced. @throws AppError OUTPUT_FAILED, with nothing changed */
 export async function stagePrivateFiles(files: readonly PrivateFile[], canReplace: (text: string) => boolean): Promise<StagedFiles> {
-  const tempPathOf = ({ path }: PrivateFile): string => join(dirname(path), `.${basename(path)}.${process.pid}.tmp`);
-  const discard = async (): Promise<void> => {
-    await Promise.all(files.map((file) => rm(tempPathOf(file), { force: true })));
-  };
   for (const file of files) await requireReplaceable(file.path, canReplace);
+  const staged = files.map((file) => ({ ...file, partial: new PartialFile(temporaryPathFor(file.path), 0o600) }));
+  const discard = async (): Promise<void> => {
+    for (const { partial } of staged) await partial.discard();
+  };
   try {
-    for (const file of files) await writeAndSync(tempPathOf(file), file.text);
+    for (const { partial, text } of staged) await partial.append([Buffer.from(text)]).then(() => partial.sync());
   } catch (cause) {
     await discard();
     const [{ path } = { path: '' }] = files;
@@ -41,7 +42,7 @@ export async function stagePrivateFiles(files: readonly PrivateFile[], canReplac
   return {
     discard,
     commit: async () => {
-      for (const file of files) await rename(tempPathOf(file), file.path);
+      for (const { partial, path } of staged) await partial.commit(path);
     },
   };
 }
@@ -52,17 +53,6 @@ async function requireReplaceable(path: string, canReplace: (text: string) => bo
   if (stats.isFile() && canReplace(await readFile(path, 'utf8').catch(() => ''))) return;
   const todo = 'Choose another path with --output, or remove the existing file.';
   throw writeError(path, 'the path exists and was not generated for this user', todo);
-}
-
-async function writeAndSync(path: string, text: string): Promise<void> {
-  let file: FileHandle | undefined;
-  try {
-    file = await open(path, 'wx', 0o600);
-    await file.writeFile(text);
-    await file.sync();
-  } finally {
-    await file?.close();
-  }
 }
 
 /** @throws AppError USAGE unless the file is a client config that fams-ops generated for this user */

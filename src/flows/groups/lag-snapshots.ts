@@ -1,8 +1,9 @@
 // Stores snapshots of consumer lag on the local machine, so that a later run can tell whether the lag is growing.
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { journalDirOf } from '../../apply/journal.js';
 import { lagExcludingMarkers } from '../../cluster/consumer-lag.js';
+import { writeFileAtomically } from '../../files/atomic-write.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { timeLagMs, LAG_GRACE_MS, type LagSnapshot, type TimeLagInputs } from './judge.js';
 import type { ObservedGroup } from './summary.js';
@@ -55,13 +56,13 @@ export function findEarlierLagSnapshot(snapshots: Snapshots, name: string, now: 
 }
 
 /** Saves a snapshot of the groups that have lag. Write errors are ignored: the next run only loses its comparison. */
-export function saveLagSnapshot(
+export async function saveLagSnapshot(
   cluster: string,
   env: NodeJS.ProcessEnv,
   snapshots: Snapshots,
   groups: readonly ObservedGroup[],
   context: Omit<TimeLagInputs, 'earlier'>,
-): void {
+): Promise<void> {
   const { now } = context;
   // Drop snapshots dated in the future after a clock change: they would never be old enough.
   const past = snapshots.filter(({ at }) => at <= now);
@@ -80,8 +81,7 @@ export function saveLagSnapshot(
   try {
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     const text = JSON.stringify([...past, { at: now, groups: Object.fromEntries(entries) }].slice(-MAX_SNAPSHOTS));
-    writeFileSync(`${file}.${process.pid}`, text, { mode: 0o600 });
-    renameSync(`${file}.${process.pid}`, file);
+    await writeFileAtomically(file, text, 0o600);
   } catch {
     return;
   }

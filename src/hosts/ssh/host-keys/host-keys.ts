@@ -1,9 +1,10 @@
 // Host key verification: checks a server's key against known_hosts and decides whether to accept an unknown key.
 import { statSync } from 'node:fs';
-import { appendFile, mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { AppError } from '../../../errors/app-error.js';
 import { errorMessageOf } from '../../../errors/reason.js';
+import { writeFileAtomically } from '../../../files/atomic-write.js';
 import type { Prompter } from '../../../model/prompter.js';
 import { formatSshHopAddress, knownHostsAddress, type SshHop } from '../hop.js';
 import {
@@ -118,8 +119,7 @@ async function removeEntries(keys: readonly KnownHostsEntry[]): Promise<void> {
     const remaining = text.split('\n').filter((_, i) => !removedLines.has(i + 1));
     try {
       await writeFile(`${file}.old`, text, { mode: 0o600 });
-      await writeFile(`${file}.new`, remaining.join('\n'), { mode: 0o600 });
-      await rename(`${file}.new`, file);
+      await writeFileAtomically(file, remaining.join('\n'), 0o600);
     } catch (error) {
       throw knownHostsError(file, 'written', error);
     }

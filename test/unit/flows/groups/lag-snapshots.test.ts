@@ -17,12 +17,12 @@ const group = (committed: number) => ({
   left: [],
   partitions: [{ ...partition, committed, storage: 'kafka' as const }],
 });
-const saveAt = (minute: number, committed: number): void =>
+const saveAt = (minute: number, committed: number): Promise<void> =>
   saveLagSnapshot('fams', env, readLagSnapshots('fams', env), [group(committed)], { now: minute * 60_000, samples: null });
 
-it('keeps up to ten snapshots a minute apart, and compares with one that is old enough for a commit to have happened', () => {
+it('keeps up to ten snapshots a minute apart, and compares with one that is old enough for a commit to have happened', async () => {
   expect(readLagSnapshots('fams', env)).toEqual([]);
-  for (let minute = 1; minute <= 12; minute += 0.5) saveAt(minute, 5);
+  for (let minute = 1; minute <= 12; minute += 0.5) await saveAt(minute, 5);
   const snapshots = readLagSnapshots('fams', env);
   expect(snapshots.map(({ at }) => at / 60_000)).toEqual([3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
   expect(findEarlierLagSnapshot(snapshots, 'g', 12 * 60_000)).toEqual({ at: 9 * 60_000, behindMs: null, committed: new Map([['t/0', 5]]) });
@@ -30,8 +30,8 @@ it('keeps up to ten snapshots a minute apart, and compares with one that is old 
   expect(findEarlierLagSnapshot(snapshots, 'constructor', 12 * 60_000)).toBeNull();
 });
 
-it('discards snapshots that are corrupt or dated in the future', () => {
-  saveAt(2, 5);
+it('discards snapshots that are corrupt or dated in the future', async () => {
+  await saveAt(2, 5);
   expect(readLagSnapshots('fams', env).map(({ at }) => at / 60_000)).toEqual([2]);
   writeFileSync(file, readFileSync(file, 'utf8').slice(0, -3));
   expect(readLagSnapshots('fams', env)).toEqual([]);
