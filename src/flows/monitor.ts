@@ -3,20 +3,25 @@ import { mkdir } from 'node:fs/promises';
 import { userInfo } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Cluster } from '../model/cluster.js';
-import { fillTemplate } from '../service/files/placeholders.js';
-import { readTemplate } from '../service/files/templates.js';
 import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
 import { replaceFile } from '../terminal/replace-file.js';
 import { backupPlaceholders } from './monitor/backup.js';
 import { renderExporterDashboard } from './monitor/exporter-dashboard.js';
-import { renderScrapeConfig, selectAlertGroups, type MetadataQuorumKind } from './monitor/exporters.js';
-import { stripZooKeeperMonitoring } from './monitor/without-zookeeper.js';
+import { renderScrapeConfig } from './monitor/exporters.js';
+import {
+  renderHealthDashboard,
+  renderMonitoringFile,
+  renderRules,
+  type MetadataQuorumKind,
+  type Placeholders,
+} from './monitor/templates.js';
 import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
 
-const MONITORING_FILES = [
-  ['prometheus-rules.yaml', 'add it to rule_files in prometheus.yml'],
-  ['grafana-dashboard.json', 'import it in Grafana: Dashboards > New > Import'],
+const ADD_RULES = 'add it to rule_files in prometheus.yml';
+const IMPORT_DASHBOARD = 'import it in Grafana: Dashboards > New > Import';
+
+const SCHEDULING_FILES = [
   ['fams-ops.service', 'copy it to /etc/systemd/system/'],
   ['fams-ops.timer', 'copy it to the same directory, then run: systemctl enable --now fams-ops.timer'],
   ['fams-ops.cron', 'or, without systemd, copy it to /etc/cron.d/fams-ops'],
@@ -25,13 +30,11 @@ const MONITORING_FILES = [
 ] as const;
 
 const BACKUP_FILES = [
-  ['prometheus-backup-rules.yaml', 'add it to rule_files in prometheus.yml'],
+  ['prometheus-backup-rules.yaml', ADD_RULES],
   ['fams-ops-backup.service', 'copy it to /etc/systemd/system/'],
   ['fams-ops-backup.timer', 'copy it to the same directory, then run: systemctl enable --now fams-ops-backup.timer'],
   ['fams-ops-backup.cron', 'or, without systemd, copy it to /etc/cron.d/fams-ops-backup'],
 ] as const;
-
-type Placeholders = Readonly<Record<string, string>>;
 
 interface MonitoringFile {
   readonly name: string;
@@ -70,7 +73,7 @@ export async function monitor({ inventory, output, node, program, metrics, backu
   const files = [
     ...healthCheckFiles(quorum, placeholders),
     ...(cluster.metrics === undefined ? [] : exporterFiles(cluster, quorum, placeholders)),
-    ...(backup === undefined ? [] : backupFiles({ ...placeholders, ...backupPlaceholders(backup, placeholders.metrics) })),
+    ...(backup === undefined ? [] : renderFiles(BACKUP_FILES, { ...placeholders, ...backupPlaceholders(backup, placeholders.metrics) })),
   ];
   await mkdir(output, { recursive: true }).catch((cause: unknown) => {
     throw new AppError('USAGE', 'Cannot create the output directory.', {
@@ -83,27 +86,20 @@ export async function monitor({ inventory, output, node, program, metrics, backu
   return successOutcome(cluster.name, { output, files: files.map(({ name, use }) => ({ name, use })) });
 }
 
-const healthCheckFiles = (quorum: MetadataQuorumKind, placeholders: Placeholders): readonly MonitoringFile[] =>
-  MONITORING_FILES.map(([name, use]) => {
-    const text = renderMonitoringFile(name, placeholders);
-    return { name, use, text: quorum === 'zookeeper' ? text : stripZooKeeperMonitoring(name, text) };
-  });
+const healthCheckFiles = (quorum: MetadataQuorumKind, placeholders: Placeholders): readonly MonitoringFile[] => [
+  { name: 'prometheus-rules.yaml', use: ADD_RULES, text: renderRules('prometheus-rules.yaml', quorum, placeholders) },
+  { name: 'grafana-dashboard.json', use: IMPORT_DASHBOARD, text: renderHealthDashboard(quorum) },
+  ...renderFiles(SCHEDULING_FILES, placeholders),
+];
 
-function exporterFiles(cluster: Cluster, quorum: MetadataQuorumKind, placeholders: Placeholders): readonly MonitoringFile[] {
-  const rules = 'prometheus-kafka-rules.yaml';
-  return [
-    { name: 'prometheus-scrape.yaml', use: 'add it to scrape_config_files in prometheus.yml', text: renderScrapeConfig(cluster) },
-    {
-      name: rules,
-      use: 'add it to rule_files in prometheus.yml',
-      text: selectAlertGroups(renderMonitoringFile(rules, placeholders), quorum),
-    },
-    { name: 'grafana-kafka-dashboard.json', use: 'import it in Grafana: Dashboards > New > Import', text: renderExporterDashboard(quorum) },
-  ];
-}
+const exporterFiles = (cluster: Cluster, quorum: MetadataQuorumKind, placeholders: Placeholders): readonly MonitoringFile[] => [
+  { name: 'prometheus-scrape.yaml', use: 'add it to scrape_config_files in prometheus.yml', text: renderScrapeConfig(cluster) },
+  { name: 'prometheus-kafka-rules.yaml', use: ADD_RULES, text: renderRules('prometheus-kafka-rules.yaml', quorum, placeholders) },
+  { name: 'grafana-kafka-dashboard.json', use: IMPORT_DASHBOARD, text: renderExporterDashboard(quorum) },
+];
 
-const backupFiles = (placeholders: Placeholders): readonly MonitoringFile[] =>
-  BACKUP_FILES.map(([name, use]) => ({ name, use, text: renderMonitoringFile(name, placeholders) }));
+const renderFiles = (files: readonly (readonly [name: string, use: string])[], placeholders: Placeholders): readonly MonitoringFile[] =>
+  files.map(([name, use]) => ({ name, use, text: renderMonitoringFile(name, placeholders) }));
 
 /** cron, systemd and Nagios have different quoting rules, so only paths that need no quoting are accepted. */
 function requireUnquotedPath(path: string): string {
@@ -113,9 +109,4 @@ function requireUnquotedPath(path: string): string {
     where: { file: absolute },
     todo: ['Use a path that contains only letters, digits and /._-+@ characters.'],
   });
-}
-
-function renderMonitoringFile(name: string, values: Placeholders): string {
-  const template = readTemplate(`monitor/${name}`);
-  return fillTemplate(template, Object.fromEntries(Object.entries(values).filter(([value]) => template.includes(`\${${value}}`))));
 }

@@ -16,13 +16,26 @@ groups:
         annotations:
           summary: '{{ $value }} partitions led by {{ $labels.host }} in cluster ${cluster} are under-replicated'
           remedy: 'A follower is down or lagging. Find it with "fams-ops verify --fast -i ${inventory}".'
+      # If no controller is running, the metric has no series to sum.
       - alert: KafkaNoActiveController
-        expr: sum by (cluster) (kafka_controller_active{cluster="${cluster}"}) < 1
+        expr: >-
+          sum by (cluster) (kafka_controller_active{cluster="${cluster}"}) < 1
+          or absent(kafka_controller_active{cluster="${cluster}"})
         for: 2m
         labels: { severity: critical }
         annotations:
           summary: 'No node in cluster ${cluster} reports an active controller, which is needed to elect partition leaders'
           remedy: 'Check the metadata quorum with "fams-ops verify --fast -i ${inventory}".'
+      # A standby controller may report an outdated count.
+      - alert: KafkaOfflinePartitions
+        expr: >-
+          max by (cluster) (kafka_controller_offline_partitions{cluster="${cluster}"}
+          and kafka_controller_active{cluster="${cluster}"} == 1) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $value }} partitions in cluster ${cluster} have no leader and are unavailable to producers and consumers'
+          remedy: 'Find the stopped brokers or offline log directories with "fams-ops verify --fast -i ${inventory}".'
       - alert: KafkaProduceLatencyHigh
         expr: >-
           (kafka_network_request_duration_seconds{cluster="${cluster}", request="Produce", quantile="0.99"}
@@ -56,31 +69,3 @@ groups:
         annotations:
           summary: 'Garbage collection pauses {{ $labels.component }} on {{ $labels.host }} in cluster ${cluster} for {{ $value | humanizePercentage }} of the time'
           remedy: 'Check that the host does not swap. Raise {{ $labels.component }}.heap in the inventory, then run "fams-ops provision -i ${inventory}".'
-  - name: fams-ops-${cluster}-kraft
-    rules:
-      - alert: KafkaUnderMinIsr
-        expr: kafka_server_under_min_isr_partitions{cluster="${cluster}"} > 0
-        for: 2m
-        labels: { severity: critical }
-        annotations:
-          summary: '{{ $value }} partitions led by {{ $labels.host }} in cluster ${cluster} are below min.insync.replicas and reject writes with acks=all'
-          remedy: 'Find the stopped or lagging brokers with "fams-ops verify --fast -i ${inventory}".'
-      - alert: KafkaMetadataLagHigh
-        expr: kafka_metadata_lag_seconds{cluster="${cluster}"} > 30
-        for: 5m
-        labels: { severity: warning }
-        annotations:
-          summary: 'The metadata of {{ $labels.component }} on {{ $labels.host }} in cluster ${cluster} lags by {{ $value | humanizeDuration }}'
-          remedy: 'Check the quorum and the clocks with "fams-ops verify -i ${inventory}", then check "fams-ops logs {{ $labels.component }} --limit {{ $labels.host }} -i ${inventory}".'
-  - name: fams-ops-${cluster}-zookeeper
-    rules:
-      # The offset hides the time between the scrapes of two servers. The upper bound ignores the epoch in the high 32 bits of a zxid.
-      - alert: ZooKeeperServerLagging
-        expr: >-
-          clamp(scalar(max(zookeeper_last_zxid{cluster="${cluster}"} offset 1m)) - zookeeper_last_zxid{cluster="${cluster}"},
-          0, scalar(max(zookeeper_last_zxid{cluster="${cluster}"} offset 1m)) % 4294967296) > 0
-        for: 5m
-        labels: { severity: warning }
-        annotations:
-          summary: 'ZooKeeper on {{ $labels.host }} in cluster ${cluster} lacks {{ $value }} transactions that are more than a minute old'
-          remedy: 'Check the ensemble with "fams-ops verify --fast -i ${inventory}", then check "fams-ops logs {{ $labels.component }} --limit {{ $labels.host }} -i ${inventory}".'

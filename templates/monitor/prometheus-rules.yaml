@@ -16,11 +16,11 @@ groups:
           summary: 'Metrics for cluster {{ $labels.cluster }} have not been updated for {{ $value | humanizeDuration }}'
           remedy: 'Check "systemctl status fams-ops.timer" and "journalctl -u fams-ops", or the cron mail, on the machine that collects the metrics.'
       - alert: FamsOpsMetricsAreGone
-        expr: absent(fams_ops_up)
+        expr: absent(fams_ops_up{cluster="${cluster}"})
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: 'Prometheus has no fams-ops metrics'
+          summary: 'Prometheus has no fams-ops metrics for cluster ${cluster}'
           remedy: 'Check that ${metrics} exists and that node_exporter runs with --collector.textfile.directory set to its directory.'
       - alert: FamsOpsCritical
         expr: fams_ops_check_status == 2
@@ -36,8 +36,12 @@ groups:
         annotations:
           summary: 'Check {{ $labels.check }} has a warning or unknown status for {{ $labels.target }} in cluster {{ $labels.cluster }}'
           remedy: 'Run "fams-ops verify --fast -i ${inventory}" to see how to fix it. "fams-ops verify --explain {{ $labels.check }}" describes the check.'
+      # The metric has no sample while the metadata is unreadable, as when the last broker stops too. The last count then still applies.
       - alert: KafkaPartitionsOffline
-        expr: kafka_controller_kafkacontroller_offlinepartitionscount > 0
+        expr: >-
+          kafka_controller_kafkacontroller_offlinepartitionscount > 0
+          or (last_over_time(kafka_controller_kafkacontroller_offlinepartitionscount[1d]) > 0
+          unless on (cluster) kafka_controller_kafkacontroller_offlinepartitionscount)
         for: 1m
         labels: { severity: critical }
         annotations:
@@ -59,10 +63,3 @@ groups:
         annotations:
           summary: 'Lag of consumer group {{ $labels.consumergroup }} on topic {{ $labels.topic }} is {{ $value }} records and growing'
           remedy: 'Check that the consumers are running. If they are, add consumers, up to one per partition.'
-      - alert: ZooKeeperMemberIsOff
-        expr: zk_up == 0
-        for: 5m
-        labels: { severity: warning }
-        annotations:
-          summary: 'ZooKeeper server {{ $labels.zk_host }} in cluster {{ $labels.cluster }} is not responding'
-          remedy: 'Start it with "fams-ops start zookeeper -i ${inventory}". Check "fams-ops logs zookeeper -i ${inventory}" to see why it stopped.'

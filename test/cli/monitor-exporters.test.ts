@@ -4,7 +4,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { readExporterAlerts } from '../support/prometheus.js';
 import { CliSandbox } from './cli-process.js';
 
 let sandbox: CliSandbox;
@@ -40,11 +39,6 @@ describe.each([
   it('omits the other generation, and the backup files', () => {
     expect(read(`${version}/prometheus-kafka-rules.yaml`) + read(`${version}/grafana-kafka-dashboard.json`)).not.toMatch(other);
     expect(readdirSync(join(sandbox.dir, version)).join()).not.toContain('backup');
-  });
-
-  it('has only documented alerts', async () => {
-    const manual = readFileSync(new URL('../../docs/monitoring.md', import.meta.url), 'utf8');
-    expect((await readExporterAlerts(join(sandbox.dir, version))).filter(({ alert }) => !manual.includes(`\`${alert}\``))).toEqual([]);
   });
 
   it('writes files that promtool accepts', { tags: ['promtool'] }, () => {

@@ -1,5 +1,5 @@
 // Pure: the Grafana dashboard for the metrics of the JMX exporters.
-import type { MetadataQuorumKind } from './exporters.js';
+import type { MetadataQuorumKind } from './templates.js';
 
 interface Panel {
   readonly title: string;

@@ -1,10 +1,8 @@
-// Pure: the scrape configuration and alerting rules for the JMX exporters.
-import { isMap, isSeq, parseDocument, stringify } from 'yaml';
+// Pure: the scrape configuration for the JMX exporters.
+import { stringify } from 'yaml';
 import { metricsPortOf } from '../../cluster/metrics.js';
 import { componentSpecsFor } from '../../components/specs.js';
 import type { Cluster } from '../../model/cluster.js';
-
-export type MetadataQuorumKind = 'kraft' | 'zookeeper';
 
 export function renderScrapeConfig(cluster: Cluster): string {
   const targets = componentSpecsFor(cluster.software).flatMap((spec) => {
@@ -21,14 +19,4 @@ export function renderScrapeConfig(cluster: Cluster): string {
   const header = '# Add this file to scrape_config_files in prometheus.yml. Before Prometheus 2.43, copy the job to scrape_configs.';
   // Prometheus reads YAML 1.1, in which more words need quotes.
   return `${header}\n${stringify({ scrape_configs: [job] }, { version: '1.1' })}`;
-}
-
-/** Removes the rule group of the other Kafka generation, whose metrics would never have data. */
-export function selectAlertGroups(rules: string, quorum: MetadataQuorumKind): string {
-  const document = parseDocument(rules);
-  const groups = document.get('groups');
-  if (!isSeq(groups)) throw new Error('the alert template has no groups');
-  const otherSuffix = quorum === 'kraft' ? '-zookeeper' : '-kraft';
-  groups.items = groups.items.filter((group) => !isMap(group) || !String(group.get('name')).endsWith(otherSuffix));
-  return document.toString({ lineWidth: 0 });
 }

@@ -1,0 +1,28 @@
+// Renders the templates of `monitor`. What only one Kafka generation needs is in a folder named after its metadata quorum.
+import { z } from 'zod';
+import { fillTemplate } from '../../service/files/placeholders.js';
+import { readTemplate } from '../../service/files/templates.js';
+
+export type MetadataQuorumKind = 'kraft' | 'zookeeper';
+
+export type Placeholders = Readonly<Record<string, string>>;
+
+export function renderMonitoringFile(name: string, values: Placeholders): string {
+  const template = readTemplate(`monitor/${name}`);
+  return fillTemplate(template, Object.fromEntries(Object.entries(values).filter(([value]) => template.includes(`\${${value}}`))));
+}
+
+/** The common rule groups, followed by those of the generation. */
+export const renderRules = (name: string, quorum: MetadataQuorumKind, values: Placeholders): string =>
+  renderMonitoringFile(name, values) + renderMonitoringFile(`${quorum}/${name}`, values).replace(/^(?=.)/gm, '  ');
+
+const dashboardSchema = z.looseObject({ tags: z.array(z.string()), panels: z.array(z.unknown()) });
+
+const readDashboard = (dir: string): z.output<typeof dashboardSchema> =>
+  dashboardSchema.parse(JSON.parse(readTemplate(`${dir}/grafana-dashboard.json`)));
+
+/** The common panels, followed by those of the generation. */
+export function renderHealthDashboard(quorum: MetadataQuorumKind): string {
+  const [common, own] = [readDashboard('monitor'), readDashboard(`monitor/${quorum}`)];
+  return `${JSON.stringify({ ...common, tags: [...common.tags, ...own.tags], panels: [...common.panels, ...own.panels] }, null, 2)}\n`;
+}
