@@ -10,6 +10,7 @@ import { kraftConfigRules } from './config/rules.js';
 import { brokerSpec } from './broker-spec.js';
 import { checkSafeToBootstrap } from './format.js';
 import { duplicateNodeIdRefusals } from './node-ids.js';
+import { topicRefusals } from './topic-refusals.js';
 
 function releaseOf(version: string): KafkaRelease {
   const keys = version === NEWEST_VERSION ? NEWEST_RELEASE_CONFIG_KEYS : kraftConfigKeysOf(version);
@@ -55,6 +56,7 @@ export const kafka4: KafkaGeneration = {
     ...downgradeRefusals(resolved, facts, metadata),
     ...checkSafeToBootstrap(resolved, facts),
     ...duplicateNodeIdRefusals(resolved),
+    ...topicRefusals(resolved, metadata),
   ],
   // Without a quorum, leaders keep serving but cannot shrink the ISR, so acks=all writes block if an in-sync follower is down.
   lossWithoutQuorum:

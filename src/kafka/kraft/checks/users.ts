@@ -1,6 +1,6 @@
 // kafka.users: do the ACLs and SCRAM credentials in the cluster match the users in the inventory?
 import { hasPassword } from '../../../cluster/credentials.js';
-import { currentQuotaOf, describeQuota, hasQuotaDrift } from '../../../cluster/quotas.js';
+import { competingQuotasOf, currentQuotaOf, describeQuota, hasQuotaDrift, quotaEntityName } from '../../../cluster/quotas.js';
 import { describeUnmanagedPrincipal, findUnmanagedPrincipals, type UnmanagedPrincipal } from '../../../cluster/unmanaged-access.js';
 import { diffUserAcls, usersRemovedFromInventory, describeAcls, isOptionalAcl } from '../../../cluster/acls.js';
 import { formatList } from '../../../errors/format.js';
@@ -10,7 +10,7 @@ import type { KafkaUser } from '../../../model/cluster.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { CredentialsAndAcls } from '../../../model/acls.js';
 import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../evidence/findings.js';
-import { revokeUserAccessCommand } from '../security/removal-commands.js';
+import { removeQuotaCommand, revokeUserAccessCommand } from '../security/removal-commands.js';
 import { usersAndAclsSource } from '../../live/sources.js';
 
 export const kafkaUsers = check({
@@ -23,6 +23,7 @@ export const kafkaUsers = check({
   explain:
     'Compares the ACLs and quota of each user with the inventory. A missing ACL blocks an application, and an extra one grants too much; both ' +
     'are warnings that "fams-ops provision" fixes. A missing DescribeConfigs ACL for read is only a note. ' +
+    'A quota for the user together with a client id takes precedence over the one in the inventory, and is a warning. ' +
     'A user that was removed from the inventory but can still authenticate is also a ' +
     'warning. ACLs and SCRAM credentials that fams-ops did not create are reported by principal, with the command that removes them; ' +
     'fams-ops never deletes them itself. A credential with the name of a super user is critical. An ACL for User:*, a deny or ' +
@@ -34,7 +35,11 @@ export const kafkaUsers = check({
     if (state === null || cluster.access === 'open')
       return [ok(CLUSTER_FINDING_TARGET, null, 'clients do not authenticate (access: open)'), ...unmanaged];
     const departed = usersRemovedFromInventory(cluster.users, state);
-    const findings = [...cluster.users.map((user) => judgeUser(user, state)), ...departed.map(departedUserWarning), ...unmanaged];
+    const findings = [
+      ...cluster.users.flatMap((user) => [judgeUser(user, state), ...judgeCompetingQuotas(user, state, resolved)]),
+      ...departed.map(departedUserWarning),
+      ...unmanaged,
+    ];
     return findings.length === 0
       ? [ok(CLUSTER_FINDING_TARGET, 0, 'no users in the inventory, and no managed users in the cluster')]
       : findings;
@@ -76,6 +81,17 @@ function judgeUser(user: KafkaUser, state: CredentialsAndAcls): Finding {
     );
   return ok(target, 0, 'ACLs match the inventory');
 }
+
+const judgeCompetingQuotas = (user: KafkaUser, state: CredentialsAndAcls, resolved: ResolvedCluster): readonly Finding[] =>
+  competingQuotasOf(user, state).map((quota) => {
+    const rates = Object.entries(quota.values).map(([key, value]) => `${key}=${String(value)}`);
+    const other = `the quota for ${quotaEntityName(quota)} (${rates.join(', ')})`;
+    const fix = `Unless this is intended, remove it ${removeQuotaCommand(resolved, quota)}.`;
+    const target = `user ${user.name}`;
+    return quota.overrides
+      ? warn(target, rates.length, `${other} overrides the inventory's (${describeQuota(user.quota ?? {})})`, fix)
+      : okFindingWithAdvice(target, rates.length, `${other} applies where the inventory sets no limit`, fix);
+  });
 
 const departedUserWarning = (name: string): Finding =>
   warn(

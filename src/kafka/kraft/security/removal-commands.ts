@@ -1,7 +1,8 @@
-// Builds the commands that remove unmanaged ACLs, SCRAM credentials and configs, which fams-ops never deletes itself.
+// Builds the commands that remove unmanaged ACLs, SCRAM credentials, quotas and configs, which fams-ops never deletes itself.
 import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
 import { MAX_LISTED_ACLS, type AclWithOperations, type UnmanagedPrincipal } from '../../../cluster/unmanaged-access.js';
 import { placedInstancesOf } from '../../../cluster/instances.js';
+import type { ClientQuota } from '../../../model/acls.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { formatToolCommands, type KafkaToolCall } from '../../tool-command.js';
 import { kafkaToolConnectionArgs } from '../tool-commands.js';
@@ -45,6 +46,16 @@ export const removeBrokerConfigsCommand = (resolved: ResolvedCluster, overrides:
       deleteConfig(['--entity-type', 'brokers', ...(broker === null ? ['--entity-default'] : ['--entity-name', String(broker)])], keys),
     ),
   );
+
+const QUOTA_ENTITY_TYPES: Readonly<Record<string, string>> = { user: 'users', 'client-id': 'clients' };
+
+export function removeQuotaCommand(resolved: ResolvedCluster, { entity, values }: ClientQuota): string {
+  const args = Object.entries(QUOTA_ENTITY_TYPES).flatMap(([key, type]) => {
+    const name = entity[key];
+    return name === undefined ? [] : ['--entity-type', type, ...(name === null ? ['--entity-default'] : ['--entity-name', name])];
+  });
+  return onBroker(resolved, [deleteConfig(args, Object.keys(values))]);
+}
 
 const deleteConfig = (entity: readonly string[], keys: readonly string[]): KafkaToolCall => ({
   tool: 'kafka-configs.sh',

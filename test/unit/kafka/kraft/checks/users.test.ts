@@ -8,7 +8,7 @@ import { usersAndAclsSource as usersSource } from '../../../../../src/kafka/live
 import { clusterEvidenceEntry, buildCheckEvidence } from '../../../../../src/evidence/evidence.js';
 import type { ClientAccessMode, KafkaUser } from '../../../../../src/model/cluster.js';
 import type { ReadResult } from '../../../../../src/model/read-result.js';
-import type { Acl, ManagedAcl, ScramCredential, CredentialsAndAcls } from '../../../../../src/model/acls.js';
+import type { Acl, ClientQuota, ManagedAcl, ScramCredential, CredentialsAndAcls } from '../../../../../src/model/acls.js';
 import { evaluateChecks } from '../../../../../src/verify/judge.js';
 import { clusterFor } from '../../../../support/facts.js';
 
@@ -163,5 +163,49 @@ describe('kafka.users with unmanaged ACLs and credentials', () => {
   it('warns only of a deny ACL while every application is a super user', () => {
     expect(heads({ otherAcls: [acl('User:*')] }, 'open')).toEqual(['ok User:*']);
     expect(heads({ otherAcls: [acl('User:*', { permission: 'Deny' })] }, 'open')).toEqual(['warn User:*']);
+  });
+});
+
+describe('kafka.users with quotas of other entities', () => {
+  const LIMITED: KafkaUser = { ...SHOP, quota: { produce: 50_000 } };
+  const OWN: readonly ClientQuota[] = [
+    { entity: { 'client-id': 'fams-ops-quota-of-shop' }, values: { consumer_byte_rate: 1 } },
+    { entity: { user: 'shop' }, values: { producer_byte_rate: 50_000 } },
+  ];
+  const findings = (...others: readonly ClientQuota[]) => of({ quotas: [...OWN, ...others] }, [LIMITED]).slice(1);
+  const statuses = (...others: readonly ClientQuota[]) => findings(...others).map(([status]) => status);
+
+  // The order of precedence in Kafka's documentation, without the user's own quota.
+  it.each<[ClientQuota['entity'], boolean]>([
+    [{ user: 'shop', 'client-id': 'app' }, true],
+    [{ user: 'shop', 'client-id': null }, true],
+    [{ user: null, 'client-id': 'app' }, false],
+    [{ user: null, 'client-id': null }, false],
+    [{ user: null }, false],
+    [{ 'client-id': 'app' }, false],
+    [{ 'client-id': null }, false],
+  ])('%j overrides a declared rate: %s; it limits an omitted one', (entity, overrides) => {
+    expect(statuses({ entity, values: { producer_byte_rate: 9 } })).toEqual(overrides ? ['warn user shop'] : []);
+    expect(statuses({ entity, values: { consumer_byte_rate: 9 } })).toEqual(['ok user shop']);
+  });
+
+  it('names the quota, and removes only its byte rates', () => {
+    const [[, message, fix] = []] = findings({
+      entity: { 'client-id': null, user: 'shop' },
+      values: { producer_byte_rate: 1e9, request_percentage: 5 },
+    });
+    expect(message).toBe(
+      "the quota for client-id=<default>,user=shop (producer_byte_rate=1000000000) overrides the inventory's (produce 0.05 MB/s, consume unlimited)",
+    );
+    expect(fix).toContain(
+      '--entity-type users --entity-name shop --entity-type clients --entity-default --delete-config producer_byte_rate"',
+    );
+  });
+
+  it('ignores other users, a quota that another one hides, and a user without a quota in the inventory', () => {
+    const values = { consumer_byte_rate: 9 };
+    expect(findings({ entity: { user: 'other', 'client-id': 'app' }, values })).toEqual([]);
+    expect(findings({ entity: { user: null }, values }, { entity: { 'client-id': 'app' }, values })).toHaveLength(1);
+    expect(of({ quotas: [{ entity: { user: 'shop', 'client-id': null }, values }] })).toHaveLength(1);
   });
 });
