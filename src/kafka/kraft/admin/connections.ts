@@ -145,7 +145,8 @@ export async function withAnyBroker<T>(context: AdminContext, talk: (broker: Bro
         (error: unknown) => {
           pending -= 1;
           failures.push(`${endpoint.host}: ${errorMessageOf(error)}`);
-          if (chosen === endpoint) settle(() => reject(error instanceof Error ? error : new Error(String(error))));
+          const isInterrupted = error instanceof AppError && error.code === 'INTERRUPTED' && context.live.signal.aborted;
+          if (chosen === endpoint || isInterrupted) settle(() => reject(error instanceof Error ? error : new Error(String(error))));
           else if (chosen === undefined) tryNext();
         },
       );

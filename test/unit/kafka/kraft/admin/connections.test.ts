@@ -38,6 +38,22 @@ it('requests for the active controller do not share a connection with those that
   }
 });
 
+it('reports an interruption as such, and not as unreachable brokers', async () => {
+  const interrupt = new AbortController();
+  const server = await startFakeServer(() => interrupt.abort());
+  const context: AdminContext = {
+    resolved: clusterFor({ kafka: '4.4.0', hosts: ['127.0.0.1', '127.0.0.2'] }),
+    deadlineMs: 10_000,
+    access: () => Promise.resolve(PLAINTEXT),
+    live: { signal: interrupt.signal, isReachable: () => true, session: () => expect.fail('no session is needed'), dial: server.dial },
+  };
+  try {
+    await expect(withAnyBroker(context, () => Promise.resolve())).rejects.toMatchObject({ code: 'INTERRUPTED' });
+  } finally {
+    await server.stop();
+  }
+});
+
 it('a node is found at its new port after the run has restarted it', async () => {
   const server = await startFakeServer((socket) => answerVersions(socket));
   const assumed = clusterFor({ kafka: '4.4.0', hosts: ['127.0.0.1'] });
