@@ -66,14 +66,15 @@ const fileSchema = z.object({ format: z.literal(1), topics: z.array(z.tuple([z.s
 
 export const renderRestoreRecords = (records: RestoreRecords): string => `${JSON.stringify({ format: 1, topics: [...records] })}\n`;
 
-/** Merges the files of several hosts, ignoring missing and damaged ones. */
-export function mergeRestoreRecords(texts: readonly string[]): RestoreRecords {
-  const entries = texts.flatMap((text) => {
-    try {
-      return fileSchema.parse(JSON.parse(text)).topics;
-    } catch {
-      return [];
-    }
-  });
-  return new Map(entries.toSorted(([, a], [, b]) => a.version - b.version));
+/** Null if the file is damaged. */
+export function parseRestoreRecords(text: string): RestoreRecords | null {
+  try {
+    return new Map(fileSchema.parse(JSON.parse(text)).topics);
+  } catch {
+    return null;
+  }
 }
+
+/** Merges the records of several hosts. For each topic, the highest version wins. */
+export const mergeRestoreRecords = (copies: readonly RestoreRecords[]): RestoreRecords =>
+  new Map(copies.flatMap((copy) => [...copy]).toSorted(([, a], [, b]) => a.version - b.version));

@@ -1,6 +1,6 @@
 // Runs the real backup and restore flows against an in-memory cluster and a real directory.
 import { openBackupForRestore } from '../../src/backup/rebuild.js';
-import { mergeRestoreRecords, renderRestoreRecords } from '../../src/backup/restore-record.js';
+import { parseRestoreRecords, renderRestoreRecords } from '../../src/backup/restore-record.js';
 import { AppError } from '../../src/errors/app-error.js';
 import { errorMessageOf } from '../../src/errors/reason.js';
 import { backUpFrom, checkBackup, type BackupOptions } from '../../src/flows/backup.js';
@@ -164,7 +164,7 @@ export class Commands {
       brokerStarts: isForeign ? '' : `start-${cluster.restarts}`,
       restoreRecords: () => {
         const hasMajority = unreadable?.what !== 'restores';
-        return send(() => ({ records: mergeRestoreRecords(hasMajority ? [cluster.restoreRecordsFile] : []), hasMajority }));
+        return send(() => ({ records: parseRestoreRecords(hasMajority ? cluster.restoreRecordsFile : '') ?? new Map(), hasMajority }));
       },
       samples: () => Promise.resolve(null),
       hotList: () => Promise.resolve(null),
@@ -184,7 +184,7 @@ function targetOf(cluster: MemoryCluster, { send, signal }: SimulatedProcess): R
     metadata: { ...metadata, topics: metadata.topics.map((topic) => ({ ...topic, inherited: cluster.defaults })) },
     defaults: cluster.defaults,
     ids: { cluster: 'memory', topics: new Map([...cluster.topics].map(([name, { id }]) => [name, id])) },
-    records: mergeRestoreRecords([cluster.restoreRecordsFile]),
+    records: parseRestoreRecords(cluster.restoreRecordsFile) ?? new Map(),
     saveRecords: (records) =>
       send(() => {
         cluster.restoreRecordsFile = renderRestoreRecords(records);

@@ -146,7 +146,7 @@ describe.skipIf(!available.ok).each(GENERATIONS)(
       expect(await restoredAs('declared-copy', topic)).toEqual([...records, 'later']);
     });
 
-    it('neither continues a backup nor restores while the record of restores is unreadable', async () => {
+    it('neither continues a backup nor restores while the record of restores is unreadable or damaged', async () => {
       const topic = 'unreadable';
       await faults.topics(1, '--create', '--topic', topic, '--partitions', '1', '--replication-factor', '1');
       await kcat.produce(topic, numbered('u', 10));
@@ -161,7 +161,9 @@ describe.skipIf(!available.ok).each(GENERATIONS)(
       ])
         expect(describeRun(await expectExit(1, fams, ...args, '--topics', topic))).toContain('restores.json');
       await succeed('backup', dirOf('unreadable-new'), '--topics', topic);
-      await onFile('rmdir restores.json && mv away restores.json');
+      await onFile('rmdir restores.json && head -c 40 away >restores.json');
+      expect(describeRun(await expectExit(1, fams, 'backup', dirOf(topic), '--topics', topic))).toContain('damaged file');
+      await onFile('mv away restores.json');
       await backUp(topic);
       expect(await restoredAs('unreadable-second', topic)).toEqual(await kcat.consume(topic));
     });

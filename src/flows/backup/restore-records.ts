@@ -1,6 +1,6 @@
 // Reads and writes the record of restores. It is stored on the hosts of the cluster lock.
 import { writeFiles } from '../../apply/executors/script-results.js';
-import { mergeRestoreRecords, renderRestoreRecords, type RestoreRecords } from '../../backup/restore-record.js';
+import { mergeRestoreRecords, parseRestoreRecords, renderRestoreRecords, type RestoreRecords } from '../../backup/restore-record.js';
 import { majorityOf } from '../../cluster/quorum-members.js';
 import { AppError } from '../../errors/app-error.js';
 import { loadRemoteScript } from '../../hosts/session/scripts.js';
@@ -23,7 +23,11 @@ export interface RestoreRecordsRead {
 export function requireMajority({ records, hasMajority }: RestoreRecordsRead, ...alternatives: readonly string[]): RestoreRecords {
   if (hasMajority) return records;
   throw new AppError('NOT_READY', 'Could not read the record of restores (conf/restores.json) from a majority of the metadata quorum.', {
-    todo: ['Make its hosts reachable over SSH and the file readable, then run the same command again.', ...alternatives],
+    todo: [
+      'Make its hosts reachable over SSH and the file readable, then run the same command again.',
+      'Replace a damaged file with that of another host. If none has it, delete it and back up to a new directory from now on.',
+      ...alternatives,
+    ],
   });
 }
 
@@ -34,13 +38,15 @@ export async function readRestoreRecords(cluster: Cluster, connections: HostConn
     places.map(({ session, base }) => session.run(loadRemoteScript('secret'), [recordPath(base)], options)),
   );
   signal.throwIfAborted();
-  const texts = results.flatMap((result) => {
+  const copies = results.flatMap((result): readonly RestoreRecords[] => {
     if (result.status === 'rejected' || result.value.kind !== 'exit') return [];
     const { code, stdout, stderr } = result.value;
     // The file exists only after the first restore.
-    return code === 0 || stderr.includes('No such file or directory') ? [stdout] : [];
+    if (code !== 0) return stderr.includes('No such file or directory') ? [new Map()] : [];
+    const records = parseRestoreRecords(stdout);
+    return records === null ? [] : [records];
   });
-  return { records: mergeRestoreRecords(texts), hasMajority: texts.length >= majorityOf(members) };
+  return { records: mergeRestoreRecords(copies), hasMajority: copies.length >= majorityOf(members) };
 }
 
 /** A majority is enough, because a restore holds the cluster lock and therefore reads a majority too. */
