@@ -6,6 +6,11 @@ const CHECK = {
   value: 2,
   message: '2 of 3 replicas in sync; the ISR is missing broker 2',
   fix: 'Start broker 2 with "fams-ops start kafka" and check "fams-ops logs kafka". Its replicas catch up automatically.',
+  commands: [
+    { argv: ['fams-ops', 'start', 'kafka'], host: null, effect: 'changes', conditional: false },
+    { argv: ['fams-ops', 'logs', 'kafka'], host: null, effect: 'reads', conditional: false },
+  ],
+  tier: 'storage',
   ms: 12,
 };
 const VERDICT = { status: 'warn', sentence: 'The cluster is degraded: 1 warning.', checks: [CHECK] };
@@ -647,6 +652,8 @@ export const RESULTS = {
     notes: [
       '`target` is a host, `host/component`, a topic, `topic/partition`, `group/topic` or `cluster`.',
       '`status` is `ok`, `warn`, `crit`, `unknown` or `skip`. The overall status is never `skip`.',
+      '`fix` is the remedy as text, and `commands` has [its commands](verify.md#remedies) as data.',
+      '`tier` is `streaming` for a finding about Spark or the jobs, which the exit code of `provision` ignores, and otherwise `storage`.',
       '`--watch` prints one document per poll, with the poll number in `look` and the differences from the previous poll in `changes`.',
     ],
   },

@@ -1,4 +1,6 @@
 // Feature levels, such as metadata.version, and the Kafka versions that the nodes run.
+import type { Remedy } from '../model/check.js';
+import { remedy, conditional, changes } from '../evidence/remedy.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { ClusterFeatures, FeatureLevels } from '../model/observed.js';
 import type { ResolvedCluster } from '../model/resolved.js';
@@ -36,7 +38,7 @@ export const runningKafkaVersions = ({ placed }: Pick<ResolvedCluster, 'placed'>
 
 interface UnfinalizedNote {
   readonly message: string;
-  readonly advice: string;
+  readonly advice: Remedy;
 }
 
 /** @param recorded the levels that the hosts have recorded, which are ahead of the cluster's after an interrupted finalization */
@@ -46,10 +48,10 @@ export function describeUnfinalized({ finalized }: ClusterFeatures, recorded: Fe
   return (recorded[METADATA_VERSION] ?? 0) > level
     ? {
         message: `${state}, but an interrupted "provision --finalize" has already ruled out a rollback`,
-        advice: 'Run "fams-ops provision --finalize" to finish the upgrade.',
+        advice: remedy`Run ${changes('fams-ops provision --finalize')} to finish the upgrade.`,
       }
     : {
         message: `${state}, so a rollback is still possible`,
-        advice: 'Once you no longer need to roll back, run "fams-ops provision --finalize".',
+        advice: remedy`Once you no longer need to roll back, run ${conditional(changes('fams-ops provision --finalize'))}.`,
       };
 }

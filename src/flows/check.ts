@@ -62,7 +62,7 @@ const localSoftware = (cluster: Cluster, options: FlowOptions): Promise<Software
 const connectionReports = (cluster: Cluster, { failures, loginMs }: HostConnections): readonly CheckReport[] =>
   cluster.hosts.map(({ name }): CheckReport => {
     const failure = failures.get(name);
-    const head = { id: hostSsh.id, target: name, ms: loginMs.get(name) ?? 0 };
+    const head = { id: hostSsh.id, target: name, tier: 'storage' as const, commands: [], ms: loginMs.get(name) ?? 0 };
     if (failure === undefined) return { ...head, status: 'ok', value: head.ms, message: `connected in ${head.ms} ms`, fix: '' };
     return { ...head, status: 'unknown', value: null, message: failure.message, fix: failure.todo.join(' ') };
   });

@@ -1,4 +1,5 @@
 // The interface that each Kafka generation implements. For operations on a running cluster, see KafkaAdmin.
+import type { Remedy } from '../model/check.js';
 import type { NoQuorumOutagePredictor } from '../cluster/partition-losses.js';
 import type { AppError } from '../errors/app-error.js';
 import type { ClientAccessMode, Cluster, ComponentSettings, Host, Topic } from '../model/cluster.js';
@@ -77,6 +78,6 @@ export interface ClientConnectionSpec {
 /** Builds command lines for Kafka's own CLI tools, to suggest as fixes in messages. Format: `on HOST: "COMMAND"`. */
 export interface KafkaCliCommands {
   /** @param setting a topic config as `key=value`, such as `cleanup.policy=delete` */
-  readonly setTopic: (resolved: ResolvedCluster, brokers: readonly PlacedInstance[], topic: string, setting: string) => string;
-  readonly electPreferred: (resolved: ResolvedCluster, brokers: readonly PlacedInstance[]) => string;
+  readonly setTopic: (resolved: ResolvedCluster, brokers: readonly PlacedInstance[], topic: string, setting: string) => Remedy;
+  readonly electPreferred: (resolved: ResolvedCluster, brokers: readonly PlacedInstance[]) => Remedy;
 }

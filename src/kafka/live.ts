@@ -2,7 +2,7 @@
 export { externalCluster } from './kraft/admin/external.js';
 export { controllerRuntime } from './kraft/quorum/live.js';
 export { createBrokerRuntime } from './live/broker.js';
-export { readGroupsWithOffsets, shellQuoteGroupName, type GroupsWithOffsets } from './live/consumer-groups.js';
+export { readGroupsWithOffsets, groupNameArgs, type GroupsWithOffsets } from './live/consumer-groups.js';
 export { diagnosticQueries, type DiagnosticQuery } from './live/diagnostics.js';
 export { chooseUncleanLeaders, createAdmin, lostVoterIdentityReader } from './live/generations.js';
 export { readOffsetSamples, type OffsetSampleWindow } from './live/offset-samples.js';

@@ -1,4 +1,5 @@
-import { quoteShellArg } from '../errors/shell-quote.js';
+import { remedy, conditional, forHost, inSequence } from '../evidence/remedy.js';
+import type { Remedy, RemedyCommand } from '../model/check.js';
 import type { PlacedInstance } from '../model/resolved.js';
 
 export interface KafkaToolCall {
@@ -6,15 +7,23 @@ export interface KafkaToolCall {
   readonly args: readonly string[];
 }
 
-/** Returns `on HOST: "COMMAND"`. The command is shell-quoted, so it can be pasted as is. */
-export const formatToolCommand = (brokers: readonly PlacedInstance[], tool: string, args: readonly string[]): string =>
-  formatToolCommands(brokers, [{ tool, args }]);
-
-export function formatToolCommands([broker]: readonly PlacedInstance[], calls: readonly KafkaToolCall[]): string {
+/** Returns `on HOST: "COMMAND"`. These commands override what the cluster or someone else has set, so the operator decides. */
+export function kafkaToolsCommand(
+  [broker]: readonly PlacedInstance[],
+  effect: RemedyCommand['effect'],
+  calls: readonly KafkaToolCall[],
+): Remedy {
   if (broker === undefined) throw new Error('there is no broker host to run the command on');
-  const { instance, layout } = broker;
-  const [software] = layout.bundles;
-  const setup = [`. ${quoteShellArg(`${layout.service.base}/conf/tools.env`)}`, `cd ${quoteShellArg(software?.dir ?? instance.host.home)}`];
-  const commands = calls.map(({ tool, args }) => [`bin/${tool}`, ...args.map(quoteShellArg)].join(' '));
-  return `on ${instance.host.name}: "${[...setup, ...commands].join('; ')}"`;
+  const { name, home } = broker.instance.host;
+  const { service, bundles } = broker.layout;
+  const tools = calls.map(({ tool, args }) => [`bin/${tool}`, ...args]);
+  const line = forHost(name, inSequence(effect, ['.', `${service.base}/conf/tools.env`], ['cd', bundles[0]?.dir ?? home], ...tools));
+  return remedy`on ${name}: ${conditional(line)}`;
 }
+
+export const kafkaToolCommand = (
+  brokers: readonly PlacedInstance[],
+  effect: RemedyCommand['effect'],
+  tool: string,
+  args: readonly string[],
+): Remedy => kafkaToolsCommand(brokers, effect, [{ tool, args }]);

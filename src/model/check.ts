@@ -1,23 +1,44 @@
 // Checks only evaluate data that was already collected. The check engine reports whatever could not be read as unknown.
 import type { ComponentName, HostName } from './cluster.js';
+import type { DeploymentTier } from './component.js';
 import type { PlacedInstance, ResolvedCluster } from './resolved.js';
 import type { CheckEvidence, EvidenceSource } from './source.js';
 
 export type CheckStatus = 'ok' | 'warn' | 'crit' | 'unknown' | 'skip';
 
+export interface RemedyCommand {
+  /** A line that needs a shell is `['sh', '-c', LINE]`. */
+  readonly argv: readonly string[];
+  /** Where to run it; null for the operator's machine. */
+  readonly host: HostName | null;
+  /** The most that it may do. */
+  readonly effect: 'reads' | 'changes' | 'restarts' | 'destroys';
+  /** Whether it needs something first: a condition or decision in the text, a manual step, root, or a value for a placeholder. */
+  readonly conditional: boolean;
+}
+
+export interface Remedy {
+  /** The text, with each command in double quotes. Empty for a passing check, unless it carries a recommendation. */
+  readonly fix: string;
+  readonly commands: readonly RemedyCommand[];
+}
+
+/** A plain string is a remedy without commands. */
+export type RemedyOrText = Remedy | string;
+
 /**
  * A check's result for one target. The engine reports `unknown` for an unreadable source; a check does so only when a response lacks the
  * value that it needs. Only the engine reports `skip`.
  */
-export interface Finding {
+export interface Finding extends Remedy {
   /** `host`, `host/component`, `topic/partition`, `group/topic` or `cluster`. */
   readonly target: string;
   readonly status: Exclude<CheckStatus, 'skip'>;
   readonly value: string | number | null;
   readonly message: string;
-  /** The remedy. Empty for a passing check, unless it carries a recommendation. */
-  readonly fix: string;
-  /** Hosts whose outage would fully explain this finding. If all of them are unreachable, the report says so and replaces `fix`. */
+  /** Needed only if neither the check's component nor the target implies it. */
+  readonly tier?: DeploymentTier;
+  /** Hosts whose outage would fully explain this finding. If all of them are unreachable, the report says so and replaces the remedy. */
   readonly causedByHosts?: readonly HostName[];
 }
 
@@ -59,13 +80,14 @@ export interface Check {
   judge(context: CheckContext): readonly Finding[];
 }
 
-export interface CheckReport {
+export interface CheckReport extends Remedy {
   readonly id: string;
   readonly target: string;
   readonly status: CheckStatus;
   readonly value: string | number | null;
   readonly message: string;
-  readonly fix: string;
+  /** `provision` and the reassignment commands ignore the streaming tier in their exit code. */
+  readonly tier: DeploymentTier;
   readonly ms: number;
 }
 

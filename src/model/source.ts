@@ -1,4 +1,5 @@
 // Evidence sources: the data that checks can read from a cluster, each with a timeout and a remedy for a failed read.
+import type { RemedyOrText } from './check.js';
 import type { ComponentName, HostName } from './cluster.js';
 import type { HostFacts } from './facts.js';
 import type { KafkaAdminFactory } from './kafka-admin.js';
@@ -27,7 +28,7 @@ export interface HostEvidenceSource<T> extends AnySource {
   readonly kind: 'host';
   /** Read only from hosts with this role; null: from all hosts. */
   readonly of: ComponentName | null;
-  fix(host: HostName): string;
+  fix(host: HostName): RemedyOrText;
   /** Throws on failure. */
   readonly read: (host: HostName, context: EvidenceReadContext) => Promise<T>;
   /** Whether to read this source again because its result contradicts other evidence that was gathered at the same time. */
@@ -36,7 +37,7 @@ export interface HostEvidenceSource<T> extends AnySource {
 
 export interface ClusterEvidenceSource<T> extends AnySource {
   readonly kind: 'cluster';
-  readonly fix: string;
+  readonly fix: RemedyOrText;
   /** Set if this source is a second, later read of another source. With `singlePass`, the first result is reused instead. */
   readonly repeats?: ClusterEvidenceSource<T>;
   /** Throws on failure. */

@@ -68,7 +68,7 @@ export function upgradeNotes({ resolved, facts, metadata }: ObservedCluster): re
   const features = metadata.ok ? metadata.value.features : undefined;
   if (features === undefined || !isUnfinalized(features)) return [];
   const { message, advice } = describeUnfinalized(features, recordedFeatureFloor(resolved, facts)?.levels);
-  return [`${message}. ${advice}`];
+  return [`${message}. ${advice.fix}`];
 }
 
 /** The floor is recorded first: if the run is killed in between, a rollback is refused needlessly rather than allowed wrongly. */

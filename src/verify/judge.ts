@@ -1,11 +1,12 @@
 // Evaluates checks on the collected data. Anything that could not be read is reported as unknown, so it can never pass a check.
+import { tierOf } from './select-checks.js';
 import { replaceHostEvidence } from '../evidence/evidence.js';
 import { errorMessageOf } from '../errors/reason.js';
 import { facts, sshLoginTimeSource } from '../evidence/sources.js';
-import { CLUSTER_FINDING_TARGET, appendRootCause } from '../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, appendRootCause, toRemedy } from '../evidence/findings.js';
 import { isCheckForKafkaVersion } from '../kafka/index.js';
 import { formatList } from '../errors/format.js';
-import type { Check, CheckReport, Finding, CheckContext, CheckStatus } from '../model/check.js';
+import type { Check, CheckReport, Finding, CheckContext, CheckStatus, RemedyOrText } from '../model/check.js';
 import type { ReadResult } from '../model/read-result.js';
 import type { CheckEvidence, EvidenceSource } from '../model/source.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
@@ -14,6 +15,8 @@ import { hostService } from './checks/service.js';
 import { hostSsh } from './checks/ssh.js';
 import type { GatheredCheckEvidence } from './gather.js';
 import { downgradeIfServiceStopped } from './stopped.js';
+
+const REPORT_BUG = 'This is a bug in fams-ops. Please report it.';
 
 interface MissingEvidence {
   readonly source: EvidenceSource;
@@ -38,12 +41,13 @@ export function evaluateChecks(
     return judgeOne(check, evidence, resolved).map((finding) => ({
       id: check.id,
       ...attributeToUnreachable(check, downgradeIfServiceStopped(check, finding, stops), evidence.hosts(sshLoginTimeSource), sshReported),
+      tier: finding.tier ?? tierOf(check.id, finding.target),
       ms: durationMs,
     }));
   });
 }
 
-type PartialReport = Omit<CheckReport, 'id' | 'ms'> & Pick<Finding, 'causedByHosts'>;
+type PartialReport = Omit<Finding, 'status'> & Pick<CheckReport, 'status'>;
 
 function judgeOne(check: Check, evidence: CheckEvidence, resolved: ResolvedCluster): readonly PartialReport[] {
   const { version } = resolved.cluster.software.kafka;
@@ -74,7 +78,7 @@ function judgeOne(check: Check, evidence: CheckEvidence, resolved: ResolvedClust
   const reports = [...findings, ...unreported.map(unknownReport)];
   // A preflight check may return no findings, if the plan contains nothing for it to check.
   if (reports.length > 0 || check.phase === 'before') return reports;
-  return [plainReport('unknown', CLUSTER_FINDING_TARGET, 'the check returned no findings', 'This is a bug in fams-ops. Please report it.')];
+  return [plainReport('unknown', CLUSTER_FINDING_TARGET, 'the check returned no findings', REPORT_BUG)];
 }
 
 /** Hides hosts from a check, as if they were unreachable. Used when a read failed because of fams-ops's own connection. */
@@ -99,10 +103,8 @@ function attributeToUnreachable(
   const blamed = causedByHosts ?? (host === undefined ? [] : [host]);
   if (id === hostSsh.id || report.status === 'ok' || blamed.length === 0 || !blamed.every((name) => down.includes(name))) return report;
   const message =
-    causedByHosts === undefined || report.message.includes('cannot be reached')
-      ? report.message
-      : appendRootCause(report.message, hostSsh.id, `${formatList(blamed)} cannot be reached`);
-  return { ...report, message, fix: sshReported ? '' : sshLoginTimeSource.fix(formatList(blamed)) };
+    causedByHosts === undefined ? report.message : appendRootCause(report.message, hostSsh.id, `${formatList(blamed)} cannot be reached`);
+  return { ...report, message, ...toRemedy(sshReported ? '' : sshLoginTimeSource.fix(formatList(blamed))) };
 }
 
 const isAboutHost = ({ target }: { readonly target: string }, { host }: Pick<MissingEvidence, 'host'>): boolean =>
@@ -117,14 +119,7 @@ function runJudge(check: Check, context: CheckContext): readonly PartialReport[]
   try {
     return check.judge(context);
   } catch (error) {
-    return [
-      plainReport(
-        'unknown',
-        CLUSTER_FINDING_TARGET,
-        `the check crashed: ${errorMessageOf(error)}`,
-        'This is a bug in fams-ops. Please report it.',
-      ),
-    ];
+    return [plainReport('unknown', CLUSTER_FINDING_TARGET, `the check crashed: ${errorMessageOf(error)}`, REPORT_BUG)];
   }
 }
 
@@ -161,10 +156,10 @@ function findMissingEvidence(
 const unknownReport = ({ source, host, target, reason }: MissingEvidence): PartialReport =>
   plainReport('unknown', target, `could not read ${source.what}: ${reason}`, source.kind === 'host' ? source.fix(host ?? '') : source.fix);
 
-const plainReport = (status: CheckStatus, target: string, message: string, fix: string): PartialReport => ({
+const plainReport = (status: CheckStatus, target: string, message: string, fix: RemedyOrText): PartialReport => ({
   target,
   status,
   value: null,
   message,
-  fix,
+  ...toRemedy(fix),
 });

@@ -1,5 +1,5 @@
 // Downgrades findings caused by stopping a service on purpose, which is not an outage. The host.service check reports the stop.
-import { appendRootCause } from '../evidence/findings.js';
+import { appendRootCause, NO_REMEDY, toRemedy } from '../evidence/findings.js';
 import { instancesOf } from '../cluster/instances.js';
 import { formatList } from '../errors/format.js';
 import type { Check, CheckReport } from '../model/check.js';
@@ -9,7 +9,7 @@ import type { ReadResult } from '../model/read-result.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { hostService, RELAUNCH_REMEDY } from './checks/service.js';
 
-type Report = Pick<CheckReport, 'target' | 'status' | 'message' | 'fix'>;
+type Report = Pick<CheckReport, 'target' | 'status' | 'message' | 'fix' | 'commands'>;
 
 interface StopContext {
   readonly resolved: ResolvedCluster;
@@ -38,6 +38,6 @@ export function downgradeIfServiceStopped<R extends Report>({ dependsOn }: Pick<
   if (stopped.length === 0) return report;
   const cause = `${formatList(stopped)} stopped intentionally`;
   if (stopReported && (isSubjectStopped || report.status === 'unknown'))
-    return { ...report, status: 'skip', message: `skipped: ${cause}`, fix: '' };
-  return { ...report, status: 'warn', message: appendRootCause(report.message, hostService.id, cause), fix: RELAUNCH_REMEDY };
+    return { ...report, status: 'skip', message: `skipped: ${cause}`, ...NO_REMEDY };
+  return { ...report, status: 'warn', message: appendRootCause(report.message, hostService.id, cause), ...toRemedy(RELAUNCH_REMEDY) };
 }

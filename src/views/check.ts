@@ -1,3 +1,4 @@
+import { firstSafeStep, remedy, reads } from '../evidence/remedy.js';
 import type { CheckCommandResult, CheckExplanations } from '../flows/check.js';
 import type { CheckReport } from '../model/check.js';
 import { withInventoryFlag, stdoutWidth, verdictText } from './verdict.js';
@@ -16,10 +17,11 @@ export function formatPreflightResult(
 }
 
 /** Adds `check --explain` to the remedy. Otherwise the suggested next command is `verify --explain`, which omits preflight checks. */
-const withExplainHint = (report: CheckReport): CheckReport =>
-  report.fix.includes('"fams-ops ')
-    ? report
-    : { ...report, fix: `${report.fix} For details, run "fams-ops check --explain ${report.id}".`.trim() };
+function withExplainHint(report: CheckReport): CheckReport {
+  if (firstSafeStep(report) !== undefined) return report;
+  const { fix, commands } = remedy`${report} For details, run ${reads('fams-ops check --explain', report.id)}.`;
+  return { ...report, fix: fix.trim(), commands };
+}
 
 /** Wrap width limit, even on wider terminals, for readability. */
 const MAX_COLUMNS = 100;

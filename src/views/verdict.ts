@@ -1,7 +1,7 @@
 // Formats a verdict: the problems with their remedies, a summary sentence, and the next command.
-import { CHECK_NOT_SELECTED_MESSAGE } from '../evidence/findings.js';
-import type { CheckReport, CheckStatus, HealthVerdict } from '../model/check.js';
-import { isDestructiveCommand } from './destructive.js';
+import { quoteShellArg } from '../errors/shell-quote.js';
+import { CHECK_NOT_SELECTED_MESSAGE, commandLine, firstSafeStep } from '../evidence/findings.js';
+import type { CheckReport, CheckStatus, HealthVerdict, RemedyCommand } from '../model/check.js';
 import { mergeFindings, type MergedFinding } from './merge-findings.js';
 import { indentContinuationLines } from '../terminal/sanitize.js';
 import type { TextStyle } from '../terminal/style.js';
@@ -16,9 +16,6 @@ export const STATUS_COLOURS: Readonly<Record<CheckStatus, TextStyle>> = {
   skip: 'gray',
   ok: 'green',
 };
-
-/** Pattern for a command inside double quotes. Shell-quoted arguments in it may contain double quotes themselves. */
-export const QUOTED_COMMAND_PATTERN = String.raw`(?:'[^']*'|\\.|[^"'\\])+`;
 
 /** Maximum number of remedies to print. Further findings are usually consequences of the worst ones. */
 const MAX_REMEDIES = 6;
@@ -105,22 +102,21 @@ function countsText(checks: readonly CheckReport[]): string {
   return `${ok} of ${checks.length - skipped} findings are ok${left}.`;
 }
 
-const SUGGESTED_COMMAND = new RegExp(String.raw`"((?:ssh|fams-ops) ${QUOTED_COMMAND_PATTERN})"`, 'g');
-
-/** Suggests the first non-destructive command in the worst finding's remedy, or `verify --explain` if there is none. */
+/** Suggests the first safe step of the worst finding's remedy, or `verify --explain` if there is none. */
 function nextCommand([worst]: readonly CheckReport[], inventory: string | null): string | null {
   if (worst === undefined) return null;
-  const suggested = [...worst.fix.matchAll(SUGGESTED_COMMAND)]
-    .map(([, command = '']) => command)
-    .find((command) => !isDestructiveCommand(command));
-  if (suggested === undefined) return `fams-ops verify --explain ${worst.id}`;
-  return suggested.startsWith('ssh ') ? suggested : withInventoryFlag(suggested, inventory);
+  const { argv, host } = firstSafeStep(worst) ?? { argv: ['fams-ops', 'verify', '--explain', worst.id], host: null };
+  return withInventory(host === null ? argv : ['fams-ops', 'exec', '--limit', host, '--', ...argv], inventory);
+}
+
+/** The command line, with -i for a fams-ops command. The flag goes before `--`, after which it would be an argument. */
+export function withInventory(argv: RemedyCommand['argv'], inventory: string | null): string {
+  if (inventory === null || argv[0] !== 'fams-ops') return commandLine({ argv });
+  return commandLine({ argv: argv.toSpliced(argv.includes('--') ? argv.indexOf('--') : argv.length, 0, '-i', inventory) });
 }
 
 export const withInventoryFlag = (command: string, inventory: string | null): string =>
-  inventory === null ? command : `${command} -i ${quoted(inventory)}`;
-
-const quoted = (path: string): string => (/^[\w@%+=:,./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`);
+  inventory === null ? command : `${command} -i ${quoteShellArg(inventory)}`;
 
 /** Width of stdout; 0 if it is not a terminal. */
 export const stdoutWidth = (): number => terminalWidthOf('stdout');

@@ -169,7 +169,7 @@ describe.skipIf(missing !== '')(`the dashboard${missing === '' ? '' : `: ${missi
     expect(await fault.locator('.remedy').innerText()).not.toBe('');
     await person?.();
     // Run the commands in the order shown, as a user would.
-    const commands = byHand === true ? [] : await fault.locator('.command code').allInnerTexts();
+    const commands = byHand === true ? [] : await fault.locator('.remedy code').allInnerTexts();
     if (byHand !== true) expect(commands).not.toEqual([]);
     await runPrinted({ bed, fams, faults }, commands);
     await waitUntilHealthy();

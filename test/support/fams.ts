@@ -2,6 +2,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { RemedyCommand } from '../../src/model/check.js';
 import type { ClusterChange } from '../../src/model/history.js';
 import type { Bed, Exit } from './bed.js';
 
@@ -24,6 +25,7 @@ export interface CheckJson {
   readonly value: string | number | null;
   readonly message: string;
   readonly fix: string;
+  readonly commands: readonly RemedyCommand[];
 }
 
 interface ServiceJson {

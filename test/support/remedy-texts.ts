@@ -1,45 +1,74 @@
-// Extracts the remedies from the source code of the checks, with `…` in place of interpolated values.
+// Extracts the remedies from the source code of the checks. It calls the real builders, with a placeholder for each computed value.
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
+import * as build from '../../src/evidence/remedy.js';
+import type { Remedy } from '../../src/model/check.js';
 
 const SRC = fileURLToPath(new URL('../../src', import.meta.url));
 /** Files with remedies outside the `checks` folders. */
 const OTHER_REMEDY_FILES = /(evidence\/(sources|findings)|verify\/(sources|judge)|live\/sources)\.ts$/;
 
-export interface RemedyText {
-  readonly file: string;
-  readonly text: string;
-}
+/** Stands for a computed value. It needs no shell quoting. */
+export const VALUE = 'VALUE';
 
-export function remedyTexts(): readonly RemedyText[] {
-  const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).map((name) => join(SRC, name));
-  return files
-    .filter((file) => file.endsWith('.ts') && (file.includes('/checks/') || OTHER_REMEDY_FILES.test(file)) && !file.includes('/plan/'))
+export const sourceFiles = (isWanted: (name: string) => boolean): readonly ts.SourceFile[] =>
+  readdirSync(SRC, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.ts') && isWanted(name))
     .toSorted()
-    .flatMap((file) => sentencesOf(file).map((text) => ({ file: relative(SRC, file), text })));
-}
+    .map((name) => ts.createSourceFile(name, readFileSync(join(SRC, name), 'utf8'), ts.ScriptTarget.Latest, true));
 
-function sentencesOf(file: string): readonly string[] {
-  const sentences: string[] = [];
+export const hasRemediesOfVerify = (name: string): boolean =>
+  (name.includes('/checks/') || OTHER_REMEDY_FILES.test(name)) && !name.startsWith('plan/');
+
+/** The remedies of `verify`, with `…` in place of computed values. */
+export const remedyTexts = (): readonly string[] =>
+  sourceFiles(hasRemediesOfVerify)
+    .flatMap(remediesIn)
+    .map(({ fix }) => fix.replaceAll(VALUE, '…'))
+    .filter((text) => /^(?:[A-Z]|… |…, )[^]*(?:\.|\. …)$/.test(text));
+
+/** Every string, remedy and command of a file, apart from the titles and explanations of checks. */
+export function remediesIn(file: ts.SourceFile): readonly Remedy[] {
+  const found: Remedy[] = [];
   const visit = (node: ts.Node): void => {
-    // Titles and explanations are not remedies.
     if (ts.isPropertyAssignment(node) && ['explain', 'title'].includes(node.name.getText())) return;
-    const text = literalText(node);
-    if (text === null) ts.forEachChild(node, visit);
-    else if (/^(?:[A-Z]|… |…, )[^]*(?:\.|\. …)$/.test(text)) sentences.push(text);
-    else if (ts.isTemplateExpression(node)) ts.forEachChild(node, visit);
+    const value = evaluate(node);
+    if (isRemedy(value) || (typeof value === 'string' && value !== VALUE)) found.push(build.toRemedy(value));
+    if (value === VALUE || Array.isArray(value) || ts.isTemplateExpression(node)) ts.forEachChild(node, visit);
   };
-  visit(ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest, true));
-  return sentences;
+  visit(file);
+  return found;
 }
 
-/** Null if the node is not a string literal or a concatenation of literals. */
-function literalText(node: ts.Node): string | null {
-  if (ts.isStringLiteral(node) || ts.isNoSubstitutionTemplateLiteral(node)) return node.text;
-  if (ts.isTemplateExpression(node)) return node.head.text + node.templateSpans.map(({ literal }) => `…${literal.text}`).join('');
-  if (!ts.isBinaryExpression(node) || node.operatorToken.kind !== ts.SyntaxKind.PlusToken) return null;
-  const [left, right] = [literalText(node.left), literalText(node.right)];
-  return left === null || right === null ? null : left + right;
+const isRemedy = (value: unknown): value is Remedy => typeof value === 'object' && value !== null && 'commands' in value;
+
+const BUILDERS = new Map<string, unknown>([
+  ...Object.entries(build).filter(([name]) => !['commandLine', 'firstSafeStep', 'ops'].includes(name)),
+  ...Object.entries(build.ops).map(([name, value]) => [`ops.${name}`, value] as const),
+]);
+/** Builders whose last argument is a remedy, not a word. */
+const WRAPPERS: readonly unknown[] = [build.conditional, build.on, build.forHost];
+
+function evaluate(node: ts.Node): unknown {
+  if (ts.isStringLiteralLike(node)) return node.text;
+  if (ts.isTemplateExpression(node)) return node.head.text + node.templateSpans.map(({ literal }) => VALUE + literal.text).join('');
+  if (ts.isArrayLiteralExpression(node)) return node.elements.map(evaluate);
+  if (ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.PlusToken) {
+    const [left, right] = [evaluate(node.left), evaluate(node.right)];
+    return typeof left === 'string' && typeof right === 'string' && left !== VALUE && right !== VALUE ? left + right : VALUE;
+  }
+  if (ts.isTaggedTemplateExpression(node) && node.tag.getText() === 'remedy' && ts.isTemplateExpression(node.template)) {
+    const { head, templateSpans } = node.template;
+    const values = templateSpans.map(({ expression }) => evaluate(expression)).map((value) => (isRemedy(value) ? value : VALUE));
+    const texts = [head.text, ...templateSpans.map(({ literal }) => literal.text)];
+    return build.remedy(Object.assign(texts, { raw: texts }), ...values);
+  }
+  if (ts.isPropertyAccessExpression(node)) return [BUILDERS.get(node.getText())].find(isRemedy) ?? VALUE;
+  if (!ts.isCallExpression(node)) return VALUE;
+  const builder = BUILDERS.get(node.expression.getText());
+  if (typeof builder !== 'function') return VALUE;
+  const args = node.arguments.filter((arg) => !ts.isSpreadElement(arg) || builder !== build.inSequence).map(evaluate);
+  return WRAPPERS.includes(builder) && !isRemedy(args.at(-1)) ? VALUE : Reflect.apply(builder, undefined, args);
 }

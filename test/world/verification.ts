@@ -40,6 +40,8 @@ async function runChecks(operator: Operator): Promise<{ readonly verdict: Health
     value: null,
     message: 'check failed',
     fix: '',
+    commands: [],
+    tier: 'storage',
     ms: 0,
   });
   const members = cluster.hosts.filter(({ roles, name }) => roles.includes(world.voter) && !world.ensemble.serving(name));

@@ -1,9 +1,10 @@
 // groups delete: deletes an inactive consumer group, or its offsets for one topic, and verifies the deletion.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { reads } from '../../evidence/remedy.js';
 import { pluralize, formatList } from '../../errors/format.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { ConsumerGroupType } from '../../model/groups.js';
-import { shellQuoteGroupName } from '../../kafka/live.js';
+import { groupNameArgs } from '../../kafka/live.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { AppError } from '../../errors/app-error.js';
 import { requireConfirmation } from '../run/confirm.js';
@@ -84,7 +85,9 @@ async function waitUntilDeleted(reload: GroupChangeContext['reload'], name: stri
     if (performance.now() > deadline) {
       const message = `Group ${name} still exists ${DELETE_TIMEOUT_MS / 1000} s after deletion, with ${pluralize(offsets.length, 'offset')}.`;
       throw new AppError('COMMAND_FAILED', message, {
-        todo: [`Run "fams-ops groups show ${shellQuoteGroupName(name)}" to find the client that still commits. Stop it, then try again.`],
+        todo: [
+          `Run ${reads('fams-ops groups show', ...groupNameArgs(name)).fix} to find the client that still commits. Stop it, then try again.`,
+        ],
       });
     }
     await sleep(POLL_MS);

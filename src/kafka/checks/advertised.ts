@@ -1,4 +1,4 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, warn } from '../../evidence/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional, reads } from '../../evidence/findings.js';
 import { pluralize, formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { brokerAddress, brokerHosts } from '../../cluster/brokers.js';
@@ -31,10 +31,7 @@ export const kafkaAdvertised = check({
     if (unreachable.length === 0)
       return [ok(CLUSTER_FINDING_TARGET, reached, `${pluralize(reached, 'broker')} reachable at the advertised address`)];
     const names = formatList(unreachable.map((dial) => `broker ${dial.id} at ${brokerAddress(dial)} (${dial.failure ?? ''})`));
-    const fix =
-      'Run "nc -vz HOST PORT" on this machine. Allow client traffic to the port (firewall, routing), or set "advertise:" (on Kafka 0.8, "address:") ' +
-      'for these hosts in the inventory to an address that clients can reach, then run "fams-ops ' +
-      'provision". If no clients run here, use --skip kafka.advertised.';
+    const fix = remedy`Run ${conditional(reads('nc -vz HOST PORT'))} on this machine. Allow client traffic to the port (firewall, routing), or set "advertise:" (on Kafka 0.8, "address:") for these hosts in the inventory to an address that clients can reach, then run ${conditional(ops.provision)}. If no clients run here, use --skip kafka.advertised.`;
     const ids = idsOf(unreachable);
     return [
       attributeToHostOutage(

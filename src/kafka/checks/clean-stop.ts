@@ -1,4 +1,4 @@
-import { ok, unknown, warn } from '../../evidence/findings.js';
+import { ok, unknown, warn, remedy, ops } from '../../evidence/findings.js';
 import { formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
@@ -59,6 +59,6 @@ function judgeBroker({ instance, layout }: PlacedInstance, host: HostFacts): Fin
     );
   const fix = unmanaged
     ? `This broker is not managed by fams-ops. Check its log on ${host.host}, and start it the way it was started before.`
-    : `Find out why it exited with "fams-ops logs kafka --limit ${host.host}". Start it with "fams-ops start kafka --limit ${host.host}" and allow time for log recovery.`;
+    : remedy`Find out why it exited with ${ops.logs('kafka', host.host)}. Start it with ${ops.start('kafka', host.host)} and allow time for log recovery.`;
   return warn(target, 'unclean', `did not shut down cleanly: no ${CLEAN_SHUTDOWN_FILE} in ${dirList}`, fix);
 }

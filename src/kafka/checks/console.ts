@@ -1,4 +1,4 @@
-import { CLUSTER_FINDING_TARGET, crit, ok, unknown } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, unknown, remedy, ops } from '../../evidence/findings.js';
 import { check } from '../../evidence/check.js';
 import { consoleRoundTripSource } from '../live/sources.js';
 
@@ -24,8 +24,7 @@ export const kafkaConsole = check({
         'Fix the problem that prevents the tool from running on that host. The other kafka.* checks show whether clients can use the cluster.';
       return [unknown(CLUSTER_FINDING_TARGET, `could not send a record ${route} through ${topic}: ${toolOutput}`, fix)];
     }
-    const fix =
-      'See the kafka.leader and kafka.isr checks and "fams-ops logs kafka", or run the console producer and consumer manually on these hosts.';
+    const fix = remedy`See the kafka.leader and kafka.isr checks and ${ops.logs('kafka')}, or run the console producer and consumer manually on these hosts.`;
     return [crit(CLUSTER_FINDING_TARGET, ms, `a record sent ${route} through ${topic} was not received: ${toolOutput}`, fix)];
   },
 });

@@ -1,5 +1,5 @@
 // kafka.isr: no partition is under-replicated or below min.insync.replicas.
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../evidence/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional } from '../../evidence/findings.js';
 import { pluralize, formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import type { Finding } from '../../model/check.js';
@@ -55,12 +55,12 @@ function judgePartition(
   const summary = `${isr.length} of ${pluralize(replicas.length, 'replica')} in sync`;
   const fix =
     missing.length === 0
-      ? `Set min.insync.replicas to ${replicas.length} for this topic under topics: in the inventory and run "fams-ops provision", or increase its replication factor.`
+      ? remedy`Set min.insync.replicas to ${replicas.length} for this topic under topics: in the inventory and run ${conditional(ops.provision)}, or increase its replication factor.`
       : partition.offline !== undefined
         ? OFFLINE_LOG_DIR_HINT
         : running.length > 0
-          ? `The broker is running and should catch up. If it does not, for example after a full disk, run "fams-ops restart kafka --limit ${running.join(',')}".`
-          : `Start broker ${formatList(missing.map(String))} with "fams-ops start kafka" and check "fams-ops logs kafka". Its replicas catch up automatically.`;
+          ? remedy`The broker is running and should catch up. If it does not, for example after a full disk, run ${conditional(ops.restart('kafka', ...running))}.`
+          : remedy`Start broker ${formatList(missing.map(String))} with ${ops.start('kafka')} and check ${ops.logs('kafka')}. Its replicas catch up automatically.`;
   const effect = `writes with acks=-1 are rejected${strictMinIsr === true ? ', and consumers get no new records' : ''}`;
   if (isr.length < required) return [crit(target, isr.length, `${summary}, min.insync.replicas is ${required}: ${effect}`, fix)];
   if (missing.length === 0) return [];

@@ -1,5 +1,5 @@
 // kafka.lag: consumer groups keep up with the producers.
-import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, conditional, destroys } from '../../evidence/findings.js';
 import { pluralize, formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import type { Finding } from '../../model/check.js';
@@ -7,7 +7,7 @@ import type { ConsumerGroup, GroupPartitionOffsets } from '../../model/observed.
 import { lagExcludingMarkers, lagOf, withoutConsoleGroups } from '../../cluster/consumer-lag.js';
 import { hasMembers, isGroupActive } from '../../cluster/group-activity.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
-import { shellQuoteGroupName } from '../live/consumer-groups.js';
+import { groupNameArgs } from '../live/consumer-groups.js';
 import { consumerGroupsSource } from '../live/sources.js';
 
 export const kafkaLag = check({
@@ -51,7 +51,7 @@ function judgeTopic(group: ConsumerGroup, active: boolean | null, partitions: re
   const name = escapeInvisibleChars(group.name);
   const topic = partitions[0]?.topic ?? '';
   const target = `${name}/${topic}`;
-  const deleteHint = `If the group is no longer used, run "fams-ops groups delete ${shellQuoteGroupName(group.name)}".`;
+  const deleteHint = remedy`If the group is no longer used, run ${conditional(destroys('fams-ops groups delete', ...groupNameArgs(group.name)))}.`;
   const truncated = partitions.filter(({ committed, earliest }) => earliest !== null && committed !== null && committed < earliest);
   // An unknown lag counts as 0. That is safe because the code below checks for unknown lags before it uses `total`.
   const lag = (partition: GroupPartitionOffsets): number => lagOf(partition) ?? 0;
@@ -61,7 +61,7 @@ function judgeTopic(group: ConsumerGroup, active: boolean | null, partitions: re
     const message = `records were deleted before the group read them in ${pluralize(truncated.length, 'partition')} (${formatPartitions(truncated)})`;
     const fix = `Increase retention.ms or retention.bytes for ${topic} in the inventory, and let the consumers catch up.`;
     if (active === true) return crit(target, knownLag, message, fix);
-    return warn(target, knownLag, `${message}; the group has no active consumers`, `Start the consumers of ${name}. ${deleteHint}`);
+    return warn(target, knownLag, `${message}; the group has no active consumers`, remedy`Start the consumers of ${name}. ${deleteHint}`);
   }
   const unknownOffset = partitions.find(({ committed }) => committed === null);
   if (unknownOffset !== undefined)
@@ -83,7 +83,12 @@ function judgeTopic(group: ConsumerGroup, active: boolean | null, partitions: re
   if (unassigned.length > 0) {
     const problem = active === true ? 'no consumer is assigned to' : 'no active consumer for';
     const message = `${problem} ${pluralize(unassigned.length, 'partition')} (${formatPartitions(unassigned)}); the lag is ${pluralize(total, 'record')}`;
-    return warn(target, total, message, `Start the consumers of ${name}, or try again in a minute if they are rebalancing. ${deleteHint}`);
+    return warn(
+      target,
+      total,
+      message,
+      remedy`Start the consumers of ${name}, or try again in a minute if they are rebalancing. ${deleteHint}`,
+    );
   }
   const message = `consumer lag is ${pluralize(total, 'record')}`;
   if (total <= limit) return ok(target, total, message);

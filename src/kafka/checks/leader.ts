@@ -1,5 +1,5 @@
 // kafka.leader: no partition is offline.
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok } from '../../evidence/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, remedy, ops } from '../../evidence/findings.js';
 import { pluralize } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { brokerHosts } from '../../cluster/brokers.js';
@@ -42,7 +42,7 @@ export const kafkaLeader = check({
       const fix =
         partition.offline !== undefined
           ? OFFLINE_LOG_DIR_HINT
-          : `Start one of its brokers (${candidates.join(', ')}) with "fams-ops start kafka" and check "fams-ops logs kafka".`;
+          : remedy`Start one of its brokers (${candidates.join(', ')}) with ${ops.start('kafka')} and check ${ops.logs('kafka')}.`;
       return attributeToHostOutage(brokerHosts(candidates, placed), crit(target, leader, message, fix));
     });
   },

@@ -1,4 +1,4 @@
-import { crit, ok, restartRemedy, warn } from '../../evidence/findings.js';
+import { crit, ok, restartRemedy, warn, remedy, ops, conditional } from '../../evidence/findings.js';
 import { formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { sshLoginTimeSource } from '../../evidence/sources.js';
@@ -72,7 +72,7 @@ function judgeResponse(
   }
   if (metadata.topics.length === 0 && value === 0)
     return ok(target, value, 'is responding; Kafka 0.8.2.1 brokers list each other only after the first topic is created');
-  const fix = `Try again in ten seconds. If the problem persists, run "fams-ops restart kafka --limit ${host.name}".`;
+  const fix = remedy`Try again in ten seconds. If the problem persists, run ${conditional(ops.restart('kafka', host.name))}.`;
   const unlisted = metadata.brokers.filter(
     (broker) => replicaHolders.has(broker.id) && !response.brokers.some((other) => sameBrokerRegistration(broker, other)),
   );

@@ -1,7 +1,7 @@
-import { CLUSTER_FINDING_TARGET, ok, warn } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional, destroys } from '../../evidence/findings.js';
 import { formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
-import type { Finding } from '../../model/check.js';
+import type { Finding, RemedyOrText } from '../../model/check.js';
 import type { RegisteredBroker, TopicState } from '../../model/observed.js';
 import { metadata } from '../live/sources.js';
 
@@ -28,22 +28,26 @@ export const kafkaPending = check({
       ...warnIfAny(
         'topic deletion pending',
         deleting,
-        'Wait for the deletion to finish. It needs all brokers that host a replica to be up ("fams-ops status") and delete.topic.enable=true, which fams-ops sets.',
+        remedy`Wait for the deletion to finish. It needs all brokers that host a replica to be up (${ops.status}) and delete.topic.enable=true, which fams-ops sets.`,
       ),
     ];
     return findings.length > 0 ? findings : [ok(CLUSTER_FINDING_TARGET, 0, 'no pending reassignments, elections or topic deletions')];
   },
 });
 
-const warnIfAny = (problem: string, pending: readonly string[], fix: string): readonly Finding[] =>
+const warnIfAny = (problem: string, pending: readonly string[], fix: RemedyOrText): readonly Finding[] =>
   pending.length === 0 ? [] : [warn(CLUSTER_FINDING_TARGET, pending.length, `${problem}: ${formatList(pending)}`, fix)];
 
 /** A reassignment waits indefinitely for a target broker that is down. */
-function reassignmentFix(reassigning: readonly string[], topics: readonly TopicState[], brokers: readonly RegisteredBroker[]): string {
+function reassignmentFix(
+  reassigning: readonly string[],
+  topics: readonly TopicState[],
+  brokers: readonly RegisteredBroker[],
+): RemedyOrText {
   const replicaIds = topics.flatMap(({ name, partitions }) =>
     partitions.filter(({ partition }) => reassigning.includes(`${name}/${partition}`)).flatMap(({ replicas }) => replicas),
   );
   const down = [...new Set(replicaIds)].filter((id) => !brokers.some((broker) => broker.id === id));
   if (down.length === 0) return 'Wait for the reassignment to finish; no action is needed.';
-  return `Start broker ${formatList(down.map(String))} with "fams-ops start kafka", and the reassignment will resume. If its host is lost, run "fams-ops replace HOST".`;
+  return remedy`Start broker ${formatList(down.map(String))} with ${ops.start('kafka')}, and the reassignment will resume. If its host is lost, run ${conditional(destroys('fams-ops replace HOST'))}.`;
 }

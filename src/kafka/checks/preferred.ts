@@ -1,4 +1,4 @@
-import { CLUSTER_FINDING_TARGET, ok, warn } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy } from '../../evidence/findings.js';
 import { pluralize, formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
@@ -35,7 +35,7 @@ export const kafkaPreferred = check({
         ok(CLUSTER_FINDING_TARGET, percent, `${message}; a broker started recently, and leadership rebalances automatically within 300 s`),
       ];
     const election = kafkaGenerationOf(resolved.cluster.software.kafka.version).toolCommands.electPreferred(resolved, placed);
-    const fix = `Leadership should rebalance automatically within 300 s (auto.leader.rebalance.enable). To rebalance now, run ${election}.`;
+    const fix = remedy`Leadership should rebalance automatically within 300 s (auto.leader.rebalance.enable). To rebalance now, run ${election}.`;
     return [warn(CLUSTER_FINDING_TARGET, percent, `${message}: ${formatList(imbalanced.map(({ name }) => name))}`, fix)];
   },
 });

@@ -5,7 +5,7 @@ import { bestRackSpread, brokerRacksOf, maxReplicasPerRack, replicasInRackOf, ty
 import { activeTopics } from '../../cluster/topics.js';
 import { formatList, pluralize } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops, conditional } from '../../evidence/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { Host } from '../../model/cluster.js';
 import type { ClusterMetadata } from '../../model/observed.js';
@@ -33,7 +33,7 @@ export const kafkaRacks = check({
     const incomplete = unknown(
       CLUSTER_FINDING_TARGET,
       `cannot determine the impact of losing a rack: no rack is set for ${formatList(withoutRack)}`,
-      'Set rack for these hosts in the inventory, then run "fams-ops provision".',
+      remedy`Set rack for these hosts in the inventory, then run ${conditional(ops.provision)}.`,
     );
     if (racks.length === 1 && withoutRack.length === 0)
       return [ok(CLUSTER_FINDING_TARGET, 1, `all hosts are in rack ${formatList(racks)}; tolerating its loss requires three racks`)];
@@ -78,18 +78,18 @@ function partitionFindings(metadata: ClusterMetadata, racks: BrokerRacks): reado
   const unplaced = partitions.filter(({ replicas }) => replicas.some((id) => !racks.has(id)));
   const findings: Finding[] = [];
   if (fixable.length > 0) {
-    const fix = 'Run "fams-ops rebalance" to spread the replicas over the racks.';
+    const fix = remedy`Run ${ops.rebalance} to spread the replicas over the racks.`;
     findings.push(warn(CLUSTER_FINDING_TARGET, fixable.length, describeExposure(fixable, racks), fix));
   }
   if (unfixable.length > 0) {
     const layout = pluralize(new Set(racks.values()).size, 'rack');
     const message = `${describeExposure(unfixable, racks)}; no reassignment can fix this with the current brokers in ${layout}`;
-    const fix = 'Add a broker in a new rack to the inventory, then run "fams-ops provision" and "fams-ops rebalance".';
+    const fix = remedy`Add a broker in a new rack to the inventory, then run ${conditional(ops.provision)} and ${conditional(ops.rebalance)}.`;
     findings.push(warn(CLUSTER_FINDING_TARGET, unfixable.length, message, fix));
   }
   if (unplaced.length > 0) {
     const message = `cannot determine the racks of ${describePartitions(unplaced)}: replicas are on brokers that are not in the inventory`;
-    const fix = 'Add these brokers to the inventory, or run "fams-ops rebalance" to move the replicas off them.';
+    const fix = remedy`Add these brokers to the inventory, or run ${conditional(ops.rebalance)} to move the replicas off them.`;
     findings.push(unknown(CLUSTER_FINDING_TARGET, message, fix));
   }
   return findings;
@@ -113,8 +113,6 @@ function quorumFindings(members: readonly Host[], racks: readonly string[]): rea
   const critical = racks.filter((rack) => survivorsWithout(rack) < majorityOf(members.length)).toSorted();
   if (members.length === 0 || critical.length === 0) return [];
   const message = `losing rack ${critical.join(' or ')} would leave the metadata quorum without a majority; no reassignment can fix this`;
-  const fix =
-    'Spread the quorum members over at least three racks, with fewer than half of them in any one. Add or remove one member at a time ' +
-    'in the inventory, and run "fams-ops provision" after each.';
+  const fix = remedy`Spread the quorum members over at least three racks, with fewer than half of them in any one. Add or remove one member at a time in the inventory, and run ${conditional(ops.provision)} after each.`;
   return [warn(CLUSTER_FINDING_TARGET, critical.length, message, fix)];
 }

@@ -1,4 +1,14 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn } from '../../evidence/findings.js';
+import {
+  attributeToHostOutage,
+  CLUSTER_FINDING_TARGET,
+  crit,
+  ok,
+  restartRemedy,
+  warn,
+  remedy,
+  ops,
+  conditional,
+} from '../../evidence/findings.js';
 import { formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { brokerAddress, desiredBrokerRegistration, sameBrokerRegistration } from '../../cluster/brokers.js';
@@ -27,12 +37,12 @@ export const kafkaRegistered = check({
       const address = brokerAddress(registered);
       const message = `broker ${id} is registered at ${address}`;
       if (sameBrokerRegistration(registered, expected)) return ok(target, address, message);
-      const fix = `Stop the broker that runs with id ${id} at ${address}, then run "fams-ops restart kafka --limit ${host}".`;
+      const fix = remedy`Stop the broker that runs with id ${id} at ${address}, then run ${conditional(ops.restart('kafka', host))}.`;
       return crit(target, address, `${message}, but the inventory specifies ${brokerAddress(expected)}`, fix);
     });
     if (metadata.brokers.length === 0) {
       const hosts = placed.map(({ instance }) => instance.host.name);
-      const fix = 'Check "fams-ops status" and "fams-ops logs kafka". To restart the brokers, run "fams-ops restart kafka".';
+      const fix = remedy`Check ${ops.status} and ${ops.logs('kafka')}. To restart the brokers, run ${conditional(ops.restart('kafka'))}.`;
       return [attributeToHostOutage(hosts, crit(CLUSTER_FINDING_TARGET, 0, 'no broker is registered', fix)), ...perBroker];
     }
     const unexpected = metadata.brokers.filter((broker) => !placed.some(({ instance }) => instance.id === broker.id));

@@ -1,4 +1,16 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../evidence/findings.js';
+import {
+  attributeToHostOutage,
+  CLUSTER_FINDING_TARGET,
+  crit,
+  ok,
+  unknown,
+  warn,
+  remedy,
+  ops,
+  conditional,
+  forHost,
+  reads,
+} from '../../evidence/findings.js';
 import { pluralize } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { sshLoginTimeSource } from '../../evidence/sources.js';
@@ -27,7 +39,7 @@ export const kafkaRoundTrip = check({
         unknown(
           topic,
           'does not exist, so no test records were sent',
-          'If fams-ops manages this cluster, run "fams-ops provision" to create the topic. fams-ops adds no topics to other clusters; run the console round trip on one of your own topics with "fams-ops verify --topic NAME".',
+          remedy`If fams-ops manages this cluster, run ${conditional(ops.provision)} to create the topic. fams-ops adds no topics to other clusters; run the console round trip on one of your own topics with ${conditional(reads('fams-ops verify --topic NAME'))}.`,
         ),
       ];
     const hostOf = (leader: number): string | undefined => placed.find(({ instance }) => instance.id === leader)?.instance.host.name;
@@ -43,9 +55,9 @@ export const kafkaRoundTrip = check({
     const slowest = times.at(-1);
     if (slowest === undefined) return failures;
     const value = Math.round(slowest);
+    const slowestLeader = hostOf(partitions.find((partition) => partition.ok && partition.ms === slowest)?.leader ?? -1) ?? 'HOST';
     const message = `${pluralize(times.length, 'record')} produced to and fetched from ${topic}: ${formatPercentiles(times)}`;
-    const fix =
-      'With acks=-1, a write waits for the slowest in-sync replica. See the kafka.isr and host.memory checks, and check the disks with "iostat -x 1 5".';
+    const fix = remedy`With acks=-1, a write waits for the slowest in-sync replica. See the kafka.isr and host.memory checks, and check the disks with ${conditional(forHost(slowestLeader, reads('iostat -x 1 5')))}.`;
     return [
       ...failures,
       slowest > limits.warnMs ? warn(CLUSTER_FINDING_TARGET, value, message, fix) : ok(CLUSTER_FINDING_TARGET, value, message),
@@ -60,7 +72,7 @@ const leaderUnreachable = (topic: string, { partition, leader }: FailedProbe, ho
     [host],
     unknown(
       `${topic}/${partition}`,
-      `its leader is broker ${leader}, whose host ${host} cannot be reached from this machine`,
+      `could not test its leader, broker ${leader} on ${host}`,
       'See the host.ssh check. The kafka.leader and kafka.isr checks show the state of the partition in the cluster metadata.',
     ),
   );
@@ -78,8 +90,8 @@ function judgeFailure(topic: string, { partition, leader, reason }: FailedProbe,
   const why = leader < 0 ? 'the partition has no leader' : `its leader is broker ${leader}: ${reason}`;
   const fix =
     leader < 0
-      ? 'See the kafka.leader check, and start any stopped brokers with "fams-ops start kafka".'
-      : `See the kafka.metadata check for broker ${leader} and check "fams-ops logs kafka". To restart the broker, run "fams-ops restart kafka --limit HOST".`;
+      ? remedy`See the kafka.leader check, and start any stopped brokers with ${ops.start('kafka')}.`
+      : remedy`See the kafka.metadata check for broker ${leader} and check ${ops.logs('kafka')}. To restart the broker, run ${conditional(ops.restart('kafka', 'HOST'))}.`;
   return attributeToHostOutage(unreachable, crit(`${topic}/${partition}`, leader, `round trip failed; ${why}`, fix));
 }
 

@@ -1,5 +1,5 @@
 // kafka.settings: no broker or KRaft controller has a config that risks data loss.
-import { ok, warn } from '../../evidence/findings.js';
+import { ok, warn, remedy, ops, conditional } from '../../evidence/findings.js';
 import { formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import type { Finding } from '../../model/check.js';
@@ -41,6 +41,6 @@ function judgeNode({ host, component }: Instance, { settings }: NodeConfig): Fin
   if (unsafe.length === 0) return ok(target, 0, 'no configs that risk data loss');
   const fix = enabled.some((key) => isDynamicConfig(settings.get(key)))
     ? 'A dynamic config sets this: see the kafka.dynamic-config check for the command that removes it.'
-    : `Change it under ${component}.config in the inventory, preview the change with "fams-ops plan", then run "fams-ops provision".`;
+    : remedy`Change it under ${component}.config in the inventory, preview the change with ${conditional(ops.plan)}, then run ${conditional(ops.provision)}.`;
   return warn(target, unsafe.length, formatList(unsafe), fix);
 }

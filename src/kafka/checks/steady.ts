@@ -1,4 +1,4 @@
-import { CLUSTER_FINDING_TARGET, ok, warn } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../evidence/findings.js';
 import { formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import type { ClusterMetadata } from '../../model/observed.js';
@@ -27,8 +27,7 @@ export const kafkaSteady = check({
       ...changedPartitions(metadata, later),
     ];
     if (changes.length === 0) return [ok(CLUSTER_FINDING_TARGET, 0, 'the controller, brokers, leaders and ISRs did not change')];
-    const fix =
-      'Try again in a minute. If the changes continue, check "fams-ops logs kafka", host.service for restarts, and the metadata quorum checks for latency that expires sessions.';
+    const fix = remedy`Try again in a minute. If the changes continue, check ${ops.logs('kafka')}, host.service for restarts, and the metadata quorum checks for latency that expires sessions.`;
     return [warn(CLUSTER_FINDING_TARGET, changes.length, `changed during the run: ${formatList(changes)}`, fix)];
   },
 });

@@ -1,7 +1,7 @@
-import { CLUSTER_FINDING_TARGET, ok, warn } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../../evidence/findings.js';
 import { pluralize } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
-import type { Finding } from '../../model/check.js';
+import type { Finding, Remedy } from '../../model/check.js';
 import type { TopicState } from '../../model/observed.js';
 import { kafkaGenerationOf } from '../generations.js';
 import { MIN_ISR_KEY, minIsr } from '../../cluster/min-insync-replicas.js';
@@ -23,7 +23,7 @@ export const kafkaTopicSettings = check({
   judge: ({ metadata }, resolved, placed) => {
     const topics = activeTopics(metadata);
     const { toolCommands } = kafkaGenerationOf(resolved.cluster.software.kafka.version);
-    const alter = (name: string, setting: string): string => toolCommands.setTopic(resolved, placed, name, setting);
+    const alter = (name: string, setting: string): Remedy => toolCommands.setTopic(resolved, placed, name, setting);
     const problems = topics.flatMap((topic) =>
       judgeTopic(topic, resolved.cluster.topics.some(({ name }) => name === topic.name) ? null : alter),
     );
@@ -33,14 +33,14 @@ export const kafkaTopicSettings = check({
 });
 
 /** @param alter builds the command that changes a topic config; null for a topic declared in the inventory, which is fixed there */
-function judgeTopic(topic: TopicState, alter: ((name: string, setting: string) => string) | null): readonly Finding[] {
+function judgeTopic(topic: TopicState, alter: ((name: string, setting: string) => Remedy) | null): readonly Finding[] {
   const { name, config, partitions } = topic;
   const replicationFactor = Math.min(...partitions.map(({ replicas, target }) => (target ?? replicas).length));
   const required = Math.min(...partitions.map((partition) => minIsr(topic, partition)));
-  const fixBySetting = (key: string, value: string): string =>
+  const fixBySetting = (key: string, value: string): Remedy =>
     alter === null
-      ? `Set ${key}: ${value} for ${name} under topics: in the inventory, then run "fams-ops provision".`
-      : `Declare the topic in the inventory, or run ${alter(name, `${key}=${value}`)}.`;
+      ? remedy`Set ${key}: ${value} for ${name} under topics: in the inventory, then run ${conditional(ops.provision)}.`
+      : remedy`Declare the topic in the inventory, or run ${alter(name, `${key}=${value}`)}.`;
   const findings: Finding[] = [];
   // __consumer_offsets is exempt: Kafka writes it with acks=all, and each partition is read only by the broker that writes it.
   if (replicationFactor >= 3 && required < 2 && config[MIN_ISR_KEY] === undefined && name !== '__consumer_offsets') {

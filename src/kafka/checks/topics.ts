@@ -1,5 +1,5 @@
 import { isStaging } from '../../cluster/staging.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn, remedy, ops, conditional } from '../../evidence/findings.js';
 import { pluralize } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import type { Finding } from '../../model/check.js';
@@ -34,7 +34,7 @@ const stagingNote = ({ name }: TopicState): Finding =>
     'Finish the restore: run the same "fams-ops restore" command without --staging.',
   );
 
-const PROVISION_FIX = 'Preview the changes with "fams-ops plan", then apply them with "fams-ops provision".';
+const PROVISION_FIX = remedy`Preview the changes with ${ops.plan}, then apply them with ${ops.provision}.`;
 
 function judgeTopic(topic: Topic, { topics, deleting }: ClusterMetadata): readonly Finding[] {
   const { name } = topic;
@@ -42,7 +42,9 @@ function judgeTopic(topic: Topic, { topics, deleting }: ClusterMetadata): readon
   // Problems with the probe topic are only warnings, because no application uses it.
   const severe = topic.internal ? warn : crit;
   if (deleting.includes(name))
-    return [severe(name, 'deleting', 'is marked for deletion', 'Wait for the deletion to finish, then run "fams-ops provision".')];
+    return [
+      severe(name, 'deleting', 'is marked for deletion', remedy`Wait for the deletion to finish, then run ${conditional(ops.provision)}.`),
+    ];
   if (state === undefined) return [severe(name, null, 'does not exist', PROVISION_FIX)];
   const partitions = state.partitions.length;
   const mismatch = `has ${pluralize(partitions, 'partition')}, but the inventory declares ${topic.partitions}`;

@@ -1,7 +1,7 @@
 // kafka.version: do all nodes run the Kafka version in the inventory?
 import { runningKafkaVersions } from '../../cluster/features.js';
 import { formatList } from '../../errors/format.js';
-import { CLUSTER_FINDING_TARGET, ok, warn } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../evidence/findings.js';
 import { facts } from '../../evidence/sources.js';
 import { check } from '../../evidence/check.js';
 
@@ -24,6 +24,6 @@ export const kafkaVersion = check({
       others.map(({ node }) => node),
       3,
     )}`;
-    return [warn(CLUSTER_FINDING_TARGET, versions, message, `Run "fams-ops provision" to restart them with Kafka ${version}.`)];
+    return [warn(CLUSTER_FINDING_TARGET, versions, message, remedy`Run ${ops.provision} to restart them with Kafka ${version}.`)];
   },
 });

@@ -1,10 +1,11 @@
 // Command lines for Kafka 4's own tools, printed in remedies for the operator to run.
+import type { Remedy } from '../../model/check.js';
 import type { KafkaCliCommands } from '../generation.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import type { TopicPartitionOffset } from '../../model/observed.js';
 import { brokerEndpoint, KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { instancesOf } from '../../cluster/instances.js';
-import { formatToolCommand } from '../tool-command.js';
+import { kafkaToolCommand } from '../tool-command.js';
 
 /** The tool authenticates with the certificate of the broker that it runs on. */
 export const kafkaToolConnectionArgs = (resolved: ResolvedCluster, [broker]: readonly PlacedInstance[]): readonly string[] => [
@@ -16,12 +17,12 @@ export const kafkaToolConnectionArgs = (resolved: ResolvedCluster, [broker]: rea
 
 export const kraftToolCommands: KafkaCliCommands = {
   setTopic: (resolved, brokers, topic, setting) =>
-    formatToolCommand(brokers, 'kafka-configs.sh', [
+    kafkaToolCommand(brokers, 'changes', 'kafka-configs.sh', [
       ...kafkaToolConnectionArgs(resolved, brokers),
       ...['--alter', '--entity-type', 'topics', '--entity-name', topic, '--add-config', setting],
     ]),
   electPreferred: (resolved, brokers) =>
-    formatToolCommand(brokers, 'kafka-leader-election.sh', [
+    kafkaToolCommand(brokers, 'changes', 'kafka-leader-election.sh', [
       ...kafkaToolConnectionArgs(resolved, brokers),
       ...['--election-type', 'preferred', '--all-topic-partitions'],
     ]),
@@ -32,9 +33,9 @@ export const terminateTransactionCommand = (
   resolved: ResolvedCluster,
   brokers: readonly PlacedInstance[],
   transactionalId: string,
-): string =>
+): Remedy =>
   // With "=", an id that starts with a hyphen is not parsed as an option.
-  formatToolCommand(brokers, 'kafka-transactions.sh', [
+  kafkaToolCommand(brokers, 'destroys', 'kafka-transactions.sh', [
     ...kafkaToolConnectionArgs(resolved, brokers),
     'forceTerminateTransaction',
     `--transactionalId=${transactionalId}`,
@@ -45,8 +46,8 @@ export const abortHangingTransactionCommand = (
   resolved: ResolvedCluster,
   brokers: readonly PlacedInstance[],
   { topic, partition, offset }: TopicPartitionOffset,
-): string =>
-  formatToolCommand(brokers, 'kafka-transactions.sh', [
+): Remedy =>
+  kafkaToolCommand(brokers, 'destroys', 'kafka-transactions.sh', [
     ...kafkaToolConnectionArgs(resolved, brokers),
     'abort',
     `--topic=${topic}`,

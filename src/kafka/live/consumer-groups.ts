@@ -1,5 +1,4 @@
 // Reads consumer groups with their committed offsets and the start and end offsets of their partitions.
-import { quoteShellArg } from '../../errors/shell-quote.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type {
@@ -93,5 +92,4 @@ export async function readConsumerGroupsSnapshot(
 }
 
 /** A group name as the last argument of a printed command. The `groups` commands accept the escaped form of invisible characters. */
-export const shellQuoteGroupName = (name: string): string =>
-  `${name.startsWith('-') ? '-- ' : ''}${quoteShellArg(escapeInvisibleChars(name))}`;
+export const groupNameArgs = (name: string): readonly string[] => [...(name.startsWith('-') ? ['--'] : []), escapeInvisibleChars(name)];

@@ -1,4 +1,5 @@
 // Data source for checks: the state that each ZooKeeper server or KRaft controller reports. See cluster/quorum.ts.
+import { remedy, ops } from '../../evidence/remedy.js';
 import type { QuorumMember } from '../../cluster/quorum.js';
 import { defineClusterDataSource } from '../../evidence/sources.js';
 import type { HostName } from '../../model/cluster.js';
@@ -10,7 +11,7 @@ const DEADLINE_MS = 9000;
 export const quorumMembers = defineClusterDataSource<readonly QuorumMember[]>({
   id: 'voters',
   what: 'the state of the metadata quorum',
-  fix: 'Run "fams-ops status".',
+  fix: remedy`Run ${ops.status}.`,
   deadlineMs: DEADLINE_MS,
   read: readQuorumMembers,
 });

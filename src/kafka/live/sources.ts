@@ -2,7 +2,7 @@ import { defineClusterDataSource, facts, defineHostDataSource, brokenShellRemedy
 import type { BrokerMetadata, LogCleanerStatus } from '../../model/observed.js';
 import type { CredentialsAndAcls } from '../../model/acls.js';
 import type { HostEvidenceSource, EvidenceReadContext } from '../../model/source.js';
-import { restartRemedy } from '../../evidence/findings.js';
+import { restartRemedy, remedy, ops } from '../../evidence/findings.js';
 import { instanceOnHost, placedInstancesOf } from '../../cluster/instances.js';
 import { KAFKA_COMPONENT, desiredBrokerRegistration } from '../../cluster/brokers.js';
 import { consoleRoundTrip, createProbeSender } from './generations.js';
@@ -30,9 +30,9 @@ const MINUTE = 60_000;
 /** Minimum interval between the two metadata reads that kafka.steady compares. */
 const MIN_REREAD_DELAY_MS = 150;
 
-const QUORUM_FIX = 'Fix the metadata quorum first. Run "fams-ops status" to see what is down.';
+const QUORUM_FIX = remedy`Fix the metadata quorum first. Run ${ops.status} to see what is down.`;
 
-const BROKERS_FIX = 'Check whether any broker is responding: see the kafka.metadata check and "fams-ops logs kafka".';
+const BROKERS_FIX = remedy`Check whether any broker is responding: see the kafka.metadata check and ${ops.logs('kafka')}.`;
 
 const readClusterMetadata = ({ resolved, live, createAdmin }: EvidenceReadContext) =>
   createAdmin(resolved, live, METADATA_ATTEMPT_MS).metadata();
@@ -190,7 +190,7 @@ export const openTransactionsSource = defineClusterDataSource<OpenTransactionsRe
 export const consoleRoundTripSource = defineClusterDataSource({
   id: 'console',
   what: 'the result of the console round trip',
-  fix: 'Check that bin/kafka-console-producer.sh runs on the hosts, and see "fams-ops logs kafka".',
+  fix: remedy`Check that bin/kafka-console-producer.sh runs on the hosts, and see ${ops.logs('kafka')}.`,
   deadlineMs: CONSOLE_MS,
   round: 2,
   read: async (context) => {

@@ -1,8 +1,8 @@
-import { ok, warn } from '../../evidence/findings.js';
-import { deployCommandOf } from '../../components/specs.js';
+import { ok, warn, remedy, ops, conditional } from '../../evidence/findings.js';
+import { componentSpecOf, deployCommandOf } from '../../components/specs.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
-import type { Finding } from '../../model/check.js';
+import type { Finding, Remedy } from '../../model/check.js';
 import type { SoftwareInstallPaths } from '../../model/component.js';
 import type { HostFacts } from '../../model/facts.js';
 
@@ -21,31 +21,32 @@ export const hostBundle = check({
       if (host === undefined) return [];
       const here = placed.filter(({ instance }) => instance.host.name === name);
       const uses = new Map(
-        here.flatMap(({ instance, layout }) =>
-          layout.bundles.map((use) => [use.dir, { use, command: deployCommandOf(instance.component) }]),
-        ),
+        here.flatMap(({ instance: { component }, layout }) => layout.bundles.map((use) => [use.dir, { use, component }])),
       );
-      return [...uses.values()].map(({ use, command }) => judgeBundle(use, command, host));
+      return [...uses.values()].map(({ use, component }) => ({
+        ...judgeBundle(use, ops[deployCommandOf(component)], host),
+        tier: componentSpecOf(component).tier,
+      }));
     }),
 });
 
-function judgeBundle({ bundle, dir }: SoftwareInstallPaths, command: string, host: HostFacts): Finding {
+function judgeBundle({ bundle, dir }: SoftwareInstallPaths, deploy: Remedy, host: HostFacts): Finding {
   const target = host.host;
   const unpacked = host.bundles[dir];
-  const fix = `Run "fams-ops ${command}" to reinstall ${bundle.name} ${bundle.version}.`;
+  const fix = remedy`Run ${deploy} to reinstall ${bundle.name} ${bundle.version}.`;
   if (unpacked === undefined || unpacked.kind === 'absent') return warn(target, 'absent', `${dir} is missing`, fix);
   const { strangers: unmanaged = [], tenants: [tenant] = [] } = host.occupancy[dir] ?? {};
   if (unpacked.kind === 'foreign' && tenant !== undefined)
     return warn(target, 'shared', `${dir} is installed only for the cluster "${tenant.cluster}"`, fix);
   if (unpacked.kind === 'foreign')
-    return warn(target, 'foreign', `${dir} was not installed by fams-ops`, `Move ${dir} elsewhere, then run "fams-ops ${command}".`);
+    return warn(target, 'foreign', `${dir} was not installed by fams-ops`, remedy`Move ${dir} elsewhere, then run ${conditional(deploy)}.`);
   if (unpacked.digest !== bundle.digest)
     return warn(target, unpacked.digest, `${dir} contains a different bundle than the inventory specifies`, fix);
   if (unpacked.inactive === true)
     return warn(target, 'inactive', `${dir} is installed, but the services are set up for another release`, fix);
   if (!unpacked.intact && unmanaged.length > 0) {
     const listed = unmanaged.slice(0, 5).join(', ') + (unmanaged.length > 5 ? ', ...' : '');
-    const moveThem = `Move these files out of ${dir}, then run "fams-ops ${command}".`;
+    const moveThem = remedy`Move these files out of ${dir}, then run ${conditional(deploy)}.`;
     return warn(target, 'strangers', `${dir} contains files that are not part of the bundle: ${listed}`, moveThem);
   }
   if (!unpacked.intact) return warn(target, 'changed', `files in ${dir} were modified after installation`, fix);

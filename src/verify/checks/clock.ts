@@ -1,4 +1,4 @@
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, forHost, reads } from '../../evidence/findings.js';
 import { formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
@@ -77,10 +77,10 @@ function judgeOutlier(clock: Clock, majority: readonly Clock[]): Finding {
   const skew = `${formatMs(Math.abs(offsetMs))} ${offsetMs < 0 ? 'behind' : 'ahead of'} ${formatList(majority.map(({ name }) => name))} (± ${formatMs(error)})`;
   const value = Math.round(Math.abs(offsetMs));
   if (clock === LOCAL_CLOCK) {
-    const fix = 'Enable time synchronization on this machine; check it with "timedatectl". The cluster is not affected.';
+    const fix = remedy`Enable time synchronization on this machine; check it with ${reads('timedatectl')}. The cluster is not affected.`;
     return warn(CLUSTER_FINDING_TARGET, value, `the clock of this machine is ${skew}; the host clocks are in sync`, fix);
   }
-  const fix = `Enable time synchronization (chrony or systemd-timesyncd) on ${clock.name}; check it with "timedatectl".`;
+  const fix = remedy`Enable time synchronization (chrony or systemd-timesyncd) on ${clock.name}; check it with ${forHost(clock.name, reads('timedatectl'))}.`;
   return warn(clock.name, value, `the clock of ${clock.name} is ${skew}`, fix);
 }
 
@@ -90,7 +90,7 @@ function noMajorityFinding(clocks: readonly Clock[]): Finding {
     .filter((clock) => clock !== LOCAL_CLOCK)
     .map(({ name, aheadMs }) => `${name} ${aheadMs < 0 ? '-' : '+'}${formatMs(Math.abs(aheadMs))}`);
   const message = `clocks are out of sync with no majority; offsets from this machine: ${formatList(each, 10)}`;
-  const fix = 'Enable time synchronization (chrony or systemd-timesyncd) on all hosts and on this machine; check it with "timedatectl".';
+  const fix = remedy`Enable time synchronization (chrony or systemd-timesyncd) on all hosts and on this machine; check it with ${reads('timedatectl')}.`;
   return warn(CLUSTER_FINDING_TARGET, Math.round(spread(clocks)), message, fix);
 }
 

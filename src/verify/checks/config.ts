@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { ok, unknown, warn } from '../../evidence/findings.js';
+import { ok, unknown, warn, remedy, ops, on, reads } from '../../evidence/findings.js';
 import { formatList } from '../../errors/format.js';
 import { deployCommandOf } from '../../components/specs.js';
 import { check } from '../../evidence/check.js';
@@ -34,16 +34,16 @@ function judgeFiles({ instance, layout }: PlacedInstance, host: HostFacts): Find
   });
   const command = deployCommandOf(instance.component);
   if (drift.length > 0) {
-    const planCommand = command === 'provision' ? 'plan' : `${command} --plan`;
-    const fix = `Review the differences with "fams-ops ${planCommand}", then run "fams-ops ${command}" to fix them.`;
+    const plan = command === 'provision' ? ops.plan : reads('fams-ops launch --plan');
+    const fix = remedy`Review the differences with ${plan}, then run ${ops[command]} to fix them.`;
     return warn(target, drift.length, formatList(drift), fix);
   }
   const unreadable = layout.files.filter((file) => isUnreadable(host.files[file.path])).map(({ path }) => path);
   if (unreadable.length > 0)
-    return unknown(target, `cannot read ${formatList(unreadable)}`, `Check "ls -l ${unreadable[0] ?? ''}" on ${host.host}.`);
+    return unknown(target, `cannot read ${formatList(unreadable)}`, remedy`Check ${on(host.host, reads('ls -l', unreadable[0] ?? ''))}.`);
   const service = host.services[instance.component];
   if (service?.state === 'running' && service.fingerprint !== layout.service.fingerprint) {
-    const fix = `Restart it safely with "fams-ops ${command}" or "fams-ops restart ${instance.component} --limit ${host.host}".`;
+    const fix = remedy`Restart it safely with ${ops[command]} or ${ops.restart(instance.component, host.host)}.`;
     return warn(target, 'restart pending', 'restart pending: the running process was started with different files', fix);
   }
   return ok(target, 0, `${layout.files.length} files match the inventory`);

@@ -1,5 +1,5 @@
 // When a data directory is full, a broker halts and a quorum member stops serving.
-import { crit, ok, unknown, warn } from '../../evidence/findings.js';
+import { crit, ok, unknown, warn, remedy, conditional, on, forHost, reads, changes } from '../../evidence/findings.js';
 import { formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
@@ -50,7 +50,7 @@ const judgeReadOnly = (host: string, mount: string, paths: readonly string[]): F
     host,
     0,
     `${mount} is mounted read-only: cannot write to ${formatList(paths, 3)}`,
-    `Check "dmesg | tail" and "grep ' ${mount} ' /proc/mounts" on ${host}. Linux remounts a file system read-only after disk errors. After fixing the disk, run "mount -o remount,rw ${mount}" as root.`,
+    remedy`Check ${forHost(host, reads('dmesg | tail'))} and ${on(host, reads('grep', ` ${mount} `, '/proc/mounts'))}. Linux remounts a file system read-only after disk errors. After fixing the disk, run ${conditional(forHost(host, changes('mount -o remount,rw', mount)))} as root.`,
   );
 
 function judgeHost(host: HostFacts, dirs: readonly string[], limits: typeof LIMITS): readonly Finding[] {
@@ -61,7 +61,7 @@ function judgeHost(host: HostFacts, dirs: readonly string[], limits: typeof LIMI
     const disk = dir?.disk ?? null;
     if (dir?.readOnlyMount !== undefined) continue;
     if (disk === null)
-      unreadable.push(unknown(host.host, `could not read the free space of ${path}`, `Check "df ${path}" on ${host.host}.`));
+      unreadable.push(unknown(host.host, `could not read the free space of ${path}`, remedy`Check ${on(host.host, reads('df', path))}.`));
     else if (!mounts.has(disk.mount)) mounts.set(disk.mount, { disk, path });
   }
   return [...unreadable, ...[...mounts.values()].map(({ disk, path }) => judgeDisk(host.host, path, disk, limits))];
@@ -75,8 +75,7 @@ function judgeDisk(target: string, path: string, disk: DiskFacts, limits: typeof
   const value = Math.floor(freePercent);
   const free = inodes < space ? `${disk.freeInodes} inodes` : formatSize(disk.freeKb);
   const message = `${disk.mount} (${path}) has ${free} free (${value}%)`;
-  const fix =
-    'Run "fams-ops topics --sort size" to see what uses the space and when it will run out. Delete unneeded data, lower log.retention.* under kafka.config, or move the data to a larger disk.';
+  const fix = remedy`Run ${reads('fams-ops topics --sort size')} to see what uses the space and when it will run out. Delete unneeded data, lower log.retention.* under kafka.config, or move the data to a larger disk.`;
   if (freePercent < limits.critPercent) return crit(target, value, message, fix);
   const isLow = freePercent < limits.warnPercent || disk.freeKb < limits.warnMegabytes * 1024;
   return isLow ? warn(target, value, message, fix) : ok(target, value, message);

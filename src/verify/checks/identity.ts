@@ -1,4 +1,4 @@
-import { CLUSTER_FINDING_TARGET, crit, ok } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, remedy, ops } from '../../evidence/findings.js';
 import { pluralize } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
@@ -25,7 +25,7 @@ export const hostIdentity = check({
       const target = `${host.host}/${instance.component}`;
       const deployedDirs = (running ?? onDisk)?.dataDirs ?? [];
       const unlisted = deployedDirs.filter((path) => !layout.dataDirs.some((dir) => dir.path === path));
-      const repair = 'Run "fams-ops provision" to rewrite the file and start the service.';
+      const repair = remedy`Run ${ops.provision} to rewrite the file and start the service.`;
       return [
         ...layout.dataDirs.map((dir) => judgeIdentity(target, dir, host, deployedDirs.includes(dir.path))),
         ...unlisted.map((path) => unlistedDirFinding(target, path, host, running !== null)),
@@ -46,7 +46,7 @@ const unlistedDirFinding = (target: string, path: string, { host }: HostFacts, i
     target,
     path,
     `${isRunning ? 'is running with' : 'has'} its data in ${host}:${path}, which is not in the inventory`,
-    'Restore this directory in the inventory. "fams-ops plan" explains how to move the data.',
+    remedy`Restore this directory in the inventory. ${ops.plan} explains how to move the data.`,
   );
 
 function judgeIdentity(target: string, { path, record }: DataDir, host: HostFacts, used: boolean): Finding {
@@ -58,7 +58,7 @@ function judgeIdentity(target: string, { path, record }: DataDir, host: HostFact
       target,
       null,
       used ? `the identity file is missing from ${where}, which should contain the data of this instance` : `no identity file in ${where}`,
-      `Check that ${path} is mounted and contains the right data. "fams-ops plan" shows what provisioning would do.`,
+      remedy`Check that ${path} is mounted and contains the right data. ${ops.plan} shows what provisioning would do.`,
     );
   const other = identityMismatch(stored, record);
   if (other === null) return ok(target, record.id, `${path} belongs to this instance`);

@@ -1,4 +1,4 @@
-import { ok, unknown, warn } from '../../evidence/findings.js';
+import { ok, unknown, warn, remedy, ops, conditional, on, reads } from '../../evidence/findings.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
 import type { Finding } from '../../model/check.js';
@@ -54,13 +54,17 @@ function judgeService(
   const target = `${host.name}/${component}`;
   if (state !== 'running' || pid === null) return ok(target, null, 'is not running, so there is no Java to check');
   if (runtime === null)
-    return unknown(target, 'could not determine the Java runtime of the process', `Check "ls -l /proc/${pid}/exe" on ${host.name}.`);
+    return unknown(
+      target,
+      'could not determine the Java runtime of the process',
+      remedy`Check ${on(host.name, reads('ls -l', `/proc/${pid}/exe`))}.`,
+    );
   const { home, version, major, replaced } = runtime;
   const message = `runs on Java ${version} in ${home}`;
-  const fix = `Set "java.home" for ${host.name} in the inventory to a different Java, then run "fams-ops provision".`;
+  const fix = remedy`Set "java.home" for ${host.name} in the inventory to a different Java, then run ${conditional(ops.provision)}.`;
   if (major < minJava) return warn(target, version, `${message}, but ${title} requires Java ${minJava}`, fix);
   if (major !== common) return warn(target, version, `${message}, but other hosts use Java ${common}`, fix);
-  const restart = `Restart it with "fams-ops restart ${component} --limit ${host.name}".`;
+  const restart = remedy`Restart it with ${ops.restart(component, host.name)}.`;
   if (replaced) return warn(target, version, `${message}, which was replaced after the process started`, restart);
   return ok(target, version, message);
 }

@@ -1,4 +1,5 @@
-import { ok, unknown, warn } from '../../evidence/findings.js';
+import type { ComponentName } from '../../model/cluster.js';
+import { ok, unknown, warn, remedy, ops, conditional, on, reads } from '../../evidence/findings.js';
 import { pluralize } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
@@ -23,7 +24,7 @@ export const hostLogs = check({
 });
 
 interface ServiceLog {
-  readonly component: string;
+  readonly component: ComponentName;
   readonly host: string;
   readonly log: string;
 }
@@ -32,8 +33,8 @@ function judgeLog({ component, host, log }: ServiceLog, errors: LogErrors | null
   const target = `${host}/${component}`;
   if (errors === null) return ok(target, null, 'is not running; "fams-ops logs" shows its earlier output');
   const { readable, count, newest } = errors;
-  if (!readable) return unknown(target, `${log} is missing or unreadable`, `Check "ls -l ${log}" on ${host}.`);
+  if (!readable) return unknown(target, `${log} is missing or unreadable`, remedy`Check ${on(host, reads('ls -l', log))}.`);
   if (count === 0) return ok(target, 0, 'no fatal errors logged since startup');
-  const fix = `Check "fams-ops logs ${component} --limit ${host}" (${log}). After fixing the cause, run "fams-ops restart ${component} --limit ${host}".`;
+  const fix = remedy`Check ${ops.logs(component, host)} (${log}). After fixing the cause, run ${conditional(ops.restart(component, host))}.`;
   return warn(target, count, `${pluralize(count, 'line')} with fatal errors since startup; latest: ${newest ?? ''}`, fix);
 }

@@ -1,4 +1,4 @@
-import { ok, warn } from '../../evidence/findings.js';
+import { ok, warn, remedy, on, reads } from '../../evidence/findings.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
 
@@ -23,7 +23,7 @@ export const hostMemory = check({
         const kb = instance.host.name === name ? (host.services[instance.component]?.swapKb ?? 0) : 0;
         return kb > limits.warnSwapMegabytes * 1024 ? [`${instance.component} ${Math.floor(kb / 1024)} MB`] : [];
       });
-      const fix = `Check memory usage with "ps -eo rss,args --sort=-rss | head" on ${name}. Lower "heap:" in the inventory, or add memory to the host.`;
+      const fix = remedy`Check memory usage with ${on(name, reads('ps -eo rss,args --sort=-rss | head'))}. Lower "heap:" in the inventory, or add memory to the host.`;
       if (swapped.length > 0) return [warn(name, available, `${message}; swapped out: ${swapped.join(', ')}`, fix)];
       return [available < limits.warnMegabytes ? warn(name, available, message, fix) : ok(name, available, message)];
     }),

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, conditional, forHost, reads } from '../../evidence/findings.js';
 import { pluralize, formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
@@ -33,7 +33,7 @@ const isLoopback = (address: string): boolean => address.startsWith('127.') || a
 function judgeHost(host: HostFacts, namedHosts: readonly Host[], hostCount: number): Finding {
   const lookups = namedHosts.map(({ name, address }) => ({ own: name === host.host, address, ips: host.names[address] ?? [] }));
   const loopback = lookups.filter(({ ips }) => ips.some(isLoopback));
-  const fix = `Fix /etc/hosts on ${host.host} or the DNS records, or use IP addresses in the inventory. Test with "getent ahosts NAME" on that host.`;
+  const fix = remedy`Fix /etc/hosts on ${host.host} or the DNS records, or use IP addresses in the inventory. Test with ${conditional(forHost(host.host, reads('getent ahosts NAME')))} on that host.`;
   const own = loopback.find((lookup) => lookup.own);
   if (own !== undefined && hostCount > 1) {
     const message = `resolves its own name ${own.address} to ${own.ips.join(', ')}, which other hosts cannot reach`;

@@ -1,5 +1,5 @@
 // host.open-files: checks file descriptor usage. A JVM that runs out of descriptors stops serving but does not exit.
-import { crit, ok, unknown, warn } from '../../evidence/findings.js';
+import { crit, ok, unknown, warn, remedy, ops, conditional } from '../../evidence/findings.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
 
@@ -20,7 +20,7 @@ export const hostOpenFiles = check({
       if (service === undefined) return [];
       const { openFiles, openFilesLimit, state } = service;
       if (state !== 'running') return [ok(target, null, 'is not running, so it has no open files')];
-      const fix = `Increase "ulimit -n" for the user on ${name}, then run "fams-ops restart ${instance.component} --limit ${name}".`;
+      const fix = remedy`Increase "ulimit -n" for the user on ${name}, then run ${conditional(ops.restart(instance.component, name))}.`;
       if (openFiles === null || openFilesLimit === null)
         return [unknown(target, 'could not read the number of open files', `Check /proc/${String(service.pid)}/limits on ${name}.`)];
       const percent = Math.round((openFiles / openFilesLimit) * 100);

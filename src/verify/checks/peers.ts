@@ -1,4 +1,4 @@
-import { crit, ok } from '../../evidence/findings.js';
+import { crit, ok, remedy, on, forHost, reads } from '../../evidence/findings.js';
 import { pluralize } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
@@ -43,7 +43,7 @@ function judgePair(from: string, to: string, bad: readonly PeerConnectionTest[])
   const ports = bad.map(({ component, name, port }) => `${port} (${component} ${name})`).join(', ');
   const { address = to, port = 0, reason = '' } = bad[0] ?? {};
   const cause = bad.some(({ outcome }) => outcome === 'refused') ? `${reason}, although the service is listening` : reason;
-  const fix = `Test with "nc -vz ${address} ${port}" on ${from}. Open these ports in any firewall between the hosts, and check with "ss -lnt" that ${to} listens on ${address}.`;
+  const fix = remedy`Test with ${on(from, reads('nc -vz', address, String(port)))}. Open these ports in any firewall between the hosts, and check with ${forHost(to, reads('ss -lnt'))} that ${to} listens on ${address}.`;
   return crit(from, bad.length, `cannot reach ${to} (${address}) on port ${ports}: ${cause}`, fix);
 }
 

@@ -1,4 +1,4 @@
-import { crit, ok, unknown, warn } from '../../evidence/findings.js';
+import { crit, ok, unknown, warn, remedy, ops, on, reads } from '../../evidence/findings.js';
 import { formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
@@ -51,7 +51,7 @@ function judgePorts({ instance, layout }: PlacedInstance, host: HostFacts): read
     );
   const unidentified = holders.map(({ port }) => String(port.port));
   if (unidentified.length > 0) {
-    const fix = `Check "ss -lntp" on ${host.host} as user ${host.user}.`;
+    const fix = remedy`Check ${on(host.host, reads('ss -lntp'))} as user ${host.user}.`;
     return [unknown(target, `cannot identify the process that listens on port ${formatList(unidentified)}`, fix)];
   }
   // A job on standby opens no web UI port, so a closed port is not a problem. Such a job reports its health in its state file.
@@ -60,7 +60,7 @@ function judgePorts({ instance, layout }: PlacedInstance, host: HostFacts): read
   if (servicePid === null) return [ok(target, 0, 'is not running, and its ports are free')];
   const open = portsInUse(layout, host);
   if (open.every(({ metrics = false }) => metrics)) {
-    const fix = `Try again in a minute, or check "fams-ops logs ${component} --limit ${host.host}".`;
+    const fix = remedy`Try again in a minute, or check ${ops.logs(component, host.host)}.`;
     return [warn(target, 0, 'is running, but is not listening on any of its ports yet', fix)];
   }
   return [ok(target, open.length, `listens on ${open.map(({ port, name }) => `${port} (${name})`).join(', ')}`)];

@@ -1,7 +1,7 @@
 import { BlockList, isIP } from 'node:net';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
-import { okFindingWithAdvice, ok, warn } from '../../evidence/findings.js';
+import { okFindingWithAdvice, ok, warn, remedy, reads } from '../../evidence/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { Host } from '../../model/cluster.js';
 
@@ -39,12 +39,12 @@ function judgeHost({ name, address }: Host, resolvedIps: readonly string[], hasC
   const addresses = isIP(address) === 4 ? [address] : resolvedIps;
   const publicIp = addresses.find((candidate) => isIP(candidate) === 4 && !PRIVATE_NETWORKS.check(candidate));
   if (publicIp === undefined) return ok(name, address, `${address} is not a public address`);
-  const firewallFix = `On the host, load the rules that "fams-ops firewall --limit ${name}" prints, as root.`;
+  const firewallFix = remedy`On the host, load the rules that ${reads('fams-ops firewall --limit', name)} prints, as root.`;
   if (hasClientList) {
     const message = `listens on the public address ${publicIp}; the inventory lists the allowed networks under clients:`;
     return okFindingWithAdvice(name, publicIp, message, firewallFix);
   }
   const message = `listens on the public address ${publicIp}; anyone who reaches an unauthenticated port can read, change and delete data`;
-  const fix = `List the networks of your applications under clients: in the inventory, or [] for none. ${firewallFix}`;
+  const fix = remedy`List the networks of your applications under clients: in the inventory, or [] for none. ${firewallFix}`;
   return warn(name, publicIp, message, fix);
 }

@@ -1,4 +1,4 @@
-import { ok, warn } from '../../evidence/findings.js';
+import { ok, warn, remedy, reads } from '../../evidence/findings.js';
 import { formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
@@ -29,7 +29,7 @@ export const hostRoles = check({
           `${host.name}/${component}`,
           'running',
           `is running, but is not among the roles of the host (${formatList(host.roles, 10)})`,
-          `To keep it, set ${formatRoles(host, [component])} for ${host.name}. To stop it, see "fams-ops verify --explain host.roles".`,
+          remedy`To keep it, set ${formatRoles(host, [component])} for ${host.name}. To stop it, see ${reads('fams-ops verify --explain host.roles')}.`,
         ),
       );
     }),

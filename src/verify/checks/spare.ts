@@ -6,7 +6,7 @@ import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { minIsr } from '../../cluster/min-insync-replicas.js';
 import { availableMemberHosts, metadata, quorumMembers } from '../../kafka/live.js';
 import { componentSpecs } from '../../components/specs.js';
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../evidence/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops, reads } from '../../evidence/findings.js';
 import { pluralize, formatList } from '../../errors/format.js';
 import { countVoters } from '../../cluster/quorum.js';
 import { quorumComponent } from '../../cluster/quorum-members.js';
@@ -37,7 +37,7 @@ export const hostSpare = check({
         unknown(
           CLUSTER_FINDING_TARGET,
           `cannot determine fault tolerance: no response from ${formatList(silent)}`,
-          'Check "fams-ops status".',
+          remedy`Check ${ops.status}.`,
         ),
       ];
     }
@@ -57,7 +57,7 @@ export const hostSpare = check({
     const message = `cannot tolerate a host failure: losing any of ${formatList(criticalHosts)} would affect clients`;
     if (hosts.length < 3) return [ok(CLUSTER_FINDING_TARGET, 0, `${message}; fault tolerance requires three hosts`)];
     const unreachable = hosts.map(({ name }) => name).filter((name) => !reach.has(name));
-    const fix = 'Run "fams-ops whatif" to see the impact of losing each host, and fix the other problems that verify reports.';
+    const fix = remedy`Run ${reads('fams-ops whatif')} to see the impact of losing each host, and fix the other problems that verify reports.`;
     return [attributeToHostOutage(unreachable, warn(CLUSTER_FINDING_TARGET, 0, message, fix))];
   },
 });

@@ -1,4 +1,4 @@
-import { crit, ok, warn } from '../../evidence/findings.js';
+import { crit, ok, warn, remedy, conditional, reads, destroys } from '../../evidence/findings.js';
 import { check } from '../../evidence/check.js';
 import { sshLoginTimeSource } from '../../evidence/sources.js';
 
@@ -19,9 +19,9 @@ export const hostSsh = check({
       const fix =
         host.connection === 'local'
           ? 'Check that /bin/sh works on this machine.'
-          : `Try "ssh -p ${port} ${user}@${sshHost}". Check that the host is up and that its host key has not changed.`;
+          : remedy`Try ${reads('ssh -p', String(port), `${user}@${sshHost}`)}. Check that the host is up and that its host key has not changed.`;
       if (reach.size === 0) return crit(host.name, null, 'cannot be reached, and neither can any other host', fix);
-      const replaceHint = `If the host is permanently lost, replace it with "fams-ops replace ${host.name}".`;
-      return warn(host.name, null, 'cannot be reached', host.connection === 'local' ? fix : `${fix} ${replaceHint}`);
+      const replaceHint = remedy`If the host is permanently lost, replace it with ${conditional(destroys('fams-ops replace', host.name))}.`;
+      return warn(host.name, null, 'cannot be reached', host.connection === 'local' ? fix : remedy`${fix} ${replaceHint}`);
     }),
 });

@@ -1,8 +1,8 @@
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
 import { hostOsLimitsSource } from './sources.js';
-import { crit, ok } from '../../evidence/findings.js';
-import { evaluateEachHost } from './hosts.js';
+import { crit, ok, remedy } from '../../evidence/findings.js';
+import { evaluateEachHost, createDirectoryCommand } from './hosts.js';
 
 export const hostDirectories = check({
   id: 'host.directories',
@@ -21,7 +21,7 @@ export const hostDirectories = check({
         const blocker = obstacles.get(path);
         if (blocker === undefined) return [];
         const message = blocker === path ? `${user} cannot write to ${path}` : `${user} cannot create ${path}: ${blocker} is not writable`;
-        const fix = `Run "mkdir -p ${path}; chown ${user} ${path}" as root on ${host}, or choose another directory in the inventory.`;
+        const fix = remedy`Run ${createDirectoryCommand(host, user, path)} as root on ${host}, or choose another directory in the inventory.`;
         return [crit(host, path, message, fix)];
       });
       return failures.length > 0 ? failures : [ok(host, paths.size, 'all data directories are writable or can be created')];

@@ -1,7 +1,7 @@
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
-import { crit, ok } from '../../evidence/findings.js';
-import { evaluateEachHost } from './hosts.js';
+import { crit, ok, remedy } from '../../evidence/findings.js';
+import { evaluateEachHost, createDirectoryCommand } from './hosts.js';
 
 export const hostDiskRoots = check({
   id: 'host.disk-roots',
@@ -24,8 +24,7 @@ export const hostDiskRoots = check({
               `${host}/${instance.component}`,
               path,
               `${path} contains ${name}, which prevents ${instance.component} from starting`,
-              `Set a subdirectory such as ${subdirectory} in the inventory, and create it as root on ${host}: ` +
-                `"mkdir -p ${subdirectory}; chown ${user} ${subdirectory}".`,
+              remedy`Set a subdirectory such as ${subdirectory} in the inventory, and create it as root on ${host}: ${createDirectoryCommand(host, user, subdirectory)}.`,
             ),
           );
         }),

@@ -1,6 +1,6 @@
 import { check } from '../../evidence/check.js';
 import { hostOsLimitsSource } from './sources.js';
-import { crit, ok, warn } from '../../evidence/findings.js';
+import { crit, ok, warn, remedy, on, inSequence } from '../../evidence/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
 import type { HostOsLimits } from './host-limits.js';
@@ -22,7 +22,8 @@ export const hostFileLimit = check({
 
 function judgeLimit(host: HostName, { openFiles }: HostOsLimits): Finding {
   const fix = `Increase the limit in /etc/security/limits.conf on ${host} ("<user> hard nofile 100000"), then log in again.`;
-  if (openFiles === null) return warn(host, null, 'could not read the open file limit', `Check "ulimit -Hn" on ${host}.`);
+  if (openFiles === null)
+    return warn(host, null, 'could not read the open file limit', remedy`Check ${on(host, inSequence('reads', ['ulimit', '-Hn']))}.`);
   if (openFiles === Infinity) return ok(host, null, 'the number of open files is unlimited');
   const message = `the open file limit is ${openFiles}`;
   if (openFiles < MIN_OPEN_FILES) return crit(host, openFiles, `${message}, but at least ${MIN_OPEN_FILES} is required`, fix);

@@ -1,7 +1,7 @@
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
 import { hostOsLimitsSource } from './sources.js';
-import { ok, warn } from '../../evidence/findings.js';
+import { ok, warn, remedy, on, reads } from '../../evidence/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
@@ -35,7 +35,12 @@ function judgeMounts(host: HostFacts, placed: readonly PlacedInstance[], { mount
     const where = `${path} is on ${mount}`;
     const fix = `Use a directory on a local disk of ${host.host}.`;
     if (kind === null)
-      return warn(host.host, null, `${where}, whose file system type could not be read`, `Check "df -T ${path}" on ${host.host}.`);
+      return warn(
+        host.host,
+        null,
+        `${where}, whose file system type could not be read`,
+        remedy`Check ${on(host.host, reads('df -T', path))}.`,
+      );
     if (IN_MEMORY_FS.test(kind)) return warn(host.host, kind, `${where}, an in-memory file system (${kind}) that is lost on reboot`, fix);
     if (NETWORK_FS.test(kind)) return warn(host.host, kind, `${where}, a network file system (${kind})`, fix);
     return ok(host.host, kind, `${where} (${kind})`);

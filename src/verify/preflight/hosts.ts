@@ -1,4 +1,5 @@
-import type { Finding } from '../../model/check.js';
+import { conditional, forHost, inSequence } from '../../evidence/remedy.js';
+import type { Finding, Remedy } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
 import type { FactsByHost, HostFacts } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
@@ -19,3 +20,7 @@ export const machineIdOf = ({ hostname, bootId }: HostFacts): string => `${hostn
 export const formatMegabytes = (kb: number): string => `${String(Math.round(kb / 1024)).replaceAll(/\B(?=(\d{3})+$)/g, ',')} MB`;
 
 export const isLoopback = (address: string): boolean => address.startsWith('127.') || address === '::1';
+
+/** Needs root. */
+export const createDirectoryCommand = (host: HostName, user: string, path: string): Remedy =>
+  conditional(forHost(host, inSequence('changes', ['mkdir', '-p', path], ['chown', user, path])));

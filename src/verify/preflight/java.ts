@@ -1,6 +1,6 @@
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
-import { crit, ok, warn } from '../../evidence/findings.js';
+import { crit, ok, warn, remedy, conditional, forHost, changes } from '../../evidence/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { ComponentSpec } from '../../model/component.js';
 import type { HostFacts } from '../../model/facts.js';
@@ -28,9 +28,7 @@ function judgeJava({ host, java }: HostFacts, placed: readonly PlacedInstance[],
   if (minMajor === 0) return [];
   const [strictest] = hostSpecs.filter(({ maxJava }) => maxJava !== null).toSorted((a, b) => (a.maxJava ?? 0) - (b.maxJava ?? 0));
   const tested = TESTED_JAVA_VERSIONS.join(', ');
-  const installHint =
-    `Install a Java runtime on ${host} (tested: ${tested}), for example with "apt-get install openjdk-17-jre-headless", ` +
-    'or set java.home to an existing one.';
+  const installHint = remedy`Install a Java runtime on ${host} (tested: ${tested}), for example with ${conditional(forHost(host, changes('apt-get install openjdk-17-jre-headless')))}, or set java.home to an existing one.`;
   const configuredHome = placed[0]?.instance.host.java.home ?? null;
   if (java === null) return [crit(host, null, `no Java was found${configuredHome === null ? '' : ` in ${configuredHome}`}`, installHint)];
   const { major, version, home } = java;

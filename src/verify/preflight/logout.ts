@@ -1,7 +1,7 @@
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
 import { hostOsLimitsSource } from './sources.js';
-import { crit, ok, warn } from '../../evidence/findings.js';
+import { crit, ok, warn, remedy, conditional, on, forHost, reads, changes } from '../../evidence/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { HostOsLimits } from './host-limits.js';
@@ -24,11 +24,12 @@ export const hostLogout = check({
 });
 
 function judgeLogout({ host, user, boot }: HostFacts, { killsOnLogout }: HostOsLimits): Finding {
-  const fix = `Run "loginctl enable-linger ${user}" on ${host} (as root, or as ${user} if permitted), then run the same command again.`;
+  const linger = conditional(forHost(host, changes('loginctl enable-linger', user)));
+  const fix = remedy`Run ${on(host, linger)} (as root, or as ${user} if permitted), then run the same command again.`;
   if (killsOnLogout === null || killsOnLogout === 'no') return ok(host, null, 'processes keep running after logout');
   if (boot.lingers) return ok(host, 'lingers', `lingering is enabled for ${user}, so services keep running under the systemd user manager`);
   if (killsOnLogout === 'unknown') {
-    const howToCheck = `Check "loginctl show-session" and /etc/systemd/logind.conf on ${host}. To be safe, run "loginctl enable-linger ${user}" there.`;
+    const howToCheck = remedy`Check ${forHost(host, reads('loginctl show-session'))} and /etc/systemd/logind.conf on ${host}. To be safe, run ${linger} there.`;
     return warn(host, null, 'could not determine whether systemd-logind kills processes at logout (KillUserProcesses)', howToCheck);
   }
   return crit(host, 'KillUserProcesses', `systemd-logind kills all processes of ${user} at logout (KillUserProcesses=yes)`, fix);

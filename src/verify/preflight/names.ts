@@ -1,6 +1,6 @@
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, reads } from '../../evidence/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import { isLoopback } from './hosts.js';
@@ -50,6 +50,6 @@ function inconsistentNameFindings(address: string, hosts: readonly HostFacts[]):
   }
   if (hostsByIps.size < 2) return [];
   const each = [...hostsByIps].map(([ips, resolvers]) => `${ips} on ${resolvers.join(', ')}`).join('; ');
-  const fix = `Compare the results with "fams-ops exec -- getent hosts ${address}", and make /etc/hosts consistent on these hosts.`;
+  const fix = remedy`Compare the results with ${reads('fams-ops exec -- getent hosts', address)}, and make /etc/hosts consistent on these hosts.`;
   return [warn(CLUSTER_FINDING_TARGET, hostsByIps.size, `${address} resolves differently across hosts: ${each}`, fix)];
 }

@@ -5,7 +5,7 @@ import type { HostName } from '../../model/cluster.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { HostOsLimits } from './host-limits.js';
 import { hostOsLimitsSource } from './sources.js';
-import { ok, warn } from '../../evidence/findings.js';
+import { ok, warn, remedy, conditional, on, forHost, changes } from '../../evidence/findings.js';
 
 const MAX_SWAPPINESS = 10;
 
@@ -27,6 +27,6 @@ function judgeSwap(host: HostName, { swapTotalKb }: HostFacts['memory'], { swapp
   if (swapTotalKb === 0) return ok(host, 0, 'swap is disabled');
   if (swappiness !== null && swappiness <= MAX_SWAPPINESS) return ok(host, swappiness, `vm.swappiness is ${swappiness}`);
   const current = swappiness === null ? 'cannot be read' : `is ${swappiness}`;
-  const fix = `Run "sysctl vm.swappiness=1" or "swapoff -a" on ${host}.`;
+  const fix = remedy`Run ${conditional(forHost(host, changes('sysctl vm.swappiness=1')))} or ${on(host, conditional(changes('swapoff -a')))}.`;
   return warn(host, swappiness, `swap is enabled, and vm.swappiness ${current}`, fix);
 }

@@ -1,7 +1,6 @@
 // Groups findings that share a remedy, so that the dashboard shows each problem and its fix once.
-import type { CheckReport } from '../../model/check.js';
+import type { CheckReport, Remedy } from '../../model/check.js';
 import { mergeFindings, type MergedFinding } from '../merge-findings.js';
-import { splitRemedyAtCommands } from './remedy.js';
 
 /** Id of the check that the cluster can survive a host failure. Its finding is grouped with any other problem, as a consequence. */
 const SPARE_CHECK = 'host.spare';
@@ -9,7 +8,7 @@ const SPARE_CHECK = 'host.spare';
 export interface FindingGroup {
   /** Worst first. */
   readonly findings: readonly [MergedFinding, ...MergedFinding[]];
-  readonly fix: string;
+  readonly remedy: Remedy;
 }
 
 /** Id of the check that a service is running. Other findings about that service are treated as consequences and grouped with it. */
@@ -19,18 +18,18 @@ const SSH_CHECK = 'host.ssh';
 
 /** Groups findings that share a remedy or a cause. Each joins the first group that matches. @param reports worst first */
 export function groupFindingsByRemedy(reports: readonly CheckReport[]): readonly FindingGroup[] {
-  const faults: { readonly findings: [MergedFinding, ...MergedFinding[]]; fix: string }[] = [];
+  const faults: { readonly findings: [MergedFinding, ...MergedFinding[]]; remedy: Remedy }[] = [];
   const index = new Map<string, number>();
   for (const finding of mergeFindings(reports)) {
     const { report } = finding;
     const at = Math.min(faults.length, ...lookupKeys(report).flatMap((key) => index.get(key) ?? []));
     const fault = faults[at];
-    if (fault === undefined) faults.push({ findings: [finding], fix: report.fix });
+    if (fault === undefined) faults.push({ findings: [finding], remedy: report });
     else {
       fault.findings.push(finding);
-      const faultCommands = startCommands(fault);
+      const faultCommands = startCommands(fault.remedy);
       if (startCommands(report).some((command) => isLimited(command) && faultCommands.includes(withoutLimit(command))))
-        fault.fix = report.fix;
+        fault.remedy = report;
     }
     for (const key of indexKeys(report)) index.set(key, Math.min(at, index.get(key) ?? at));
   }
@@ -56,10 +55,8 @@ function lookupKeys(report: CheckReport): readonly string[] {
   ];
 }
 
-const startCommands = ({ fix }: Pick<CheckReport, 'fix'>): readonly string[] =>
-  splitRemedyAtCommands(fix, null).flatMap((part) =>
-    'command' in part && part.command.startsWith('fams-ops start ') ? [part.command] : [],
-  );
+const startCommands = ({ commands }: Remedy): readonly string[] =>
+  commands.filter(({ argv }) => argv[0] === 'fams-ops' && argv[1] === 'start').map(({ argv }) => argv.join(' '));
 
 /** Removes --limit from a command, so that `start kafka --limit A` can be matched with `start kafka`. */
 const withoutLimit = (command: string): string => command.replace(/ --limit .*/s, '');

@@ -109,10 +109,10 @@ interface FindingContext {
   readonly hosts: ReadonlySet<string>;
 }
 
-const toFaultView = ({ findings, fix }: FindingGroup, context: FindingContext): FindingGroupView => ({
+const toFaultView = ({ findings, remedy }: FindingGroup, context: FindingContext): FindingGroupView => ({
   findings: findings.slice(0, MAX_FINDINGS).map((finding) => toFindingView(finding, context)),
   more: Math.max(0, findings.length - MAX_FINDINGS),
-  remedy: splitRemedyAtCommands(sanitizeDisplayText(fix), context.inventory),
+  remedy: splitRemedyAtCommands(remedy, context.inventory),
 });
 
 function toFindingView({ report, also }: MergedFinding, { since, hosts }: FindingContext): FindingView {

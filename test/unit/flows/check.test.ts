@@ -4,6 +4,9 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { report as reportOf } from '../views/verify-outcomes.js';
+import type { CheckStatus, RemedyOrText } from '../../../src/model/check.js';
+import { reads, remedy } from '../../../src/evidence/remedy.js';
 import { check, explainChecks } from '../../../src/flows/check.js';
 import { formatPreflightResult, formatPreflightExplanations } from '../../../src/views/check.js';
 import { preflightChecks } from '../../../src/verify/preflight/checks.js';
@@ -50,15 +53,8 @@ it('rejects an unknown host in --limit', async () => {
 });
 
 it('reports an unreachable host once, and suggests the next command', () => {
-  const report = (id: string, target: string, status: 'ok' | 'crit' | 'unknown', message: string, fix = '') => ({
-    id,
-    target,
-    status,
-    value: null,
-    message,
-    fix,
-    ms: 1,
-  });
+  const report = (id: string, target: string, status: CheckStatus, message: string, fix: RemedyOrText = '') =>
+    reportOf(status, id, target, message, fix);
   const checks = [
     report('host.ssh', 'n1', 'unknown', 'no answer'),
     report('host.java-fits', 'n1', 'unknown', 'no answer'),
@@ -68,12 +64,12 @@ it('reports an unreachable host once, and suggests the next command', () => {
   const text = formatPreflightResult({ status: 'unknown', checks, sentence: 'One host could not be checked.' }, false);
   expect(text.match(/no answer/g)).toHaveLength(1);
   expect(text).toMatch(/host\.java-fits +n2/);
-  const next = (fix: string) =>
+  const next = (fix: RemedyOrText) =>
     formatPreflightResult({ status: 'crit', checks: [report('host.home', 'n1', 'crit', 'x', fix)], sentence: 'No.' }, false, 'my.yaml')
       .split('\n')
       .at(-1);
   expect(next('Create it.')).toBe('Next: fams-ops check --explain host.home -i my.yaml');
-  expect(next('Type "fams-ops exec -- date".')).toBe('Next: fams-ops exec -- date -i my.yaml');
+  expect(next(remedy`Type ${reads('fams-ops exec -- date')}.`)).toBe('Next: fams-ops exec -i my.yaml -- date');
 });
 
 it('explains every check, and rejects an unknown check id', () => {

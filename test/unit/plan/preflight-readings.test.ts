@@ -218,7 +218,10 @@ describe('a failed read', () => {
   it('outranks a warning but not a critical finding', () => {
     const all = reports(readings(failedRead, failedRead));
     const verdict = (more: 'ok' | 'warn' | 'crit') => {
-      const checks = [...all, { id: 'x', target: '10.0.0.2', status: more, value: null, message: '', fix: '', ms: 0 }];
+      const checks = [
+        ...all,
+        { id: 'x', target: '10.0.0.2', status: more, value: null, message: '', fix: '', commands: [], tier: 'storage' as const, ms: 0 },
+      ];
       const status = preflightStatus(checks);
       return [status, preflightSummary({ status, checks })];
     };

@@ -10,6 +10,8 @@ const report = (status: CheckStatus, id = 'a.b', target = 'n1', message = `it is
   value: null,
   message,
   fix: '',
+  commands: [],
+  tier: 'storage',
   ms: 0,
 });
 

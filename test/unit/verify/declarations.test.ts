@@ -47,7 +47,14 @@ describe('a check', () => {
         // @ts-expect-error it has no such limit
         const { critMs } = limits;
         return [
-          { target: 'cluster', status: 'ok', value: limits.warnMs, message: String([cpus, topics.length, metadata, critMs]), fix: '' },
+          {
+            target: 'cluster',
+            status: 'ok',
+            value: limits.warnMs,
+            message: String([cpus, topics.length, metadata, critMs]),
+            fix: '',
+            commands: [],
+          },
         ];
       },
     });

@@ -30,7 +30,14 @@ const { facts, member, reach, metadata } = SOURCES;
 const HEAD = { id: 'test.check', title: 'A check', phase: 'running', limits: {}, explain: '' } as const;
 
 const check = (change: Partial<Check>): Check => ({ ...declared({ ...HEAD, needs: { facts }, judge: () => [] }), ...change });
-const finding = (target: string, status: Finding['status']): Finding => ({ target, status, value: null, message: 'a message', fix: '' });
+const finding = (target: string, status: Finding['status']): Finding => ({
+  target,
+  status,
+  value: null,
+  message: 'a message',
+  fix: '',
+  commands: [],
+});
 
 describe('a healthy cluster', () => {
   it('passes every check', () => {

@@ -6,7 +6,7 @@ import { REMEDY_PROOFS } from '../../support/remedy-proofs.js';
 import { remedyTexts } from '../../support/remedy-texts.js';
 
 describe('remedies', () => {
-  const printed = [...new Set(remedyTexts().map(({ text }) => text))];
+  const printed = [...new Set(remedyTexts())];
 
   it('are tested by a fault or have a reason why not', () => {
     expect(printed.filter((text) => REMEDY_PROOFS[text] === undefined)).toEqual([]);

@@ -20,6 +20,7 @@ it('lists the vulnerable libraries of a supplied archive once, as advice only', 
       value: 2,
       message: 'the kafka archive contains libraries with known vulnerabilities: commons-collections before 3.2.2 and log4j 1.2',
       fix: 'Set kafka.bundle: auto in the inventory to have fams-ops assemble the same release with patched libraries.',
+      commands: [],
     },
   ]);
 });

@@ -12,6 +12,8 @@ const report = (status: CheckStatus, target = 'n1', id = 'a.check'): CheckReport
   value: null,
   message: '',
   fix: '',
+  commands: [],
+  tier: 'storage',
   ms: 0,
 });
 type Reached = ReadonlyMap<string, ReadResult<unknown>>;

@@ -1,6 +1,7 @@
 // Text output of a verdict, and merging of repeated findings.
 import { describe, expect, it } from 'vitest';
-import { CHECK_NOT_SELECTED_MESSAGE } from '../../../src/evidence/findings.js';
+import type { RemedyOrText } from '../../../src/model/check.js';
+import { CHECK_NOT_SELECTED_MESSAGE, changes, conditional, destroys, on, ops, reads, remedy } from '../../../src/evidence/findings.js';
 import { mergeFindings } from '../../../src/views/merge-findings.js';
 import { displayWidth } from '../../../src/terminal/table.js';
 import { verdictText } from '../../../src/views/verdict.js';
@@ -41,10 +42,26 @@ describe('a verdict as text', () => {
     expect(text('healthy', 80)).not.toContain('Next');
   });
 
-  it('never suggests a destructive command next, even if the remedy mentions one', () => {
-    const fix = 'Start the consumers of billing. If the group is no longer used, run "fams-ops groups delete billing".';
-    const checks = [report('warn', 'kafka.lag', 'billing/orders', 'no active consumers', fix)];
-    expect(verdictText({ status: 'warn', checks }, '', false)).toMatch(/^Next: fams-ops verify --explain kafka\.lag$/m);
+  const nextFor = (fix: RemedyOrText): string | undefined =>
+    verdictText({ status: 'warn', checks: [report('warn', 'a.b', 'n1', 'is wrong', fix)] }, '', false, { inventory: 'my.yaml' })
+      .split('\n')
+      .at(-1);
+
+  it.each([
+    ['destructive', remedy`Run ${destroys('fams-ops groups delete billing')}.`],
+    ['conditional', remedy`Add a broker, then run ${conditional(ops.provision)}.`],
+    ['only text', 'Run "fams-ops provision".'],
+  ])('does not suggest a command next that is %s', (_, fix) => {
+    expect(nextFor(fix)).toBe('Next: fams-ops verify --explain a.b -i my.yaml');
+  });
+
+  it('suggests a command for a host through exec, with the inventory before its arguments', () => {
+    expect(nextFor(remedy`Run ${on('n2', changes('chmod 600', '/my keys/a.pem'))}.`)).toBe(
+      "Next: fams-ops exec --limit n2 -i my.yaml -- chmod 600 '/my keys/a.pem'",
+    );
+    expect(nextFor(remedy`See ${on('n2', reads('dmesg | tail'))}.`)).toBe(
+      "Next: fams-ops exec --limit n2 -i my.yaml -- sh -c 'dmesg | tail'",
+    );
   });
 
   it('shows advice on an ok finding as a note, without a next command', () => {

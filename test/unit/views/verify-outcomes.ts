@@ -1,8 +1,9 @@
 // Verify outcomes for a three-host cluster: healthy, one broker out of sync, one host unreachable, all hosts unreachable.
+import { tierOf } from '../../../src/verify/select-checks.js';
 import { replaceHostEvidence } from '../../../src/evidence/evidence.js';
-import { restartRemedy } from '../../../src/evidence/findings.js';
+import { restartRemedy, conditional, destroys, ops, reads, remedy, toRemedy } from '../../../src/evidence/findings.js';
 import { brokenShellRemedy } from '../../../src/evidence/sources.js';
-import type { CheckReport, CheckStatus } from '../../../src/model/check.js';
+import type { CheckReport, CheckStatus, Remedy, RemedyOrText } from '../../../src/model/check.js';
 import type { ZooKeeperStatus } from '../../../src/model/observed.js';
 import type { VerifyOutcome } from '../../../src/flows/verify.js';
 import { verdictExitCode, verdictSummary, healthVerdictOf } from '../../../src/verify/verdict.js';
@@ -25,13 +26,14 @@ import { consumer } from '../../support/evidence-parts.js';
 export const resolved = resolvedCluster({ topics: [topic('user-behavior-topic', 2, 3), topic('fams-ops-probe', 3, 3)] });
 const HOSTS = ['n1', 'n2', 'n3'];
 
-export const report = (status: CheckStatus, id: string, target: string, message: string, fix = ''): CheckReport => ({
+export const report = (status: CheckStatus, id: string, target: string, message: string, fix: RemedyOrText = ''): CheckReport => ({
   id,
   target,
   status,
   value: null,
   message,
-  fix,
+  ...toRemedy(fix),
+  tier: tierOf(id, target),
   ms: 10,
 });
 
@@ -113,7 +115,7 @@ export function brokerOutOfSync(): VerifyOutcome {
     ...one,
     partitions: one.partitions.map((partition) => ({ ...partition, isr: partition.isr.filter((id) => id !== 2) })),
   }));
-  const fix = 'Start broker 2 with "fams-ops start kafka" and check "fams-ops logs kafka". Its replicas catch up automatically.';
+  const fix = remedy`Start broker 2 with ${ops.start('kafka')} and check ${ops.logs('kafka')}. Its replicas catch up automatically.`;
   const partitionNames = [
     ...[0, 1].map((number) => `user-behavior-topic/${number}`),
     ...[0, 1, 2].map((number) => `fams-ops-probe/${number}`),
@@ -125,7 +127,7 @@ export function brokerOutOfSync(): VerifyOutcome {
       'host.config',
       'n3/kafka',
       'restart pending: the running process was started with different files',
-      'Restart it safely with "fams-ops provision" or "fams-ops restart kafka --limit n3".',
+      remedy`Restart it safely with ${ops.provision} or ${ops.restart('kafka', 'n3')}.`,
     ),
     ...partitionNames.map((target) => report('warn', 'kafka.isr', target, '2 of 3 replicas in sync; the ISR is missing broker 2', fix)),
     report('ok', 'zookeeper.quorum', 'cluster', 'n1 is the leader, all other servers are followers'),
@@ -145,11 +147,11 @@ function unreachableFindings(host: string): readonly CheckReport[] {
   ];
 }
 
-const sshRemedy = (host: string): string =>
-  `Try "ssh -p 22 fams@${host}". Check that the host is up and that its host key has not changed.`;
+const sshRemedy = (host: string): Remedy =>
+  remedy`Try ${reads('ssh -p 22', `fams@${host}`)}. Check that the host is up and that its host key has not changed.`;
 
 export function hostUnreachable(): VerifyOutcome {
-  const ssh = `${sshRemedy('n2')} If the host is permanently lost, replace it with "fams-ops replace n2".`;
+  const ssh = remedy`${sshRemedy('n2')} If the host is permanently lost, replace it with ${conditional(destroys('fams-ops replace n2'))}.`;
   const reports = [
     connected('n1'),
     report('warn', 'host.ssh', 'n2', 'cannot be reached', ssh),
@@ -168,7 +170,7 @@ export function allUnreachable(): VerifyOutcome {
     ...HOSTS.map((host) => report('crit', 'host.ssh', host, 'cannot be reached, and neither can any other host', sshRemedy(host))),
     ...HOSTS.flatMap(unreachableFindings),
     ...['kafka.registered', 'kafka.controller', 'kafka.leader', 'kafka.isr', 'kafka.topics'].map((id) =>
-      report('unknown', id, 'cluster', noMetadata, 'Fix the metadata quorum first. Run "fams-ops status" to see what is down.'),
+      report('unknown', id, 'cluster', noMetadata, remedy`Fix the metadata quorum first. Run ${ops.status} to see what is down.`),
     ),
     SKIPPED,
   ];

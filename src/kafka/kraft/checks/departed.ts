@@ -1,5 +1,5 @@
 // controller.departed: are nodes that have left the inventory still registered in the KRaft cluster?
-import { CLUSTER_FINDING_TARGET, ok, warn } from '../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../../../evidence/findings.js';
 import { check } from '../../../evidence/check.js';
 import { registeredNodes, metadata } from '../../live/sources.js';
 import { nodesRemovedFromInventory, holdsReplicas } from '../../../cluster/departed-nodes.js';
@@ -22,13 +22,13 @@ export const controllerDeparted = check({
       const name = `${node.component} ${node.id}`;
       const location = node.address === null ? '' : ` at ${node.address}`;
       if (node.alive) {
-        const fix = 'Add its host to the inventory or stop the node, then run "fams-ops provision".';
+        const fix = remedy`Add its host to the inventory or stop the node, then run ${conditional(ops.provision)}.`;
         return warn(name, null, `${name}${location} is running but is not in the inventory`, fix);
       }
       const voterNote = node.voterDirectoryIds.length > 0 ? ' and is still a voter' : '';
       const fix = holdsReplicas(node, metadata)
-        ? 'Run "fams-ops rebalance" to reassign its replicas to other brokers, then "fams-ops provision" to unregister it.'
-        : 'Run "fams-ops provision" to unregister it.';
+        ? remedy`Run ${ops.rebalance} to reassign its replicas to other brokers, then ${conditional(ops.provision)} to unregister it.`
+        : remedy`Run ${ops.provision} to unregister it.`;
       return warn(name, null, `${name}${location} has left the inventory but is still registered${voterNote}`, fix);
     });
   },

@@ -4,7 +4,7 @@ import { THROTTLE_RATE_KEYS } from '../../../cluster/throttle.js';
 import { check } from '../../../evidence/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
-import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, ok, warn } from '../../../evidence/findings.js';
+import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../../evidence/findings.js';
 import { brokerConfigSource } from '../../live/node-sources.js';
 import { metadata } from '../../live/sources.js';
 import { clusterWideConfigs } from '../config/cluster-settings.js';
@@ -49,5 +49,5 @@ function judgeMinIsr(value: string | null, { cluster }: ResolvedCluster): readon
   const intended = clusterWideConfigs(cluster.hosts)[MIN_ISR_KEY] ?? '';
   if (value === intended) return [];
   const message = `${MIN_ISR_KEY} is ${value ?? ''}, not ${intended}, because of a cluster-wide dynamic config`;
-  return [warn(CLUSTER_FINDING_TARGET, value, message, 'Run "fams-ops provision" to restore the value from the inventory.')];
+  return [warn(CLUSTER_FINDING_TARGET, value, message, remedy`Run ${ops.provision} to restore the value from the inventory.`)];
 }

@@ -1,7 +1,7 @@
 // kafka.features: is the last upgrade finalized?
 import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
 import { describeUnfinalized, isUnfinalized, METADATA_VERSION } from '../../../cluster/features.js';
-import { CLUSTER_FINDING_TARGET, unknown, ok, okFindingWithAdvice } from '../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, unknown, ok, okFindingWithAdvice, remedy, reads } from '../../../evidence/findings.js';
 import { check } from '../../../evidence/check.js';
 import { facts } from '../../../evidence/sources.js';
 import { metadata } from '../../live/sources.js';
@@ -19,7 +19,9 @@ export const kafkaFeatures = check({
     'possible, but some features of the new release stay off. This is a note and does not change the exit code.',
   judge: ({ metadata: { features }, facts }, resolved) => {
     if (features === undefined)
-      return [unknown(CLUSTER_FINDING_TARGET, 'the broker did not report its feature levels', 'Run "fams-ops verify" again.')];
+      return [
+        unknown(CLUSTER_FINDING_TARGET, 'the broker did not report its feature levels', remedy`Run ${reads('fams-ops verify')} again.`),
+      ];
     const level = features.finalized[METADATA_VERSION] ?? 0;
     if (!isUnfinalized(features)) return [ok(CLUSTER_FINDING_TARGET, level, `${METADATA_VERSION} ${level} is finalized`)];
     const { message, advice } = describeUnfinalized(features, recordedFeatureFloor(resolved, facts)?.levels);

@@ -2,7 +2,7 @@ import { check } from '../../../evidence/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostName } from '../../../model/cluster.js';
 import type { LogDirectory } from '../../../model/observed.js';
-import { crit, ok } from '../../../evidence/findings.js';
+import { crit, ok, remedy, ops, conditional } from '../../../evidence/findings.js';
 import { logDirs } from '../../live/node-sources.js';
 
 export const kafkaLogDirs = check({
@@ -22,6 +22,6 @@ function judgeBroker(host: HostName, dirs: readonly LogDirectory[]): Finding {
   const target = `${host}/kafka`;
   const offline = dirs.flatMap(({ path, error }) => (error === null ? [] : [`log directory ${path} is offline (${error})`]));
   if (offline.length === 0) return ok(target, 0, `${dirs.length} of ${dirs.length} log directories online`);
-  const fix = `Repair the disk or its permissions ("fams-ops logs kafka --limit ${host}" shows the I/O error), then restart the broker: "fams-ops restart kafka --limit ${host}".`;
+  const fix = remedy`Repair the disk or its permissions (${ops.logs('kafka', host)} shows the I/O error), then restart the broker: ${conditional(ops.restart('kafka', host))}.`;
   return crit(target, offline.length, offline.join('; '), fix);
 }

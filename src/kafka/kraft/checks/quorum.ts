@@ -1,5 +1,5 @@
 // controller.quorum: is there an active KRaft controller, and are all others voters that follow it?
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn } from '../../../evidence/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn, remedy, ops } from '../../../evidence/findings.js';
 import { formatList } from '../../../errors/format.js';
 import { check } from '../../../evidence/check.js';
 import type { Finding } from '../../../model/check.js';
@@ -9,7 +9,7 @@ import { CONTROLLER } from '../controller-spec.js';
 import { controllerStatusSource } from '../quorum/live/sources.js';
 import { toQuorumMembers } from '../quorum/live/voters.js';
 
-const START_REMEDY = 'Start the stopped controllers with "fams-ops start controller", and check "fams-ops logs controller".';
+const START_REMEDY = remedy`Start the stopped controllers with ${ops.start('controller')}, and check ${ops.logs('controller')}.`;
 
 export const controllerQuorum = check({
   id: 'controller.quorum',

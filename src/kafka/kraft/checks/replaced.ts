@@ -4,7 +4,19 @@ import { facts } from '../../../evidence/sources.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostFacts } from '../../../model/facts.js';
 import type { PlacedInstance } from '../../../model/resolved.js';
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../../evidence/findings.js';
+import {
+  attributeToHostOutage,
+  CLUSTER_FINDING_TARGET,
+  crit,
+  ok,
+  unknown,
+  warn,
+  remedy,
+  ops,
+  conditional,
+  reads,
+  restarts,
+} from '../../../evidence/findings.js';
 import { readProperties } from '../../../service/files/properties-parser.js';
 import { hasStoppedFetching, type Quorum } from '../admin/quorum.js';
 import { controllerConnections, controllerStatusSource } from '../quorum/live/sources.js';
@@ -31,7 +43,7 @@ export const controllerReplaced = check({
       return [
         attributeToHostOutage(
           down,
-          unknown(CLUSTER_FINDING_TARGET, 'cannot list the nodes without an active controller', 'See "fams-ops status".'),
+          unknown(CLUSTER_FINDING_TARGET, 'cannot list the nodes without an active controller', remedy`See ${ops.status}.`),
         ),
       ];
     }
@@ -78,7 +90,7 @@ function duplicatesOf(
       `${component} ${id}`,
       other.directoryId,
       `${oldHost} is also running as ${component} ${id}, which belongs to ${owner.name}: ${impact}`,
-      `Shut down ${oldHost}, then run "fams-ops verify". Wipe it before it boots again, or lock it out with "fams-ops provision --new-certificates".`,
+      remedy`Shut down ${oldHost}, then run ${conditional(reads('fams-ops verify'))}. Wipe it before it boots again, or lock it out with ${conditional(restarts('fams-ops provision --new-certificates'))}.`,
     );
   });
 }

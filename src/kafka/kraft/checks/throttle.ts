@@ -6,7 +6,7 @@ import { check } from '../../../evidence/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { ClusterMetadata } from '../../../model/observed.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
-import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, ok, warn } from '../../../evidence/findings.js';
+import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../../evidence/findings.js';
 import { brokerConfigSource } from '../../live/node-sources.js';
 import { metadata } from '../../live/sources.js';
 import { dynamicConfigs, removeDynamicConfigCommand, type DynamicConfig } from '../config/dynamic-configs.js';
@@ -46,7 +46,7 @@ function judgeManagedThrottle(rate: number, running: boolean): Finding {
         CLUSTER_FINDING_TARGET,
         rate,
         `an interrupted reassignment left behind a ${throttle}`,
-        'Run "fams-ops provision" to remove the throttle.',
+        remedy`Run ${ops.provision} to remove the throttle.`,
       );
 }
 

@@ -10,7 +10,7 @@ import { check } from '../../../evidence/check.js';
 import type { Finding } from '../../../model/check.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy } from '../../../evidence/findings.js';
 import { abortHangingTransactionCommand, terminateTransactionCommand } from '../tool-commands.js';
 import { openTransactionsSource } from '../../live/sources.js';
 
@@ -63,7 +63,7 @@ function judgeTransaction(
   const seconds = openMs === null ? null : Math.floor(openMs / 1000);
   if (state === 'hanging')
     return partitions.map((start) => {
-      const fix = `It will never time out. Abort it ${abortHangingTransactionCommand(resolved, brokers, start)}.`;
+      const fix = remedy`It will never time out. Abort it ${abortHangingTransactionCommand(resolved, brokers, start)}.`;
       return warn(partitionName(start), null, `the ${target} ${describeBlockingTransaction({ ...transaction, partitions: [start] })}`, fix);
     });
   if (transactionalId === null) return [unknown(target, `${message}; its coordinator did not respond`, SEE_LEADERS)];
@@ -71,7 +71,7 @@ function judgeTransaction(
   const timeout = timeoutMs === null ? '' : `; it times out after ${formatSecondsOrMinutes(timeoutMs)}`;
   const fix =
     escapeInvisibleChars(transactionalId) === transactionalId
-      ? `If its producer is gone and its records may be discarded, abort it ${terminateTransactionCommand(resolved, brokers, transactionalId)}.`
+      ? remedy`If its producer is gone and its records may be discarded, abort it ${terminateTransactionCommand(resolved, brokers, transactionalId)}.`
       : 'Its id cannot be passed on a command line. Restart its producer to abort the transaction, or wait for the timeout.';
   return [warn(target, seconds, `${message}${timeout}`, fix)];
 }

@@ -4,7 +4,7 @@ import { MAX_LISTED_ACLS, type AclWithOperations, type UnmanagedPrincipal } from
 import { placedInstancesOf } from '../../../cluster/instances.js';
 import type { ClientQuota } from '../../../model/acls.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
-import { formatToolCommands, type KafkaToolCall } from '../../tool-command.js';
+import { kafkaToolsCommand, type KafkaToolCall } from '../../tool-command.js';
 import { kafkaToolConnectionArgs } from '../tool-commands.js';
 
 /** Dynamic configs of one broker, or the cluster-wide defaults where `broker` is null. */
@@ -88,5 +88,5 @@ function onBroker(resolved: ResolvedCluster, calls: readonly KafkaToolCall[]): s
   const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT);
   const connection = kafkaToolConnectionArgs(resolved, brokers);
   const connected = calls.map(({ tool, args }) => ({ tool, args: [...connection, ...args] }));
-  return formatToolCommands(brokers, connected);
+  return kafkaToolsCommand(brokers, 'destroys', connected).fix;
 }

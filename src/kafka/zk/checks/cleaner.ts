@@ -1,6 +1,6 @@
-import { crit, ok, unknown } from '../../../evidence/findings.js';
+import { crit, ok, unknown, remedy, ops, conditional, forHost, reads, restarts } from '../../../evidence/findings.js';
 import { check } from '../../../evidence/check.js';
-import type { Finding } from '../../../model/check.js';
+import type { Finding, Remedy } from '../../../model/check.js';
 import type { LogCleanerStatus } from '../../../model/observed.js';
 import type { PlacedInstance } from '../../../model/resolved.js';
 import { kafka08ToolCommands } from '../tool-commands.js';
@@ -22,11 +22,11 @@ export const kafkaCleaner = check({
     'is critical.',
   judge: ({ logCleaner }, resolved, placed) => {
     // Restarting the only broker requires --allow downtime.
-    const restart = `"fams-ops restart kafka${placed.length === 1 ? ' --allow downtime' : ''}"`;
-    const disableCompactionFix = (topic: string): string =>
+    const restart = conditional(restarts('fams-ops restart kafka', ...(placed.length === 1 ? ['--allow', 'downtime'] : [])));
+    const disableCompactionFix = (topic: string): Remedy =>
       resolved.cluster.topics.some(({ name }) => name === topic)
-        ? `Set cleanup.policy: delete for ${topic} under topics: in the inventory, run "fams-ops provision", then run ${restart}.`
-        : `To disable compaction for the topic, run ${kafka08ToolCommands.setTopic(resolved, placed, topic, 'cleanup.policy=delete')}. Then run ${restart}.`;
+        ? remedy`Set cleanup.policy: delete for ${topic} under topics: in the inventory, run ${conditional(ops.provision)}, then run ${restart}.`
+        : remedy`To disable compaction for the topic, run ${kafka08ToolCommands.setTopic(resolved, placed, topic, 'cleanup.policy=delete')}. Then run ${restart}.`;
     return placed.flatMap((placement): readonly Finding[] => {
       const cleaner = logCleaner.get(placement.instance.host.name);
       return cleaner === undefined ? [] : [judgeCleaner(placement, cleaner, disableCompactionFix)];
@@ -37,7 +37,7 @@ export const kafkaCleaner = check({
 function judgeCleaner(
   { instance }: PlacedInstance,
   cleaner: LogCleanerStatus | null,
-  disableCompactionFix: (topic: string) => string,
+  disableCompactionFix: (topic: string) => Remedy,
 ): Finding {
   const host = instance.host.name;
   const target = `${host}/kafka`;
@@ -46,14 +46,17 @@ function judgeCleaner(
   if (cleaner === null) return ok(target, null, 'no log cleaner to check: no broker managed by fams-ops is ready on this host');
   const { state, partition, reason } = cleaner;
   if (state === 'unknown')
-    return unknown(target, `could not read ${CLEANER_LOG}`, `Check the file with "ls -l" in the log directory on ${host}.`);
+    return unknown(
+      target,
+      `could not read ${CLEANER_LOG}`,
+      remedy`Check the file with ${conditional(forHost(host, reads('ls -l')))} in the log directory on ${host}.`,
+    );
   if (state === 'alive') return ok(target, null, 'the log cleaner is running');
   const [, topic = null] = /^(.+)-\d+$/.exec(partition ?? '') ?? [];
   const at = topic === null ? '' : ` on topic ${topic}`;
   if (reason.includes('full offset map')) {
     const message = `the log cleaner died${at}: a segment has more distinct keys than fit in the dedupe buffer; compaction has stopped`;
-    const fix =
-      'In the inventory, double log.cleaner.dedupe.buffer.size under kafka: config: and increase heap: by the same amount, then run "fams-ops provision". Repeat if the log cleaner dies again.';
+    const fix = remedy`In the inventory, double log.cleaner.dedupe.buffer.size under kafka: config: and increase heap: by the same amount, then run ${conditional(ops.provision)}. Repeat if the log cleaner dies again.`;
     return crit(target, partition, message, fix);
   }
   const why = /requirement failed$|null key/.test(reason) ? 'a record has no key' : reason || 'its log gives no reason';

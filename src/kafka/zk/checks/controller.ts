@@ -1,4 +1,4 @@
-import { CLUSTER_FINDING_TARGET, crit, ok } from '../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, remedy, ops, conditional, restarts } from '../../../evidence/findings.js';
 import { check } from '../../../evidence/check.js';
 import { metadata } from '../../live/sources.js';
 
@@ -16,8 +16,8 @@ export const kafkaController = check({
   judge: ({ metadata }, _resolved, placed) => {
     const { controller, controllerEpoch, brokers } = metadata;
     // Restarting the only broker requires --allow downtime.
-    const allow = placed.length === 1 ? ' --allow downtime' : '';
-    const fix = `Try again in ten seconds. If the problem persists, check "fams-ops logs kafka" and restart the brokers with "fams-ops restart kafka${allow}".`;
+    const allow = placed.length === 1 ? ['--allow', 'downtime'] : [];
+    const fix = remedy`Try again in ten seconds. If the problem persists, check ${ops.logs('kafka')} and restart the brokers with ${conditional(restarts('fams-ops restart kafka', ...allow))}.`;
     if (controller === null) return [crit(CLUSTER_FINDING_TARGET, null, 'there is no active controller', fix)];
     if (!brokers.some((broker) => broker.id === controller))
       return [crit(CLUSTER_FINDING_TARGET, controller, `the controller is broker ${controller}, which is not registered`, fix)];

@@ -2,7 +2,7 @@ import { check } from '../../../evidence/check.js';
 import { facts } from '../../../evidence/sources.js';
 import type { Finding } from '../../../model/check.js';
 import type { StreamingJobState } from '../../../model/streaming.js';
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops } from '../../../evidence/findings.js';
 import { activeCalculators, NO_ACTIVE_CALCULATOR } from '../active-calculators.js';
 import { HOT_LIST_JOB } from '../../../cluster/jobs.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../spark/paths.js';
@@ -35,7 +35,7 @@ export const calculatorBatch = check({
 function judgeBatchTime(target: string, host: string, state: StreamingJobState, intervalMs: number, limits: typeof LIMITS): Finding {
   const { batchMs, delayMs } = state;
   if (batchMs === undefined || delayMs === undefined)
-    return unknown(target, 'did not report the processing time of its last batch', `See "fams-ops logs calculator --limit ${host}".`);
+    return unknown(target, 'did not report the processing time of its last batch', remedy`See ${ops.logs('calculator', host)}.`);
   const message = `the last batch took ${batchMs} ms (interval ${intervalMs} ms, total delay ${delayMs} ms)`;
   const fix = 'If the delay keeps growing, raise streaming.calculator.cores or the batch interval. See also spark.executors.';
   if (delayMs > limits.behindIntervals * intervalMs)

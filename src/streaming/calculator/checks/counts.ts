@@ -3,7 +3,7 @@ import { facts } from '../../../evidence/sources.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostFacts } from '../../../model/facts.js';
 import type { StreamingJobState } from '../../../model/streaming.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, ops } from '../../../evidence/findings.js';
 import { formatList } from '../../../errors/format.js';
 import { isFinding, recentJobStateOrFinding } from '../../checks/job-state.js';
 import { msSinceLastBatch } from '../active-calculators.js';
@@ -48,7 +48,7 @@ export const calculatorCounts = check({
 /** Downgrades a critical finding to unknown if the active calculator could be on a host that was not inspected. */
 const unknownIfUnreachable = (finding: Finding, unreachable: readonly string[]): Finding =>
   finding.status === 'crit' && unreachable.length > 0
-    ? unknown(finding.target, `${finding.message}; could not check for an active calculator on ${formatList(unreachable)}`, finding.fix)
+    ? unknown(finding.target, `${finding.message}; could not check for an active calculator on ${formatList(unreachable)}`, finding)
     : finding;
 
 interface CalculatorReport {
@@ -61,11 +61,12 @@ interface CalculatorReport {
 function judgeActiveCalculator(target: string, state: StreamingJobState, host: HostFacts, maxIdleMs: number): Finding {
   const { records = 0, malformed = 0, batchTime, reason } = state;
   const idleMs = msSinceLastBatch(state, host);
-  const logs = `See "fams-ops logs calculator --limit ${host.host}".`;
+  const logs = remedy`See ${ops.logs('calculator', host.host)}.`;
   if (idleMs === null) return unknown(target, 'is active, but did not report when its last batch finished', logs);
   const why = reason === undefined ? '' : `: ${reason}`;
   if (idleMs > maxIdleMs) return crit(target, idleMs, `has not completed a batch for ${Math.round(idleMs / 1000)} s${why}`, logs);
-  if (reason !== undefined) return warn(target, 'tries again', reason, `${logs} If this persists, see the kafka.* and spark.* checks.`);
+  if (reason !== undefined)
+    return warn(target, 'tries again', reason, remedy`${logs} If this persists, see the kafka.* and spark.* checks.`);
   return ok(target, records, `processed batch ${batchTime ?? '?'}; ${records} records today, ${malformed} malformed`);
 }
 
@@ -74,6 +75,6 @@ function judgeCalculator({ host, target, report }: CalculatorReport, anyActive: 
   if (isFinding(report)) return anyActive && report.status === 'crit' ? { ...report, status: 'warn' } : report;
   if (report.state === 'standby' && anyActive) return ok(target, report.state, 'is on standby');
   const message = `is in state ${report.state}${report.reason === undefined ? '' : `: ${report.reason}`}`;
-  const fix = `See "fams-ops status" and "fams-ops logs calculator --limit ${host}".`;
+  const fix = remedy`See ${ops.status} and ${ops.logs('calculator', host)}.`;
   return anyActive ? warn(target, report.state, message, fix) : crit(target, report.state, message, fix);
 }

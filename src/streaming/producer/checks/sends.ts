@@ -4,7 +4,7 @@ import type { Finding } from '../../../model/check.js';
 import type { ProducerSettings } from '../../../model/cluster.js';
 import type { HostFacts } from '../../../model/facts.js';
 import type { StreamingJobState } from '../../../model/streaming.js';
-import { ok, warn } from '../../../evidence/findings.js';
+import { ok, warn, remedy, ops, conditional } from '../../../evidence/findings.js';
 import { isFinding, recentJobStateOrFinding } from '../../checks/job-state.js';
 import { ageByHostClockMs } from '../../job-state.js';
 import { PRODUCER_JOB } from '../../../cluster/jobs.js';
@@ -40,9 +40,10 @@ function judgeState(host: HostFacts, job: StreamingJobState, settings: ProducerS
   const rate = perSecond === undefined ? 'rate unknown' : `${perSecond.toFixed(1)} per second`;
   const stats = `${acknowledged} of ${sent} records acknowledged, ${failed} failed, ${rate}`;
   const why = reason === undefined ? '' : `: ${reason}`;
-  const logs = `See "fams-ops logs producer --limit ${host.host}" and the kafka.* checks.`;
+  const logs = remedy`See ${ops.logs('producer', host.host)} and the kafka.* checks.`;
   if (state !== 'producing') return warn(target, state, `is in state ${state}${why}`, logs);
-  if (failed > 0) return warn(target, failed, `${stats}${why}`, `${logs} To reset the failure count, run "fams-ops restart producer".`);
+  if (failed > 0)
+    return warn(target, failed, `${stats}${why}`, remedy`${logs} To reset the failure count, run ${conditional(ops.restart('producer'))}.`);
   const startedAt = host.services[PRODUCER_JOB]?.startedAt ?? null;
   const warmedUp = startedAt !== null && ageByHostClockMs(startedAt, host) > limits.settleSeconds * 1000;
   const minRate = (configuredMinRate(settings) * limits.leastPercent) / 100;

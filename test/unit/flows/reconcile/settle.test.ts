@@ -15,6 +15,8 @@ const report = (status: CheckStatus, id = 'kafka.isr'): CheckReport => ({
   value: null,
   message: 'two of three',
   fix: '',
+  commands: [],
+  tier: 'storage',
   ms: 0,
 });
 

@@ -59,7 +59,7 @@ describe('kafka.round-trip', () => {
     const partial = withoutHost(withCluster(healthy(resolved), 'probe', read(probe(resolved, [fast, failed]))), 'n2');
     const reports = reportsOf(kafkaRoundTrip, partial, resolved);
     expect(brief(reports)).toEqual(['unknown fams-ops-probe/1', 'ok cluster', 'unknown n2/kafka']);
-    expect(reports[0]?.message).toBe('its leader is broker 1, whose host n2 cannot be reached from this machine');
+    expect(reports[0]?.message).toBe('could not test its leader, broker 1 on n2 (caused by host.ssh: n2 cannot be reached)');
   });
 
   it('points to the unreachable host instead of advising a restart of the leader', () => {

@@ -1,17 +1,30 @@
 // The dashboard groups findings that share a remedy into one fault. The fixtures follow the findings of a real three-host cluster.
 import { describe, expect, it } from 'vitest';
+import type { Remedy } from '../../../../src/model/check.js';
+import {
+  changes,
+  conditional,
+  destroys,
+  NO_REMEDY,
+  on,
+  ops,
+  reads,
+  remedy,
+  restartRemedy,
+  toRemedy,
+} from '../../../../src/evidence/findings.js';
 import { quoteShellArg } from '../../../../src/errors/shell-quote.js';
 import { groupFindingsByRemedy } from '../../../../src/views/web/faults.js';
 import { splitRemedyAtCommands } from '../../../../src/views/web/remedy.js';
 import { report } from '../verify-outcomes.js';
 
-const START = 'Start it with "fams-ops start kafka --limit n3".';
-const RESTART = 'Check "fams-ops logs kafka --limit n3". To restart it, run "fams-ops restart kafka --limit n3".';
-const START_BROKER = 'Start broker 2 with "fams-ops start kafka" and check "fams-ops logs kafka". Its replicas catch up automatically.';
-const SEE_WHATIF = 'Run "fams-ops whatif" to see the impact of losing each host, and fix the other problems that verify reports.';
+const START = remedy`Start it with ${ops.start('kafka', 'n3')}.`;
+const RESTART = restartRemedy('kafka', 'n3');
+const START_BROKER = remedy`Start broker 2 with ${ops.start('kafka')} and check ${ops.logs('kafka')}.`;
+const SEE_WHATIF = remedy`Run ${reads('fams-ops whatif')} to see the impact of losing each host.`;
 
 const idsAndFixes = (reports: Parameters<typeof groupFindingsByRemedy>[0]) =>
-  groupFindingsByRemedy(reports).map(({ findings, fix }) => [findings.map(({ report: { id } }) => id), fix]);
+  groupFindingsByRemedy(reports).map(({ findings, remedy: { fix } }) => [findings.map(({ report: { id } }) => id), fix]);
 
 describe('faults', () => {
   it('group the findings of a stopped broker, with the command that starts only that broker', () => {
@@ -23,23 +36,17 @@ describe('faults', () => {
       report('warn', 'kafka.isr', 't/0', '2 of 3 replicas in sync', START_BROKER),
     ];
     expect(idsAndFixes(stopped)).toEqual([
-      [['host.service', 'host.spare', 'kafka.registered', 'kafka.isr'], START],
+      [['host.service', 'host.spare', 'kafka.registered', 'kafka.isr'], START.fix],
       [['host.disk'], 'Free up space.'],
     ]);
   });
 
   it('list the impact on clients first, and use the remedy of the cause', () => {
     const leaderless = [
-      report(
-        'crit',
-        'kafka.leader',
-        't/0',
-        'has no leader',
-        'Start one of its brokers (2) with "fams-ops start kafka" and check "fams-ops logs kafka".',
-      ),
+      report('crit', 'kafka.leader', 't/0', 'has no leader', START_BROKER),
       report('warn', 'host.service', 'n3/kafka', 'is stopped', START),
     ];
-    expect(idsAndFixes(leaderless)).toEqual([[['kafka.leader', 'host.service'], START]]);
+    expect(idsAndFixes(leaderless)).toEqual([[['kafka.leader', 'host.service'], START.fix]]);
   });
 
   it('group an unreachable host with its consequences', () => {
@@ -64,50 +71,49 @@ describe('faults', () => {
 });
 
 describe('a remedy', () => {
-  it('has ready-to-run commands, with a copy button for the repair', () => {
+  const offered = (fix: Remedy) =>
+    splitRemedyAtCommands(fix, null).flatMap((part) => ('command' in part && part.copy ? [part.command] : []));
+
+  it('has ready-to-run commands, with a copy button for the first safe step', () => {
     expect(splitRemedyAtCommands(RESTART, 'my cluster.yaml')).toEqual([
       { text: 'Check' },
-      { command: "fams-ops logs kafka --limit n3 -i 'my cluster.yaml'", copy: false },
+      { command: "fams-ops logs kafka --limit n3 -i 'my cluster.yaml'", copy: true },
       { text: 'To restart it, run' },
-      { command: "fams-ops restart kafka --limit n3 -i 'my cluster.yaml'", copy: true },
+      { command: "fams-ops restart kafka --limit n3 -i 'my cluster.yaml'", copy: false },
     ]);
   });
 
-  it('has a copy button for host commands too, unless they are read-only', () => {
-    const alter = '. /home/fams/tools.env; cd /opt/kafka; bin/kafka-topics.sh --alter --topic t --config min.insync.replicas=2';
-    expect(splitRemedyAtCommands(`Change it on n1: "${alter}". See "ls -l /opt".`, null)).toEqual([
-      { text: 'Change it on n1:' },
-      { command: alter, copy: true },
-      { text: 'See' },
-      { command: 'ls -l /opt', copy: false },
+  it('has a copy button for a host command, without the inventory', () => {
+    expect(splitRemedyAtCommands(remedy`Run ${on('n1', changes('chmod 600', '/a.pem'))}, then ${ops.provision}.`, 'a.yaml')).toEqual([
+      { text: 'Run' },
+      { command: 'chmod 600 /a.pem', copy: true },
+      { text: 'on n1, then' },
+      { command: 'fams-ops provision -i a.yaml', copy: false },
     ]);
   });
 
   it('keeps a quoted name intact, whatever characters it has', () => {
     const commandOf = (name: string) =>
-      splitRemedyAtCommands(`If it is no longer used, run "fams-ops groups delete ${quoteShellArg(name)}".`, null).at(-1);
+      splitRemedyAtCommands(remedy`If it is no longer used, run ${destroys('fams-ops groups delete', name)}.`, null).at(-1);
     for (const name of ['a"b\\c', "it's", '"', "'", 'my "old" group', '%'])
       expect(commandOf(name)).toEqual({ command: `fams-ops groups delete ${quoteShellArg(name)}`, copy: false });
   });
 
-  it.each([
-    'fams-ops replace n2',
-    'fams-ops groups delete billing',
-    'fams-ops groups reset billing --to latest',
-    'fams-ops topics delete t',
-    'fams-ops destroy --data',
-    'fams-ops provision --remove-user shop',
-    'rm -r /data/orders-0',
-    'bin/kafka-acls.sh --remove --topic t',
-  ])('has no copy button for %s, only for the harmless step before it', (command) => {
-    const offered = (fix: string) =>
-      splitRemedyAtCommands(fix, null).flatMap((part) => ('command' in part && part.copy ? [part.command] : []));
-    expect(offered(`Try "ssh -p 22 fams@n2". Otherwise: "${command}".`)).toEqual(['ssh -p 22 fams@n2']);
-    expect(offered(`Otherwise: "${command}".`)).toEqual([]);
+  it.each([destroys('fams-ops replace n2'), conditional(ops.provision)])('has no copy button for $fix', (command) => {
+    expect(offered(remedy`Try ${reads('ssh n2')}. Otherwise: ${command}.`)).toEqual(['ssh n2']);
+    expect(offered(remedy`Run ${command}.`)).toEqual([]);
+  });
+
+  it('has no copy button for a name that looks like a command', () => {
+    expect(offered(remedy`Start the consumers of ${'"fams-ops restart kafka"'}.`)).toEqual([]);
+  });
+
+  it('has no copy button for a command that is too long to show', () => {
+    expect(offered(remedy`Run ${changes('chmod 600', 'a'.repeat(2000))}.`)).toEqual([]);
   });
 
   it('may be plain text, including quotes that are not commands', () => {
-    expect(splitRemedyAtCommands('Set "address:" for these hosts.', null)).toEqual([{ text: 'Set "address:" for these hosts.' }]);
-    expect(splitRemedyAtCommands('', null)).toEqual([]);
+    expect(splitRemedyAtCommands(toRemedy('Set "address:" for these hosts.'), null)).toEqual([{ text: 'Set "address:" for these hosts.' }]);
+    expect(splitRemedyAtCommands(NO_REMEDY, null)).toEqual([]);
   });
 });

@@ -1,5 +1,6 @@
 // Conversion of an overview to the state that the dashboard receives.
 import { describe, expect, it } from 'vitest';
+import { ops, remedy } from '../../../../src/evidence/remedy.js';
 import { HotListHistory } from '../../../../src/flows/web/hot-trend.js';
 import { toHotListView, toHealthView } from '../../../../src/views/web/state.js';
 import { toHostsView } from '../../../../src/views/web/tables.js';
@@ -11,7 +12,7 @@ describe('the health view', () => {
   it('has the verify status, each fault with its location and start time, and the notes', () => {
     const health = healthOverview(
       [
-        report('warn', 'host.service', 'n2/kafka', 'is stopped', 'Start it with "fams-ops start kafka --limit n2".'),
+        report('warn', 'host.service', 'n2/kafka', 'is stopped', remedy`Start it with ${ops.start('kafka', 'n2')}.`),
         report('ok', 'host.boot', 'n1', 'crontab is not installed', 'Install cron.'),
         report('ok', 'host.ssh', 'n1', 'reached'),
         report('skip', 'kafka.console', 'cluster', 'not selected'),

@@ -1,4 +1,5 @@
 // Data sources for the KRaft controller checks.
+import { remedy, ops } from '../../../../evidence/remedy.js';
 import { defineClusterDataSource } from '../../../../evidence/sources.js';
 import { readControllerConnections, type ControllerConnections } from './peers.js';
 import { pollControllersViaLeader } from './controllers.js';
@@ -11,7 +12,7 @@ const TIMEOUT_MARGIN_MS = 4000;
 export const controllerStatusSource = defineClusterDataSource({
   id: 'controllers',
   what: 'the controllers',
-  fix: 'Check that the controllers are running with "fams-ops status" and "fams-ops logs controller".',
+  fix: remedy`Check that the controllers are running with ${ops.status} and ${ops.logs('controller')}.`,
   deadlineMs: REQUEST_TIMEOUT_MS + TIMEOUT_MARGIN_MS,
   read: ({ resolved, live }) => pollControllersViaLeader(resolved, live, REQUEST_TIMEOUT_MS),
 });
@@ -20,7 +21,7 @@ export const controllerStatusSource = defineClusterDataSource({
 export const controllerConnections = defineClusterDataSource<ControllerConnections>({
   id: 'controllerConnections',
   what: 'the connections to the controllers',
-  fix: 'Check that the controllers are running with "fams-ops status" and "fams-ops logs controller".',
+  fix: remedy`Check that the controllers are running with ${ops.status} and ${ops.logs('controller')}.`,
   deadlineMs: 2 * (REQUEST_TIMEOUT_MS + TIMEOUT_MARGIN_MS),
   read: async (context) => {
     const { resolved, live } = context;

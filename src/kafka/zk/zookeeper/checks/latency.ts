@@ -1,4 +1,4 @@
-import { ok, warn } from '../../../../evidence/findings.js';
+import { ok, warn, remedy, conditional, forHost, reads, changes } from '../../../../evidence/findings.js';
 import { check } from '../../../../evidence/check.js';
 import { evaluateZkMntrStats } from './mntr.js';
 import { zookeeperStatus } from '../live/sources.js';
@@ -24,7 +24,7 @@ export const zookeeperLatency = check({
       const message = `request latency is ${average} ms on average, ${max} ms max`;
       const warmingUp = metric('zk_packets_sent') < MIN_RESPONSES;
       if ((warmingUp || average <= limits.warnAverageMs) && max <= limits.warnMaxMs) return ok(target, average, message);
-      const fix = `Check disk and memory on ${host} with "vmstat 1 5" and host.memory. After fixing the cause, reset the statistics with "echo srst | nc HOST 2181".`;
+      const fix = remedy`Check disk and memory on ${host} with ${forHost(host, reads('vmstat 1 5'))} and host.memory. After fixing the cause, reset the statistics with ${conditional(forHost(host, changes('echo srst | nc HOST 2181')))}.`;
       return warn(target, average, message, fix);
     }),
 });

@@ -1,7 +1,7 @@
 import type { Finding } from '../../../../model/check.js';
 import type { ZooKeeperStatus } from '../../../../model/observed.js';
 import type { PlacedInstance } from '../../../../model/resolved.js';
-import { unknown } from '../../../../evidence/findings.js';
+import { unknown, remedy, forHost, reads } from '../../../../evidence/findings.js';
 import { noZkServerFinding, zkCommandRefusedFinding } from './unavailable.js';
 
 interface MntrStats {
@@ -27,7 +27,7 @@ export function evaluateZkMntrStats(
     const metric = (key: string): number => Number(answers.mntr[key] ?? NaN);
     const missing = keys.filter((key) => Number.isNaN(metric(key)));
     if (missing.length === 0) return [judge({ host, target, metric })];
-    const fix = `Query it manually with "echo mntr | nc ${instance.host.address} ${String(instance.settings.ports['client'])}".`;
+    const fix = remedy`Query it manually with ${forHost(host, reads('echo mntr | nc', instance.host.address, String(instance.settings.ports['client'])))}.`;
     return [zkCommandRefusedFinding(host, answers, 'mntr') ?? unknown(target, `does not report ${missing.join(', ')}`, fix)];
   });
   if (findings.length > 0 || statuses.size === 0) return findings;

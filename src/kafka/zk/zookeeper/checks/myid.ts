@@ -1,4 +1,4 @@
-import { crit, ok, unknown } from '../../../../evidence/findings.js';
+import { crit, ok, unknown, remedy, ops, conditional } from '../../../../evidence/findings.js';
 import { check } from '../../../../evidence/check.js';
 import { zkCommandRefusedFinding } from './unavailable.js';
 import { zookeeperStatus } from '../live/sources.js';
@@ -25,11 +25,11 @@ export const zookeeperMyid = check({
       // In standalone mode, ZooKeeper does not read myid and reports 0.
       if (answers.mode === 'standalone') return [ok(target, null, 'runs in standalone mode, which uses no id')];
       const serverId = answers.conf['serverId'];
-      const inspectFix = `Check the myid file in the data directory on ${host}, then run "fams-ops plan".`;
+      const inspectFix = remedy`Check the myid file in the data directory on ${host}, then run ${ops.plan}.`;
       if (serverId === undefined) return [unknown(target, 'does not report its id while it is not serving requests', inspectFix)];
       const id = Number(serverId);
       // `fams-ops provision` refuses to fix a wrong myid, because only the operator can tell which host the disk belongs to.
-      const fix = `Check fams-ops.json in the data directory on ${host}. If it has id ${instance.id}, write that id to the myid file next to it and to the server.N line for ${host} in zookeeper.properties, then run "fams-ops restart zookeeper --limit ${host}". Otherwise, reattach the host's original disk.`;
+      const fix = remedy`Check fams-ops.json in the data directory on ${host}. If it has id ${instance.id}, write that id to the myid file next to it and to the server.N line for ${host} in zookeeper.properties, then run ${conditional(ops.restart('zookeeper', host))}. Otherwise, reattach the host's original disk.`;
       return id === instance.id
         ? [ok(target, id, `has id ${serverId}`)]
         : [crit(target, id, `has id ${serverId}, but the inventory specifies ${instance.id}`, fix)];

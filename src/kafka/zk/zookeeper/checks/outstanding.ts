@@ -1,4 +1,4 @@
-import { ok, warn } from '../../../../evidence/findings.js';
+import { ok, warn, remedy, on, reads } from '../../../../evidence/findings.js';
 import { check } from '../../../../evidence/check.js';
 import { evaluateZkMntrStats } from './mntr.js';
 import { zookeeperStatus } from '../live/sources.js';
@@ -20,6 +20,11 @@ export const zookeeperOutstanding = check({
       const outstanding = metric('zk_outstanding_requests');
       const message = `${outstanding} outstanding requests`;
       if (outstanding <= limits.warnRequests) return ok(target, outstanding, message);
-      return warn(target, outstanding, message, `Check the disk with "iostat -x 1 5" on ${host}, and put dataDir on a dedicated disk.`);
+      return warn(
+        target,
+        outstanding,
+        message,
+        remedy`Check the disk with ${on(host, reads('iostat -x 1 5'))}, and put dataDir on a dedicated disk.`,
+      );
     }),
 });

@@ -1,4 +1,4 @@
-import { ok, unknown, warn } from '../../../../evidence/findings.js';
+import { ok, unknown, warn, remedy, ops, conditional, on, reads, destroys } from '../../../../evidence/findings.js';
 import { pluralize } from '../../../../errors/format.js';
 import { instanceDirOf } from '../../../../cluster/instances.js';
 import { check } from '../../../../evidence/check.js';
@@ -24,12 +24,11 @@ export const zookeeperPurge = check({
       if (dir === undefined) return [];
       const snapshotCount = dir.kind === 'dir' ? dir.counted : dir.kind === 'other' ? null : undefined;
       if (snapshotCount === undefined) return [ok(target, null, 'has no snapshots yet')];
-      if (snapshotCount === null) return [unknown(target, 'could not list the snapshots', `Run "ls -l ${snapshots}" on ${host}.`)];
+      if (snapshotCount === null)
+        return [unknown(target, 'could not list the snapshots', remedy`Run ${on(host, reads('ls -l', snapshots))}.`)];
       const message = `has ${pluralize(snapshotCount, 'snapshot')}`;
       if (snapshotCount <= limits.warnSnapshots) return [ok(target, snapshotCount, message)];
-      const fix =
-        'Set autopurge.purgeInterval: 1 under zookeeper.config and run "fams-ops provision". To purge manually, run ' +
-        `"java -cp 'libs/*' org.apache.zookeeper.server.PurgeTxnLog ${path} -n 10" on ${host}.`;
+      const fix = remedy`Set autopurge.purgeInterval: 1 under zookeeper.config and run ${conditional(ops.provision)}. To purge manually, run ${on(host, conditional(destroys('java -cp libs/* org.apache.zookeeper.server.PurgeTxnLog', path, '-n', '10')))}.`;
       return [warn(target, snapshotCount, message, fix)];
     }),
 });

@@ -1,4 +1,14 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn } from '../../../../evidence/findings.js';
+import {
+  attributeToHostOutage,
+  CLUSTER_FINDING_TARGET,
+  crit,
+  ok,
+  restartRemedy,
+  warn,
+  remedy,
+  ops,
+  conditional,
+} from '../../../../evidence/findings.js';
 import { formatList } from '../../../../errors/format.js';
 import { check } from '../../../../evidence/check.js';
 import { sshLoginTimeSource } from '../../../../evidence/sources.js';
@@ -9,8 +19,8 @@ import { isZkServingRequests } from '../serving.js';
 import { majorityOf } from '../../../../cluster/quorum-members.js';
 import { zookeeperStatus } from '../live/sources.js';
 
-const SERVER_LIST_FIX = 'Run "fams-ops plan" to check that zookeeper.properties lists all servers, then run "fams-ops provision".';
-const START_FIX = 'Start the stopped servers with "fams-ops start zookeeper" and check "fams-ops logs zookeeper".';
+const SERVER_LIST_FIX = remedy`Run ${ops.plan} to check that zookeeper.properties lists all servers, then run ${conditional(ops.provision)}.`;
+const START_FIX = remedy`Start the stopped servers with ${ops.start('zookeeper')} and check ${ops.logs('zookeeper')}.`;
 
 export const zookeeperQuorum = check({
   id: 'zookeeper.quorum',
@@ -61,7 +71,7 @@ function judgeEnsemble(replies: readonly ServerState[]): readonly Finding[] {
   const value = `${serving.length}/${size}`;
   if (size === 1 && serving.length === 1) return [ok(CLUSTER_FINDING_TARGET, value, 'the only ZooKeeper server is available')];
   if (leaders.length > 1) {
-    const fix = `The servers are not in the same ensemble. ${SERVER_LIST_FIX}`;
+    const fix = remedy`The servers are not in the same ensemble. ${SERVER_LIST_FIX}`;
     return [crit(CLUSTER_FINDING_TARGET, value, `${formatList(leaders)} each claim to be the leader`, fix)];
   }
   if (serving.length === 0) return judgeNoQuorum(replies, unavailable, value);
@@ -71,7 +81,7 @@ function judgeEnsemble(replies: readonly ServerState[]): readonly Finding[] {
         CLUSTER_FINDING_TARGET,
         value,
         'the ensemble has no leader',
-        `An election may be in progress, so try again in a few seconds. ${START_FIX}`,
+        remedy`An election may be in progress, so try again in a few seconds. ${START_FIX}`,
       ),
     ];
   const leaderText = leaders.length === 1 ? `${formatList(leaders)} is the leader` : 'the leader is on a host that could not be queried';

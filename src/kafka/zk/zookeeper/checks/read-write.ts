@@ -1,4 +1,4 @@
-import { crit, ok, unknown, warn } from '../../../../evidence/findings.js';
+import { crit, ok, unknown, warn, remedy, ops, conditional } from '../../../../evidence/findings.js';
 import { check } from '../../../../evidence/check.js';
 import type { Finding } from '../../../../model/check.js';
 import { noZkServerFinding, zkCommandRefusedFinding } from './unavailable.js';
@@ -24,7 +24,7 @@ export const zookeeperReadWrite = check({
     const readOnly = serving.filter(({ answers }) => answers.writable === false).length;
     return serving.map(({ host, answers }): Finding => {
       const target = `${host}/zookeeper`;
-      const fix = `Check "fams-ops logs zookeeper --limit ${host}" and zookeeper.quorum. To restart the server, run "fams-ops restart zookeeper --limit ${host}".`;
+      const fix = remedy`Check ${ops.logs('zookeeper', host)} and zookeeper.quorum. To restart the server, run ${conditional(ops.restart('zookeeper', host))}.`;
       if (answers.writable === true) return ok(target, 'rw', 'accepts reads and writes');
       if (answers.writable === null)
         return zkCommandRefusedFinding(host, answers, 'isro') ?? unknown(target, 'does not report whether it accepts writes', fix);

@@ -1,4 +1,4 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../../../evidence/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, ops } from '../../../../evidence/findings.js';
 import { check } from '../../../../evidence/check.js';
 import { zkCommandRefusedFinding } from './unavailable.js';
 import { majorityOf } from '../../../../cluster/quorum-members.js';
@@ -19,7 +19,7 @@ export const zookeeperSynced = check({
     const size = placed.length;
     if (size === 1) return member.size === 1 ? [ok(CLUSTER_FINDING_TARGET, 0, 'a standalone server has no followers')] : [];
     const [host, leader] = [...member].find(([, answers]) => answers.mode === 'leader') ?? [];
-    const fix = 'Check "fams-ops logs zookeeper" for the followers. A server that was down catches up automatically.';
+    const fix = remedy`Check ${ops.logs('zookeeper')} for the followers. A server that was down catches up automatically.`;
     const unresponsive = placed.map(({ instance }) => instance.host.name).filter((name) => !member.has(name));
     if (host === undefined || leader === undefined) {
       const message = 'no leader responded, so it is unknown which followers are in sync';

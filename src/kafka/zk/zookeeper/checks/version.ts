@@ -1,4 +1,4 @@
-import { CLUSTER_FINDING_TARGET, ok, warn } from '../../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../../../evidence/findings.js';
 import { pluralize, formatList } from '../../../../errors/format.js';
 import { check } from '../../../../evidence/check.js';
 import { noZkServerFinding } from './unavailable.js';
@@ -24,7 +24,7 @@ export const zookeeperVersion = check({
     if (versions.every(({ version }) => version === first.version))
       return [ok(CLUSTER_FINDING_TARGET, first.version, `${pluralize(versions.length, 'server')} running version ${first.version}`)];
     const names = formatList(versions.map(({ host, version }) => `${host} ${version}`));
-    const fix = 'Run "fams-ops plan", then "fams-ops provision" to install the same version on all servers.';
+    const fix = remedy`Run ${ops.plan}, then ${ops.provision} to install the same version on all servers.`;
     return [warn(CLUSTER_FINDING_TARGET, null, `servers run different versions: ${names}`, fix)];
   },
 });

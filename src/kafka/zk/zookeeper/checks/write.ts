@@ -1,4 +1,14 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../../evidence/findings.js';
+import {
+  attributeToHostOutage,
+  CLUSTER_FINDING_TARGET,
+  crit,
+  ok,
+  warn,
+  remedy,
+  ops,
+  forHost,
+  reads,
+} from '../../../../evidence/findings.js';
 import { check } from '../../../../evidence/check.js';
 import { sshLoginTimeSource } from '../../../../evidence/sources.js';
 import type { Finding } from '../../../../model/check.js';
@@ -26,16 +36,21 @@ export const zookeeperWrite = check({
     const findings = hosts.map((host): Finding => {
       const target = `${host}/zookeeper`;
       const written = writes.get(host);
-      const fix = `Check "fams-ops logs zookeeper --limit ${host}" and zookeeper.quorum.`;
+      const fix = remedy`Check ${ops.logs('zookeeper', host)} and zookeeper.quorum.`;
       if (written === undefined) return attributeToHostOutage(down, warn(target, null, 'did not accept a test write', fix));
       const message = `completed a test write in ${written.ms} ms`;
       if (written.ms <= limits.warnMs) return ok(target, written.ms, message);
-      return warn(target, written.ms, message, 'Check the disks with "iostat -x 1 5" on each ZooKeeper host.');
+      return warn(
+        target,
+        written.ms,
+        message,
+        remedy`Check the disks with ${forHost(host, reads('iostat -x 1 5'))} on each ZooKeeper host.`,
+      );
     });
     const allFailed = writes.size === 0 && hosts.length >= majorityOf(placed.length);
     return allFailed
       ? [
-          crit(CLUSTER_FINDING_TARGET, 0, 'no ZooKeeper server accepts writes', 'Start the servers with "fams-ops start zookeeper".'),
+          crit(CLUSTER_FINDING_TARGET, 0, 'no ZooKeeper server accepts writes', remedy`Start the servers with ${ops.start('zookeeper')}.`),
           ...findings,
         ]
       : findings;

@@ -1,4 +1,4 @@
-import { CLUSTER_FINDING_TARGET, ok, warn } from '../../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../../../../evidence/findings.js';
 import { pluralize, formatList } from '../../../../errors/format.js';
 import { check } from '../../../../evidence/check.js';
 import { noZkServerFinding } from './unavailable.js';
@@ -23,14 +23,13 @@ export const zookeeperZxid = check({
     const epochs = new Set(zxids.map(({ epoch }) => epoch));
     if (epochs.size > 1) {
       const names = formatList(zxids.map(({ host, epoch }) => `${host} ${epoch}`));
-      const fix =
-        'Try again in ten seconds. If the problem persists, run "fams-ops plan" to compare the server.N lines in zookeeper.properties.';
+      const fix = remedy`Try again in ten seconds. If the problem persists, run ${ops.plan} to compare the server.N lines in zookeeper.properties.`;
       return [warn(CLUSTER_FINDING_TARGET, epochs.size, `servers are in different epochs: ${names}`, fix)];
     }
     const percent = Math.floor((Math.max(...zxids.map(({ counter }) => counter)) / ZXIDS_PER_EPOCH) * 100);
     if (percent >= limits.warnPercent) {
       const message = `${percent} % of the transaction ids in epoch ${first.epoch} are used; a rollover will force a leader election`;
-      const fix = 'To trigger the election at a convenient time, restart the leader with "fams-ops restart zookeeper --limit HOST".';
+      const fix = remedy`To trigger the election at a convenient time, restart the leader with ${conditional(ops.restart('zookeeper', 'HOST'))}.`;
       return [warn(CLUSTER_FINDING_TARGET, percent, message, fix)];
     }
     return [ok(CLUSTER_FINDING_TARGET, first.epoch, `${pluralize(zxids.length, 'server')} in epoch ${first.epoch}`)];

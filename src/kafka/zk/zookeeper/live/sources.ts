@@ -1,3 +1,4 @@
+import type { Remedy } from '../../../../model/check.js';
 import { defineHostDataSource } from '../../../../evidence/sources.js';
 import type { HostName } from '../../../../model/cluster.js';
 import { restartRemedy } from '../../../../evidence/findings.js';
@@ -12,7 +13,7 @@ const WRITE_TIMEOUT_MS = 5000;
 /** Added to the data source's timeout, so that the request times out first and gives a more specific error. */
 const SLACK_MS = 2000;
 
-const restartFix = (host: HostName): string => restartRemedy(ZOOKEEPER, host);
+const restartFix = (host: HostName): Remedy => restartRemedy(ZOOKEEPER, host);
 
 export const zookeeperStatus = defineHostDataSource({
   id: 'member',

@@ -6,7 +6,16 @@ import type { PlacedInstance } from '../../../../model/resolved.js';
 import type { SparkMasterStatus, SparkAppInfo } from '../../../../model/streaming.js';
 import { activeCalculators } from '../../../calculator/active-calculators.js';
 import { HOT_LIST_JOB } from '../../../../cluster/jobs.js';
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../../evidence/findings.js';
+import {
+  attributeToHostOutage,
+  CLUSTER_FINDING_TARGET,
+  ok,
+  unknown,
+  warn,
+  remedy,
+  ops,
+  conditional,
+} from '../../../../evidence/findings.js';
 import { placedInstancesOf } from '../../../../cluster/instances.js';
 import { coreUsageOf, activeMasterOf } from '../../master-status.js';
 import { coresOfApp } from '../../executors.js';
@@ -41,7 +50,7 @@ function judgeRegistration({ apps }: SparkMasterStatus, placed: readonly PlacedI
   return activeCalculators(placed, facts).flatMap(({ target, host, state: { appId } }) => {
     if (appId === undefined || apps.some(({ id }) => id === appId)) return [];
     const message = `is running as ${appId}, which is not registered with the active master; lost executors will not be replaced`;
-    const fix = `Run "fams-ops restart calculator --limit ${host.host}". The calculator resumes from its snapshot.`;
+    const fix = remedy`Run ${ops.restart('calculator', host.host)}. The calculator resumes from its snapshot.`;
     return [warn(target, appId, message, fix)];
   });
 }
@@ -68,7 +77,7 @@ function waitingForCores(app: SparkAppInfo, name: string, active: SparkMasterSta
   const requested = app.coresAsked === null ? '' : ` (requested cores: ${app.coresAsked})`;
   const others = active.apps.filter(({ id }) => id !== app.id).map(({ id }) => id);
   const competing = others.length === 0 ? '' : `; other applications: ${others.join(', ')}`;
-  const fix = 'Stop the application that holds the cores, or raise spark.workerCores and spark.workerMemory. Then run "fams-ops launch".';
+  const fix = remedy`Stop the application that holds the cores, or raise spark.workerCores and spark.workerMemory. Then run ${conditional(ops.launch)}.`;
   return warn(
     CLUSTER_FINDING_TARGET,
     app.state,

@@ -3,7 +3,7 @@ import type { Finding } from '../../../../model/check.js';
 import type { ResolvedCluster } from '../../../../model/resolved.js';
 import type { SparkMasterStatus } from '../../../../model/streaming.js';
 import { HOT_LIST_JOB } from '../../../../cluster/jobs.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional } from '../../../../evidence/findings.js';
 import { pluralize } from '../../../../errors/format.js';
 import { instancesOf } from '../../../../cluster/instances.js';
 import { coreUsageOf, activeMasterOf } from '../../master-status.js';
@@ -36,13 +36,13 @@ function judgeCores(active: SparkMasterStatus, resolved: ResolvedCluster): Findi
   const requested = resolved.cluster.streaming.calculator.cores;
   const calculators = instancesOf(resolved, HOT_LIST_JOB).length;
   const message = `${used} of ${pluralize(offered, 'core')} in use by ${pluralize(active.apps.length, 'application')}`;
-  if (offered === 0) return crit(CLUSTER_FINDING_TARGET, 0, 'no worker cores are available', 'Run "fams-ops start spark-worker".');
+  if (offered === 0) return crit(CLUSTER_FINDING_TARGET, 0, 'no worker cores are available', remedy`Run ${ops.start('spark-worker')}.`);
   if (calculators > 0 && offered < requested) {
-    const fix = 'Lower streaming.calculator.cores, raise spark.workerCores, or add a worker. Then run "fams-ops launch".';
+    const fix = remedy`Lower streaming.calculator.cores, raise spark.workerCores, or add a worker. Then run ${conditional(ops.launch)}.`;
     return warn(CLUSTER_FINDING_TARGET, offered, `${message}; the calculator requests ${requested}`, fix);
   }
   if (calculators > 1 && offered < 2 * requested) {
-    const fix = `Provide ${2 * requested} cores (raise spark.workerCores or add a worker), or lower streaming.calculator.cores. Then run "fams-ops launch".`;
+    const fix = remedy`Provide ${2 * requested} cores (raise spark.workerCores or add a worker), or lower streaming.calculator.cores. Then run ${conditional(ops.launch)}.`;
     return warn(CLUSTER_FINDING_TARGET, offered, `${message}; failover from a hung calculator needs ${requested} spare cores`, fix);
   }
   return ok(CLUSTER_FINDING_TARGET, offered, message);

@@ -4,7 +4,7 @@ import type { Finding } from '../../../../model/check.js';
 import type { HostFacts } from '../../../../model/facts.js';
 import type { PlacedInstance } from '../../../../model/resolved.js';
 import type { SparkMasterStatus } from '../../../../model/streaming.js';
-import { crit, ok, unknown, warn } from '../../../../evidence/findings.js';
+import { crit, ok, unknown, warn, remedy, ops, conditional } from '../../../../evidence/findings.js';
 import { formatList } from '../../../../errors/format.js';
 import { instanceEndpoint } from '../../../../cluster/instances.js';
 import { SPARK_MASTER } from '../../paths.js';
@@ -47,11 +47,11 @@ const isMasterRunning = (host: HostFacts | undefined): boolean => host?.services
 
 const critToUnknown = (finding: Finding, unreachable: readonly string[]): Finding =>
   finding.status === 'crit'
-    ? unknown(finding.target, `${finding.message} among those checked; could not query ${formatList(unreachable)}`, finding.fix)
+    ? unknown(finding.target, `${finding.message} among those checked; could not query ${formatList(unreachable)}`, finding)
     : finding;
 
 function judgeStoppedMaster(target: string, host: string, activeCount: number): Finding {
-  const fix = `Run "fams-ops start spark-master --limit ${host}".`;
+  const fix = remedy`Run ${ops.start('spark-master', host)}.`;
   return activeCount > 0
     ? warn(target, 'gone', 'is not running; another master is active', fix)
     : crit(target, 'gone', 'is not running, and no other master is active', fix);
@@ -62,16 +62,16 @@ function judgeMasterStatus({ instance }: PlacedInstance, { status, url }: SparkM
   const target = `${host}/${SPARK_MASTER}`;
   const expectedUrl = `spark://${instanceEndpoint(instance, 'master')}`;
   if (status === 'ALIVE' && activeCount > 1) {
-    const fix = 'Run "fams-ops restart spark-master --limit HOST" for all but one of them.';
+    const fix = remedy`Run ${conditional(ops.restart('spark-master', 'HOST'))} for all but one of them.`;
     return crit(target, status, `${activeCount} masters are active at the same time`, fix);
   }
   const isStandby = status === 'STANDBY' && activeCount > 0;
   if (status === 'ALIVE' || isStandby) {
     if (url !== expectedUrl)
-      return warn(target, url, `is ${status}, but its URL is ${url}; workers and jobs use ${expectedUrl}`, 'Run "fams-ops launch".');
+      return warn(target, url, `is ${status}, but its URL is ${url}; workers and jobs use ${expectedUrl}`, remedy`Run ${ops.launch}.`);
     return ok(target, status, isStandby ? 'is on standby' : `is active at ${url}`);
   }
-  const fix = `Wait a minute. If there is still no active master, see "fams-ops logs spark-master --limit ${host}".`;
+  const fix = remedy`Wait a minute. If there is still no active master, see ${ops.logs('spark-master', host)}.`;
   return activeCount > 0
     ? warn(target, status, `is in state ${status}`, fix)
     : crit(target, status, `is in state ${status}, and no other master is active`, fix);

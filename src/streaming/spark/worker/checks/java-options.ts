@@ -1,3 +1,4 @@
+import type { ComponentName } from '../../../../model/cluster.js';
 import { check } from '../../../../evidence/check.js';
 import { facts } from '../../../../evidence/sources.js';
 import type { Finding } from '../../../../model/check.js';
@@ -5,7 +6,7 @@ import type { HostFacts } from '../../../../model/facts.js';
 import type { PlacedInstance } from '../../../../model/resolved.js';
 import type { SparkGeneration } from '../../../../model/spark-generation.js';
 import { HOT_LIST_JOB } from '../../../../cluster/jobs.js';
-import { crit, ok, unknown } from '../../../../evidence/findings.js';
+import { crit, ok, unknown, remedy, ops, conditional, on, reads } from '../../../../evidence/findings.js';
 import { formatList } from '../../../../errors/format.js';
 import { sparkGenerationOf } from '../../generations.js';
 import { sparkExecutorsOnHost } from '../../executors.js';
@@ -44,7 +45,13 @@ function judgeService({ instance }: PlacedInstance, host: HostFacts, javaOptions
   const pid = service?.pid ?? null;
   if (service === undefined || pid === null) return [ok(target, null, 'is not running, so there are no options to check')];
   if (service.runtime === null)
-    return [unknown(target, 'could not determine the Java version of the process', `Run "ls -l /proc/${pid}/exe" on ${host.host}.`)];
+    return [
+      unknown(
+        target,
+        'could not determine the Java version of the process',
+        remedy`Run ${on(host.host, reads('ls -l', `/proc/${pid}/exe`))}.`,
+      ),
+    ];
   const required = javaOptions(service.runtime);
   if (required === null) return [ok(target, 8, 'runs on Java 8, which needs no options')];
   const executors = component === SPARK_WORKER ? sparkExecutorsOnHost(host) : [];
@@ -55,14 +62,14 @@ function judgeService({ instance }: PlacedInstance, host: HostFacts, javaOptions
   return processes.map((running) => judgeProcess(target, running, required, host.host, component));
 }
 
-function judgeProcess(target: string, running: SparkProcess, required: string, host: string, component: string): Finding {
+function judgeProcess(target: string, running: SparkProcess, required: string, host: string, component: ComponentName): Finding {
   const { what, pid, javaOptions } = running;
   const label = `${what} (pid ${pid})`;
   if (javaOptions === null)
-    return unknown(target, `could not read the environment of ${label}`, `Run "ls -l /proc/${pid}/environ" on ${host}.`);
+    return unknown(target, `could not read the environment of ${label}`, remedy`Run ${on(host, reads('ls -l', `/proc/${pid}/environ`))}.`);
   const actual = javaOptions.split(/\s+/);
   const missing = required.split(' ').filter((option) => !actual.includes(option));
   if (missing.length === 0) return ok(target, 0, `${label} has all required options`);
-  const fix = `Run "fams-ops launch". If it reports no changes, run "fams-ops restart ${component} --limit ${host}".`;
+  const fix = remedy`Run ${ops.launch}. If it reports no changes, run ${conditional(ops.restart(component, host))}.`;
   return crit(target, missing.length, `${label} is missing ${formatList(missing, 2)}`, fix);
 }

@@ -5,7 +5,7 @@ import type { PlannedSecret } from '../../../../model/membership.js';
 import type { HostFacts } from '../../../../model/facts.js';
 import type { Instance } from '../../../../model/component.js';
 import { HOT_LIST_JOB } from '../../../../cluster/jobs.js';
-import { crit, ok, unknown, warn } from '../../../../evidence/findings.js';
+import { crit, ok, unknown, warn, remedy, ops, conditional, on, reads, changes, restarts } from '../../../../evidence/findings.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
 
 export const sparkSecret = check({
@@ -33,17 +33,17 @@ function judgeService({ component }: Instance, secret: PlannedSecret, host: Host
   const { pid = null, javaOptions = null } = host.services[component] ?? {};
   if (pid === null) return ok(target, null, 'is not running, so it accepts no connections');
   if (javaOptions === null) {
-    const fix = `Run "ls -l /proc/${pid}/environ" on ${host.host}.`;
+    const fix = remedy`Run ${on(host.host, reads('ls -l', `/proc/${pid}/environ`))}.`;
     return unknown(target, `could not read the environment of the process (pid ${pid})`, fix);
   }
-  const launch = 'Run "fams-ops launch".';
+  const launch = remedy`Run ${ops.launch}.`;
   if (!javaOptions.includes('-javaagent:'))
     return crit(target, 'none', 'is running without a secret: anyone who can reach its ports can run code on this cluster', launch);
   const file = host.secrets[secret.path] ?? { kind: 'absent' };
   if (file.kind === 'absent' || file.sha256 !== secret.sha256 || !javaOptions.includes(secret.sha256))
     return crit(target, 'other', 'uses a different secret, so the other Spark processes reject it', launch);
   if ((file.mode & 0o077) !== 0) {
-    const fix = `Run "chmod 600 ${secret.path}" on ${host.host}, then "fams-ops launch --new-secret".`;
+    const fix = remedy`Run ${on(host.host, changes('chmod 600', secret.path))}, then ${conditional(restarts('fams-ops launch --new-secret'))}.`;
     return warn(target, file.mode.toString(8), `other users on ${host.host} can read the secret in ${secret.path}`, fix);
   }
   return ok(target, 'same', 'uses the shared secret');

@@ -2,7 +2,7 @@ import { check } from '../../../../evidence/check.js';
 import type { Finding } from '../../../../model/check.js';
 import type { ResolvedCluster } from '../../../../model/resolved.js';
 import type { SparkMasterStatus } from '../../../../model/streaming.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn } from '../../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn, remedy, ops, conditional } from '../../../../evidence/findings.js';
 import { instancesOf } from '../../../../cluster/instances.js';
 import { activeMasterOf } from '../../master-status.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
@@ -39,7 +39,7 @@ function judgeWorkers(master: SparkMasterStatus, resolved: ResolvedCluster): rea
         CLUSTER_FINDING_TARGET,
         0,
         'no host has the spark-worker role',
-        'Add the role to at least one host, then run "fams-ops launch".',
+        remedy`Add the role to at least one host, then run ${conditional(ops.launch)}.`,
       ),
     ];
   const allMissing = missing.length === workers.length;
