@@ -387,6 +387,7 @@ export const RESULTS = {
       "`events` is sorted newest first, with times from the hosts' clocks. `kind` is `run` for a fams-ops run, or `outside` for an external change, which has `evidence`.",
       '`outcome` is `done`, `failed`, `interrupted`, `cut-off` or `running`. For the last two, `changes` lists the planned changes.',
       'In a change, `from` and `to` are null for an unset value, and absent if unknown.',
+      'Some changes also have an `operation`: `created`, `deleted`, `recreated`, `moved`, `restored` or `reregistered`.',
       'If the exact time is unknown, the event happened between `after` and `at`.',
       '`moreChanges` and `older` count omitted changes and events. `since` is the time of the oldest retained run, or null.',
     ],

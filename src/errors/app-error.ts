@@ -29,6 +29,8 @@ interface Details {
   readonly problems?: readonly InventoryProblem[];
   readonly causes?: readonly AppError[];
   readonly cause?: unknown;
+  /** Why a login failed, for a message that has already named the host as unreachable. */
+  readonly loginReason?: string | undefined;
 }
 
 export class AppError extends Error {
@@ -43,6 +45,7 @@ export class AppError extends Error {
   readonly causes: readonly AppError[];
   /** The full message, for --debug, if JVM output in it was shortened; otherwise null. */
   readonly fullMessage: string | null;
+  readonly loginReason: Details['loginReason'];
 
   constructor(code: ErrorCode, headline: string, details: Details) {
     const shortened = shortenJavaOutput(headline);
@@ -55,6 +58,7 @@ export class AppError extends Error {
     this.todo = details.todo;
     this.problems = details.problems ?? [];
     this.causes = details.causes ?? [];
+    this.loginReason = details.loginReason;
   }
 
   withTodo(...lines: readonly string[]): AppError {

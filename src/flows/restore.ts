@@ -97,6 +97,7 @@ export async function restoreInto(backup: Backup, options: RestoreOptions, clust
   const changes = planned.topics.map(({ name, newRecords }) => ({
     of: `topic ${name}`,
     what: `restored ${pluralize(newRecords, 'record')} from a backup of ${planned.source}`,
+    operation: 'restored' as const,
     hosts: [],
   }));
   const { result, isComplete } = await cluster.underLock({ changes, clockOffsetMs: target.now - Date.now() }, (locked) =>

@@ -51,7 +51,6 @@ export {
 export { usesRetiredCa } from './kraft/security/retired-ca.js';
 export { maxBrokerMessageBytes } from './message-size.js';
 export {
-  BROKER_REREGISTERED,
   CONTROLLER_CHANGE_SUBJECT,
   diffMetadataSnapshots,
   parseMetadataSnapshot,

@@ -1,4 +1,5 @@
 // Cluster metadata snapshots and their diffs. Snapshots are needed because Kafka 0.8 stores only the time of the last change.
+import { pluralize } from '../errors/format.js';
 import { KAFKA_INTERNAL_TOPICS } from '../cluster/internal-topics.js';
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
 import { THROTTLED_REPLICAS_KEYS } from '../cluster/throttle.js';
@@ -121,8 +122,16 @@ export function diffMetadataSnapshots(before: MetadataSnapshot, now: MetadataSna
   ].toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at));
 }
 
-const singleChange = (of: string, what: string, hosts: readonly HostName[] = []): Pick<DetectedMetadataChange, 'changes'> => ({
-  changes: [{ of, what, hosts }],
+const OPERATIONS = {
+  created: 'created',
+  deleted: 'deleted',
+  recreated: 'deleted and created anew',
+  // A broker registers at every start, so a new registration without a restart means that its ZooKeeper session was lost.
+  reregistered: 'lost its ZooKeeper session and registered again',
+} as const;
+
+const singleChange = (of: string, operation: keyof typeof OPERATIONS, hosts: readonly HostName[] = []) => ({
+  changes: [{ of, what: OPERATIONS[operation], operation, hosts }],
 });
 const iso = (ms: number): string => new Date(ms).toISOString();
 const topicZnode = (topic: string): string => `/brokers/topics/${topic}`;
@@ -139,8 +148,7 @@ function topicFindings(previous: TopicSnapshot | undefined, topic: TopicSnapshot
   const evidence = znodeEvidence(topicZnode(name));
   if (previous?.created !== created) {
     if (KAFKA_INTERNAL_TOPICS.has(name)) return [];
-    const what = previous === undefined ? 'created' : 'deleted and created anew';
-    return [{ at: iso(created), after: null, ...singleChange(of, what), evidence }];
+    return [{ at: iso(created), after: null, ...singleChange(of, previous === undefined ? 'created' : 'recreated'), evidence }];
   }
   const found: DetectedMetadataChange[] = [];
   const settings = configChanges(previous, topic);
@@ -167,7 +175,7 @@ function assignmentChanges(previous: TopicSnapshot, { name, replicas }: TopicSna
     ...(previous.replicas.length === replicas.length
       ? []
       : [{ of, what: 'partitions', from: String(previous.replicas.length), to: String(replicas.length), hosts: [] }]),
-    ...(moved === 0 ? [] : [{ of, what: `replicas of ${moved} partition${moved === 1 ? '' : 's'} moved`, hosts: [] }]),
+    ...(moved === 0 ? [] : [{ of, what: `replicas of ${pluralize(moved, 'partition')} moved`, operation: 'moved' as const, hosts: [] }]),
   ];
 }
 
@@ -176,11 +184,9 @@ const reregistrations = (before: MetadataSnapshot, now: MetadataSnapshot): reado
     const previous = before.brokers.find((broker) => broker.id === id);
     if (previous === undefined || previous.since === since) return [];
     const evidence = znodeEvidence(`/brokers/ids/${id}`);
-    return [{ at: iso(since), after: null, ...singleChange(KAFKA_COMPONENT, BROKER_REREGISTERED, [host]), evidence }];
+    return [{ at: iso(since), after: null, ...singleChange(KAFKA_COMPONENT, 'reregistered', [host]), evidence }];
   });
 
-/** A broker registers at every start, so a new registration without a restart means that its ZooKeeper session was lost. */
-export const BROKER_REREGISTERED = 'lost its ZooKeeper session and registered again';
 export const CONTROLLER_CHANGE_SUBJECT = 'controller';
 
 function controllerChanges(before: MetadataSnapshot, now: MetadataSnapshot): readonly DetectedMetadataChange[] {

@@ -64,6 +64,8 @@ export interface ClusterChange {
   readonly of: string;
   /** The changed property (`retention.ms`, `partitions`, `version`) or the operation (`restarted`, `created`, `deleted`). */
   readonly what: string;
+  /** Set for the operations that are matched with the runs that may have caused them. */
+  readonly operation?: 'created' | 'deleted' | 'recreated' | 'moved' | 'restored' | 'reregistered';
   readonly from?: string | null;
   readonly to?: string | null;
   /** The affected hosts; empty for a cluster-wide change, such as to a topic. */

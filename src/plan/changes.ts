@@ -1,4 +1,5 @@
 // Describes actions as history entries with old and new values. Entries contain config keys and values, never whole files.
+import { pluralize } from '../errors/format.js';
 import { describeQuota } from '../cluster/quotas.js';
 import { readProperties } from '../service/files/properties-parser.js';
 import { describeAcls } from '../cluster/acls.js';
@@ -42,8 +43,8 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
   },
   'service-stop': ({ component, host }) => simpleChange(component, 'stopped', host),
   'service-restart': ({ component, host }) => simpleChange(component, 'restarted', host),
-  'topic-create': ({ topic }) => simpleChange(`topic ${topic.name}`, 'created'),
-  'topic-delete': ({ topic }) => simpleChange(`topic ${topic}`, 'deleted'),
+  'topic-create': ({ topic }) => [{ of: `topic ${topic.name}`, what: 'created', operation: 'created', hosts: [] }],
+  'topic-delete': ({ topic }) => [{ of: `topic ${topic}`, what: 'deleted', operation: 'deleted', hosts: [] }],
   'topic-alter': ({ topic, change }, { metadata }) => {
     const current = metadata.ok ? metadata.value.topics.find(({ name }) => name === topic.name) : undefined;
     const of = `topic ${topic.name}`;
@@ -104,7 +105,8 @@ export function actionsToHistoryChanges(actions: readonly Action[], before: Stat
     merged.set(key, { ...rest, hosts: [...new Set([...(merged.get(key)?.hosts ?? []), ...hosts])].toSorted(byName) });
   }
   const moved = actions.filter(({ kind }) => kind === 'reassign').length;
-  return [...merged.values(), ...(moved === 0 ? [] : simpleChange(`${moved} partition${moved === 1 ? '' : 's'}`, 'moved'))];
+  if (moved === 0) return [...merged.values()];
+  return [...merged.values(), { of: pluralize(moved, 'partition'), what: 'moved', operation: 'moved', hosts: [] }];
 }
 
 /** Looks up the action's describer in `table` and calls it. `K` lets the compiler verify that their action types match. */

@@ -1,4 +1,5 @@
 // Caches what is read from a cluster, so that commands and checks that share the cache query each data source at most once.
+import { AppError } from '../errors/app-error.js';
 import { placedInstancesOf } from '../cluster/instances.js';
 import { errorMessageOf } from '../errors/reason.js';
 import { facts, sshLoginTimeSource } from '../evidence/sources.js';
@@ -124,7 +125,8 @@ export class ClusterReadCache implements EvidenceReadContext {
   #readOn<T>(host: HostName, source: HostEvidenceSource<T>): Promise<ReadResult<T>> {
     const cause = this.#scope.failures.get(host);
     if (cause === undefined) return readWithDeadline(source.deadlineMs, () => source.read(host, this));
-    const reason = source.id === sshLoginTimeSource.id ? stripHostPrefix(cause.message, host) : 'the host cannot be reached';
+    const loginReason = (cause instanceof AppError ? cause.loginReason : undefined) ?? cause.message;
+    const reason = source.id === sshLoginTimeSource.id ? loginReason : 'the host cannot be reached';
     return Promise.resolve({ ok: false, reason, cause });
   }
 
@@ -133,13 +135,6 @@ export class ClusterReadCache implements EvidenceReadContext {
     if (of === null) return cluster.hosts.map(({ name }) => name);
     return placedInstancesOf({ placed }, of).map(({ instance }) => instance.host.name);
   }
-}
-
-/** Strips the `HOST (user@address:port) cannot be reached: ` prefix of a login error, which the finding already states. */
-function stripHostPrefix(message: string, host: HostName): string {
-  const [, named, unreachable, reason] = /^(\S+) \(.*?\) (cannot be reached: )?(.*)$/s.exec(message) ?? [];
-  if (named !== host || reason === undefined) return message;
-  return unreachable === undefined ? `it ${reason}` : reason;
 }
 
 // These type guards are safe: a cache entry always holds a value of the type that its data source returns.

@@ -13,7 +13,11 @@ export function readsOf(
   live: LiveCluster,
   createAdmin: KafkaAdminFactory = realAdminOf,
 ): ClusterReadCache {
-  const failures = new Map([...reach].flatMap(([host, read]) => (read.ok ? [] : [[host, new Error(read.reason)] as const])));
+  const failures = new Map(
+    [...reach].flatMap(([host, read]) =>
+      read.ok ? [] : [[host, read.cause instanceof Error ? read.cause : new Error(read.reason)] as const],
+    ),
+  );
   const loginMs = new Map([...reach].flatMap(([host, read]) => (read.ok ? [[host, read.value.ms] as const] : [])));
   const readFacts: ClusterReadCache['readFacts'] = (host) => Promise.resolve().then(() => valueOf(facts.get(host)));
   return new ClusterReadCache({ resolved, live, failures, loginMs, createAdmin, readFacts, topic: null });

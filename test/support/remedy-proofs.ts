@@ -51,7 +51,7 @@ export const REMEDY_PROOFS: Readonly<Record<string, Proof>> = {
   'Check "fams-ops logs … --limit …". To restart it, run "fams-ops restart … --limit …".': tried('a running broker is not registered'),
   'Find out why it exited with "fams-ops logs kafka --limit …". Start it with "fams-ops start kafka --limit …" and allow time for log recovery.':
     tried('a service and its supervisor were killed'),
-  'Try again in ten seconds. If the problem persists, check "fams-ops logs kafka" and restart the brokers with "fams-ops restart kafka…".':
+  'Try again in ten seconds. If the problem persists, check "fams-ops logs kafka" and restart the brokers with "fams-ops restart kafka …".':
     tried('the controller is an unregistered broker'),
   'Start broker … with "fams-ops start kafka" and check "fams-ops logs kafka". Its replicas catch up automatically.':
     tried('replicas are missing from the ISR'),
@@ -76,9 +76,9 @@ export const REMEDY_PROOFS: Readonly<Record<string, Proof>> = {
     tried('pending operation for a broker that is down'),
   'Start the stopped servers with "fams-ops start zookeeper" and check "fams-ops logs zookeeper".': tried('ZooKeeper has no quorum'),
   'Start the servers with "fams-ops start zookeeper".': tried('no ZooKeeper server accepts writes'),
-  'Run "fams-ops …" to reinstall … ….': tried('a jar was removed'),
-  'Review the differences with "fams-ops …", then run "fams-ops …" to fix them.': tried('a file was edited manually'),
-  'Restart it safely with "fams-ops …" or "fams-ops restart … --limit …".': tried('a process runs with outdated files'),
+  'Run … to reinstall … ….': tried('a jar was removed'),
+  'Review the differences with …, then run … to fix them.': tried('a file was edited manually'),
+  'Restart it safely with … or "fams-ops restart … --limit …".': tried('a process runs with outdated files'),
   'Run "fams-ops topics --sort size" to see what uses the space and when it will run out. Delete unneeded data, lower log.retention.* under kafka.config, or move the data to a larger disk.':
     tried('disk nearly full'),
   'Check that … is mounted and contains the right data. "fams-ops plan" shows what provisioning would do.':
@@ -109,8 +109,8 @@ export const REMEDY_PROOFS: Readonly<Record<string, Proof>> = {
   ),
   'Check "dmesg | tail" and "grep \' … \' /proc/mounts" on …. Linux remounts a file system read-only after disk errors. After fixing the disk, run "mount -o remount,rw …" as root.':
     tried('a file system is mounted read-only'),
-  'Move these files out of …, then run "fams-ops …".': tried('the software directory contains an unmanaged file'),
-  'Move … elsewhere, then run "fams-ops …".': tried('the software was not installed by fams-ops'),
+  'Move these files out of …, then run ….': tried('the software directory contains an unmanaged file'),
+  'Move … elsewhere, then run ….': tried('the software was not installed by fams-ops'),
   'To keep it, set … for …. To stop it, see "fams-ops verify --explain host.roles".': tried('a service runs after its role was removed'),
   ...because(
     KAFKA_4,

@@ -29,7 +29,7 @@ async function waitForCatchUp(
   context: ClusterActionContext,
 ): Promise<ExecutorResult> {
   const { admin, resolved, live, sink, clock } = context;
-  const progress = { seen: '', since: clock.now(), isStalled: false };
+  const progress = { mark: '', seen: '', since: clock.now(), isStalled: false };
   const poll = async (): Promise<GatePollResult> => {
     try {
       const { assigned, lagging } = replicasOf(broker, await admin.metadata());
@@ -43,7 +43,8 @@ async function waitForCatchUp(
       const [copied, all] = [sum(assigned, sizes.get(host)), sum(assigned, largestReplicaBytes(sizes))];
       sink({ kind: 'bytes', host, what: `the replicas of ${KAFKA_COMPONENT} ${broker}`, sent: Math.min(copied, all), total: all });
       const detail = `${lagging.length} of ${assigned.length} replicas are catching up, ${megabytes(copied)} of ${megabytes(all)} MB copied`;
-      if (detail !== progress.seen) Object.assign(progress, { seen: detail, since: clock.now() });
+      const mark = [lagging.length, assigned.length, megabytes(copied), megabytes(all)].join();
+      if (mark !== progress.mark) Object.assign(progress, { mark, seen: detail, since: clock.now() });
       progress.isStalled = clock.now() - progress.since > STALL_MS;
       return { done: false, giveUp: progress.isStalled, detail };
     } catch (error) {

@@ -45,12 +45,12 @@ const MAX_CHANGES = 50;
 const MAX_TEXT_LENGTH = 300;
 
 export const truncateHistoryChanges = (changes: readonly ClusterChange[]): Pick<LineBase, 'changes' | 'more'> => ({
-  changes: changes.slice(0, MAX_CHANGES).map(({ of, what, from, to, hosts }) => ({
+  changes: changes.slice(0, MAX_CHANGES).map(({ of, what, from, to, ...rest }) => ({
     of: truncateText(of),
     what: truncateText(what),
     ...(from !== undefined && { from: from === null ? null : truncateText(from) }),
     ...(to !== undefined && { to: to === null ? null : truncateText(to) }),
-    hosts,
+    ...rest,
   })),
   more: Math.max(0, changes.length - MAX_CHANGES),
 });

@@ -1,5 +1,5 @@
 // Pure: derives events not caused by a fams-ops run from service starts and exits, reboots and Kafka metadata changes.
-import { BROKER_REREGISTERED, CONTROLLER_CHANGE_SUBJECT, type DetectedMetadataChange } from '../../kafka/index.js';
+import { CONTROLLER_CHANGE_SUBJECT, type DetectedMetadataChange } from '../../kafka/index.js';
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { componentSpecs } from '../../components/specs.js';
 import type { HostName } from '../../model/cluster.js';
@@ -124,9 +124,28 @@ function describeIncident(incident: Incident): string {
   return incident.some(({ kind }) => kind === 'stopped') ? 'restarted' : 'started';
 }
 
-/** A restore may create its topic, and changes its configs. */
-const isPartOfRestore = (what: string, recorded: ClusterChange): boolean =>
-  recorded.what.startsWith('restored ') && !what.startsWith('deleted') && !what.startsWith('replicas ');
+/** Releases up to 0.5.0 stored no `operation`. These are the texts that they stored, so they never change. */
+const RELEASED_OPERATIONS = [
+  [/^created$/, 'created'],
+  [/^deleted$/, 'deleted'],
+  [/^deleted and created anew$/, 'recreated'],
+  [/^(?:replicas of \d+ partitions? )?moved$/, 'moved'],
+  [/^restored /, 'restored'],
+  [/^lost its ZooKeeper session/, 'reregistered'],
+] as const;
+
+const operationOf = ({ operation, what }: ClusterChange): ClusterChange['operation'] =>
+  operation ?? RELEASED_OPERATIONS.find(([text]) => text.test(what))?.[1];
+
+function explains(recorded: ClusterChange, found: ClusterChange): boolean {
+  const [done, seen] = [operationOf(recorded), operationOf(found)];
+  // The history does not record which partitions a run reassigned, so attribute a replica change to any run that reassigned some.
+  if (seen === 'moved' || recorded.of !== found.of) return seen === 'moved' && done === 'moved';
+  if (seen === 'recreated') return done === 'created' || done === 'deleted';
+  // A restore may create its topic, and changes its configs.
+  if (done === 'restored') return seen !== 'deleted';
+  return seen === undefined ? recorded.what === found.what : seen === done;
+}
 
 /** Omits Kafka metadata changes that a fams-ops run made or that result from a broker starting or stopping. */
 function metadataEvent(
@@ -142,18 +161,12 @@ function metadataEvent(
         event.component === KAFKA_COMPONENT && (of ?? event.host) === event.host && event.at <= at + 5000 && event.at >= at - withinMs,
     );
   const changesKafkaTier = ({ of }: ClusterChange): boolean => KAFKA_TIER_COMPONENTS.includes(of);
-  const isExplained = ({ of, what, hosts: [host] }: ClusterChange): boolean => {
-    if (of === CONTROLLER_CHANGE_SUBJECT) return hasBrokerEvent(ELECTION_WINDOW_MS) || isChangeMadeByRun(runs, when, changesKafkaTier);
-    if (what === BROKER_REREGISTERED)
-      return hasBrokerEvent(REGISTRATION_WINDOW_MS, host) || isChangeMadeByRun(runs, when, changesKafkaTier);
-    // The history does not record which partitions a run reassigned, so attribute a replica change to any run that reassigned some.
-    return isChangeMadeByRun(
-      finding.after === null ? runs : runsBetweenSnapshots(runs, when),
-      when,
-      (change) =>
-        (change.of === of && (what.includes(change.what) || isPartOfRestore(what, change))) ||
-        (what.startsWith('replicas ') && change.what === 'moved'),
-    );
+  const isExplained = (found: ClusterChange): boolean => {
+    if (found.of === CONTROLLER_CHANGE_SUBJECT)
+      return hasBrokerEvent(ELECTION_WINDOW_MS) || isChangeMadeByRun(runs, when, changesKafkaTier);
+    if (operationOf(found) === 'reregistered')
+      return hasBrokerEvent(REGISTRATION_WINDOW_MS, found.hosts[0]) || isChangeMadeByRun(runs, when, changesKafkaTier);
+    return isChangeMadeByRun(finding.after === null ? runs : runsBetweenSnapshots(runs, when), when, (change) => explains(change, found));
   };
   const changes = finding.changes.filter((change) => !isExplained(change));
   const [first] = changes;

@@ -87,12 +87,12 @@ export async function recordInHistory<R extends object>(
 }
 
 /** Redacts each value as `key=value`, because the key determines whether it is a secret. */
-export function redactChange({ of, what, from, to, hosts }: ClusterChange, redact: Redactor): ClusterChange {
+export function redactChange({ of, what, from, to, ...rest }: ClusterChange, redact: Redactor): ClusterChange {
   const value = (raw: string | null): string | null => {
     const head = `${what}=`;
     return raw === null ? null : redact.text(`${head}${raw}`).slice(head.length);
   };
-  return { of, what, ...(from !== undefined && { from: value(from) }), ...(to !== undefined && { to: value(to) }), hosts };
+  return { of, what, ...(from !== undefined && { from: value(from) }), ...(to !== undefined && { to: value(to) }), ...rest };
 }
 
 async function readMetadataSnapshot(

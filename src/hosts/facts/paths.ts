@@ -12,6 +12,8 @@ import { parseUserNamesByUid } from './listeners.js';
 import type { ParsedScriptOutput } from './records.js';
 import { dataDirIdentityPath } from './file-contents.js';
 
+export const UNREADABLE_FILE = { kind: 'other', what: 'a file that cannot be read' } as const;
+
 type FileContents = ReadonlyMap<string, Buffer>;
 
 export function parseFileFacts(
@@ -31,7 +33,7 @@ export function parseFileFacts(
     const content = texts.get(path);
     const sum = content === undefined ? checksums.get(path) : sha256(content);
     // The file was deleted or became unreadable while the script ran.
-    if (status === null || sum === undefined) return { kind: 'other', what: 'a file that cannot be read' };
+    if (status === null || sum === undefined) return UNREADABLE_FILE;
     const head = { kind: 'file' as const, mode: status.mode, sha256: sum };
     // Take the size from the content if there is any, because the file may have changed since `stat` ran.
     return content === undefined

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { UNREADABLE_FILE } from '../../hosts/facts/paths.js';
 import { ok, unknown, warn, remedy, ops, on, reads } from '../../evidence/findings.js';
 import { formatList } from '../../errors/format.js';
 import { deployCommandOf } from '../../components/specs.js';
@@ -50,8 +51,7 @@ function judgeFiles({ instance, layout }: PlacedInstance, host: HostFacts): Find
 }
 
 /** An unreadable file may still be correct, so it does not count as drift. */
-const isUnreadable = (file: FileFacts | undefined): boolean => file?.kind === 'other' && file.what === UNREADABLE;
-const UNREADABLE = 'a file that cannot be read';
+const isUnreadable = (file: FileFacts | undefined): boolean => file?.kind === 'other' && file.what === UNREADABLE_FILE.what;
 
 function describeDrift(file: PlannedFile, host: HostFacts): string | null {
   const actual = host.files[file.path];

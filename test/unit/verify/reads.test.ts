@@ -1,5 +1,11 @@
 // ReadCache: each source is read once until it is invalidated, and only facts survive a new resolution of the cluster.
 import { expect, it } from 'vitest';
+import { sshHost } from '../../support/operator.js';
+import { ConnectionFailure } from '../../../src/hosts/ssh/socket-failure.js';
+import { hostUnreachable } from '../../../src/hosts/ssh/login/errors.js';
+import { DEFAULT_CONNECT_TIMEOUTS } from '../../../src/hosts/timing.js';
+import { resolveSshRoute } from '../../../src/hosts/ssh/route.js';
+import { readSshConfig } from '../../../src/hosts/ssh/config/config.js';
 import { defineClusterDataSource, facts, defineHostDataSource, sshLoginTimeSource } from '../../../src/evidence/sources.js';
 import type { LiveCluster } from '../../../src/model/live.js';
 import { healthy, resolvedCluster, withoutHost } from '../../support/evidence.js';
@@ -59,14 +65,16 @@ it('records the reason and the cause for an unreachable host', async () => {
 });
 
 it.each([
-  [
-    'n2 (fams@n2:22) cannot be reached: no route to host from this machine (EHOSTUNREACH).',
-    'no route to host from this machine (EHOSTUNREACH).',
-  ],
-  ['n2 (fams@n2:22) did not complete authentication within 20 s.', 'it did not complete authentication within 20 s.'],
-  ['the jump host fams@j:22 cannot be reached: refused.', 'the jump host fams@j:22 cannot be reached: refused.'],
-])('strips the part of a login error that the finding already states: %s', async (thrown, reason) => {
-  const reads = readsOf(withoutHost(healthy(resolved), 'n2', thrown), resolved, LIVE);
+  [false, 'no route to host from this machine (EHOSTUNREACH).'],
+  [true, 'the jump host fams@127.0.0.1:22 cannot be reached: no route to host from this machine (EHOSTUNREACH).'],
+])('omits the part of a login error that the finding already states (jump host: %s)', async (isJump, reason) => {
+  const lookup = readSshConfig('/nonexistent', {}, '/nonexistent/ssh_config');
+  const [hop] = await resolveSshRoute(sshHost(22), lookup, { home: '/h', user: 'me' });
+  if (hop === undefined) throw new Error('a route has at least one hop');
+  const context = { host: 'n2', hop: { ...hop, isJump }, through: null, home: '/h', timing: DEFAULT_CONNECT_TIMEOUTS };
+  const cause = hostUnreachable(context, new ConnectionFailure('no-route', 'EHOSTUNREACH'));
+  const answers = healthy(resolved);
+  const reads = readsOf({ ...answers, reach: new Map(answers.reach).set('n2', { ok: false, reason: '', cause }) }, resolved, LIVE);
   expect((await reads.all(sshLoginTimeSource)).get('n2')).toMatchObject({ ok: false, reason });
 });
 

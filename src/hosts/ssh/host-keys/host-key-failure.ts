@@ -11,27 +11,29 @@ interface PresentedKey {
 
 const formatKey = (blob: Buffer): string => `${sshKeyType(blob)} ${sshKeyFingerprint(blob)}`;
 
-/** @param subject the server as named in the message, such as `web1 (fams@10.0.0.1:22)` */
-export function hostKeyError(host: string, subject: string, hop: SshHop, { blob, verdict }: PresentedKey, home: string): AppError {
+export function hostKeyError(host: string, hop: SshHop, { blob, verdict }: PresentedKey, home: string): AppError {
   const locationOf = (key: KnownHostsEntry): string => `${abbreviateHomeDir(key.file, home)}:${key.line}`;
   const address = knownHostsAddress(hop);
+  const subject = describeSshHop(host, hop);
   const [first] = verdict.lines;
   const at = { host, ...(first !== undefined && { file: first.file, line: first.line }) };
   if (verdict.kind === 'revoked') {
-    return new AppError('HOST_KEY_CHANGED', `${subject} presented a revoked host key: ${formatKey(blob)}`, {
+    const what = `presented a revoked host key: ${formatKey(blob)}`;
+    return new AppError('HOST_KEY_CHANGED', `${subject} ${what}`, {
       where: at,
+      loginReason: loginReason(hop, `it ${what}`),
       todo: ['Do not log in to this host. Ask its administrator why the key was revoked and which key is valid.'],
     });
   }
   if (verdict.kind === 'changed') {
     const expected = verdict.lines.map((key) => `${formatKey(key.blob)} (${locationOf(key)})`).join(', ');
-    const problem = `${subject} presented a host key that does not match known_hosts. Expected: ${expected}. Received: ${formatKey(blob)}`;
+    const what = `presented a host key that does not match known_hosts. Expected: ${expected}. Received: ${formatKey(blob)}`;
     const fileOption = first === undefined ? '' : ` -f ${abbreviateHomeDir(first.file, home)}`;
     const todo = [
       'Find out why the key changed: either the host was reinstalled, or this is a man-in-the-middle attack.',
       `Only after verifying the new key: ssh-keygen -R '${formatKnownHostsName(address.host, address.port)}'${fileOption}, then run the same command again in a terminal and type yes.`,
     ];
-    return new AppError('HOST_KEY_CHANGED', problem, { where: at, todo });
+    return new AppError('HOST_KEY_CHANGED', `${subject} ${what}`, { where: at, todo, loginReason: loginReason(hop, `it ${what}`) });
   }
   const file = hop.knownHostsFiles[0] ?? '~/.ssh/known_hosts';
   const caRemedy =
@@ -58,6 +60,9 @@ export function hostKeyError(host: string, subject: string, hop: SshHop, { blob,
 export function sshArgs(hop: SshHop): string {
   return hop.port === 22 ? `${hop.user}@${hop.name}` : `-p ${hop.port} ${hop.user}@${hop.name}`;
 }
+
+/** The failure of a jump host has no short form, because only the full message names the jump host. */
+export const loginReason = (hop: SshHop, reason: string): string | undefined => (hop.isJump ? undefined : reason);
 
 /** Names the hop in messages: `web1 (fams@10.0.0.1:22)` or `the jump host fams@b:22`. */
 export function describeSshHop(host: string, hop: SshHop): string {

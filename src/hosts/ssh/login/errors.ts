@@ -1,7 +1,6 @@
 import { AppError } from '../../../errors/app-error.js';
-import type { ErrorCode } from '../../../errors/codes.js';
 import type { ConnectionFailure } from '../socket-failure.js';
-import { hostKeyError, sshArgs, describeSshHop } from '../host-keys/host-key-failure.js';
+import { hostKeyError, sshArgs, describeSshHop, loginReason } from '../host-keys/host-key-failure.js';
 import type { SshHop } from '../hop.js';
 import { hasSshIdentification, type SshLoginError, type SshLoginProgress } from './progress.js';
 import { sshAuthRejectedError } from './refusal.js';
@@ -27,7 +26,7 @@ export function hostUnreachable(context: SshFailureContext, failure: ConnectionF
   if (failure.kind === 'aborted') return interruptedWhileConnecting(context.host);
   const { what, todo } = diagnoseTcp(context, failure);
   const remedies = [...sshDirectiveWorkarounds(context.hop, 'dial'), ...todo];
-  return hostError(context, 'HOST_UNREACHABLE', `${subject(context)} cannot be reached: ${what}`, remedies, failure);
+  return hostError(context, `cannot be reached: ${what}`, what, remedies, failure);
 }
 
 function diagnoseTcp({ hop, through, timing }: SshFailureContext, { kind, message }: ConnectionFailure): Diagnosis {
@@ -81,11 +80,11 @@ export function explainSshLoginFailure(context: SshFailureContext, { progress }:
   const { hostKey, errors } = progress;
   const appError = errors.find((error) => error instanceof AppError);
   if (appError !== undefined) return appError;
-  if (hostKey !== undefined && hostKey.verdict.kind !== 'known') return hostKeyError(host, subject(context), hop, hostKey, home);
+  if (hostKey !== undefined && hostKey.verdict.kind !== 'known') return hostKeyError(host, hop, hostKey, home);
   if (hostKey !== undefined && !progress.timedOut) return sshAuthRejectedError(host, hop, progress);
   const { what, todo } = diagnoseHandshake(context, progress);
   const remedies = [...sshDirectiveWorkarounds(hop, 'handshake'), ...todo];
-  return hostError(context, 'HOST_UNREACHABLE', `${subject(context)} ${what}`, remedies, errors[0]);
+  return hostError(context, what, `it ${what}`, remedies, errors[0]);
 }
 
 function diagnoseHandshake({ hop, timing }: SshFailureContext, { head, hostKey, timedOut, errors }: SshLoginProgress): Diagnosis {
@@ -120,8 +119,7 @@ export function interruptedWhileConnecting(host: string): AppError {
   return new AppError('INTERRUPTED', problem, { where: { host }, todo: ['Run the same command again.'] });
 }
 
-const subject = ({ host, hop }: SshFailureContext): string => describeSshHop(host, hop);
-
-function hostError({ host }: SshFailureContext, code: ErrorCode, problem: string, todo: readonly string[], cause: unknown): AppError {
-  return new AppError(code, problem, { where: { host }, todo, ...(cause !== undefined && { cause }) });
+function hostError({ host, hop }: SshFailureContext, what: string, reason: string, todo: readonly string[], cause: unknown): AppError {
+  const details = { where: { host }, todo, cause, loginReason: loginReason(hop, reason) };
+  return new AppError('HOST_UNREACHABLE', `${describeSshHop(host, hop)} ${what}`, details);
 }

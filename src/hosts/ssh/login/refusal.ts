@@ -1,5 +1,5 @@
 import { AppError } from '../../../errors/app-error.js';
-import { sshArgs, describeSshHop } from '../host-keys/host-key-failure.js';
+import { sshArgs, describeSshHop, loginReason } from '../host-keys/host-key-failure.js';
 import type { SshHop } from '../hop.js';
 import type { SshLoginProgress } from './progress.js';
 import type { AuthAttempt } from '../keys/login-context.js';
@@ -12,14 +12,14 @@ export function sshAuthRejectedError(host: string, hop: SshHop, progress: SshLog
   const reason = first === undefined || isGenericAuthFailure(first) ? '' : ` (${sanitizeToSingleLine(first.message)})`;
   const allowedText = allowed === null ? '' : `; the server allows ${allowed.map(sanitizeToSingleLine).join(', ') || 'no other methods'}`;
   const text = serverText.summary === '' ? '' : ` Server message: "${serverText.summary}"`;
-  const subject = describeSshHop(host, hop);
   const file = tried.map((attempt) => ('file' in attempt ? attempt.file : undefined)).find((name) => name !== undefined);
-  const problem = isDeniedAfterKey(progress)
-    ? `${subject} accepted ${String(acceptedKey)} but denied access to user ${hop.user}${reason}.${text}`
+  const what = isDeniedAfterKey(progress)
+    ? `accepted ${String(acceptedKey)} but denied access to user ${hop.user}${reason}.${text}`
     : acceptedKey !== null
-      ? `${subject} accepted ${acceptedKey} but also requires ${allowed?.map(sanitizeToSingleLine).join(' or ') ?? ''}${reason}.${text}`
-      : `${subject} denied access to user ${hop.user}${reason}: ${describeAttempts(tried)}${allowedText}.${text}`;
-  return new AppError('HOST_LOGIN_REFUSED', problem, {
+      ? `accepted ${acceptedKey} but also requires ${allowed?.map(sanitizeToSingleLine).join(' or ') ?? ''}${reason}.${text}`
+      : `denied access to user ${hop.user}${reason}: ${describeAttempts(tried)}${allowedText}.${text}`;
+  return new AppError('HOST_LOGIN_REFUSED', `${describeSshHop(host, hop)} ${what}`, {
+    loginReason: loginReason(hop, `it ${what}`),
     where: { host, ...(file !== undefined && { file }) },
     todo: [
       ...sshDirectiveWorkarounds(hop, 'login'),

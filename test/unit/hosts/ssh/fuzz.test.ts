@@ -114,7 +114,7 @@ describe('corrupt input yields a value or one clear error:', { timeout: FUZZ_TIM
     await fuzzTextParser([text], (damaged) => {
       const keys = parseKnownHosts(damaged, 'f');
       knownHostKeyTypes(keys, 'web1', 22);
-      return hostKeyError('web1', 'web1', hop, { blob, verdict: checkHostKey(keys, 'web1', 22, blob) }, '/h').message;
+      return hostKeyError('web1', hop, { blob, verdict: checkHostKey(keys, 'web1', 22, blob) }, '/h').message;
     });
   });
 
