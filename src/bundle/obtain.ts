@@ -41,6 +41,19 @@ export interface ObtainBundleOptions extends BundleCacheOptions {
   readonly secretVariables?: readonly string[] | undefined;
 }
 
+/** One bundle that a cluster may need. */
+export interface SoftwareSource {
+  readonly release: Pick<SoftwareArchiveIdentity, 'name' | 'version' | 'directory'>;
+  readonly obtain: (options: ObtainBundleOptions) => Promise<Bundle>;
+  /** Finds the digest without building the archive. If absent, read-only commands use `obtain` offline. */
+  readonly identify?: (options: ObtainBundleOptions) => Promise<SoftwareArchiveIdentity>;
+}
+
+export const productSource = (product: SoftwareProduct, request: BundleRequest): SoftwareSource => ({
+  release: { name: product.name, version: request.version, directory: product.directoryOf(request) },
+  obtain: (options) => obtainBundle(product, request, options),
+});
+
 /** @throws AppError BUNDLE_MISSING if no archive can be obtained, BUNDLE_REFUSED if it is corrupt, unsafe or not the required release */
 export async function obtainBundle(product: SoftwareProduct, request: BundleRequest, options: ObtainBundleOptions): Promise<Bundle> {
   const { bundle } = request;

@@ -1,6 +1,6 @@
 // Derives the ACLs that inventory users need, compares them with the cluster's, and formats them.
 import type { KafkaUser } from '../model/cluster.js';
-import { isStreamingJobUser } from './job-users.js';
+import { SUBJECT_PREFIX } from './component-users.js';
 import type { AclOperation, ManagedAcl, AclResourceType, CredentialsAndAcls } from '../model/acls.js';
 
 export const EMPTY_SECURITY_STATE: CredentialsAndAcls = { credentials: [], acls: [], otherAcls: [], managedUsers: [] };
@@ -25,8 +25,7 @@ export function requiredAclsOf(user: KafkaUser): readonly ManagedAcl[] {
   const all = REQUIRED_OPERATIONS.flatMap(({ key, on, operations }) =>
     (user[key] ?? []).flatMap((name) => operations.map((operation) => ({ user: user.name, operation, on, ...patternOf(name) }))),
   );
-  // The streaming jobs never read configs.
-  const needed = isStreamingJobUser(user.name) ? all.filter(({ operation }) => operation !== 'describeConfigs') : all;
+  const needed = user.readsNoConfigs === true ? all.filter(({ operation }) => operation !== 'describeConfigs') : all;
   return [...new Map(needed.map((acl) => [keyOf(acl), acl])).values()];
 }
 
@@ -63,7 +62,7 @@ export const isOptionalAcl = (acl: ManagedAcl, user: KafkaUser): boolean =>
 
 /** Users whose ACLs fams-ops manages, but who are no longer in the inventory. */
 export const usersRemovedFromInventory = (users: readonly KafkaUser[], { managedUsers }: CredentialsAndAcls): readonly string[] =>
-  managedUsers.filter((name) => !users.some((user) => user.name === name) && !isStreamingJobUser(name)).toSorted();
+  managedUsers.filter((name) => !users.some((user) => user.name === name) && !name.startsWith(SUBJECT_PREFIX)).toSorted();
 
 /** One phrase per resource: `read and write topic orders-*`. Describe is omitted next to any other operation, DescribeConfigs next to Read. */
 export function describeAcls(acls: readonly ManagedAcl[]): readonly string[] {

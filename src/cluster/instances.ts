@@ -1,6 +1,6 @@
 import { AppError } from '../errors/app-error.js';
-import type { ComponentName, HostName } from '../model/cluster.js';
-import type { Instance, ResolvedInstances } from '../model/component.js';
+import type { ComponentName, HostName, Cluster } from '../model/cluster.js';
+import type { Instance, ResolvedInstances, ComponentSpec } from '../model/component.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import { memoizePerCluster } from './once-per-cluster.js';
@@ -54,3 +54,12 @@ export function instanceHoldsData({ instance: { host }, layout }: PlacedInstance
     return dir?.kind === 'dir' && dataDir.holdsData(dir.entries);
   });
 }
+
+/** The specs of the components whose role some host has. */
+export const assignedSpecs = ({
+  cluster,
+  specs,
+}: {
+  cluster: Pick<Cluster, 'hosts'>;
+  specs: readonly ComponentSpec[];
+}): readonly ComponentSpec[] => specs.filter(({ name }) => cluster.hosts.some(({ roles }) => roles.includes(name)));

@@ -1,10 +1,9 @@
 // The ACLs and SCRAM credentials that fams-ops did not create, by principal.
 import { formatList } from '../errors/format.js';
-import type { Cluster } from '../model/cluster.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import type { Acl, ManagedAcl, AclResourceType, ScramCredential, CredentialsAndAcls } from '../model/acls.js';
 import { SCRAM_SETTINGS } from './credentials.js';
-import { isStreamingJobUser, streamingJobUsers } from './job-users.js';
+import { isComponentUser, componentUsers } from './component-users.js';
 import { requiredAclsOf, subtractAcls } from './acls.js';
 
 /** ACLs that differ only in their operation. One kafka-acls.sh command removes exactly these. */
@@ -27,8 +26,11 @@ const USER = 'User:';
 const WILDCARD = 'User:*';
 
 /** Critical risks first, then warnings, then by principal. */
-export function findUnmanagedPrincipals(target: Target, state: CredentialsAndAcls): readonly UnmanagedPrincipal[] {
-  const declared = [...target.cluster.users, ...streamingJobUsers(target.cluster)];
+export function findUnmanagedPrincipals(
+  target: Target & Pick<ResolvedCluster, 'specs'>,
+  state: CredentialsAndAcls,
+): readonly UnmanagedPrincipal[] {
+  const declared = [...target.cluster.users, ...componentUsers(target)];
   const managedUsers = new Set(state.managedUsers);
   const managed = new Set([...managedUsers, ...declared.map(({ name }) => name)]);
   const superUsers = superUsersOf(target);
@@ -38,13 +40,16 @@ export function findUnmanagedPrincipals(target: Target, state: CredentialsAndAcl
     declared.flatMap(requiredAclsOf),
   );
   const isManaged = ({ user, mechanism, iterations }: ScramCredential): boolean =>
-    managed.has(user) && !isStreamingJobUser(user) && mechanism === SCRAM_SETTINGS.mechanism && iterations === SCRAM_SETTINGS.iterations;
+    managed.has(user) &&
+    !isComponentUser(user, target.specs) &&
+    mechanism === SCRAM_SETTINGS.mechanism &&
+    iterations === SCRAM_SETTINGS.iterations;
   const acls = groupBy([...state.otherAcls, ...manualAcls.map(aclOf)], ({ principal }) => principal);
   const credentials = groupBy(
     state.credentials.filter((credential) => superUsers.includes(credential.user) || !isManaged(credential)),
     ({ user }) => `${USER}${user}`,
   );
-  const context = { superUsers, managed, cluster: target.cluster, special: new Set(state.otherAcls.map(({ principal }) => principal)) };
+  const context = { superUsers, managed, ...target, special: new Set(state.otherAcls.map(({ principal }) => principal)) };
   return [...new Set([...acls.keys(), ...credentials.keys()])]
     .toSorted()
     .map((principal) => ({ principal, credentials: credentials.get(principal) ?? [], acls: aclGroups(acls.get(principal) ?? []) }))
@@ -61,10 +66,9 @@ export const superUsersOf = ({ cluster, trust }: Target): readonly string[] => [
   ...(cluster.access !== 'closed' || trust?.open === true ? ['ANONYMOUS'] : []),
 ];
 
-interface RiskContext {
-  readonly cluster: Cluster;
+interface RiskContext extends Pick<ResolvedCluster, 'cluster' | 'specs'> {
   readonly superUsers: readonly string[];
-  /** SCRAM users that the inventory defines or once defined, and the Spark applications. */
+  /** SCRAM users that the inventory defines or once defined, and the components' principals. */
   readonly managed: ReadonlySet<string>;
   /** Principals with an ACL of a kind that the inventory cannot express. */
   readonly special: ReadonlySet<string>;
@@ -75,7 +79,7 @@ function riskOf({ principal, credentials, acls }: Omit<UnmanagedPrincipal, 'risk
   // A SCRAM user named like a certificate's subject gets the same Kafka principal, and so the same permissions.
   if (credentials.length > 0 && context.superUsers.includes(name))
     return { status: 'crit', reason: 'this is the name of a super user, so its password bypasses all ACLs' };
-  if (credentials.length > 0 && isStreamingJobUser(name))
+  if (credentials.length > 0 && isComponentUser(name, context.specs))
     return { status: 'warn', reason: `authenticating with it grants the permissions of the ${name.replace('CN=', '')}` };
   // With only a plaintext listener, every client is already a super user, so an Allow ACL grants nothing extra.
   if (context.cluster.access === 'open' && acls.every(({ permission }) => permission === 'Allow')) return null;

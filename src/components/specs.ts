@@ -1,34 +1,19 @@
-// Registry of component specs, in start order. A new component needs a folder, its templates, an entry here (or, in the Kafka tier, in its
-// Kafka generation) and in live.ts, and its name in ComponentName.
+// Registry of component specs. See "Add a component" in CONTRIBUTING.md.
 import { AppError } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
 import type { ComponentName, KafkaSoftware } from '../model/cluster.js';
 import type { ComponentSpec } from '../model/component.js';
-import { calculatorSpec, producerSpec, sparkGenerationOf, sparkMasterSpec, sparkWorkerSpec } from '../streaming/index.js';
+import { streamingSpecsFor } from '../streaming/index.js';
 import { kafkaReleaseOf, newestKafkaReleases, type KafkaRelease } from '../kafka/index.js';
-import type { StreamingComponentSpec } from '../model/spark-generation.js';
 
-const STREAMING: readonly StreamingComponentSpec[] = [sparkMasterSpec, sparkWorkerSpec, producerSpec, calculatorSpec];
-
-/** Appends the Spark and streaming job specs, with the settings of the Spark version that goes with this Kafka release. */
-function specsOf({ specs: storage, sparkVersion }: KafkaRelease): readonly ComponentSpec[] {
-  const { keys, minJava, maxJava } = sparkGenerationOf({ software: { spark: { version: sparkVersion } } });
-  const known = [...storage, ...STREAMING].map(({ name }) => name);
-  const streaming = STREAMING.map((spec) => ({
-    ...spec,
-    keys,
-    minJava,
-    maxJava,
-    needs: spec.needs.filter((name) => known.includes(name)),
-  }));
-  return Object.freeze([...storage, ...streaming]);
-}
+/** Each gives its components for a Kafka release, in start order; none if it does not support the release. */
+const SPEC_SOURCES: readonly ((release: KafkaRelease) => readonly ComponentSpec[])[] = [({ specs }) => specs, streamingSpecsFor];
 
 const specsByVersion = new Map<string, readonly ComponentSpec[]>();
 
 /** The specs for the inventory's Kafka release. Always returns the same array for the same release. */
 export function componentSpecsFor({ kafka }: { readonly kafka: Pick<KafkaSoftware, 'version'> }): readonly ComponentSpec[] {
-  const specs = specsByVersion.get(kafka.version) ?? specsOf(kafkaReleaseOf(kafka.version));
+  const specs = specsByVersion.get(kafka.version) ?? Object.freeze(SPEC_SOURCES.flatMap((source) => source(kafkaReleaseOf(kafka.version))));
   specsByVersion.set(kafka.version, specs);
   return specs;
 }

@@ -27,7 +27,9 @@ export function renderStarterInventory(addresses: readonly string[], options: In
   const { name, kafka = INVENTORY_DEFAULTS.kafka.version, streaming = true } = options;
   assertValidCliArg(validateClusterName, name, 'cluster name');
   const targets = parseSshTargets(addresses);
-  const specs = componentSpecsFor({ kafka: { version: kafka } }).filter(({ tier }) => streaming || tier === 'storage');
+  const specs = componentSpecsFor({ kafka: { version: kafka } }).filter(
+    ({ tier, placement }) => placement !== 'explicit' && (streaming || tier === 'storage'),
+  );
   const sections = kafkaGenerationOf(kafka).supports.acls
     ? kraftSectionLines(kafka, name, streaming ? INVENTORY_DEFAULTS.topics[0].name : 'orders')
     : zkSectionLines(specs);

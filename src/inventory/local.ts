@@ -47,7 +47,9 @@ function demoRolesOf(specs: readonly ComponentSpec[], i: number): readonly strin
     ...(i === 0 ? ['spark-master', 'spark-worker', 'calculator'] : []),
     ...(i === DEMO_NODE_COUNT - 1 ? ['producer'] : []),
   ];
-  return specs.filter(({ tier, name }) => tier === 'storage' || streaming.includes(name)).map(({ name }) => name);
+  return specs
+    .filter(({ tier, name, placement }) => (tier === 'storage' && placement !== 'explicit') || streaming.includes(name))
+    .map(({ name }) => name);
 }
 
 const portLines = (specs: readonly ComponentSpec[], offset: number, roles: readonly string[]): readonly string[] =>

@@ -2,8 +2,14 @@
 
 /** A host's name in the inventory; unique within a cluster. */
 export type HostName = string;
-/** Also the name of the host role. The component registry is checked against this type. */
-export type ComponentName = 'zookeeper' | 'controller' | 'kafka' | 'spark-master' | 'spark-worker' | 'producer' | 'calculator';
+
+/** The components that shared code refers to. Any other one adds its name from its own folder, with `declare module`. */
+export interface ComponentNames {
+  readonly core: 'zookeeper' | 'controller' | 'kafka' | 'spark-master' | 'spark-worker' | 'producer' | 'calculator';
+}
+
+/** Also the name of the host role. */
+export type ComponentName = ComponentNames[keyof ComponentNames];
 
 export interface Cluster {
   /** `[a-z][a-z0-9-]{0,30}` */
@@ -53,6 +59,8 @@ export interface KafkaUser {
   /** The topics that the user may read, write, create, configure, purge and delete. */
   readonly manage?: readonly string[];
   readonly quota?: UserQuota;
+  /** Set if `read` is not to include DescribeConfigs. */
+  readonly readsNoConfigs?: true;
 }
 
 /** In bytes per second and broker; absent means unlimited. */

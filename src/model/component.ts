@@ -1,5 +1,5 @@
 // The description of a component. Generic code relies on it and never refers to a specific component.
-import type { Cluster, ComponentName, ComponentSettings, Host, SoftwareVersions } from './cluster.js';
+import type { Cluster, ComponentName, ComponentSettings, Host, SoftwareVersions, KafkaUser, Topic } from './cluster.js';
 import type { DataDirIdentity, JavaFacts } from './facts.js';
 import type { PlannedCertificate, ClusterMembershipFiles, PlannedSecret } from './membership.js';
 import type { ClusterPki, ListenerCertificateFiles } from './pki.js';
@@ -40,7 +40,7 @@ export interface ConfigKey {
   readonly unused?: string;
 }
 
-/** `storage` is the Kafka tier, deployed by `provision`. The `streaming` tier is deployed by `launch`. */
+/** `provision` deploys the Kafka tier (`storage`), which may include clients of the brokers. `launch` deploys the `streaming` tier. */
 export type DeploymentTier = 'storage' | 'streaming';
 
 export interface ConfigKeyTable {
@@ -109,8 +109,8 @@ export interface ComponentSpec {
   readonly needs: readonly ComponentName[];
   /** The subset of `needs` that this component waits for by itself at startup, so fams-ops can start them in parallel with it. */
   readonly awaits?: readonly ComponentName[];
-  /** Which hosts run this component if the inventory lists no roles for them. `odd`: an odd number of hosts, at most five. */
-  readonly placement: 'all' | 'odd' | 'first' | 'last';
+  /** Which of the hosts without `roles` run this component. `odd`: an odd number of them, at most five. `explicit`: none. */
+  readonly placement: 'all' | 'odd' | 'first' | 'last' | 'explicit';
   readonly section: InventorySectionDefaults;
   readonly id: NodeIdRange | null;
   /** Null for a component without ids. */
@@ -125,6 +125,12 @@ export interface ComponentSpec {
   readonly maxJava: number | null;
   /** Null for a component without data directories. */
   readonly deployedConfig: DeployedConfigReader | null;
+  /** The port of its Prometheus exporter: the key under `metrics` in the inventory, the default, and who listens on it. */
+  readonly metrics?: { readonly key: string; readonly port: number; readonly of: string };
+  /** The ACLs of the principal `CN=NAME`, for a client of the brokers. Its certificate is part of the layout. */
+  readonly acls?: (cluster: Cluster) => Omit<KafkaUser, 'name'>;
+  /** The internal topics to create if a host has the role. @param cluster has only the declared topics */
+  readonly topics?: (cluster: Cluster) => readonly Pick<Topic, 'name' | 'partitions' | 'config'>[];
   /** Computes the files, directories, ports and service that one instance needs on its host, without I/O. */
   layout(instance: Instance, resolved: ResolvedInstances): Layout;
 }

@@ -1,10 +1,11 @@
 // Compares the inventory's users with the cluster's. Managed users get exactly the declared ACLs; other users' ACLs are never deleted.
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
-import { streamingJobUsers } from '../cluster/job-users.js';
+import { componentUsers } from '../cluster/component-users.js';
 import { diffUserAcls, usersRemovedFromInventory, describeAcls } from '../cluster/acls.js';
 import { describeQuota, hasQuotaDrift } from '../cluster/quotas.js';
 import { formatList } from '../errors/format.js';
-import type { Cluster, HostName, KafkaUser } from '../model/cluster.js';
+import type { HostName, KafkaUser } from '../model/cluster.js';
+import type { DeploymentTier } from '../model/component.js';
 import type { Action } from '../model/plan/action.js';
 import type { Plan, Stage } from '../model/plan/stage.js';
 import type { ReadResult } from '../model/read-result.js';
@@ -21,34 +22,37 @@ interface UserPlan {
 
 /** `security.value` is null if the cluster has no client authentication. `toRemove` lists the users named with --remove-user. */
 export function planUsers(resolved: ResolvedCluster, security: ReadResult<CredentialsAndAcls | null>, toRemove: readonly string[]): Plan {
-  const { cluster, placed } = resolved;
+  const users = [...resolved.cluster.users, ...componentUsersIn('storage', resolved)];
   const stage: Stage = { id: 'users', title: 'Apply user ACLs and quotas', actions: [], width: 'all', after: [] };
-  const host = hostOf(placed);
+  const host = hostOf(resolved.placed);
   if (host === undefined) return { stages: [], notes: [] };
   const unmanagedNotes = unmanagedAccessNotes(resolved, security);
-  if (!security.ok && cluster.users.length + toRemove.length === 0) return { stages: [], notes: unmanagedNotes };
+  if (!security.ok && users.length + toRemove.length === 0) return { stages: [], notes: unmanagedNotes };
   if (!security.ok) return { stages: [{ ...stage, late: security.reason }], notes: [USERS_LATER, ...unmanagedNotes] };
   if (security.value === null) return { stages: [], notes: [] };
-  const { actions, notes } = diffUsers(cluster, security.value, host, toRemove);
+  const { actions, notes } = diffUsers(users, security.value, host, toRemove);
   return { stages: actions.length === 0 ? [] : [{ ...stage, actions }], notes: [...notes, ...unmanagedNotes] };
 }
 
 /** Plans the ACLs of the applications that `launch` starts. ACLs are cluster-wide, so --limit does not apply. */
-export function planStreamingUsers({ cluster, placed }: ResolvedCluster, security: CredentialsAndAcls): Plan {
-  const host = hostOf(placed);
+export function planStreamingUsers(resolved: ResolvedCluster, security: CredentialsAndAcls): Plan {
+  const host = hostOf(resolved.placed);
   if (host === undefined) return { stages: [], notes: [] };
-  const plans = streamingJobUsers(cluster).map((user) => diffUser(host, user, security));
+  const plans = componentUsersIn('streaming', resolved).map((user) => diffUser(host, user, security));
   const actions = plans.flatMap((plan) => plan.actions);
   const title = 'Apply the ACLs of the streaming applications';
   const stage: Stage = { id: 'program-users', title, actions, width: 'all', after: [], ignoresLimit: true };
   return { stages: actions.length === 0 ? [] : [stage], notes: plans.flatMap(({ notes }) => notes) };
 }
 
+export const componentUsersIn = (tier: DeploymentTier, { cluster, specs }: ResolvedCluster): readonly KafkaUser[] =>
+  componentUsers({ cluster, specs: specs.filter((spec) => spec.tier === tier) });
+
 /** User and ACL actions have no host of their own, so they are attributed to the first broker's host. */
 const hostOf = (placed: readonly PlacedInstance[]): HostName | undefined =>
   placed.find(({ instance }) => instance.component === KAFKA_COMPONENT)?.instance.host.name;
 
-function diffUsers({ users }: Cluster, security: CredentialsAndAcls, host: HostName, toRemove: readonly string[]): UserPlan {
+function diffUsers(users: readonly KafkaUser[], security: CredentialsAndAcls, host: HostName, toRemove: readonly string[]): UserPlan {
   const plans = users.map((user) => diffUser(host, user, security));
   const declared = new Set(users.map(({ name }) => name));
   const departed = usersRemovedFromInventory(users, security);

@@ -1,6 +1,6 @@
 // The ACLs and quotas in a backup that the target lacks and that its inventory does not manage.
 import type { Manifest } from '../../backup/manifest.js';
-import { isStreamingJobUser } from '../../cluster/job-users.js';
+import { isComponentUser } from '../../cluster/component-users.js';
 import { quotaEntityName } from '../../cluster/quotas.js';
 import { indexByName } from '../../cluster/topics.js';
 import type { Acl, ClientQuota } from '../../model/acls.js';
@@ -16,7 +16,7 @@ export const formatAcl = ({ permission, principal, operation, resourceType, reso
 
 export async function findUnmanagedAccess(
   { acls, quotas }: Manifest,
-  { admin, resolved: { cluster } }: RestoreTarget,
+  { admin, resolved: { cluster, specs } }: RestoreTarget,
 ): Promise<UnmanagedAccess> {
   if (admin.users === null || acls.length + quotas.length === 0) return { acls: [], quotas: [] };
   const identify = (acl: Acl): string => `${acl.patternType} ${formatAcl(acl)}`;
@@ -26,7 +26,7 @@ export async function findUnmanagedAccess(
   // Deny and per-host ACLs are never managed, even for a user in the inventory.
   const isManaged = ({ principal, permission, host }: Acl): boolean => {
     const name = principal.replace(/^User:/, '');
-    return (users.has(name) || isStreamingJobUser(name)) && permission === 'Allow' && host === '*';
+    return (users.has(name) || isComponentUser(name, specs)) && permission === 'Allow' && host === '*';
   };
   const hasManagedQuota = ({ entity }: ClientQuota): boolean =>
     Object.keys(entity).length === 1 && users.get(entity['user'] ?? '')?.quota !== undefined;

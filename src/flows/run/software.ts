@@ -1,15 +1,10 @@
 // Fetches the cluster's software for commands that install it, and only identifies it for read-only commands.
 import { dirname } from 'node:path';
 import { cacheDirectory } from '../../bundle/cache.js';
-import { identifySparkJobsBundle, obtainSparkJobsBundle } from '../../bundle/jobs-jar.js';
-import { obtainBundle, type Bundle, type ObtainBundleOptions } from '../../bundle/obtain.js';
-import { identifyJmxExporterBundle, JMX_EXPORTER_RELEASE, jmxExporterProduct } from '../../bundle/products/jmx-exporter.js';
-import { kafkaProduct } from '../../bundle/products/kafka.js';
-import { sparkProduct } from '../../bundle/products/spark.js';
+import type { Bundle, ObtainBundleOptions, SoftwareSource } from '../../bundle/obtain.js';
 import { bundleRefusedError } from '../../bundle/errors.js';
 import { HOT_LIST_JOB } from '../../cluster/jobs.js';
-import { JMX_EXPORTER } from '../../cluster/metrics.js';
-import { sparkGenerationOf } from '../../streaming/index.js';
+import { softwareSourcesOf } from '../../components/live/software.js';
 import { componentSpecs } from '../../components/specs.js';
 import { AppError } from '../../errors/app-error.js';
 import type { Cluster } from '../../model/cluster.js';
@@ -24,20 +19,10 @@ import { secretEnvVarNames } from './secrets.js';
 
 export type SoftwareBundles = Readonly<Record<string, Bundle>>;
 
-type BundleLoaders<T> = Readonly<Record<string, (cluster: Cluster, options: ObtainBundleOptions) => Promise<T>>>;
+type Loader<T> = (source: SoftwareSource, options: ObtainBundleOptions) => Promise<T>;
 
-const OBTAIN: BundleLoaders<Bundle> = {
-  kafka: ({ software }, options) => obtainBundle(kafkaProduct, software.kafka, options),
-  spark: ({ software }, options) => obtainBundle(sparkProduct, software.spark, options),
-  jobs: (cluster, options) => obtainSparkJobsBundle(options, sparkGenerationOf(cluster).jobs),
-  [JMX_EXPORTER]: (_cluster, options) => obtainBundle(jmxExporterProduct, JMX_EXPORTER_RELEASE, options),
-};
-/** Identifies Kafka and Spark from their cached archives, and the other bundles without building their archives. */
-const IDENTIFY: BundleLoaders<SoftwareArchiveIdentity> = {
-  ...OBTAIN,
-  jobs: (cluster, options) => identifySparkJobsBundle(options, sparkGenerationOf(cluster).jobs),
-  [JMX_EXPORTER]: identifyJmxExporterBundle,
-};
+const OBTAIN: Loader<Bundle> = (source, options) => source.obtain(options);
+const IDENTIFY: Loader<SoftwareArchiveIdentity> = (source, options) => (source.identify ?? source.obtain)(options);
 
 /** Downloads or assembles missing software unless `offline`. A null tier means both. @throws AppError BUNDLE_MISSING or BUNDLE_REFUSED */
 export async function obtainSoftware(cluster: Cluster, tier: DeploymentTier | null, options: FlowOptions): Promise<SoftwareBundles> {
@@ -76,10 +61,10 @@ function requireConnector({ archive, connector, scala }: Bundle, { hosts }: Clus
   ]);
 }
 
-async function obtain<T>(loaders: BundleLoaders<T>, name: string, cluster: Cluster, flowOptions: FlowOptions): Promise<T> {
+async function obtain<T>(load: Loader<T>, name: string, cluster: Cluster, flowOptions: FlowOptions): Promise<T> {
   const { offline, signal, sink, env } = flowOptions;
-  const load = loaders[name];
-  if (load === undefined)
+  const source = softwareSourcesOf(cluster).find(({ release }) => release.name === name);
+  if (source === undefined)
     throw new AppError('BUG', `no fetcher is registered for the bundle "${name}"`, { todo: ['Please report this bug.'] });
   const progress = (text: string): void => sink({ kind: 'note', text });
   const detail = (text: string): void => sink({ kind: 'phase-detail', detail: text });
@@ -92,7 +77,7 @@ async function obtain<T>(loaders: BundleLoaders<T>, name: string, cluster: Clust
     detail,
     secretVariables: secretEnvVarNames(cluster),
   };
-  return withProgressMessage(sink, `Fetching software: ${name}`, () => load(cluster, options));
+  return withProgressMessage(sink, `Fetching software: ${name}`, () => load(source, options));
 }
 
 function softwareNames(resolved: ResolvedCluster, tier: DeploymentTier | null): readonly string[] {

@@ -1,6 +1,6 @@
 // Polls consumer groups for the dashboard. Keeps earlier snapshots in memory to tell whether lag is growing.
 import { CONSOLE_GROUP_PATTERN } from '../../cluster/consumer-lag.js';
-import { hotListJobGroupId } from '../../cluster/job-users.js';
+import { hotListJobGroupId } from '../../cluster/jobs.js';
 import { createAdmin, readGroupsWithOffsets, readOffsetSamples } from '../../kafka/live.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';

@@ -49,7 +49,7 @@ export function clusterFromInventory(
   const software = buildSoftware(inventory, file, options.home);
   const generation = kafkaGenerationOf(software.kafka.version);
   const spark = sparkSectionOf(inventory);
-  return {
+  const cluster = {
     name: inventory.cluster,
     file,
     hosts,
@@ -59,7 +59,6 @@ export function clusterFromInventory(
     users: buildUsers(inventory),
     ...buildMetrics(inventory),
     chroot: kafkaSectionOf(inventory).chroot ?? INVENTORY_DEFAULTS.kafka.chroot,
-    topics: buildTopicList({ inventory, source }, hosts, streaming, generation),
     spark: {
       workerCores: spark.workerCores ?? null,
       workerMemory: spark.workerMemory ?? INVENTORY_DEFAULTS.spark.workerMemory,
@@ -70,6 +69,7 @@ export function clusterFromInventory(
     thresholds: inventory.verify ?? {},
     hooks: { beforeHost: inventory.hooks?.beforeHost ?? [], afterHost: inventory.hooks?.afterHost ?? [] },
   };
+  return { ...cluster, topics: buildTopicList(context, cluster, generation) };
 }
 
 function buildMetrics({ metrics = false }: Inventory): Pick<Cluster, 'metrics'> {

@@ -50,6 +50,8 @@ export function isPlacedOnHostByDefault({ placement }: ComponentSpec, i: number,
       return i === 0;
     case 'last':
       return i === hosts - 1;
+    case 'explicit':
+      return false;
   }
 }
 

@@ -1,9 +1,10 @@
+import { assignedSpecs } from '../../cluster/instances.js';
 import { isCompacted } from '../../cluster/topics.js';
 import { MIN_ISR_KEY, defaultMinIsr } from '../../cluster/min-insync-replicas.js';
 import { PROBE_TOPIC } from '../../cluster/probe-topic.js';
-import { HOT_LIST_SNAPSHOT_TOPIC } from '../../cluster/snapshot-topic.js';
 import type { KafkaConfigRules, KafkaGeneration } from '../../kafka/index.js';
-import type { Host, StreamingAppSettings, Topic } from '../../model/cluster.js';
+import type { Host, Topic, Cluster } from '../../model/cluster.js';
+import type { ComponentSpec } from '../../model/component.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
 import { formatConfigValues, topLevelBrokerConfig } from '../text/accessors.js';
 import type { Inventory, InventoryTopicEntry } from '../schema/schema.js';
@@ -14,14 +15,15 @@ type Config = Topic['config'];
 interface InventoryInput {
   readonly inventory: Inventory;
   readonly source: YamlSource;
+  readonly specs: readonly ComponentSpec[];
 }
 
 export function buildTopicList(
-  { inventory, source }: InventoryInput,
-  hosts: readonly Host[],
-  streaming: StreamingAppSettings,
+  { inventory, source, specs }: InventoryInput,
+  cluster: Omit<Cluster, 'topics'>,
   { config: rules }: KafkaGeneration,
 ): readonly Topic[] {
+  const { hosts } = cluster;
   const brokers = hosts.filter((host) => host.roles.includes('kafka')).length;
   if (brokers === 0 && inventory.topics === undefined) return [];
   const defaultFactor = Math.min(INVENTORY_DEFAULTS.topic.replicationFactor, brokers);
@@ -53,12 +55,10 @@ export function buildTopicList(
   const deletePolicy: Config = compacted ? { 'cleanup.policy': 'delete' } : {};
   // The probe topic has one partition per broker, so that every broker can lead one.
   const probe = brokers === 0 ? [] : [internal(PROBE_TOPIC, brokers, { 'retention.ms': '600000', 'segment.ms': '60000', ...deletePolicy })];
-  const hasCalculator =
-    declared.some(({ name }) => name === streaming.calculator.topic) && hosts.some(({ roles }) => roles.includes('calculator'));
-  const calculatorTopics = hasCalculator
-    ? [internal(streaming.calculator.output, 1, HOT_LIST_TOPIC_CONFIG), internal(HOT_LIST_SNAPSHOT_TOPIC, 1, SNAPSHOT_TOPIC_CONFIG)]
-    : [];
-  return [...declared, ...probe, ...calculatorTopics.filter(({ name }) => !declared.some((topic) => topic.name === name))];
+  const ofComponents = assignedSpecs({ cluster, specs })
+    .flatMap(({ topics }) => topics?.({ ...cluster, topics: declared }) ?? [])
+    .filter(({ name }) => !declared.some((topic) => topic.name === name));
+  return [...declared, ...probe, ...ofComponents.map(({ name, partitions, config }) => internal(name, partitions, config))];
 }
 
 /** Per-topic min.insync.replicas, as some releases ignore the broker config (KAFKA-2114). `shared` is the value in `kafka.config`. */
@@ -73,17 +73,3 @@ function compactedSegmentConfig(hosts: readonly Host[], rules: KafkaConfigRules)
   if (brokers.length === 0 || brokers.some(({ config }) => config['log.segment.bytes'] !== undefined)) return {};
   return rules.compactedTopicDefaults(brokers);
 }
-
-/** The calculator's page rankings are consumed as they arrive; one day of retention lets a consumer catch up after an outage. */
-const HOT_LIST_TOPIC_CONFIG: Config = { 'retention.ms': '86400000', 'segment.ms': '3600000' };
-
-/**
- * The calculator (the Spark job that ranks pages) resumes from its last committed snapshot. Compaction could keep only an uncommitted one,
- * and time-based retention would delete it in an idle cluster, so retention is by size: room for 100 snapshots of maximum size.
- */
-const SNAPSHOT_TOPIC_CONFIG: Config = {
-  'cleanup.policy': 'delete',
-  'retention.ms': '3153600000000',
-  'retention.bytes': '104857600',
-  'segment.bytes': '10485760',
-};

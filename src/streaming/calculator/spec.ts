@@ -22,11 +22,25 @@ import { DRIVER_UI_PORT, sparkInventorySection } from '../spark/section.js';
 import { sparkGenerationOf } from '../spark/generations.js';
 import { JOBS_JAR, streamingJobsBundle, sparkInstallDirs, sparkJarsClasspath, sparkBundle } from '../spark/software.js';
 import { readTemplate } from '../../service/files/templates.js';
-import { HOT_LIST_JOB } from '../../cluster/jobs.js';
+import { HOT_LIST_JOB, hotListJobGroupId } from '../../cluster/jobs.js';
 import { HOT_LIST_SNAPSHOT_TOPIC } from '../../cluster/snapshot-topic.js';
 
 /** Bytes reserved for the parts of a record other than its value. */
 const RECORD_OVERHEAD_BYTES = 1024;
+
+/** The calculator's page rankings are consumed as they arrive; one day of retention lets a consumer catch up after an outage. */
+const HOT_LIST_TOPIC_CONFIG = { 'retention.ms': '86400000', 'segment.ms': '3600000' };
+
+/**
+ * The calculator resumes from its last committed snapshot. Compaction could keep only an uncommitted one,
+ * and time-based retention would delete it in an idle cluster, so retention is by size: room for 100 snapshots of maximum size.
+ */
+const SNAPSHOT_TOPIC_CONFIG = {
+  'cleanup.policy': 'delete',
+  'retention.ms': '3153600000000',
+  'retention.bytes': '104857600',
+  'segment.bytes': '10485760',
+};
 
 export const calculatorSpec: StreamingComponentSpec = {
   name: HOT_LIST_JOB,
@@ -41,6 +55,20 @@ export const calculatorSpec: StreamingComponentSpec = {
   formsQuorum: false,
   softwareDirs: sparkInstallDirs,
   deployedConfig: null,
+  acls: (cluster) => ({
+    read: [cluster.streaming.calculator.topic, HOT_LIST_SNAPSHOT_TOPIC],
+    write: [HOT_LIST_SNAPSHOT_TOPIC, cluster.streaming.calculator.output],
+    groups: [`${hotListJobGroupId(cluster)}*`],
+    transactions: [hotListJobGroupId(cluster)],
+    readsNoConfigs: true,
+  }),
+  topics: ({ topics, streaming: { calculator } }) =>
+    topics.some(({ name }) => name === calculator.topic)
+      ? [
+          { name: calculator.output, partitions: 1, config: HOT_LIST_TOPIC_CONFIG },
+          { name: HOT_LIST_SNAPSHOT_TOPIC, partitions: 1, config: SNAPSHOT_TOPIC_CONFIG },
+        ]
+      : [],
   layout,
 };
 

@@ -29,6 +29,7 @@ export const producerSpec: StreamingComponentSpec = {
   formsQuorum: false,
   softwareDirs: () => [],
   deployedConfig: null,
+  acls: ({ streaming }) => ({ read: [], write: [streaming.producer.topic], groups: [], transactions: [], readsNoConfigs: true }),
   layout,
 };
 

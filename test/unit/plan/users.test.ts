@@ -1,7 +1,10 @@
 // Compares the users in the inventory with the cluster: which ACLs are created, deleted or left alone.
 import { describe, expect, it } from 'vitest';
+import { componentUsers } from '../../../src/cluster/component-users.js';
 import { SCRAM_SETTINGS } from '../../../src/cluster/credentials.js';
 import { EMPTY_SECURITY_STATE, requiredAclsOf } from '../../../src/cluster/acls.js';
+import { componentSpecs } from '../../../src/components/specs.js';
+import { parseInventory } from '../../../src/inventory/parse.js';
 import type { KafkaUser } from '../../../src/model/cluster.js';
 import type { ManagedAcl, CredentialsAndAcls } from '../../../src/model/acls.js';
 import { planUsers } from '../../../src/plan/users.js';
@@ -46,7 +49,13 @@ describe('aclsOf', () => {
   });
 
   it('gives the streaming jobs no DescribeConfigs', () => {
-    expect(requiredAclsOf(user('CN=calculator', { read: ['views'] })).map(({ operation }) => operation)).toEqual(['describe', 'read']);
+    const { cluster } = parseInventory('cluster: fams\nkafka: { version: 4.4.0 }\nhosts: [127.0.0.1]', '', {
+      home: '/',
+      specs: componentSpecs,
+    });
+    const acls = componentUsers({ cluster, specs: componentSpecs }).flatMap(requiredAclsOf);
+    expect(new Set(acls.map((one) => one.user))).toEqual(new Set(['CN=producer', 'CN=calculator']));
+    expect(new Set(acls.map(({ operation }) => operation))).toEqual(new Set(['describe', 'read', 'write']));
   });
 });
 

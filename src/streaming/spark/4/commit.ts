@@ -1,9 +1,9 @@
 // Commit settings of the calculator (the job that ranks pages) on Spark 4, where it commits in a Kafka transaction.
+import { hotListJobGroupId } from '../../../cluster/jobs.js';
 import { quoteShellArg } from '../../../errors/shell-quote.js';
 import type { Instance, ResolvedInstances } from '../../../model/component.js';
 import type { SnapshotTopicSettings } from '../../../model/spark-generation.js';
 import { instanceEndpoint, instancesOf } from '../../../cluster/instances.js';
-import { hotListJobGroupId } from '../../../cluster/job-users.js';
 import { renderProperties } from '../../../service/files/properties.js';
 import { readTemplate } from '../../../service/files/templates.js';
 import { INTERNAL_LISTENER } from '../../../kafka/index.js';

@@ -1,0 +1,15 @@
+import type { KafkaRelease } from '../kafka/index.js';
+import type { ComponentSpec } from '../model/component.js';
+import { calculatorSpec } from './calculator/spec.js';
+import { producerSpec } from './producer/spec.js';
+import { sparkGenerationOf } from './spark/generations.js';
+import { sparkMasterSpec } from './spark/master/spec.js';
+import { sparkWorkerSpec } from './spark/worker/spec.js';
+
+/** The specs of Spark and the jobs, with the settings of the Spark version that goes with this Kafka release. */
+export function streamingSpecsFor({ specs: kafka, sparkVersion }: KafkaRelease): readonly ComponentSpec[] {
+  const { keys, minJava, maxJava } = sparkGenerationOf({ software: { spark: { version: sparkVersion } } });
+  const specs = [sparkMasterSpec, sparkWorkerSpec, producerSpec, calculatorSpec];
+  const known = [...kafka, ...specs].map(({ name }) => name);
+  return specs.map((spec) => ({ ...spec, keys, minJava, maxJava, needs: spec.needs.filter((name) => known.includes(name)) }));
+}
