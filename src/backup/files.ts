@@ -1,9 +1,10 @@
 // File operations and errors of a backup directory.
 import { createHash } from 'node:crypto';
-import { link, mkdir, open, readdir, readFile, rename, rm, type FileHandle } from 'node:fs/promises';
+import { link, mkdir, open, readdir, readFile, rm, type FileHandle } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { AppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
+import { PartialFile } from '../files/atomic-write.js';
 
 export const sha256Of = (chunks: readonly Buffer[]): string =>
   chunks.reduce((hash, chunk) => hash.update(chunk), createHash('sha256')).digest('hex');
@@ -70,58 +71,32 @@ async function syncDirectory(dir: string): Promise<void> {
 }
 
 /** After a crash or a power cut, the file is either complete or absent. Records can be confidential, so only the owner has access. */
-export class PartialFile {
+export class PartialBackupFile extends PartialFile {
   private readonly dir: string;
-  private readonly path: string;
-  private handle: FileHandle | undefined;
 
   constructor(dir: string) {
+    super(join(dir, '.partial'), 0o600);
     this.dir = dir;
-    this.path = join(dir, '.partial');
   }
 
-  append(chunks: readonly Buffer[]): Promise<void> {
-    return this.attempt(async (handle) => {
-      const { bytesWritten } = await handle.writev([...chunks]);
-      // writev reports a full disk as a short write.
-      if (bytesWritten < chunks.reduce((sum, { length }) => sum + length, 0)) throw new Error('no space left on device');
-    });
+  override async commit(name: string): Promise<void> {
+    await super.commit(join(this.dir, name));
+    await syncDirectory(this.dir).catch((error: unknown) => Promise.reject(backupWriteError(this.dir, error)));
   }
 
-  commit(name: string): Promise<void> {
-    return this.attempt(async (handle) => {
-      await handle.sync();
-      await handle.close();
-      await rename(this.path, join(this.dir, name));
-      this.handle = undefined;
-      await syncDirectory(this.dir);
-    });
+  protected override async create(): Promise<FileHandle> {
+    await mkdir(this.dir, { recursive: true, mode: 0o700 });
+    await rm(this.temporary, { force: true });
+    return super.create();
   }
 
-  /** Never rejects. */
-  async discard(): Promise<void> {
-    const { handle } = this;
-    this.handle = undefined;
-    if (handle !== undefined) await Promise.allSettled([handle.close(), rm(this.path, { force: true })]);
-  }
-
-  private async attempt(use: (handle: FileHandle) => Promise<void>): Promise<void> {
-    try {
-      if (this.handle === undefined) {
-        await mkdir(this.dir, { recursive: true, mode: 0o700 });
-        await rm(this.path, { force: true });
-        this.handle = await open(this.path, 'wx', 0o600);
-      }
-      await use(this.handle);
-    } catch (error) {
-      await this.discard();
-      throw backupWriteError(this.dir, error);
-    }
+  protected override attempt(use: (handle: FileHandle) => Promise<void>): Promise<void> {
+    return super.attempt(use).catch((error: unknown) => Promise.reject(backupWriteError(this.dir, error)));
   }
 }
 
 export async function writeImmutableFile(path: string, chunks: readonly Buffer[]): Promise<void> {
-  const file = new PartialFile(dirname(path));
+  const file = new PartialBackupFile(dirname(path));
   await file.append(chunks);
   await file.commit(basename(path));
 }

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import type { AppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
 import { AT, BATCH_HEADER_BYTES, batchHeaderOf, hasValidCrc, isFormatV2, LOG_OVERHEAD, splitBatches } from '../wire/kafka-4/raw-batch.js';
-import { damagedBackupError, listDirectory, PartialFile, readFirstBytes, VerifiedFile } from './files.js';
+import { damagedBackupError, listDirectory, PartialBackupFile, readFirstBytes, VerifiedFile } from './files.js';
 import { sumOf, type PartitionCopy, type TopicCopy } from './manifest.js';
 
 export interface Segment {
@@ -65,14 +65,14 @@ export class SegmentWriter {
   largestBatch = 0;
   lastBatch: Buffer | undefined;
   private readonly dir: string;
-  private readonly file: PartialFile;
+  private readonly file: PartialBackupFile;
   private readonly hash = createHash('sha256');
   private records = 0;
   private maxTime = 0;
 
   constructor(dir: string) {
     this.dir = dir;
-    this.file = new PartialFile(dir);
+    this.file = new PartialBackupFile(dir);
   }
 
   async append(batches: readonly Buffer[]): Promise<void> {

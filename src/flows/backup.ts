@@ -1,5 +1,4 @@
 // backup: saves the records, configs, group offsets, ACLs and quotas of a running cluster to a directory. It only reads from the cluster.
-import { rename, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { openBackup, requireIntactIdentityFile } from '../backup/directory.js';
 import { damagedBackupError } from '../backup/files.js';
@@ -8,6 +7,8 @@ import { BackupPartition, firstRecordsOf, timeRangeOf, type TimeRange } from '..
 import { AppError } from '../errors/app-error.js';
 import { pluralize } from '../errors/format.js';
 import { errorMessageOf } from '../errors/reason.js';
+import { writeFileAtomically } from '../files/atomic-write.js';
+import { HOUR_MS, parseDurationMs } from '../model/units.js';
 import { withDirectoryLock } from './backup/directory-lock.js';
 import { externalSource, type ExternalSourceOptions } from './backup/external-source.js';
 import { gapNotes, unlistedFileNotes } from './backup/gaps.js';
@@ -91,10 +92,8 @@ async function writeMetrics(file: string, cluster: string): Promise<void> {
     `${METRIC}{cluster="${cluster}"} ${Math.floor(Date.now() / 1000)}`,
     '',
   ];
-  const partial = `${file}.${process.pid}`;
   try {
-    await writeFile(partial, lines.join('\n'));
-    await rename(partial, file);
+    await writeFileAtomically(file, lines.join('\n'));
   } catch (cause) {
     throw new AppError('OUTPUT_FAILED', `The backup is complete, but the metrics file could not be written: ${errorMessageOf(cause)}.`, {
       where: { file },
@@ -104,14 +103,9 @@ async function writeMetrics(file: string, cluster: string): Promise<void> {
   }
 }
 
-const UNIT_MS: Readonly<Record<string, number>> = { h: 3_600_000, d: 86_400_000, w: 604_800_000 };
-
-/** `m` is not a unit, because users read it as months. @throws AppError USAGE */
+/** Refuses `m`, which users read as months, and less than an hour, which is more likely a typo. @throws AppError USAGE */
 export function parseBackupDuration(flag: string, text: string): number {
-  const [, count, unit = ''] = /^([1-9]\d{0,4})([hdw])$/.exec(text) ?? [];
-  if (count === undefined)
-    throw new AppError('USAGE', `${flag} ${text} is not a valid duration.`, {
-      todo: ['Use hours, days or weeks, such as 48h, 30d or 8w.'],
-    });
-  return Number(count) * (UNIT_MS[unit] ?? 0);
+  const ms = parseDurationMs(text);
+  if (ms >= HOUR_MS && !text.endsWith('m')) return ms;
+  throw new AppError('USAGE', `${flag} ${text} is not a valid duration.`, { todo: ['Use hours, days or weeks, such as 48h, 30d or 8w.'] });
 }

@@ -13,6 +13,7 @@ import type { ReadOnlyCluster } from '../../model/kafka-admin.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import type { SubstituteTimes } from '../../model/record-log.js';
+import { HOUR_MS } from '../../model/units.js';
 import { readCommittedSnapshot } from '../../streaming/live.js';
 import { readBrokerConfigs } from '../topics/broker-configs.js';
 import type { KafkaAdminContext } from '../run/kafka-context.js';
@@ -36,8 +37,6 @@ export interface BackupSource extends ReadOnlyCluster {
   readonly samples: (since: number) => Promise<OffsetSamples | null>;
   readonly hotList: () => Promise<{ readonly topic: string; readonly snapshot: Buffer } | null>;
 }
-
-const HOUR_MS = 3_600_000;
 
 export function inventorySource({ cluster, connections, resolved, live, facts, metadata }: KafkaAdminContext): BackupSource {
   const admin = createAdmin(resolved, live, DATA_REQUEST_MS, metadata);

@@ -98,6 +98,7 @@ describe('a spelling that release 0.5.0 accepted', () => {
 it.each<[Place, string, number]>([
   ['--since', '1w', 7 * DAY],
   ['--from', '-2w', 14 * DAY],
+  ['--keep', '90min', 1.5 * HOUR],
   ['interval', '2min', 120_000],
   ['--throttle', '5MiB', 5_242_880],
   ['--throttle', '1.5MB/s', 1_500_000],
