@@ -5,7 +5,7 @@ import { componentsRestartedBy, type Action, type ActionKind, type ActionReport 
 import type { HostName } from '../model/cluster.js';
 import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
 import type { ApplyContext } from './context.js';
-import { waitForReadinessGate, waitUntilSafeToStop } from './gates.js';
+import { waitForClientListeners, waitForReadinessGate, waitUntilSafeToStop } from './gates.js';
 import { ActionResultCollector } from './ledger.js';
 import { runActions } from './run-actions.js';
 import { interruptedRunError } from './wait.js';
@@ -56,6 +56,7 @@ async function applyInParallel(stage: Stage, context: ApplyContext, ledger: Acti
   if (first !== undefined) throw errors.length === 1 ? first : combinedError(errors);
   if (context.signal.aborted) throw interruptedRunError(`during stage "${stage.title}"`);
   await passGates(stage.after, context);
+  await waitForClientListeners(stage.actions, stage.after, context);
   return true;
 }
 
@@ -72,6 +73,7 @@ async function applySerially(stage: Stage, context: ApplyContext, ledger: Action
     try {
       await runActions([action], context, ledger);
       await passGates(stage.after, context);
+      await waitForClientListeners([action], stage.after, context);
     } catch (error) {
       throw context.pacing.onAborted(action, toAppError(error));
     }

@@ -1,7 +1,9 @@
 // Gates: wait until a component is ready, or until one of its instances can be stopped safely.
 import { placedInstancesOf } from '../cluster/instances.js';
 import { AppError } from '../errors/app-error.js';
-import type { Action } from '../model/plan/action.js';
+import { formatList } from '../errors/format.js';
+import { errorMessageOf } from '../errors/reason.js';
+import { componentsRestartedBy, type Action } from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';
 import type { GatePollResult } from '../model/live.js';
 import type { Risk } from '../model/plan/risk.js';
@@ -13,6 +15,8 @@ import { waitUntil } from './wait.js';
 const WATCH_EVERY_MS = 3000;
 /** How long to wait until an instance is safe to stop. The timer restarts whenever another replica rejoins the ISR. */
 const SAFE_TO_STOP_MS = 300_000;
+/** A broker opens all listeners together, so this only allows for slow handshakes. */
+const CLIENT_LISTENER_MS = 30_000;
 
 export type GateContext = Pick<ApplyContext, 'runtimes' | 'serviceFailure' | 'clock' | 'resolved' | 'live' | 'sink' | 'signal'>;
 
@@ -37,6 +41,40 @@ export async function waitForReadinessGate(ref: ReadinessGateRef, context: GateC
       return poll;
     },
   });
+}
+
+/**
+ * Waits until clients can use the instances that these actions started. Other instances are not probed: a later restart may repair them.
+ * @throws AppError GATE_TIMEOUT
+ */
+export async function waitForClientListeners(
+  actions: readonly Action[],
+  gates: readonly ReadinessGateRef[],
+  context: GateContext,
+): Promise<void> {
+  for (const { component, hosts } of gates) {
+    const { clientProblem } = context.runtimes[component];
+    const starts = (action: Action): boolean =>
+      (action.kind === 'service-start' ? [action.component] : componentsRestartedBy(action)).includes(component);
+    const started = hosts.filter((host) => actions.some((action) => action.host === host && starts(action)));
+    if (clientProblem === undefined || started.length === 0) continue;
+    const problemOn = async (host: HostName): Promise<readonly string[]> => {
+      const problem = await clientProblem(host, context.resolved, context.live).catch(errorMessageOf);
+      return problem === null ? [] : [`${host}: ${problem}`];
+    };
+    await waitUntil({
+      ...context,
+      waitsFor: `${component} on ${formatList(started)} to accept clients`,
+      deadlineMs: CLIENT_LISTENER_MS,
+      todo: [
+        'Run "fams-ops verify --only kafka.client-listener" for the remedy. If an inventory edit caused this, revert it and run "fams-ops provision".',
+      ],
+      poll: async () => {
+        const problems = (await Promise.all(started.map(problemOn))).flat();
+        return { done: problems.length === 0, detail: problems.join('; ') || 'the client listeners respond' };
+      },
+    });
+  }
 }
 
 async function throwIfServiceFailed(component: string, hosts: readonly HostName[], context: GateContext): Promise<void> {

@@ -30,6 +30,7 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
     { command: '<%= config.bin %> <%= command.id %>', description: 'Apply inventory/fams.yaml' },
     { command: '<%= config.bin %> <%= command.id %> --plan', description: 'Preview the changes' },
     { command: '<%= config.bin %> <%= command.id %> --limit 192.168.1.2', description: 'Apply the changes to one host only' },
+    { command: '<%= config.bin %> <%= command.id %> --only certificates', description: 'Load a renewed certificate, and nothing else' },
   ];
   static override flags = {
     plan: Flags.boolean({ summary: 'Show the planned changes without applying them.' }),
@@ -39,6 +40,11 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
     finalize: Flags.boolean({
       summary: 'After an upgrade, raise metadata.version and the other feature levels (Kafka 4). This rules out a rollback.',
     }),
+    only: Flags.option({
+      options: ['certificates'] as const,
+      exclusive: ['new-certificates', 'finalize', 'remove-user'],
+      summary: 'Only load the files in tls into the running brokers, without a restart. For a renewal hook (Kafka 4).',
+    })(),
     all: listAllChangesFlag,
     allow: allowRiskFlag,
     without: withoutHostsFlag,
@@ -50,6 +56,14 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
 
   protected override async act({ flags }: CommandInput<typeof Provision>, flow: FlowOptions): Promise<Outcome<DeployResult>> {
     this.view = { showAll: flags.all, inventory: nonDefaultInventoryPath(flags.inventory) };
+    if (flags.only === 'certificates') {
+      this.view = {
+        ...this.view,
+        healthy: `${flow.limit.length === 0 ? 'All' : 'The selected'} brokers present the certificate from tls.`,
+      };
+      const { provisionCertificates } = await import('../flows/provision-certificates.js');
+      return provisionCertificates({ ...flow, planOnly: flags.plan });
+    }
     const { provision } = await import('../flows/provision.js');
     return provision({
       ...flow,

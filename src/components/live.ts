@@ -2,12 +2,19 @@
 import type { ComponentName } from '../model/cluster.js';
 import type { ComponentRuntime } from '../model/component-runtime.js';
 import { calculatorRuntime, producerRuntime, sparkMasterRuntime, sparkWorkerRuntime } from '../streaming/live.js';
-import { controllerRuntime, createAdmin, createBrokerRuntime, zkBrokerChecks, zookeeperRuntime } from '../kafka/live.js';
+import {
+  clientListenerProblem,
+  controllerRuntime,
+  createAdmin,
+  createBrokerRuntime,
+  zkBrokerChecks,
+  zookeeperRuntime,
+} from '../kafka/live.js';
 
 export const componentRuntimes: Readonly<Record<ComponentName, ComponentRuntime>> = {
   zookeeper: zookeeperRuntime,
   controller: controllerRuntime,
-  kafka: createBrokerRuntime(createAdmin, zkBrokerChecks),
+  kafka: { ...createBrokerRuntime(createAdmin, zkBrokerChecks), clientProblem: clientListenerProblem },
   'spark-master': sparkMasterRuntime,
   'spark-worker': sparkWorkerRuntime,
   producer: producerRuntime,

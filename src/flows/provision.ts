@@ -9,7 +9,8 @@ import type { ResolvedCluster } from '../model/resolved.js';
 import type { Plan } from '../model/plan/stage.js';
 import type { ReadResult } from '../model/read-result.js';
 import type { CredentialsAndAcls } from '../model/acls.js';
-import { listenerCleanupStages, reviewListenerCertificates } from '../plan/listener-certificates.js';
+import { leavesReloadUnfinished, listenerCleanupStages } from '../plan/listener-certificates.js';
+import { reviewListenerCertificates } from '../plan/refusals/listener-certificates.js';
 import { planProvision } from '../plan/plan.js';
 import { checkNoKeylessCompaction } from '../plan/refusals/compaction.js';
 import { deployRefusals } from '../plan/refusals/refusals.js';
@@ -19,6 +20,7 @@ import { orphanedServiceNotes } from '../plan/orphans.js';
 import { undeclaredTopicNotes } from '../plan/topics.js';
 import { planFeatureFloor, upgradeNotes } from '../plan/upgrade.js';
 import { planUsers } from '../plan/users.js';
+import { probeClientListeners, protectClients } from './reconcile/client-listeners.js';
 import { addFinalization } from './reconcile/finalize.js';
 import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from './reconcile/provision-result.js';
 import type { ObservationWithReadCache, ClusterObservation } from './run/observe.js';
@@ -93,9 +95,10 @@ export async function planKafkaWithPreflight(
   replaced: readonly HostName[] = [],
   removedUsers: readonly string[] = [],
 ): Promise<ReconcileDecision> {
-  const plan = planUsers(observed.resolved, await readSecurityState(observed), removedUsers);
-  const decision = await addUnregisterNodesStage(decideProvision(observed, run, replaced, plan), observed);
-  return addPreflightResults(decision, kafkaTierOf(observed), observed, probing);
+  const [security, probed] = await Promise.all([readSecurityState(observed), probeClientListeners(observed)]);
+  const plan = planUsers(observed.resolved, security, removedUsers);
+  const decision = await addUnregisterNodesStage(decideProvision(probed, run, replaced, plan), observed);
+  return addPreflightResults(protectClients(decision, probed, run.options, 'all'), kafkaTierOf(observed), observed, probing);
 }
 
 /** Reads the SCRAM users and ACLs. A cluster without brokers has none yet. */
@@ -128,7 +131,7 @@ export function decideProvision(
       ...securityNotes(resolved, facts),
       ...listeners.notes,
     ],
-    needsAnotherRound: isSecurityChangeInProgress(resolved),
+    needsAnotherRound: isSecurityChangeInProgress(resolved) || leavesReloadUnfinished(kafkaTier, facts),
     // Topics of a stopped cluster are planned only after it has been started, so a compaction error must then abort the run midway.
     refusals: [...deployRefusals(kafkaTier, observation, replaced), ...listeners.refusals, ...(hasChanged ? compaction : [])],
     blockers: hasChanged ? [] : compaction,

@@ -32,8 +32,11 @@ export {
 export {
   clientCaCertificates,
   deployedListenerCertificate,
+  hasUnfinishedReload,
+  listenerCaFileText,
   missingCaWarnings,
   runningAdvertisedHost,
+  tlsListenerOf,
 } from './kraft/security/listener-certificate.js';
 export { mtlsClientConfig } from './kraft/security/mtls-client.js';
 export {

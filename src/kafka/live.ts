@@ -1,10 +1,11 @@
 // Entry point for the Kafka code that connects to a cluster. See index.ts for the pure code.
 export { externalCluster } from './kraft/admin/external.js';
 export { controllerRuntime } from './kraft/quorum/live.js';
+export { clientListenersSource, summarizeClientListeners } from './kraft/security/live/client-listeners.js';
 export { createBrokerRuntime } from './live/broker.js';
 export { readGroupsWithOffsets, groupNameArgs, type GroupsWithOffsets } from './live/consumer-groups.js';
 export { diagnosticQueries, type DiagnosticQuery } from './live/diagnostics.js';
-export { chooseUncleanLeaders, createAdmin, lostVoterIdentityReader } from './live/generations.js';
+export { chooseUncleanLeaders, clientListenerProblem, createAdmin, lostVoterIdentityReader } from './live/generations.js';
 export { readOffsetSamples, type OffsetSampleWindow } from './live/offset-samples.js';
 export { availableMemberHosts, quorumMembers } from './live/quorum.js';
 export {

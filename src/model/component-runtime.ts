@@ -9,6 +9,8 @@ export interface ComponentRuntime {
   readonly name: ComponentName;
   /** Returns the readiness condition for the instances on `hosts`. It ignores instances on other hosts that are known to be down. */
   ready(resolved: ResolvedCluster, hosts: readonly string[]): ReadinessGate;
+  /** Why clients cannot use the instance that has just started on this host and is ready; null if they can. */
+  readonly clientProblem?: (host: HostName, resolved: ResolvedCluster, live: LiveCluster) => Promise<string | null>;
   /**
    * The risks of stopping this instance now; none if all other instances have fully recovered. `detail` describes the observed state.
    * @param leaving hosts whose instances are removed from the cluster at the same time

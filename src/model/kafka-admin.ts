@@ -21,6 +21,7 @@ import type { RecordLog, RecordReader } from './record-log.js';
 import type { PlacedInstance, ResolvedCluster } from './resolved.js';
 import type { Acl, AclChange, ClientQuota, CredentialsAndAcls } from './acls.js';
 import type { TransactionAdmin } from './transactions.js';
+import type { ListenerCertificate, ListenerEndpoint } from './pki.js';
 
 /** Every call finishes within the timeout that the client was created with, and throws if there is no response. */
 export interface KafkaAdmin {
@@ -118,8 +119,13 @@ export interface UserAdmin {
   createAcls(acls: readonly Acl[]): Promise<void>;
   /** Applies the changes in order, and returns when all brokers have them. */
   alterQuotas(changes: readonly ClientQuota[]): Promise<void>;
-  /** Returns once a TLS handshake with the host's client listener shows the first certificate of `chain`. */
-  reloadListenerCertificate(host: HostName, chain: string): Promise<void>;
+  /** Throws unless the broker on this host responds to admin requests and reaches the active controller. */
+  checkCanReload(host: HostName): Promise<void>;
+  /**
+   * Makes the broker load its keystore file. Ctrl-C does not interrupt it.
+   * @throws AppError unless the listener then presents `chain`, and a client that trusts any one root of `ca` accepts it
+   */
+  reloadListenerCertificate(listener: ListenerEndpoint, certificate: ListenerCertificate): Promise<void>;
   /** Deletes the user's credentials, then its ACLs. Open connections lose their permissions immediately. */
   remove(user: string): Promise<void>;
   /** Creates the user or changes its password. Existing connections are not affected. */

@@ -17,6 +17,8 @@ export interface ClusterPki {
   readonly listeners?: ReadonlyMap<HostName, ListenerCertificateState>;
   /** PEM: the root CAs of the listener certificates, both those in the inventory and those on the hosts. */
   readonly listenerCas?: string;
+  /** By host, for the brokers that respond. Only the commands that install certificates probe them. */
+  readonly clientListeners?: ReadonlyMap<HostName, ObservedClientListener>;
 }
 
 export interface CertificateAuthority {
@@ -41,27 +43,65 @@ export type StreamingJobName = 'producer' | 'calculator';
 
 /** A certificate from the inventory's `tls`, for one broker's client listener. */
 export interface ListenerCertificate {
-  /** PEM: the server certificate, then the intermediate certificates. */
+  /** PEM: the server certificate, then the intermediate and cross-signed certificates. */
   readonly chain: string;
-  /** PEM: the root CA certificate. */
+  /** PEM: the root CAs that clients may trust. Each of them alone validates the chain. */
   readonly ca: string;
+  /** Identifies the content of the `tls.ca` file. Absent on a host that fams-ops 0.5.0 set up. */
+  readonly caFileSha256?: string;
+}
+
+/** Why Java cannot serve a certificate, or clients reject it. */
+export interface CertificateDefect {
+  readonly reason: string;
+  readonly remedy: string;
+}
+
+export interface LoadedListenerCertificate extends Required<ListenerCertificate> {
+  readonly kind: 'loaded';
+  /** PEM: every root in `tls.ca` that validates the chain. */
+  readonly roots: string;
+  readonly defect: CertificateDefect | null;
+  /** The subjects of the broker's deployed root CAs that do not validate the chain. */
+  readonly abandonedCas: readonly string[];
+  /** Whether a deployed root is missing from `tls.ca`. */
+  readonly lacksDeployedCa: boolean;
+  /** The certificates in `tls.certificate` that are not part of the chain. */
+  readonly omitted: readonly string[];
+  /** Whether the private key is available, locally or on a host. */
+  readonly hasKey: boolean;
+  readonly keyProblem: string;
+  /** Of the keystore file that the broker should have; null if the key is not on this machine. */
+  readonly keystoreSha256: string | null;
 }
 
 export type ListenerCertificateState =
-  /** `hasKey`: whether the private key is available, locally or on a host. `expired`: why it is not valid now; null if it is. */
-  | ({
-      readonly kind: 'loaded';
-      readonly hasKey: boolean;
-      readonly expired: string | null;
-      readonly keyProblem: string;
-    } & ListenerCertificate)
+  | LoadedListenerCertificate
   /** The certificate or CA file is not on this machine. */
   | { readonly kind: 'unreadable'; readonly reason: string }
-  | { readonly kind: 'invalid'; readonly reason: string; readonly remedy: string };
+  | ({ readonly kind: 'invalid' } & CertificateDefect);
+
+/** What a client finds when it connects to a running broker. */
+export interface ObservedClientListener {
+  /** PEM: the chain that the TLS listener presents; null if there is no such listener or its handshake fails. */
+  readonly presented: string | null;
+  /** Why clients cannot use the broker; null if they can. */
+  readonly problem: string | null;
+}
+
+/** The TLS listener of a running broker. */
+export interface ListenerEndpoint {
+  readonly host: HostName;
+  readonly port: number;
+  /** The host name or address that the broker advertises. */
+  readonly name: string;
+}
 
 export interface ListenerCertificateFiles {
   /** The keystore with the private key and the chain; readable only by its owner. */
   readonly path: string;
+  /** The keystore to go back to. It is empty or absent unless a reload is unfinished. */
+  readonly previousPath: string;
   /** The chain alone. It is written last, once the broker has loaded the keystore. */
   readonly publicPath: string;
   readonly caPath: string;

@@ -1,39 +1,113 @@
 // Plans the installation, renewal and removal of the certificates from the inventory's `tls`.
-import { isoDate, parseCertificate } from '../certificates/parse.js';
+import { chainCoversName } from '../certificates/listener.js';
+import { certificatesIn, isoDate, parseCertificate } from '../certificates/parse.js';
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
 import { placedInstancesOf } from '../cluster/instances.js';
-import type { AppError } from '../errors/app-error.js';
-import { refusal } from '../errors/refusal.js';
-import { deployedListenerCertificate, runningAdvertisedHost } from '../kafka/index.js';
+import { deployedListenerCertificate, hasUnfinishedReload, listenerCaFileText, tlsListenerOf } from '../kafka/index.js';
 import type { FactsByHost, HostFacts } from '../model/facts.js';
-import type { ClusterPki, ListenerCertificate } from '../model/pki.js';
+import type { ClusterPki, ListenerEndpoint, LoadedListenerCertificate } from '../model/pki.js';
 import type { Action } from '../model/plan/action.js';
 import type { Stage } from '../model/plan/stage.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 
-/** The certificate to install on this broker; null if it has the right one, or if this machine cannot supply it. */
-function pendingCertificate(broker: PlacedInstance, facts: HostFacts | undefined, trust: ClusterPki | null): ListenerCertificate | null {
-  const state = trust?.listeners?.get(broker.instance.host.name);
-  if (broker.layout.listenerCertificate === undefined || state?.kind !== 'loaded' || !state.hasKey) return null;
-  const deployed = deployedListenerCertificate(broker, facts);
-  return deployed?.chain === state.chain && deployed.ca === state.ca ? null : { chain: state.chain, ca: state.ca };
+type InstallAction = Action & { readonly kind: 'listener-certificate' };
+
+/** Null if this machine cannot supply the certificate, or it must not be installed. */
+function installableCertificate({ instance, layout }: PlacedInstance, trust: ClusterPki | null): LoadedListenerCertificate | null {
+  const state = trust?.listeners?.get(instance.host.name);
+  return layout.listenerCertificate !== undefined && state?.kind === 'loaded' && state.hasKey && state.defect === null ? state : null;
 }
 
-export function listenerCertificateActions(broker: PlacedInstance, facts: HostFacts, trust: ClusterPki | null): readonly Action[] {
-  const { instance, layout } = broker;
-  const [certificate, files] = [pendingCertificate(broker, facts, trust), layout.listenerCertificate];
-  if (certificate === null || files === undefined) return [];
-  const service = facts.services[instance.component];
-  const keepsName = runningAdvertisedHost(broker) === (instance.host.advertise?.host ?? instance.host.address);
-  // Reload even if a restart is planned: that restart may never happen.
-  const reload =
-    service?.state === 'running' &&
-    (service.fingerprint === layout.service.fingerprint || (broker.running?.hasListenerKeystore === true && keepsName));
-  const until = isoDate(parseCertificate(certificate.chain)?.notAfter ?? 0);
-  const summary = `install the client listener certificate that expires on ${until}${reload ? ', without a restart' : ''}`;
-  const head = { id: `${facts.host}/listener-certificate`, host: facts.host, component: instance.component, summary, risks: [] };
-  return [{ ...head, kind: 'listener-certificate', files, reload, ...certificate }];
+/** Whether the broker would present this certificate after its next start. */
+function isOnDisk(broker: PlacedInstance, facts: HostFacts, { chain, keystoreSha256 }: LoadedListenerCertificate): boolean {
+  const keystore = facts.secrets[broker.layout.listenerCertificate?.path ?? ''];
+  const isIntact = keystoreSha256 === null || (keystore?.kind === 'there' && keystore.sha256 === keystoreSha256);
+  return deployedListenerCertificate(broker, facts)?.chain === chain && isIntact && !hasUnfinishedReload(broker, facts);
 }
+
+/** The running listener, if it reads the keystore file and advertises a name that the chain covers. */
+export function reloadableListener({ instance, running }: PlacedInstance, chain: string): ListenerEndpoint | null {
+  const listener = running?.hasListenerKeystore === true ? tlsListenerOf(instance.host.name, running) : null;
+  return listener !== null && chainCoversName(chain, listener.name) ? listener : null;
+}
+
+const willRestart = ({ instance, layout }: PlacedInstance, facts: HostFacts): boolean =>
+  facts.services[instance.component]?.fingerprint !== layout.service.fingerprint;
+
+/** A stopped broker starts with its previous certificate if that still works, because only a reload can be rolled back. */
+function listenerAfterStart(broker: PlacedInstance, facts: HostFacts, wanted: LoadedListenerCertificate): ListenerEndpoint | null {
+  const { host, component, settings } = broker.instance;
+  const [chain, name] = [deployedListenerCertificate(broker, facts)?.chain ?? '', host.advertise?.host ?? host.address];
+  const listener = tlsListenerOf(host.name, broker.onDisk);
+  const isValid = certificatesIn(chain).every((one) => (parseCertificate(one)?.notAfter ?? 0) > facts.operatorClockMs);
+  const works = chain !== wanted.chain && isValid && chainCoversName(chain, name) && !hasUnfinishedReload(broker, facts);
+  const keepsListener = listener?.name === name && Object.values(settings.ports).includes(listener.port);
+  return facts.services[component]?.state === 'stopped' && works && keepsListener ? listener : null;
+}
+
+/** @param restarts whether this run starts stopped brokers and restarts outdated ones */
+function installAction(broker: PlacedInstance, facts: HostFacts, trust: ClusterPki | null, restarts: boolean): InstallAction | null {
+  const [wanted, files] = [installableCertificate(broker, trust), broker.layout.listenerCertificate];
+  if (wanted === null || files === undefined) return null;
+  const observed = trust?.clientListeners?.get(facts.host);
+  // If server.properties is why no handshake completes, a reload cannot be proven, and the restart repairs the listener.
+  const needsRestart = restarts && willRestart(broker, facts) && observed?.presented === null;
+  const running = needsRestart ? null : reloadableListener(broker, wanted.chain);
+  const presentsAnother = running !== null && observed !== undefined && observed.presented !== wanted.chain;
+  if (isOnDisk(broker, facts, wanted) && !presentsAnother) return null;
+  const reload = running ?? (restarts ? listenerAfterStart(broker, facts, wanted) : null);
+  const { chain, ca, caFileSha256 } = wanted;
+  const until = isoDate(parseCertificate(chain)?.notAfter ?? 0);
+  const summary = `install the client listener certificate that expires on ${until}${reload === null ? '' : ', without a restart'}`;
+  const head = { id: `${facts.host}/listener-certificate`, host: facts.host, component: KAFKA_COMPONENT, summary, risks: [] };
+  return { ...head, kind: 'listener-certificate', files, reload, chain, ca, caFileSha256 };
+}
+
+/** Keeps the record of `tls.ca` current, so that a later renewal can tell whether the CA was changed along with it. */
+export function listenerCaRecordActions(broker: PlacedInstance, facts: HostFacts, trust: ClusterPki | null): readonly Action[] {
+  const [wanted, deployed] = [installableCertificate(broker, trust), deployedListenerCertificate(broker, facts)];
+  const path = broker.layout.listenerCertificate?.caPath;
+  if (wanted === null || path === undefined || deployed?.chain !== wanted.chain) return [];
+  if (deployed.ca === wanted.ca && (deployed.caFileSha256 ?? wanted.caFileSha256) === wanted.caFileSha256) return [];
+  const head = { id: `${facts.host}/file/${path}`, host: facts.host, component: KAFKA_COMPONENT, risks: [] };
+  return [
+    { ...head, kind: 'file', summary: `record the change of tls.ca in ${path}`, path, text: listenerCaFileText(wanted), mode: 0o644 },
+  ];
+}
+
+/** Writes the certificate that the broker loads at its next start. A running broker gets it in `listenerReloadStage` instead. */
+export function listenerInstallActions(broker: PlacedInstance, facts: HostFacts, trust: ClusterPki | null): readonly Action[] {
+  const action = installAction(broker, facts, trust, true);
+  if (action === null) return listenerCaRecordActions(broker, facts, trust);
+  return action.reload === null ? [action] : [];
+}
+
+/** One broker at a time: first those whose clients fail already, and last those that do not respond yet. */
+export function listenerReloadStage(
+  placed: readonly PlacedInstance[],
+  facts: FactsByHost,
+  trust: ClusterPki | null,
+  restarts = true,
+): Stage {
+  const rank = ({ host }: Action): number => {
+    const observed = trust?.clientListeners?.get(host);
+    return observed === undefined ? 2 : Number(observed.problem === null);
+  };
+  const actions = placed.flatMap((broker) => {
+    const host = facts.get(broker.instance.host.name);
+    const action = host === undefined ? null : installAction(broker, host, trust, restarts);
+    return action?.reload ? [action] : [];
+  });
+  const title = 'Reload the listener certificates';
+  return { id: 'reload', title, actions: actions.toSorted((a, b) => rank(a) - rank(b)), width: 'one', after: [] };
+}
+
+/** Only a reload deletes the dynamic config of an unfinished one, so a broker that must start first needs a second round. */
+export const leavesReloadUnfinished = ({ placed, trust }: ResolvedCluster, facts: FactsByHost): boolean =>
+  placed.some((broker) => {
+    const host = facts.get(broker.instance.host.name);
+    return host !== undefined && hasUnfinishedReload(broker, host) && installAction(broker, host, trust, true)?.reload === null;
+  });
 
 /** Empties the files once the brokers no longer use them, so that no private key stays behind. */
 export function listenerCleanupStages(resolved: ResolvedCluster, facts: FactsByHost): readonly Stage[] {
@@ -47,47 +121,4 @@ export function listenerCleanupStages(resolved: ResolvedCluster, facts: FactsByH
     });
   });
   return actions.length === 0 ? [] : [{ id: 'erase', title: 'Erase the unused listener certificates', actions, width: 'all', after: [] }];
-}
-
-interface Review {
-  readonly refusals: readonly AppError[];
-  readonly notes: readonly string[];
-}
-
-/** Refuses a certificate that clients would reject, and warns if they need another CA certificate. */
-export function reviewListenerCertificates(resolved: ResolvedCluster, facts: FactsByHost): Review {
-  const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT).filter(({ instance }) => facts.has(instance.host.name));
-  const reviews = brokers.map((broker) => reviewBroker(broker, facts.get(broker.instance.host.name), resolved.trust));
-  // The same file usually serves all brokers, so each problem is reported once.
-  const refusals = [...new Map(reviews.flatMap((review) => review.refusals).map((error) => [error.message, error])).values()];
-  return { refusals, notes: [...new Set(reviews.flatMap(({ notes }) => notes))] };
-}
-
-const CA_CHANGES =
-  'warning: clients will see a certificate from another CA, and cannot connect unless they trust it. First give them both CAs: "fams-ops client-config --user NAME --keep-password" updates an existing config file.';
-
-function reviewBroker(broker: PlacedInstance, facts: HostFacts | undefined, trust: ClusterPki | null): Review {
-  const { host } = broker.instance;
-  const state = trust?.listeners?.get(host.name);
-  const deployed = deployedListenerCertificate(broker, facts);
-  const refuse = (reason: string, remedy: string): Review => ({
-    refusals: refusal('CERTIFICATE_REFUSED', `Cannot use the certificate in tls: ${reason}.`, {
-      where: { host: host.name, file: host.tls?.certificate ?? '' },
-      todo: [remedy],
-    }),
-    notes: [],
-  });
-  const note = (...notes: readonly string[]): Review => ({ refusals: [], notes });
-  if (state === undefined) return deployed === null ? note() : note(CA_CHANGES);
-  if (state.kind === 'invalid') return refuse(state.reason, state.remedy);
-  if (state.kind === 'unreadable' || !state.hasKey) {
-    const reason = state.kind === 'unreadable' ? state.reason : state.keyProblem;
-    if (deployed === null)
-      return refuse(reason, 'Correct the path or set the passphrase, or run the command on a machine that has the key.');
-    return note(`The brokers keep their current listener certificate: ${reason}.`);
-  }
-  // An expired certificate that is already installed must not block other repairs.
-  if (state.expired !== null && deployed?.chain !== state.chain)
-    return refuse(state.expired, 'Use a certificate that is valid now, and check the clock of this machine.');
-  return broker.onDisk !== null && deployed?.ca !== state.ca ? note(CA_CHANGES) : note();
 }

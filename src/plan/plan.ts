@@ -13,6 +13,7 @@ import { enableAtBootStage } from './boot.js';
 import { planClusterSettings } from './cluster-settings.js';
 import { dropUnreachableHosts, filterComponents } from './component-filter.js';
 import { hasIncompatibleCertificate, needsQuorumBootstrap, planStorageFormat } from '../kafka/index.js';
+import { listenerReloadStage } from './listener-certificates.js';
 import { withPreferredElection } from './preferred-election.js';
 import { offsetSamplerStage } from './offset-sampler.js';
 import { planHostSetup } from './prepare.js';
@@ -78,18 +79,14 @@ function planServices(
     if (hostFacts === undefined) return [];
     return [...planHostSetup(placed, hostFacts, resolved.trust), ...planStorageFormat(placed, facts, bootstrapping)];
   });
-  // A reload is an admin request, so it must wait for the controllers.
-  const isReload = (action: Action): boolean => action.kind === 'listener-certificate' && action.reload;
-  const prepare = setup.filter((action) => !isReload(action));
   const running = resolved.placed.filter((placement) => requiredStep(placement, facts) === 'nothing');
   const stages: readonly Stage[] = [
-    ...writeNodeIdListsLast({ id: 'prepare', title: 'Prepare the hosts', actions: prepare, width: 'all', after: [] }, resolved, facts),
+    ...writeNodeIdListsLast({ id: 'prepare', title: 'Prepare the hosts', actions: setup, width: 'all', after: [] }, resolved, facts),
     ...resolved.components
       .filter((component) => instancesToStart(resolved, component, facts).length === 0)
       .toReversed()
       .map((component) => stopOrphansStage(component, orphans, resolved.cluster)),
     ...resolved.components.flatMap((component) => serviceStages(resolved, component, facts, orphans, hasRun)),
-    { id: 'reload', title: 'Reload the listener certificates', actions: setup.filter(isReload), width: 'all', after: [] },
     enableAtBootStage(running, facts),
     offsetSamplerStage(running, facts),
   ];
@@ -151,17 +148,21 @@ function serviceStages(
     },
     ...repairs.after,
     ...(moved ? [stopOrphansStage(component, orphans, resolved.cluster, ready)] : []),
-    ...restartStages(component, restart, rejected, facts, ready),
+    ...restartStages(component, restart, rejected, facts, ready, listenerReloadStage(placed, facts, trust)),
   ];
 }
 
-/** @param rejected the instances in `restart` whose certificates the other nodes reject */
+/**
+ * @param rejected the instances in `restart` whose certificates the other nodes reject
+ * @param reload needs the controllers, and precedes the rolling restart so that its gate finds the renewed listener certificates
+ */
 function restartStages(
   component: ComponentName,
   restart: readonly PlacedInstance[],
   rejected: readonly PlacedInstance[],
   facts: FactsByHost,
   ready: readonly ReadinessGateRef[],
+  reload: Stage,
 ): readonly Stage[] {
   const staleSecret = restart.filter((placement) => hasStaleSecret(placement, facts));
   return [
@@ -180,6 +181,7 @@ function restartStages(
       width: 'all',
       after: ready,
     },
+    reload,
     {
       id: `roll:${component}`,
       title: `Rolling restart of ${component}`,

@@ -7,7 +7,7 @@ import type { PlannedSecret } from '../model/membership.js';
 import type { FileFacts, HostFacts } from '../model/facts.js';
 import type { PlacedInstance } from '../model/resolved.js';
 import type { ClusterPki } from '../model/pki.js';
-import { listenerCertificateActions } from './listener-certificates.js';
+import { listenerInstallActions } from './listener-certificates.js';
 import { clusterWithSameBuild } from './refusals/software.js';
 import { hasCurrentCertificate, runningAdvertisedHost } from '../kafka/index.js';
 
@@ -21,7 +21,7 @@ export function planHostSetup(placed: readonly PlacedInstance[], facts: HostFact
     ...placed.flatMap((placement) => bundleActions(placement, facts)),
     ...placed.flatMap((placement) => secretActions(placement, facts, trust)),
     ...placed.flatMap((placement) => certificateActions(placement, broker, facts, trust)),
-    ...placed.flatMap((placement) => listenerCertificateActions(placement, facts, trust)),
+    ...placed.flatMap((placement) => listenerInstallActions(placement, facts, trust)),
     ...placed.flatMap((placement) => placement.layout.files.flatMap((file) => fileActions(placement, file, facts))),
   ].filter(({ id }) => !seen.has(id) && seen.add(id));
 }

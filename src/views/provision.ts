@@ -17,6 +17,8 @@ export interface ProvisionOutputOptions {
   readonly showAll: boolean;
   /** Inventory path to pass with -i in the next command; null for the default. */
   readonly inventory: string | null;
+  /** For a run that checks only a part of the cluster: the summary if that part is healthy. */
+  readonly healthy?: string;
 }
 
 /** Limits the topic list, so that the final lines stay on the screen. */
@@ -24,10 +26,14 @@ const MAX_TOPICS = 10;
 
 export const DEFAULT_PROVISION_OUTPUT: ProvisionOutputOptions = { showAll: false, inventory: null };
 
-export function formatProvisionResult(result: DeployResult, { showAll, inventory }: ProvisionOutputOptions): string {
+export function formatProvisionResult(result: DeployResult, { showAll, inventory, healthy }: ProvisionOutputOptions): string {
   const { changes, verify, next } = result;
   if (verify === null && changes === 0) return formatDeployPlan(result, showAll);
   if (verify === null) return `${formatDeployPlan(result, showAll)}\nNext: ${withInventoryFlag(next, inventory)}`;
+  if (healthy !== undefined) {
+    const verdict = formatPostChangeVerdict(verify, verify, { inventory, healthy });
+    return [...formatRunNotes(result.notes), formatChangesApplied(changes), verdict, ...skippedLines(result)].join('\n');
+  }
   const text = deploySummaryText(result, inventory);
   return isAvailable(verdictForExitCode(result, verify)) ? `${text}\n\nNext: ${withInventoryFlag(next, inventory)}` : text;
 }

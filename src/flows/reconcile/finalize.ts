@@ -47,7 +47,7 @@ export async function addFinalization(decision: ReconcileDecision, observed: Clu
     ...decision,
     stages: [...decision.stages.filter(({ id }) => id !== 'features'), ...stages],
     notes,
-    confirmation: `Finalize ${formatLevels(raised)}? There is no way back: earlier minor releases of Kafka can never run this cluster again.`,
+    confirmation: `${decision.confirmation === undefined ? '' : `${decision.confirmation} `}Finalize ${formatLevels(raised)}? There is no way back: earlier minor releases of Kafka can never run this cluster again.`,
   };
 }
 

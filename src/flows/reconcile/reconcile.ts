@@ -44,6 +44,8 @@ export interface ReconcileDecision {
   readonly warnBeforeStop?: boolean;
   /** A question that the user must answer with yes before anything is changed. */
   readonly confirmation?: string;
+  /** Shown before that question and before anything is changed, whereas `notes` come with the result. */
+  readonly warnings?: readonly string[];
 }
 
 export interface ApplyResult {
@@ -81,6 +83,7 @@ export async function reconcile<R extends object>(run: Run, reconciler: Reconcil
   }
   if (first.stages.length === 0) return reconciler.finish({ kind: 'unchanged', observation, actions: first.skipped, notes }, run);
   requireSafeToApply(first, run, flags);
+  for (const text of first.warnings ?? []) run.options.sink({ kind: 'note', text });
   if (first.confirmation !== undefined) await requireConfirmation(run.options, commandLineOf(run), first.confirmation);
   const warned = await confirmStopsIfNeeded(first, run, flags, []);
   return withClusterLock(run, async (locked) => {

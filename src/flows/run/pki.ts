@@ -2,6 +2,7 @@
 import { readSecretFromHosts } from '../../apply/executors/read-secret.js';
 import { generateCa, generatedClusterId, findGeneratedCaKey } from '../../apply/new-pki.js';
 import type { IssuedCertificate } from '../../certificates/issue.js';
+import { certificatesIn } from '../../certificates/parse.js';
 import { checkDeployedChain, loadListenerCertificate } from '../../certificates/tls-files.js';
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { placedInstancesOf } from '../../cluster/instances.js';
@@ -63,13 +64,13 @@ async function resolveListenerCertificates(
   for (const { host, deployed } of brokers) {
     if (host.tls === undefined) continue;
     const name = host.advertise?.host ?? host.address;
-    const state = await loadListenerCertificate(host.tls, name, deployed?.chain, process.env);
+    const state = await loadListenerCertificate(host.tls, name, deployed, process.env);
     // A colleague without the key file can still set up a new host, with the key from another one.
     const isOnHost = state.kind === 'loaded' && brokers.some((other) => other.deployed?.chain === state.chain);
     listeners.set(host.name, isOnHost ? { ...state, hasKey: true } : checkDeployedChain(state, deployed?.chain, name));
   }
-  const wanted = [...listeners.values()].flatMap((state) => (state.kind === 'loaded' ? [state.ca] : []));
-  const listenerCas = [...new Set([...wanted, ...brokers.flatMap(({ deployed }) => deployed?.ca ?? [])])].join('');
+  const wanted = [...listeners.values()].flatMap((state) => (state.kind === 'loaded' ? [state.roots] : []));
+  const listenerCas = [...new Set([...wanted, ...brokers.flatMap(({ deployed }) => deployed?.ca ?? [])].flatMap(certificatesIn))].join('');
   return { ...(listeners.size > 0 && { listeners }), ...(listenerCas !== '' && { listenerCas }) };
 }
 

@@ -88,7 +88,7 @@ export const validateAddress: FieldValidator = (text) => {
   if (/^\[.*\](?::\d+)?$|^[0-9a-fA-F]*:[0-9a-fA-F:.]*:[0-9a-fA-F:.]*$/.test(text))
     return {
       message: 'is an IPv6 address',
-      hint: 'Use an IPv4 address or a host name. Old Kafka clients split host:port at the first colon.',
+      hint: 'Use an IPv4 address or a host name. fams-ops does not support IPv6 addresses for listeners.',
     };
   if (/^[a-z]+:\/\//i.test(text)) return { message: 'is a URL', hint: 'Use only the host name or IP address.' };
   if (/^[^\s@]+@\S+$|^[^\s:]+:\d+$/.test(text))

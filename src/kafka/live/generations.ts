@@ -16,6 +16,7 @@ import { loadAdminCredentials } from '../kraft/admin/admin-certificate.js';
 import { kraftAdminFactory } from '../kraft/admin/admin.js';
 import { kraftConsoleTools } from '../kraft/admin/console-tools.js';
 import { readLostVoterIdentity } from '../kraft/quorum/live/lost-majority.js';
+import { startedListenerProblem } from '../kraft/security/live/client-listeners.js';
 import { kraftProbeSender } from '../kraft/admin/probe.js';
 import type { ProbeRecordSenderFactory } from './probe.js';
 import { zkConsoleTools } from '../zk/admin/console-tools.js';
@@ -33,6 +34,8 @@ interface GenerationOps {
   readonly lostVote: typeof readLostVoterIdentity | null;
   readonly probeSender: ProbeRecordSenderFactory;
   readonly consoleTools: ConsoleTools;
+  /** Null if clients use the listener that the brokers use among themselves. */
+  readonly startedListenerProblem: typeof startedListenerProblem | null;
   readonly readQuorumMembers: (context: EvidenceReadContext) => Promise<readonly QuorumMember[]>;
 }
 
@@ -43,6 +46,7 @@ const GENERATION_OPS: Readonly<Record<string, GenerationOps>> = {
     lostVote: null,
     probeSender: zkProbeSender,
     consoleTools: zkConsoleTools,
+    startedListenerProblem: null,
     readQuorumMembers: async (context) => zkRepliesToQuorumMembers(await readZkServerReplies(context)),
   },
   '4': {
@@ -51,6 +55,7 @@ const GENERATION_OPS: Readonly<Record<string, GenerationOps>> = {
     lostVote: readLostVoterIdentity,
     probeSender: kraftProbeSender,
     consoleTools: kraftConsoleTools,
+    startedListenerProblem,
     readQuorumMembers: async (context) => controllersAsMembers(await context.once(controllerStatusSource)),
   },
 };
@@ -78,6 +83,10 @@ export const consoleRoundTrip = (
   reachable: readonly HostName[],
   topic: string | null,
 ): Promise<ProduceConsumeResult> => runConsoleRoundTrip(generationOps(resolved).consoleTools, resolved, live, reachable, topic);
+
+/** Why clients cannot use the broker that has just started on this host; null if they can. */
+export const clientListenerProblem: typeof startedListenerProblem = async (host, resolved, live) =>
+  (await generationOps(resolved).startedListenerProblem?.(host, resolved, live)) ?? null;
 
 export const createProbeSender: ProbeRecordSenderFactory = (resolved, ...rest) => generationOps(resolved).probeSender(resolved, ...rest);
 

@@ -5,7 +5,7 @@ import type { PlannedCertificate, StorageFormatSpec } from '../membership.js';
 import type { DataDirIdentity } from '../facts.js';
 import type { AclChange } from '../acls.js';
 import type { FeatureLevels } from '../observed.js';
-import type { ListenerCertificate, ListenerCertificateFiles } from '../pki.js';
+import type { ListenerCertificate, ListenerCertificateFiles, ListenerEndpoint } from '../pki.js';
 import type { Reassignment, UncleanElection } from './replicas.js';
 import type { Risk } from './risk.js';
 
@@ -31,8 +31,12 @@ export type Action = ActionHead &
     /** Writes a data directory's identity file. `expected` lists the entries that the directory may already contain. */
     | { readonly kind: 'identity'; readonly path: string; readonly record: DataDirIdentity; readonly expected: readonly string[] }
     | ({ readonly kind: 'certificate' } & PlannedCertificate)
-    /** Installs the certificate from `tls`. `reload`: the running broker loads it, because it will not be restarted. */
-    | ({ readonly kind: 'listener-certificate'; readonly files: ListenerCertificateFiles; readonly reload: boolean } & ListenerCertificate)
+    /** Installs the certificate from `tls`. `reload`: the listener that loads it now; null if the broker loads it at its next start. */
+    | ({
+        readonly kind: 'listener-certificate';
+        readonly files: ListenerCertificateFiles;
+        readonly reload: ListenerEndpoint | null;
+      } & Required<ListenerCertificate>)
     /** Formats data directories before their first start. */
     | { readonly kind: 'format'; readonly dirs: readonly string[]; readonly format: StorageFormatSpec }
     | { readonly kind: 'service-start'; readonly service: ServiceDefinition }

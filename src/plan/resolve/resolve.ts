@@ -154,8 +154,10 @@ const membershipFiles = ({ membership, certificates = [], dataDirs }: Layout): r
 ];
 
 /** Files whose contents must not appear in the facts. */
-const secretPathsOf = ({ secret, membership, certificates = [], listenerCertificate }: Layout): readonly string[] =>
-  [secret ?? [], membership?.caKey ?? [], certificates, listenerCertificate ?? []].flat().map(({ path }) => path);
+const secretPathsOf = ({ secret, membership, certificates = [], listenerCertificate }: Layout): readonly string[] => [
+  ...[secret ?? [], membership?.caKey ?? [], certificates].flat().map(({ path }) => path),
+  ...(listenerCertificate === undefined ? [] : [listenerCertificate.path, listenerCertificate.previousPath]),
+];
 
 /**
  * Builds the request for a host's facts script. Paths do not depend on ids or Java, so a cluster resolved without facts is enough.

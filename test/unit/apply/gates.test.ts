@@ -17,6 +17,7 @@ import type { LiveCluster, GatePollResult } from '../../../src/model/live.js';
 import type { Risk } from '../../../src/model/plan/risk.js';
 import type { Stage } from '../../../src/model/plan/stage.js';
 import type { HostSession } from '../../../src/model/session.js';
+import { restartAction } from '../../../src/plan/restart.js';
 import { instantClock } from '../../support/instant-clock.js';
 import { createAdmin } from '../../../src/kafka/live/generations.js';
 import { componentRuntimes } from '../../../src/components/live.js';
@@ -269,4 +270,24 @@ describe('the hooks around a restart', () => {
     expect(calls).toEqual(['before']);
     expect((ended as AppError).todo.at(-1)).toBe('bring it back');
   });
+});
+
+it('ends a rolling restart at the first broker that clients cannot use, and probes no other', async () => {
+  const [restarted, probed] = [new Array<string>(), new Set<string>()];
+  const clientProblem = (host: string): Promise<string | null> => {
+    probed.add(host);
+    return Promise.resolve(restarted.length === 2 ? 'the TLS handshake failed' : null);
+  };
+  const { context } = contextOf({ clientProblem });
+  const brokers = context.resolved.placed.filter(({ instance }) => instance.component === 'kafka');
+  const actions = brokers.map((broker) => restartAction(broker, new Map()));
+  const run = (batch: readonly Action[]): Promise<readonly { result: 'changed' }[]> => {
+    restarted.push(...batch.map(({ host }) => host));
+    return Promise.resolve([{ result: 'changed' }]);
+  };
+  const hosts = actions.map(({ host }) => host);
+  const stage: Stage = { id: 'roll:kafka', title: '', actions, width: 'one', after: [{ component: 'kafka', hosts }] };
+  const executors = { ...allExecutors, 'service-restart': { run } };
+  await expect(applyStages([stage], { ...context, executors })).rejects.toThrow(/to accept clients.*the TLS handshake failed/);
+  expect([hosts.length, restarted, [...probed]]).toEqual([3, hosts.slice(0, 2), hosts.slice(0, 2)]);
 });

@@ -5,14 +5,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import {
-  buildChain,
-  CertificateError,
-  readPrivateKey,
-  requireUsableCertificate,
-  validityProblem,
-  type PemFile,
-} from '../../../src/certificates/listener.js';
+import { buildChain } from '../../../src/certificates/chain.js';
+import { CertificateError, readPrivateKey, requireUsableCertificate, type PemFile } from '../../../src/certificates/listener.js';
 import { commonNamesIn, isoDate, parseCertificate, privateKeyIn, verifyCertificate } from '../../../src/certificates/parse.js';
 import { CompanyCa } from '../../support/company-ca.js';
 import { corrupted, fuzzBinaryParser } from '../../support/fuzz-bytes.js';
@@ -32,6 +26,15 @@ const file = (text: string): PemFile => ({ path: 'file.pem', bytes: Buffer.from(
 const pemOf = (label: string, der: Buffer): string =>
   `-----BEGIN ${label}-----\n${der.toString('base64').replace(/.{1,64}/g, '$&\n')}-----END ${label}-----\n`;
 const derOf = (name: string): Buffer => new X509Certificate(ca.read(name)).raw;
+const chainOf = (certificate: string, root: string): ReturnType<typeof buildChain> =>
+  buildChain({
+    certificateFile: file(certificate),
+    caFile: file(root),
+    key: createPrivateKey(ca.read('server.key')),
+    name: NAME,
+    deployedCa: root,
+    now: Date.now(),
+  });
 const isClear = (error: unknown): boolean => error instanceof CertificateError;
 
 function allowClearError(work: () => unknown): void {
@@ -44,8 +47,7 @@ function allowClearError(work: () => unknown): void {
 
 /** Reads the text as the files that `tls` names. */
 function readAsListenerFiles(certificate: string, root: string): void {
-  const chain = buildChain(file(certificate), file(root), Date.now());
-  validityProblem(chain, Date.now());
+  const chain = chainOf(certificate, root);
   requireUsableCertificate(chain.chain, NAME, createPrivateKey(ca.read('server.key')));
 }
 
@@ -111,7 +113,7 @@ it.each([
   const damaged = pemOf('CERTIFICATE', der);
   expect(() => new X509Certificate(damaged)).not.toThrow();
   expect(parseCertificate(damaged)).toBeNull();
-  expect(() => buildChain(file(damaged), file(damaged), Date.now())).toThrow('file.pem contains a damaged certificate');
+  expect(() => chainOf(damaged, damaged)).toThrow('file.pem contains a damaged certificate');
   // It does no harm in a CA bundle if the chain does not need it.
-  expect(buildChain(file(ca.read('server.crt')), file(ca.read('root.crt') + damaged), Date.now()).ca).toBe(ca.read('root.crt'));
+  expect(chainOf(ca.read('server.crt'), ca.read('root.crt') + damaged).ca).toBe(ca.read('root.crt'));
 });

@@ -16,7 +16,7 @@ const load = (
   loadListenerCertificate(
     { certificate: join(pki.dir, certificate), key: join(pki.dir, key), ca: join(pki.dir, 'root.crt'), passphraseEnv: 'PASS' },
     name,
-    undefined,
+    null,
     env,
   );
 
@@ -48,7 +48,7 @@ describe('a listener certificate', () => {
     expect(await load(certificate, key)).toMatchObject({
       kind: 'loaded',
       hasKey: true,
-      expired: null,
+      defect: null,
       chain: pki.read(chain),
       ca: pki.read('root.crt'),
     });

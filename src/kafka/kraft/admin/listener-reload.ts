@@ -1,46 +1,87 @@
-// Makes a running broker reload the keystore of its client listener.
+// Makes a running broker reload the keystore of its client listener, and proves the result with TLS handshakes.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { certificatesIn } from '../../../certificates/parse.js';
 import { KAFKA_COMPONENT, runningBrokerId } from '../../../cluster/brokers.js';
-import { placedInstancesOf, portOf } from '../../../cluster/instances.js';
+import { placedInstancesOf } from '../../../cluster/instances.js';
 import { AppError } from '../../../errors/app-error.js';
+import { errorMessageOf } from '../../../errors/reason.js';
 import type { HostName } from '../../../model/cluster.js';
-import { fetchPeerCertificate } from '../../../wire/peer-certificate.js';
-import { SASL_LISTENER } from '../config/listeners.js';
+import type { LiveCluster } from '../../../model/live.js';
+import type { ListenerCertificate, ListenerEndpoint } from '../../../model/pki.js';
+import { fetchPeerChain } from '../../../wire/peer-certificate.js';
 import { LISTENER_KEYSTORE_KEY } from '../security/listener-certificate.js';
+import { loadAdminCredentials } from './admin-certificate.js';
 import { alterConfigs, brokerResource, toAlterableConfig } from './configs.js';
 import { withBroker, type AdminContext } from './connections.js';
+import { readQuorum } from './quorum.js';
 import { throwOnErrorCode } from './throw-on-error.js';
 
 const DEADLINE_MS = 60_000;
-const POLL_MS = 200;
+const HANDSHAKE_MS = 8000;
+const POLL_MS = 100;
+/** A listener that worked before the reload is given up after this many failed handshakes in a row, because its clients fail as well. */
+const MAX_FAILURES = 3;
 
-/** Setting the keystore path as a dynamic config triggers the reload. The override is deleted once a handshake shows the new certificate. */
-export async function reloadListenerCertificate(context: AdminContext, host: HostName, chain: string): Promise<void> {
-  const { resolved, live, deadlineMs } = context;
+function brokerOn({ resolved }: AdminContext, host: HostName): { readonly id: number; readonly keystore: string } {
   const broker = placedInstancesOf(resolved, KAFKA_COMPONENT).find(({ instance }) => instance.host.name === host);
-  const path = broker?.layout.listenerCertificate?.path;
-  if (broker === undefined || path === undefined) throw new Error(`there is no broker on ${host}`);
-  const id = runningBrokerId(broker);
+  const keystore = broker?.layout.listenerCertificate?.path;
+  if (broker === undefined || keystore === undefined) throw new Error(`there is no broker on ${host}`);
+  return { id: runningBrokerId(broker), keystore };
+}
+
+export async function checkCanReload(context: AdminContext, host: HostName): Promise<void> {
+  await withBroker(context, brokerOn(context, host).id, readQuorum);
+}
+
+/** Setting the keystore path as a dynamic config triggers the reload. The override is deleted once handshakes show the new chain. */
+export async function reloadListenerCertificate(
+  interruptible: AdminContext,
+  listener: ListenerEndpoint,
+  certificate: ListenerCertificate,
+): Promise<void> {
+  const live = { ...interruptible.live, signal: new AbortController().signal };
+  const context = { ...interruptible, live, access: () => loadAdminCredentials(interruptible.resolved, live) };
+  const { id, keystore } = brokerOn(context, listener.host);
   const setOverride = (value: string | null): Promise<void> =>
     withBroker(context, id, async (client) => {
       const resources = [{ ...brokerResource(id), configs: [toAlterableConfig(LISTENER_KEYSTORE_KEY, value)] }];
       const { responses } = await client.send(alterConfigs, { resources });
-      for (const result of responses) throwOnErrorCode(client, `Broker ${id} could not reload its certificate`, result);
+      for (const result of responses) throwOnErrorCode(client, 'Kafka rejected the keystore', result);
     });
-  const dial = () => live.dial(host, portOf(broker.instance, SASL_LISTENER.port), deadlineMs);
-  const presented = (): Promise<string> => fetchPeerCertificate(dial, { host, deadlineMs, signal: live.signal }).catch(() => '');
+  const wasServing = (await handshake(live, listener, null).catch(() => null)) !== null;
   // The controller ignores a value that is already set, as after an interrupted run.
   await setOverride(null);
-  await setOverride(path);
-  const deadline = performance.now() + DEADLINE_MS;
-  while ((await presented()) !== certificatesIn(chain)[0]) {
-    if (performance.now() > deadline)
-      throw new AppError('GATE_TIMEOUT', `Broker ${id} still presents its previous certificate after ${DEADLINE_MS / 1000} s.`, {
-        where: { host },
-        todo: [`Check "fams-ops logs kafka --limit ${host}". "fams-ops restart kafka --limit ${host}" also loads the certificate.`],
-      });
-    await sleep(POLL_MS, undefined, { signal: live.signal });
-  }
+  await setOverride(keystore);
+  await proveCertificate(live, listener, certificate, wasServing);
   await setOverride(null);
+}
+
+const handshake = (live: Pick<LiveCluster, 'dial'>, { host, port, name }: ListenerEndpoint, ca: string | null): Promise<string> =>
+  fetchPeerChain(() => live.dial(host, port, HANDSHAKE_MS), { host, deadlineMs: HANDSHAKE_MS }, ca === null ? null : { ca, name });
+
+/** @param wasServing whether handshakes completed before the reload; if not, they keep failing until the broker has applied it */
+export async function proveCertificate(
+  live: Pick<LiveCluster, 'dial'>,
+  listener: ListenerEndpoint,
+  { chain, ca }: ListenerCertificate,
+  wasServing: boolean,
+): Promise<void> {
+  const deadline = performance.now() + DEADLINE_MS;
+  let failures = 0;
+  for (;;) {
+    let status = 'it still presents another certificate';
+    try {
+      const isLoaded = (await handshake(live, listener, null)) === chain;
+      for (const root of isLoaded ? certificatesIn(ca) : []) await handshake(live, listener, root);
+      if (isLoaded) return;
+      failures = 0;
+    } catch (error) {
+      status = errorMessageOf(error);
+      failures += 1;
+      if (wasServing && failures === MAX_FAILURES) throw error;
+    }
+    if (performance.now() > deadline)
+      throw new AppError('GATE_TIMEOUT', `${status} after ${DEADLINE_MS / 1000} s`, { where: { host: listener.host }, todo: [] });
+    await sleep(POLL_MS);
+  }
 }

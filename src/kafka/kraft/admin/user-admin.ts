@@ -7,7 +7,7 @@ import { clientCaCertificates } from '../security/listener-certificate.js';
 import { withAnyBroker, type AdminContext } from './connections.js';
 import { clientPortKey } from '../config/listeners.js';
 import { applyAclChanges, createNamedAcls, deleteUserAcls, listAcls } from './acls.js';
-import { reloadListenerCertificate } from './listener-reload.js';
+import { checkCanReload, reloadListenerCertificate } from './listener-reload.js';
 import { alterClientQuotas, readClientQuotas } from './quotas.js';
 import { readCredentialsAndAcls, deleteScramCredential, upsertScramCredential } from './scram.js';
 
@@ -24,7 +24,8 @@ export function userAdmin(context: AdminContext): UserAdmin {
     alterQuotas: (changes) => alterClientQuotas(context, changes),
     listAcls: () => withAnyBroker(context, listAcls),
     createAcls: (acls) => withAnyBroker(context, (broker) => createNamedAcls(broker, acls)),
-    reloadListenerCertificate: (host, certificate) => reloadListenerCertificate(context, host, certificate),
+    checkCanReload: (host) => checkCanReload(context, host),
+    reloadListenerCertificate: (listener, certificate) => reloadListenerCertificate(context, listener, certificate),
     alterAcls: (changes) => withAnyBroker(context, (broker) => applyAclChanges(broker, changes)),
     remove: (user) =>
       withAnyBroker(context, async (broker) => {

@@ -3,7 +3,7 @@ import type { Finding } from '../../../model/check.js';
 import type { HostName } from '../../../model/cluster.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { crit, ok, unknown } from '../../../evidence/findings.js';
-import { clientListenersSource, type ClientListenerProbe, type ClientListenerEvidence } from '../security/live/client-listeners.js';
+import { clientListenersSource, listenerProblems, type ClientListenerEvidence } from '../security/live/client-listeners.js';
 import { removeBrokerConfigsCommand } from '../security/removal-commands.js';
 
 export const kafkaClientListener = check({
@@ -12,14 +12,13 @@ export const kafkaClientListener = check({
   phase: 'running',
   needs: { clientListeners: clientListenersSource },
   of: 'kafka',
-  needsExtraReads: true,
   transient: true,
   limits: {},
   explain:
     'Other checks use the internal listener; this one connects through SSH to the listeners that applications use. The SASL_SSL ' +
     'listener must offer SCRAM-SHA-512 and complete a TLS handshake with a trusted certificate for the advertised ' +
     'name. The plaintext listener, if any, must respond to a Kafka request. Each listener must advertise the address that ' +
-    'server.properties specifies. A failure is critical, because applications cannot use the partitions that the broker leads. The check does not ' +
+    'fams-ops configured. A failure is critical, because applications cannot use the partitions that the broker leads. The check does not ' +
     'authenticate, and cannot detect a firewall between applications and the broker; kafka.advertised tests the connection from this ' +
     'machine.',
   judge: ({ clientListeners }, resolved) => [...clientListeners].map(([host, observed]) => judgeBroker(host, observed, resolved)),
@@ -31,7 +30,7 @@ function judgeBroker(host: HostName, { listeners, overrides }: ClientListenerEvi
     `"fams-ops provision" restores server.properties and the certificate if they were changed. Otherwise see "fams-ops logs kafka ` +
     `--limit ${host}" and the firewall of that host, then "fams-ops restart kafka --limit ${host}".`;
   if (listeners.length === 0) return unknown(target, 'was started without any client listener that fams-ops recognizes', restore);
-  const problems = listeners.flatMap(problemsOf);
+  const problems = listeners.flatMap(listenerProblems);
   if (problems.length === 0)
     return ok(target, 0, `accepts clients on ${listeners.map(({ protocol, endpoint }) => `${endpoint} (${protocol})`).join(' and ')}`);
   const fix =
@@ -40,13 +39,4 @@ function judgeBroker(host: HostName, { listeners, overrides }: ClientListenerEvi
       : `Dynamic configs override its listener settings. Remove them ${removeBrokerConfigsCommand(resolved, overrides)}. If the failure ` +
         `remains: "fams-ops restart kafka --limit ${host}".`;
   return crit(target, problems.length, problems.join('; '), fix);
-}
-
-function problemsOf({ protocol, endpoint, advertised, failure }: ClientListenerProbe): readonly string[] {
-  const listener = `the ${protocol} listener at ${endpoint}`;
-  const advertisedAs = advertised === null ? 'is not advertised to clients' : `is advertised to clients as ${advertised}`;
-  return [
-    ...(failure === null ? [] : [`applications cannot use ${listener}: ${failure}`]),
-    ...(advertised === endpoint ? [] : [`${listener} ${advertisedAs}`]),
-  ];
 }

@@ -1,11 +1,12 @@
 // kafka.listener-certificate: is the certificate from the inventory's `tls` about to expire?
-import { certificatesIn, isoDate, parseCertificate } from '../../../certificates/parse.js';
+import { certificatesIn, isoDate, parseCertificate, type CertificateInfo } from '../../../certificates/parse.js';
 import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
 import { check } from '../../../evidence/check.js';
 import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn } from '../../../evidence/findings.js';
 import { facts } from '../../../evidence/sources.js';
 import type { Finding } from '../../../model/check.js';
-import { deployedListenerCertificate } from '../security/listener-certificate.js';
+import type { ListenerCertificate } from '../../../model/pki.js';
+import { deployedListenerCertificate, hasUnfinishedReload } from '../security/listener-certificate.js';
 
 const DAY_MS = 86_400_000;
 const RENEW_REMEDY = 'Renew the file that tls.certificate names, then run "fams-ops provision" to load it without a restart.';
@@ -27,18 +28,17 @@ export const kafkaListenerCertificate = check({
       if (host === undefined || broker.instance.host.tls === undefined) return [];
       const target = `${host.host}/${KAFKA_COMPONENT}`;
       const deployed = deployedListenerCertificate(broker, host);
-      const [first] = certificatesIn(`${deployed?.chain ?? ''}${deployed?.ca ?? ''}`)
-        .flatMap((pem) => parseCertificate(pem) ?? [])
-        .toSorted((a, b) => a.notAfter - b.notAfter);
+      const first = deployed === null ? undefined : firstToExpire(deployed);
       if (first === undefined) return [warn(target, null, 'the certificate from tls is not installed', LOAD_REMEDY)];
       const left = first.notAfter - host.operatorClockMs;
       const isBelow = (percent: number, days: number): boolean =>
         left < Math.min(((first.notAfter - first.notBefore) * percent) / 100, days * DAY_MS);
       const local = trust?.listeners?.get(host.host);
-      const isRenewed = local?.kind === 'loaded' && local.expired === null && local.chain !== deployed?.chain;
+      const isRenewed = local?.kind === 'loaded' && local.defect === null && local.chain !== deployed?.chain;
       const [days, fix] = [Math.floor(left / DAY_MS), isRenewed ? LOAD_REMEDY : RENEW_REMEDY];
       const message = `the certificate ${JSON.stringify(first.name)} ${left < 0 ? 'expired' : 'expires'} on ${isoDate(first.notAfter)}`;
       if (isBelow(limits.critPercent, limits.critDays)) return [crit(target, days, message, fix)];
+      if (hasUnfinishedReload(broker, host)) return [warn(target, days, `${message}; its renewal is unfinished`, LOAD_REMEDY)];
       if (isBelow(limits.warnPercent, limits.warnDays)) return [warn(target, days, message, fix)];
       return [
         isRenewed ? okFindingWithAdvice(target, days, `${message}; the inventory has a different one`, fix) : ok(target, days, message),
@@ -47,3 +47,10 @@ export const kafkaListenerCertificate = check({
     return findings.length > 0 ? findings : [ok(CLUSTER_FINDING_TARGET, null, 'no broker that could be read uses a certificate from tls')];
   },
 });
+
+/** One valid root is enough, so only the last root to expire counts. */
+function firstToExpire({ chain, ca }: ListenerCertificate): CertificateInfo | undefined {
+  const parse = (pem: string): readonly CertificateInfo[] => certificatesIn(pem).flatMap((one) => parseCertificate(one) ?? []);
+  const byExpiry = (a: CertificateInfo, b: CertificateInfo): number => a.notAfter - b.notAfter;
+  return [...parse(chain), ...parse(ca).toSorted(byExpiry).slice(-1)].toSorted(byExpiry)[0];
+}

@@ -1,11 +1,14 @@
 // The files and broker configs for the certificate from the inventory's `tls`. Only the client listener uses it.
+import type { HostName } from '../../../model/cluster.js';
+import type { DeployedConfig } from '../../../model/component.js';
 import type { HostFacts } from '../../../model/facts.js';
-import type { ClusterPki, ListenerCertificate, ListenerCertificateFiles } from '../../../model/pki.js';
+import type { ClusterPki, ListenerCertificate, ListenerCertificateFiles, ListenerEndpoint } from '../../../model/pki.js';
 import type { PlacedInstance } from '../../../model/resolved.js';
 import { SASL_LISTENER } from '../config/listeners.js';
 
 export const listenerCertificateFiles = (conf: string): ListenerCertificateFiles => ({
   path: `${conf}/listener.pem`,
+  previousPath: `${conf}/listener-previous.pem`,
   publicPath: `${conf}/listener.crt`,
   caPath: `${conf}/listener-ca.crt`,
 });
@@ -31,7 +34,27 @@ export function deployedListenerCertificate(
   const [chain = '', ca = ''] = [files.publicPath, files.caPath]
     .map((path) => host.files[path])
     .map((file) => (file?.kind === 'file' ? (file.text ?? '') : ''));
-  return chain === '' ? null : { chain, ca };
+  const [, caFileSha256] = CA_FILE_LINE.exec(ca) ?? [];
+  return chain === '' ? null : { chain, ca: ca.replace(CA_FILE_LINE, ''), ...(caFileSha256 !== undefined && { caFileSha256 }) };
+}
+
+const CA_FILE_LINE = /^# SHA-256 of the certificates in tls\.ca: (\w+)\n/m;
+
+export const listenerCaFileText = ({ ca, caFileSha256 }: Required<ListenerCertificate>): string =>
+  `# SHA-256 of the certificates in tls.ca: ${caFileSha256}\n${ca}`;
+
+const EMPTY_SHA256 = 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855';
+
+/** If so, the keystore file may have a certificate that no handshake has proven, and the reload's dynamic config may still be set. */
+export function hasUnfinishedReload({ layout }: Pick<PlacedInstance, 'layout'>, host: HostFacts | undefined): boolean {
+  const previous = layout.listenerCertificate && host?.secrets[layout.listenerCertificate.previousPath];
+  return previous?.kind === 'there' && previous.sha256 !== EMPTY_SHA256;
+}
+
+/** The TLS listener of a broker with this config; null if it has none. */
+export function tlsListenerOf(host: HostName, config: DeployedConfig | null): ListenerEndpoint | null {
+  const [port, name] = [config?.ports[SASL_LISTENER.port], runningAdvertisedHost({ running: config })];
+  return port === undefined || name === undefined ? null : { host, port, name };
 }
 
 /** The CAs that a client must trust to reach every broker before, during and after a change of `tls`. */

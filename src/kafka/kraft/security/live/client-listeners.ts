@@ -1,4 +1,6 @@
-// Data source for the kafka.client-listener check: probes each broker's client listeners through SSH.
+// Probes each broker's client listeners through SSH, for the kafka.client-listener check, the plan and the restart gate.
+import { chainCoversName } from '../../../../certificates/listener.js';
+import { certificatesIn, parseCertificate } from '../../../../certificates/parse.js';
 import { validBrokerRegistrations, KAFKA_COMPONENT, desiredBrokerRegistration, runningBrokerId } from '../../../../cluster/brokers.js';
 import { advertisedAddressOf, clientPorts } from '../../../../cluster/client-ports.js';
 import { SCRAM_SETTINGS } from '../../../../cluster/credentials.js';
@@ -6,15 +8,20 @@ import { placedInstancesOf } from '../../../../cluster/instances.js';
 import { errorMessageOf } from '../../../../errors/reason.js';
 import { defineHostDataSource } from '../../../../evidence/sources.js';
 import { isInconclusiveError } from '../../../../hosts/session/inconclusive.js';
+import type { ClientAccessMode, HostName } from '../../../../model/cluster.js';
+import type { LiveCluster } from '../../../../model/live.js';
+import type { ObservedClientListener } from '../../../../model/pki.js';
 import type { ConfigSource } from '../../../../model/kafka-config.js';
-import type { PlacedInstance } from '../../../../model/resolved.js';
+import type { PlacedInstance, ResolvedCluster } from '../../../../model/resolved.js';
 import type { BrokerClient } from '../../../../wire/kafka-4/broker.js';
 import { probeKafkaListener } from '../../../../wire/kafka-4/listener-probe.js';
+import { fetchPeerChain } from '../../../../wire/peer-certificate.js';
 import { restartRemedy } from '../../../../evidence/findings.js';
 import { loadAdminCredentials } from '../../admin/admin-certificate.js';
 import { readBrokerConfig } from '../../admin/configs.js';
 import { withNodeConnection, type AdminContext } from '../../admin/connections.js';
-import { SASL_LISTENER, PLAINTEXT_LISTENER } from '../../config/listeners.js';
+import { kraftConfigReader } from '../../config/deployed-config.js';
+import { advertisedEndpointOf, SASL_LISTENER, PLAINTEXT_LISTENER } from '../../config/listeners.js';
 import { clientCaCertificates } from '../listener-certificate.js';
 import type { DynamicConfigKeys } from '../removal-commands.js';
 
@@ -26,6 +33,8 @@ export interface ClientListenerProbe {
   readonly advertised: string | null;
   /** Null if the probe succeeded. */
   readonly failure: string | null;
+  /** PEM: the chain that the listener sends; null for plaintext, or if no handshake completes. */
+  readonly presented: string | null;
 }
 
 export interface ClientListenerEvidence {
@@ -45,34 +54,90 @@ export const clientListenersSource = defineHostDataSource<ClientListenerEvidence
   maxAgeMs: 30_000,
   what: 'the client listeners of its broker',
   fix: (host) => restartRemedy(KAFKA_COMPONENT, host),
-  deadlineMs: 2 * REQUEST_TIMEOUT_MS + TIMEOUT_MARGIN_MS,
-  read: async (host, { resolved, live }) => {
-    const broker = placedInstancesOf(resolved, KAFKA_COMPONENT).find(({ instance }) => instance.host.name === host);
-    const ports = broker === undefined ? [] : clientPorts(broker);
-    if (broker === undefined || ports.length === 0) return { listeners: [], overrides: [] };
-    const context: AdminContext = { resolved, live, deadlineMs: REQUEST_TIMEOUT_MS, access: () => loadAdminCredentials(resolved, live) };
-    const { port: internal } = validBrokerRegistrations(broker).at(-1) ?? desiredBrokerRegistration(broker.instance);
-    const [{ advertised, overrides }, failures] = await Promise.all([
-      withNodeConnection(context, host, internal, (node) => readListenerConfig(node, runningBrokerId(broker))),
-      Promise.all(
-        ports.map((use) =>
-          probe(context, broker, { address: advertisedAddressOf(broker, use).host, port: use.port }, use.name === SASL_LISTENER.port),
-        ),
-      ),
-    ]);
-    const listeners = ports.map(({ name, port }, i): ClientListenerProbe => {
-      const secure = name === SASL_LISTENER.port;
-      const expected = advertisedAddressOf(broker, { name, port });
-      return {
-        protocol: secure ? 'SASL_SSL' : 'PLAINTEXT',
-        endpoint: `${expected.host}:${expected.port}`,
-        advertised: advertisedEndpoint(advertised, (secure ? SASL_LISTENER : PLAINTEXT_LISTENER).name),
-        failure: failures[i] ?? null,
-      };
-    });
-    return { listeners, overrides };
-  },
+  deadlineMs: 3 * REQUEST_TIMEOUT_MS + TIMEOUT_MARGIN_MS,
+  read: (host, { resolved, live }) => readClientListeners(host, resolved, live, false),
 });
+
+/** @param isRestarted the broker has started since the cluster was observed, so only the broker itself knows its listeners */
+async function readClientListeners(
+  host: HostName,
+  resolved: ResolvedCluster,
+  live: LiveCluster,
+  isRestarted: boolean,
+): Promise<ClientListenerEvidence> {
+  const observed = placedInstancesOf(resolved, KAFKA_COMPONENT).find(({ instance }) => instance.host.name === host);
+  if (observed === undefined || clientPorts(observed).length === 0) return { listeners: [], overrides: [] };
+  const context: AdminContext = { resolved, live, deadlineMs: REQUEST_TIMEOUT_MS, access: () => loadAdminCredentials(resolved, live) };
+  const { port: internal } = validBrokerRegistrations(observed).at(-1) ?? desiredBrokerRegistration(observed.instance);
+  const { bound, advertised, overrides, nodeCertificate } = await withNodeConnection(context, host, internal, async (node) => ({
+    ...(await readListenerConfig(node, runningBrokerId(observed))),
+    nodeCertificate: node.certificate() ?? '',
+  }));
+  const running = isRestarted ? kraftConfigReader.read(`listeners=${bound}\nadvertised.listeners=${advertised}`) : observed.running;
+  const broker = { ...observed, running };
+  const listeners = clientPorts(broker).map(async (use): Promise<ClientListenerProbe> => {
+    const secure = use.name === SASL_LISTENER.port;
+    const endpoint = expectedEndpoint(broker, use, resolved.cluster.access, nodeCertificate);
+    const dial = () => live.dial(host, use.port, REQUEST_TIMEOUT_MS);
+    const options = { host, deadlineMs: REQUEST_TIMEOUT_MS, signal: live.signal };
+    const [failure, presented] = await Promise.all([
+      probe(context, broker, { address: endpoint.replace(/:\d*$/, ''), port: use.port }, secure),
+      secure
+        ? fetchPeerChain(dial, options)
+            .catch(() => fetchPeerChain(dial, options))
+            .catch(() => null)
+        : null,
+    ]);
+    return {
+      protocol: secure ? 'SASL_SSL' : 'PLAINTEXT',
+      endpoint,
+      advertised: advertisedEndpoint(advertised, (secure ? SASL_LISTENER : PLAINTEXT_LISTENER).name),
+      failure,
+      presented,
+    };
+  });
+  return { listeners: await Promise.all(listeners), overrides };
+}
+
+/**
+ * A broker may advertise another name than the inventory's until its next restart, but only one that fams-ops gave it. Those names are in
+ * its node certificate. Any other name comes from an edit of server.properties on the host.
+ */
+export function expectedEndpoint(
+  broker: PlacedInstance,
+  use: { readonly name: string; readonly port: number },
+  access: ClientAccessMode,
+  nodeCertificate: string,
+): string {
+  const { host, port } = advertisedAddressOf(broker, use);
+  return chainCoversName(nodeCertificate, host) ? `${host}:${port}` : advertisedEndpointOf(broker.instance.host, access, use.name);
+}
+
+export function listenerProblems({ protocol, endpoint, advertised, failure }: ClientListenerProbe): readonly string[] {
+  const listener = `the ${protocol} listener at ${endpoint}`;
+  const advertisedAs = advertised === null ? 'is not advertised to clients' : `is advertised to clients as ${advertised}`;
+  return [
+    ...(failure === null ? [] : [`applications cannot use ${listener}: ${failure}`]),
+    ...(advertised === endpoint ? [] : [`${listener} ${advertisedAs}`]),
+  ];
+}
+
+export const summarizeClientListeners = ({ listeners }: ClientListenerEvidence): ObservedClientListener => ({
+  presented: listeners.find(({ presented }) => presented !== null)?.presented ?? null,
+  problem: listeners.flatMap(listenerProblems).join('; ') || null,
+});
+
+/** Null if clients can use the broker that has just started, or if only a known defect of its certificate stops them. */
+export async function startedListenerProblem(host: HostName, resolved: ResolvedCluster, live: LiveCluster): Promise<string | null> {
+  const { listeners, overrides } = await readClientListeners(host, resolved, live, true);
+  const local = resolved.trust?.listeners?.get(host);
+  // No run installs such a certificate, so the restart did not cause the failure, and it must not block other repairs.
+  const isKnownDefect = (chain: string): boolean =>
+    certificatesIn(chain).some((one) => (parseCertificate(one)?.notAfter ?? Infinity) <= Date.now()) ||
+    (local?.kind === 'loaded' && local.defect !== null && local.chain.startsWith(chain));
+  const judged = listeners.map((one) => (one.presented !== null && isKnownDefect(one.presented) ? { ...one, failure: null } : one));
+  return summarizeClientListeners({ listeners: judged, overrides }).problem;
+}
 
 /** @returns the failure reason, or null. Throws if SSH failed, which says nothing about the listener. */
 async function probe(
@@ -107,7 +172,7 @@ const LISTENER_KEY = /^(listeners$|advertised\.listeners$|listener\.(?!name\.(in
 async function readListenerConfig(
   broker: BrokerClient,
   id: number,
-): Promise<{ advertised: string; overrides: readonly DynamicConfigKeys[] }> {
+): Promise<{ bound: string; advertised: string; overrides: readonly DynamicConfigKeys[] }> {
   const config = await readBrokerConfig(broker, id);
   const valueOf = (key: string): string => config.get(key)?.value ?? '';
   const keysFrom = (wanted: ConfigSource): readonly string[] =>
@@ -117,7 +182,7 @@ async function readListenerConfig(
     { broker: null, keys: keysFrom('DYNAMIC_DEFAULT_BROKER_CONFIG') },
   ];
   const advertised = valueOf('advertised.listeners') || valueOf('listeners');
-  return { advertised, overrides: overrides.filter(({ keys }) => keys.length > 0) };
+  return { bound: valueOf('listeners'), advertised, overrides: overrides.filter(({ keys }) => keys.length > 0) };
 }
 
 /** @param listeners `CLOSED://a:9093,INTERNAL://a:9094`; Kafka ignores the case of the names and spaces around the commas */

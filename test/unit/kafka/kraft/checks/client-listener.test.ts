@@ -4,21 +4,24 @@ import { describe, expect, it } from 'vitest';
 import {
   advertisedEndpoint,
   clientListenersSource,
+  expectedEndpoint,
   type ClientListenerProbe,
   type ClientListenerEvidence,
 } from '../../../../../src/kafka/kraft/security/live/client-listeners.js';
 import { kraftConfigReader } from '../../../../../src/kafka/kraft/config/deployed-config.js';
 import { kafkaClientListener } from '../../../../../src/kafka/kraft/checks/client-listener.js';
+import { createCa, issueCertificate } from '../../../../../src/certificates/issue.js';
 import { clientEndpoints } from '../../../../../src/kafka/live/advertised-listeners.js';
 import { buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/evidence/evidence.js';
 import type { ReadResult } from '../../../../../src/model/read-result.js';
 import type { ResolvedCluster } from '../../../../../src/model/resolved.js';
 import { evaluateChecks } from '../../../../../src/verify/judge.js';
+import { selectChecks } from '../../../../../src/verify/select-checks.js';
 import { clusterFor } from '../../../../support/facts.js';
 
 describe('kafka.client-listener', () => {
   const cluster = clusterFor({ kafka: '4.4.0', access: 'closed', hosts: ['a'] });
-  const HEALTHY: ClientListenerProbe = { protocol: 'SASL_SSL', endpoint: 'a:9093', advertised: 'a:9093', failure: null };
+  const HEALTHY: ClientListenerProbe = { protocol: 'SASL_SSL', endpoint: 'a:9093', advertised: 'a:9093', failure: null, presented: null };
   const reportOf = (read: ReadResult<ClientListenerEvidence>) =>
     evaluateChecks(
       [kafkaClientListener],
@@ -47,6 +50,23 @@ describe('kafka.client-listener', () => {
 
   it('is unknown when the broker is down', () => {
     expect(reportOf({ ok: false, reason: 'connection refused' })).toMatchObject([{ status: 'unknown', target: 'a/kafka' }]);
+  });
+
+  it.each([
+    ['localhost:9093', 'a:9093'],
+    ['former.test:19093', 'former.test:19093'],
+  ])('expects a broker that was started with %s to advertise %s', async (advertised, expected) => {
+    const validity = { from: new Date(0), until: new Date() };
+    const request = { name: 'node', address: 'a', formerName: 'former.test', ...validity };
+    const { certificate } = await issueCertificate(await createCa(validity.from, validity.until), request);
+    const running = kraftConfigReader.read(`listeners=CLOSED://a:9093\nadvertised.listeners=CLOSED://${advertised}\n`);
+    const brokers = cluster.placed.filter(({ instance }) => instance.component === 'kafka');
+    const use = { name: 'secure', port: 9093 };
+    expect(brokers.map((broker) => expectedEndpoint({ ...broker, running }, use, 'closed', certificate))).toEqual([expected]);
+  });
+
+  it('also runs after a provision without changes', () => {
+    expect(selectChecks([kafkaClientListener], { fast: true, singlePass: true }).skipped).toEqual([]);
   });
 
   it('finds a listener in advertised.listeners, in any order, case and spacing', () => {
