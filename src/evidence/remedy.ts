@@ -1,6 +1,6 @@
 // Builds remedies: remedy`Run ${on(host, changes('chmod 600', path))}. If it persists, run ${conditional(ops.provision)}.`
 import { quoteShellArg } from '../errors/shell-quote.js';
-import type { Remedy, RemedyCommand, RemedyOrText } from '../model/check.js';
+import type { CommandEffect, Remedy, RemedyCommand, RemedyOrText } from '../model/check.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
 
 export const NO_REMEDY: Remedy = { fix: '', commands: [] };
@@ -21,7 +21,7 @@ const quoted = (command: RemedyCommand): Remedy => ({ fix: `"${commandLine(comma
 
 /** `words` is a literal, which may contain a pipe. Each of `args` is one argument, whatever characters it has. */
 const commandThat =
-  (effect: RemedyCommand['effect']) =>
+  (effect: CommandEffect) =>
   (words: string, ...args: readonly string[]): Remedy => {
     const argv = words.includes('|') ? ['sh', '-c', [words, ...args.map(quoteShellArg)].join(' ')] : [...words.split(' '), ...args];
     return quoted({ argv, host: null, effect, conditional: false });
@@ -33,7 +33,7 @@ export const restarts = commandThat('restarts');
 export const destroys = commandThat('destroys');
 
 /** Several commands on one shell line. */
-export function inSequence(effect: RemedyCommand['effect'], ...steps: readonly RemedyCommand['argv'][]): Remedy {
+export function inSequence(effect: CommandEffect, ...steps: readonly RemedyCommand['argv'][]): Remedy {
   return quoted({ argv: ['sh', '-c', steps.map((argv) => commandLine({ argv })).join('; ')], host: null, effect, conditional: false });
 }
 

@@ -1,5 +1,5 @@
 import { remedy, conditional, forHost, inSequence } from '../evidence/remedy.js';
-import type { Remedy, RemedyCommand } from '../model/check.js';
+import type { CommandEffect, Remedy } from '../model/check.js';
 import type { PlacedInstance } from '../model/resolved.js';
 
 export interface KafkaToolCall {
@@ -8,11 +8,7 @@ export interface KafkaToolCall {
 }
 
 /** Returns `on HOST: "COMMAND"`. These commands override what the cluster or someone else has set, so the operator decides. */
-export function kafkaToolsCommand(
-  [broker]: readonly PlacedInstance[],
-  effect: RemedyCommand['effect'],
-  calls: readonly KafkaToolCall[],
-): Remedy {
+export function kafkaToolsCommand([broker]: readonly PlacedInstance[], effect: CommandEffect, calls: readonly KafkaToolCall[]): Remedy {
   if (broker === undefined) throw new Error('there is no broker host to run the command on');
   const { name, home } = broker.instance.host;
   const { service, bundles } = broker.layout;
@@ -23,7 +19,7 @@ export function kafkaToolsCommand(
 
 export const kafkaToolCommand = (
   brokers: readonly PlacedInstance[],
-  effect: RemedyCommand['effect'],
+  effect: CommandEffect,
   tool: string,
   args: readonly string[],
 ): Remedy => kafkaToolsCommand(brokers, effect, [{ tool, args }]);

@@ -6,13 +6,15 @@ import type { CheckEvidence, EvidenceSource } from './source.js';
 
 export type CheckStatus = 'ok' | 'warn' | 'crit' | 'unknown' | 'skip';
 
+/** The most that a command may do. */
+export type CommandEffect = 'reads' | 'changes' | 'restarts' | 'destroys';
+
 export interface RemedyCommand {
   /** A line that needs a shell is `['sh', '-c', LINE]`. */
   readonly argv: readonly string[];
   /** Where to run it; null for the operator's machine. */
   readonly host: HostName | null;
-  /** The most that it may do. */
-  readonly effect: 'reads' | 'changes' | 'restarts' | 'destroys';
+  readonly effect: CommandEffect;
   /** Whether it needs something first: a condition or decision in the text, a manual step, root, or a value for a placeholder. */
   readonly conditional: boolean;
 }

@@ -83,12 +83,8 @@ function judgeTopic(group: ConsumerGroup, active: boolean | null, partitions: re
   if (unassigned.length > 0) {
     const problem = active === true ? 'no consumer is assigned to' : 'no active consumer for';
     const message = `${problem} ${pluralize(unassigned.length, 'partition')} (${formatPartitions(unassigned)}); the lag is ${pluralize(total, 'record')}`;
-    return warn(
-      target,
-      total,
-      message,
-      remedy`Start the consumers of ${name}, or try again in a minute if they are rebalancing. ${deleteHint}`,
-    );
+    const fix = remedy`Start the consumers of ${name}, or try again in a minute if they are rebalancing. ${deleteHint}`;
+    return warn(target, total, message, fix);
   }
   const message = `consumer lag is ${pluralize(total, 'record')}`;
   if (total <= limit) return ok(target, total, message);

@@ -1,7 +1,7 @@
-import { CLUSTER_FINDING_TARGET, ok, warn } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../../evidence/findings.js';
 import { pluralize } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
-import type { Finding } from '../../model/check.js';
+import type { Finding, Remedy } from '../../model/check.js';
 import { activeTopics } from '../../cluster/topics.js';
 import { metadata } from '../live/sources.js';
 
@@ -36,5 +36,5 @@ export const kafkaReplication = check({
 const OFFSETS_TOPIC = '__consumer_offsets';
 const RECOMMENDED_REPLICAS = 3;
 
-const fixOf = (topic: string, recommended: number): string =>
-  `Declare the topic in the inventory with replicationFactor: ${recommended} and run "fams-ops provision"${topic === OFFSETS_TOPIC ? '' : ', or delete it'}.`;
+const fixOf = (topic: string, recommended: number): Remedy =>
+  remedy`Declare the topic in the inventory with replicationFactor: ${recommended} and run ${conditional(ops.provision)}${topic === OFFSETS_TOPIC ? '' : ', or delete it'}.`;

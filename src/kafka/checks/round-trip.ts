@@ -1,16 +1,5 @@
-import {
-  attributeToHostOutage,
-  CLUSTER_FINDING_TARGET,
-  crit,
-  ok,
-  unknown,
-  warn,
-  remedy,
-  ops,
-  conditional,
-  forHost,
-  reads,
-} from '../../evidence/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../evidence/findings.js';
+import { conditional, forHost, ops, reads, remedy } from '../../evidence/remedy.js';
 import { pluralize } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import { sshLoginTimeSource } from '../../evidence/sources.js';

@@ -53,12 +53,8 @@ function judgeService(
   const { component, host } = instance;
   const target = `${host.name}/${component}`;
   if (state !== 'running' || pid === null) return ok(target, null, 'is not running, so there is no Java to check');
-  if (runtime === null)
-    return unknown(
-      target,
-      'could not determine the Java runtime of the process',
-      remedy`Check ${on(host.name, reads('ls -l', `/proc/${pid}/exe`))}.`,
-    );
+  const inspect = remedy`Check ${on(host.name, reads('ls -l', `/proc/${pid}/exe`))}.`;
+  if (runtime === null) return unknown(target, 'could not determine the Java runtime of the process', inspect);
   const { home, version, major, replaced } = runtime;
   const message = `runs on Java ${version} in ${home}`;
   const fix = remedy`Set "java.home" for ${host.name} in the inventory to a different Java, then run ${conditional(ops.provision)}.`;

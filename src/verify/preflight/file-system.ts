@@ -34,13 +34,8 @@ function judgeMounts(host: HostFacts, placed: readonly PlacedInstance[], { mount
     const kind = mountInfo.get(mount)?.kind ?? null;
     const where = `${path} is on ${mount}`;
     const fix = `Use a directory on a local disk of ${host.host}.`;
-    if (kind === null)
-      return warn(
-        host.host,
-        null,
-        `${where}, whose file system type could not be read`,
-        remedy`Check ${on(host.host, reads('df -T', path))}.`,
-      );
+    const inspect = remedy`Check ${on(host.host, reads('df -T', path))}.`;
+    if (kind === null) return warn(host.host, null, `${where}, whose file system type could not be read`, inspect);
     if (IN_MEMORY_FS.test(kind)) return warn(host.host, kind, `${where}, an in-memory file system (${kind}) that is lost on reboot`, fix);
     if (NETWORK_FS.test(kind)) return warn(host.host, kind, `${where}, a network file system (${kind})`, fix);
     return ok(host.host, kind, `${where} (${kind})`);

@@ -4,19 +4,8 @@ import { facts } from '../../../evidence/sources.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostFacts } from '../../../model/facts.js';
 import type { PlacedInstance } from '../../../model/resolved.js';
-import {
-  attributeToHostOutage,
-  CLUSTER_FINDING_TARGET,
-  crit,
-  ok,
-  unknown,
-  warn,
-  remedy,
-  ops,
-  conditional,
-  reads,
-  restarts,
-} from '../../../evidence/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../../evidence/findings.js';
+import { conditional, ops, reads, remedy, restarts } from '../../../evidence/remedy.js';
 import { readProperties } from '../../../service/files/properties-parser.js';
 import { hasStoppedFetching, type Quorum } from '../admin/quorum.js';
 import { controllerConnections, controllerStatusSource } from '../quorum/live/sources.js';

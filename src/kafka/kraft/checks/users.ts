@@ -10,6 +10,7 @@ import type { KafkaUser } from '../../../model/cluster.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { CredentialsAndAcls } from '../../../model/acls.js';
 import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../evidence/findings.js';
+import { changes, conditional, destroys, ops, remedy } from '../../../evidence/remedy.js';
 import { removeQuotaCommand, revokeUserAccessCommand } from '../security/removal-commands.js';
 import { usersAndAclsSource } from '../../live/sources.js';
 
@@ -64,11 +65,11 @@ function judgeUser(user: KafkaUser, state: CredentialsAndAcls): Finding {
     ...(missing.length === 0 ? [] : [`is missing ACLs to ${formatList(describeAcls(missing), 3)}`]),
     ...(tooMany.length === 0 ? [] : [`has ACLs to ${formatList(describeAcls(tooMany), 3)}, which the inventory does not grant`]),
   ];
-  const fix = 'Run "fams-ops provision" to apply the ACLs from the inventory.';
+  const fix = remedy`Run ${ops.provision} to apply the ACLs from the inventory.`;
   if (tooMany.length > 0 || missing.some((acl) => !isOptionalAcl(acl, user))) return warn(target, mismatches, parts.join('; '), fix);
   if (hasQuotaDrift(user, state)) {
     const message = `has the quota ${describeQuota(currentQuotaOf(name, state))}, but the inventory specifies ${describeQuota(user.quota ?? {})}`;
-    return warn(target, 1, message, 'Run "fams-ops provision" to apply the quota from the inventory.');
+    return warn(target, 1, message, remedy`Run ${ops.provision} to apply the quota from the inventory.`);
   }
   // Upgrading fams-ops must not make a healthy cluster degraded.
   if (mismatches > 0) return okFindingWithAdvice(target, mismatches, parts.join('; '), fix);
@@ -77,7 +78,7 @@ function judgeUser(user: KafkaUser, state: CredentialsAndAcls): Finding {
       target,
       0,
       'has its ACLs but no password yet',
-      `Run "fams-ops client-config --user ${name}" to generate a password.`,
+      remedy`Run ${changes('fams-ops client-config --user', name)} to generate a password.`,
     );
   return ok(target, 0, 'ACLs match the inventory');
 }
@@ -98,5 +99,5 @@ const departedUserWarning = (name: string): Finding =>
     `user ${name}`,
     null,
     'is no longer in the inventory but still has its password and ACLs',
-    `Delete the user with "fams-ops provision --remove-user ${name}", or add it back to the inventory.`,
+    remedy`Delete the user with ${conditional(destroys('fams-ops provision --remove-user', name))}, or add it back to the inventory.`,
   );

@@ -45,12 +45,8 @@ function judgeCleaner(
     return ok(target, null, 'the log cleaner is disabled by log.cleaner.enable');
   if (cleaner === null) return ok(target, null, 'no log cleaner to check: no broker managed by fams-ops is ready on this host');
   const { state, partition, reason } = cleaner;
-  if (state === 'unknown')
-    return unknown(
-      target,
-      `could not read ${CLEANER_LOG}`,
-      remedy`Check the file with ${conditional(forHost(host, reads('ls -l')))} in the log directory on ${host}.`,
-    );
+  const inspect = remedy`Check the file with ${conditional(forHost(host, reads('ls -l')))} in the log directory on ${host}.`;
+  if (state === 'unknown') return unknown(target, `could not read ${CLEANER_LOG}`, inspect);
   if (state === 'alive') return ok(target, null, 'the log cleaner is running');
   const [, topic = null] = /^(.+)-\d+$/.exec(partition ?? '') ?? [];
   const at = topic === null ? '' : ` on topic ${topic}`;

@@ -20,11 +20,7 @@ export const zookeeperOutstanding = check({
       const outstanding = metric('zk_outstanding_requests');
       const message = `${outstanding} outstanding requests`;
       if (outstanding <= limits.warnRequests) return ok(target, outstanding, message);
-      return warn(
-        target,
-        outstanding,
-        message,
-        remedy`Check the disk with ${on(host, reads('iostat -x 1 5'))}, and put dataDir on a dedicated disk.`,
-      );
+      const fix = remedy`Check the disk with ${on(host, reads('iostat -x 1 5'))}, and put dataDir on a dedicated disk.`;
+      return warn(target, outstanding, message, fix);
     }),
 });

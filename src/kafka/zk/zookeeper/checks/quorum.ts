@@ -1,14 +1,5 @@
-import {
-  attributeToHostOutage,
-  CLUSTER_FINDING_TARGET,
-  crit,
-  ok,
-  restartRemedy,
-  warn,
-  remedy,
-  ops,
-  conditional,
-} from '../../../../evidence/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn } from '../../../../evidence/findings.js';
+import { conditional, ops, remedy } from '../../../../evidence/remedy.js';
 import { formatList } from '../../../../errors/format.js';
 import { check } from '../../../../evidence/check.js';
 import { sshLoginTimeSource } from '../../../../evidence/sources.js';

@@ -1,14 +1,5 @@
-import {
-  attributeToHostOutage,
-  CLUSTER_FINDING_TARGET,
-  crit,
-  ok,
-  warn,
-  remedy,
-  ops,
-  forHost,
-  reads,
-} from '../../../../evidence/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../../evidence/findings.js';
+import { forHost, ops, reads, remedy } from '../../../../evidence/remedy.js';
 import { check } from '../../../../evidence/check.js';
 import { sshLoginTimeSource } from '../../../../evidence/sources.js';
 import type { Finding } from '../../../../model/check.js';
@@ -40,12 +31,8 @@ export const zookeeperWrite = check({
       if (written === undefined) return attributeToHostOutage(down, warn(target, null, 'did not accept a test write', fix));
       const message = `completed a test write in ${written.ms} ms`;
       if (written.ms <= limits.warnMs) return ok(target, written.ms, message);
-      return warn(
-        target,
-        written.ms,
-        message,
-        remedy`Check the disks with ${forHost(host, reads('iostat -x 1 5'))} on each ZooKeeper host.`,
-      );
+      const diskFix = remedy`Check the disks with ${forHost(host, reads('iostat -x 1 5'))} on each ZooKeeper host.`;
+      return warn(target, written.ms, message, diskFix);
     });
     const allFailed = writes.size === 0 && hosts.length >= majorityOf(placed.length);
     return allFailed

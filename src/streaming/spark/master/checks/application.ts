@@ -6,16 +6,8 @@ import type { PlacedInstance } from '../../../../model/resolved.js';
 import type { SparkMasterStatus, SparkAppInfo } from '../../../../model/streaming.js';
 import { activeCalculators } from '../../../calculator/active-calculators.js';
 import { HOT_LIST_JOB } from '../../../../cluster/jobs.js';
-import {
-  attributeToHostOutage,
-  CLUSTER_FINDING_TARGET,
-  ok,
-  unknown,
-  warn,
-  remedy,
-  ops,
-  conditional,
-} from '../../../../evidence/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../../evidence/findings.js';
+import { conditional, ops, remedy } from '../../../../evidence/remedy.js';
 import { placedInstancesOf } from '../../../../cluster/instances.js';
 import { coreUsageOf, activeMasterOf } from '../../master-status.js';
 import { coresOfApp } from '../../executors.js';

@@ -44,14 +44,8 @@ function judgeService({ instance }: PlacedInstance, host: HostFacts, javaOptions
   const service = host.services[component];
   const pid = service?.pid ?? null;
   if (service === undefined || pid === null) return [ok(target, null, 'is not running, so there are no options to check')];
-  if (service.runtime === null)
-    return [
-      unknown(
-        target,
-        'could not determine the Java version of the process',
-        remedy`Run ${on(host.host, reads('ls -l', `/proc/${pid}/exe`))}.`,
-      ),
-    ];
+  const inspect = remedy`Run ${on(host.host, reads('ls -l', `/proc/${pid}/exe`))}.`;
+  if (service.runtime === null) return [unknown(target, 'could not determine the Java version of the process', inspect)];
   const required = javaOptions(service.runtime);
   if (required === null) return [ok(target, 8, 'runs on Java 8, which needs no options')];
   const executors = component === SPARK_WORKER ? sparkExecutorsOnHost(host) : [];
