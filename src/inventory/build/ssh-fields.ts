@@ -1,6 +1,6 @@
 // Validators for SSH hosts and jump hosts. Unlike cluster addresses, these may be ~/.ssh/config aliases or IPv6 addresses.
 import { isIPv6 } from 'node:net';
-import { validateAddress, validateUserName, type FieldValidator } from '../schema/fields.js';
+import { validateAddress, validateUserName, type FieldValidator, INVALID_ADDRESS } from '../schema/fields.js';
 
 /** Approximate JSON Schema pattern for editors; the validator is stricter. */
 export const SSH_HOST_PATTERN = '^(\\[[0-9A-Fa-f:.]+(%[A-Za-z0-9._-]+)?\\]|[0-9A-Fa-f:.]+(%[A-Za-z0-9._-]+)?|[A-Za-z0-9][A-Za-z0-9._-]*)$';
@@ -20,7 +20,7 @@ export const validateSshHost: FieldValidator = (text) => {
   if (text.includes('[') || text.includes(']') || /:.*:/.test(text))
     return { message: 'is not a valid IPv6 address', hint: 'Use the form 2001:db8::7 or fe80::1%eth0, with or without brackets.' };
   const fault = validateAddress(text.replaceAll('_', '-'));
-  return fault?.message === 'is not a valid address'
+  return fault?.message === INVALID_ADDRESS
     ? { ...fault, hint: 'Use a host name, an IPv4 or IPv6 address, or a Host alias from ~/.ssh/config (letters, digits and . _ - only).' }
     : fault;
 };

@@ -84,6 +84,8 @@ export const validateKafkaVersion: FieldValidator = (text) => {
 
 const IPV4 = /^(?:(?:0|[1-9]\d?|1\d\d|2[0-4]\d|25[0-5])\.){3}(?:0|[1-9]\d?|1\d\d|2[0-4]\d|25[0-5])$/;
 
+export const INVALID_ADDRESS = 'is not a valid address';
+
 export const validateAddress: FieldValidator = (text) => {
   if (/^\[.*\](?::\d+)?$|^[0-9a-fA-F]*:[0-9a-fA-F:.]*:[0-9a-fA-F:.]*$/.test(text))
     return {
@@ -102,7 +104,7 @@ export const validateAddress: FieldValidator = (text) => {
   if (/^(?:\d{1,3}\.){3}\d{1,3}-[\d.]+$/.test(text))
     return { message: 'is an address range', hint: 'List each address: [192.168.1.1, 192.168.1.2, 192.168.1.3].' };
   if (text.length > 253 || !ADDRESS.test(text))
-    return { message: 'is not a valid address', hint: 'Use a host name or an IPv4 address (letters, digits, dots and hyphens only).' };
+    return { message: INVALID_ADDRESS, hint: 'Use a host name or an IPv4 address (letters, digits, dots and hyphens only).' };
   if (/^[\d.]+$/.test(text) && !IPV4.test(text))
     return { message: 'is not a valid IPv4 address', hint: 'Use four numbers from 0 to 255, separated by dots.' };
   if (text === '0.0.0.0') return { message: 'is the wildcard address', hint: 'Use the address at which the other hosts reach this host.' };

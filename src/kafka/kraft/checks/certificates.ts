@@ -7,6 +7,7 @@ import type { HostFacts } from '../../../model/facts.js';
 import type { PlannedCertificate } from '../../../model/membership.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
 import { CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../evidence/findings.js';
+import { changes, conditional, forHost, on, ops, reads, remedy, restarts } from '../../../evidence/remedy.js';
 import { nodeCertificatesSource, type PeerCertificate } from '../security/live/peer-certificates.js';
 
 const DAY_MS = 86_400_000;
@@ -40,8 +41,8 @@ export const kafkaCertificates = check({
   ],
 });
 
-const RENEW_REMEDY = 'Run "fams-ops provision" to renew the certificates with a rolling restart.';
-const REISSUE_REMEDY = 'Run "fams-ops provision" to issue a new certificate.';
+const RENEW_REMEDY = remedy`Run ${ops.provision} to renew the certificates with a rolling restart.`;
+const REISSUE_REMEDY = remedy`Run ${ops.provision} to issue a new certificate.`;
 
 interface LabeledCertificate {
   readonly label: string;
@@ -77,23 +78,23 @@ function judgeNode(
   const firstToExpire = labeled.toSorted((a, b) => a.certificate.notAfter - b.certificate.notAfter)[0];
   // Only a warning, because other checks report the impact of the node being down.
   if (firstToExpire === undefined)
-    return warn(target, null, 'has no certificate and cannot start', 'Run "fams-ops provision" to issue a certificate.');
+    return warn(target, null, 'has no certificate and cannot start', remedy`Run ${ops.provision} to issue a certificate.`);
   const { label, certificate } = firstToExpire;
   const days = Math.floor((certificate.notAfter - host.operatorClockMs) / DAY_MS);
   const until = isoDate(certificate.notAfter);
   if (days < 0) {
-    const fix = 'Run "fams-ops provision --allow downtime" to issue new certificates and restart all nodes at once.';
+    const fix = remedy`Run ${conditional(restarts('fams-ops provision --allow downtime'))} to issue new certificates and restart all nodes at once.`;
     return crit(target, days, `${label} expired on ${until}, so the nodes reject each other`, fix);
   }
   if (presented !== null && (host.clockMs < presented.notBefore || host.clockMs > presented.notAfter)) {
     const message = `the clock of ${host.host} says ${isoDate(host.clockMs)}, outside the validity period of the certificates, so it rejects the other nodes`;
-    const fix = `Correct the clock on that host (see "timedatectl"), then run "fams-ops restart ${instance.component} --limit ${host.host}".`;
+    const fix = remedy`Correct the clock on that host (see ${forHost(host.host, reads('timedatectl'))}), then run ${conditional(ops.restart(instance.component, host.host))}.`;
     return crit(target, days, message, fix);
   }
   if (labeled.some((one) => !trusted.includes(one.certificate.issuer)))
     return warn(target, days, 'its certificate was issued by a previous CA, so the other nodes reject it', REISSUE_REMEDY);
   if (exposedKey !== undefined) {
-    const fix = `Run "chmod 600 ${exposedKey.path}" on ${host.host}. If the key may have leaked, then run "fams-ops provision --new-certificates".`;
+    const fix = remedy`Run ${on(host.host, changes('chmod 600', exposedKey.path))}. If the key may have leaked, then run ${conditional(restarts('fams-ops provision --new-certificates'))}.`;
     return warn(target, days, `the private key ${exposedKey.path} is readable by other users on ${host.host}`, fix);
   }
   if (missing.length > 0)
@@ -112,8 +113,7 @@ function judgeCa({ trust }: ResolvedCluster, hosts: readonly HostFacts[], limits
   if (trust === null || content === null || host === undefined) return [];
   const days = Math.floor((content.notAfter - host.operatorClockMs) / DAY_MS);
   if (trust.authority.key === null) {
-    const fix =
-      'Bring back a host that has conf/authority.pem. If the key is permanently lost, run "fams-ops provision --new-certificates --allow downtime".';
+    const fix = remedy`Bring back a host that has conf/authority.pem. If the key is permanently lost, run ${conditional(restarts('fams-ops provision --new-certificates --allow downtime'))}.`;
     return [warn(CLUSTER_FINDING_TARGET, days, 'no host has the CA private key, so no new certificates can be issued', fix)];
   }
   return [judgeExpiry(CLUSTER_FINDING_TARGET, days, `the CA certificate is valid until ${isoDate(content.notAfter)}`, limits)];

@@ -2,7 +2,7 @@ import { check } from '../../../evidence/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostName } from '../../../model/cluster.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
-import { crit, ok, unknown } from '../../../evidence/findings.js';
+import { crit, ok, unknown, remedy, ops, conditional } from '../../../evidence/findings.js';
 import { clientListenersSource, listenerProblems, type ClientListenerEvidence } from '../security/live/client-listeners.js';
 import { removeBrokerConfigsCommand } from '../security/removal-commands.js';
 
@@ -26,9 +26,7 @@ export const kafkaClientListener = check({
 
 function judgeBroker(host: HostName, { listeners, overrides }: ClientListenerEvidence, resolved: ResolvedCluster): Finding {
   const target = `${host}/kafka`;
-  const restore =
-    `"fams-ops provision" restores server.properties and the certificate if they were changed. Otherwise see "fams-ops logs kafka ` +
-    `--limit ${host}" and the firewall of that host, then "fams-ops restart kafka --limit ${host}".`;
+  const restore = remedy`${ops.provision} restores server.properties and the certificate if they were changed. Otherwise see ${ops.logs('kafka', host)} and the firewall of that host, then ${conditional(ops.restart('kafka', host))}.`;
   if (listeners.length === 0) return unknown(target, 'was started without any client listener that fams-ops recognizes', restore);
   const problems = listeners.flatMap(listenerProblems);
   if (problems.length === 0)
@@ -36,7 +34,6 @@ function judgeBroker(host: HostName, { listeners, overrides }: ClientListenerEvi
   const fix =
     overrides.length === 0
       ? restore
-      : `Dynamic configs override its listener settings. Remove them ${removeBrokerConfigsCommand(resolved, overrides)}. If the failure ` +
-        `remains: "fams-ops restart kafka --limit ${host}".`;
+      : remedy`Dynamic configs override its listener settings. Remove them ${removeBrokerConfigsCommand(resolved, overrides)}. If the failure remains: ${conditional(ops.restart('kafka', host))}.`;
   return crit(target, problems.length, problems.join('; '), fix);
 }

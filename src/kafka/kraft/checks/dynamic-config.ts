@@ -40,7 +40,7 @@ function judgeConfig(config: DynamicConfig, resolved: ResolvedCluster, brokers: 
       : [`${broker.instance.host.name}/${KAFKA_COMPONENT}`, 'dynamic config'];
   const overridden = intended.value === null || intended.value === '' ? '' : `, not ${intended.value}`;
   const message = `${key} is ${value === null || value === '' ? 'hidden or empty' : value}${overridden}, because of a ${scope}`;
-  const fix = `If it is not intended, remove it ${removeDynamicConfigCommand(resolved, broker, [key])}.`;
+  const fix = remedy`If it is not intended, remove it ${removeDynamicConfigCommand(resolved, broker, [key])}.`;
   return [(intended.managed ? warn : okFindingWithAdvice)(target, value, message, fix)];
 }
 

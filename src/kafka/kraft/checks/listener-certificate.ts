@@ -2,15 +2,15 @@
 import { certificatesIn, isoDate, parseCertificate, type CertificateInfo } from '../../../certificates/parse.js';
 import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
 import { check } from '../../../evidence/check.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn } from '../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn, remedy, ops, conditional } from '../../../evidence/findings.js';
 import { facts } from '../../../evidence/sources.js';
 import type { Finding } from '../../../model/check.js';
 import type { ListenerCertificate } from '../../../model/pki.js';
 import { deployedListenerCertificate, hasUnfinishedReload } from '../security/listener-certificate.js';
 
 const DAY_MS = 86_400_000;
-const RENEW_REMEDY = 'Renew the file that tls.certificate names, then run "fams-ops provision" to load it without a restart.';
-const LOAD_REMEDY = 'Run "fams-ops provision" on a machine that has the private key.';
+const RENEW_REMEDY = remedy`Renew the file that tls.certificate names, then run ${conditional(ops.provision)} to load it without a restart.`;
+const LOAD_REMEDY = remedy`Run ${conditional(ops.provision)} on a machine that has the private key.`;
 
 export const kafkaListenerCertificate = check({
   id: 'kafka.listener-certificate',

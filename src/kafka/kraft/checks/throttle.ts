@@ -3,7 +3,7 @@ import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
 import { THROTTLE_RATE_KEYS, THROTTLED_REPLICAS_KEYS } from '../../../cluster/throttle.js';
 import { indexByName } from '../../../cluster/topics.js';
 import { check } from '../../../evidence/check.js';
-import type { Finding } from '../../../model/check.js';
+import type { Finding, Remedy } from '../../../model/check.js';
 import type { ClusterMetadata } from '../../../model/observed.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../../evidence/findings.js';
@@ -50,7 +50,7 @@ function judgeManagedThrottle(rate: number, running: boolean): Finding {
       );
 }
 
-const removalRemedy = (command: string): string => `If it is not intended, remove it ${command}.`;
+const removalRemedy = (command: Remedy): Remedy => remedy`If it is not intended, remove it ${command}.`;
 
 const throttledBrokers = (rates: readonly DynamicConfig[], resolved: ResolvedCluster): readonly Finding[] =>
   [...new Set(rates.map(({ broker }) => broker))].map((broker) => {

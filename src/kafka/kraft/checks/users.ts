@@ -51,7 +51,7 @@ function judgeUnmanaged(found: UnmanagedPrincipal, resolved: ResolvedCluster): F
   const { principal, credentials, acls, risk } = found;
   const count = acls.reduce((sum, { operations }) => sum + operations.length, credentials.length);
   const report = risk === null ? okFindingWithAdvice : { crit, warn }[risk.status];
-  const fix = `Unless this is intended, remove it ${revokeUserAccessCommand(resolved, found)}.`;
+  const fix = remedy`Unless this is intended, remove it ${revokeUserAccessCommand(resolved, found)}.`;
   return report(principal, count, describeUnmanagedPrincipal(found), fix);
 }
 
@@ -87,7 +87,7 @@ const judgeCompetingQuotas = (user: KafkaUser, state: CredentialsAndAcls, resolv
   competingQuotasOf(user, state).map((quota) => {
     const rates = Object.entries(quota.values).map(([key, value]) => `${key}=${String(value)}`);
     const other = `the quota for ${quotaEntityName(quota)} (${rates.join(', ')})`;
-    const fix = `Unless this is intended, remove it ${removeQuotaCommand(resolved, quota)}.`;
+    const fix = remedy`Unless this is intended, remove it ${removeQuotaCommand(resolved, quota)}.`;
     const target = `user ${user.name}`;
     return quota.overrides
       ? warn(target, rates.length, `${other} overrides the inventory's (${describeQuota(user.quota ?? {})})`, fix)

@@ -1,4 +1,5 @@
 // Dynamic broker configs, which kafka-configs.sh stores in the cluster metadata. They override the properties files and survive restarts.
+import type { Remedy } from '../../../model/check.js';
 import { KAFKA_COMPONENT, runningBrokerId } from '../../../cluster/brokers.js';
 import { placedInstancesOf } from '../../../cluster/instances.js';
 import type { HostName } from '../../../model/cluster.js';
@@ -52,5 +53,5 @@ export function inventoryConfigValue(key: string, { layout }: PlacedInstance): I
 }
 
 /** @param broker null to remove the cluster-wide defaults */
-export const removeDynamicConfigCommand = (resolved: ResolvedCluster, broker: PlacedInstance | null, keys: readonly string[]): string =>
+export const removeDynamicConfigCommand = (resolved: ResolvedCluster, broker: PlacedInstance | null, keys: readonly string[]): Remedy =>
   removeBrokerConfigsCommand(resolved, [{ broker: broker === null ? null : runningBrokerId(broker), keys }]);

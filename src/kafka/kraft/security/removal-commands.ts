@@ -1,4 +1,5 @@
 // Builds the commands that remove unmanaged ACLs, SCRAM credentials, quotas and configs, which fams-ops never deletes itself.
+import type { Remedy } from '../../../model/check.js';
 import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
 import { MAX_LISTED_ACLS, type AclWithOperations, type UnmanagedPrincipal } from '../../../cluster/unmanaged-access.js';
 import { placedInstancesOf } from '../../../cluster/instances.js';
@@ -25,7 +26,7 @@ const RESOURCE_FLAGS: Readonly<Record<string, string>> = {
 const isUnknown = (name: string): boolean => name.startsWith('Unknown(');
 
 /** If an ACL has a code that fams-ops does not know, prints `--list` instead: a removal without that filter would match other ACLs. */
-export function revokeUserAccessCommand(resolved: ResolvedCluster, { principal, credentials, acls }: UnmanagedPrincipal): string {
+export function revokeUserAccessCommand(resolved: ResolvedCluster, { principal, credentials, acls }: UnmanagedPrincipal): Remedy {
   const removals = [
     ...credentials.map(({ user, mechanism }) =>
       isUnknown(mechanism) ? null : deleteConfig(['--entity-type', 'users', '--entity-name', user], [mechanism]),
@@ -36,10 +37,10 @@ export function revokeUserAccessCommand(resolved: ResolvedCluster, { principal, 
   return onBroker(resolved, [...removals.filter((call) => call !== null), ...(removals.includes(null) ? [list] : [])]);
 }
 
-export const removeTopicConfigCommand = (resolved: ResolvedCluster, topic: string, keys: readonly string[]): string =>
+export const removeTopicConfigCommand = (resolved: ResolvedCluster, topic: string, keys: readonly string[]): Remedy =>
   onBroker(resolved, [deleteConfig(['--entity-type', 'topics', '--entity-name', topic], keys)]);
 
-export const removeBrokerConfigsCommand = (resolved: ResolvedCluster, overrides: readonly DynamicConfigKeys[]): string =>
+export const removeBrokerConfigsCommand = (resolved: ResolvedCluster, overrides: readonly DynamicConfigKeys[]): Remedy =>
   onBroker(
     resolved,
     overrides.map(({ broker, keys }) =>
@@ -84,9 +85,9 @@ function removeAcls({
   return { tool: 'kafka-acls.sh', args: args.flat() };
 }
 
-function onBroker(resolved: ResolvedCluster, calls: readonly KafkaToolCall[]): string {
+function onBroker(resolved: ResolvedCluster, calls: readonly KafkaToolCall[]): Remedy {
   const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT);
   const connection = kafkaToolConnectionArgs(resolved, brokers);
   const connected = calls.map(({ tool, args }) => ({ tool, args: [...connection, ...args] }));
-  return kafkaToolsCommand(brokers, 'destroys', connected).fix;
+  return kafkaToolsCommand(brokers, 'destroys', connected);
 }

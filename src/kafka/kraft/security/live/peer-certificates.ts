@@ -1,4 +1,5 @@
 // Reads the TLS certificates that running brokers and controllers present.
+import { remedy, ops } from '../../../../evidence/remedy.js';
 import { portOf } from '../../../../cluster/instances.js';
 import { errorMessageOf } from '../../../../errors/reason.js';
 import { defineClusterDataSource } from '../../../../evidence/sources.js';
@@ -27,7 +28,7 @@ export const nodeCertificatesSource = defineClusterDataSource<readonly PeerCerti
   id: 'certificates',
   maxAgeMs: 60_000,
   what: 'the node certificates',
-  fix: 'Check that the nodes are running with "fams-ops status" and "fams-ops logs kafka".',
+  fix: remedy`Check that the nodes are running with ${ops.status} and ${ops.logs('kafka')}.`,
   deadlineMs: REQUEST_TIMEOUT_MS + TIMEOUT_MARGIN_MS,
   read: (context) => {
     const nodes = context.resolved.placed.filter(({ layout }) => layout.membership !== undefined);

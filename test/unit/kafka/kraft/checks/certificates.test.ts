@@ -1,5 +1,7 @@
 // kafka.certificates: expiry, missing or readable keys, and clock skew.
 import { describe, expect, it } from 'vitest';
+import type { Finding } from '../../../../../src/model/check.js';
+import { verdictText } from '../../../../../src/views/verdict.js';
 import { issueCertificate, createCa, type IssuedCertificate } from '../../../../../src/certificates/issue.js';
 import { parseCertificate } from '../../../../../src/certificates/parse.js';
 import { kafkaCertificates } from '../../../../../src/kafka/kraft/checks/certificates.js';
@@ -33,14 +35,14 @@ interface Given {
 
 const KEY: SecretFileFacts = { kind: 'there', mode: 0o600, owner: 'fams', sha256: '' };
 
-async function findings({
+async function judged({
   shown = 3600,
   written = shown,
   key = KEY,
   host = {},
   lost,
   trusted = ca.certificate,
-}: Given): Promise<readonly string[]> {
+}: Given): Promise<readonly Finding[]> {
   const { placed, ...assumed } = clusterFor(OPTIONS);
   const brokers = placed.filter(({ instance }) => instance.component === 'kafka');
   const uses = brokers.flatMap(({ layout }) => layout.certificates ?? []);
@@ -64,10 +66,19 @@ async function findings({
     clusterEvidenceEntry(nodeCertificatesSource, { ok: true, value: [presented] }),
   ]);
   const resolved = { ...assumed, placed, trust: trust === null ? null : { ...trust, authority: signer, authorities: trusted } };
-  return kafkaCertificates
-    .judge({ evidence, resolved, hosts: ['10.0.0.1'], placed: brokers })
-    .map(({ status, message }) => `${status}: ${message}`);
+  return kafkaCertificates.judge({ evidence, resolved, hosts: ['10.0.0.1'], placed: brokers });
 }
+
+const findings = async (given: Given): Promise<readonly string[]> =>
+  (await judged(given)).map(({ status, message }) => `${status}: ${message}`);
+
+it.each<[string, Given, RegExp]>([
+  ['chmod for a readable key', { key: { ...KEY, mode: 0o644 } }, /^Next: fams-ops exec --limit 10\.0\.0\.1 -- chmod 600 \/\S+\.pem$/m],
+  ['no new CA for a lost CA key', { lost: true }, /^Next: fams-ops verify --explain kafka\.certificates$/m],
+])('suggests %s', async (_, given, next) => {
+  const checks = (await judged(given)).map((finding) => ({ ...finding, id: kafkaCertificates.id, tier: 'storage' as const, ms: 0 }));
+  expect(verdictText({ status: 'warn', checks }, '', false)).toMatch(next);
+});
 
 describe('certificates', () => {
   it.each<[string, Given, string]>([
