@@ -1,8 +1,9 @@
 // provision --only certificates: loads the files of `tls` into the running brokers, and leaves every other pending edit alone.
+import { toRemedy, remedy, conditional, reads, changes } from '../evidence/remedy.js';
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
 import { placedInstancesOf } from '../cluster/instances.js';
 import { AppError } from '../errors/app-error.js';
-import type { CheckReport } from '../model/check.js';
+import type { CheckReport, RemedyOrText } from '../model/check.js';
 import type { Cluster } from '../model/cluster.js';
 import type { Stage } from '../model/plan/stage.js';
 import type { PlacedInstance } from '../model/resolved.js';
@@ -87,17 +88,18 @@ const finish: Reconciler<DeployResult>['finish'] = async (applied, run) => {
 
 function judgeBroker({ instance: { host } }: PlacedInstance, { resolved: { trust }, facts }: ClusterObservation): CheckReport {
   const [wanted, listener] = [trust?.listeners?.get(host.name), trust?.clientListeners?.get(host.name)];
-  const report = (status: CheckReport['status'], message: string, fix: string): CheckReport => {
-    return { id: 'kafka.client-listener', target: `${host.name}/${KAFKA_COMPONENT}`, status, value: null, message, fix, ms: 0 };
+  const report = (status: CheckReport['status'], message: string, fix: RemedyOrText): CheckReport => {
+    const target = `${host.name}/${KAFKA_COMPONENT}`;
+    return { id: 'kafka.client-listener', target, status, value: null, message, ...toRemedy(fix), tier: 'storage', ms: 0 };
   };
-  const again = 'run "fams-ops provision --only certificates" again.';
+  const again = remedy`run ${conditional(changes('fams-ops provision --only certificates'))} again.`;
   if (listener === undefined) {
     const why = facts.has(host.name) ? 'the broker is not running or does not respond' : 'the host cannot be reached';
-    return report('unknown', `the certificate could not be loaded or checked: ${why}`, `Once the broker is back, ${again}`);
+    return report('unknown', `the certificate could not be loaded or checked: ${why}`, remedy`Once the broker is back, ${again}`);
   }
   if (listener.problem !== null)
-    return report('crit', listener.problem, 'Run "fams-ops verify --only kafka.client-listener" for the remedy.');
+    return report('crit', listener.problem, remedy`Run ${reads('fams-ops verify --only kafka.client-listener')} for the remedy.`);
   return wanted?.kind === 'loaded' && listener.presented === wanted.chain
     ? report('ok', 'presents the certificate from tls', '')
-    : report('crit', 'presents another certificate than the one in tls', `If the files have just changed, ${again}`);
+    : report('crit', 'presents another certificate than the one in tls', remedy`If the files have just changed, ${again}`);
 }

@@ -50,7 +50,7 @@ export const removeBrokerConfigsCommand = (resolved: ResolvedCluster, overrides:
 
 const QUOTA_ENTITY_TYPES: Readonly<Record<string, string>> = { user: 'users', 'client-id': 'clients' };
 
-export function removeQuotaCommand(resolved: ResolvedCluster, { entity, values }: ClientQuota): string {
+export function removeQuotaCommand(resolved: ResolvedCluster, { entity, values }: ClientQuota): Remedy {
   const args = Object.entries(QUOTA_ENTITY_TYPES).flatMap(([key, type]) => {
     const name = entity[key];
     return name === undefined ? [] : ['--entity-type', type, ...(name === null ? ['--entity-default'] : ['--entity-name', name])];
