@@ -83,7 +83,7 @@ async function updateAddress(address: string, options: ReplaceOptions): Promise<
   await replaceFile(inventory, text);
   options.sink({ kind: 'note', text: `${inventory}: changed the address of ${host} to ${address}` });
   // Unlike KRaft controllers, ZooKeeper cannot block the old machine's address, so warn the user to wipe that machine.
-  if (!kafkaGenerationOf(cluster.software.kafka.version).supports.acls)
+  if (!kafkaGenerationOf(cluster.software.kafka.version).supports.blockingHosts)
     options.sink({
       kind: 'note',
       text: `Wipe the old machine at ${oldHost.address} before it boots again, or its broker will reclaim the id when the new broker restarts.`,

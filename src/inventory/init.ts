@@ -2,7 +2,6 @@
 import { stringify } from 'yaml';
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
 import { quorumComponent } from '../cluster/quorum-members.js';
-import { kafkaGenerationOf } from '../kafka/index.js';
 import { componentSpecsFor } from '../components/specs.js';
 import type { ComponentSpec } from '../model/component.js';
 import { INVENTORY_DEFAULTS } from './build/defaults.js';
@@ -30,9 +29,10 @@ export function renderStarterInventory(addresses: readonly string[], options: In
   const specs = componentSpecsFor({ kafka: { version: kafka } }).filter(
     ({ tier, placement }) => placement !== 'explicit' && (streaming || tier === 'storage'),
   );
-  const sections = kafkaGenerationOf(kafka).supports.acls
-    ? kraftSectionLines(kafka, name, streaming ? INVENTORY_DEFAULTS.topics[0].name : 'orders')
-    : zkSectionLines(specs);
+  const sections =
+    quorumComponent(specs) === 'controller'
+      ? kraftSectionLines(kafka, name, streaming ? INVENTORY_DEFAULTS.topics[0].name : 'orders')
+      : zkSectionLines(specs);
   const hosts = hostLines(targets, specs);
   return [
     ...headerLines(options),

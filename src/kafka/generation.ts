@@ -18,8 +18,7 @@ export interface KafkaGeneration {
   readonly supported: string;
   /** Undefined if the version is not a supported release of this generation. */
   readonly releaseOf: (version: string) => KafkaRelease | undefined;
-  /** Optional features. `acls` also implies TLS, SASL/SCRAM and quotas; `chroot` is a ZooKeeper path prefix. */
-  readonly supports: { readonly acls: boolean; readonly chroot: boolean };
+  readonly supports: KafkaCapabilities;
   readonly config: KafkaConfigRules;
   /** Ids of the checks that run only for this Kafka generation. A check that requires a role unique to it need not be listed. */
   readonly checks: readonly string[];
@@ -30,6 +29,21 @@ export interface KafkaGeneration {
   readonly lossWithoutQuorum: NoQuorumOutagePredictor;
   /** Whether this server.properties belongs to a broker of this generation. */
   readonly ownsProperties: (serverProperties: string) => boolean;
+}
+
+/** Shared code asks for the capability that it needs, and never takes one as a sign of the generation. */
+interface KafkaCapabilities {
+  /** SASL/SCRAM users, with their ACLs and quotas. */
+  readonly acls: boolean;
+  /** A cluster CA, and client listeners with their own certificate and advertised address. */
+  readonly tls: boolean;
+  readonly featureLevels: boolean;
+  /** Message format v2. */
+  readonly headersAndTimestamps: boolean;
+  /** Whether the quorum can reject the address of a replaced host. */
+  readonly blockingHosts: boolean;
+  /** A ZooKeeper path prefix. */
+  readonly chroot: boolean;
 }
 
 export interface KafkaRelease {

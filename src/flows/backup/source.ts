@@ -41,7 +41,7 @@ export interface BackupSource extends ReadOnlyCluster {
 export function inventorySource({ cluster, connections, resolved, live, facts, metadata }: KafkaAdminContext): BackupSource {
   const admin = createAdmin(resolved, live, DATA_REQUEST_MS, metadata);
   const { users } = admin;
-  const isLegacy = !kafkaGenerationOf(cluster.software.kafka.version).supports.acls;
+  const isLegacy = !kafkaGenerationOf(cluster.software.kafka.version).supports.headersAndTimestamps;
   return {
     ...admin,
     name: cluster.name,

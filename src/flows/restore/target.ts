@@ -62,7 +62,7 @@ export async function observeTarget(run: Run): Promise<RestoreTarget> {
     ids: await admin.log.ids(),
     records: requireMajority(await readRestoreRecords(run.cluster, run.connections, live.signal)),
     saveRecords: (records) => saveRestoreRecords(run.cluster, run.connections, records),
-    hasHeadersAndTimes: kafkaGenerationOf(run.cluster.software.kafka.version).supports.acls,
+    hasHeadersAndTimes: kafkaGenerationOf(run.cluster.software.kafka.version).supports.headersAndTimestamps,
     now: medianHostTime(facts),
   };
 }

@@ -9,7 +9,7 @@ export function checkClientListeners(context: InventoryRuleContext): void {
   const { version } = cluster.software.kafka;
   const hostPaths = cluster.hosts.flatMap((_, i) => ['advertise', 'tls'].map((key) => ['hosts', i, key]));
   const paths = [['tls'], ...hostPaths].filter((path) => source.has(path));
-  if (kafkaGenerationOf(version).supports.acls) {
+  if (kafkaGenerationOf(version).supports.tls) {
     checkAdvertised(context);
     checkTls(
       context,
