@@ -1,6 +1,7 @@
 // The copies of a topic: how one is named and begun, and which one holds the topic's latest state.
 import { isStaging } from '../cluster/staging.js';
 import { isCompacted } from '../cluster/topics.js';
+import { groupBy } from '../model/collections.js';
 import { sha256Of } from './files.js';
 import type { PartitionCopy, TopicCopy } from './manifest.js';
 
@@ -65,8 +66,5 @@ export function usableCopy(copies: readonly TopicCopy[], copy: TopicCopy): Topic
   return finished === undefined ? copy : usableCopy(copies, finished);
 }
 
-export function copiesByTopic(copies: readonly TopicCopy[]): ReadonlyMap<string, readonly TopicCopy[]> {
-  const topics = new Map<string, readonly TopicCopy[]>();
-  for (const copy of copies) topics.set(copy.topic, [...(topics.get(copy.topic) ?? []), copy]);
-  return topics;
-}
+export const copiesByTopic = (copies: readonly TopicCopy[]): ReadonlyMap<string, readonly TopicCopy[]> =>
+  groupBy(copies, ({ topic }) => topic);

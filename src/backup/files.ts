@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { link, mkdir, open, readdir, readFile, rm, type FileHandle } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { AppError } from '../errors/app-error.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { errorMessageOf, hasErrorCode } from '../errors/reason.js';
 import { PartialFile } from '../files/atomic-write.js';
 
 export const sha256Of = (chunks: readonly Buffer[]): string =>
@@ -36,7 +36,7 @@ export const orIfDamaged =
 export class UnreadableFileError extends Error {}
 
 export const backupReadError = (file: string, cause: unknown, todo?: string[]): AppError =>
-  DAMAGE_CODES.some((code) => hasErrorCode(cause, code))
+  hasErrorCode(cause, ...DAMAGE_CODES)
     ? damagedBackupError(file, `a file cannot be read (${errorMessageOf(cause)})`, cause, todo)
     : new AppError('BACKUP_INVALID', `Cannot read the backup: ${errorMessageOf(cause)}.`, {
         where: { file },
@@ -54,12 +54,10 @@ export const backupWriteError = (file: string, cause: unknown): AppError =>
     cause,
   });
 
-export const hasErrorCode = (error: unknown, code: string): boolean => error instanceof Error && 'code' in error && error.code === code;
-
 /** Empty if there is no such directory. */
 export const listDirectory = (dir: string): Promise<readonly string[]> =>
   readdir(dir).catch((error: unknown) => {
-    if (hasErrorCode(error, 'ENOENT') || hasErrorCode(error, 'ENOTDIR')) return [];
+    if (hasErrorCode(error, 'ENOENT', 'ENOTDIR')) return [];
     throw backupReadError(dir, error);
   });
 

@@ -1,7 +1,8 @@
 // Compares the files of a partition with what the manifest promises.
 import { rename, rm, stat } from 'node:fs/promises';
 import { pluralize } from '../errors/format.js';
-import { backupReadError, damagedBackupError, hasErrorCode, listDirectory } from './files.js';
+import { hasErrorCode } from '../errors/reason.js';
+import { backupReadError, damagedBackupError, listDirectory } from './files.js';
 import { sumOf, type OffsetRange, type PartitionCopy } from './manifest.js';
 import { listSegments, type Segment } from './segments.js';
 

@@ -1,5 +1,6 @@
 // The ACLs and SCRAM credentials that fams-ops did not create, by principal.
 import { formatList } from '../errors/format.js';
+import { groupBy } from '../model/collections.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import type { Acl, ManagedAcl, AclResourceType, ScramCredential, CredentialsAndAcls } from '../model/acls.js';
 import { SCRAM_SETTINGS } from './credentials.js';
@@ -115,16 +116,6 @@ function aclGroups(acls: readonly Acl[]): readonly AclWithOperations[] {
       ...common,
       operations: [operation, ...others.map((acl) => acl.operation)].toSorted(),
     }));
-}
-
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMap<string, readonly [T, ...T[]]> {
-  const groups = new Map<string, [T, ...T[]]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item));
-    if (group === undefined) groups.set(keyOf(item), [item]);
-    else group.push(item);
-  }
-  return groups;
 }
 
 /** Maximum number of ACLs listed per principal. Once those are removed, the next report lists the rest. */

@@ -3,6 +3,7 @@ import { readdir, rm, rmdir, stat, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { platform } from 'node:os';
 import { join } from 'node:path';
+import { hasErrorCode } from '../errors/reason.js';
 import { resolveKafkaVersion } from '../kafka/index.js';
 import { componentSpecsFor } from '../components/specs.js';
 import { AppError } from '../errors/app-error.js';
@@ -82,7 +83,7 @@ async function removeEmptyDirs(dir: string): Promise<void> {
   const entries = await readdir(dir, { withFileTypes: true });
   for (const entry of entries) if (entry.isDirectory()) await removeEmptyDirs(join(dir, entry.name));
   await rmdir(dir).catch((error: unknown) => {
-    if (!(error instanceof Error && 'code' in error && ['ENOTEMPTY', 'EEXIST'].includes(String(error.code)))) throw error;
+    if (!hasErrorCode(error, 'ENOTEMPTY', 'EEXIST')) throw error;
   });
 }
 

@@ -2,6 +2,7 @@
 import { homedir } from 'node:os';
 import { componentSpecs } from '../components/specs.js';
 import { AppError } from '../errors/app-error.js';
+import { hasErrorCode } from '../errors/reason.js';
 import { loadInventory } from '../inventory/load.js';
 import { parseInventory } from '../inventory/parse.js';
 import type { HealthVerdict } from '../model/check.js';
@@ -59,4 +60,4 @@ async function inventoryOf(file: string): Promise<{ readonly cluster: Cluster | 
   }
 }
 
-const isFileNotFound = ({ cause }: AppError): boolean => cause instanceof Error && 'code' in cause && cause.code === 'ENOENT';
+const isFileNotFound = ({ cause }: AppError): boolean => hasErrorCode(cause, 'ENOENT');

@@ -2,6 +2,7 @@
 import { mkdir, open, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { hasErrorCode } from '../errors/reason.js';
 import { quoteShellArg } from '../errors/shell-quote.js';
 import { resolveKafkaVersion } from '../kafka/index.js';
 import { AppError } from '../errors/app-error.js';
@@ -29,7 +30,7 @@ export async function init(
     ...(kafka !== undefined && { kafka: resolveKafkaVersion(kafka) }),
   });
   const file = await createNewFile(path).catch((cause: unknown) => {
-    const alreadyExists = cause instanceof Error && 'code' in cause && cause.code === 'EEXIST';
+    const alreadyExists = hasErrorCode(cause, 'EEXIST');
     const problem = alreadyExists ? 'The file already exists and was not overwritten.' : 'Cannot create the inventory file.';
     throw new AppError('USAGE', problem, {
       where: { file: path },

@@ -2,6 +2,7 @@
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { groupBy } from '../model/collections.js';
 import { sha256 } from '../service/files/sha256.js';
 import { componentSpecOf } from '../components/specs.js';
 import { AppError } from '../errors/app-error.js';
@@ -31,16 +32,12 @@ export async function render(options: FlowOptions & { readonly output: string })
   requireHostsInInventory(cluster, options.limit);
   const resolved = resolveClusterFromInventory(cluster);
   const placed = resolved.placed.filter(({ instance }) => options.limit.length === 0 || options.limit.includes(instance.host.name));
-  const planned = new Map<HostName, PlannedFile[]>();
-  for (const { instance, layout } of placed) {
-    const { name } = instance.host;
-    planned.set(name, [...(planned.get(name) ?? []), ...layout.files]);
-  }
   const files: RenderedFile[] = [];
-  for (const [host, hostFiles] of planned) {
+  for (const [host, onHost] of groupBy(placed, ({ instance }) => instance.host.name)) {
     // Writes are synchronous, so yield between hosts to let Ctrl-C through.
     await setImmediate();
     options.signal.throwIfAborted();
+    const hostFiles = onHost.flatMap(({ layout }) => layout.files);
     for (const file of writeFiles(join(options.output, host), hostFiles)) files.push({ host, ...file });
   }
   const assumed = placed

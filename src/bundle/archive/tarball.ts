@@ -1,8 +1,9 @@
-// Creates reproducible tarballs: the same content gives the same extracted files and, with the same zlib version, the same bytes.
+// Creates tarballs. By default, the same content gives the same extracted files and, with the same zlib version, the same bytes.
 import { createWriteStream } from 'node:fs';
+import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
-import { Header, type HeaderData } from 'tar';
+import { Header, Pax, type HeaderData } from 'tar';
 
 export interface TarFile {
   /** Relative to the top-level directory, separated by `/`. */
@@ -11,37 +12,38 @@ export interface TarFile {
   readonly content: Buffer;
 }
 
-/** Fixed mtime of all entries. Not 0, because tar warns about implausibly old timestamps. */
-const MTIME = new Date('2015-03-11T00:00:00Z');
+/** The mtime is not 0, because tar warns about implausibly old timestamps. */
+const REPRODUCIBLE = { mtime: new Date('2015-03-11T00:00:00Z'), dirMode: 0o755 };
 const BLOCK_BYTES = 512;
 
 export async function writeTarball(to: string, top: string, files: readonly TarFile[]): Promise<void> {
-  await pipeline(tarBytes(top, files), createGzip(), createWriteStream(to, { flags: 'wx' }));
+  await pipeline(tarBytes(top, files, REPRODUCIBLE), createGzip(), createWriteStream(to, { flags: 'wx' }));
 }
 
 /** Builds the archive in memory; use it only for small ones. */
-export async function packTarball(top: string, files: readonly TarFile[]): Promise<Buffer> {
-  const chunks: Buffer[] = [];
-  await pipeline(tarBytes(top, files), createGzip(), async (packed: AsyncIterable<Buffer>) => {
-    for await (const chunk of packed) chunks.push(chunk);
-  });
-  return Buffer.concat(chunks);
-}
+export const packTarball = (top: string, files: readonly TarFile[], attributes = REPRODUCIBLE): Promise<Buffer> =>
+  pipeline(tarBytes(top, files, attributes), createGzip(), buffer);
 
-function* tarBytes(top: string, files: readonly TarFile[]): Generator<Buffer> {
-  const dirs = new Set(files.map(({ path }) => path.slice(0, path.lastIndexOf('/') + 1)));
-  for (const dir of ['', ...[...dirs].sort()]) yield header({ path: `${top}/${dir}`, type: 'Directory', mode: 0o755, size: 0 });
+function* tarBytes(top: string, files: readonly TarFile[], { mtime, dirMode }: typeof REPRODUCIBLE): Generator<Buffer> {
+  const dirs = new Set([`${top}/`, ...files.flatMap(({ path }) => parentFoldersOf(`${top}/${path}`))]);
+  for (const path of [...dirs].sort()) yield* header({ path, type: 'Directory', mode: dirMode, size: 0, mtime });
   for (const { path, mode, content } of [...files].sort((a, b) => (a.path < b.path ? -1 : 1))) {
-    yield header({ path: `${top}/${path}`, type: 'File', mode, size: content.length });
+    yield* header({ path: `${top}/${path}`, type: 'File', mode, size: content.length, mtime });
     yield content;
     yield Buffer.alloc((BLOCK_BYTES - (content.length % BLOCK_BYTES)) % BLOCK_BYTES);
   }
   yield Buffer.alloc(2 * BLOCK_BYTES);
 }
 
-function header(data: HeaderData): Buffer {
-  const head = new Header({ ...data, uid: 0, gid: 0, uname: 'root', gname: 'root', mtime: MTIME });
+/** `a/b/c` gives `a/` and `a/b/`. */
+function parentFoldersOf(path: string): readonly string[] {
+  const parts = path.split('/').slice(0, -1);
+  return parts.map((_, i) => `${parts.slice(0, i + 1).join('/')}/`);
+}
+
+/** A path that does not fit in the basic header goes into a preceding PAX header. */
+function* header(data: HeaderData): Generator<Buffer> {
   const block = Buffer.alloc(BLOCK_BYTES);
-  if (head.encode(block)) throw new Error(`${data.path ?? ''} does not fit a plain tar header`);
-  return block;
+  if (new Header({ ...data, uid: 0, gid: 0, uname: 'root', gname: 'root' }).encode(block)) yield new Pax(data).encode();
+  yield block;
 }

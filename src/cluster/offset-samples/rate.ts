@@ -1,7 +1,7 @@
 // Hourly write rates from offset samples. Retention shrinks logs, so bytes written are not simply the difference of two sizes.
 import type { OffsetSample, OffsetSamples } from '../../model/offset-samples.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
-import { HOUR_MS } from '../../model/units.js';
+import { HOUR_MS, DAY_MS } from '../../model/units.js';
 
 /** A rate measured over a shorter period is useless for a forecast. */
 const MIN_PERIOD_MS = 600_000;
@@ -84,8 +84,6 @@ export interface Throughput {
   /** Records per second in the same hour yesterday. */
   readonly yesterday: number | null;
 }
-
-const DAY_MS = 24 * HOUR_MS;
 
 /** Write rates now and a day earlier. A rate is null if any partition lacks samples, so that the two stay comparable. */
 export function throughputOf(samples: OffsetSamples, partitions: readonly PartitionId[], at: number): Throughput {

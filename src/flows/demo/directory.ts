@@ -3,6 +3,7 @@ import { lstat, mkdir } from 'node:fs/promises';
 import { homedir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { AppError } from '../../errors/app-error.js';
+import { hasErrorCode } from '../../errors/reason.js';
 import { validateHostPath, quoteForMessage } from '../../inventory/schema/fields.js';
 import { DEMO_NODE_COUNT } from '../../inventory/local.js';
 
@@ -36,7 +37,7 @@ export async function createDemoDirectory({ root, note }: DemoDirectory): Promis
     return;
   }
   await mkdir(root, { mode: 0o700 }).catch((error: unknown) => {
-    if (!(error instanceof Error && 'code' in error && error.code === 'EEXIST')) throw error;
+    if (!hasErrorCode(error, 'EEXIST')) throw error;
   });
   if (await ownsDemoDirectory({ root, note })) return;
   throw new AppError('HOST_UNFIT', `Cannot use ${root} for the demo: it must be a directory that only you can write to.`, {

@@ -1,6 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { journalDirOf } from '../../apply/journal.js';
+import { hasErrorCode } from '../../errors/reason.js';
 import type { DiagArchiveBuilder } from './collection.js';
 
 const MAX_JOURNALS = 10;
@@ -11,7 +12,7 @@ export async function collectRunJournals(archive: DiagArchiveBuilder, cluster: s
   await archive.attempt(null, 'journals', async () => {
     const names = await readdir(dir).catch((error: unknown) => {
       // There are no journals until a command that makes changes has run on this machine.
-      if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return [];
+      if (hasErrorCode(error, 'ENOENT')) return [];
       throw error;
     });
     const runs = names.filter((name) => name.endsWith('.jsonl')).toSorted();

@@ -8,6 +8,7 @@ import { softwareSourcesOf } from '../../components/live/software.js';
 import { componentSpecs } from '../../components/specs.js';
 import { AppError } from '../../errors/app-error.js';
 import type { Cluster } from '../../model/cluster.js';
+import { mostFrequent } from '../../model/collections.js';
 import type { SoftwareArchiveIdentity, DeploymentTier } from '../../model/component.js';
 import type { FactsByHost } from '../../model/facts.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
@@ -101,7 +102,7 @@ export async function identifySoftwareBundles(
       if (!(error instanceof AppError) || error.code !== 'BUNDLE_MISSING') throw error;
       const identity = declared[name];
       if (identity === undefined) return [];
-      return [[name, { ...identity, digest: mostFrequent(digestsOf(name, resolveClusterFromInventory(cluster), facts)) }]];
+      return [[name, { ...identity, digest: mostFrequent(digestsOf(name, resolveClusterFromInventory(cluster), facts)) ?? '' }]];
     }
   });
   return { ...declared, ...Object.fromEntries((await Promise.all(identities)).flat()), ...identified };
@@ -116,9 +117,4 @@ function digestsOf(name: string, { placed }: ResolvedCluster, facts: FactsByHost
         return installed?.kind === 'ours' ? [installed.digest] : [];
       }),
   );
-}
-
-function mostFrequent(all: readonly string[]): string {
-  const count = (name: string): number => all.filter((other) => other === name).length;
-  return all.toSorted((a, b) => count(b) - count(a))[0] ?? '';
 }

@@ -1,4 +1,5 @@
 // Looks up the ids of hosts that cannot report their own in the node id lists ("rosters") stored on the other hosts.
+import { mostFrequent } from '../../model/collections.js';
 import { hostDirsOf } from '../../service/paths.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
@@ -18,13 +19,9 @@ export function readNodeIdLists(cluster: Cluster, { roster }: ComponentSpec, fac
     return file?.kind === 'file' && file.text !== null ? [roster.read(file.text)] : [];
   });
   const ids = cluster.hosts.flatMap(({ name, address }) => {
-    const id = mostFrequent(rosters.flatMap((entries) => entries.get(address) ?? []));
+    // Sorted, so that the lowest id wins a tie.
+    const id = mostFrequent(rosters.flatMap((entries) => entries.get(address) ?? []).toSorted((a, b) => a - b));
     return id === null ? [] : [[name, id] as const];
   });
   return { ids: new Map(ids), everUsed: [...new Set(rosters.flatMap((entries) => [...entries.values()]))] };
-}
-
-function mostFrequent(ids: readonly number[]): number | null {
-  const occurrences = (id: number): number => ids.filter((other) => other === id).length;
-  return ids.toSorted((a, b) => occurrences(b) - occurrences(a) || a - b)[0] ?? null;
 }

@@ -33,3 +33,9 @@ const unescaped = (text: string): string =>
   text.replace(/\\(?:u([0-9a-fA-F]{4})|(.)|$)/gs, (_, unit: string | undefined, letter: string | undefined) =>
     unit === undefined ? (ESCAPES[letter ?? ''] ?? letter ?? '') : String.fromCharCode(parseInt(unit, 16)),
   );
+
+export const splitList = (list: string | undefined): readonly string[] =>
+  (list ?? '')
+    .split(',')
+    .map((item) => item.trim())
+    .filter((item) => item !== '');

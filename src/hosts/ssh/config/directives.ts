@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { isAbsolute, join, resolve } from 'node:path';
 import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { errorMessageOf, hasErrorCode } from '../../../errors/reason.js';
 
 export interface SshDirective {
   /** The ssh_config keyword, in lowercase. */
@@ -51,7 +51,7 @@ function readConfigFile(file: string, { checkPermissions }: ReadOptions): string
     return readFileSync(file, 'utf8');
   } catch (cause) {
     if (cause instanceof AppError) throw cause;
-    if (cause instanceof Error && 'code' in cause && (cause.code === 'ENOENT' || cause.code === 'ENOTDIR')) return '';
+    if (hasErrorCode(cause, 'ENOENT', 'ENOTDIR')) return '';
     throw sshConfigError(file, null, errorMessageOf(cause), cause);
   }
 }

@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { errorMessageOf, hasErrorCode } from '../../../errors/reason.js';
 import { writeFileAtomically } from '../../../files/atomic-write.js';
 import type { Prompter } from '../../../model/prompter.js';
 import { formatSshHopAddress, knownHostsAddress, type SshHop } from '../hop.js';
@@ -106,7 +106,7 @@ async function readOrEmpty(file: string): Promise<string> {
   try {
     return await readFile(file, 'utf8');
   } catch (error) {
-    if (error instanceof Error && 'code' in error && (error.code === 'ENOENT' || error.code === 'ENOTDIR')) return '';
+    if (hasErrorCode(error, 'ENOENT', 'ENOTDIR')) return '';
     throw knownHostsError(file, 'read', error);
   }
 }

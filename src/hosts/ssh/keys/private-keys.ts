@@ -1,7 +1,7 @@
 // Loads each private key once per run, because decrypting a key blocks the process for a third of a second or more.
 import { readFile, stat } from 'node:fs/promises';
 import ssh2, { type ParsedKey } from 'ssh2';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { errorMessageOf, hasErrorCode } from '../../../errors/reason.js';
 import { extractPublicKey, convertPrivateKey } from './key-formats.js';
 import { sshKeyFingerprint } from '../host-keys/known-hosts.js';
 
@@ -75,7 +75,7 @@ async function loadKey(file: string, passphrase: string | undefined): Promise<Pr
     if (isSecret && (mode & 0o077) !== 0 && uid === process.getuid?.())
       return { kind: 'unusable', why: `permissions ${(mode & 0o777).toString(8)} are too open; chmod 600 ${file}` };
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return { kind: 'absent' };
+    if (hasErrorCode(error, 'ENOENT')) return { kind: 'absent' };
     return { kind: 'unusable', why: errorMessageOf(error) };
   }
   const converted = convertPrivateKey(text, file, passphrase);

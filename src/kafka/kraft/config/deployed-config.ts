@@ -1,16 +1,10 @@
 // Parses a Kafka 4 node's deployed properties file: node id, listeners, log directories and KRaft controllers.
 import type { DeployedConfigReader } from '../../../model/component.js';
-import { readProperties } from '../../../service/files/properties-parser.js';
+import { readProperties, splitList } from '../../../service/files/properties-parser.js';
 import { parseCertComment } from '../security/certificate-line.js';
 import { LISTENER_KEYSTORE_KEY } from '../security/listener-certificate.js';
 import { PLAINTEXT_LISTENER, listenerPortKey } from './listeners.js';
 import { readReplacedHosts } from '../quorum/replaced-hosts-config.js';
-
-const splitList = (list: string | undefined): readonly string[] =>
-  (list ?? '')
-    .split(',')
-    .map((item) => item.trim())
-    .filter((item) => item !== '');
 
 const parseListeners = (list: string | undefined) =>
   splitList(list).flatMap((listener) => {
