@@ -1,5 +1,5 @@
 // The cluster id, CA and certificates with which Kafka 4 nodes authenticate each other. Created once and stored only on the hosts.
-import type { HostName } from './cluster.js';
+import type { HostName, ComponentName } from './cluster.js';
 
 export interface ClusterPki {
   /** The Kafka cluster id: 16 bytes in base64url. */
@@ -36,10 +36,8 @@ export interface CertificateValidity {
   readonly until: string;
 }
 
-/** Certificate common names: `node` for every Kafka process, `fams-ops` for the admin client, and one for each streaming job. */
-export type CertificateName = 'node' | 'fams-ops' | StreamingJobName;
-
-export type StreamingJobName = 'producer' | 'calculator';
+/** Certificate common names: `node` for every Kafka process, `fams-ops` for the admin client, and a client component's own name. */
+export type CertificateName = 'node' | 'fams-ops' | ComponentName;
 
 /** A certificate from the inventory's `tls`, for one broker's client listener. */
 export interface ListenerCertificate {

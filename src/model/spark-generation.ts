@@ -1,8 +1,8 @@
 // What differs between the supported Spark generations (1.3 and 4). A cluster's Kafka version determines its Spark generation.
+import type { ComponentName } from './cluster.js';
 import type { PlannedCertificate } from './membership.js';
 import type { ComponentSpec, ConfigKeyTable, Instance, PlannedFile, ResolvedInstances } from './component.js';
 import type { JavaFacts } from './facts.js';
-import type { StreamingJobName } from './pki.js';
 
 export interface SparkGeneration {
   readonly release: string;
@@ -36,7 +36,7 @@ export interface SparkGeneration {
   /** Inventory name of the broker port that Spark applications connect to. */
   readonly brokerPort: string;
   /** The Kafka client files for the producer or calculator; null if brokers do not authenticate clients. */
-  readonly clientFilesOf: (job: StreamingJobName, instance: Instance, resolved: ResolvedInstances) => JobKafkaClientFiles | null;
+  readonly clientFilesOf: (job: ComponentName, instance: Instance, resolved: ResolvedInstances) => JobKafkaClientFiles | null;
   /** Renders the config lines that control how the calculator commits its results. */
   readonly commitLines: (snapshots: SnapshotTopicSettings, instance: Instance, resolved: ResolvedInstances) => string;
 }
