@@ -1,0 +1,114 @@
+// The faults of the soak. Each is planned from the seed alone.
+import type { Random } from '../world/random.js';
+import type { RunningCommand } from './cli.js';
+import type { SoakCluster } from './cluster.js';
+import { ALL_HOSTS, EXTRA_HOST } from './inventory.js';
+
+type Heal = () => Promise<unknown>;
+
+export interface PlannedFault {
+  readonly title: string;
+  /** How long the fault lasts. Kafka fences a broker after 9 s, and the cluster lock expires after 30 s. */
+  readonly seconds: number;
+  /** @returns what ends the fault, or null if its target does not exist at this moment */
+  readonly inject: (cluster: SoakCluster, command: RunningCommand) => Promise<Heal | null>;
+}
+
+type Fault = (host: number, random: Random) => PlannedFault;
+
+const NOTHING_TO_HEAL: Heal = () => Promise.resolve();
+
+/** Signals the host's processes whose arguments match a shell pattern, and prints their pids. */
+const SIGNAL_MATCHING =
+  'for p in /proc/[0-9]*; do [ "$p" = /proc/$$ ] || case $(tr "\\0" " " <"$p/cmdline" 2>/dev/null) in $2) kill -"$1" "${p#/proc/}" && echo "${p#/proc/}" ;; esac; done; true';
+
+async function signal({ hosts }: SoakCluster, host: number, name: 'KILL' | 'STOP' | 'CONT', pattern: string): Promise<boolean> {
+  return (await hosts.root(host, ['sh', '-c', SIGNAL_MATCHING, 'sh', name, pattern])) !== '';
+}
+
+function pickService(host: number, random: Random): { readonly name: string; readonly pattern: string } {
+  const isBroker = host === EXTRA_HOST || random.chance(0.6);
+  return { name: isBroker ? 'broker' : 'controller', pattern: `/*java * kafka.Kafka */${isBroker ? 'server' : 'controller'}.properties*` };
+}
+
+const killOperator: Fault = (_host, random) => ({
+  title: 'kill -9 of fams-ops',
+  seconds: random.pick([0, 0, 10]),
+  inject: (_cluster, command) => {
+    const isRunning = command.position() !== null;
+    command.kill();
+    return Promise.resolve(isRunning ? NOTHING_TO_HEAL : null);
+  },
+});
+
+const cutSsh: Fault = (host) => ({
+  title: `cut the SSH connection to host ${host}`,
+  seconds: 0,
+  inject: async (cluster) => ((await signal(cluster, host, 'KILL', 'sshd*: fams*')) ? NOTHING_TO_HEAL : null),
+});
+
+const killService: Fault = (host, random) => {
+  const { name, pattern } = pickService(host, random);
+  return {
+    title: `kill the ${name} on host ${host}`,
+    seconds: 0,
+    inject: async (cluster) => ((await signal(cluster, host, 'KILL', pattern)) ? NOTHING_TO_HEAL : null),
+  };
+};
+
+const freezeService: Fault = (host, random) => {
+  const { name, pattern } = pickService(host, random);
+  return {
+    title: `freeze the ${name} on host ${host}`,
+    seconds: random.between(5, 40),
+    inject: async (cluster) => ((await signal(cluster, host, 'STOP', pattern)) ? () => signal(cluster, host, 'CONT', pattern) : null),
+  };
+};
+
+const powerOff: Fault = (host, random) => ({
+  title: `power off host ${host}`,
+  seconds: random.between(1, 40),
+  inject: async ({ bed }) => {
+    await bed.kill(host);
+    return () => bed.boot(host);
+  },
+});
+
+const partition: Fault = (host, random) => {
+  const seconds = random.between(5, 40);
+  const others = ALL_HOSTS.filter((other) => other !== host);
+  const peers = random.pick([null, others, others.slice(0, 1)]);
+  if (peers === null) {
+    const inject: PlannedFault['inject'] = async ({ bed }) => {
+      await bed.cut(host);
+      return () => bed.heal(host);
+    };
+    return { title: `disconnect host ${host}`, seconds, inject };
+  }
+  const inject: PlannedFault['inject'] = async ({ bed }) => {
+    for (const peer of peers) await bed.part(host, peer);
+    return async () => {
+      for (const peer of peers) await bed.join(host, peer);
+    };
+  };
+  return { title: `partition host ${host} from ${peers.join(', ')}`, seconds, inject };
+};
+
+const fillDisk: Fault = (host, random) => ({
+  title: `fill the disk of host ${host}`,
+  seconds: random.between(5, 30),
+  inject: async ({ bed }) => {
+    await bed.fill(host);
+    return () => bed.drain(host);
+  },
+});
+
+export const FAULTS = {
+  'kill-operator': killOperator,
+  'cut-ssh': cutSsh,
+  'kill-service': killService,
+  'freeze-service': freezeService,
+  'power-off': powerOff,
+  partition,
+  'full-disk': fillDisk,
+} as const satisfies Record<string, Fault>;

@@ -1,0 +1,68 @@
+// The part of the inventory that operations change, and the inventory file that results from it.
+import { stringify } from 'yaml';
+
+/** A cluster that is created with the older release is never finalized, so it can always roll back. */
+export const RELEASES = ['4.3.2', '4.4.0'] as const;
+export const CONTROLLER_HOSTS = [1, 2, 3] as const;
+/** Runs only a broker, and is the one that is added and drained. */
+export const EXTRA_HOST = 4;
+export const ALL_HOSTS = [...CONTROLLER_HOSTS, EXTRA_HOST] as const;
+
+export const TOPIC = 'numbers';
+export const USER = 'soak';
+export const SSH_PASSWORD_ENV = 'SOAK_SSH_PASSWORD';
+export const KEY_PASSPHRASE_ENV = 'SOAK_KEY_PASSPHRASE';
+
+export interface DesiredState {
+  readonly release: (typeof RELEASES)[number];
+  readonly hasExtraBroker: boolean;
+  readonly brokerIoThreads: number;
+  readonly controllerHeapMb: number;
+  readonly partitions: number;
+  readonly segmentBytes: number;
+  /** A topic and a user that the clients do not use, so that they can be deleted. */
+  readonly spareTopic: string;
+  readonly spareUser: string;
+}
+
+export const initialState = (release: DesiredState['release'], hasExtraBroker: boolean): DesiredState => ({
+  release,
+  hasExtraBroker,
+  brokerIoThreads: 2,
+  controllerHeapMb: 128,
+  partitions: 4,
+  segmentBytes: 1 << 20,
+  spareTopic: 'topic-0',
+  spareUser: 'user-0',
+});
+
+export const hostsOf = (state: DesiredState): readonly [number, ...number[]] => (state.hasExtraBroker ? ALL_HOSTS : CONTROLLER_HOSTS);
+
+export function inventoryText(state: DesiredState, address: (host: number) => string): string {
+  const jvmOptions = ['-XX:TieredStopAtLevel=1'];
+  const inventory = {
+    cluster: 'fams',
+    streaming: false,
+    ssh: { passwordEnv: SSH_PASSWORD_ENV },
+    hosts: hostsOf(state).map((host) => ({ address: address(host), roles: host === EXTRA_HOST ? ['kafka'] : ['controller', 'kafka'] })),
+    tls: { certificate: 'pki/kafka.crt', key: 'pki/kafka.key', ca: 'pki/root.crt', passphraseEnv: KEY_PASSPHRASE_ENV },
+    kafka: {
+      version: state.release,
+      heap: '256m',
+      jvmOptions,
+      config: { 'offsets.topic.num.partitions': 3, 'num.io.threads': state.brokerIoThreads },
+    },
+    controller: { heap: `${state.controllerHeapMb}m`, jvmOptions },
+    topics: [
+      { name: TOPIC, partitions: state.partitions, config: { 'segment.bytes': state.segmentBytes } },
+      { name: state.spareTopic, partitions: 1 },
+    ],
+    users: [
+      { name: USER, write: [TOPIC], read: [`${TOPIC}*`] },
+      { name: state.spareUser, read: [state.spareTopic], quota: { consume: '1MB' } },
+    ],
+    // The faults are crashes, which host.service would report for 15 minutes. On a busy machine, clocks cannot be compared precisely.
+    verify: { 'host.service': { warnRestarts: 1000, steadySeconds: 5 }, 'host.clock': { warnMs: 5000, unknownMs: 60_000 } },
+  };
+  return stringify(inventory, { aliasDuplicateObjects: false });
+}

@@ -1,0 +1,17 @@
+// Destroys acknowledged records, to show that the checker notices.
+import { waitUntil } from '../support/wait-until.js';
+import type { SoakCluster } from './cluster.js';
+import { TOPIC } from './inventory.js';
+
+const TRUNCATE = 'for log in "$1"/*.log; do [ ! -e "$log" ] || truncate -s "$(($(stat -c %s "$log") / 2))" "$log"; done';
+
+/** Cuts off the segments of partition 0 on all replicas and crashes their brokers, as a power cut does to data that is not yet on disk. */
+export async function loseRecords({ hosts, cli }: SoakCluster, brokers: readonly number[]): Promise<void> {
+  for (const host of brokers) await hosts.signal(host, 'kafka', 'STOP');
+  for (const host of brokers) await hosts.run(host, ['sh', '-c', TRUNCATE, 'sh', `/home/fams/kafka-logs/${TOPIC}-0`]);
+  for (const host of brokers) await hosts.signal(host, 'kafka', 'KILL');
+  await waitUntil('the brokers to restart', 300_000, async () => {
+    const { code } = await cli.run('verify', '--only', 'host.service,kafka.registered,kafka.leader');
+    return code === 0 || `verify exits with ${String(code)}`;
+  });
+}

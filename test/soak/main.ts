@@ -1,0 +1,112 @@
+// Command-line entry point. See `npm run soak -- --help`.
+import { randomInt } from 'node:crypto';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { z } from 'zod';
+import { bedAvailable } from '../support/bed.js';
+import { hostsOf } from './inventory.js';
+import { loseRecords } from './lose-records.js';
+import { FAULT_NAMES, OPERATION_NAMES, scheduleOf } from './schedule.js';
+import { describeStep, Soak } from './soak.js';
+
+const HELP = `npm run soak -- [--seed N] [--minutes M]   runs random operations and faults on a Kafka 4 cluster (default: a random seed, 10 minutes)
+  --steps N               stops after N steps
+  --operations NAME,...   only these of: ${OPERATION_NAMES.join(', ')}
+  --faults NAME,...       only these of: ${FAULT_NAMES.join(', ')}
+  --lose-records          destroys records after the last step, to show that the checker fails
+  --list                  prints the steps without running them`;
+
+const print = (line: string): void => void process.stdout.write(`${line}\n`);
+
+const namesFrom = <T extends string>(names: readonly T[]): z.ZodType<readonly T[]> =>
+  z.preprocess((list) => (typeof list === 'string' ? list.split(',') : names), z.array(z.enum(names)));
+
+const optionsSchema = z.object({
+  seed: z.coerce.number().int().nonnegative().default(randomInt(1_000_000)),
+  minutes: z.coerce.number().positive().default(10),
+  steps: z.coerce.number().int().nonnegative().optional(),
+  operations: namesFrom(OPERATION_NAMES),
+  faults: namesFrom(FAULT_NAMES),
+  'lose-records': z.boolean().default(false),
+  list: z.boolean().default(false),
+  help: z.boolean().default(false),
+});
+type Options = z.infer<typeof optionsSchema>;
+
+function parseOptions(): Options | string {
+  const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
+  try {
+    const { values } = parseArgs({
+      options: { seed: text, minutes: text, steps: text, operations: text, faults: text, 'lose-records': flag, list: flag, help: flag },
+    });
+    return optionsSchema.parse({ operations: undefined, faults: undefined, ...values });
+  } catch (error) {
+    return error instanceof z.ZodError ? z.prettifyError(error) : String(error);
+  }
+}
+
+function tally(names: readonly string[]): string {
+  const counts = [...new Set(names)].toSorted().map((name) => `${name} ${names.filter((other) => other === name).length}`);
+  return counts.join(', ') || 'none';
+}
+
+/** @returns whether the run passed */
+async function soakOnce(options: Options): Promise<boolean> {
+  const reportDir = fileURLToPath(new URL(`../../reports/soak/seed-${options.seed}`, import.meta.url));
+  const soak = await Soak.boot({ ...options, reportDir, print });
+  const problems: string[] = [];
+  const attempt = async (part: () => Promise<unknown>): Promise<void> => {
+    try {
+      await part();
+    } catch (error) {
+      problems.push(error instanceof Error ? error.message : String(error));
+    }
+  };
+  await attempt(async () => {
+    await soak.provision();
+    await soak.run(options.minutes, options.steps);
+    if (options['lose-records']) await loseRecords(soak.cluster, hostsOf(soak.state));
+  });
+  // Also after a step has failed, because it may have lost records too.
+  await attempt(async () => problems.push(...(await soak.check())));
+  if (problems.length > 0) await attempt(() => soak.cluster.saveAllLogs());
+  await soak.stop();
+
+  soak.log(`operations: ${tally(soak.history.map(({ step }) => step.operation.name))}`);
+  soak.log(`faults: ${tally(soak.history.filter(({ isInjected }) => isInjected).map(({ step }) => step.fault.name))}`);
+  soak.log(`remedies: ${tally(soak.convergence.remediesRun)}`);
+  for (const problem of problems) soak.log(`FAILED: ${problem}`);
+  if (problems.length === 0) soak.log('passed');
+  else {
+    const only = (flag: string, chosen: readonly string[], all: readonly string[]): string =>
+      chosen.join() === all.join() ? '' : ` --${flag} ${chosen.join()}`;
+    const filters = only('operations', options.operations, OPERATION_NAMES) + only('faults', options.faults, FAULT_NAMES);
+    print(
+      `Logs: ${reportDir}\nRepeat: npm run soak -- --seed ${options.seed} --minutes ${2 * options.minutes} --steps ${soak.history.length}${filters}`,
+    );
+  }
+  return problems.length === 0;
+}
+
+async function main(): Promise<number> {
+  const options = parseOptions();
+  if (typeof options === 'string') {
+    print(`${options}\n\n${HELP}`);
+    return 2;
+  }
+  if (options.help) {
+    print(HELP);
+    return 0;
+  }
+  if (options.list) {
+    const { steps } = scheduleOf(options);
+    for (let number = 1; number <= (options.steps ?? 20); number++) print(`step ${number}: ${describeStep(steps.next().value)}`);
+    return 0;
+  }
+  const available = bedAvailable();
+  if (available.ok) return (await soakOnce(options)) ? 0 : 1;
+  print(`Cannot run the soak: ${available.reason}`);
+  return 2;
+}
+
+process.exitCode = await main();

@@ -1,0 +1,174 @@
+// The operations of the soak. Each is planned from the seed alone, as the commands that the manual gives for it.
+import { z } from 'zod';
+import { BASE } from '../support/faults.js';
+import type { Random } from '../world/random.js';
+import type { CommandResult } from './cli.js';
+import type { SoakCluster } from './cluster.js';
+import { EXTRA_HOST, hostsOf, RELEASES, type DesiredState } from './inventory.js';
+
+export interface Command {
+  readonly args: (cluster: SoakCluster) => readonly string[];
+  /** The inventory from this command on. */
+  readonly state: DesiredState;
+  /** About how many progress lines the command prints; a fault strikes after a random number of them. */
+  readonly lines: number;
+  /** What happens before the first attempt, besides the edit of the inventory. */
+  readonly prepare?: (cluster: SoakCluster) => Promise<void> | void;
+  /** Whether a run has done what it should. Default: it exits with 0. */
+  readonly isDone?: (run: CommandResult) => boolean;
+  /** Observes the effect once the command has succeeded. @throws if it is missing */
+  readonly confirm?: (cluster: SoakCluster) => Promise<void> | void;
+}
+
+export interface PlannedOperation {
+  readonly title: string;
+  readonly commands: readonly [Command, ...Command[]];
+  /** An edit of the inventory after the last command. */
+  readonly finalState?: DesiredState;
+}
+
+/** @param step makes names unique */
+type Operation = (state: DesiredState, random: Random, step: number) => PlannedOperation;
+
+const ROLLING_RESTART_LINES = 30;
+const REASSIGNMENT_LINES = 18;
+/** Several throttled batches, so that a fault can strike between and during them. */
+const SMALL_BATCHES = ['--batch', '4MB', '--throttle', '2MB', '--pause-above', '5000'];
+
+const provision = (state: DesiredState, lines: number, ...flags: readonly string[]): Command => ({
+  args: () => ['provision', ...flags],
+  state,
+  lines,
+});
+const rebalance = (state: DesiredState): Command => ({ args: () => ['rebalance', ...SMALL_BATCHES], state, lines: REASSIGNMENT_LINES });
+
+const changeConfig: Operation = (state, random) =>
+  random.chance(0.5)
+    ? { title: 'change a broker config', commands: [provision({ ...state, brokerIoThreads: state.brokerIoThreads === 2 ? 3 : 2 }, 18)] }
+    : {
+        title: 'change the controller heap',
+        commands: [provision({ ...state, controllerHeapMb: state.controllerHeapMb === 128 ? 144 : 128 }, 14)],
+      };
+
+const changeRelease: Operation = (state) => {
+  const [older, newer] = RELEASES;
+  const next = { ...state, release: state.release === older ? newer : older };
+  const confirm = async ({ hosts }: SoakCluster): Promise<void> => {
+    for (const host of hostsOf(next)) {
+      const jvms = (await hosts.commands(host)).filter((line) => line.includes(' kafka.Kafka '));
+      const current = jvms.filter((line) => line.includes(`kafka_2.13-${next.release}/`));
+      const expected = host === EXTRA_HOST ? 1 : 2;
+      if (jvms.length !== expected || current.length !== expected)
+        throw new Error(`host ${host} runs ${jvms.length} JVMs, ${current.length} of them with Kafka ${next.release}`);
+    }
+  };
+  const title = `${next.release === newer ? 'upgrade' : 'roll back'} to ${next.release}`;
+  return { title, commands: [{ ...provision(next, ROLLING_RESTART_LINES), confirm }] };
+};
+
+const renewCertificate: Operation = (state) => ({
+  title: 'renew the listener certificate',
+  commands: [{ ...provision(state, 5), prepare: ({ certificates }) => certificates.renew() }],
+});
+
+const rotateCa: Operation = (state) => {
+  let oldCa = '';
+  const trusted = ({ hosts }: SoakCluster, host: number): Promise<string> => hosts.run(host, ['cat', `${BASE}/conf/ca.crt`]);
+  const prepare = async (cluster: SoakCluster): Promise<void> => {
+    oldCa = (await trusted(cluster, 1)).trim();
+  };
+  const confirm = async (cluster: SoakCluster): Promise<void> => {
+    for (const host of hostsOf(state)) {
+      if ((await trusted(cluster, host)).includes(oldCa)) throw new Error(`host ${host} still trusts the old CA`);
+    }
+  };
+  return { title: 'rotate the CA', commands: [{ ...provision(state, 2 * ROLLING_RESTART_LINES, '--new-certificates'), prepare, confirm }] };
+};
+
+const addOrDrainBroker: Operation = (state) => {
+  const next = { ...state, hasExtraBroker: !state.hasExtraBroker };
+  if (next.hasExtraBroker) return { title: 'add a broker', commands: [provision(next, 12), rebalance(next)] };
+  const drain: Command = { args: ({ bed }) => ['drain', bed.address(EXTRA_HOST), ...SMALL_BATCHES], state, lines: REASSIGNMENT_LINES };
+  const destroy: Command = {
+    args: ({ bed }) => ['destroy', '--confirm', 'fams', '--data', '--limit', bed.address(EXTRA_HOST)],
+    state,
+    lines: 10,
+    prepare: (cluster) => cluster.saveLogs(EXTRA_HOST),
+  };
+  return { title: 'drain and remove a broker', commands: [drain, destroy], finalState: next };
+};
+
+/** Draining a broker that stays in the inventory leaves `rebalance` work to do. */
+const rebalanceBrokers: Operation = (state, random) => {
+  if (!state.hasExtraBroker) return { title: 'rebalance', commands: [rebalance(state)] };
+  const host = random.pick(hostsOf(state));
+  const drain: Command = { args: ({ bed }) => ['drain', bed.address(host), ...SMALL_BATCHES], state, lines: REASSIGNMENT_LINES };
+  return { title: `drain host ${host} and rebalance`, commands: [drain, rebalance(state)] };
+};
+
+const replaceHost: Operation = (state, random) => {
+  const host = random.pick(hostsOf(state));
+  const prepare = (cluster: SoakCluster): Promise<void> => cluster.loseHost(host);
+  return { title: `replace host ${host}`, commands: [{ args: ({ bed }) => ['replace', bed.address(host)], state, lines: 14, prepare }] };
+};
+
+const execRolling: Operation = (state, _random, step) => {
+  const marker = `/home/fams/patched-${step}`;
+  const confirm = async ({ hosts }: SoakCluster): Promise<void> => {
+    for (const host of hostsOf(state)) await hosts.run(host, ['test', '-e', marker]);
+  };
+  return { title: 'exec --rolling', commands: [{ args: () => ['exec', '--rolling', '--', 'touch', marker], state, lines: 16, confirm }] };
+};
+
+export const issuePassword = (state: DesiredState, user: string): Command => ({
+  args: (cluster) => ['client-config', '--user', user, '--new-password', '--output', cluster.clientProperties(user)],
+  state,
+  lines: 1,
+  confirm: (cluster) => cluster.learnPassword(user),
+});
+
+const replaceUser: Operation = (state, _random, step) => {
+  const next = { ...state, spareUser: `user-${step}` };
+  return {
+    title: `replace ${state.spareUser} with ${next.spareUser}`,
+    commands: [provision(next, 6, '--remove-user', state.spareUser), issuePassword(next, next.spareUser)],
+  };
+};
+
+const changeTopics: Operation = (state, random, step) => {
+  const partitions = Math.min(state.partitions + 1, 12);
+  const next = { ...state, partitions, segmentBytes: random.between(1 << 20, 2 << 20), spareTopic: `topic-${step}` };
+  const remove: Command = {
+    args: () => ['topics', 'delete', state.spareTopic, '--confirm', state.spareTopic],
+    state: next,
+    lines: 1,
+    // The interrupted run may have deleted the topic, which is then unknown.
+    isDone: ({ code, error }) => code === 0 || error?.code === 'USAGE',
+    confirm: async ({ cli }) => {
+      const { topics } = z.object({ topics: z.array(z.object({ name: z.string() })) }).parse(await cli.succeed('topics'));
+      if (topics.some(({ name }) => name === state.spareTopic)) throw new Error(`${state.spareTopic} still exists`);
+    },
+  };
+  return { title: 'create, alter and delete topics', commands: [provision(next, 8), remove] };
+};
+
+const backUp: Operation = (state) => {
+  const confirm = async ({ cli, backupDir }: SoakCluster): Promise<void> => {
+    z.object({ checkedFiles: z.number().positive() }).parse(await cli.succeed('backup', backupDir, '--check'));
+  };
+  return { title: 'back up', commands: [{ args: ({ backupDir }) => ['backup', backupDir], state, lines: 1, confirm }] };
+};
+
+export const OPERATIONS = {
+  config: changeConfig,
+  release: changeRelease,
+  renewal: renewCertificate,
+  'ca-rotation': rotateCa,
+  broker: addOrDrainBroker,
+  rebalance: rebalanceBrokers,
+  replace: replaceHost,
+  exec: execRolling,
+  users: replaceUser,
+  topics: changeTopics,
+  backup: backUp,
+} as const satisfies Record<string, Operation>;

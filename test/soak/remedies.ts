@@ -1,0 +1,34 @@
+// Selects and runs the remedies that a failed command has printed.
+import { describeResult, type CommandResult, type PrintedCommand } from './cli.js';
+import type { SoakCluster } from './cluster.js';
+import { ALL_HOSTS } from './inventory.js';
+
+/** An error gives its remedies only as text, in which these are the commands that repair a cluster. */
+const QUOTED_REPAIR = /"(fams-ops (?:provision|start|restart|rebalance|unlock)\b[^"]*)"/g;
+/** The soak accepts no risk, leaves no host out, and has no value for a placeholder. */
+const NEEDS_DECISION = /^(--allow|--without|--finalize|[A-Z]+)$/;
+
+export function remediesOf({ error, findings }: CommandResult): readonly PrintedCommand[] {
+  const quoted = [...(error?.todo.join('\n') ?? '').matchAll(QUOTED_REPAIR)].map(([, line = '']): PrintedCommand => ({
+    argv: line.split(' '),
+    host: null,
+    effect: 'restarts',
+    conditional: true,
+  }));
+  return [...findings.flatMap(({ commands }) => commands), ...quoted].filter(
+    ({ argv, host, effect }) =>
+      (effect === 'changes' || effect === 'restarts') &&
+      (host !== null || argv[0] === 'fams-ops') &&
+      !argv.some((word) => NEEDS_DECISION.test(word)),
+  );
+}
+
+/** @returns how it ended */
+export async function runRemedy({ bed, cli }: SoakCluster, { argv, host }: PrintedCommand): Promise<string> {
+  if (host === null) return describeResult(await cli.run(...argv.slice(1)));
+  const number = ALL_HOSTS.find((one) => bed.address(one) === host);
+  if (number === undefined) throw new Error(`a remedy names the unknown host ${host}`);
+  const { code, stdout, stderr } = await bed.user(number, argv, { timeoutMs: 180_000 });
+  cli.record(stdout + stderr);
+  return `exit ${code}`;
+}

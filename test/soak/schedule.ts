@@ -1,0 +1,79 @@
+// The endless sequence of steps for a seed. It does not depend on anything that happens during the run.
+import { Random } from '../world/random.js';
+import { FAULTS, type PlannedFault } from './faults.js';
+import { hostsOf, initialState, RELEASES, type DesiredState } from './inventory.js';
+import { OPERATIONS, type PlannedOperation } from './operations.js';
+
+const MAX_DELAY_MS = 2000;
+
+export type OperationName = keyof typeof OPERATIONS;
+export type FaultName = keyof typeof FAULTS;
+
+const namesOf = <T extends object>(table: T): readonly (keyof T & string)[] =>
+  Object.keys(table).filter((name): name is keyof T & string => name in table);
+
+export const OPERATION_NAMES = namesOf(OPERATIONS);
+export const FAULT_NAMES = namesOf(FAULTS);
+
+export interface ScheduleOptions {
+  readonly seed: number;
+  readonly operations: readonly OperationName[];
+  readonly faults: readonly FaultName[];
+}
+
+/** The fault strikes `delayMs` after progress line number `line` of command number `command`. */
+export interface Moment {
+  readonly command: number;
+  readonly line: number;
+  readonly delayMs: number;
+}
+
+export interface Step {
+  readonly number: number;
+  readonly operation: PlannedOperation & { readonly name: OperationName };
+  readonly fault: PlannedFault & { readonly name: FaultName };
+  readonly moment: Moment;
+  /** The inventory after the step. */
+  readonly state: DesiredState;
+}
+
+export interface Schedule {
+  readonly initial: DesiredState;
+  readonly steps: Generator<Step, never>;
+}
+
+export function scheduleOf(options: ScheduleOptions): Schedule {
+  const random = new Random(options.seed);
+  const initial = initialState(options.operations.includes('release') ? RELEASES[0] : RELEASES[1], random.chance(0.7));
+  return { initial, steps: stepsFrom(initial, random, options) };
+}
+
+function* stepsFrom(initial: DesiredState, random: Random, options: ScheduleOptions): Generator<Step, never> {
+  const operationNames = shuffledRounds(options.operations, random);
+  const faultNames = shuffledRounds(options.faults, random);
+  let state = initial;
+  for (let number = 1; ; number++) {
+    const [operationName, faultName] = [operationNames.next().value, faultNames.next().value];
+    const operation = OPERATIONS[operationName](state, random, number);
+    const [first, ...rest] = operation.commands.flatMap((command) =>
+      Array.from({ length: command.lines }, (_, line) => ({ command, line })),
+    );
+    const { command, line } = random.pick([first ?? { command: operation.commands[0], line: 0 }, ...rest]);
+    const fault = FAULTS[faultName](random.pick(hostsOf(command.state)), random);
+    const moment = {
+      command: operation.commands.indexOf(command),
+      line,
+      delayMs: random.between(0, MAX_DELAY_MS),
+    };
+    state = operation.finalState ?? operation.commands.at(-1)?.state ?? state;
+    yield { number, operation: { ...operation, name: operationName }, fault: { ...fault, name: faultName }, moment, state };
+  }
+}
+
+/** Yields every choice once before it repeats any, so that a short run has variety. */
+function* shuffledRounds<T>(choices: readonly T[], random: Random): Generator<T, never> {
+  for (;;) {
+    const left = [...choices];
+    while (left.length > 0) yield* left.splice(random.between(0, left.length - 1), 1);
+  }
+}
