@@ -7,7 +7,7 @@ import type { LiveCluster } from '../model/live.js';
 
 const REQUEST_TIMEOUT_MS = 20_000;
 
-/** Returns SERVICE_FAILED with the service's last output lines, or null while its supervisor has not given up. */
+/** Returns SERVICE_FAILED with the cause if the service keeps exiting or its supervisor has given up, and otherwise null. */
 export async function detectServiceFailure(
   live: LiveCluster,
   host: HostName,
@@ -17,7 +17,7 @@ export async function detectServiceFailure(
   const outcome = await session.run(loadRemoteScript('service-failure'), [base, component], { deadlineMs: REQUEST_TIMEOUT_MS });
   const { stdout } = requireScriptSuccess(session, outcome, `report the state of ${component}`);
   if (stdout.trim() === '') return null;
-  return new AppError('SERVICE_FAILED', `${component} on ${session.host} keeps exiting: ${stdout.trim()}`, {
+  return new AppError('SERVICE_FAILED', `${component} on ${session.host} cannot start: ${stdout.trim()}`, {
     where: { host: session.host, file: run },
     todo: [
       'Fix the error in its log, then run the same command again.',

@@ -195,10 +195,14 @@ export interface SoftwareDirUsage {
 }
 
 export interface ServiceFacts {
-  /** `absent`: never installed. `failed`: the supervisor gave up. `starting`: no JVM yet (restart backoff or a waiting start script). */
+  /** `absent`: never installed. `failed`: the supervisor gave up. `starting`: no JVM yet, or none that has stayed up. */
   readonly state: 'running' | 'starting' | 'stopped' | 'failed' | 'absent';
   /** Set if the service was stopped by a stop command, rather than by a kill or a reboot. */
   readonly stoppedOnPurpose?: true;
+  /** Set in the state `starting` if the service keeps exiting or a data directory is not mounted. The supervisor keeps retrying. */
+  readonly isRetrying?: true;
+  /** Set if the running supervisor was started by an earlier release of fams-ops. */
+  readonly hasOldSupervisor?: true;
   /** Process id of the JVM. */
   readonly pid: number | null;
   /** The Kafka or Spark version that the JVM runs, from its class path. */

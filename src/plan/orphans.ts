@@ -19,6 +19,10 @@ export interface OrphanedService {
 export const isServiceActive = (service?: Pick<ServiceFacts, 'state'>): boolean =>
   service?.state === 'running' || service?.state === 'starting';
 
+/** Whether the service is running or about to. One that keeps failing is active too, but waiting for it is pointless. */
+export const isServiceExpectedUp = (service?: Pick<ServiceFacts, 'state' | 'isRetrying'>): boolean =>
+  isServiceActive(service) && service?.isRetrying !== true;
+
 /** Orphaned services of the components in `resolved`, in start order. */
 export function orphanedServices({ cluster, components }: ResolvedCluster, facts: FactsByHost): readonly OrphanedService[] {
   return components.flatMap((component) =>

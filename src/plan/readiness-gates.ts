@@ -10,7 +10,7 @@ import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { ReadResult } from '../model/read-result.js';
 import { startDependencies } from './order.js';
-import { isServiceActive } from './orphans.js';
+import { isServiceExpectedUp } from './orphans.js';
 
 export interface ObservedCluster {
   readonly resolved: ResolvedCluster;
@@ -29,7 +29,7 @@ export function anyServiceStartedRecently(facts: FactsByHost, components: readon
   return [...facts.values()].some(({ services, clockMs }) =>
     components.some((component) => {
       const service = services[component];
-      return service !== undefined && isServiceActive(service) && startedRecently(service, clockMs);
+      return service !== undefined && isServiceExpectedUp(service) && startedRecently(service, clockMs);
     }),
   );
 }
@@ -40,7 +40,7 @@ export function gatesForStartingServices({ resolved, facts, metadata }: Observed
   const quorumRole = quorumComponent(specs);
   return resolved.components.flatMap((component) => {
     const placed = placedInstancesOf(resolved, component);
-    const active = placed.filter(({ instance }) => isServiceActive(facts.get(instance.host.name)?.services[component]));
+    const active = placed.filter(({ instance }) => isServiceExpectedUp(facts.get(instance.host.name)?.services[component]));
     const hosts = active.filter((node) => !isKnownReady(node, quorumRole, metadata)).map(({ instance }) => instance.host.name);
     // A service is unavailable while a dependency is down, so a recently started dependency counts too.
     const isRecent = anyServiceStartedRecently(facts, [

@@ -7,7 +7,7 @@ import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { Stage } from '../model/plan/stage.js';
 import { restartAction } from './restart.js';
 import { startAction, stopAction } from './service-actions.js';
-import { isServiceActive, stopOrphanAction, orphanedServices } from './orphans.js';
+import { isServiceActive, isServiceExpectedUp, stopOrphanAction, orphanedServices } from './orphans.js';
 
 type InstanceFilter = (instance: Pick<Instance, 'component' | 'host'>) => boolean;
 
@@ -38,7 +38,7 @@ export function planStart(resolved: ResolvedCluster, facts: FactsByHost, isSelec
 
 /**
  * Stopped instances start first and in parallel, because a quorum member started alone would wait for the others.
- * @param named components named on the command line; only their stopped instances are started
+ * @param named components named on the command line; only their stopped and failing instances are started
  */
 export function planRestart(
   resolved: ResolvedCluster,
@@ -46,11 +46,11 @@ export function planRestart(
   isSelected: InstanceFilter,
   named: readonly string[],
 ): readonly Stage[] {
-  const isStopped = (placed: PlacedInstance): boolean => !active(facts)(placed);
+  const isUp = (placed: PlacedInstance): boolean => isServiceExpectedUp(serviceOf(placed, facts));
   return stagesByComponent(resolved, (component, placed) => {
     const selected = placed.filter(({ instance }) => isSelected(instance));
-    const stopped = named.includes(component) ? selected.filter(isStopped) : [];
-    const toRestart = selected.filter(active(facts));
+    const stopped = named.includes(component) ? selected.filter((placement) => !isUp(placement)) : [];
+    const toRestart = selected.filter(isUp);
     const expected = placed.filter(
       (placement) => running(facts)(placement) || toRestart.includes(placement) || stopped.includes(placement),
     );

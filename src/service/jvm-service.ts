@@ -30,6 +30,8 @@ export interface JvmService {
   readonly software: readonly SoftwareInstallPaths[];
   /** The data directories and the configuration file that names them; absent for a component without data. */
   readonly data?: { readonly records: readonly DataDir[]; readonly config: string };
+  /** The members of the service's quorum, if it resolves their names only at startup. The supervisor then waits for DNS. */
+  readonly peers?: readonly string[];
   readonly environment?: Readonly<Record<string, string>>;
   /** File names in the log directory, main log first. */
   readonly logs: readonly string[];
@@ -66,6 +68,7 @@ export function buildJvmService(
       ...preStart,
       start,
       { path: `${dirs.bin}/${component}.watched`, text: paths.map((path) => `${path}\n`).join(''), mode: 0o644 },
+      { path: `${dirs.bin}/${component}.needs`, text: requirementLines(jvm), mode: 0o644 },
       instance.host.connection === 'local'
         ? { path: `${dirs.bin}/no-boot`, text: NO_BOOT, mode: 0o644 }
         : systemdUnitFile(component, dirs, jvm.stopMs),
@@ -74,6 +77,10 @@ export function buildJvmService(
     ],
   };
 }
+
+/** What the supervisor waits for before each start; see templates/service/causes.sh. */
+const requirementLines = ({ data, peers = [] }: JvmService): string =>
+  [...(data?.records ?? []).map(({ path }) => `dir ${path}\n`), ...peers.map((peer) => `peer ${peer}\n`)].join('');
 
 function script(path: string, { bin }: HostDirs): PlannedFile {
   return { path: `${bin}/${basename(path)}`, text: readTemplate(path), mode: 0o755 };
@@ -92,6 +99,7 @@ const SCRIPTS = [
   'scripts/boot-ways.sh',
   'service/boot.sh',
   'service/restart.sh',
+  'service/causes.sh',
   'service/supervise.sh',
   'service/service.sh',
 ];

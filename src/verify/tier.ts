@@ -42,21 +42,23 @@ export function summarizeStreamingProblems(reports: readonly CheckReport[], fact
   const problems = problemsInVerdict({ checks: reports });
   const [worst] = problems;
   if (worst === undefined) return null;
-  const failed = streamingServicesIn('failed', facts).map(
+  const failed = streamingServices(facts, ({ state, isRetrying }) => state === 'failed' || isRetrying === true).map(
     ({ name, failure }) => `${name} keeps crashing (${failure?.split('\n')[0] ?? 'see its log'})`,
   );
   if (failed.length > 0) return `Streaming tier: ${formatList(failed, 2)}. Fix the cause, then run "fams-ops launch".`;
-  const stopped = streamingServicesIn('stopped', facts).map(({ name }) => name);
+  const stopped = streamingServices(facts, ({ state }) => state === 'stopped').map(({ name }) => name);
   if (stopped.length > 0) return `Streaming tier: not running: ${formatList(stopped, 3)}. To start them, run "fams-ops launch".`;
   const more = problems.length === 1 ? '' : `, and ${problems.length - 1} more`;
   const launchFixes = problems.some(({ fix }) => fix.includes('"fams-ops launch"'));
   return `Streaming tier: ${worst.target}: ${worst.message}${more}. ${launchFixes ? 'To fix this, run "fams-ops launch".' : worst.fix}`;
 }
 
-const streamingServicesIn = (state: ServiceFacts['state'], facts: FactsByHost) =>
+const streamingServices = (facts: FactsByHost, matches: (service: ServiceFacts) => boolean) =>
   [...facts].flatMap(([host, { services }]) =>
     componentSpecs.flatMap(({ name, tier }) => {
       const service = services[name];
-      return tier === 'streaming' && service?.state === state ? [{ name: `${name} on ${host}`, failure: service.failure }] : [];
+      return tier === 'streaming' && service !== undefined && matches(service)
+        ? [{ name: `${name} on ${host}`, failure: service.failure }]
+        : [];
     }),
   );

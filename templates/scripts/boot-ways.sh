@@ -58,16 +58,23 @@ boot_way() {
 }
 
 # names_of COMPONENT: sets $unit, the symlinks that register ($knows) and enable ($wants) the unit, and the crontab line $entry.
+# A base directory outside the user's home may be on a disk that is mounted late, so $entry then waits for it, unlike $plain_entry.
 names_of() {
   unit=fams-ops-${base##*/}-$1.service
   knows=${HOME:-}/.config/systemd/user/$unit
   wants=${HOME:-}/.config/systemd/user/default.target.wants/$unit
-  entry="@reboot sh '$base/bin/service.sh' boot '$base' $1 # fams-ops ${base##*/} $1"
+  plain_entry="@reboot sh '$base/bin/service.sh' boot '$base' $1 # fams-ops ${base##*/} $1"
+  entry=$plain_entry
+  is_in_home || entry="@reboot until [ -e '$base/bin/service.sh' ]; do sleep 5; done; ${plain_entry#* }"
 }
 
-# in_table: true if $table contains the line $entry.
+is_in_home() {
+  [ "${base%/*}" = "${HOME:-}/.fams-ops" ]
+}
+
+# in_table LINE: true if $table contains LINE.
 in_table() {
-  case $newline$table$newline in *"$newline$entry$newline"*) ;; *) return 1 ;; esac
+  case $newline$table$newline in *"$newline$1$newline"*) ;; *) return 1 ;; esac
 }
 
 # is_wanted: true if $unit from this $base is enabled in the systemd user manager.
@@ -81,7 +88,7 @@ booted_by() {
   by=-
   if [ "$way" = systemd ] && is_wanted; then
     by=systemd
-  elif [ "$cron" = cron ] && in_table; then
+  elif [ "$cron" = cron ] && { in_table "$entry" || in_table "$plain_entry"; }; then
     by=cron
   fi
 }

@@ -9,7 +9,7 @@ elsewhere() {
   places_known=0
   {
     for place in "$HOME"/.fams-ops/*; do printf '%s\n' "$place"; done
-    crontab -l 2>/dev/null | sed -n "s,^@reboot sh '\(.*\)/bin/service.sh' boot .* # fams-ops .*,\1,p"
+    crontab -l 2>/dev/null | sed -n "s,^@reboot .*sh '\(.*\)/bin/service.sh' boot .* # fams-ops .*,\1,p"
   } | sort -u | while IFS= read -r place; do
     [ -d "$place/conf" ] || continue
     places_known=$((places_known + 1))

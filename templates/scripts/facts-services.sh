@@ -111,6 +111,11 @@ managed() {
   return 1
 }
 
+# is_outdated: true if the supervisor was started from an earlier supervise.sh, as in service/service.sh.
+is_outdated() {
+  { read -r revision && { read -r revision; [ "$revision" != 'revision 2' ]; }; } 2>/dev/null <"$run.pid"
+}
+
 # a_service N COMPONENT LOG
 a_service() {
   run=$base/run/$2
@@ -127,8 +132,12 @@ a_service() {
     fingerprint=$word
   fi
   value restarts
-  waits=''
-  if [ "$pid" != - ] && { read -r waits <"$run.waits"; } 2>/dev/null; then
+  waits='' failing=''
+  if [ "$supervisor" != - ] && { read -r failing <"$run.failing"; } 2>/dev/null; then
+    # A process that exists now is one more attempt, until the supervisor has seen it stay up.
+    now=starting pid=- since=- open=- process_state=- fingerprint=- jvm=''
+    line failing "$1 $failing"
+  elif [ "$pid" != - ] && { read -r waits <"$run.waits"; } 2>/dev/null; then
     # The process is still the run script; the service has not started yet.
     now=starting pid=- since=- open=- process_state=- jvm=''
   elif [ "$pid" != - ]; then
@@ -150,6 +159,7 @@ a_service() {
   line booted-by "$1 $by"
   if [ "$now" = stopped ] && [ -e "$run.down" ]; then line down "$1"; fi
   if lives "$run.marks.pid"; then line marks "$1"; fi
+  if [ "$supervisor" != - ] && is_outdated; then line old-supervisor "$1"; fi
   if managed "$supervisor"; then line managed "$1"; fi
   if [ -n "$jvm" ] && [ -n "$version" ]; then
     line runtime "$1 $replaced $version"

@@ -149,15 +149,16 @@ judge() {
   if can_remove_dir; then verdict=goes; else verdict=emptied; fi
 }
 
-# remove_boot_entries PATH: removes the systemd unit links and @reboot crontab entries that start services under PATH.
+# remove_boot_entries PATH: removes the systemd units and @reboot crontab entries that start services under PATH.
 remove_boot_entries() {
   for link in "$HOME"/.config/systemd/user/fams-ops-*.service; do
     case $(readlink "$link") in "$1"/bin/*) rm -f "${link%/*}/default.target.wants/${link##*/}" "$link" ;; esac
+    [ -L "$link" ] || ! grep -qsxF "# Written by fams-ops for $1" "$link" || rm -f "${link%/*}/default.target.wants/${link##*/}" "$link"
   done
   crontab=$(command -v crontab) || return 0
   case $crontab in /*) ;; *) return 0 ;; esac
   table=$("$crontab" -l 2>/dev/null) || return 0
-  mine="^@reboot sh '$(printf %s "$1" | sed 's/[.[\*^$]/\\&/g')/.*# fams-ops "
+  mine="^@reboot \(until .*; done; \)\{0,1\}sh '$(printf %s "$1" | sed 's/[.[\*^$]/\\&/g')/.*# fams-ops "
   printf '%s\n' "$table" | grep -q "$mine" || return 0
   printf '%s\n' "$table" | grep -v "$mine" | "$crontab" - >/dev/null 2>&1
 }

@@ -31,6 +31,16 @@ enable_unit() {
   manage --quiet --force enable "$base/bin/$unit"
 }
 
+# enable_wait_unit: systemd skips a unit whose file is on a disk that is not mounted yet. A second unit, in the user's home, waits for it.
+enable_wait_unit() {
+  file=${knows%.service}-wait.service
+  quoted=$(printf '%s' "$base" | sed 's/[\\"]/\\&/g; s/[%$]/&&/g')
+  # shellcheck disable=SC2016 # systemd turns $$ into $
+  printf '%s\n' "# Written by fams-ops for $base" '[Unit]' "Description=Start ${unit%.service} once its directory is mounted" '[Service]' \
+    'ExecStart=/bin/sh -c '\''until [ -e "$$0/bin/service.sh" ]; do sleep 5; done; exec sh "$$0/bin/service.sh" boot "$$0" "$$1"'\'" \"$quoted\" $component" \
+    'KillMode=process' >"$file.new" && mv -f "$file.new" "$file" && ln -sf "$file" "${wants%.service}-wait.service"
+}
+
 # enlist: enables the service at boot with the method that works on this host, and disables the other method. Returns false on failure.
 # Services on a host start in parallel and each rewrites the whole crontab, so a lock serializes the updates.
 enlist() {
@@ -45,6 +55,11 @@ enlist() {
   return "$enlisted"
 }
 
+# other_entries: prints the crontab without this service's line.
+other_entries() {
+  [ -z "$table" ] || printf '%s\n' "$table" | grep -vxF -e "$entry" -e "$plain_entry"
+}
+
 put_on_list() {
   boot_way
   case $way in
@@ -53,14 +68,15 @@ put_on_list() {
         enable_unit || return 1
         changed=yes
       }
-      ! in_table || { printf '%s\n' "$table" | grep -vxF -e "$entry" | "$crontab" -; }
+      is_in_home || enable_wait_unit || return 1
+      ! { in_table "$entry" || in_table "$plain_entry"; } || other_entries | "$crontab" -
       ;;
     cron | idle)
-      in_table || {
-        { [ -z "$table" ] || printf '%s\n' "$table"; printf '%s\n' "$entry"; } | "$crontab" - || return 1
+      in_table "$entry" || {
+        { other_entries; printf '%s\n' "$entry"; } | "$crontab" - || return 1
         changed=yes
       }
-      [ ! -L "$wants" ] || rm -f "$wants" "$knows"
+      [ ! -L "$wants" ] || rm -f "$wants" "$knows" "${wants%.service}-wait.service" "${knows%.service}-wait.service"
       ;;
     unwanted) ;;
     *)

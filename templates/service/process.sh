@@ -1,6 +1,8 @@
 # Process tracking, pid file locks and the fingerprint of a service's files. Sourced by supervise.sh, service.sh and marks.sh.
 
 read -r boot </proc/sys/kernel/random/boot_id
+# The second line of a supervisor's pid file; provision replaces a supervisor that has another. facts-services.sh has the same value.
+revision='revision 2'
 
 # process PID|self: sets $pid, $start (in ticks since boot) and $state from /proc; returns false if there is no such process.
 # The command name can contain spaces and parentheses, so everything up to the last ") " is dropped.
@@ -30,12 +32,12 @@ end_marks() {
   done
 }
 
-# claim FILE: records this process in FILE; returns false if a live process holds it. `ln` is atomic, so only one contender wins.
+# claim FILE [LINE]: records this process in FILE; returns false if a live process holds it. `ln` is atomic, so only one contender wins.
 claim() {
   process self || return 1
   mine=$run.$pid-$start.claim
   tries=0
-  printf '%s %s %s\n' "$pid" "$start" "$boot" >"$mine" || return 1
+  printf '%s\n' "$pid $start $boot" ${2:+"$2"} >"$mine" || return 1
   take "$1"
   won=$?
   rm -f "$mine"
@@ -61,6 +63,11 @@ bury() {
   lives "$1"
   [ "$owner-$owner_start" != "$2" ] || rm -f "$1"
   rm -f "$1.$2"
+}
+
+# without_stack_frames: removes empty lines and the frames of Java stack traces from stdin.
+without_stack_frames() {
+  LC_ALL=C grep -avE '^[[:space:]]+(at |\.\.\. [0-9]+ )|^[[:space:]]*$'
 }
 
 # fingerprint: prints a checksum of the current content of the files that $component reads at startup.

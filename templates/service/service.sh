@@ -6,13 +6,14 @@
 # service.sh boot BASE COMPONENT                             starts it after a reboot, unless the operator stopped it
 # service.sh enlist BASE COMPONENT                           enables it at boot, without starting or stopping it
 # service.sh marks BASE COMPONENT                            starts the offset sampler (marks.sh) for a running broker
+# service.sh renew BASE COMPONENT                            replaces a supervisor from an earlier release; the service keeps running
 #
 # Prints `state running|starting|orphan|stopped|failed`, `pid N`, `supervisor N` and `changed yes|no`. `start` also prints `files earlier`
 # if the service was already running and its files have changed since it started.
 # Exit codes: 0 success, 1 could not start, 2 invalid arguments, 3 still running after the timeout, 4 running without a supervisor.
 set -u
 [ $# -ge 3 ] || {
-  echo 'usage: service.sh start|stop|restart|status|boot|enlist|marks BASE COMPONENT ...' >&2
+  echo 'usage: service.sh start|stop|restart|status|boot|enlist|marks|renew BASE COMPONENT ...' >&2
   exit 2
 }
 verb=$1
@@ -77,9 +78,21 @@ nap() {
   if [ "$naps" -lt 20 ]; then sleep 0.1; else sleep 0.5; fi 2>/dev/null || sleep 1
 }
 
+# is_outdated: true if the running supervisor was started from an earlier supervise.sh.
+is_outdated() {
+  [ -n "$supervisor" ] && { read -r line && { read -r line; [ "$line" != "$revision" ]; }; } 2>/dev/null <"$run.pid"
+}
+
 start_service() {
   rm -f "$run.down"
   look
+  # A supervisor from an earlier release would give up after five failed starts.
+  if [ "$now" = starting ] && is_outdated; then await_end "$start_deadline" TERM; fi
+  if [ -e "$run.failing" ]; then
+    # An explicit start is judged by its own attempts.
+    rm -f "$run.failing"
+    [ -z "$supervisor" ] || kill -USR1 "$supervisor" 2>/dev/null
+  fi
   if [ "$now" = stopped ] || [ "$now" = failed ]; then
     rm -f "$run.failed"
     start_supervisor
@@ -101,7 +114,7 @@ start_service() {
     look
     # A new process was recorded and has already exited between two polls.
     [ "$now" != starting ] || [ "$recorded" = gone- ] || [ "$recorded" = "$before" ] || return 1
-    if [ "$now" = failed ] || [ -e "$run.down" ]; then return 1; fi
+    if [ "$now" = failed ] || [ -e "$run.failing" ] || [ -e "$run.down" ]; then return 1; fi
   done
 }
 
@@ -146,6 +159,17 @@ reads_now() {
   [ "$started" = "${sum%% *}" ]
 }
 
+# exit_cause: prints how the process exited, in parentheses, as soon as the supervisor has recorded it.
+exit_cause() {
+  tries=0
+  until { read -r next cause <"$run.retry"; } 2>/dev/null; do
+    [ "$tries" -lt 10 ] && lives "$run.pid" || return 0
+    tries=$((tries + 1))
+    nap
+  done
+  printf ' (%s)' "$cause"
+}
+
 # start_now [WATCH_SECONDS]: starts the service, reports the result and exits.
 start_now() {
   if start_service && [ "$now" = running ]; then
@@ -168,12 +192,15 @@ start_now() {
       if [ -e "$run.down" ]; then
         say 'the service was stopped by another command before it started'
         exit 1
+      elif [ -e "$run.failing" ]; then
+        cat "$run.failing" >&2
+        exit 1
       elif [ "$recorded" = gone- ]; then
         say "no process started within $start_deadline s; last lines of $out:"
       else
-        say "the process exited right after it started; last lines of $out:"
+        say "the process exited right after it started$(exit_cause); last lines of $out:"
       fi
-      tail -n 20 "$out" >&2
+      tail -n 200 "$out" | without_stack_frames | tail -n 20 >&2
       ;;
   esac
   exit 1
@@ -256,7 +283,56 @@ marks() {
   printf 'changed %s\n' "$changed"
 }
 
+# renew: runs detached, because a lost connection must not leave the service without a supervisor.
+renew() {
+  look
+  if is_outdated; then
+    changed=yes
+    apart sh "$base/bin/service.sh" renewing "$base" "$component" >>"$out" 2>&1
+    clock
+    began=$up
+    while [ -z "$supervisor" ] || is_outdated; do
+      clock
+      [ $((up - began)) -lt $((3 * start_deadline)) ] || {
+        say "no new supervisor started within $((3 * start_deadline)) s; see $out"
+        exit 1
+      }
+      nap
+      look
+    done
+    (enlist) >/dev/null 2>&1
+  fi
+  report
+}
+
+# renewing: SIGKILL ends the old supervisor without stopping the service, which the new supervisor then adopts.
+renewing() {
+  trap '' HUP
+  exec 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
+  look
+  # The claim also fails on a full disk, where the new supervisor could not record itself.
+  is_outdated && claim "$run.renewal" || exit 1
+  trap 'rm -f "$run.renewal"' EXIT
+  old=$supervisor
+  kill -KILL "$old"
+  clock
+  began=$up
+  next=$up
+  while [ "${supervisor:-$old}" = "$old" ] && [ ! -e "$run.down" ] && [ $((up - began)) -lt $((2 * start_deadline)) ]; do
+    # systemd ignores a start until it has noticed the exit, so repeat it.
+    if [ -z "$supervisor" ] && [ "$up" -ge "$next" ]; then
+      start_supervisor
+      next=$((up + 2))
+    fi
+    nap
+    look
+    clock
+  done
+}
+
 case $verb in
+  renew) renew ;;
+  renewing) renewing ;;
   marks) marks ;;
   start) start "$@" ;;
   stop) stop "$@" ;;

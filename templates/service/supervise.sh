@@ -1,8 +1,10 @@
 #!/bin/sh
-# supervise.sh BASE COMPONENT: keeps one service running. Runs BASE/bin/COMPONENT.run as a child, restarts it when it exits, and gives up if
-# it keeps failing. service.sh starts this script detached from any terminal or login. Files in BASE/run:
+# supervise.sh BASE COMPONENT: keeps one service running. Runs BASE/bin/COMPONENT.run as a child and restarts it whenever it exits, unless
+# it reports an error that only an operator can fix. service.sh starts this script detached from any terminal or login. Files in BASE/run:
 # - COMPONENT.retry: during the restart backoff, the time of the next start and how the last process exited
-# - COMPONENT.waits: written by a run script that must wait before it starts the service; contains the reason and is removed afterwards
+# - COMPONENT.failing: why the service cannot start; present while the supervisor retries, until a process stays up
+# - COMPONENT.failed: why the supervisor has stopped retrying
+# - COMPONENT.waits: written by a child that must wait before it starts the service; contains the reason and is removed afterwards
 # - COMPONENT.events: the starts and exits of the service, for the cluster history
 set -u
 umask 022
@@ -12,14 +14,18 @@ base=$1
 component=$2
 run=$base/run/$component
 out=$base/log/$component.out
+log=$base/log/$component.log
 # shellcheck source=templates/service/process.sh
 . "$base/bin/process.sh"
+# shellcheck source=templates/service/causes.sh
+. "$base/bin/causes.sh"
 
 max_out=1048576  # bytes; a larger .out file is rotated at the next start
 short_life=10    # seconds; an earlier exit counts as a failed start
-max_short=5      # consecutive failed starts before giving up
+max_short=5      # consecutive failed starts before the service is reported as failing
 long_life=60     # seconds of uptime after which the backoff is reset
 longest_pause=30 # seconds
+mount_pause=2    # seconds between checks for a data directory
 max_events=500   # lines
 killed=137       # exit status after SIGKILL
 fatal=4          # exit status with which a service signals that a restart would not help
@@ -29,6 +35,7 @@ phase=''    # `pause` during the restart backoff
 again=''    # set once an immediate start was requested
 job=''      # pid of the current child: the service, or the backoff sleep
 job_start=''
+failing=''  # set while the service is reported as failing
 
 # put NAME TEXT: replaces run/COMPONENT.NAME atomically.
 put() {
@@ -61,16 +68,18 @@ launch() {
   note_marks
   [ ! -f "$out" ] || [ "$(wc -c <"$out")" -le "$max_out" ] || mv -f "$out" "$out.1"
   sum=$(fingerprint)
-  put fingerprint "${sum%% *}"
+  sum=${sum%% *}
+  put fingerprint "$sum"
   # Crashes with earlier files, such as a release that was since rolled back, say nothing about this process.
   [ "$sum" = "$last_sum" ] || restarts=0
   last_sum=$sum
   put restarts "$restarts"
-  rm -f "$run.retry" "$run.waits"
   put since "$(date +%s)"
   [ ! -f "$run.events" ] || [ "$(wc -l <"$run.events")" -le "$max_events" ] ||
     { tail -n $((max_events / 2)) "$run.events" >"$run.events.new" && mv -f "$run.events.new" "$run.events"; }
-  note started
+  [ -n "$failing" ] || note started
+  mark_output
+  rm -f "$run.retry" "$run.waits"
   clock
   began=$up
   [ -z "$stopping" ] || leave 0
@@ -79,9 +88,25 @@ launch() {
   (
     claim "$run.child" || exit 1
     [ ! -e "$run.down" ] || exit 0
+    await_peer_names
     exec sh "$base/bin/$component.run"
   ) </dev/null >>"$out" 2>&1 &
-  watch $!
+  child=$!
+  watch "$child"
+}
+
+# adopt: supervises the process of an earlier supervisor until it exits. Only a parent learns the exit status, so $status is empty.
+adopt() {
+  child=$owner since=''
+  watch "$child"
+  note_marks
+  { read -r last_sum <"$run.fingerprint" && read -r restarts <"$run.restarts" && read -r since <"$run.since"; } 2>/dev/null
+  clock
+  now=$(date +%s)
+  began=$((up - now + ${since:-$now}))
+  restarts=${restarts:-0}
+  while job_lives; do sleep 1; done
+  job='' status=''
 }
 
 # watch PID: forwards signals to PID from now on, including one that has already arrived.
@@ -94,6 +119,10 @@ watch() {
 
 pass_on() {
   [ -z "$job" ] || kill -TERM "$job" 2>/dev/null
+}
+
+job_lives() {
+  process "$job" && [ "$start" = "$job_start" ] && [ "$state" != Z ]
 }
 
 # Waits for the child to exit. `wait` also returns on a signal, so check that the process is really gone.
@@ -118,7 +147,9 @@ pause() {
 }
 
 how() {
-  if [ "$status" -gt 128 ] && name=$(kill -l $((status - 128)) 2>/dev/null); then
+  if [ -z "$status" ]; then
+    printf 'with an unknown status'
+  elif [ "$status" -gt 128 ] && name=$(kill -l $((status - 128)) 2>/dev/null); then
     printf 'with status %s (signal %s)' "$status" "$name"
   else
     printf 'with status %s' "$status"
@@ -130,29 +161,88 @@ how() {
 give_up() {
   say "$1"
   note "failed $1"
-  { { printf '%s\n' "$1" && tail -n 20 "$out" | cut -c 1-500; } >"$run.failed.new" && mv -f "$run.failed.new" "$run.failed"; } 2>/dev/null &&
+  { { printf '%s\n' "$1" && tail -n 200 "$out" | without_stack_frames | tail -n 20 | cut -c 1-500; } >"$run.failed.new" && mv -f "$run.failed.new" "$run.failed"; } 2>/dev/null &&
     leave 1
   delay=$longest_pause
 }
 
-# disk_full: true if the service is failing because the disk is full. It should then recover automatically once space is freed.
-# dash reports a full disk as an I/O error.
-disk_full() {
-  { tail -n 100 "$out"; tail -n 100 "$base/log/$component.log"; } 2>/dev/null | grep -qE 'No space left on device|printf: I/O error'
+# report_failing REASON: makes fams-ops report the service as failing. The history gets one event, however long the retries go on.
+report_failing() {
+  put failing "$1" 2>/dev/null
+  [ -n "$failing" ] || note "failed $1"
+  failing=yes
+}
+
+reset_failures() {
+  short=0 failing=''
+  rm -f "$run.failing"
+}
+
+# await_recovery: ends the failing state once the new process has outlived a failed start.
+await_recovery() {
+  while [ -n "$failing" ] && [ -z "$stopping" ] && job_lives; do
+    clock
+    if [ $((up - began)) -lt "$short_life" ]; then
+      sleep 0.2 2>/dev/null || sleep 1
+    else
+      reset_failures
+      note started
+    fi
+  done
+}
+
+# await_mounts: a service that started on an empty mount point would look to its peers as if it had lost its data. If a new disk appears
+# instead, the start is left to fams-ops, which first checks that the others have the data.
+await_mounts() {
+  reported=''
+  while :; do
+    dir=$(unmounted_dir)
+    reason="waiting for the data directory $dir, which is missing or empty: is its disk mounted?"
+    if [ -z "$dir" ]; then
+      [ -n "$reported" ] && dir=$(replaced_dir) && [ -n "$dir" ] && [ -n "$failing" ] || break
+      reason="the data directory $dir is new, so the service waits for \"fams-ops provision\""
+    fi
+    [ "$reason" = "$reported" ] || say "$reason"
+    [ "$reason" = "$reported" ] && [ -s "$run.failing" ] || report_failing "$reason"
+    reported=$reason
+    rm -f "$run.retry"
+    pause "$mount_pause"
+    [ -z "$stopping" ] || leave 0
+  done
+  [ -z "$reported" ] || reset_failures
+  again=''
+}
+
+# record_exit: records how the process exited, and when the next one starts.
+record_exit() {
+  clock
+  lived=$((up - began))
+  cause=''
+  [ "$lived" -ge "$long_life" ] || [ "${status:-$killed}" = "$killed" ] || cause=$(last_error)
+  # SIGKILL (from the OOM killer or an operator) does not count as a failed start, because the next start may succeed.
+  if [ "$lived" -lt "$short_life" ] && [ "$status" != "$killed" ]; then short=$((short + 1)); else reset_failures; fi
+  [ "$lived" -lt "$long_life" ] || delay=1
+  say "ended $(how) after $lived s; next start in $delay s"
+  [ -n "$failing" ] || note "ended $(how) after $lived s"
+  # A JVM that cannot start may write a crash report at every attempt. Those of the first attempts are enough.
+  [ -z "$failing" ] || rm -f "$base/log/hs_err_pid$child.log"
+  put retry "$(($(date +%s) + delay)) it exited $(how) after $lived s${cause:+: $cause}"
+  [ "$short" -lt "$max_short" ] || report_failing "it keeps exiting within $short_life s of its start, most recently $(how)${cause:+: $cause}"
 }
 
 leave() {
   end_marks
   lives "$run.child" || rm -f "$run.child"
-  rm -f "$run.pid" "$run.retry" "$run.waits"
+  rm -f "$run.pid" "$run.retry" "$run.waits" "$run.failing"
   exit "$1"
 }
 
 main() {
   trap '' HUP
   trap 'stopping=yes; pass_on' TERM INT
-  trap '[ "$phase" != pause ] || { again=yes; pass_on; }' USR1
-  claim "$run.pid" || exit 0
+  trap 'reset_failures; delay=1; [ "$phase" != pause ] || { again=yes; pass_on; }' USR1
+  claim "$run.pid" "$revision" || exit 0
+  rm -f "$run.failing"
   # The service was stopped while this script was starting.
   [ ! -e "$run.down" ] || leave 0
   for left in "$run".*.claim "$run.child"; do
@@ -161,33 +251,29 @@ main() {
   rm -f "$run.failed"
   restarts=0 short=0 delay=1 last_sum=''
   while :; do
-    launch
-    await
+    if lives "$run.child"; then
+      adopt
+    else
+      await_mounts
+      launch
+      await_recovery
+      await
+      # The child of an earlier supervisor has claimed the pid file first.
+      ! lives "$run.child" || continue
+    fi
     if [ -n "$stopping" ]; then
       note stopped
       leave 0
     fi
-    # Only an orphan of an earlier supervisor can hold the pid file now, and this supervisor must not stop it.
-    ! lives "$run.child" || give_up "process $owner is already running without a supervisor: restart it"
-    [ "$status" -ne "$fatal" ] || give_up "manual intervention required: $(tail -n 1 "$out" | cut -c 1-1000)"
-    clock
-    lived=$((up - began))
-    # SIGKILL (from the OOM killer or an operator) does not count as a failed start, because the next start may succeed.
-    if [ "$lived" -lt "$short_life" ] && [ "$status" -ne "$killed" ]; then short=$((short + 1)); else short=0; fi
-    [ "$lived" -lt "$long_life" ] || delay=1
-    [ "$short" -lt "$max_short" ] || disk_full ||
-      give_up "gave up after $short starts that each lasted less than $short_life s; the last one ended $(how)"
-    say "ended $(how) after $lived s; next start in $delay s"
-    note "ended $(how) after $lived s"
-    put retry "$(($(date +%s) + delay)) it exited $(how) after $lived s"
+    [ "$status" != "$fatal" ] || give_up "manual intervention required: $(tail -n 1 "$out" | cut -c 1-1000)"
+    record_exit
     pause "$delay"
     [ -z "$stopping" ] || leave 0
-    if [ -n "$again" ]; then
-      short=0 delay=1 again=''
-    else
+    if [ -z "$again" ]; then
       delay=$((delay * 2))
       [ "$delay" -le "$longest_pause" ] || delay=$longest_pause
     fi
+    again=''
     restarts=$((restarts + 1))
   done
 }

@@ -98,11 +98,9 @@ describe.skipIf(!available.ok)(`moved data directories${available.ok ? '' : `: $
     const boot = (component: string) => bed.user(2, ['sh', `${BASE}/bin/service.sh`, 'boot', BASE, component]);
     expect((await boot('zookeeper')).code).toBe(0);
     await boot('kafka');
-    const expectedFailure =
-      'manual intervention required: /home/fams/disk2/kafka has no record (fams-ops.json) of kafka 1 of the cluster fams';
-    await waitUntil('the supervisor to give up', 60_000, async () => {
-      const { stdout } = await bed.user(2, ['cat', `${BASE}/run/kafka.failed`]);
-      return stdout.includes(expectedFailure) || stdout;
+    await waitUntil('the supervisor to wait for the disk', 60_000, async () => {
+      const { stdout } = await bed.user(2, ['cat', `${BASE}/run/kafka.failing`]);
+      return stdout.includes('waiting for the data directory /home/fams/disk2/kafka') || stdout;
     });
     const missingIdentity =
       /^Data directory \/home\/fams\/disk2\/kafka of Kafka broker 1 on 192\.168\.1\.2 has lost its identity file fams-ops\.json/;

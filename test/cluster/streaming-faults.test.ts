@@ -70,7 +70,8 @@ streaming:
   async function calculatorStatus(): Promise<{ readonly state: string; readonly reason: string }> {
     const { result } = await fams.run('status');
     const service = result.services.find(({ component }) => component === 'calculator');
-    if (service?.state === 'failed') return { state: 'failed', reason: service.reason ?? '' };
+    if (service?.state === 'failed' || service?.reason?.startsWith('it keeps exiting') === true)
+      return { state: 'failed', reason: service.reason ?? '' };
     return { state: result.job?.state ?? 'nothing', reason: result.job?.reason ?? '' };
   }
 

@@ -83,12 +83,12 @@ const SERVICES: readonly RemedyCase[] = [
     name: 'a supervisor gave up',
     inject: async (scene) => {
       await breakStartScript(scene);
-      await waitUntil('the supervisor to give up', 120_000, async () => {
-        const { code } = await scene.bed.user(HOST, ['test', '-e', `${BASE}/run/kafka.failed`]);
-        return code === 0 || 'it is still retrying';
+      await waitUntil('the supervisor to report the failure', 120_000, async () => {
+        const { code } = await scene.bed.user(HOST, ['test', '-e', `${BASE}/run/kafka.failing`]);
+        return code === 0 || 'not yet';
       });
     },
-    finding: { id: 'host.service', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /gave up after 5 starts/ },
+    finding: { id: 'host.service', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /keeps exiting within 10 s/ },
     exit: ANY_VERDICT_EXIT,
     person: fixStartScript,
   },

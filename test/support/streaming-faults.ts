@@ -20,7 +20,7 @@ export interface StreamingFaultContext {
 export interface StreamingFault {
   readonly name: string;
   readonly inject: (scene: StreamingFaultContext) => Promise<unknown>;
-  /** State of the job, or of its service if the supervisor gave up. */
+  /** State of the job, or `failed` if its service cannot start. */
   readonly state: 'counting' | 'waiting-for-cores' | 'failed';
   /** Must match the reason in status and the verify finding or, if the job keeps counting, its log. */
   readonly says: RegExp;
@@ -128,7 +128,7 @@ export const streamingFaults = ({ takenOver, damaged, lost, refusesTime }: Strea
       await kill(scene);
     },
     state: 'failed',
-    says: /gave up after 5 starts/,
+    says: /keeps exiting within 10 s/,
     heal: launch,
   },
   {

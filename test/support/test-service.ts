@@ -6,7 +6,7 @@ import { TestHost, type ShellName } from './test-shells.js';
 import { waitUntil } from './wait-until.js';
 
 const TEMPLATES = new URL('../../templates/', import.meta.url);
-const SCRIPTS = ['process', 'boot', 'restart', 'marks', 'supervise', 'service'].map((name) => `service/${name}.sh`);
+const SCRIPTS = ['process', 'boot', 'restart', 'marks', 'causes', 'supervise', 'service'].map((name) => `service/${name}.sh`);
 const SIGNAL_DEADLINE_MS = 60_000;
 
 export interface ScriptResult {

@@ -17,6 +17,8 @@ export function parseServiceFacts(
   const failures = records.blocks('failure');
   const waits = records.numbered('waits');
   const retries = records.numbered('retry');
+  const failing = records.numbered('failing');
+  const oldSupervisors = records.numbered('old-supervisor');
   const managed = records.numbered('managed');
   const down = records.numbered('down');
   const withSampler = records.numbered('marks');
@@ -35,6 +37,8 @@ export function parseServiceFacts(
       const facts: ServiceFacts = {
         state,
         ...(down.has(i) && { stoppedOnPurpose: true }),
+        ...(failing.has(i) && { isRetrying: true }),
+        ...(oldSupervisors.has(i) && { hasOldSupervisor: true }),
         pid: numberOrNull(pid),
         supervisorPid: numberOrNull(supervisor),
         ...(version !== undefined && { version }),
@@ -44,7 +48,7 @@ export function parseServiceFacts(
         hasOffsetSampler: withSampler.has(i),
         restarts: numberOrNull(restarts) ?? 0,
         fingerprint: /^[0-9a-f]{64}$/.test(fingerprint ?? '') ? (fingerprint ?? null) : null,
-        failure: failures.get(i)?.toString('utf8').trim() ?? waits.get(i) ?? retryReason(retries.get(i)),
+        failure: failures.get(i)?.toString('utf8').trim() ?? waits.get(i) ?? retryReason(retries.get(i), failing.get(i)),
         openFiles: numberOrNull(open),
         // Null if the limit is "unlimited".
         openFilesLimit: parseProcFileNumber(files.get(procLimitsPath(pid)), 'Max open files'),
@@ -60,10 +64,11 @@ export function parseServiceFacts(
   );
 }
 
-/** Formats a service's `.retry` file for display. The file holds the next start time in epoch seconds, then the reason. */
-function retryReason(text: string | undefined): string | null {
-  const [, seconds, reason = ''] = /^(\d{1,12}) (.*)$/.exec(text ?? '') ?? [];
-  return seconds === undefined ? null : `${reason}; next start at ${new Date(Number(seconds) * 1000).toISOString()}`;
+/** @param retry the service's `.retry` file: the next start time in epoch seconds, then how the last process exited */
+function retryReason(retry: string | undefined, failing: string | undefined): string | null {
+  const [, seconds, lastExit = ''] = /^(\d{1,12}) (.*)$/.exec(retry ?? '') ?? [];
+  if (seconds === undefined) return failing ?? null;
+  return `${failing ?? lastExit}; next start at ${new Date(Number(seconds) * 1000).toISOString()}`;
 }
 
 function parseRuntimes(records: ParsedScriptOutput): ReadonlyMap<number, RunningJvmFacts> {

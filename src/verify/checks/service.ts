@@ -44,10 +44,12 @@ export const hostService = check({
 
 /** Reports that all brokers are down. On Kafka 4, the other checks then get no metadata and can only report "unknown". */
 function judgeAllBrokersDown(placed: readonly PlacedInstance[], facts: FactsByHost): readonly Finding[] {
-  const states = placedInstancesOf({ placed }, KAFKA_COMPONENT).map(
-    ({ instance }) => facts.get(instance.host.name)?.services[KAFKA_COMPONENT]?.state,
+  const brokers = placedInstancesOf({ placed }, KAFKA_COMPONENT).map(
+    ({ instance }) => facts.get(instance.host.name)?.services[KAFKA_COMPONENT],
   );
-  if (states.length === 0 || !states.every((state) => state === 'stopped' || state === 'failed')) return [];
+  const isDown = (broker?: ServiceFacts): boolean =>
+    broker?.state === 'stopped' || broker?.state === 'failed' || broker?.isRetrying === true;
+  if (brokers.length === 0 || !brokers.every(isDown)) return [];
   return [crit(CLUSTER_FINDING_TARGET, 0, 'no Kafka broker is running', `Start the brokers with "fams-ops start ${KAFKA_COMPONENT}".`)];
 }
 
@@ -59,10 +61,11 @@ function judgeService({ instance, layout }: PlacedInstance, host: HostFacts, lim
   const logs = `Check "fams-ops logs ${selector}"`;
   if (service === undefined || service.state === 'absent')
     return warn(target, 'absent', 'is not installed', `Run "fams-ops ${deployCommandOf(component)}".`);
-  if (service.state === 'failed') {
+  if (service.state === 'failed' || service.isRetrying === true) {
+    const problem =
+      service.state === 'failed' ? 'failed, and its supervisor stopped restarting it' : 'cannot start, and its supervisor keeps retrying';
     const cause = service.failure === null ? '' : `: ${service.failure.trim()}`;
-    const fix = `${logs}, fix the cause, then run "fams-ops start ${selector}".`;
-    return warn(target, 'failed', `failed, and its supervisor stopped restarting it${cause}`, fix);
+    return warn(target, service.state, `${problem}${cause}`, `${logs}, fix the cause, then run "fams-ops start ${selector}".`);
   }
   if (service.state === 'stopped') {
     const start = `Start it with "fams-ops start ${selector}".`;

@@ -1,5 +1,5 @@
 // Services outlive the SSH session that started them and start again after a reboot.
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { SHELLS } from '../../support/test-shells.js';
@@ -111,6 +111,25 @@ describe.each(SHELLS)('%s', (shell) => {
     await it.call('start');
     expect(readFileSync(table, 'utf8')).toBe('precious\n');
   });
+
+  crontabTest(
+    'waits at boot for a base directory on another disk, also if an earlier release wrote the line',
+    { timeout: LONG },
+    async () => {
+      const it = service();
+      it.host.env = { ...it.host.env, HOME: it.host.dir };
+      const table = crontab(it, `# mine\n${line(it)}`);
+      await it.call('enlist');
+      const [mine, entry = '', ...rest] = readFileSync(table, 'utf8').trim().split('\n');
+      expect([mine, rest]).toEqual(['# mine', []]);
+      renameSync(it.host.home, `${it.host.home}.unmounted`);
+      // The disk appears during the first wait.
+      const mount = `[ "$1" != 5 ] || exec mv '${it.host.home}.unmounted' '${it.host.home}'`;
+      writeFileSync(join(it.host.fakes, 'sleep'), `#!/bin/sh\n${mount}\nexec /bin/sleep "$1"\n`, { mode: 0o755 });
+      await it.sh('-c', entry.replace('@reboot ', ''));
+      expect(it.pid('child')).toBeGreaterThan(0);
+    },
+  );
 
   crontabTest('starts the service at boot unless the user stopped it', { timeout: LONG }, async () => {
     const it = service();

@@ -50,6 +50,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   const exporter = jmxExporterLayout(zookeeperSpec, 'zookeeper/metrics.yaml', instance, resolved);
   const { service, files } = buildJvmService(instance, places, {
     data: { records: dataDirs, config: properties.path },
+    peers: instancesOf(resolved, 'zookeeper').map((server) => server.host.address),
     mainClass: 'org.apache.zookeeper.server.quorum.QuorumPeerMain',
     arguments: [properties.path],
     heap: instance.settings.heap,

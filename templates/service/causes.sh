@@ -1,0 +1,81 @@
+# Finds the reason why a service cannot start. Sourced by supervise.sh.
+# bin/COMPONENT.needs has one requirement per line: `dir PATH` for a data directory, `peer HOST` for a member of the service's quorum.
+
+# needs KIND: prints the requirements of that kind.
+needs() {
+  sed -n "s/^$1 //p" "$base/bin/$component.needs" 2>/dev/null
+}
+
+# unmounted_dir: prints the first data directory that is missing or empty, as it is before its disk is mounted. A directory with other
+# content is left to the start script, which refuses it unless the identity file matches.
+unmounted_dir() {
+  needs dir | while IFS= read -r dir; do
+    for entry in "$dir"/*; do
+      [ ! -e "$entry" ] || [ "$entry" = "$dir/lost+found" ] || continue 2
+    done
+    printf '%s\n' "$dir"
+    break
+  done
+}
+
+# replaced_dir: prints the first data directory that has an identity file, but was never in use: each start leaves fams-ops.started in it.
+replaced_dir() {
+  needs dir | while IFS= read -r dir; do
+    [ -e "$dir/fams-ops.json" ] && [ ! -e "$dir/fams-ops.started" ] || continue
+    printf '%s\n' "$dir"
+    break
+  done
+}
+
+# await_peer_names: waits until a majority of the peers can be resolved. ZooKeeper 3.4 resolves them only once (ZOOKEEPER-1506), so a server
+# that starts before DNS is available keeps running but never joins the ensemble.
+await_peer_names() {
+  peers=$(needs peer)
+  [ -n "$peers" ] && command -v getent >/dev/null 2>&1 || return 0
+  while :; do
+    margin=0 unknown=''
+    for peer in $peers; do
+      if resolves "$peer"; then margin=$((margin + 1)); else margin=$((margin - 1)) unknown="$unknown $peer"; fi
+    done
+    [ "$margin" -le 0 ] || break
+    put waits "waiting for DNS: cannot resolve$unknown"
+    sleep 3
+  done
+  rm -f "$run.waits"
+}
+
+resolves() {
+  case $1 in *[!0-9.]*) getent ahosts "$1" >/dev/null 2>&1 || getent hosts "$1" >/dev/null 2>&1 ;; esac
+}
+
+size_of() {
+  { wc -c <"$1"; } 2>/dev/null || echo 0
+}
+
+# mark_output: notes where the output of the next process begins, so that an earlier error is not blamed on it.
+mark_output() {
+  out_from=$(size_of "$out")
+  log_from=$(size_of "$log")
+}
+
+# written_since FILE OFFSET: prints the end of what was appended to FILE. A file that has shrunk was rotated.
+written_since() {
+  from=$2
+  [ "$(size_of "$1")" -ge "$from" ] || from=0
+  tail -c "+$((from + 1))" "$1" 2>/dev/null | tail -c 65536
+}
+
+# root_cause: prints the innermost exception of the last stack trace on stdin.
+root_cause() {
+  LC_ALL=C sed -nE 's/^(Caused by: |Exception in thread "[^"]*" )?(([a-z][A-Za-z0-9_]*\.)+[A-Za-z0-9_$]*(Exception|Error)(:.*)?)$/\2/p' |
+    tail -n 1
+}
+
+# last_error: prints, on one line, the exception that ended the last process, or else its last output. Kafka 4 writes most startup errors
+# only to its log.
+last_error() {
+  error=$(written_since "$out" "$out_from" | root_cause)
+  [ -n "$error" ] || error=$(written_since "$log" "$log_from" | root_cause)
+  [ -n "$error" ] || error=$(written_since "$out" "$out_from" | without_stack_frames | tail -n 3 | tr '\n' ' ')
+  printf '%s\n' "${error% }" | cut -c 1-500
+}
