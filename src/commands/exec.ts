@@ -29,7 +29,7 @@ export default class Exec extends BaseCommand<typeof Exec, ExecResult> {
     rolling: Flags.boolean({
       summary: 'Run on one host at a time, with its services stopped, and wait for the cluster to recover in between.',
     }),
-    reboot: Flags.boolean({ dependsOn: ['rolling'], summary: 'The command reboots the host: wait until it has restarted.' }),
+    reboot: Flags.boolean({ dependsOn: ['rolling'], summary: 'The command may reboot the host: if it does, wait until the host is back.' }),
     pause: Flags.boolean({ dependsOn: ['rolling'], summary: 'Prompt before each host. Answering "no" stops the run cleanly.' }),
     allow: allowRiskFlag,
   };

@@ -1,11 +1,13 @@
 // exec --rolling: runs a command on one host at a time while that host's services are stopped, for example to patch the operating system.
-import { maintenanceExecutor, MAX_MAINTENANCE_OUTPUT_BYTES } from '../apply/executors/maintenance.js';
+import { MAX_MAINTENANCE_OUTPUT_BYTES } from '../apply/executors/maintenance-control.js';
+import { maintenanceExecutor } from '../apply/executors/maintenance.js';
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
 import { quorumComponent } from '../cluster/quorum-members.js';
 import { AppError, toAppError } from '../errors/app-error.js';
 import { formatList } from '../errors/format.js';
 import { refusal } from '../errors/refusal.js';
 import type { HostName } from '../model/cluster.js';
+import type { EventSink } from '../model/event.js';
 import type { HostFacts } from '../model/facts.js';
 import { planMaintenance, programNameOf, type MaintenanceRequest } from '../plan/maintenance.js';
 import { isServiceActive } from '../plan/orphans.js';
@@ -31,8 +33,14 @@ async function runOnEachHost(run: Run, options: RollingExecOptions): Promise<Out
   const { cluster, dependencies, connections } = run;
   const hosts: HostExecResult[] = [];
   const selected = cluster.hosts.map(({ name }) => name).filter((name) => options.limit.length === 0 || options.limit.includes(name));
+  // A stage ends only after its gates, so the services of these hosts are ready again.
+  const recovered = new Set<HostName>();
+  const sink: EventSink = (event) => {
+    if (event.kind === 'stage-ends') for (const { kind, host } of event.stage.actions) if (kind === 'exec') recovered.add(host);
+    run.options.sink(event);
+  };
   const remaining = (): readonly HostName[] =>
-    selected.filter((name) => !hosts.some(({ host, exitCode }) => host === name && exitCode === 0));
+    selected.filter((name) => !recovered.has(name) || !hosts.some(({ host, exitCode }) => host === name && exitCode === 0));
   const hasFailed = (): boolean => hosts.some(({ exitCode }) => exitCode !== 0);
   // Thrown so that the history records a failure. The caller gets the output of the command instead.
   const failure = new AppError('COMMAND_FAILED', `${programNameOf(options.command)} failed.`, { todo: [] });
@@ -40,21 +48,34 @@ async function runOnEachHost(run: Run, options: RollingExecOptions): Promise<Out
     decide: (observed, current, isFirst) => decide(observed, current, selected, options, isFirst),
     finish: () => (hasFailed() ? Promise.reject(failure) : successOutcome(cluster.name, {})),
   };
-  const executors = { ...dependencies.executors, exec: maintenanceExecutor((result) => hosts.push(result)) };
+  const executors = { ...dependencies.executors, exec: maintenanceExecutor((result) => hosts.push(result), options.allow) };
   try {
-    await reconcile({ ...run, dependencies: { ...dependencies, executors } }, reconciler, {
+    await reconcile({ ...run, options: { ...run.options, sink }, dependencies: { ...dependencies, executors } }, reconciler, {
       ...options,
       planOnly: false,
       shouldStop: hasFailed,
     });
   } catch (thrown) {
     const error = toAppError(thrown);
-    if (error.message !== failure.message)
-      throw hosts.length === 0 ? error : error.withTodo(`To skip the hosts that are done, add --limit ${remaining().join()}.`);
+    if (error.message !== failure.message) throw withProgress(error, hosts, selected, remaining());
   }
   const exitCode = hasFailed() ? 1 : selected.some((name) => connections.failures.has(name)) ? 4 : 0;
   const result = { hosts, mostBytes: MAX_MAINTENANCE_OUTPUT_BYTES, remaining: remaining() };
   return { cluster: cluster.name, ok: exitCode === 0, exitCode, result };
+}
+
+/** Adds how far the run got, because an error replaces the result. */
+function withProgress(
+  error: AppError,
+  ran: readonly HostExecResult[],
+  selected: readonly HostName[],
+  remaining: readonly HostName[],
+): AppError {
+  if (ran.length === 0) return error;
+  if (remaining.length === 0)
+    return error.withTodo('The command has run on every host, so do not repeat it. Check the cluster with "fams-ops verify".');
+  if (remaining.length === selected.length) return error.withTodo('No host is done yet.');
+  return error.withTodo(`To skip the hosts that are done, add --limit ${remaining.join()}.`);
 }
 
 async function decide(

@@ -15,6 +15,8 @@ export interface HostExecResult {
   readonly stderr: string;
   /** True if stdout or stderr exceeded the output limit. */
   readonly truncated: boolean;
+  /** Only with --rolling: whether the host rebooted. */
+  readonly rebooted?: boolean;
 }
 
 /** Limits on captured output in bytes: per host's stdout or stderr, and in total. All output ends up in one JSON document. */
@@ -25,7 +27,7 @@ export interface ExecResult {
   readonly hosts: readonly HostExecResult[];
   /** Output limit in bytes per stream and host. */
   readonly mostBytes: number;
-  /** Only with --rolling: the hosts on which the command has not succeeded. */
+  /** Only with --rolling: the hosts on which the command has not succeeded, or whose services have not recovered. */
   readonly remaining?: readonly HostName[];
 }
 

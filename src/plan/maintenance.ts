@@ -7,7 +7,7 @@ import type { FactsByHost } from '../model/facts.js';
 import type { Action } from '../model/plan/action.js';
 import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import { isServiceActive } from './orphans.js';
+import { isServiceActive, isServiceExpectedUp } from './orphans.js';
 import { preferredElectionStage } from './preferred-election.js';
 
 export interface MaintenanceRequest {
@@ -28,9 +28,12 @@ export function planMaintenance(
   { command, deadlineMs, reboot }: MaintenanceRequest,
 ): readonly Stage[] {
   const active = resolved.placed.filter(({ instance }) => isServiceActive(facts.get(instance.host.name)?.services[instance.component]));
-  const gateOf = (component: ComponentName): ReadinessGateRef => ({
+  // A service that was already failing holds up only its own host.
+  const gateOf = (component: ComponentName, current: HostName): ReadinessGateRef => ({
     component,
-    hosts: placedInstancesOf({ placed: active }, component).map(({ instance }) => instance.host.name),
+    hosts: placedInstancesOf({ placed: active }, component)
+      .map(({ instance }) => instance.host.name)
+      .filter((host) => host === current || isServiceExpectedUp(facts.get(host)?.services[component])),
   });
   return hosts.flatMap((host): readonly Stage[] => {
     const onHost = active.filter(({ instance }) => instance.host.name === host);
@@ -39,7 +42,7 @@ export function planMaintenance(
     const component = (broker ?? onHost[0])?.instance.component ?? KAFKA_COMPONENT;
     const stops =
       services.length === 0 ? '' : `stop ${formatList(services.map((service) => service.component).toReversed(), services.length)}, then `;
-    const summary = `${stops}run ${programNameOf(command)}${reboot ? ' and wait for the reboot' : ''}`;
+    const summary = `${stops}run ${programNameOf(command)}${reboot ? ' and wait if it reboots' : ''}`;
 
     const action: Action = {
       id: `${host}/exec`,
@@ -56,7 +59,7 @@ export function planMaintenance(
       deadlineMs,
       reboot,
     };
-    const after = services.map((service) => gateOf(service.component));
+    const after = services.map((service) => gateOf(service.component, host));
     const stage: Stage = { id: `exec:${host}`, title: `Run the command on ${host}`, actions: [action], width: 'one', after };
     return broker === undefined ? [stage] : [stage, ...recoveryStages(host, runningBrokerId(broker))];
   });

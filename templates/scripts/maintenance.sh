@@ -2,9 +2,10 @@
 # back even if the caller disconnects or the host reboots.
 #
 # Arguments: BASE SECONDS REBOOT SERVICES COMMAND...
-# SECONDS limits the command, and again the wait for a reboot if REBOOT is `yes`. SERVICES is COMPONENT:STOP_SECONDS,... in start order.
-# Files in BASE/run/maintenance: stdout and stderr of the command, status (its exit status, or `timeout`), errors (of stops and starts), and
-# end (written last).
+# SECONDS limits the command, and again the wait for a reboot. REBOOT is `yes` if the command may reboot the host. SERVICES is
+# COMPONENT:STOP_SECONDS,... in start order.
+# Files in BASE/run/maintenance: stdout, stderr and session (id) of the command, status (its exit status, or `timeout`), errors (of stops
+# and starts), cancel (written by the caller, to get the services back as soon as possible), and end (written last).
 base=$1 seconds=$2 reboot=$3 services=$4
 shift 4
 dir=$base/run/maintenance
@@ -14,6 +15,8 @@ exec 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
 # shellcheck source=templates/service/process.sh
 . "$base/bin/process.sh"
 claim "$run.pid" || exit 1
+
+grace=30 # seconds without a sign of a reboot, after which none is expected any more
 
 start_order='' stop_order=''
 IFS=,
@@ -25,6 +28,7 @@ unset IFS
 # A controlled shutdown can take minutes. The .down file is removed at once, because it would keep the service stopped after a power cut.
 stop_services() {
   for service in $stop_order; do
+    [ ! -e "$dir/cancel" ] || return 1
     component=${service%:*}
     sh "$base/bin/service.sh" stop "$base" "$component" "${service#*:}" >/dev/null 2>>"$dir/errors" &
     stopper=$!
@@ -44,6 +48,7 @@ run_command() {
   ! command -v setsid >/dev/null 2>&1 || set -- setsid "$@"
   (exec "$@") </dev/null >"$dir/stdout" 2>"$dir/stderr" &
   job=$!
+  echo "$job" >"$dir/session"
   trap : USR1
   (
     left=$seconds
@@ -66,10 +71,37 @@ run_command() {
   echo "$status" >"$dir/status"
 }
 
-if stop_services; then
+# Seconds since boot, because the wall clock can jump.
+clock() {
+  read -r up rest </proc/uptime
+  up=${up%%.*}
+}
+
+# await_reboot: returns once no reboot is to be expected in time. A service that started during the shutdown would be killed halfway.
+await_reboot() {
+  clock
+  deadline=$((up + seconds)) quiet_at=$up
+  # The shutdown may have killed the command with a signal.
+  case $status in 0 | 129 | 137 | 143) quiet_at=$((up + grace)) ;; esac
+  while [ "$up" -lt "$deadline" ]; do
+    pending_reboot
+    if [ "$pending" != now ]; then
+      [ "$reboot" = yes ] && [ ! -e "$dir/cancel" ] || break
+      if [ -n "$pending" ]; then
+        due=${pending#* }
+        [ $((${due%% *} - $(date +%s))) -le $((deadline - up)) ] || break
+        quiet_at=$((up + grace))
+      fi
+      [ "$up" -lt "$quiet_at" ] || break
+    fi
+    sleep 1
+    clock
+  done
+}
+
+if stop_services && [ ! -e "$dir/cancel" ]; then
   run_command "$@"
-  # A service that started during the shutdown would be killed halfway. The shutdown may also have killed the command with a signal.
-  case $reboot:$status in yes:0 | yes:129 | yes:137 | yes:143) sleep "$seconds" ;; esac
+  await_reboot
 fi
 for component in $start_order; do
   sh "$base/bin/service.sh" start "$base" "$component" >/dev/null 2>&1

@@ -125,6 +125,41 @@ hooks: { afterHost: [sh, -c, 'echo "$FAMS_OPS_COMMAND $FAMS_OPS_HOST" >>hooks.lo
       expect((await fams.run('provision')).code).toBe(0);
     });
 
+    it('starts the services again on one Ctrl-C while it waits for a reboot', async () => {
+      const script = '(sleep 1500; sudo reboot) & touch /tmp/waits';
+      const child = fams.spawn('exec', '--rolling', '--reboot', '--limit', bed.address(3), '--', 'sh', '-c', script);
+      const ended = once(child, 'close');
+      await waitUntil('the command', 300_000, async () => (await bed.exec(3, ['rm', '/tmp/waits'])).code === 0 || 'not yet');
+      child.kill('SIGINT');
+      await ended;
+      expect(await states()).toEqual(allRunning);
+      const refused = await fams.run('exec', '--rolling', '--limit', bed.address(1), '--', 'true');
+      const [, pid = ''] = /"sudo kill (\d+)"/.exec(refused.error.todo.join()) ?? [];
+      expect([refused.code, (await bed.exec(3, ['kill', pid])).code], describeRun(refused)).toEqual([5, 0]);
+    });
+
+    it('does not count a host as done whose services do not start', async () => {
+      const script = '/home/fams/.fams-ops/fams/bin/kafka.run';
+      const limit = ['--limit', `${bed.address(1)},${bed.address(2)}`];
+      // Succeeds on the first host, and breaks the broker on the second.
+      for (const host of [1, 2]) await bed.user(host, ['cp', script, '/tmp/kafka.run']);
+      const command = `until [ -e /tmp/turn ]; do touch /tmp/asks; sleep 1; done; [ ! -s /tmp/turn ] || echo 'exit 1' >${script}`;
+      const running = fams.run('exec', '--rolling', ...limit, '--', 'sh', '-c', command);
+      const order: number[] = [];
+      await waitUntil('both hosts', 600_000, async () => {
+        for (const host of [1, 2].filter((other) => !order.includes(other)))
+          if ((await bed.exec(host, ['test', '-e', '/tmp/asks'])).code === 0)
+            await bed.user(host, ['sh', '-c', `printf '${order.push(host) === 2 ? 'break' : ''}' >/tmp/next; mv /tmp/next /tmp/turn`]);
+        return order.length === 2 || `${order.length} so far`;
+      });
+      const [, broken = 0] = order;
+      const { error } = await running;
+      expect(error.code).toBe('SERVICE_FAILED');
+      expect(error.todo).toContain(`To skip the hosts that are done, add --limit ${bed.address(broken)}.`);
+      await bed.user(broken, ['cp', '/tmp/kafka.run', script]);
+      expect((await fams.run('start')).code).toBe(0);
+    });
+
     it('has lost no acknowledged record', async () => {
       await writer.stop();
       const found = new Set(await kcat.consume('orders'));

@@ -1,11 +1,11 @@
 // exec --rolling on one host: starts maintenance.sh, follows it, and reconnects if the host reboots.
 import { AppError, toAppError } from '../../errors/app-error.js';
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
+import { concatRemoteScripts } from '../../hosts/session/scripts.js';
 import type { HostName } from '../../model/cluster.js';
 import type { GatePollResult } from '../../model/live.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
-import { waitUntil } from '../wait.js';
+import type { RiskName } from '../../model/plan/risk.js';
+import { interruptedRunError, waitUntil } from '../wait.js';
 import {
   catchAsFailedResult,
   runUntilFirstFailure,
@@ -13,35 +13,44 @@ import {
   type ExecutorResult,
   type ExecutorsByKind,
 } from './executor.js';
+import { controlMaintenance, MAX_MAINTENANCE_OUTPUT_BYTES } from './maintenance-control.js';
+import { requireNoNewReboot, requireNoPendingReboots } from './pending-reboots.js';
 import { serviceStartExecutor } from './service.js';
 
 export interface MaintenanceResult {
   readonly host: HostName;
-  /** Null if the command timed out, did not run, or did not reboot the host as expected. */
+  /** Null if the command timed out or did not run. */
   readonly exitCode: number | null;
   readonly stdout: string;
   readonly stderr: string;
   readonly truncated: boolean;
+  readonly rebooted: boolean;
 }
 
-/** Limit for the stdout and for the stderr of each host. */
-export const MAX_MAINTENANCE_OUTPUT_BYTES = 1 << 20;
-const REQUEST_MS = 20_000;
 /** Time to kill a command that has timed out and to start the services. */
 const SLACK_MS = 120_000;
 
 type Maintenance = ActionOfKind<'exec'>;
 
 /** A failed command is reported to `onResult` and is not a failed action, because the run must still wait for the services. */
-export const maintenanceExecutor = (onResult: (result: MaintenanceResult) => void): ExecutorsByKind['exec'] => ({
+export const maintenanceExecutor = (
+  onResult: (result: MaintenanceResult) => void,
+  allow: readonly RiskName[] = [],
+): ExecutorsByKind['exec'] => ({
   run: (actions, context) =>
     runUntilFirstFailure(actions, (action) =>
       catchAsFailedResult(async () => {
-        const { live } = context.cluster;
+        const { live, signal } = context.cluster;
+        const pendingBefore = await requireNoPendingReboots(action, allow, context.cluster);
         const follow = (): Promise<Ending> => beginAndFollow(action, context);
-        const ending = await (action.reboot && live.duringReboot !== undefined ? live.duringReboot(action.host, follow) : follow());
+        // A command can reboot the host even without --reboot.
+        const ending = await (live.duringReboot?.(action.host, follow) ?? follow());
         onResult(await readResult(action, ending, context));
-        return startServices(action, { ...context, session: live.session(action.host) });
+        const started = await startServices(action, { ...context, session: live.session(action.host) });
+        await requireNoNewReboot(action, pendingBefore, context.cluster);
+        const wasCutShort = signal.aborted && !ending.hasRebooted && (action.reboot || ending.status === '');
+        if (wasCutShort && started.result !== 'failed') throw interruptedRunError(`on ${action.host}, whose services were started again`);
+        return started;
       }),
     ),
 });
@@ -62,17 +71,8 @@ async function readState(action: Maintenance, context: ClusterExecutorContext): 
   return { boot, script, status };
 }
 
-async function control(
-  { host }: Maintenance,
-  { base, cluster }: ClusterExecutorContext,
-  verb: string,
-  ...args: readonly string[]
-): Promise<string> {
-  const session = cluster.live.session(host);
-  const options = { deadlineMs: REQUEST_MS, maxOutput: 2 * MAX_MAINTENANCE_OUTPUT_BYTES };
-  const outcome = await session.run(loadRemoteScript('maintenance-control'), [verb, base, ...args], options);
-  return requireScriptSuccess(session, outcome, verb === 'begin' ? 'start the command' : 'report the state of the command').stdout;
-}
+const control = ({ host }: Maintenance, { cluster }: ClusterExecutorContext, verb: string, ...args: readonly string[]): Promise<string> =>
+  controlMaintenance(cluster, host, verb, ...args);
 
 async function beginAndFollow(action: Maintenance, context: ClusterExecutorContext): Promise<Ending> {
   const { host, services, command, deadlineMs, reboot } = action;
@@ -80,12 +80,11 @@ async function beginAndFollow(action: Maintenance, context: ClusterExecutorConte
   const list = services.map(({ component, stopMs }) => `${component}:${Math.ceil(stopMs / 1000)}`).join();
   const args = [String(Math.ceil(deadlineMs / 1000)), reboot ? 'yes' : 'no', list, ...command];
   // A host without running services can go down before it has responded.
-  const answer = await control(action, context, 'begin', action.stopped.join(' '), loadRemoteScript('maintenance'), ...args).catch(
-    (error: unknown) => {
-      if (!reboot || toAppError(error).code !== 'HOST_LOST') throw error;
-      return '';
-    },
-  );
+  const script = concatRemoteScripts('pending-reboot', 'maintenance');
+  const answer = await control(action, context, 'begin', action.stopped.join(' '), script, ...args).catch((error: unknown) => {
+    if (!reboot || toAppError(error).code !== 'HOST_LOST') throw error;
+    return '';
+  });
   if (answer.trim() === 'busy')
     throw new AppError('NOT_READY', `The command of an earlier "exec --rolling" is still running on ${host}.`, {
       where: { host, file: `${context.base}/run/maintenance` },
@@ -101,20 +100,21 @@ async function beginAndFollow(action: Maintenance, context: ClusterExecutorConte
 
 async function followUntilEnded(action: Maintenance, bootBefore: string, context: ClusterExecutorContext): Promise<Ending> {
   const { host, services, deadlineMs, reboot } = action;
-  const { live, clock } = context.cluster;
+  const { live, clock, signal } = context.cluster;
   let ending: Ending = { status: '', hasRebooted: false };
   let lastSeen = clock.now();
   const poll = async (): Promise<GatePollResult> => {
     try {
+      if (signal.aborted) await control(action, context, 'cancel');
       const { boot, script, status } = await readState(action, context);
       ending = { status, hasRebooted: boot !== bootBefore };
       lastSeen = clock.now();
-      // A shutdown kills the script some time before it ends the connection.
-      const done = ending.hasRebooted || script === 'ended' || (script === 'killed' && !reboot);
-      return {
-        done,
-        detail: ending.hasRebooted ? 'the host has rebooted' : `the command has ${status === '' ? 'not ended yet' : 'ended'}`,
-      };
+      if (ending.hasRebooted) return { done: true, detail: 'the host has rebooted' };
+      // Not every init system reveals that a shutdown is what killed the script.
+      if (script === 'ended' || (script === 'killed' && (!reboot || signal.aborted)))
+        return { done: true, detail: reboot ? 'the command has ended without a reboot' : 'the command has ended' };
+      if (status !== '') return { done: false, detail: 'the command has ended' };
+      return { done: false, detail: `the command has not ended yet${signal.aborted ? '; the services start when it does' : ''}` };
     } catch (error) {
       if (clock.now() - lastSeen > deadlineMs) throw hostGoneError(action, error);
       await live.reconnect?.(host).catch(() => undefined);
@@ -125,7 +125,7 @@ async function followUntilEnded(action: Maintenance, bootBefore: string, context
     ...context.cluster,
     // Ctrl-C must not abandon a host whose services are stopped.
     signal: new AbortController().signal,
-    waitsFor: reboot ? `${host} to reboot` : `the command on ${host}`,
+    waitsFor: reboot ? `the command on ${host} and its reboot` : `the command on ${host}`,
     deadlineMs: services.reduce((total, { stopMs }) => total + stopMs, 2 * deadlineMs + SLACK_MS),
     todo: [`Check the host, then start its services with "fams-ops start --limit ${host}".`],
     poll,
@@ -153,12 +153,13 @@ async function readResult(
     stdout: stdout.slice(0, MAX_MAINTENANCE_OUTPUT_BYTES),
     stderr: stderr.slice(0, MAX_MAINTENANCE_OUTPUT_BYTES),
     truncated: [stdout, stderr].some((text) => Buffer.byteLength(text) > MAX_MAINTENANCE_OUTPUT_BYTES),
+    rebooted: hasRebooted,
   };
   const failure = (reason: string): MaintenanceResult => ({ ...output, exitCode: null, stderr: `${output.stderr}fams-ops: ${reason}\n` });
-  if (reboot && hasRebooted) return { ...output, exitCode: 0 };
+  // A shutdown may kill the command before or while it exits.
+  if (reboot && hasRebooted && ['', '129', '137', '143'].includes(status)) return { ...output, exitCode: 0 };
   if (status === 'timeout') return failure(`timed out after ${deadlineMs / 1000} s`);
   if (status === '') return failure(errors.trim() || 'the command was cut off; if it reboots the host, add --reboot');
-  if (reboot && status === '0') return failure(`the host did not reboot within ${deadlineMs / 1000} s`);
   return { ...output, exitCode: Number(status) };
 }
 

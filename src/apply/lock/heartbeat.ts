@@ -66,6 +66,8 @@ export class HeartbeatLock implements ClusterLock {
       await clock.sleep(heartbeatMs, this.ended.signal);
       if (this.ended.signal.aborted) return;
       if (place.isRebooting?.() === true) {
+        // The command that may reboot the host can run for longer than the lock lasts without a heartbeat.
+        if (place.session === session) await renewHostLock(place, token).catch(() => false);
         last = clock.now();
         continue;
       }

@@ -141,6 +141,17 @@ describe.each(SHELLS)('%s', (shell) => {
     expect((await acquire(made, await holderNamed('bob'))).held).toBe(true);
   });
 
+  test('keeps renewing the lock on a host whose command may reboot it', { timeout: LONG }, async () => {
+    const made = hosts(1);
+    const places = lockHostsOf(made).map((place) => ({ ...place, isRebooting: () => true }));
+    const lock = await acquireLock(places, await holderNamed('alice'), { signal, heartbeatMs: 50 });
+    cleanups.push(() => lock.release());
+    const [file = ''] = made.flatMap((host) => readdirSync(join(host.base, 'lock')).map((name) => join(host.base, 'lock', name)));
+    utimesSync(file, 1, 1);
+    await waitUntil('a heartbeat', LONG, () => Promise.resolve(statSync(file).mtimeMs > 1000 || 'none'));
+    expect(lock.held).toBe(true);
+  });
+
   test('renews the lock without disk space, and uses the wall clock for locks of older versions', { timeout: LONG }, async () => {
     const made = hosts();
     const lock = await acquire(made, await holderNamed('alice'), { heartbeatMs: 50 });
