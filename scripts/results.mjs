@@ -240,7 +240,7 @@ export const RESULTS = {
     notes: [
       '`exitCode` is null if the connection failed or broke, or the command timed out.',
       '`truncated` is true if stdout or stderr exceeded `mostBytes`, the limit for each.',
-      'With `--rolling`, `remaining` lists the hosts on which the command has not succeeded.',
+      'With `--rolling`, `remaining` lists the hosts that are not done, and each host has `rebooted`.',
     ],
   },
   feed: {
@@ -553,7 +553,7 @@ export const RESULTS = {
       consoles: WEB_UIS,
     },
     notes: [
-      "A service's `state` is `running`, `starting`, `stopped`, `failed`, `absent`, or `unknown` if the host could not be read; `reason` says why. While `starting`, `pid` is null: the supervisor is backing off, or the start script is waiting.",
+      "A service's `state` is `running`, `starting`, `stopped`, `failed`, `absent`, or `unknown` if the host could not be read; `reason` says why. While `starting`, `pid` is null: the service is waiting to start, or keeps exiting and is being retried. A `failed` service is not retried.",
       '`version` is the Kafka or Spark version that the process runs, or null if it is not running.',
       '`supervisor` is `systemd-user` or `detached`. `bootedBy` is `systemd`, `cron`, or null if nothing starts the service at boot.',
       '`job` (the calculator), `producer` and `spark` are null if they were not launched.',
