@@ -61,7 +61,7 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
 
   beforeAll(async () => {
     await softwareJars(generation.kafka);
-    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
+    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java', jvm: 'untuned' });
     fams = new Fams(bed);
     const topics = ['source', 'copy'].map((name) => `{ name: ${name}, partitions: ${PARTITIONS} }`).join(', ');
     await fams.write(

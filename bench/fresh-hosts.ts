@@ -27,7 +27,7 @@ export class FreshHosts {
 
   /** Starts the hosts and creates the default inventory. @param flags for `init` */
   static async start(hosts: readonly number[], ...flags: readonly string[]): Promise<FreshHosts> {
-    const fresh = new FreshHosts(await startBed({ hosts: hosts.length, rootfs: 'java' }), hosts);
+    const fresh = new FreshHosts(await startBed({ hosts: hosts.length, rootfs: 'java', jvm: 'untuned' }), hosts);
     assertExitCode(await fresh.fams.run('init', ...flags, ...fresh.addresses()));
     await appendFile(fresh.fams.inventory, `ssh: { identityFile: ${fresh.bed.keyFile} }\n`);
     return fresh;

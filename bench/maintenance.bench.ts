@@ -25,7 +25,7 @@ describe.skipIf(!available.ok)('maintenance of Kafka 4 on 3 hosts', () => {
 
   beforeAll(async () => {
     for (const version of VERSIONS) await softwareJars({ version, scala: '2.13' });
-    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
+    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java', jvm: 'untuned' });
     fams = new Fams(bed);
     await writeInventory();
     assertExitCode(await fams.run('provision'));

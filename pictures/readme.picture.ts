@@ -23,7 +23,7 @@ let commands: string;
 
 beforeAll(async () => {
   await fillCache(KAFKA_4);
-  bed = await startBed({ hosts: 3, rootfs: 'systemd' });
+  bed = await startBed({ hosts: 3, rootfs: 'systemd', jvm: 'untuned' });
   const key = join(bed.home, '.ssh', 'id_ed25519');
   await mkdir(dirname(key), { recursive: true, mode: 0o700 });
   await copyFile(bed.keyFile, key);

@@ -7,10 +7,12 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { findInPath } from '../../scripts/tools.mjs';
+import { KAFKA_4_SOFTWARE, kafkaBundle } from './kafka-jars.js';
 
 const testbed = join(dirname(dirname(fileURLToPath(import.meta.url))), 'testbed');
 const bedScript = join(testbed, 'bed');
 const rootfsScript = join(testbed, 'rootfs.sh');
+const cdsScript = join(testbed, 'cds.sh');
 
 /** `bare` has no Java. `systemd` is `java` with systemd as init and user sessions; the others use a shell as init. */
 export type Rootfs = 'java' | 'bare' | 'systemd';
@@ -22,6 +24,8 @@ export interface BedOptions {
   readonly disk?: string;
   /** Content of each host's /etc/hosts: all hosts, only itself as 127.0.1.1 (as on Debian), or no names. */
   readonly names?: 'full' | 'debian' | 'ip';
+  /** By default, JVMs use only the C1 compiler and an AppCDS archive of Kafka 4, which start a node with a third of the CPU time. */
+  readonly jvm?: 'untuned';
   /** Extra variables for `bed up`, such as SSHD_OPTS or PASSWORD. */
   readonly env?: Readonly<Record<string, string>>;
 }
@@ -85,14 +89,19 @@ export async function startBed(options: BedOptions): Promise<Bed> {
   return new Bed(dir, (await readFile(join(dir, 'op', 'password'), 'utf8')).trim(), lifeline);
 }
 
-async function settings({ rootfs, disk, names }: Partial<BedOptions>): Promise<Record<string, string>> {
+async function settings({ rootfs, disk, names, jvm }: Partial<BedOptions>): Promise<Record<string, string>> {
+  return { ...(rootfs && (await rootfsSettings(rootfs, jvm))), ...(disk && { DISK: disk }), ...(names && { NAMES: names }) };
+}
+
+async function rootfsSettings(rootfs: Rootfs, jvm: BedOptions['jvm']): Promise<Record<string, string>> {
+  const build = async (script: string, ...args: readonly string[]): Promise<string> =>
+    (await execa(script, args, { stderr: 'inherit' })).stdout;
+  const dir = await build(rootfsScript, rootfs);
+  const isTuned = rootfs !== 'bare' && jvm !== 'untuned';
   return {
-    ...(rootfs && {
-      ROOTFS: (await execa(rootfsScript, [rootfs], { stderr: 'inherit' })).stdout,
-      INIT: rootfs === 'systemd' ? 'systemd' : 'bash',
-    }),
-    ...(disk && { DISK: disk }),
-    ...(names && { NAMES: names }),
+    ROOTFS: dir,
+    INIT: rootfs === 'systemd' ? 'systemd' : 'bash',
+    ...(isTuned && { CDS: await build(cdsScript, dir, (await kafkaBundle(KAFKA_4_SOFTWARE)).archive) }),
   };
 }
 
@@ -191,7 +200,7 @@ export class Bed {
   clock = (host: number, offset: string) => this.#do('clock', host, offset);
 
   /** Also creates the host if the bed does not have it yet, optionally of a different kind. */
-  async boot(host: number, kind: Pick<BedOptions, 'disk' | 'names'> & { readonly rootfs?: Rootfs } = {}): Promise<void> {
+  async boot(host: number, kind: Partial<Pick<BedOptions, 'disk' | 'names' | 'rootfs' | 'jvm'>> = {}): Promise<void> {
     await this.#checked(['boot', String(host)], await settings(kind));
   }
 

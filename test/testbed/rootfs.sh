@@ -6,6 +6,7 @@
 #   rootfs.sh systemd   java, systemd as init with user sessions, and cron
 #
 # None includes Python, ps or pgrep, because fams-ops must not need them on a host.
+# Every JVM reads default options from /etc/jvm-options, which is empty unless the bed has a CDS archive.
 # The result is cached in $FAMS_OPS_TEST_CACHE (default ${XDG_CACHE_HOME:-~/.cache}/fams-ops-test) and rebuilt when its recipe
 # changes. The packages come from this machine's apt sources.
 set -euo pipefail
@@ -31,19 +32,39 @@ suite=$(. /etc/os-release && echo "${VERSION_CODENAME:-}")
 # Tests do not need these directories, and omitting them saves a third of the size.
 unread=(doc man info locale i18n lintian bug icons)
 
+# fams-ops unsets JAVA_TOOL_OPTIONS and checks /proc/PID/exe, so neither a variable nor a wrapper script can pass options to its JVMs.
+# jlink can store them in the module image. It needs the JDK's jmods, but hosts must have only a JRE.
+link_jvm_options() { # runs inside the root file system
+  local home
+  home=$(readlink -f /usr/bin/java) && [ -e "$home" ] || return 0
+  home=${home%/bin/java}
+  cd "$(mktemp -d)"
+  apt-get -qq -o APT::Sandbox::User=root download openjdk-17-jdk-headless
+  dpkg-deb --extract ./*.deb jdk
+  java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --module jdk.jlink/jdk.tools.jlink.internal.Main --module-path "jdk$home/jmods" \
+    --add-modules ALL-MODULE-PATH --add-options=-XX:VMOptionsFile=/etc/jvm-options --output linked
+  mv linked/lib/modules "$home/lib/modules"
+  rm -rf "$PWD"
+  cd /
+  : >/etc/jvm-options
+  # The JDK's own CDS archive is valid for one module image only.
+  java -Xshare:dump >/dev/null
+}
+
 recipe() { # DIRECTORY
   # Packages that link a manual page into man1, such as the JRE, fail to install without it.
   # shellcheck disable=SC2016  # mmdebstrap's own shell expands $1
-  mmdebstrap --quiet --mode=root --variant=minbase --format=directory --include="$packages" \
+  LINK_JVM_OPTIONS="$(declare -f link_jvm_options); link_jvm_options" mmdebstrap --quiet --mode=root --variant=minbase --format=directory --include="$packages" \
     "${unread[@]/#/--dpkgopt=path-exclude=/usr/share/}" \
     --essential-hook='mkdir -p "$1/usr/share/man/man1"' \
+    --customize-hook='chroot "$1" env -u TMPDIR bash -ec "$LINK_JVM_OPTIONS"' \
     --customize-hook='chroot "$1" dpkg -L procps | grep bin/ | chroot "$1" xargs rm -f' \
     --customize-hook='cd "$1" && rm -rf var/cache/* var/log/* var/lib/apt/lists/* etc/ssh/ssh_host_*' \
     "${apt_options[@]}" "$suite" "$1" "${sources[@]}"
 }
 
 cache=${FAMS_OPS_TEST_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/fams-ops-test}
-digest=$( (declare -f recipe && echo "$packages" "${unread[@]}" "$suite" "$(uname -m)") | sha256sum | cut -c1-12)
+digest=$( (declare -f recipe link_jvm_options && echo "$packages" "${unread[@]}" "$suite" "$(uname -m)") | sha256sum | cut -c1-12)
 rootfs=$cache/rootfs/$name-$digest
 if [ -d "$rootfs" ]; then
   echo "$rootfs"

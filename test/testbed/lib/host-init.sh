@@ -81,6 +81,14 @@ install_key() { # runs at every boot, because the key may have changed while the
   chmod 600 etc/ssh/ssh_host_ed25519_key
 }
 
+tune_jvms() {
+  [ -n "$cds" ] && [ -e etc/jvm-options ] || return 0
+  touch etc/jvm-classes.jsa
+  mount --bind -o ro "$cds" etc/jvm-classes.jsa
+  # A JVM with another class path falls back to the JDK's own archive. -Xlog keeps it from saying so on stdout.
+  [ -s etc/jvm-options ] || echo '-XX:TieredStopAtLevel=1 -XX:SharedArchiveFile=/etc/jvm-classes.jsa -Xlog:cds*=off' >etc/jvm-options
+}
+
 mount_kernel() {
   local node link
   mount -t proc proc proc
@@ -133,6 +141,7 @@ hostname "$name"
 mount_root
 [ -e etc/fams-bed ] || first_boot
 install_key
+tune_jvms
 mount_kernel
 start_network
 become_init

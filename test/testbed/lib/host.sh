@@ -13,7 +13,7 @@ boot_host() { # H
   if [ ! -d "$dir" ]; then
     mkdir "$dir"
     . "$BED/settings"
-    rootfs=${ROOTFS:-$rootfs} disk=${DISK:-$disk} names=${NAMES:-$names} init=${INIT:-$init} sshd_opts=${SSHD_OPTS:-$sshd_opts}
+    rootfs=${ROOTFS:-$rootfs} disk=${DISK:-$disk} names=${NAMES:-$names} init=${INIT:-$init} sshd_opts=${SSHD_OPTS:-$sshd_opts} cds=${CDS:-$cds}
     save_settings "$dir/settings"
   fi
   [ -f "$dir/key" ] || new_key "$dir"
