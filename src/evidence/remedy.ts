@@ -1,6 +1,6 @@
 // Builds remedies: remedy`Run ${on(host, changes('chmod 600', path))}. If it persists, run ${conditional(ops.provision)}.`
 import { quoteShellArg } from '../errors/shell-quote.js';
-import type { CommandEffect, Remedy, RemedyCommand, RemedyOrText } from '../model/check.js';
+import type { CommandEffect, Remedy, RemedyCommand, RemedyOrText } from '../model/remedy.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
 
 export const NO_REMEDY: Remedy = { fix: '', commands: [] };

@@ -1,32 +1,13 @@
 // Checks only evaluate data that was already collected. The check engine reports whatever could not be read as unknown.
 import type { ComponentName, HostName } from './cluster.js';
 import type { DeploymentTier } from './component.js';
+import type { Remedy } from './remedy.js';
 import type { PlacedInstance, ResolvedCluster } from './resolved.js';
 import type { CheckEvidence, EvidenceSource } from './source.js';
 
+export type * from './remedy.js';
+
 export type CheckStatus = 'ok' | 'warn' | 'crit' | 'unknown' | 'skip';
-
-/** The most that a command may do. */
-export type CommandEffect = 'reads' | 'changes' | 'restarts' | 'destroys';
-
-export interface RemedyCommand {
-  /** A line that needs a shell is `['sh', '-c', LINE]`. */
-  readonly argv: readonly string[];
-  /** Where to run it; null for the operator's machine. */
-  readonly host: HostName | null;
-  readonly effect: CommandEffect;
-  /** Whether it needs something first: a condition or decision in the text, a manual step, root, or a value for a placeholder. */
-  readonly conditional: boolean;
-}
-
-export interface Remedy {
-  /** The text, with each command in double quotes. Empty for a passing check, unless it carries a recommendation. */
-  readonly fix: string;
-  readonly commands: readonly RemedyCommand[];
-}
-
-/** A plain string is a remedy without commands. */
-export type RemedyOrText = Remedy | string;
 
 /**
  * A check's result for one target. The engine reports `unknown` for an unreadable source; a check does so only when a response lacks the

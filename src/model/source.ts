@@ -1,5 +1,5 @@
 // Evidence sources: the data that checks can read from a cluster, each with a timeout and a remedy for a failed read.
-import type { RemedyOrText } from './check.js';
+import type { RemedyOrText } from './remedy.js';
 import type { ComponentName, HostName } from './cluster.js';
 import type { HostFacts } from './facts.js';
 import type { KafkaAdminFactory } from './kafka-admin.js';

@@ -1,5 +1,6 @@
 // The dashboard in a real browser at phone and desktop widths: layout, contrast, escaping and keyboard access.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { changes, ops, remedy } from '../../src/evidence/remedy.js';
 import { HotListHistory } from '../../src/flows/web/hot-trend.js';
 import { EMPTY_DASHBOARD_SECTION, type DashboardOverview } from '../../src/flows/web/overview.js';
 import { openDashboard, type RunningDashboard } from '../../src/views/web/dashboard.js';
@@ -10,7 +11,7 @@ import { healthOverview, topicNamed } from '../unit/views/web/overviews.js';
 
 const chromium = findInPath('chromium');
 const MARKUP = '<img src=x onerror=alert(1)><b>page</b>';
-const START = 'Start it with "fams-ops start kafka --limit n2".';
+const START = remedy`Start it with ${ops.start('kafka', 'n2')}.`;
 
 /** Browser script that lists every text with a contrast ratio below 4.5:1. */
 const LOW_CONTRAST_SCRIPT = `(() => {
@@ -73,7 +74,7 @@ describe.skipIf(chromium === undefined)(`the dashboard in a browser${chromium ==
     'kafka.isr',
     `${'long-topic-name-'.repeat(9)}/0`,
     'only one replica is in sync',
-    `Run "fams-ops start ${'x'.repeat(90)}".`,
+    remedy`Run ${changes('fams-ops start', 'x'.repeat(90))}.`,
   );
 
   it('shows a one-line status for a healthy cluster', async () => {

@@ -31,14 +31,18 @@ export const kafkaCertificates = check({
     'host. Expiry within warnDays is a warning, and within critDays it is critical; "fams-ops provision" renews the certificates with ' +
     'a rolling restart. Once they expire, all nodes reject each other. A node also rejects the others if its clock is outside their ' +
     'validity period. A node that was down during a CA rotation is rejected until "fams-ops provision" issues it a new certificate.',
-  judge: ({ facts, certificates }, resolved, placed, limits) => [
-    ...placed.flatMap((placement) => {
+  judge: ({ facts, certificates }, resolved, placed, limits) => {
+    const nodes = placed.filter(({ layout }) => layout.membership !== undefined);
+    const findings = nodes.flatMap((placement) => {
       const host = facts.get(placement.instance.host.name);
-      if (host === undefined || placement.layout.membership === undefined) return [];
+      if (host === undefined) return [];
       return [judgeNode(placement, host, certificates, commonNamesIn(resolved.trust?.authorities ?? ''), limits)];
-    }),
-    ...judgeCa(resolved, [...facts.values()], limits),
-  ],
+    });
+    // If every certificate has expired, the cluster is down already, so the downtime is no longer the operator's decision.
+    const isDown = findings.filter(({ value }) => Number(value) < 0).length === nodes.length;
+    const unconditional = (one: Finding): Finding => ({ ...one, commands: one.commands.map((step) => ({ ...step, conditional: false })) });
+    return [...(isDown ? findings.map(unconditional) : findings), ...judgeCa(resolved, [...facts.values()], limits)];
+  },
 });
 
 const RENEW_REMEDY = remedy`Run ${ops.provision} to renew the certificates with a rolling restart.`;

@@ -29,6 +29,8 @@ interface Given {
   readonly key?: SecretFileFacts;
   readonly host?: Partial<HostFacts>;
   readonly lost?: true;
+  /** Whether the cluster has a second broker, which could not be read. */
+  readonly hasUnreadBroker?: true;
   /** The trusted CA certificates, as PEM. */
   readonly trusted?: string;
 }
@@ -41,6 +43,7 @@ async function judged({
   key = KEY,
   host = {},
   lost,
+  hasUnreadBroker,
   trusted = ca.certificate,
 }: Given): Promise<readonly Finding[]> {
   const { placed, ...assumed } = clusterFor(OPTIONS);
@@ -66,7 +69,10 @@ async function judged({
     clusterEvidenceEntry(nodeCertificatesSource, { ok: true, value: [presented] }),
   ]);
   const resolved = { ...assumed, placed, trust: trust === null ? null : { ...trust, authority: signer, authorities: trusted } };
-  return kafkaCertificates.judge({ evidence, resolved, hosts: ['10.0.0.1'], placed: brokers });
+  const unread = clusterFor({ ...OPTIONS, hosts: ['10.0.0.2'] }).placed.filter(
+    ({ instance }) => hasUnreadBroker && instance.component === 'kafka',
+  );
+  return kafkaCertificates.judge({ evidence, resolved, hosts: ['10.0.0.1'], placed: [...brokers, ...unread] });
 }
 
 const findings = async (given: Given): Promise<readonly string[]> =>
@@ -75,6 +81,8 @@ const findings = async (given: Given): Promise<readonly string[]> =>
 it.each<[string, Given, RegExp]>([
   ['chmod for a readable key', { key: { ...KEY, mode: 0o644 } }, /^Next: fams-ops exec --limit 10\.0\.0\.1 -- chmod 600 \/\S+\.pem$/m],
   ['no new CA for a lost CA key', { lost: true }, /^Next: fams-ops verify --explain kafka\.certificates$/m],
+  ['downtime if all certificates have expired', { shown: -0.5 }, /^Next: fams-ops provision --allow downtime$/m],
+  ['no downtime if a node may still work', { shown: -0.5, hasUnreadBroker: true }, /^Next: fams-ops verify --explain/m],
 ])('suggests %s', async (_, given, next) => {
   const checks = (await judged(given)).map((finding) => ({ ...finding, id: kafkaCertificates.id, tier: 'storage' as const, ms: 0 }));
   expect(verdictText({ status: 'warn', checks }, '', false)).toMatch(next);
