@@ -6,21 +6,21 @@ import { readOffsetSamples } from '../../kafka/live.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
 import { isPartitionOffline } from '../../cluster/topics.js';
 import type { ConfigValue, EffectiveConfig } from '../../model/kafka-config.js';
-import type { ClusterMetadata, TopicState } from '../../model/observed.js';
+import type { TopicState } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { withProgressMessage } from '../run/phase.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { readBrokerConfigs } from './broker-configs.js';
 import { requireTopic, withKafkaAdmin } from '../run/kafka-context.js';
 import { findTopicConsumerGroups, type TopicConsumerGroup } from './consumers.js';
-import { readReplicaSizes, type BrokerReplicaSizes } from './sizes.js';
+import { readReplicaSizes } from './sizes.js';
 import {
   replicaSizesOf,
   areTopicSummariesComplete,
   recordCountOf,
   summarizeTopics,
-  type OffsetsByPartition,
   type TopicSummary,
+  type PartitionData,
 } from './summary.js';
 import { listOpenTransactions } from './transactions.js';
 
@@ -107,13 +107,6 @@ export const showTopic = (options: TopicShowOptions): Promise<Outcome<TopicDetai
     };
     return { cluster: cluster.name, ok: complete, exitCode: complete ? 0 : 3, result };
   });
-
-interface PartitionData {
-  readonly metadata: ClusterMetadata;
-  readonly first: OffsetsByPartition;
-  readonly end: OffsetsByPartition;
-  readonly sizes: readonly BrokerReplicaSizes[];
-}
 
 const partitionsOf = (topic: TopicState, { metadata, first, end, sizes }: PartitionData): readonly TopicPartitionDetails[] =>
   topic.partitions

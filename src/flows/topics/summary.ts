@@ -47,7 +47,7 @@ export interface BrokerStorageSummary {
 
 export type OffsetsByPartition = ReadonlyMap<string, ReadResult<number>>;
 
-interface PartitionData {
+export interface PartitionData {
   readonly metadata: ClusterMetadata;
   readonly first: OffsetsByPartition;
   readonly end: OffsetsByPartition;

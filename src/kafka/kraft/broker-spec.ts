@@ -8,24 +8,13 @@ import { fillTemplate } from '../../service/files/placeholders.js';
 import { createNodeIdListReader } from '../../service/files/roster.js';
 import { readTemplate } from '../../service/files/templates.js';
 import { tmpDirFlag, consoleToolJvmFlags } from '../../service/jvm.js';
-import { planBundleInstall, baseDirLayout, hostDirsOf, type HostDirs } from '../../service/paths.js';
-import { buildJvmService, runningConfigCopyPath } from '../../service/jvm-service.js';
+import { hostDirsOf, type HostDirs } from '../../service/paths.js';
 import { kafkaDistributionDirs } from '../distribution.js';
-import { jmxExporterLayout } from '../jmx-exporter.js';
 import { NEWEST_RELEASE_CONFIG_KEYS } from './config/keys.js';
 import { listenerCertificateFiles, listenerKeystoreConfigs } from './security/listener-certificate.js';
 import { storageFormatParams } from './storage-format.js';
 import { brokerListenersFor, formatAdvertisedListeners, formatListenersConfig, INTERNAL_LISTENER } from './config/listeners.js';
-import {
-  caCertPath,
-  classPathOf,
-  clusterIdPath,
-  log4j2File,
-  nodeCertificate,
-  nodeDataDir,
-  sharedKraftNodeFiles,
-  truststoreFile,
-} from './node-layout.js';
+import { nodeDataDir, kraftNodeLayout } from './node-layout.js';
 import { renderNodeProperties, renderNodeIdList } from './config/node-properties.js';
 import { kraftConfigReader } from './config/deployed-config.js';
 
@@ -57,58 +46,24 @@ export const brokerSpec: ComponentSpec = {
 };
 
 function layout(instance: Instance, resolved: ResolvedInstances): Layout {
-  const { host, settings } = instance;
+  const { host } = instance;
   const places = hostDirsOf(resolved.cluster, host);
-  const software = planBundleInstall('kafka', instance, resolved);
-  const properties = { path: `${places.conf}/server.properties`, text: serverProperties(instance, places, resolved), mode: 0o644 };
   const dataDirs = instanceDirsOf(instance, 'log.dirs').map((path) => nodeDataDir(path, instance, resolved, holdsPartitions));
-  const exporter = jmxExporterLayout(brokerSpec, 'kafka/metrics.yaml', instance, resolved);
-  const { service, files } = buildJvmService(instance, places, {
-    data: { records: dataDirs, config: properties.path },
-    mainClass: 'kafka.Kafka',
-    arguments: [properties.path],
-    heap: settings.heap,
-    flags: exporter.flags,
-    configFiles: [properties, truststoreFile(places, resolved), ...exporter.configFiles],
-    log4j: log4j2File('kafka', places),
-    log4j2: true,
-    classPath: [classPathOf(software)],
-    software: [software, ...exporter.software],
-    logs: ['kafka.log', 'kafka.out'],
-    stopMs: 180_000,
-    sampledDirs: dataDirs.map(({ path }) => path),
-  });
-  const ports = brokerListenersFor(resolved.cluster.access).map(({ port }): PortSpec => ({
-    name: port,
-    address: host.address,
-    port: portOf(instance, port),
-    ...(port === INTERNAL_LISTENER.port ? { admin: true, internal: true } : { clients: true }),
-  }));
-  return {
-    ports: [...ports, ...exporter.ports],
+  return kraftNodeLayout(brokerSpec, instance, resolved, {
+    properties: { path: `${places.conf}/server.properties`, text: serverProperties(instance, places, resolved), mode: 0o644 },
+    jvm: { stopMs: 180_000, sampledDirs: dataDirs.map(({ path }) => path) },
+    ports: brokerListenersFor(resolved.cluster.access).map(({ port }): PortSpec => ({
+      name: port,
+      address: host.address,
+      port: portOf(instance, port),
+      ...(port === INTERNAL_LISTENER.port ? { admin: true, internal: true } : { clients: true }),
+    })),
     connectsTo: ['controller', 'kafka'],
-    dirs: baseDirLayout(host, places),
     dataDirs,
-    bundles: [software, ...exporter.software],
-    files: [
-      ...sharedKraftNodeFiles(places, resolved),
-      ...files,
-      { path: `${places.conf}/brokers.properties`, text: roster(resolved), mode: 0o644 },
-      toolsEnvFile(instance, places),
-    ],
-    membership: {
-      clusterId: clusterIdPath(places),
-      truststore: caCertPath(places),
-      caKey: null,
-      format: storageFormatParams(instance, resolved, null),
-    },
-    certificates: [nodeCertificate(instance, places, resolved)],
+    files: [{ path: `${places.conf}/brokers.properties`, text: roster(resolved), mode: 0o644 }, toolsEnvFile(instance, places)],
+    membership: { caKey: null, format: storageFormatParams(instance, resolved, null) },
     listenerCertificate: listenerCertificateFiles(places.conf),
-    service,
-    stateFile: null,
-    config: { path: properties.path, started: runningConfigCopyPath(places, KAFKA_COMPONENT) },
-    heaps: [settings.heap],
-  };
+  });
 }
 
 /** Ignores the metadata log, which is a broker's only directory if the broker started before the controllers. */

@@ -4,28 +4,17 @@ import type { CaKeyFile, PlannedCertificate } from '../../model/membership.js';
 import { instanceDirOf, portOf } from '../../cluster/instances.js';
 import { memoizePerCluster } from '../../cluster/once-per-cluster.js';
 import { createNodeIdListReader } from '../../service/files/roster.js';
-import { jmxExporterLayout } from '../jmx-exporter.js';
 import { NEWEST_RELEASE_CONFIG_KEYS } from './config/keys.js';
 import { storageFormatParams, initialQuorumOf } from './storage-format.js';
 import { CONTROLLER_LISTENER } from './config/listeners.js';
-import {
-  caCertPath,
-  classPathOf,
-  clusterIdPath,
-  log4j2File,
-  nodeCertificate,
-  nodeDataDir,
-  sharedKraftNodeFiles,
-  plannedCertValidity,
-  truststoreFile,
-} from './node-layout.js';
+import { nodeDataDir, plannedCertValidity, kraftNodeLayout } from './node-layout.js';
 import { renderNodeProperties, renderNodeIdList } from './config/node-properties.js';
 import { blockReplacedHosts } from './quorum/replaced-hosts-config.js';
 import { kraftConfigReader } from './config/deployed-config.js';
 import { kafkaDistributionDirs } from '../distribution.js';
 import { JIT_C1_ONLY_FLAG } from '../../service/jvm.js';
-import { planBundleInstall, baseDirLayout, hostDirsOf, type HostDirs } from '../../service/paths.js';
-import { buildJvmService, runningConfigCopyPath, RUNNING_CONFIG_COPY_FILE } from '../../service/jvm-service.js';
+import { planBundleInstall, hostDirsOf, type HostDirs } from '../../service/paths.js';
+import { RUNNING_CONFIG_COPY_FILE } from '../../service/jvm-service.js';
 
 export const CONTROLLER = 'controller' as const;
 const PORT_KEY = CONTROLLER_LISTENER.port;
@@ -57,49 +46,20 @@ export const controllerSpec: ComponentSpec = {
 };
 
 function layout(instance: Instance, resolved: ResolvedInstances): Layout {
-  const { host, settings } = instance;
+  const { host } = instance;
   const places = hostDirsOf(resolved.cluster, host);
-  const software = planBundleInstall('kafka', instance, resolved);
   const properties = { path: `${places.conf}/controller.properties`, text: controllerProperties(instance, places, resolved), mode: 0o644 };
-  const dataDirs = [nodeDataDir(instanceDirOf(instance, 'dataDir'), instance, resolved, wasStarted)];
-  const exporter = jmxExporterLayout(controllerSpec, 'kafka/metrics.yaml', instance, resolved);
-  const { service, files } = buildJvmService(instance, places, {
-    data: { records: dataDirs, config: properties.path },
-    mainClass: 'kafka.Kafka',
-    arguments: [properties.path],
-    heap: settings.heap,
-    flags: [JIT_C1_ONLY_FLAG, ...exporter.flags],
-    configFiles: [properties, truststoreFile(places, resolved), ...exporter.configFiles],
-    log4j: log4j2File(CONTROLLER, places),
-    log4j2: true,
-    classPath: [classPathOf(software)],
-    software: [software, ...exporter.software],
-    logs: ['controller.log', 'controller.out'],
-    stopMs: 60_000,
-  });
-  return {
-    ports: [{ name: PORT_KEY, address: host.address, port: portOf(instance, PORT_KEY), admin: true, internal: true }, ...exporter.ports],
+  const initialQuorum = initialQuorumOf(instance, resolved, planBundleInstall('kafka', instance, resolved), properties.path);
+  return kraftNodeLayout(controllerSpec, instance, resolved, {
+    properties,
+    jvm: { flags: [JIT_C1_ONLY_FLAG], stopMs: 60_000 },
+    ports: [{ name: PORT_KEY, address: host.address, port: portOf(instance, PORT_KEY), admin: true, internal: true }],
     connectsTo: [CONTROLLER],
-    dirs: baseDirLayout(host, places),
-    dataDirs,
-    bundles: [software, ...exporter.software],
-    files: [
-      ...sharedKraftNodeFiles(places, resolved),
-      ...files,
-      { path: `${places.conf}/controllers.properties`, text: roster(resolved), mode: 0o644 },
-    ],
-    membership: {
-      clusterId: clusterIdPath(places),
-      truststore: caCertPath(places),
-      caKey: caFiles(places, resolved),
-      format: storageFormatParams(instance, resolved, initialQuorumOf(instance, resolved, software, properties.path)),
-    },
-    certificates: [nodeCertificate(instance, places, resolved), adminCertificate(instance, places, resolved)],
-    service,
-    stateFile: null,
-    config: { path: properties.path, started: runningConfigCopyPath(places, CONTROLLER) },
-    heaps: [settings.heap],
-  };
+    dataDirs: [nodeDataDir(instanceDirOf(instance, 'dataDir'), instance, resolved, wasStarted)],
+    files: [{ path: `${places.conf}/controllers.properties`, text: roster(resolved), mode: 0o644 }],
+    membership: { caKey: caFiles(places, resolved), format: storageFormatParams(instance, resolved, initialQuorum) },
+    certificates: [adminCertificate(instance, places, resolved)],
+  });
 }
 
 const caFiles = ({ conf }: HostDirs, { trust }: ResolvedInstances): CaKeyFile => ({

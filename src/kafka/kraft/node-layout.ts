@@ -1,19 +1,28 @@
-import type { SoftwareInstallPaths, DataDir, Instance, PlannedFile, ResolvedInstances } from '../../model/component.js';
+import type {
+  SoftwareInstallPaths,
+  DataDir,
+  Instance,
+  PlannedFile,
+  ResolvedInstances,
+  ComponentSpec,
+  Layout,
+} from '../../model/component.js';
 import type { Host } from '../../model/cluster.js';
-import type { PlannedCertificate } from '../../model/membership.js';
+import type { PlannedCertificate, ClusterMembershipFiles } from '../../model/membership.js';
 import type { CertificateName, ClusterPki, CertificateValidity } from '../../model/pki.js';
 import { instanceEndpoint, instancesOf } from '../../cluster/instances.js';
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { fillTemplate } from '../../service/files/placeholders.js';
 import { escapePropertyValue, renderProperties } from '../../service/files/properties.js';
 import { readTemplate } from '../../service/files/templates.js';
-import type { HostDirs } from '../../service/paths.js';
+import { buildJvmService, runningConfigCopyPath, type JvmService } from '../../service/jvm-service.js';
+import { baseDirLayout, hostDirsOf, planBundleInstall, type HostDirs } from '../../service/paths.js';
+import { jmxExporterLayout } from '../jmx-exporter.js';
 import { formatCertComment } from './security/certificate-line.js';
 import { CONTROLLER_LISTENER, INTERNAL_LISTENER } from './config/listeners.js';
 import { renderReplacedHostsConfig } from './quorum/replaced-hosts-config.js';
 
-export const clusterIdPath = ({ conf }: HostDirs): string => `${conf}/cluster.id`;
-export const caCertPath = ({ conf }: HostDirs): string => `${conf}/ca.crt`;
+const caCertPath = ({ conf }: HostDirs): string => `${conf}/ca.crt`;
 const keystore = ({ conf }: HostDirs): string => `${conf}/node.pem`;
 
 export const quorumBootstrapServers = (resolved: ResolvedInstances): string =>
@@ -21,7 +30,7 @@ export const quorumBootstrapServers = (resolved: ResolvedInstances): string =>
     .map((member) => instanceEndpoint(member, CONTROLLER_LISTENER.port))
     .join(',');
 
-export const nodeCertificate = ({ host }: Instance, { conf }: HostDirs, { trust }: ResolvedInstances): PlannedCertificate => ({
+const nodeCertificate = ({ host }: Instance, { conf }: HostDirs, { trust }: ResolvedInstances): PlannedCertificate => ({
   path: `${conf}/node.pem`,
   publicPath: `${conf}/node.crt`,
   name: 'node',
@@ -58,18 +67,52 @@ export const securityProperties = (instance: Instance, places: HostDirs, resolve
     : lines + renderReplacedHostsConfig(instance.settings.config, resolved.trust?.replaced ?? []);
 };
 
-/** Files that a broker and a controller on the same host share. */
-export const sharedKraftNodeFiles = (places: HostDirs, resolved: ResolvedInstances): readonly PlannedFile[] => [
-  { path: clusterIdPath(places), text: `${resolved.trust?.clusterId ?? ''}\n`, mode: 0o644 },
-  { path: `${places.conf}/tools.properties`, text: toolsProperties(places, resolved), mode: 0o644 },
-];
+interface NodeParts extends Pick<Layout, 'ports' | 'connectsTo' | 'dataDirs' | 'files' | 'certificates' | 'listenerCertificate'> {
+  readonly properties: PlannedFile;
+  readonly jvm: Pick<JvmService, 'flags' | 'stopMs' | 'sampledDirs'>;
+  readonly membership: Pick<ClusterMembershipFiles, 'caKey' | 'format'>;
+}
 
-/** The CA truststore, which a node reads only at startup. */
-export const truststoreFile = (places: HostDirs, { trust }: ResolvedInstances): PlannedFile => ({
-  path: caCertPath(places),
-  text: trust?.authorities ?? '',
-  mode: 0o644,
-});
+/** Adds what brokers and controllers have in common. On the same host, they share these files. */
+export function kraftNodeLayout(spec: ComponentSpec, instance: Instance, resolved: ResolvedInstances, own: NodeParts): Layout {
+  const { component, host, settings } = instance;
+  const { properties, dataDirs, jvm } = own;
+  const places = hostDirsOf(resolved.cluster, host);
+  const confFile = (name: string, text: string): PlannedFile => ({ path: `${places.conf}/${name}`, text, mode: 0o644 });
+  const clusterId = confFile('cluster.id', `${resolved.trust?.clusterId ?? ''}\n`);
+  const software = planBundleInstall('kafka', instance, resolved);
+  const exporter = jmxExporterLayout(spec, 'kafka/metrics.yaml', instance, resolved);
+  const { service, files } = buildJvmService(instance, places, {
+    ...jvm,
+    data: { records: dataDirs, config: properties.path },
+    mainClass: 'kafka.Kafka',
+    arguments: [properties.path],
+    heap: settings.heap,
+    flags: [...(jvm.flags ?? []), ...exporter.flags],
+    // A node reads the truststore only at startup.
+    configFiles: [properties, { path: caCertPath(places), text: resolved.trust?.authorities ?? '', mode: 0o644 }, ...exporter.configFiles],
+    log4j: confFile(`${component}-log4j2.properties`, fillTemplate(readTemplate('kafka/4/log4j2.properties'), { name: component })),
+    log4j2: true,
+    classPath: [classPathOf(software)],
+    software: [software, ...exporter.software],
+    logs: [`${component}.log`, `${component}.out`],
+  });
+  return {
+    ports: [...own.ports, ...exporter.ports],
+    connectsTo: own.connectsTo,
+    dirs: baseDirLayout(host, places),
+    dataDirs,
+    bundles: [software, ...exporter.software],
+    files: [clusterId, confFile('tools.properties', toolsProperties(places, resolved)), ...files, ...own.files],
+    membership: { clusterId: clusterId.path, truststore: caCertPath(places), ...own.membership },
+    certificates: [nodeCertificate(instance, places, resolved), ...(own.certificates ?? [])],
+    ...(own.listenerCertificate && { listenerCertificate: own.listenerCertificate }),
+    service,
+    stateFile: null,
+    config: { path: properties.path, started: runningConfigCopyPath(places, component) },
+    heaps: [settings.heap],
+  };
+}
 
 const toolsProperties = (places: HostDirs, resolved: ResolvedInstances): string =>
   renderProperties({
@@ -82,12 +125,6 @@ const toolsProperties = (places: HostDirs, resolved: ResolvedInstances): string 
       truststore: caCertPath(places),
     },
   });
-
-export const log4j2File = (component: string, { conf }: HostDirs): PlannedFile => ({
-  path: `${conf}/${component}-log4j2.properties`,
-  text: fillTemplate(readTemplate('kafka/4/log4j2.properties'), { name: component }),
-  mode: 0o644,
-});
 
 export const classPathOf = (software: SoftwareInstallPaths): string => `${software.dir}/libs/*`;
 
