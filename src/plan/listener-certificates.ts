@@ -34,15 +34,22 @@ export function reloadableListener({ instance, running }: PlacedInstance, chain:
 const willRestart = ({ instance, layout }: PlacedInstance, facts: HostFacts): boolean =>
   facts.services[instance.component]?.fingerprint !== layout.service.fingerprint;
 
-/** A stopped broker starts with its previous certificate if that still works, because only a reload can be rolled back. */
-function listenerAfterStart(broker: PlacedInstance, facts: HostFacts, wanted: LoadedListenerCertificate): ListenerEndpoint | null {
+/** A broker starts with its previous certificate if that still works, because only a reload can be rolled back. */
+function listenerAfterStart(
+  broker: PlacedInstance,
+  facts: HostFacts,
+  wanted: LoadedListenerCertificate,
+  restarts: boolean,
+): ListenerEndpoint | null {
   const { host, component, settings } = broker.instance;
   const [chain, name] = [deployedListenerCertificate(broker, facts)?.chain ?? '', host.advertise?.host ?? host.address];
   const listener = tlsListenerOf(host.name, broker.onDisk);
   const isValid = certificatesIn(chain).every((one) => (parseCertificate(one)?.notAfter ?? 0) > facts.operatorClockMs);
   const works = chain !== wanted.chain && isValid && chainCoversName(chain, name) && !hasUnfinishedReload(broker, facts);
   const keepsListener = listener?.name === name && Object.values(settings.ports).includes(listener.port);
-  return facts.services[component]?.state === 'stopped' && works && keepsListener ? listener : null;
+  const service = facts.services[component];
+  const willStart = service?.state === 'starting' ? service.restarts === 0 : restarts && service?.state === 'stopped';
+  return willStart && works && keepsListener ? listener : null;
 }
 
 /** @param restarts whether this run starts stopped brokers and restarts outdated ones */
@@ -55,7 +62,7 @@ function installAction(broker: PlacedInstance, facts: HostFacts, trust: ClusterP
   const running = needsRestart ? null : reloadableListener(broker, wanted.chain);
   const presentsAnother = running !== null && observed !== undefined && observed.presented !== wanted.chain;
   if (isOnDisk(broker, facts, wanted) && !presentsAnother) return null;
-  const reload = running ?? (restarts ? listenerAfterStart(broker, facts, wanted) : null);
+  const reload = running ?? listenerAfterStart(broker, facts, wanted, restarts);
   const { chain, ca, caFileSha256 } = wanted;
   const until = isoDate(parseCertificate(chain)?.notAfter ?? 0);
   const summary = `install the client listener certificate that expires on ${until}${reload === null ? '' : ', without a restart'}`;

@@ -30,7 +30,7 @@ const { certificate: CLUSTER_CA } = await createCa(new Date(0), new Date());
 
 class ModelBroker {
   readonly files = new Map<string, string>();
-  state: 'running' | 'stopped' | 'unreachable' = 'running';
+  state: 'running' | 'starting' | 'stopped' | 'unreachable' = 'running';
   /** The chain in the broker's memory. */
   loaded = '';
   hasOverride = false;
@@ -132,6 +132,7 @@ export class RenewalModel {
     const { kafka } = services;
     if (kafka !== undefined && broker.needsRestart) services['kafka'] = { ...kafka, fingerprint: 'outdated' };
     if (kafka !== undefined && broker.state === 'stopped') services['kafka'] = { ...kafka, state: 'stopped', pid: null, fingerprint: null };
+    if (kafka !== undefined && broker.state === 'starting') services['kafka'] = { ...kafka, state: 'starting', pid: null };
     return { ...provisioned, files, secrets, services, operatorClockMs: Date.now() };
   }
 

@@ -45,8 +45,10 @@ async function install(action: InstallAction, context: ClusterExecutorContext): 
   if (reload === null) return writeFiles(context, [keystore, ...record]);
   const { users } = context.cluster.admin;
   if (users === null) throw new Error('this Kafka generation has no listener certificates');
+  const previous = await readProvenKeystore(action, keystore.text, context);
+  // A keystore that an earlier run left may be what keeps the broker from starting.
+  if (previous !== null) await write(context, [keystoreFile(files.path, previous)]);
   await waitForBroker(action, users, context.cluster);
-  const previous = await readProvenKeystore(action, context);
   // The previous keystore is saved first and erased last, so that it marks a reload that was killed at any point in between.
   await write(context, [keystoreFile(files.previousPath, previous ?? NO_PREVIOUS_KEYSTORE), keystore]);
   try {
@@ -85,11 +87,11 @@ const readFile = async (session: HostSession, path: string): Promise<string> =>
 const chainIn = (pem: string): string => certificatesIn(pem).join('');
 
 /** The keystore with the recorded chain; null if the host has none. After a killed reload, the current keystore is not that one. */
-async function readProvenKeystore({ files }: InstallAction, { session }: ClusterExecutorContext): Promise<string | null> {
+async function readProvenKeystore({ files }: InstallAction, wanted: string, { session }: ClusterExecutorContext): Promise<string | null> {
   const [chain, ...keystores] = await Promise.all(
     [files.publicPath, files.previousPath, files.path].map((path) => readFile(session, path)),
   );
-  return keystores.find((pem) => privateKeyIn(pem) !== null && chainIn(pem) === chain) ?? null;
+  return [wanted, ...keystores].find((pem) => privateKeyIn(pem) !== null && chainIn(pem) === chain) ?? null;
 }
 
 /** @returns the error for the failed reload, which says what the broker presents now */

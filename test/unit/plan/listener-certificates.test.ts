@@ -63,13 +63,16 @@ describe('a renewal', () => {
     expect(await planOf(model, 'certificates')).toEqual([`reload one: ${C} ${A} ${B}`]);
   });
 
-  it('starts a stopped broker with its previous certificate, so that it can go back', async () => {
-    const model = releasedCluster();
-    model.broker(A).state = 'stopped';
-    pki.use(['bad'], ['x1']);
-    expect((await model.provision('all'))?.message).toContain('presents its previous certificate again');
-    expect(HOSTS.map((host) => model.broker(host).loaded)).toEqual(HOSTS.map(() => pki.pem('old')));
-  });
+  it.for(['stopped', 'starting'] as const)(
+    'lets a %s broker come up with its previous certificate, so that it can go back',
+    async (state) => {
+      const model = releasedCluster();
+      model.broker(A).state = state;
+      pki.use(['bad'], ['x1']);
+      expect((await model.provision('all'))?.message).toContain('presents its previous certificate again');
+      expect(HOSTS.map((host) => model.broker(host).loaded)).toEqual(HOSTS.map(() => pki.pem('old')));
+    },
+  );
 
   it('repairs the brokers on which 0.5.0 left a certificate that Java cannot serve', async () => {
     const model = releasedCluster();
