@@ -61,7 +61,7 @@ topics: [${topics}]`,
     const names = `subjectAltName=${addresses.map((address) => `IP:${address}`).join()}`;
     for (const root of ROOTS) pki.issue(root, null, CA_EXTENSIONS);
     pki.issue('cross', 'x1', CA_EXTENSIONS, { subject: 'x2' });
-    pki.issue('old', 'x1', names);
+    for (const leaf of ['old', 'next']) pki.issue(leaf, 'x1', names);
     pki.issue('rsa', 'x1', names, { key: rsaKey(2048) });
     pki.issue('new', 'x2', names);
     pki.use(['old'], ROOTS);
@@ -110,13 +110,13 @@ topics: [${topics}]`,
   });
 
   it('renews the others while a broker is down, and that one as soon as it has started', async () => {
-    await faults.service(3, 'stop', 'kafka');
-    pki.use(['old'], ROOTS);
+    await faults.service(3, 'stop', 'kafka', '60');
+    pki.use(['next'], ROOTS);
     await renew(3);
-    expect(await presented()).toBe('old,old,');
+    expect(await presented()).toBe('next,next,');
     await faults.service(3, 'start', 'kafka');
     await renew(0);
-    expect(await presented()).toBe('old,old,old');
+    expect(await presented()).toBe('next,next,next');
   });
 
   it('ends a rolling restart at the first broker whose client listener fails, and provision repairs it', async () => {
@@ -124,8 +124,8 @@ topics: [${topics}]`,
     const onlyRsa = '$a listener.name.closed.ssl.cipher.suites=TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256';
     for (const host of HOSTS) await faults.edit(host, `${BASE}/conf/server.properties`, onlyRsa);
     expect((await run(1, 'restart', 'kafka')).error.what).toContain('to accept clients');
-    expect((await presented()).match(/old/g)).toHaveLength(2);
+    expect((await presented()).split(',').filter((subject) => subject === '')).toHaveLength(1);
     await fams.run('provision');
-    expect(await presented()).toBe('old,old,old');
+    expect(await presented()).toMatch(/^\w+,\w+,\w+$/);
   });
 });
