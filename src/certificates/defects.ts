@@ -80,8 +80,11 @@ interface Algorithm {
 function decode({ raw }: X509Certificate): { readonly signature: string; readonly usages: number | undefined } | null {
   try {
     const decoded = new DecodedCertificate(raw);
-    const { name, hash }: Algorithm = decoded.signatureAlgorithm;
-    return { signature: hash?.name ?? name ?? 'an unknown algorithm', usages: decoded.getExtension(KeyUsagesExtension)?.usages };
+    const algorithm: Algorithm = decoded.signatureAlgorithm;
+    return {
+      signature: algorithm.hash?.name ?? algorithm.name ?? 'an unknown algorithm',
+      usages: decoded.getExtension(KeyUsagesExtension)?.usages,
+    };
   } catch {
     return null;
   }

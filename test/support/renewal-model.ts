@@ -130,9 +130,9 @@ export class RenewalModel {
       if (path.endsWith('.crt')) files[path] = fileOf(text, 0o644);
       else secrets[path] = { kind: 'there', mode: 0o600, owner: 'fams', sha256: createHash('sha256').update(text).digest('hex') };
     const { kafka } = services;
-    if (kafka !== undefined && broker.needsRestart) services['kafka'] = { ...kafka, fingerprint: 'outdated' };
-    if (kafka !== undefined && broker.state === 'stopped') services['kafka'] = { ...kafka, state: 'stopped', pid: null, fingerprint: null };
-    if (kafka !== undefined && broker.state === 'starting') services['kafka'] = { ...kafka, state: 'starting', pid: null };
+    if (kafka !== undefined && broker.needsRestart) services.kafka = { ...kafka, fingerprint: 'outdated' };
+    if (kafka !== undefined && broker.state === 'stopped') services.kafka = { ...kafka, state: 'stopped', pid: null, fingerprint: null };
+    if (kafka !== undefined && broker.state === 'starting') services.kafka = { ...kafka, state: 'starting', pid: null };
     return { ...provisioned, files, secrets, services, operatorClockMs: Date.now() };
   }
 
