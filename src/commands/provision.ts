@@ -42,6 +42,7 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
     }),
     only: Flags.option({
       options: ['certificates'] as const,
+      helpValue: 'certificates',
       exclusive: ['new-certificates', 'finalize', 'remove-user'],
       summary: 'Only load the files in tls into the running brokers, without a restart. For a renewal hook (Kafka 4).',
     })(),
