@@ -51,6 +51,7 @@ const ELECTION_MS = 30_000;
  * The risks of stopping the member on `host` now. Unreachable members count as down, except the one to be stopped.
  * @param behind why the other members may lack acknowledged writes; null if they are caught up
  * @param leaving hosts whose members are removed at the same time
+ * @param alone the member was started as the only one, and the others cannot take over from it
  */
 export function quorumStopRisks(
   members: readonly QuorumMember[],
@@ -59,18 +60,30 @@ export function quorumStopRisks(
     named,
     behind,
     leaving = [],
-  }: { readonly named: QuorumMemberLabels; readonly behind: string | null; readonly leaving?: readonly HostName[] },
+    alone = false,
+  }: {
+    readonly named: QuorumMemberLabels;
+    readonly behind: string | null;
+    readonly leaving?: readonly HostName[];
+    readonly alone?: boolean;
+  },
 ): { readonly risks: readonly Risk[]; readonly detail: string } {
   const size = countVoters(members);
   const target = members.find((member) => member.host === host);
   const others = members.filter((member) => member.host !== host && !leaving.includes(member.host));
   const status = quorumStatus(members, []).detail;
+  const downtime = (lasting: boolean) => ({
+    risks: [{ name: 'downtime', detail: `${host} is the only ${named.one}`, lasting } as const],
+    detail: status,
+  });
+  if (alone) return downtime(true);
   if (target?.answers === true && target.role === null) {
     const detail = `the ${named.all} may be electing a leader: ${status}`;
     const risk: Risk = { name: 'quorum', detail, lasting: false, passesMs: ELECTION_MS };
     return { risks: mayBeElecting(members, target) ? [risk] : [], detail: status };
   }
-  if (size === 1) return { risks: [{ name: 'downtime', detail: `${host} is the only ${named.one}`, lasting: true }], detail: status };
+  // Two members that are about to become voters can take over.
+  if (size === 1) return downtime(others.filter(({ reached }) => reached).length < 2);
   const down = others.filter(({ role }) => role === null);
   const left = others.length - down.length;
   const majority = majorityOf(size);

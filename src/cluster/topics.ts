@@ -1,11 +1,25 @@
 import type { Topic } from '../model/cluster.js';
 import type { PartitionState, ClusterMetadata, TopicState } from '../model/observed.js';
-import type { PartitionId } from '../model/plan/replicas.js';
+import { partitionName, type PartitionId, type Reassignment } from '../model/plan/replicas.js';
 
 /** Excludes topics marked for deletion: their replicas disappear one by one, and may wait for a broker that never returns. */
 export function activeTopics({ topics, deleting }: ClusterMetadata): readonly TopicState[] {
   const marked = new Set(deleting);
   return topics.filter(({ name }) => !marked.has(name));
+}
+
+/** The replica assignment once these reassignments are complete. Leaders and ISRs stay as observed. */
+export function afterReassignments(metadata: ClusterMetadata, moves: readonly Reassignment[]): ClusterMetadata {
+  if (moves.length === 0) return metadata;
+  const targets = new Map(moves.map((move) => [partitionName(move), move.to]));
+  const topics = metadata.topics.map((topic) => ({
+    ...topic,
+    partitions: topic.partitions.map((state) => ({
+      ...state,
+      replicas: targets.get(partitionName({ topic: topic.name, partition: state.partition })) ?? state.replicas,
+    })),
+  }));
+  return { ...metadata, topics };
 }
 
 /** Builds an index for repeated lookups; a cluster may have thousands of topics. */

@@ -12,6 +12,7 @@ import type { CredentialsAndAcls } from '../model/acls.js';
 import { leavesReloadUnfinished, listenerCleanupStages } from '../plan/listener-certificates.js';
 import { reviewListenerCertificates } from '../plan/refusals/listener-certificates.js';
 import { planProvision } from '../plan/plan.js';
+import { partialGrowthRefusals } from '../plan/quorum-growth.js';
 import { checkNoKeylessCompaction } from '../plan/refusals/compaction.js';
 import { deployRefusals } from '../plan/refusals/refusals.js';
 import { filterComponents, componentTierFilter } from '../plan/component-filter.js';
@@ -110,14 +111,14 @@ async function readSecurityState({ resolved, metadata, reads }: ObservationWithR
 
 export function decideProvision(
   observation: ClusterObservation,
-  { hasChanged }: Pick<Run, 'hasChanged'> = {},
+  { hasChanged, options }: Partial<Pick<Run, 'hasChanged' | 'options'>> = {},
   replaced: readonly HostName[] = [],
   usersPlan: Plan = { stages: [], notes: [] },
 ): ReconcileDecision {
   const { facts, metadata, resolved } = observation;
   const kafkaTier = kafkaTierOf(observation);
   const listeners = reviewListenerCertificates(kafkaTier, facts);
-  const { stages, notes } = planProvision(kafkaTier, facts, metadata, usersPlan.stages);
+  const { stages, notes, needsAnotherRound } = planProvision(kafkaTier, facts, metadata, usersPlan.stages);
   // Also report orphaned streaming services, which the next launch will clean up.
   const streaming = orphanedServiceNotes(filterComponents(resolved, componentTierFilter(componentSpecs, 'streaming')), facts);
   const compaction = checkNoKeylessCompaction(stages, resolved.cluster, hasChanged ? 'TOPIC_FAILED' : 'DATA_REFUSED');
@@ -131,10 +132,10 @@ export function decideProvision(
       ...securityNotes(resolved, facts),
       ...listeners.notes,
     ],
-    needsAnotherRound: isSecurityChangeInProgress(resolved) || leavesReloadUnfinished(kafkaTier, facts),
+    needsAnotherRound: needsAnotherRound || isSecurityChangeInProgress(resolved) || leavesReloadUnfinished(kafkaTier, facts),
     // Topics of a stopped cluster are planned only after it has been started, so a compaction error must then abort the run midway.
     refusals: [...deployRefusals(kafkaTier, observation, replaced), ...listeners.refusals, ...(hasChanged ? compaction : [])],
-    blockers: hasChanged ? [] : compaction,
+    blockers: hasChanged ? [] : [...compaction, ...partialGrowthRefusals(kafkaTier, facts, options?.limit ?? [])],
   };
 }
 

@@ -3,6 +3,7 @@ import type { ComponentName, HostName } from './cluster.js';
 import type { Instance } from './component.js';
 import type { ReadinessGate, LiveCluster } from './live.js';
 import type { ResolvedCluster } from './resolved.js';
+import type { Reassignment } from './plan/replicas.js';
 import type { Risk } from './plan/risk.js';
 
 export interface ComponentRuntime {
@@ -14,12 +15,14 @@ export interface ComponentRuntime {
   /**
    * The risks of stopping this instance now; none if all other instances have fully recovered. `detail` describes the observed state.
    * @param leaving hosts whose instances are removed from the cluster at the same time
+   * @param reassigned reassignments that the plan completes before the stop
    */
   stopRisks(
     instance: Instance,
     resolved: ResolvedCluster,
     live: LiveCluster,
     leaving?: readonly HostName[],
+    reassigned?: readonly Reassignment[],
   ): Promise<{
     readonly risks: readonly Risk[];
     readonly detail: string;

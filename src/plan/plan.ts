@@ -1,5 +1,6 @@
 // Builds the stages of provision and launch from the resolved cluster and the facts. All decisions on what to change are made here.
-import { placedInstancesOf } from '../cluster/instances.js';
+import { KAFKA_COMPONENT } from '../cluster/brokers.js';
+import { instanceHoldsData, placedInstancesOf } from '../cluster/instances.js';
 import { quorumComponent } from '../cluster/quorum-members.js';
 import type { Action } from '../model/plan/action.js';
 import type { ReadResult } from '../model/read-result.js';
@@ -24,7 +25,14 @@ import { hasStaleSecret, changedStartupFiles, restartAction, restartReason } fro
 import { startAction, stopAction } from './service-actions.js';
 import { stopOrphansStage, orphanedServiceNotes, orphanedServices, type OrphanedService } from './orphans.js';
 import { deferSoftwareSwitch } from './software-switch.js';
-import { planTopics } from './topics.js';
+import { deferGrowthFiles, quorumGrowthOf, quorumGrowthStages, type QuorumGrowth } from './quorum-growth.js';
+import { hasOutdatedReplicationFactor } from './replication-factors.js';
+import { NO_TOPIC_CHANGES, planTopics } from './topics.js';
+
+export interface ProvisionPlan extends Plan {
+  /** True if replication factors may still differ afterwards, in a way that can only be seen once the plan is applied. */
+  readonly needsAnotherRound: boolean;
+}
 
 /** If `metadata` is unreadable, topic changes are planned just before they run. `users` are the stages for users and ACLs. */
 export function planProvision(
@@ -32,24 +40,43 @@ export function planProvision(
   facts: FactsByHost,
   metadata: ReadResult<ClusterMetadata>,
   users: readonly Stage[] = [],
-): Plan {
+): ProvisionPlan {
   const resolved = dropUnreachableHosts(fullCluster, facts);
   const services = deferSoftwareSwitch(planServices(resolved, facts, []), resolved, facts);
-  const topics = metadata.ok ? planTopics(resolved, metadata.value) : { actions: [], reassignments: [], notes: [TOPICS_LATER] };
-  const actions = metadata.ok ? [...planClusterSettings(resolved, fullCluster.cluster, metadata.value), ...topics.actions] : [];
-  const stage: Stage = { id: 'topics', title: 'Create and update topics', actions, width: 'all', after: [] };
+  const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT);
+  // An unregistered broker with outdated files may need its restart to register, so no replica is planned for it.
+  const starting = brokers.filter((broker) => requiredStep(broker, facts) !== 'restart').map(({ instance }) => instance.id);
+  const topics = metadata.ok
+    ? planTopics(resolved, metadata.value, fullCluster.cluster, starting)
+    : { ...NO_TOPIC_CHANGES, notes: [TOPICS_LATER] };
+  const settings = metadata.ok ? planClusterSettings(resolved, fullCluster.cluster, metadata.value, topics.isPostponed) : [];
+  const stage: Stage = {
+    id: 'topics',
+    title: 'Create and update topics',
+    actions: [...settings, ...topics.actions],
+    width: 'all',
+    after: [],
+  };
   const topicsLate = !metadata.ok && services.length > 0;
   // An orphaned broker or quorum member may hold the last copy of some data, so stopping it is left to the user.
   const orphans = orphanedServiceNotes(resolved, facts);
+  // With its new replicas in sync, a partition stays available while its first broker restarts.
+  const roll = topics.protectsRestart ? services.findIndex(({ id }) => id === `roll:${KAFKA_COMPONENT}`) : -1;
   const stages = [
-    ...services,
+    ...services.toSpliced(roll === -1 ? services.length : roll, 0, ...topics.raising),
     ...(topicsLate ? [{ ...stage, late: metadata.reason }] : stage.actions.length > 0 ? [stage] : []),
     ...(metadata.ok || topicsLate ? users : []),
-    ...topics.reassignments,
+    ...topics.lowering,
   ];
+  const hasData = brokers.some((broker) => instanceHoldsData(broker, facts));
   return {
     stages: withPreferredElection(stages, resolved, facts),
     notes: [...topics.notes, ...orphans, ...replacedHostNotes(resolved, facts)],
+    needsAnotherRound:
+      topics.lowering.length > 0 ||
+      (hasData &&
+        services.length > 0 &&
+        (topicsLate || topics.isPostponed || brokers.some((one) => hasOutdatedReplicationFactor(one, facts)))),
   };
 }
 
@@ -72,7 +99,8 @@ function planServices(
   orphans: readonly OrphanedService[],
   hasRun = quorumWasInService(resolved, facts),
 ): readonly Stage[] {
-  const bootstrapping = !hasRun && needsQuorumBootstrap(resolved, facts);
+  const growth = quorumGrowthOf(resolved, facts);
+  const bootstrapping = !hasRun && growth === null && needsQuorumBootstrap(resolved, facts);
   const setup = resolved.cluster.hosts.flatMap((host) => {
     const hostFacts = facts.get(host.name);
     const placed = resolved.placed.filter(({ instance }) => instance.host.name === host.name);
@@ -86,11 +114,11 @@ function planServices(
       .filter((component) => instancesToStart(resolved, component, facts).length === 0)
       .toReversed()
       .map((component) => stopOrphansStage(component, orphans, resolved.cluster)),
-    ...resolved.components.flatMap((component) => serviceStages(resolved, component, facts, orphans, hasRun)),
+    ...resolved.components.flatMap((component) => serviceStages(resolved, component, facts, orphans, { hasRun, growth })),
     enableAtBootStage(running, facts),
     offsetSamplerStage(running, facts),
   ];
-  return stages.filter((stage) => stage.actions.length > 0);
+  return deferGrowthFiles(stages, growth).filter((stage) => stage.actions.length > 0);
 }
 
 const TOPICS_LATER = 'The Kafka metadata cannot be read yet; topics will be compared once it is available.';
@@ -108,7 +136,7 @@ function serviceStages(
   component: ComponentName,
   facts: FactsByHost,
   orphans: readonly OrphanedService[],
-  hasRun: boolean,
+  { hasRun, growth }: { readonly hasRun: boolean; readonly growth: QuorumGrowth | null },
 ): readonly Stage[] {
   const placed = placedInstancesOf(resolved, component);
   const repairs = planStorageRepairs(resolved, component, placed, facts);
@@ -126,6 +154,16 @@ function serviceStages(
   const rejected = restart.filter(
     ({ instance, running }) => trust && hasIncompatibleCertificate(running, trust, facts.get(instance.host.name)?.clockMs ?? 0),
   );
+  if (growth !== null && component === quorumComponent(resolved.specs)) {
+    const added = restart.filter((placement) => !growth.existing.includes(placement));
+    return [
+      ...planControllerUnblocking(blocking, running, facts),
+      ...repairs.before,
+      ...quorumGrowthStages(growth, { start, restart }, facts),
+      ...repairs.after,
+      ...restartStages(component, added, [], facts, ready, listenerReloadStage(placed, facts, trust)),
+    ];
+  }
   const { empty, gates, risks } = planEmptyMemberStart(resolved, component, start, facts, hasRun);
   return [
     ...planControllerUnblocking(blocking, running, facts),

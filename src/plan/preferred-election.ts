@@ -1,4 +1,4 @@
-// Appends a preferred leader election to a plan that starts or restarts brokers, since their leadership has moved to other replicas.
+// Appends a preferred leader election to a plan that starts or restarts brokers or reassigns partitions, since leaders have moved.
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
 import { instanceHoldsData, placedInstancesOf } from '../cluster/instances.js';
 import type { Action } from '../model/plan/action.js';
@@ -16,9 +16,12 @@ export const preferredElectionStage = (host: HostName): Stage => {
 /** Skips the election if no broker has data yet, as in a new cluster. */
 export function withPreferredElection(stages: readonly Stage[], { placed }: ResolvedCluster, facts: FactsByHost): readonly Stage[] {
   const brokers = placedInstancesOf({ placed }, KAFKA_COMPONENT);
-  const firstStart = stages
-    .flatMap(({ actions }) => actions)
-    .find(({ kind, component }) => component === KAFKA_COMPONENT && (kind === 'service-start' || kind === 'service-restart'));
+  const all = stages.flatMap(({ actions }) => actions);
+  const reassign = all.find(({ kind }) => kind === 'reassign');
+  if (reassign !== undefined && stages.every(({ id }) => id !== 'leaders')) return [...stages, preferredElectionStage(reassign.host)];
+  const firstStart = all.find(
+    ({ kind, component }) => component === KAFKA_COMPONENT && (kind === 'service-start' || kind === 'service-restart'),
+  );
   const hasData = brokers.some((broker) => instanceHoldsData(broker, facts));
   if (firstStart === undefined || brokers.length < 2 || !hasData || stages.some(({ id }) => id === 'leaders')) return stages;
   return [...stages, preferredElectionStage(firstStart.host)];

@@ -2,9 +2,10 @@
 import { isManagedByUser } from '../cluster/acls.js';
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
 import { brokerRacksOf, canImproveRackSpread, keepsRackSpread } from '../cluster/racks.js';
-import { indexByName, registeredBrokerIds, activeTopics } from '../cluster/topics.js';
+import { indexByName, activeTopics, afterReassignments } from '../cluster/topics.js';
 import { driftedTopicConfigKeys, hasExtraPartitions, isReassigning } from '../cluster/topic-drift.js';
-import { KAFKA_INTERNAL_TOPICS } from '../cluster/internal-topics.js';
+import { internalTopicTargets, KAFKA_INTERNAL_TOPICS } from '../cluster/internal-topics.js';
+import { MIN_ISR_KEY, minIsr } from '../cluster/min-insync-replicas.js';
 import { pluralize, formatList } from '../errors/format.js';
 import { placedInstancesOf } from '../cluster/instances.js';
 import type { Action } from '../model/plan/action.js';
@@ -13,33 +14,83 @@ import type { ClusterMetadata, TopicState } from '../model/observed.js';
 import type { Reassignment } from '../model/plan/replicas.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import type { Stage } from '../model/plan/stage.js';
-import { planReplicationFactor } from './replicas/reassignments.js';
-import { reassignmentStages, type ReassignmentLimits } from './replicas/stages.js';
+import { reassignAction, type ReassignmentLimits } from './replicas/stages.js';
+import { planReplicationFactors } from './replication-factors.js';
 
 export interface TopicPlan {
   readonly actions: readonly Action[];
-  readonly reassignments: readonly Stage[];
+  /** Stages that add replicas. They precede `actions`, because a higher min.insync.replicas would block writes until they are done. */
+  readonly raising: readonly Stage[];
+  /** Stages that remove replicas. They follow `actions`, which lower min.insync.replicas. */
+  readonly lowering: readonly Stage[];
+  /** Whether a broker restart causes an outage before `raising`. */
+  readonly protectsRestart: boolean;
+  /** Whether a topic still has too few replicas after this plan. */
+  readonly isPostponed: boolean;
   readonly notes: readonly string[];
 }
 
-type Changes = Omit<TopicPlan, 'reassignments'>;
+type Changes = Pick<TopicPlan, 'actions' | 'notes'>;
 
-export function planTopics(resolved: ResolvedCluster, metadata: ClusterMetadata): TopicPlan {
+/**
+ * @param cluster the whole inventory, including unreachable hosts
+ * @param starting ids of the brokers that are expected to register before the topic stages run
+ */
+export function planTopics(
+  resolved: ResolvedCluster,
+  metadata: ClusterMetadata,
+  cluster: Cluster = resolved.cluster,
+  starting: readonly number[] = [],
+): TopicPlan {
   // Topic actions have no host of their own, so they are attributed to the first broker's host.
   const host = resolved.placed.find(({ instance }) => instance.component === 'kafka')?.instance.host.name;
-  if (host === undefined) return { actions: [], reassignments: [], notes: [] };
+  if (host === undefined) return NO_TOPIC_CHANGES;
+  const { raising, lowering, protectsRestart, postponed } = planReplicationFactors(resolved, cluster, metadata, starting);
   const existing = indexByName(metadata.topics);
   const deleting = new Set(metadata.deleting);
-  const plans = resolved.cluster.topics.map((topic): Changes => {
+  const plans = [...cluster.topics, ...internalTopicsWithNewMinIsr(cluster, metadata)].map((topic): Changes => {
     const current = existing.get(topic.name);
     if (deleting.has(topic.name)) return { actions: [], notes: [`Topic ${topic.name} is being deleted; provision again once it is gone.`] };
-    return current === undefined ? { actions: [createAction(host, topic)], notes: [] } : diffTopic(host, topic, current);
+    if (current === undefined) return { actions: [createAction(host, topic)], notes: [] };
+    return diffTopic(host, postponed.has(topic.name) ? withoutHigherMinIsr(topic, current) : topic, current);
   });
   return {
     actions: plans.flatMap(({ actions }) => actions),
-    reassignments: reassignmentStages(factorReassignments(resolved, metadata), host, PACE),
-    notes: [...plans.flatMap(({ notes }) => notes), ...idleBrokerNotes(resolved, metadata), ...departedBrokerNotes(resolved, metadata)],
+    raising: factorStages('replicas:add', 'Add replicas', raising, host),
+    lowering: factorStages('replicas:remove', 'Remove replicas', lowering, host),
+    protectsRestart,
+    isPostponed: postponed.size > 0,
+    notes: [
+      ...plans.flatMap(({ notes }) => notes),
+      ...idleBrokerNotes(resolved, afterReassignments(metadata, raising)),
+      ...departedBrokerNotes(resolved, afterReassignments(metadata, lowering)),
+    ],
   };
+}
+
+export const NO_TOPIC_CHANGES: TopicPlan = {
+  actions: [],
+  raising: [],
+  lowering: [],
+  protectsRestart: false,
+  isPostponed: false,
+  notes: [],
+};
+
+/** Kafka's internal topics whose min.insync.replicas must change, with all their other configs as they are. */
+const internalTopicsWithNewMinIsr = (cluster: Cluster, metadata: ClusterMetadata): readonly Topic[] =>
+  internalTopicTargets(cluster, metadata).flatMap(({ name, state, replicationFactor, minIsr: wanted }) => {
+    if (wanted === null) return [];
+    const config = { ...state.config, [MIN_ISR_KEY]: String(wanted) };
+    return [{ name, partitions: state.partitions.length, replicationFactor, config, internal: true }];
+  });
+
+/** Keeps the current min.insync.replicas if the declared one is higher. */
+function withoutHigherMinIsr(topic: Topic, current: TopicState): Topic {
+  const { [MIN_ISR_KEY]: wanted = '1', ...others } = topic.config;
+  if (Number(wanted) <= minIsr(current, {})) return topic;
+  const kept = current.config[MIN_ISR_KEY];
+  return { ...topic, config: kept === undefined ? others : { ...others, [MIN_ISR_KEY]: kept } };
 }
 
 /** Notes on topics that are not in the inventory. Only "topics delete" deletes them. */
@@ -58,25 +109,8 @@ export function undeclaredTopicNotes({ topics, users }: Cluster, metadata: Clust
 /** Replication factor changes run as one batch, because partition sizes are unknown here. Clients are expected to tolerate the load. */
 const PACE: ReassignmentLimits = { maxBytes: Infinity, pauseAboveMs: null };
 
-/** Reassignments for topics whose replication factor differs from the declared one, provided that there are enough brokers. */
-function factorReassignments({ cluster, placed }: ResolvedCluster, metadata: ClusterMetadata): readonly Reassignment[] {
-  const registered = registeredBrokerIds(metadata);
-  const brokers = placedInstancesOf({ placed }, KAFKA_COMPONENT)
-    .filter(({ instance }) => registered.has(instance.id))
-    .map(({ instance }) => instance.id);
-  const all = activeTopics(metadata).flatMap(({ name, partitions }) =>
-    partitions.map(({ partition, replicas, target }) => ({ topic: name, partition, replicas: target ?? replicas, bytes: 0 })),
-  );
-  const reassigning = new Set(metadata.topics.filter(isReassigning).map(({ name }) => name));
-  const factors = new Map(
-    cluster.topics.filter(({ name }) => !reassigning.has(name)).map(({ name, replicationFactor }) => [name, replicationFactor]),
-  );
-  const others = all.flatMap((partition) => {
-    const factor = factors.get(partition.topic) ?? partition.replicas.length;
-    return factor === partition.replicas.length || factor > brokers.length ? [] : [{ ...partition, factor }];
-  });
-  return planReplicationFactor(others, all, brokers, brokerRacksOf({ placed }));
-}
+const factorStages = (id: string, title: string, moves: readonly Reassignment[], host: HostName): readonly Stage[] =>
+  moves.length === 0 ? [] : [{ id, title, actions: moves.map((move) => reassignAction(move, host, PACE)), width: 'all', after: [] }];
 
 function replicaCounts(metadata: ClusterMetadata): ReadonlyMap<number, number> {
   const counts = new Map<number, number>();

@@ -15,6 +15,7 @@ interface ActionJson {
   readonly kind: string;
   readonly summary: string;
   readonly diff?: string;
+  readonly risks: readonly { readonly name: string }[];
   readonly outcome?: string;
 }
 

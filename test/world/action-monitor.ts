@@ -3,6 +3,7 @@ import { componentSpecsFor } from '../../src/components/specs.js';
 import type { Action, ActionOfKind } from '../../src/model/plan/action.js';
 import type { Cluster, ComponentName, HostName } from '../../src/model/cluster.js';
 import type { ComponentSpec } from '../../src/model/component.js';
+import type { RiskName } from '../../src/model/plan/risk.js';
 import { hostLocksOf } from './held-locks.js';
 import type { Observations } from './observations.js';
 import type { World } from './world.js';
@@ -17,6 +18,8 @@ export interface Request {
   readonly withData: boolean;
   /** Whether risks are accepted with --allow. */
   readonly accepts: boolean;
+  /** The accepted risks, if not all of them. */
+  readonly allow?: readonly RiskName[];
   /** Hosts whose data is declared lost; for drain, the hosts to drain; for replace, the new host. */
   readonly replaced: readonly HostName[];
   /** Offline hosts to skip, as with --without. */
@@ -69,7 +72,8 @@ export class ActionMonitor {
     if (action.kind === 'service-start' || action.kind === 'service-restart') this.starts(action);
     else if (action.kind === 'service-stop') this.stops(action);
     else if (action.kind === 'remove') this.removes(action);
-    this.lastAction = this.world.time.now();
+    // A rolling restart writes a host's files between the stop risk check and the restart.
+    if (action.kind !== 'file') this.lastAction = this.world.time.now();
   }
 
   /** Called just before a topic is marked for deletion. */
@@ -119,7 +123,9 @@ export class ActionMonitor {
     const needed = neededBefore(component, componentSpecsFor(this.cluster.software));
     for (const started of this.started) if (needed.includes(started.component)) this.requireServed(started, `${id} started`);
     if (action.kind === 'service-restart') {
-      for (const started of this.started) if (started.component === component) this.requireServed(started, `${id} started`);
+      // The servers that join a standalone ZooKeeper server cannot be ready before it restarts.
+      const awaited = component === 'zookeeper' && world.zookeeper.isStandalone(host) ? [] : this.started;
+      for (const started of awaited) if (started.component === component) this.requireServed(started, `${id} started`);
       if (!looks.askedSince(host, component, this.lastAction)) this.violate(`${id} started without a stop risk check`);
       this.requireNeed(action);
       this.requireOrder(id, host, component);

@@ -90,7 +90,7 @@ export interface RunResult extends Verified {
 
 export function attempt(world: World, cluster: Cluster, request: Request, options: OperatorOptions): Attempt {
   const operator = new Operator(world, cluster, request, options);
-  const allow = request.accepts ? (['downtime', 'min-isr', 'quorum', 'older-release'] as const) : [];
+  const allow = request.allow ?? (request.accepts ? (['downtime', 'min-isr', 'quorum', 'older-release'] as const) : []);
   const finish = (applied: ApplyResult) => verifyRun(operator, applied);
   const work = async (): Promise<RunResult> => {
     try {

@@ -44,6 +44,10 @@ export class Ensemble implements MetadataQuorum {
     return state === 'leader' || state === 'follower';
   }
 
+  isStandalone(host: HostName): boolean {
+    return this.members.get(host)?.size === 1;
+  }
+
   isWaiting(host: HostName): boolean {
     return this.answers(host)?.mode === null;
   }
@@ -127,7 +131,11 @@ export class Ensemble implements MetadataQuorum {
     this.electing = true;
     this.time.after(this.random.between(200, 2000), () => {
       this.electing = false;
-      const { ready } = this;
+      const standalone = this.ready.filter((member) => member.size === 1);
+      const peers = this.ready.filter((member) => member.size > 1);
+      // A standalone server takes no part in an election, so a majority of the others would start a second history.
+      if (standalone.length > 0 && peers.some((member) => peers.length * 2 > member.size)) this.events.onForgotten();
+      const ready = standalone.length > 0 ? standalone : peers;
       const size = Math.max(0, ...ready.map((member) => member.size));
       if (ready.length * 2 <= size) return;
       if (this.serves) {

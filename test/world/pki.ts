@@ -13,7 +13,7 @@ export type GeneratedPki = Pick<ClusterPki, 'clusterId' | 'authority'>;
 
 /** The date on which all certificates are issued. */
 const NOW = Date.parse('2026-01-01T12:00:00Z');
-const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
+const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3', '10.0.0.4', '10.0.0.5'];
 /** Consecutive runs generate different cluster ids, which must never end up mixed on the hosts. */
 const IDS = ['Zmlyc3Qgc2ltdWxhdGVkIA', 'c2Vjb25kIHNpbXVsYXRlZA', 'dGhpcmQgc2ltdWxhdGVkIA'];
 

@@ -103,8 +103,8 @@ function dependenciesOf(operator: Operator): ApplyDependencies {
 /** Wraps a runtime to record its stop risk checks. */
 const recordRiskChecks = (component: ComponentRuntime, { looks, world }: Operator): ComponentRuntime => ({
   ...component,
-  stopRisks: async (instance, resolved, live, leaving) => {
-    const answer = await component.stopRisks(instance, resolved, live, leaving);
+  stopRisks: async (instance, resolved, live, ...planned) => {
+    const answer = await component.stopRisks(instance, resolved, live, ...planned);
     looks.asked(instance.host.name, component.name, world.time.now());
     return answer;
   },

@@ -26,9 +26,10 @@ export class Simulation {
   /** The host that has permanently lost its data, if any. */
   maimed: HostName | null = null;
 
-  constructor(shape: Shape, seed: number) {
+  /** @param everyHost an inventory with all hosts that will ever be used */
+  constructor(shape: Shape, seed: number, everyHost = clusterOf(shape, 0)) {
     this.shape = shape;
-    this.world = new World(clusterOf(shape, 0), seed);
+    this.world = new World(everyHost, seed);
   }
 
   get cluster(): Cluster {

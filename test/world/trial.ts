@@ -6,6 +6,7 @@ import { rerunImmediately } from './immediate-rerun.js';
 import { clusterOf, type Shape } from './clusters.js';
 import type { Request } from './action-monitor.js';
 import { FAULTS, FAULT_NAMES } from './faults.js';
+import { GrowingSimulation, growthOf, growWithFaults, requireSurvivesAnyHost, startWithOneHost } from './growth.js';
 import { bootstrapWithFaults } from './interrupted-bootstrap.js';
 import { Simulation, UNMANAGED_DIR } from './simulation.js';
 import { generatePki } from './pki.js';
@@ -22,6 +23,9 @@ export interface Trial {
 
 /** A command, or a scenario: a config change, an unmanaged directory, a restart without --allow, a run right after a killed one. */
 export type ChapterName = RequestName | 'roll' | 'foreign' | 'risky restart' | 'immediate rerun';
+
+/** `grow` is a trial of its own, because it starts with one host. */
+type TrialPart = ChapterName | 'grow';
 
 const CHAPTERS: readonly [ChapterName, ...ChapterName[]] = [
   'provision',
@@ -48,9 +52,9 @@ const CHAPTERS: readonly [ChapterName, ...ChapterName[]] = [
   'immediate rerun',
 ];
 
-export function chapterNamed(name: string): ChapterName {
-  const chapter = CHAPTERS.find((candidate) => candidate === name);
-  if (chapter === undefined) throw new Error(`unknown chapter "${name}"; expected one of: ${[...new Set(CHAPTERS)].join(', ')}`);
+export function chapterNamed(name: string): TrialPart {
+  const chapter = [...CHAPTERS, 'grow' as const].find((candidate) => candidate === name);
+  if (chapter === undefined) throw new Error(`unknown chapter "${name}"; expected one of: ${[...new Set(CHAPTERS)].join(', ')}, grow`);
   return chapter;
 }
 
@@ -66,19 +70,28 @@ export const shapeOf = (seed: number): Shape => SHAPES[seed % SHAPES.length] ?? 
 
 /** Restricts a trial, to exercise particular invariants more often. */
 export interface TrialFilter {
-  readonly chapters?: readonly [ChapterName, ...ChapterName[]];
+  readonly chapters?: readonly [TrialPart, ...TrialPart[]];
   readonly shape?: Shape;
 }
 
 export async function runTrial(seed: number, { chapters = CHAPTERS, shape = shapeOf(seed) }: TrialFilter = {}): Promise<Trial> {
   if (shape === 'kraft') await generatePki();
+  const [first, ...others] = chapters.filter((name) => name !== 'grow');
+  if (first === undefined) return runGrowth(new GrowingSimulation(growthOf(seed, shape === 'kraft'), seed), seed);
   return runScenario(new Simulation(shape, seed), seed, async (sim) => {
     const { random } = sim.world;
     await sim.begin();
     await (shape === 'kraft' && random.chance(0.5) ? bootstrapWithFaults(sim) : chapter(sim, 'provision'));
-    for (let left = random.between(1, 3); left > 0; left--) await chapter(sim, random.pick(chapters));
+    for (let left = random.between(1, 3); left > 0; left--) await chapter(sim, random.pick([first, ...others]));
   });
 }
+
+const runGrowth = (sim: GrowingSimulation, seed: number): Promise<Trial> =>
+  runScenario(sim, seed, async () => {
+    await startWithOneHost(sim);
+    for (const size of sim.growth.sizes) await growWithFaults(sim, size);
+    await requireSurvivesAnyHost(sim);
+  });
 
 /** Runs the scenario and reports the first violation or error. */
 export async function runScenario(sim: Simulation, seed: number, scenario: (sim: Simulation) => Promise<void>): Promise<Trial> {

@@ -2,6 +2,10 @@
 import { facts as hostFacts, sshLoginTimeSource } from '../../evidence/sources.js';
 import { webUisOf, type WebUi } from '../status/web-uis.js';
 import { componentSpecs } from '../../components/specs.js';
+import { indexByName } from '../../cluster/topics.js';
+import { metadata } from '../../kafka/live.js';
+import type { ClusterMetadata } from '../../model/observed.js';
+import type { ReadResult } from '../../model/read-result.js';
 import type { ActionReport } from '../../model/plan/action.js';
 import type { HealthVerdict } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
@@ -43,13 +47,23 @@ export interface DeployResult {
   readonly unreachable: readonly HostName[];
   /** Web UIs of the tier's running services. */
   readonly consoles: readonly WebUi[];
-  /** Connection settings for applications; null with --plan. */
+  /** Connection settings for applications, and the declared topics as they were observed; null with --plan. */
   readonly clients: ClientConfigResult | null;
   /** A problem in the tier (Kafka or streaming) that this command does not deploy, and its fix; null if there is none. */
   readonly aside: string | null;
   readonly next: string;
   /** Covers the whole cluster, including checks that do not affect `ok` or the exit code. Null with --plan, which runs no checks. */
   readonly verify: (HealthVerdict & { readonly sentence: string }) | null;
+}
+
+/** Leaves out the topics that were not seen. A topic's replication factor is that of its least replicated partition. */
+export function withObservedTopics(clients: ClientConfigResult, observed: ReadResult<ClusterMetadata>): ClientConfigResult {
+  const existing = indexByName(observed.ok ? observed.value.topics : []);
+  const topics = clients.topics.flatMap(({ name }) => {
+    const factors = existing.get(name)?.partitions.map(({ replicas, target }) => (target ?? replicas).length) ?? [];
+    return factors.length === 0 ? [] : [{ name, partitions: factors.length, replicationFactor: Math.min(...factors) }];
+  });
+  return { ...clients, topics };
 }
 
 const VERIFY_PHASE = {
@@ -84,7 +98,7 @@ export const verifyDeployedTier =
     const changes = actions.filter(({ outcome }) => outcome === 'changed').length;
     const facts = new Map([...evidence.hosts(hostFacts)].flatMap(([host, read]) => (read.ok ? [[host, read.value] as const] : [])));
     const consoles = webUisOf(filterComponents(resolved, componentTierFilter(componentSpecs, tier)), facts);
-    const clients = clientConfigOf(run.cluster);
+    const clients = withObservedTopics(clientConfigOf(run.cluster), evidence.cluster(metadata));
     const aside = tier === 'storage' ? summarizeStreamingProblems(streamingCheckReports(verdict), facts) : null;
     const next = suggestNextCommand(tier, run.cluster, resolved, aside);
     const result = { changes, actions, notes, unreachable, consoles, clients, aside, next, verify: { ...verdict, sentence } };

@@ -2,6 +2,7 @@ import type { ApplyContext } from '../../apply/context.js';
 import { unacceptedRiskError } from '../../apply/gates.js';
 import type { ComponentName, HostName } from '../../model/cluster.js';
 import { componentsRestartedBy, type Action } from '../../model/plan/action.js';
+import type { Reassignment } from '../../model/plan/replicas.js';
 import type { Risk, RiskName } from '../../model/plan/risk.js';
 import type { Stage } from '../../model/plan/stage.js';
 
@@ -17,10 +18,13 @@ export async function addRestartRisks(
   const stoppedBy = (action: Action): readonly ComponentName[] =>
     stopsArePermanent && action.kind === 'service-stop' ? [action.component] : componentsRestartedBy(action);
   const needsAssessment = (action: Action): boolean => stoppedBy(action).length > 0;
+  const all = stages.flatMap(({ actions }) => actions);
   // Assess all service stops together: two brokers may each be safe to stop only while the other stays up.
-  const permanentStops = stopsArePermanent ? stages.flatMap(({ actions }) => actions.filter(({ kind }) => kind === 'service-stop')) : [];
+  const permanentStops = stopsArePermanent ? all.filter(({ kind }) => kind === 'service-stop') : [];
   const stoppedTogetherWith = ({ component, host }: Action): readonly HostName[] =>
     permanentStops.filter((other) => other.component === component && other.host !== host).map((other) => other.host);
+  const reassignedBefore = (action: Action): readonly Reassignment[] =>
+    all.slice(0, all.indexOf(action)).flatMap((earlier) => (earlier.kind === 'reassign' ? [earlier.move] : []));
   const assess = async (action: Action): Promise<Action> => {
     // Keep the risks that the planner has already set.
     if (!needsAssessment(action) || action.risks.length > 0) return action;
@@ -28,7 +32,7 @@ export async function addRestartRisks(
       .map(({ instance }) => instance)
       .filter(({ component, host }) => host.name === action.host && stoppedBy(action).includes(component));
     const assessments = stopped.map((instance) =>
-      runtimes[instance.component].stopRisks(instance, resolved, live, stoppedTogetherWith(action)),
+      runtimes[instance.component].stopRisks(instance, resolved, live, stoppedTogetherWith(action), reassignedBefore(action)),
     );
     const risks = (await Promise.all(assessments)).flatMap((assessment) => assessment.risks);
     const isLasting = ({ name, lasting }: Risk): boolean => lasting || (stopsArePermanent && name === 'downtime');

@@ -15,7 +15,7 @@ export interface TopicDeletionBlocker {
 export function findTopicDeletionBlocker(topic: string, { topics, hosts, streaming }: Cluster): TopicDeletionBlocker | null {
   if (topic === OFFSETS_TOPIC)
     return { why: 'Kafka stores consumer group offsets in it', todo: 'To delete the offsets of a group, run "fams-ops groups delete".' };
-  const contents = KAFKA_INTERNAL_TOPICS.get(topic);
+  const contents = KAFKA_INTERNAL_TOPICS.get(topic)?.contents;
   if (contents !== undefined)
     return { why: `Kafka stores ${contents} in it`, todo: 'No action is needed: Kafka removes obsolete records from it automatically.' };
   if (topic === PROBE_TOPIC)

@@ -2,7 +2,8 @@ import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../.
 import { pluralize } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import type { Finding, Remedy } from '../../model/check.js';
-import { activeTopics } from '../../cluster/topics.js';
+import { defaultReplicationFactor, internalTopicTargets, KAFKA_INTERNAL_TOPICS, OFFSETS_TOPIC } from '../../cluster/internal-topics.js';
+import { activeTopics, indexByName } from '../../cluster/topics.js';
 import { metadata } from '../live/sources.js';
 
 export const kafkaReplication = check({
@@ -14,27 +15,30 @@ export const kafkaReplication = check({
   limits: {},
   explain:
     'Checks the replication factor of topics that are not in the inventory. A topic with a single replica is lost if its broker is ' +
-    'lost. __consumer_offsets should have three replicas, or one per broker in a smaller cluster; with fewer, a broker failure can ' +
-    'lose committed offsets. On Kafka 0.8 it gets one replica for each broker that was up when it was first used, up to three. For ' +
-    'topics in the inventory, see the kafka.topics check.',
+    "lost. Kafka's internal topics, such as __consumer_offsets, should have three replicas, or one per broker in a smaller cluster. " +
+    'They keep the replication factor that they were created with, until "fams-ops provision" raises it. For topics in the inventory, ' +
+    'see the kafka.topics check.',
   judge: ({ metadata }, { cluster }, placed) => {
-    const recommended = Math.min(RECOMMENDED_REPLICAS, placed.length);
+    const recommended = defaultReplicationFactor(placed.length);
     const undeclared = activeTopics(metadata).filter(({ name }) => !cluster.topics.some((topic) => topic.name === name));
-    const findings = undeclared.flatMap((topic): readonly Finding[] => {
-      const replicationFactor = Math.min(...topic.partitions.map(({ replicas }) => replicas.length));
-      const required = topic.name === OFFSETS_TOPIC ? recommended : Math.min(2, recommended);
-      if (replicationFactor >= required) return [];
-      const message = `has only ${pluralize(replicationFactor, 'replica')}; a broker failure can lose ${topic.name === OFFSETS_TOPIC ? 'committed offsets' : 'its data'}`;
-      return [warn(topic.name, replicationFactor, message, fixOf(topic.name, recommended))];
+    const targets = indexByName(internalTopicTargets(cluster, metadata));
+    const findings = undeclared.flatMap(({ name, partitions }): readonly Finding[] => {
+      const replicationFactor = Math.min(...partitions.map(({ replicas }) => replicas.length));
+      const internal = KAFKA_INTERNAL_TOPICS.get(name);
+      if (replicationFactor >= (internal === undefined ? Math.min(2, recommended) : recommended)) return [];
+      const contents = name === OFFSETS_TOPIC ? 'committed offsets' : (internal?.contents ?? 'its data');
+      const message = `has only ${pluralize(replicationFactor, 'replica')}; a broker failure can lose ${contents}`;
+      if (internal === undefined) return [warn(name, replicationFactor, message, declareFix(recommended))];
+      const fix =
+        (targets.get(name)?.replicationFactor ?? 0) >= recommended
+          ? remedy`Run ${ops.provision} to add the missing replicas.`
+          : remedy`Remove ${internal.factorKey} from kafka.config in the inventory, then run ${conditional(ops.provision)}.`;
+      return [warn(name, replicationFactor, message, fix)];
     });
     if (findings.length > 0) return findings;
     return [ok(CLUSTER_FINDING_TARGET, 0, `${pluralize(undeclared.length, 'topic')} outside the inventory, all with enough replicas`)];
   },
 });
 
-/** The brokers create this topic when a consumer group is first used. */
-const OFFSETS_TOPIC = '__consumer_offsets';
-const RECOMMENDED_REPLICAS = 3;
-
-const fixOf = (topic: string, recommended: number): Remedy =>
-  remedy`Declare the topic in the inventory with replicationFactor: ${recommended} and run ${conditional(ops.provision)}${topic === OFFSETS_TOPIC ? '' : ', or delete it'}.`;
+const declareFix = (recommended: number): Remedy =>
+  remedy`Declare the topic in the inventory with replicationFactor: ${recommended} and run ${conditional(ops.provision)}, or delete it.`;

@@ -7,6 +7,7 @@ import type { ReadinessGate } from '../../model/live.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { placedInstancesOf } from '../../cluster/instances.js';
+import { afterReassignments } from '../../cluster/topics.js';
 import { kafkaAdvertised } from '../checks/advertised.js';
 import { kafkaCleanStop } from '../checks/clean-stop.js';
 import { kafkaLag } from '../checks/lag.js';
@@ -69,7 +70,7 @@ export const createBrokerRuntime = (
 ): ComponentRuntime => ({
   name: KAFKA_COMPONENT,
   ready: (resolved, hosts) => readinessGate(createAdmin, resolved, hosts),
-  stopRisks: async (instance, resolved, live, leaving) => {
+  stopRisks: async (instance, resolved, live, leaving, reassigned = []) => {
     const metadata = await tryMetadata(createAdmin(resolved, live, REQUEST_TIMEOUT_MS));
     if (typeof metadata === 'string') {
       const detail = `could not read the cluster metadata: ${metadata}`;
@@ -77,7 +78,7 @@ export const createBrokerRuntime = (
     }
     const brokers = brokersOf(resolved);
     const broker = brokers.find((candidate) => candidate.instance.host.name === instance.host.name) ?? { instance, running: null };
-    return assessBrokerStopRisks(broker, brokers, metadata, (host) => live.isReachable(host), leaving);
+    return assessBrokerStopRisks(broker, brokers, afterReassignments(metadata, reassigned), (host) => live.isReachable(host), leaving);
   },
   lastToStop: async (resolved, live) => {
     const metadata = await tryMetadata(createAdmin(resolved, live, REQUEST_TIMEOUT_MS));

@@ -7,6 +7,7 @@ import type { DataDir } from '../../model/component.js';
 import type { DirFacts, FactsByHost } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import { refusal } from '../../errors/refusal.js';
+import { quorumGrowthOf } from '../quorum-growth.js';
 
 /** Temporary files of fams-ops, left by a run that was killed while writing the identity file. */
 const TEMP_FILE = /^\..*\.fams-put\./;
@@ -47,7 +48,9 @@ function emptyDependencyRefusals(
   facts: FactsByHost,
 ): readonly AppError[] {
   const withData = placedInstancesOf(resolved, dependent).filter((placed) => instanceHoldsData(placed, facts));
-  const members = placedInstancesOf(resolved, dependency);
+  const existing = quorumGrowthOf(resolved, facts)?.existing;
+  // The members that are being added have no data to lose.
+  const members = placedInstancesOf({ placed: existing ?? resolved.placed }, dependency);
   // An unreachable host may have data, so it does not count as empty.
   const empty = members.filter((placed) => facts.has(placed.instance.host.name) && !instanceHoldsData(placed, facts));
   const [first] = withData;

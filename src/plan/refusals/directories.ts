@@ -6,6 +6,7 @@ import type { FactsByHost } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import type { Stage } from '../../model/plan/stage.js';
 import { checkVoterEndpointsUnchanged, findDamagedKraftFiles } from '../../kafka/index.js';
+import { quorumGrowthOf } from '../quorum-growth.js';
 import { unmanagedDataRefusals } from './data.js';
 import { firstNonEmptyRefusals, refusal } from '../../errors/refusal.js';
 import { checkNoStartOnEmptyDisk, checkIdentityFilesExist, swappedDiskRefusals, type InstanceWithHostFacts } from './identity-files.js';
@@ -25,6 +26,7 @@ export function checkInstanceDirs(
   const subjects = (placed: readonly PlacedInstance[]): readonly InstanceWithHostFacts[] =>
     placed.flatMap((placement) => subjectOf(placement, specs, facts));
   const addresses = addressChanges(subjects(resolved.placed));
+  const isGrowing = quorumGrowthOf(resolved, facts) !== null;
   const movedData = (subject: InstanceWithHostFacts): readonly AppError[] =>
     firstNonEmptyRefusals(swappedDiskRefusals(subject), checkIdentityFilesExist(subject), checkNoDataDirDropped(subject));
   return firstNonEmptyRefusals(
@@ -33,7 +35,7 @@ export function checkInstanceDirs(
     checked.flatMap((placed) => firstNonEmptyRefusals(subjects([placed]).flatMap(movedData), unmanagedDataRefusals(placed, facts))),
     checkVoterEndpointsUnchanged(resolved),
     subjects(checked)
-      .flatMap((subject) => quorumChangeRefusals(subject, addresses, specs))
+      .flatMap((subject) => quorumChangeRefusals(subject, addresses, specs, isGrowing))
       .slice(0, 1),
     checkBaseDirNotSymlinked(resolved.cluster, checked, facts),
     overlappingDirRefusals(resolved.cluster, checked, facts),

@@ -1,4 +1,4 @@
-// Refuses quorum members that result only from default roles: extra ones in an existing quorum (exit 5), too many in a new one (exit 2).
+// Refuses quorum members that result only from default roles: needless ones in an existing quorum (exit 5), too many in a new one (exit 2).
 import { formatList } from '../../errors/format.js';
 import { instanceHoldsData, placedInstancesOf } from '../../cluster/instances.js';
 import type { AppError } from '../../errors/app-error.js';
@@ -26,7 +26,8 @@ export function checkImplicitQuorumMembers(
     const deployed = deployedMembers(members, spec, facts);
     const implicit = members.filter(({ instance: { host } }) => host.byDefault === true && !replaced.includes(host.name));
     const joining = implicit.filter((member) => isUnprovisioned(member, facts) && !deployed.has(member.instance.host.address));
-    if (deployed.size > 0 && members.length > deployed.size && joining.length > 0)
+    const isExtra = deployed.size > 0 && members.length > deployed.size && joining.length > 0;
+    if (isExtra && !isFirstGrowth(deployed.size, members.length, resolved.cluster.hosts.length))
       return extraMemberRefusals(spec, specs, joining, deployed.size);
     const isNew =
       deployed.size === 0 && members.every((member) => facts.has(member.instance.host.name) && !instanceHoldsData(member, facts));
@@ -35,6 +36,10 @@ export function checkImplicitQuorumMembers(
       : [];
   });
 }
+
+/** Whether a quorum that tolerates no failure grows to a size that does, or with a cluster of two hosts on its way there. */
+const isFirstGrowth = (before: number, after: number, hosts: number): boolean =>
+  before < 3 && (after === 3 || after === MAX_DEFAULT_MEMBERS || hosts === 2);
 
 const deployedMembers = (members: readonly PlacedInstance[], spec: ComponentSpec, facts: FactsByHost): ReadonlySet<string> =>
   new Set(

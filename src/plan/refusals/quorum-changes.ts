@@ -6,10 +6,12 @@ import type { InstanceWithHostFacts } from './identity-files.js';
 import { firstNonEmptyRefusals, refusal } from '../../errors/refusal.js';
 import { deployedDataDirs } from '../../service/deployed-config.js';
 
+/** @param isGrowing the planner has a safe order for adding the new members; see quorum-growth.ts */
 export function quorumChangeRefusals(
   subject: InstanceWithHostFacts,
   addresses: ReadonlyMap<string, string>,
   specs: readonly ComponentSpec[],
+  isGrowing: boolean,
 ): readonly AppError[] {
   const { placed, reader } = subject;
   const before = placed.running ?? placed.onDisk;
@@ -20,7 +22,7 @@ export function quorumChangeRefusals(
   const deployed = new Map([...before.quorumMembers].map(([address, ports]) => [addresses.get(address) ?? address, ports]));
   return firstNonEmptyRefusals(
     chrootRefusals(subject, before, wanted, specs),
-    membershipRefusals(subject, deployed, wanted.quorumMembers, specs),
+    isGrowing ? [] : membershipRefusals(subject, deployed, wanted.quorumMembers, specs),
     placed.running === null ? [] : portRefusals(subject, deployed, wanted.quorumMembers, specs),
   );
 }
@@ -55,13 +57,15 @@ function chrootRefusals(
 
 /** Refuses a change in which a majority of the quorum leaves or is new. That could cause a split brain or a quorum without data. */
 function membershipRefusals(
-  { placed, spec }: InstanceWithHostFacts,
+  { placed, spec, reader }: InstanceWithHostFacts,
   before: ReadonlyMap<string, string>,
   wanted: ReadonlyMap<string, string>,
   specs: readonly ComponentSpec[],
 ): readonly AppError[] {
   const left = [...before.keys()].filter((address) => !wanted.has(address));
   const joined = [...wanted.keys()].filter((address) => !before.has(address));
+  // A broker finds the added members through those that it knows.
+  if (left.length === 0 && reader.anyMemberSuffices && !spec.formsQuorum) return [];
   if (before.size === 0 || (left.length < majorityOf(before.size) && joined.length < majorityOf(wanted.size))) return [];
   const { host } = placed.instance;
   const problem =

@@ -58,12 +58,16 @@ function balanceWithoutRacks(placement: ReplicaPlacement): void {
   }
 }
 
-/** Plans the reassignments that give each partition its replication factor. */
+/**
+ * Plans the reassignments that give each partition its replication factor.
+ * @param newBrokers brokers that also take over their share of the preferred leaders
+ */
 export function planReplicationFactor(
   partitions: readonly (ReplicaAssignment & { readonly factor: number })[],
   all: readonly ReplicaAssignment[],
   brokers: readonly number[],
   racks: BrokerRacks = NO_RACKS,
+  newBrokers: readonly number[] = [],
 ): readonly Reassignment[] {
   if (partitions.length === 0) return [];
   const placement = new ReplicaPlacement(all, brokers, racks);
@@ -75,21 +79,23 @@ export function planReplicationFactor(
       const added = placement.emptiestWithout(current);
       if (current.replicas.length > factor) placement.replace(current, withoutOneReplica(current.replicas, placement));
       else if (added === undefined) break;
+      else if (newBrokers.includes(added) && evensOutLeaders(current, added, placement))
+        placement.replace(current, [added, ...current.replicas]);
       else placement.replace(current, [...current.replicas, added]);
     }
   }
   return diffAssignments(partitions, placement.partitions);
 }
 
-/**
- * Drops the last replica or, with racks, the last one in the most used rack. Replicas on unavailable brokers go first there, so that
- * rack spread never keeps one of them at the expense of a live replica.
- */
+const evensOutLeaders = ({ replicas }: ReplicaAssignment, added: number, placement: ReplicaPlacement): boolean =>
+  placement.leaderCount(added) + 1 < placement.leaderCount(replicas[0] ?? added);
+
+/** Drops a replica on an unavailable broker if there is one. Otherwise drops the last or, with racks, the last in the most used rack. */
 function withoutOneReplica(replicas: readonly number[], { brokers, racks }: ReplicaPlacement): readonly number[] {
-  if (racks.size === 0) return replicas.slice(0, -1);
   const most = maxReplicasPerRack(replicas, racks);
   const dropped =
-    replicas.findLast((id) => !brokers.includes(id)) ?? replicas.findLast((id) => replicasInRackOf(id, replicas, racks) === most);
+    replicas.findLast((id) => !brokers.includes(id)) ??
+    replicas.findLast((id) => racks.size === 0 || replicasInRackOf(id, replicas, racks) === most);
   return replicas.filter((id) => id !== dropped);
 }
 

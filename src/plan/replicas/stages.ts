@@ -31,7 +31,11 @@ export function reassignmentStages(moves: readonly Reassignment[], host: HostNam
   return stages.length === 0 ? [] : [...stages, preferredElectionStage(host)];
 }
 
-function reassignAction(move: Reassignment, host: HostName, { pauseAboveMs, throttle = DEFAULT_THROTTLE }: ReassignmentLimits): Action {
+export function reassignAction(
+  move: Reassignment,
+  host: HostName,
+  { pauseAboveMs, throttle = DEFAULT_THROTTLE }: ReassignmentLimits,
+): Action {
   const { from, to, bytes } = move;
   const lists = `from [${from.join(',')}] to [${to.join(',')}]`;
   const summary = bytes === 0 ? `${partitionName(move)}: ${lists}` : `${partitionName(move)}: ${lists}, ${formatDecimalBytes(bytes)}`;

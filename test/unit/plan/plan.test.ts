@@ -43,7 +43,7 @@ describe('planProvision', () => {
   });
 
   it('plans nothing for an up-to-date cluster', () => {
-    expect(planProvision(THREE, provisioned(THREE), EMPTY_METADATA)).toEqual({ stages: [], notes: [] });
+    expect(planProvision(THREE, provisioned(THREE), EMPTY_METADATA)).toEqual({ stages: [], notes: [], needsAnotherRound: false });
   });
 
   it('restores a modified file with a diff, and restarts only the affected service', () => {

@@ -4,7 +4,7 @@ import { describeTopicDrift } from '../../../src/cluster/topic-drift.js';
 import { parseReassignmentPace } from '../../../src/cli/reassignment-flags.js';
 import type { ClusterMetadata, TopicState } from '../../../src/model/observed.js';
 import { unthrottleStages } from '../../../src/plan/throttle.js';
-import { planTopics } from '../../../src/plan/topics.js';
+import { NO_TOPIC_CHANGES, planTopics } from '../../../src/plan/topics.js';
 import { hostFacts, metadata, read, resolvedCluster, topic } from '../../support/evidence.js';
 
 const declared = topic('t', 1, 2);
@@ -21,13 +21,12 @@ describe('a running reassignment', () => {
 
   it('is not drift, and keeps its throttle', () => {
     expect(describeTopicDrift(declared, reassigning([1, 2]))).toEqual([]);
-    expect(plan(reassigning([1, 2]))).toEqual({ actions: [], reassignments: [], notes: [] });
+    expect(plan(reassigning([1, 2]))).toEqual(NO_TOPIC_CHANGES);
   });
 
   it('is not reverted if it changes the replication factor', () => {
     expect(plan(reassigning([0, 1, 2]))).toEqual({
-      actions: [],
-      reassignments: [],
+      ...NO_TOPIC_CHANGES,
       notes: [expect.stringContaining('is being reassigned')],
     });
   });

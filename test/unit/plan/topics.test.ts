@@ -45,8 +45,8 @@ describe('planTopics', () => {
     const topics = names.map((name) => state(3, { name }));
     const metadata: ClusterMetadata = { brokers, controller: 0, controllerEpoch: 1, topics, deleting: [], reassigning: [], electing: [] };
     const cpuBefore = process.cpuUsage();
-    const { actions, reassignments } = planTopics({ ...base, cluster }, metadata);
-    expect([actions.length, reassignments[0]?.actions.length]).toEqual([0, 12_000]);
+    const { actions, lowering } = planTopics({ ...base, cluster }, metadata);
+    expect([actions.length, lowering[0]?.actions.length]).toEqual([0, 12_000]);
     expect(process.cpuUsage(cpuBefore).user).toBeLessThan(1_000_000);
   });
 });

@@ -86,4 +86,25 @@ export const ORDER: readonly Mutant[] = [
     },
     reported: FAILS,
   },
+  {
+    name: 'all new ZooKeeper servers start before the standalone server has joined them',
+    file: 'plan/quorum-growth.ts',
+    functions: {
+      quorumGrowthOf: `(...args) => {
+        const growth = original(...args);
+        return growth && { ...growth, joining: [...growth.joining, ...growth.heldBack], heldBack: [] };
+      }`,
+    },
+    reported: /acknowledged records were lost/,
+    chapters: ['grow'],
+    rare: true,
+  },
+  {
+    name: 'the existing quorum member gets its new config before the new members run',
+    file: 'plan/quorum-growth.ts',
+    functions: { deferGrowthFiles: '(stages) => stages' },
+    reported: /acknowledged records were lost|did not converge/,
+    chapters: ['grow'],
+    rare: true,
+  },
 ];

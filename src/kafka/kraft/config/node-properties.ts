@@ -1,5 +1,6 @@
 import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
 import { instanceEndpoint, instancesOf } from '../../../cluster/instances.js';
+import { defaultReplicationFactor } from '../../../cluster/internal-topics.js';
 import { defaultMinIsr } from '../../../cluster/min-insync-replicas.js';
 import type { ComponentName } from '../../../model/cluster.js';
 import type { Instance, ResolvedInstances } from '../../../model/component.js';
@@ -24,7 +25,7 @@ export function renderNodeProperties(
     values: {
       id: String(instance.id),
       controllers: quorumBootstrapServers(resolved),
-      replicationFactor: String(Math.min(3, brokers)),
+      replicationFactor: String(defaultReplicationFactor(brokers)),
       minInsyncReplicas: String(defaultMinIsr(brokers)),
       ...extraValues,
     },

@@ -1,5 +1,8 @@
 // Runtime behaviour of the KRaft controllers: readiness, safe stops and checks.
 import type { ComponentRuntime } from '../../../model/component-runtime.js';
+import type { HostName } from '../../../model/cluster.js';
+import type { ResolvedCluster } from '../../../model/resolved.js';
+import { placedInstancesOf } from '../../../cluster/instances.js';
 import { quorumStatus, quorumStopRisks } from '../../../cluster/quorum.js';
 import { kafkaDynamicConfig } from '../checks/dynamic-config.js';
 import { kafkaFeatures } from '../checks/features.js';
@@ -21,6 +24,15 @@ import { CONTROLLER_LABELS, toQuorumMembers } from './live/voters.js';
 const READY_TIMEOUT_MS = 120_000;
 const REQUEST_TIMEOUT_MS = 4000;
 
+/** Whether a second controller is being added to the one on `host`. Its restart is then the same outage as it was without the second. */
+function isFirstOfTwo(resolved: ResolvedCluster, host: HostName): boolean {
+  const controllers = placedInstancesOf(resolved, CONTROLLER);
+  return (
+    controllers.length === 2 &&
+    controllers.some(({ instance, running }) => instance.host.name === host && running?.quorumMembers.size === 1)
+  );
+}
+
 export const createControllerRuntime = (reads: ControllerQueries): ComponentRuntime => ({
   name: CONTROLLER,
   ready: (resolved, hosts) => ({
@@ -32,6 +44,7 @@ export const createControllerRuntime = (reads: ControllerQueries): ComponentRunt
     quorumStopRisks(toQuorumMembers(await pollAllControllers(resolved, live, REQUEST_TIMEOUT_MS, reads)), host.name, {
       named: CONTROLLER_LABELS,
       behind: null,
+      alone: isFirstOfTwo(resolved, host.name),
       leaving,
     }),
   lastToStop: async (resolved, live) =>

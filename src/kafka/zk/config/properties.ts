@@ -9,6 +9,7 @@ import { readTemplate } from '../../../service/files/templates.js';
 import { zookeeperConnect } from '../zookeeper/connect-string.js';
 import { logCleanerConfig } from './compaction.js';
 import { isCompacted } from '../../../cluster/topics.js';
+import { defaultReplicationFactor } from '../../../cluster/internal-topics.js';
 import { defaultMinIsr } from '../../../cluster/min-insync-replicas.js';
 import { maxRecordBytes, replicaFetchMaxBytes } from '../../message-size.js';
 
@@ -29,7 +30,7 @@ export function serverProperties(instance: Instance, resolved: ResolvedInstances
       port: String(portOf(instance, 'broker')),
       logDirs: instanceDirsOf(instance, 'log.dirs').join(','),
       zookeeperConnect: zookeeperConnect(resolved),
-      replicationFactor: String(Math.min(3, brokers.length)),
+      replicationFactor: String(defaultReplicationFactor(brokers.length)),
       minInsyncReplicas: String(defaultMinIsr(brokers.length)),
       replicaFetchMaxBytes: String(fetchMaxBytes(resolved)),
     },

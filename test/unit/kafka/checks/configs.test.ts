@@ -49,6 +49,11 @@ describe('kafka.replication', () => {
     expect(reports[1]?.message).toBe('has only 2 replicas; a broker failure can lose committed offsets');
   });
 
+  it("advises provision for Kafka's internal topics, which cannot be declared", () => {
+    const reports = withTopics(unmanagedTopic('__consumer_offsets', 1), unmanagedTopic('__transaction_state', 2));
+    expect(reports.map(({ fix }) => fix)).toEqual(Array(2).fill('Run "fams-ops provision" to add the missing replicas.'));
+  });
+
   it('is ok with enough replicas, with declared single-replica topics, and with one broker', () => {
     expect(brief(withTopics(unmanagedTopic('x', 2), unmanagedTopic('__consumer_offsets', 3)))).toEqual(['ok cluster']);
     expect(brief(judge(kafkaReplication, {}, resolvedCluster({ topics: [topic('t', 3, 1)] })))).toEqual(['ok cluster']);

@@ -25,7 +25,17 @@ describe('a host without roles that is added to a running ensemble', () => {
     expect(refusal(FOUR, mixedFacts(THREE, FOUR))).toMatch(
       /^DATA_REFUSED\n5\nThe inventory sets no roles for 10\.0\.0\.4, so it would become an additional member of the ZooKeeper quorum, which has 3\.[^]* - \{ address: 10\.0\.0\.4, roles: \[kafka\] \}/,
     );
-    expect(refusal(hosts(1, 2), mixedFacts(hosts(1), hosts(1, 2)))).toContain('which has 1');
+    expect(refusal(FOUR, mixedFacts(hosts(1), FOUR))).toContain('which has 1');
+    expect(refusal(hosts(1, 2, 3, 4, 5), mixedFacts(THREE, hosts(1, 2, 3, 4, 5)))).toContain('which has 3');
+  });
+
+  it('is allowed while a cluster grows to its first fault-tolerant quorum', () => {
+    for (const [before, after] of [
+      [hosts(1), THREE],
+      [hosts(1), hosts(1, 2)],
+      [hosts(1, 2), THREE],
+    ] as const)
+      expect(refusal(after, mixedFacts(before, after))).toBe('allowed');
   });
 
   it('is allowed with that entry, as a replacement, or if it is already a member', () => {

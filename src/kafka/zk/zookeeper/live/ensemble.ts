@@ -25,8 +25,16 @@ function serverProblem({ answers, reason }: ZkServerReply, size: number): string
   return answers.mode !== null && size > 1 ? `is running in ${answers.mode} mode` : 'is not serving requests yet';
 }
 
-export const ensembleReadiness = (replies: readonly ZkServerReply[], hosts: readonly HostName[]): ReturnType<typeof quorumStatus> =>
-  quorumStatus(zkRepliesToQuorumMembers(replies), hosts);
+/** The host of a standalone server, if no other server is serving: the ensemble of the inventory has yet to be formed around it. */
+function onlyServer(replies: readonly ZkServerReply[]): HostName | null {
+  const [first, ...others] = replies.filter(({ answers }) => (answers?.mode ?? null) !== null);
+  return first?.answers?.mode === 'standalone' && others.length === 0 ? first.host : null;
+}
+
+export function ensembleReadiness(replies: readonly ZkServerReply[], hosts: readonly HostName[]): ReturnType<typeof quorumStatus> {
+  const awaitsOnlyServer = hosts.length === 1 && hosts[0] === onlyServer(replies);
+  return quorumStatus(zkRepliesToQuorumMembers(awaitsOnlyServer ? replies.filter(({ host }) => hosts.includes(host)) : replies), hosts);
+}
 
 /** @param leaving hosts whose servers leave the ensemble at the same time */
 export const ensembleStopRisks = (
@@ -37,6 +45,7 @@ export const ensembleStopRisks = (
   quorumStopRisks(zkRepliesToQuorumMembers(replies), host, {
     named: SERVER_NOUNS,
     behind: followerSyncProblem(replies),
+    alone: onlyServer(replies) === host,
     ...(leaving && { leaving }),
   });
 

@@ -69,7 +69,14 @@ describe('the risk of stopping a server', () => {
     ['one that is not serving requests anyway', 3, { n3: notServing }, 'n3', []],
     ['one that may be in an election', 3, { n1: null, n2: notServing, n3: notServing }, 'n3', ['quorum']],
     ['one that is not serving requests while the others are down', 3, { n1: null, n2: null, n3: notServing }, 'n3', []],
-    ['a standalone one while another is in an election', 3, { n1: null, n2: notServing, n3: { mode: 'standalone' } }, 'n3', []],
+    [
+      'a standalone one that is the only one serving',
+      3,
+      { n1: null, n2: notServing, n3: { mode: 'standalone' } },
+      'n3',
+      ['downtime lasting'],
+    ],
+    ['a standalone one beside a working ensemble', 3, { n3: { mode: 'standalone' } }, 'n3', []],
     ['the only one, when it is not serving requests', 1, { n1: notServing }, 'n1', []],
     ['one that cannot be queried while another is down', 3, { n2: null, n3: null }, 'n3', ['quorum']],
   ])('%s', (_name, size, change, host, expected) => {
