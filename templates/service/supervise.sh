@@ -36,6 +36,8 @@ again=''    # set once an immediate start was requested
 job=''      # pid of the current child: the service, or the backoff sleep
 job_start=''
 failing=''  # set while the service is reported as failing
+early=0     # consecutive exits before $long_life, other than by SIGKILL
+longest_early=0
 
 # put NAME TEXT: replaces run/COMPONENT.NAME atomically.
 put() {
@@ -178,15 +180,19 @@ reset_failures() {
   rm -f "$run.failing"
 }
 
-# await_recovery: ends the failing state once the new process has outlived a failed start.
+# await_recovery: after early exits, waits until the new process has clearly outlived them. They were failed starts rather than crashes of
+# a working service, so they no longer count as restarts.
 await_recovery() {
-  while [ -n "$failing" ] && [ -z "$stopping" ] && job_lives; do
+  while [ "$early" -gt 0 ] && [ -z "$stopping" ] && job_lives; do
     clock
-    if [ $((up - began)) -lt "$short_life" ]; then
-      sleep 0.2 2>/dev/null || sleep 1
-    else
+    if [ -n "$failing" ] && [ $((up - began)) -ge "$short_life" ]; then
       reset_failures
       note started
+    elif [ $((up - began)) -ge $((short_life + 2 * longest_early)) ]; then
+      restarts=$((restarts > early ? restarts - early : 0)) early=0 longest_early=0
+      put restarts "$restarts"
+    else
+      sleep 0.2 2>/dev/null || sleep 1
     fi
   done
 }
@@ -217,8 +223,12 @@ await_mounts() {
 record_exit() {
   clock
   lived=$((up - began))
-  cause=''
-  [ "$lived" -ge "$long_life" ] || [ "${status:-$killed}" = "$killed" ] || cause=$(last_error)
+  if [ "$lived" -lt "$long_life" ] && [ "${status:-$killed}" != "$killed" ]; then
+    cause=$(last_error) early=$((early + 1))
+    [ "$lived" -le "$longest_early" ] || longest_early=$lived
+  else
+    cause='' early=0 longest_early=0
+  fi
   # SIGKILL (from the OOM killer or an operator) does not count as a failed start, because the next start may succeed.
   if [ "$lived" -lt "$short_life" ] && [ "$status" != "$killed" ]; then short=$((short + 1)); else reset_failures; fi
   [ "$lived" -lt "$long_life" ] || delay=1

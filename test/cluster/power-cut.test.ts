@@ -76,8 +76,8 @@ topics: [{ name: orders }]
     for (const [host, mount] of Object.entries(LATE_MOUNTS))
       await asRoot(Number(host), 'sh', '-c', '[ -z "$(ls -A "$0")" ] && umount "$0"', mount);
     await waitUntil('a healthy cluster', TIMEOUT_MS, async () => {
-      // The restarts and the moved leaders are warnings.
-      const run = await fams.run('verify', '--only', 'kafka.isr,kafka.registered,host.identity');
+      // Leaders that have moved are a warning.
+      const run = await fams.run('verify', '--only', 'kafka.isr,kafka.registered,host.service');
       return run.code === 0 || describeRun(run);
     });
     const found = new Set(await kcat.consume('orders'));

@@ -119,6 +119,7 @@ describe.each(SHELLS)('%s', (shell) => {
     it.runs(FOREVER);
     await until(it, 'the recovery', () => events(it).at(-1) === 'started');
     expect([it.has('failing'), it.has('failed'), it.pid('child') !== undefined]).toEqual([false, false, true]);
+    await until(it, 'the failed starts not to count as crashes', () => it.text('restarts') === '0\n');
     // Neither the history nor the crash reports grow with the retries.
     expect(events(it).slice(-3)).toEqual(['ended', 'failed', 'started']);
     const crashReports = readdirSync(join(it.base, 'log')).filter((name) => name.startsWith('hs_err'));
