@@ -33,14 +33,8 @@ export interface Cluster {
   /** Threshold overrides by check id. */
   readonly thresholds: Readonly<Record<string, Readonly<Record<string, number>>>>;
   readonly hooks: RollingRestartHooks;
-  /** Absent unless the inventory enables the Prometheus exporters. */
-  readonly metrics?: MetricsPorts;
-}
-
-export interface MetricsPorts {
-  readonly broker: number;
-  /** For KRaft controllers or ZooKeeper servers. */
-  readonly quorum: number;
+  /** Absent unless the inventory enables the Prometheus exporters. Has only the ports that it sets; see metricsPortOf. */
+  readonly metrics?: Readonly<Record<string, number | undefined>>;
 }
 
 /** `closed`: TLS and SASL/SCRAM only. `open`: plaintext without authentication. `both`: one listener of each kind. */

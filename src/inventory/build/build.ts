@@ -4,7 +4,6 @@ import { kafkaGenerationOf, kafkaReleaseOf } from '../../kafka/index.js';
 import type { Cluster, ComponentName, ComponentSettings, Host, SoftwareVersions, SshAccess } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { parseSha512 } from '../schema/fields.js';
-import { DEFAULT_METRICS_PORTS } from '../schema/metrics.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
 import { buildHostNetwork } from './host-network.js';
 import { assignRoles, type DefaultRoleScope } from './roles.js';
@@ -49,6 +48,7 @@ export function clusterFromInventory(
   const software = buildSoftware(inventory, file, options.home);
   const generation = kafkaGenerationOf(software.kafka.version);
   const spark = sparkSectionOf(inventory);
+  const { metrics = false } = inventory;
   const cluster = {
     name: inventory.cluster,
     file,
@@ -57,7 +57,7 @@ export function clusterFromInventory(
     software,
     access: inventory.access ?? (generation.supports.acls ? 'closed' : 'open'),
     users: buildUsers(inventory),
-    ...buildMetrics(inventory),
+    ...(metrics !== false && { metrics: metrics === true ? {} : metrics }),
     chroot: kafkaSectionOf(inventory).chroot ?? INVENTORY_DEFAULTS.kafka.chroot,
     spark: {
       workerCores: spark.workerCores ?? null,
@@ -70,12 +70,6 @@ export function clusterFromInventory(
     hooks: { beforeHost: inventory.hooks?.beforeHost ?? [], afterHost: inventory.hooks?.afterHost ?? [] },
   };
   return { ...cluster, topics: buildTopicList(context, cluster, generation) };
-}
-
-function buildMetrics({ metrics = false }: Inventory): Pick<Cluster, 'metrics'> {
-  if (metrics === false) return {};
-  const { brokerPort = DEFAULT_METRICS_PORTS.broker, quorumPort = DEFAULT_METRICS_PORTS.quorum } = metrics === true ? {} : metrics;
-  return { metrics: { broker: brokerPort, quorum: quorumPort } };
 }
 
 function buildHost(host: HostEntryObject, i: number, roles: readonly ComponentName[], context: BuildContext): Host {

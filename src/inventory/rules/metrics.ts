@@ -46,8 +46,9 @@ function conflictingUses(
   const { port, key } = exporter;
   const names = Object.entries(host.settings[spec.name]?.ports ?? {}).flatMap(([name, other]) => (other === port ? [name] : []));
   // Equal metrics ports are reported once, at a key that the inventory sets.
-  const isReportedHere = key === (source.has(['metrics', 'quorumPort']) ? 'quorumPort' : 'brokerPort');
-  if (isReportedHere && spec !== exporter.spec && metricsPortOf(cluster, spec)?.port === port) names.push('metrics');
+  const other = metricsPortOf(cluster, spec);
+  if (other?.port === port && source.has(['metrics', key]) && (key > other.key || !source.has(['metrics', other.key])))
+    names.push('metrics');
   const uses = names.map((name) => `as the ${name} port of ${spec.name} on ${hostEntryLabel(i)}`);
   if (spec.tier !== 'streaming') return uses;
   const [first, last] = sparkAppPortRange(cluster);

@@ -1,18 +1,14 @@
 // Schema of `metrics`.
 import { z } from 'zod';
-import type { MetricsPorts } from '../../model/cluster.js';
+import type { ComponentSpec } from '../../model/component.js';
 import { portSchema } from './shared.js';
 
-export const DEFAULT_METRICS_PORTS: MetricsPorts = { broker: 9404, quorum: 9405 };
-
-export const metricsSchema = z
-  .union([
-    z.boolean(),
-    z.strictObject({
-      brokerPort: portSchema.meta({ description: 'Metrics port of the brokers.', default: DEFAULT_METRICS_PORTS.broker }).optional(),
-      quorumPort: portSchema
-        .meta({ description: 'Metrics port of the KRaft controllers or ZooKeeper servers.', default: DEFAULT_METRICS_PORTS.quorum })
-        .optional(),
-    }),
-  ])
-  .meta({ description: 'Expose JVM and Kafka metrics to Prometheus: true, or a mapping with other ports.', default: false });
+export function metricsSchema(specs: readonly ComponentSpec[]) {
+  const ports = specs
+    .flatMap(({ metrics }) => metrics ?? [])
+    .toSorted((a, b) => a.port - b.port)
+    .map(({ key, port, of }) => [key, portSchema.meta({ description: `Metrics port of ${of}.`, default: port }).optional()] as const);
+  return z
+    .union([z.boolean(), z.strictObject(Object.fromEntries(ports))])
+    .meta({ description: 'Expose JVM and Kafka metrics to Prometheus: true, or a mapping with other ports.', default: false });
+}

@@ -156,7 +156,7 @@ function buildSchema(specs: readonly ComponentSpec[]) {
         .optional(),
       ...clientAuthSchemaFields,
       tls: tlsSchema.optional(),
-      metrics: metricsSchema.optional(),
+      metrics: metricsSchema(specs).optional(),
       streaming: z
         .union([z.boolean(), streamingSchema])
         .meta({

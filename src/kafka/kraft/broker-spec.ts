@@ -1,3 +1,4 @@
+import { BROKER_METRICS } from '../../cluster/metrics.js';
 import { shellQuote } from '../../errors/shell-quote.js';
 import type { Host } from '../../model/cluster.js';
 import type { ComponentSpec, Instance, Layout, PlannedFile, PortSpec, ResolvedInstances } from '../../model/component.js';
@@ -36,6 +37,7 @@ export const brokerSpec: ComponentSpec = {
   },
   id: { key: 'brokerId', first: 0, last: 2_147_483_647, keptOnReplace: true },
   roster: createNodeIdListReader('brokers.properties', 'broker'),
+  metrics: BROKER_METRICS,
   formsQuorum: false,
   keys: NEWEST_RELEASE_CONFIG_KEYS.broker,
   softwareDirs: kafkaDistributionDirs,

@@ -1,4 +1,5 @@
 // Component spec and host layout of a KRaft controller.
+import { QUORUM_METRICS } from '../../cluster/metrics.js';
 import type { ComponentSpec, Instance, Layout, ResolvedInstances } from '../../model/component.js';
 import type { CaKeyFile, PlannedCertificate } from '../../model/membership.js';
 import { instanceDirOf, portOf } from '../../cluster/instances.js';
@@ -36,6 +37,7 @@ export const controllerSpec: ComponentSpec = {
   // Brokers and controllers share one id space.
   id: { key: 'controllerId', first: 3001, last: 2_147_483_647, keptOnReplace: true },
   roster: createNodeIdListReader('controllers.properties', CONTROLLER),
+  metrics: QUORUM_METRICS,
   formsQuorum: true,
   keys: NEWEST_RELEASE_CONFIG_KEYS.controller,
   softwareDirs: kafkaDistributionDirs,

@@ -17,7 +17,7 @@ import { escapePropertyValue, renderProperties } from '../../service/files/prope
 import { readTemplate } from '../../service/files/templates.js';
 import { buildJvmService, runningConfigCopyPath, type JvmService } from '../../service/jvm-service.js';
 import { baseDirLayout, hostDirsOf, planBundleInstall, type HostDirs } from '../../service/paths.js';
-import { jmxExporterLayout } from '../jmx-exporter.js';
+import { jmxExporterLayout } from '../../service/jmx-exporter.js';
 import { formatCertComment } from './security/certificate-line.js';
 import { CONTROLLER_LISTENER, INTERNAL_LISTENER } from './config/listeners.js';
 import { renderReplacedHostsConfig } from './quorum/replaced-hosts-config.js';

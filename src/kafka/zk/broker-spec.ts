@@ -1,3 +1,4 @@
+import { BROKER_METRICS } from '../../cluster/metrics.js';
 import { shellQuote } from '../../errors/shell-quote.js';
 import type { ComponentSpec, DataDir, Instance, Layout, PlannedFile, ResolvedInstances } from '../../model/component.js';
 import { fillTemplate } from '../../service/files/placeholders.js';
@@ -7,7 +8,7 @@ import { planBundleInstall, baseDirLayout, hostDirsOf, type HostDirs } from '../
 import { createNodeIdListReader } from '../../service/files/roster.js';
 import { fileUrl, buildJvmService, runningConfigCopyPath } from '../../service/jvm-service.js';
 import { readTemplate } from '../../service/files/templates.js';
-import { jmxExporterLayout } from '../jmx-exporter.js';
+import { jmxExporterLayout } from '../../service/jmx-exporter.js';
 import { zkBrokerConfigKeys } from './config/keys.js';
 import { zkSessionExpiryWaitScript } from './session-expiry.js';
 import { renderBrokerIdList, consumerProperties, producerProperties, serverProperties } from './config/properties.js';
@@ -30,6 +31,7 @@ export const zkBrokerSpec: ComponentSpec = {
   },
   id: { key: 'brokerId', first: 0, last: 2_147_483_647, keptOnReplace: true },
   roster: createNodeIdListReader('brokers.properties', 'broker'),
+  metrics: BROKER_METRICS,
   formsQuorum: false,
   keys: zkBrokerConfigKeys,
   softwareDirs: kafkaDistributionDirs,

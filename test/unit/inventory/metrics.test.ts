@@ -24,7 +24,7 @@ describe('the metrics ports', () => {
 
   it('may be equal if brokers and quorum members run on different hosts', () => {
     const hosts = 'hosts: [{ address: 10.0.0.1, roles: [zookeeper] }, { address: 10.0.0.2, roles: [kafka] }]';
-    expect(parse(inventory('{ quorumPort: 9404 }', hosts)).cluster.metrics).toEqual({ broker: 9404, quorum: 9404 });
+    expect(parse(inventory('{ quorumPort: 9404 }', hosts)).cluster.metrics).toEqual({ quorumPort: 9404 });
   });
 
   it('need one address per host in a local cluster', () => {

@@ -1,3 +1,4 @@
+import { QUORUM_METRICS } from '../../../cluster/metrics.js';
 import { quoteShellArg } from '../../../errors/shell-quote.js';
 import type { ComponentSpec, DataDir, Instance, Layout, PortSpec, ResolvedInstances } from '../../../model/component.js';
 import { instanceDirOf, instancesOf, portOf } from '../../../cluster/instances.js';
@@ -7,7 +8,7 @@ import { formatPropertyLines, renderProperties } from '../../../service/files/pr
 import { createNodeIdListReader } from '../../../service/files/roster.js';
 import { buildJvmService, runningConfigCopyPath } from '../../../service/jvm-service.js';
 import { readTemplate } from '../../../service/files/templates.js';
-import { jmxExporterLayout } from '../../jmx-exporter.js';
+import { jmxExporterLayout } from '../../../service/jmx-exporter.js';
 import { zookeeperConfigKeys } from './keys.js';
 import { zookeeperConfigReader } from './deployed-config.js';
 
@@ -30,6 +31,7 @@ export const zookeeperSpec: ComponentSpec = {
   },
   id: { key: 'zookeeperId', first: 1, last: 255, keptOnReplace: false },
   roster: createNodeIdListReader('zookeeper.properties', 'server'),
+  metrics: QUORUM_METRICS,
   formsQuorum: true,
   keys: zookeeperConfigKeys,
   softwareDirs: kafkaDistributionDirs,

@@ -1,8 +1,8 @@
 // Runs the Prometheus JMX exporter as a Java agent. It reads the MBeans in-process, so no remote JMX port is needed.
 import { JMX_EXPORTER, jmxExporterJarPath, metricsPortOf } from '../cluster/metrics.js';
 import type { ComponentSpec, Instance, PlannedFile, PortSpec, ResolvedInstances, SoftwareInstallPaths } from '../model/component.js';
-import { readTemplate } from '../service/files/templates.js';
-import { hostDirsOf, planBundleInstall } from '../service/paths.js';
+import { readTemplate } from './files/templates.js';
+import { hostDirsOf, planBundleInstall } from './paths.js';
 
 /** Additions to a component's layout; all empty if metrics are disabled. */
 export interface JmxExporterLayout {
