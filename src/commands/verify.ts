@@ -42,6 +42,7 @@ export default class Verify extends BaseCommand<typeof Verify, VerifyResult | He
     }),
     skip: Flags.string({ helpValue: 'ID,', ...commaSeparated, summary: 'Skip these checks.' }),
     fast: Flags.boolean({ summary: 'Skip the checks that start a JVM.' }),
+    // Released, but it has no effect.
     deep: Flags.boolean({ exclusive: ['fast', 'watch'], hidden: true }),
     topic: Flags.string({ helpValue: 'NAME', summary: 'Use this topic for the console client round trip instead of the probe topic.' }),
     all: Flags.boolean({ summary: 'Also show findings that are ok.' }),
@@ -87,8 +88,8 @@ export default class Verify extends BaseCommand<typeof Verify, VerifyResult | He
     this.explaining = flags.explain !== undefined;
     this.inventory = nonDefaultInventoryPath(flags.inventory);
     if (flags.list || flags.explain !== undefined) return listChecks(flags.explain ?? null);
-    const { fast, deep, topic = null } = flags;
-    const options = { ...flow, fast, deep, topic, only: trimmed(flags.only), skip: trimmed(flags.skip) };
+    const { fast, topic = null } = flags;
+    const options = { ...flow, fast, topic, only: trimmed(flags.only), skip: trimmed(flags.skip) };
     if (flags.watch !== undefined) return this.watch({ ...options, fast: true }, flags.watch, json);
     if (flags.format === 'prometheus') this.writeMetrics = (text) => writeOutput(text, flags.output);
     else if (flags.output !== undefined)

@@ -19,14 +19,14 @@ export type CheckInputs<N extends Needs> = {
 interface Definition<N extends Needs, L extends Check['limits']>
   extends
     Pick<Check, 'id' | 'title' | 'phase' | 'explain'>,
-    Partial<Pick<Check, 'of' | 'subject' | 'dependsOn' | 'slow' | 'needsExtraReads' | 'transient' | 'deep'>> {
+    Partial<Pick<Check, 'of' | 'subject' | 'dependsOn' | 'slow' | 'needsExtraReads' | 'transient'>> {
   /** The data sources that the check reads, under the names by which `judge` receives them. */
   readonly needs: N;
   readonly limits: L;
   judge(inputs: CheckInputs<N>, resolved: ResolvedCluster, placed: readonly PlacedInstance[], limits: L): readonly Finding[];
 }
 
-/** Defines a check. By default it applies to all hosts, depends on no other check and is not marked as slow or deep. */
+/** Defines a check. By default it applies to all hosts, depends on no other check and is not marked as slow. */
 export function check<const N extends Needs, L extends Check['limits']>({ needs, ...definition }: Definition<N, L>): Check {
   return {
     of: 'hosts',
@@ -35,7 +35,6 @@ export function check<const N extends Needs, L extends Check['limits']>({ needs,
     slow: false,
     needsExtraReads: false,
     transient: false,
-    deep: false,
     ...definition,
     needs: Object.values(needs),
     judge: (context) => {

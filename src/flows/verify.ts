@@ -101,6 +101,6 @@ export interface HealthCheckCatalog {
 /** @param named a check id or id prefix; null lists all checks. @throws AppError USAGE if no check matches */
 export function listChecks(named: string | null): Outcome<HealthCheckCatalog> {
   const checks = named === null ? allChecks : checksMatching(allChecks, named);
-  const list = checks.map(({ id, title, slow, deep, limits, explain }) => ({ id, title, slow, deep, limits, explain }));
+  const list = checks.map(({ id, title, slow, limits, explain }) => ({ id, title, slow, deep: false, limits, explain }));
   return successOutcome(null, { checks: list });
 }

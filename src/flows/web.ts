@@ -57,7 +57,7 @@ const TREND_BACKFILL_LISTS = 150;
 
 /** Ctrl-C is a normal exit once the dashboard is up. */
 export async function web(options: WebOptions): Promise<Outcome<WebResult>> {
-  const verifyOptions = { ...options, fast: true, deep: false, only: [], skip: [], topic: null };
+  const verifyOptions = { ...options, fast: true, only: [], skip: [], topic: null };
   const cluster = await loadClusterForChecks(verifyOptions);
   if (options.hot) requireCalculatorHost(cluster);
   tuneGcForLowMemory();

@@ -53,8 +53,6 @@ export interface Check {
   readonly needsExtraReads: boolean;
   /** Whether a failure of the check may clear up on its own, after a startup, an election or a replica catch-up. */
   readonly transient: boolean;
-  /** Whether the check rereads everything, which can take minutes; such checks run only with `--deep`. */
-  readonly deep: boolean;
   /** Default thresholds by name. The inventory can override them under `verify:`. */
   readonly limits: Readonly<Record<string, number>>;
   /** A paragraph on what the check means and how to fix a failure. */

@@ -30,8 +30,6 @@ export interface CheckSelection {
   readonly fast: boolean;
   /** Skip checks that need to sample the cluster more than once. */
   readonly singlePass?: boolean;
-  /** Include the checks that run only with --deep, because they reread all data and can take minutes. */
-  readonly deep?: boolean;
   /** Check ids, or prefixes such as `kafka`. Empty means all checks. */
   readonly only?: readonly string[];
   readonly skip?: readonly string[];
@@ -44,15 +42,13 @@ interface SelectedChecks {
 
 /** @throws AppError USAGE if a name matches no check */
 export function selectChecks(all: readonly Check[], selection: CheckSelection): SelectedChecks {
-  const { fast, singlePass = false, deep = false, only = [], skip = [] } = selection;
+  const { fast, singlePass = false, only = [], skip = [] } = selection;
   for (const name of [...only, ...skip]) checksMatching(all, name);
   const skipReason = (check: Check): string | null => {
     if (only.length > 0 && !only.some((name) => matchesName(name, check))) return CHECK_NOT_SELECTED_MESSAGE;
     if (skip.some((name) => matchesName(name, check))) return 'skipped as requested';
     if (fast && check.slow) return 'skipped: starts a JVM, and only fast checks were requested';
     if (singlePass && check.needsExtraReads) return 'skipped: run "fams-ops verify" to check this';
-    // A check that normally needs --deep also runs when it is selected by its full id.
-    if (check.deep && !deep && !only.includes(check.id)) return 'skipped: rereads all data; enable it with --deep';
     return null;
   };
   return {

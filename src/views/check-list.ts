@@ -10,11 +10,11 @@ type ListedCheck = Checks[number];
 const MAX_COLUMNS = 100;
 
 export function formatCheckList(checks: Checks): string {
-  const rows = checks.map((check) => [check.id, check.title, runModeOf(check), limitsOf(check)]);
+  const rows = checks.map((check) => [check.id, check.title, check.slow ? 'slow' : 'always', limitsOf(check)]);
   return [
     formatTable([['CHECK', 'DESCRIPTION', 'RUNS', 'LIMITS'], ...rows]),
     '',
-    'RUNS: slow checks are skipped with --fast; deep checks run only with --deep or when --only gives their full id.',
+    'RUNS: slow checks are skipped with --fast.',
     'Override limits in the inventory: verify: { CHECK: { LIMIT: NUMBER } }. For details: fams-ops verify --explain CHECK',
   ].join('\n');
 }
@@ -26,7 +26,7 @@ export function formatCheckExplanations(checks: Checks, columns = stdoutWidth() 
       [
         `${check.id}: ${check.title}`,
         wrapWithHangingIndent('  ', check.explain, width),
-        `  runs:    ${RUNS[runModeOf(check)]}`,
+        `  runs:    ${check.slow ? 'unless --fast is given' : 'always'}`,
         `  limits:  ${limitsOf(check) || 'none'}`,
         ...Object.entries(check.limits)
           .slice(0, 1)
@@ -36,10 +36,6 @@ export function formatCheckExplanations(checks: Checks, columns = stdoutWidth() 
     )
     .join('\n\n');
 }
-
-const RUNS = { always: 'always', slow: 'unless --fast is given', deep: 'with --deep, or when --only gives its full id' } as const;
-
-const runModeOf = ({ slow, deep }: ListedCheck): keyof typeof RUNS => (deep ? 'deep' : slow ? 'slow' : 'always');
 
 const limitsOf = ({ limits }: ListedCheck): string =>
   Object.entries(limits)

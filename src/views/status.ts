@@ -1,4 +1,5 @@
 // Output of `status`: a table of services that fits 80 columns, then Spark, the jobs and the web UIs.
+import { pluralize } from '../errors/format.js';
 import type { SparkStatus } from '../streaming/live.js';
 import type { StreamingJobStatus, ServiceStatus, StatusResult } from '../flows/status.js';
 import { formatTable, displayWidth } from '../terminal/table.js';
@@ -111,8 +112,6 @@ const head = (name: string, { host, state, reason, ageMs }: StreamingJobStatus):
 
 /** Formats as `2026-11-22 21:09:02 UTC`. */
 const utcText = (iso: string): string => iso.replace('T', ' ').replace(/(\.\d+)?Z$/, ' UTC');
-
-const pluralize = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
 const UNITS = [
   [172_800_000, 86_400_000, 'days'],

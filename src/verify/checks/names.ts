@@ -6,6 +6,7 @@ import { facts } from '../../evidence/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { Host } from '../../model/cluster.js';
 import type { HostFacts } from '../../model/facts.js';
+import { isLoopback } from '../preflight/hosts.js';
 
 export const hostNames = check({
   id: 'host.names',
@@ -28,7 +29,6 @@ export const hostNames = check({
 });
 
 const isAddress = (text: string): boolean => isIP(text) !== 0;
-const isLoopback = (address: string): boolean => address.startsWith('127.') || address === '::1';
 
 function judgeHost(host: HostFacts, namedHosts: readonly Host[], hostCount: number): Finding {
   const lookups = namedHosts.map(({ name, address }) => ({ own: name === host.host, address, ips: host.names[address] ?? [] }));

@@ -2,6 +2,7 @@ import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
 import { crit, ok, warn } from '../../evidence/findings.js';
 import type { Finding } from '../../model/check.js';
+import { groupBy } from '../../model/collections.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { heapSizeToKb } from '../../service/heap.js';
@@ -18,7 +19,7 @@ export const hostMemoryFits = check({
   explain:
     'Adds up the heaps of all JVMs on a machine; hosts with connection: local share one machine. Critical if the total exceeds ' +
     'physical memory. Warns above 75%, because Kafka serves reads from the page cache, which needs the remaining memory.',
-  judge: ({ facts }, resolved) => [...byMachine(facts.values()).values()].flatMap((hosts) => judgeMachine(hosts, resolved)),
+  judge: ({ facts }, resolved) => [...groupBy([...facts.values()], machineIdOf).values()].flatMap((hosts) => judgeMachine(hosts, resolved)),
 });
 
 function judgeMachine(hosts: readonly HostFacts[], resolved: ResolvedCluster): readonly Finding[] {
@@ -39,13 +40,4 @@ function judgeMachine(hosts: readonly HostFacts[], resolved: ResolvedCluster): r
     return [warn(first.host, percent, `${message}, which leaves little for the page cache`, fix)];
   }
   return [ok(first.host, percent, message)];
-}
-
-function byMachine(hosts: Iterable<HostFacts>): ReadonlyMap<string, readonly HostFacts[]> {
-  const machines = new Map<string, HostFacts[]>();
-  for (const host of hosts) {
-    const machine = machineIdOf(host);
-    machines.set(machine, [...(machines.get(machine) ?? []), host]);
-  }
-  return machines;
 }

@@ -40,7 +40,7 @@ function generationsOf({ id, of }: Check): readonly string[] {
 }
 
 function section(check: Check): string {
-  const { id, title, explain, of, slow, deep, limits } = check;
+  const { id, title, explain, of, slow, limits } = check;
   const names = generationsOf(check);
   const roles = [of].flat().map((role) => (role === 'hosts' ? 'all' : `\`${role}\``));
   const defaults = Object.entries(limits).map(([name, value]) => `\`${name}: ${value}\``);
@@ -48,7 +48,6 @@ function section(check: Check): string {
     `Applies to ${names.join(' and ')}${names.length < kafkaGenerations.length ? ' only' : ''}.`,
     `Roles: ${roles.join(', ')}.`,
     defaults.length > 0 && `Limits: ${defaults.join(', ')}.`,
-    deep && 'Runs only with `--deep`, or when `--only` gives its full id.',
     slow && 'Skipped with `--fast`, because it starts a JVM.',
   ];
   return [`### ${id}`, `**${title}.** ${explain}`, facts.filter(Boolean).join(' ')].join('\n\n');

@@ -1,6 +1,5 @@
-// The check catalogue, and selection by --fast, --deep, --only and --skip.
+// The check catalogue, and selection by --fast, --only and --skip.
 import { describe, expect, it } from 'vitest';
-import type { Check } from '../../../src/model/check.js';
 import { allChecks, checksMatching, selectChecks, thresholdNamesByCheck } from '../../../src/verify/select-checks.js';
 import { SOURCES } from '../../support/evidence.js';
 
@@ -33,7 +32,7 @@ describe('all checks', () => {
 
 describe('selectChecks', () => {
   it('skips checks that start a JVM in fast mode, and reports them as skipped', () => {
-    const { checks, skipped } = selectChecks(allChecks, { fast: true, deep: true });
+    const { checks, skipped } = selectChecks(allChecks, { fast: true });
     expect(checks.every(({ slow }) => !slow)).toBe(true);
     expect(checks.some(({ needs }) => needs.includes(SOURCES.console))).toBe(false);
     expect(skipped.map(({ id, status }) => `${status} ${id}`)).toEqual(['skip kafka.console']);
@@ -48,7 +47,7 @@ describe('selectChecks', () => {
 
   it('accepts ids and id prefixes', () => {
     const { checks, skipped } = selectChecks(allChecks, { fast: false, only: ['zookeeper', 'host.ssh'], skip: ['zookeeper.myid'] });
-    const asked = allChecks.filter(({ id, deep }) => id === 'host.ssh' || (id.startsWith('zookeeper.') && !deep));
+    const asked = allChecks.filter(({ id }) => id === 'host.ssh' || id.startsWith('zookeeper.'));
     expect(ids(checks)).toEqual(ids(asked).filter((id) => id !== 'zookeeper.myid'));
     expect(ids(checks)).toContain('zookeeper.quorum');
     expect(checks.length + skipped.length).toBe(allChecks.length);
@@ -61,26 +60,6 @@ describe('selectChecks', () => {
     );
     // A prefix ends at a dot.
     expect(() => selectChecks(allChecks, { fast: true, only: ['kaf'] })).toThrow(/Unknown check/);
-  });
-});
-
-describe('deep checks', () => {
-  const shallow = allChecks.filter((one) => !one.deep);
-  const all = [...shallow, ...shallow.slice(0, 1).map((one): Check => ({ ...one, id: 'host.reread', deep: true }))];
-  const chosen = (choice: Partial<Parameters<typeof selectChecks>[1]>) => selectChecks(all, { fast: false, ...choice });
-
-  it('run only on request, and are reported as skipped otherwise', () => {
-    expect(ids(chosen({ deep: true }).checks)).toContain('host.reread');
-    expect(ids(chosen({}).checks)).not.toContain('host.reread');
-    expect(chosen({}).skipped).toEqual([
-      expect.objectContaining({ id: 'host.reread', message: expect.stringContaining('--deep') as string }),
-    ]);
-  });
-
-  it('run when selected by full id, but not by prefix', () => {
-    expect(ids(chosen({ only: ['host.reread'] }).checks)).toEqual(['host.reread']);
-    expect(ids(chosen({ only: ['host'] }).checks)).not.toContain('host.reread');
-    expect(ids(chosen({ deep: true, only: ['host'], skip: ['host.reread'] }).checks)).not.toContain('host.reread');
   });
 });
 

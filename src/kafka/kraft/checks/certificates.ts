@@ -8,9 +8,8 @@ import type { PlannedCertificate } from '../../../model/membership.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
 import { CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../evidence/findings.js';
 import { changes, conditional, forHost, on, ops, reads, remedy, restarts } from '../../../evidence/remedy.js';
+import { DAY_MS } from '../../../model/units.js';
 import { nodeCertificatesSource, type PeerCertificate } from '../security/live/peer-certificates.js';
-
-const DAY_MS = 86_400_000;
 
 interface Limits {
   readonly warnDays: number;

@@ -6,9 +6,9 @@ import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn, remedy, op
 import { facts } from '../../../evidence/sources.js';
 import type { Finding } from '../../../model/check.js';
 import type { ListenerCertificate } from '../../../model/pki.js';
+import { DAY_MS } from '../../../model/units.js';
 import { deployedListenerCertificate, hasUnfinishedReload } from '../security/listener-certificate.js';
 
-const DAY_MS = 86_400_000;
 const RENEW_REMEDY = remedy`Renew the file that tls.certificate names, then run ${conditional(ops.provision)} to load it without a restart.`;
 const LOAD_REMEDY = remedy`Run ${conditional(ops.provision)} on a machine that has the private key.`;
 

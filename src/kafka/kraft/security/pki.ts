@@ -2,11 +2,13 @@
 import { caName, certificatesIn, parseCertificate, isoDate, commonNamesIn, verifyCertificate } from '../../../certificates/parse.js';
 import { majorityOf, quorumMembersOf } from '../../../cluster/quorum-members.js';
 import type { HostName } from '../../../model/cluster.js';
+import { mostFrequent } from '../../../model/collections.js';
 import type { DeployedConfig } from '../../../model/component.js';
 import type { PlannedCertificate } from '../../../model/membership.js';
 import type { FactsByHost, HostFacts } from '../../../model/facts.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { CertificateAuthority, CertificateName, ClusterPki, CertificateValidity } from '../../../model/pki.js';
+import { DAY_MS } from '../../../model/units.js';
 import { metaPropertiesId } from '../damaged-files.js';
 import { deployedConfigsOf } from '../../../service/deployed-config.js';
 import { replacedHostIps } from '../quorum/replaced-hosts.js';
@@ -62,12 +64,6 @@ function deployedCa(resolved: Pick<ResolvedCluster, 'placed'>, facts: FactsByHos
   return newest?.authority ?? all.find(({ authority }) => authority.certificates === mostTrusted)?.authority ?? null;
 }
 
-function mostFrequent(texts: readonly string[]): string | null {
-  const times = (text: string): number => texts.filter((other) => other === text).length;
-  return texts.toSorted((a, b) => times(b) - times(a))[0] ?? null;
-}
-
-const DAY_MS = 86_400_000;
 /** Certificates are renewed this long before expiry, because renewal needs a fams-ops run, and runs can be months apart. */
 const RENEWAL_WINDOW_MS = 180 * DAY_MS;
 const CERTIFICATE_YEARS = 10;
