@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { appendFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { z } from 'zod';
+import type { RemedyCommand } from '../../src/model/check.js';
 import type { Fams } from '../support/fams.js';
 
 const DEADLINE_MS = 20 * 60_000;
@@ -10,7 +11,7 @@ const EXIT_BUG = 70;
 /** These lines come by the dozen within a moment, so they do not count as progress. */
 const FILE_CHANGE = / changed {2}(write|create directory|update) /;
 
-const commandSchema = z.object({
+const commandSchema: z.ZodType<RemedyCommand> = z.object({
   argv: z.array(z.string()).readonly(),
   host: z.string().nullable(),
   effect: z.enum(['reads', 'changes', 'restarts', 'destroys']),
@@ -21,15 +22,13 @@ const checkSchema = z.object({
   target: z.string(),
   status: z.string(),
   message: z.string(),
-  commands: z.array(commandSchema).default([]),
+  commands: z.array(commandSchema),
 });
 const verdictSchema = z.object({ checks: z.array(checkSchema) });
 const documentSchema = z.object({
   result: z.looseObject({ checks: z.array(checkSchema).optional(), verify: verdictSchema.nullish() }).nullish(),
   error: z.object({ code: z.string(), what: z.string(), todo: z.array(z.string()) }).nullish(),
 });
-
-export type PrintedCommand = z.infer<typeof commandSchema>;
 
 export interface CommandResult {
   /** Null if the process was killed. */

@@ -74,6 +74,25 @@ const powerOff: Fault = (host, random) => ({
   },
 });
 
+/** Half of the time, all hosts lose power together. */
+const lateAddress: Fault = (host, random) => {
+  const affected = random.chance(0.5) ? ALL_HOSTS : [host];
+  return {
+    title: `power cut of host ${affected.join(', ')} with a late address`,
+    seconds: random.between(40, 70),
+    inject: async ({ bed }) => {
+      const changeAddress = async (verb: 'add' | 'del', one: number): Promise<void> => {
+        const { code, stderr } = await bed.network(one, ['ip', 'addr', verb, `${bed.address(one)}/24`, 'dev', 'eth0']);
+        if (code !== 0) throw new Error(`ip addr ${verb} on host ${one}: ${stderr}`);
+      };
+      await Promise.all(affected.map(bed.kill));
+      // The address is gone long before a JVM has started far enough to bind it.
+      await Promise.all(affected.map((one) => bed.boot(one).then(() => changeAddress('del', one))));
+      return () => Promise.all(affected.map((one) => changeAddress('add', one)));
+    },
+  };
+};
+
 const partition: Fault = (host, random) => {
   const seconds = random.between(5, 40);
   const others = ALL_HOSTS.filter((other) => other !== host);
@@ -109,6 +128,7 @@ export const FAULTS = {
   'kill-service': killService,
   'freeze-service': freezeService,
   'power-off': powerOff,
+  'late-address': lateAddress,
   partition,
   'full-disk': fillDisk,
 } as const satisfies Record<string, Fault>;

@@ -5,6 +5,7 @@ import type { Random } from '../world/random.js';
 import type { CommandResult } from './cli.js';
 import type { SoakCluster } from './cluster.js';
 import { EXTRA_HOST, hostsOf, RELEASES, type DesiredState } from './inventory.js';
+import { DEFECTS } from './listener-certificates.js';
 
 export interface Command {
   readonly args: (cluster: SoakCluster) => readonly string[];
@@ -32,6 +33,7 @@ type Operation = (state: DesiredState, random: Random, step: number) => PlannedO
 
 const ROLLING_RESTART_LINES = 30;
 const REASSIGNMENT_LINES = 18;
+const RENEWAL_LINES = 5;
 /** Several throttled batches, so that a fault can strike between and during them. */
 const SMALL_BATCHES = ['--batch', '4MB', '--throttle', '2MB', '--pause-above', '5000'];
 
@@ -66,10 +68,28 @@ const changeRelease: Operation = (state) => {
   return { title, commands: [{ ...provision(next, ROLLING_RESTART_LINES), confirm }] };
 };
 
-const renewCertificate: Operation = (state) => ({
-  title: 'renew the listener certificate',
-  commands: [{ ...provision(state, 5), prepare: ({ certificates }) => certificates.renew() }],
+const renewal = (state: DesiredState, lines: number): Command => ({
+  ...provision(state, lines, '--only', 'certificates'),
+  prepare: ({ certificates }) => certificates.renew(),
 });
+
+const renewCertificate: Operation = (state, random) => {
+  if (random.chance(0.6)) return { title: 'renew the listener certificate', commands: [renewal(state, RENEWAL_LINES)] };
+  const abandoned: Command = { ...renewal(state, RENEWAL_LINES), isDone: () => true };
+  const undo: Command = { ...renewal(state, 0), prepare: ({ certificates }) => certificates.undoRenewal() };
+  return { title: 'begin a renewal, then go back to the previous certificate', commands: [abandoned, undo] };
+};
+
+const renewBadly: Operation = (state, random) => {
+  const defect = random.pick(DEFECTS);
+  const refused: Command = {
+    ...renewal(state, 0),
+    prepare: ({ certificates }) => certificates.renewBadly(defect),
+    isDone: ({ error }) => error?.code === 'CERTIFICATE_REFUSED',
+    confirm: ({ certificates }) => certificates.expectServedBy(hostsOf(state)),
+  };
+  return { title: `renew with ${defect.name}, then correctly`, commands: [refused, renewal(state, RENEWAL_LINES)] };
+};
 
 const rotateCa: Operation = (state) => {
   let oldCa = '';
@@ -163,6 +183,7 @@ export const OPERATIONS = {
   config: changeConfig,
   release: changeRelease,
   renewal: renewCertificate,
+  'bad-renewal': renewBadly,
   'ca-rotation': rotateCa,
   broker: addOrDrainBroker,
   rebalance: rebalanceBrokers,

@@ -1,5 +1,6 @@
 // Selects and runs the remedies that a failed command has printed.
-import { describeResult, type CommandResult, type PrintedCommand } from './cli.js';
+import type { RemedyCommand } from '../../src/model/check.js';
+import { describeResult, type CommandResult } from './cli.js';
 import type { SoakCluster } from './cluster.js';
 import { ALL_HOSTS } from './inventory.js';
 
@@ -8,8 +9,8 @@ const QUOTED_REPAIR = /"(fams-ops (?:provision|start|restart|rebalance|unlock)\b
 /** The soak accepts no risk, leaves no host out, and has no value for a placeholder. */
 const NEEDS_DECISION = /^(--allow|--without|--finalize|[A-Z]+)$/;
 
-export function remediesOf({ error, findings }: CommandResult): readonly PrintedCommand[] {
-  const quoted = [...(error?.todo.join('\n') ?? '').matchAll(QUOTED_REPAIR)].map(([, line = '']): PrintedCommand => ({
+export function remediesOf({ error, findings }: CommandResult): readonly RemedyCommand[] {
+  const quoted = [...(error?.todo.join('\n') ?? '').matchAll(QUOTED_REPAIR)].map(([, line = '']): RemedyCommand => ({
     argv: line.split(' '),
     host: null,
     effect: 'restarts',
@@ -24,7 +25,7 @@ export function remediesOf({ error, findings }: CommandResult): readonly Printed
 }
 
 /** @returns how it ended */
-export async function runRemedy({ bed, cli }: SoakCluster, { argv, host }: PrintedCommand): Promise<string> {
+export async function runRemedy({ bed, cli }: SoakCluster, { argv, host }: RemedyCommand): Promise<string> {
   if (host === null) return describeResult(await cli.run(...argv.slice(1)));
   const number = ALL_HOSTS.find((one) => bed.address(one) === host);
   if (number === undefined) throw new Error(`a remedy names the unknown host ${host}`);
