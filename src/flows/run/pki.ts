@@ -24,6 +24,12 @@ import {
 /** `kept`: never rotate the CA. `renewed`: rotate it six months before it expires. `new`: rotate it now. */
 export type CaRotationPolicy = 'kept' | 'renewed' | 'new';
 
+/**
+ * The CA of the interrupted rotation that this process found. Finishing that rotation satisfies `new`, so the observations after it must not
+ * ask for another one.
+ */
+let resumedCa: string | undefined;
+
 /** Returns null for a Kafka generation without TLS. */
 export async function resolveClusterPki(
   assumed: ResolvedCluster,
@@ -47,8 +53,10 @@ export async function resolveClusterPki(
 
   async function isRotationDue(current: CertificateAuthority): Promise<boolean> {
     if (rotation === 'kept' || (current.key !== null && (await findGeneratedCaKey(current.key)) !== null)) return false;
-    // Finish an interrupted rotation before starting a new one.
-    return isCaExpiring(current, now) || (rotation === 'new' && (current.key === null || !isCaRotationInProgress(assumed, facts, current)));
+    if (isCaExpiring(current, now)) return true;
+    if (rotation !== 'new') return false;
+    if (current.key !== null && isCaRotationInProgress(assumed, facts, current)) resumedCa = current.name;
+    return current.key === null || resumedCa !== current.name;
   }
 }
 

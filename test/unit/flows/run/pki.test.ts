@@ -186,7 +186,11 @@ async function provision(
         if (['file', 'secret', 'certificate', 'service-restart'].includes(action.kind)) done.push(action.summary);
         if (watch) expect(hosts.refusals(), `${done.length} actions, ${action.summary}`).toEqual([]);
       }
-      if (!isSecurityChangeInProgress(resolved)) return done;
+      if (isSecurityChangeInProgress(resolved)) continue;
+      // The final health check resolves the PKI once more, and compares the hosts with it.
+      const checked = await resolveClusterPki(hosts.assumed, hosts.facts(), hosts.live, rotation);
+      expect(checked?.authority.name, 'the CA that the health check expects').toBe(trust?.authority.name);
+      return done;
     }
     return expect.fail('provision does not converge');
   } finally {
