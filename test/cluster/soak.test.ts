@@ -2,9 +2,7 @@
 // @module-tag openssl
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { checkHistory } from '../soak/checker.js';
-import { hostsOf, TOPIC } from '../soak/inventory.js';
-import { loseRecords } from '../soak/lose-records.js';
+import { checkAfterLoss } from '../soak/lose-records.js';
 import { FAULT_NAMES, OPERATION_NAMES } from '../soak/schedule.js';
 import { Soak } from '../soak/soak.js';
 import { bedAvailable } from '../support/bed.js';
@@ -31,8 +29,7 @@ describe.skipIf(!available.ok)(`the soak${available.ok ? '' : `: ${available.rea
   });
 
   it('reports the records that all replicas have lost', async () => {
-    await loseRecords(soak.cluster, hostsOf(soak.state));
-    const anomalies = checkHistory(soak.clients.events, await soak.clients.readLog(TOPIC));
+    const anomalies = await checkAfterLoss(soak);
     expect(anomalies.map(({ kind }) => kind)).toEqual(['lost', 'vanished']);
     expect(new Set(anomalies[0]?.records.map(({ partition }) => partition))).toEqual(new Set([0]));
   });

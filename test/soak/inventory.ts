@@ -39,7 +39,6 @@ export const initialState = (release: DesiredState['release'], hasExtraBroker: b
 export const hostsOf = (state: DesiredState): readonly [number, ...number[]] => (state.hasExtraBroker ? ALL_HOSTS : CONTROLLER_HOSTS);
 
 export function inventoryText(state: DesiredState, address: (host: number) => string): string {
-  const jvmOptions = ['-XX:TieredStopAtLevel=1'];
   const inventory = {
     cluster: 'fams',
     streaming: false,
@@ -49,10 +48,9 @@ export function inventoryText(state: DesiredState, address: (host: number) => st
     kafka: {
       version: state.release,
       heap: '256m',
-      jvmOptions,
       config: { 'offsets.topic.num.partitions': 3, 'num.io.threads': state.brokerIoThreads },
     },
-    controller: { heap: `${state.controllerHeapMb}m`, jvmOptions },
+    controller: { heap: `${state.controllerHeapMb}m` },
     topics: [
       { name: TOPIC, partitions: state.partitions, config: { 'segment.bytes': state.segmentBytes } },
       { name: state.spareTopic, partitions: 1 },

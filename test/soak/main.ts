@@ -4,8 +4,8 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
 import { bedAvailable } from '../support/bed.js';
-import { hostsOf } from './inventory.js';
-import { loseRecords } from './lose-records.js';
+import { describeAnomaly } from './checker.js';
+import { checkAfterLoss } from './lose-records.js';
 import { FAULT_NAMES, OPERATION_NAMES, scheduleOf } from './schedule.js';
 import { describeStep, Soak } from './soak.js';
 
@@ -13,7 +13,7 @@ const HELP = `npm run soak -- [--seed N] [--minutes M]   runs random operations 
   --steps N               stops after N steps
   --operations NAME,...   only these of: ${OPERATION_NAMES.join(', ')}
   --faults NAME,...       only these of: ${FAULT_NAMES.join(', ')}
-  --lose-records          destroys records after the last step, to show that the checker fails
+  --lose-records          then destroys records, to show that the checker fails
   --list                  prints the steps without running them`;
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -65,10 +65,10 @@ async function soakOnce(options: Options): Promise<boolean> {
   await attempt(async () => {
     await soak.provision();
     await soak.run(options.minutes, options.steps);
-    if (options['lose-records']) await loseRecords(soak.cluster, hostsOf(soak.state));
   });
   // Also after a step has failed, because it may have lost records too.
   await attempt(async () => problems.push(...(await soak.check())));
+  if (options['lose-records']) await attempt(async () => problems.push(...(await checkAfterLoss(soak)).map(describeAnomaly)));
   if (problems.length > 0) await attempt(() => soak.cluster.saveAllLogs());
   await soak.stop();
 
