@@ -11,7 +11,7 @@ import type { ReadinessGateRef } from '../model/plan/stage.js';
 import type { ApplyContext } from './context.js';
 import { waitUntil } from './wait.js';
 
-/** While waiting for readiness, how often to check whether a service's supervisor has stopped restarting it after crashes. */
+/** While waiting for readiness, how often to check whether a service keeps exiting. */
 const WATCH_EVERY_MS = 3000;
 /** How long to wait until an instance is safe to stop. The timer restarts whenever another replica rejoins the ISR. */
 const SAFE_TO_STOP_MS = 300_000;
@@ -20,7 +20,7 @@ const CLIENT_LISTENER_MS = 30_000;
 
 export type GateContext = Pick<ApplyContext, 'runtimes' | 'serviceFailure' | 'clock' | 'resolved' | 'live' | 'sink' | 'signal'>;
 
-/** @throws AppError GATE_TIMEOUT, or SERVICE_FAILED with the last log lines if a supervisor gives up during the wait */
+/** @throws AppError GATE_TIMEOUT, or SERVICE_FAILED with the cause if a service keeps exiting */
 export async function waitForReadinessGate(ref: ReadinessGateRef, context: GateContext): Promise<void> {
   const gate = context.runtimes[ref.component].ready(context.resolved, ref.hosts);
   const began = context.clock.now();

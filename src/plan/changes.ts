@@ -30,6 +30,7 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
   identity: none,
   'service-boot': none,
   'service-marks': none,
+  'service-supervisor': none,
   'catch-up': none,
   elect: none,
   bundle: ({ use, host }) => [{ of: use.bundle.name, what: 'software', to: use.bundle.directory, hosts: [host] }],

@@ -25,6 +25,7 @@ import { hasStaleSecret, changedStartupFiles, restartAction, restartReason } fro
 import { startAction, stopAction } from './service-actions.js';
 import { stopOrphansStage, orphanedServiceNotes, orphanedServices, type OrphanedService } from './orphans.js';
 import { deferSoftwareSwitch } from './software-switch.js';
+import { supervisorUpdateStage, withRetriesStopped } from './supervisors.js';
 import { deferGrowthFiles, quorumGrowthOf, quorumGrowthStages, type QuorumGrowth } from './quorum-growth.js';
 import { hasOutdatedReplicationFactor } from './replication-factors.js';
 import { NO_TOPIC_CHANGES, planTopics } from './topics.js';
@@ -105,7 +106,8 @@ function planServices(
     const hostFacts = facts.get(host.name);
     const placed = resolved.placed.filter(({ instance }) => instance.host.name === host.name);
     if (hostFacts === undefined) return [];
-    return [...planHostSetup(placed, hostFacts, resolved.trust), ...planStorageFormat(placed, facts, bootstrapping)];
+    const actions = [...planHostSetup(placed, hostFacts, resolved.trust), ...planStorageFormat(placed, facts, bootstrapping)];
+    return withRetriesStopped(actions, placed, hostFacts);
   });
   const running = resolved.placed.filter((placement) => requiredStep(placement, facts) === 'nothing');
   const stages: readonly Stage[] = [
@@ -115,6 +117,7 @@ function planServices(
       .toReversed()
       .map((component) => stopOrphansStage(component, orphans, resolved.cluster)),
     ...resolved.components.flatMap((component) => serviceStages(resolved, component, facts, orphans, { hasRun, growth })),
+    supervisorUpdateStage(running, facts),
     enableAtBootStage(running, facts),
     offsetSamplerStage(running, facts),
   ];

@@ -22,6 +22,7 @@ const SUMMARY_LABELS: Readonly<Record<ActionKind, string | null>> = {
   'service-start': 'services to start',
   'service-boot': 'services to enable at boot',
   'service-marks': 'offset samplers to enable',
+  'service-supervisor': 'supervisors to update',
   'topic-create': 'topics to create',
   'service-stop': null,
   'service-restart': null,

@@ -14,12 +14,13 @@ const RUN = '/home/fams/.fams-ops/fams/run';
 /** What an empty file system hides at boot: a data directory of host 2, which starts from cron, and everything of host 3. */
 const LATE_MOUNTS: Readonly<Record<number, string>> = { 2: '/home/fams/kafka-logs', 3: '/srv/fams' };
 
-const lateUnit = (address: string, mount?: string): string => `[Unit]
+/** Holds up the boot until the test has removed the address; the hosts have no `ip` command. */
+const lateUnit = (mount?: string): string => `[Unit]
 DefaultDependencies=no
 Before=sysinit.target
 [Service]
 Type=oneshot
-ExecStart=/bin/sh -c "ip addr del ${address}/24 dev eth0${mount === undefined ? '' : `; mount -t tmpfs late ${mount}`}"
+ExecStart=/bin/sh -c "${mount === undefined ? '' : `mount -t tmpfs late ${mount}; `}touch /run/held; while [ -e /run/held ]; do sleep 1; done"
 [Install]
 WantedBy=sysinit.target
 `;
@@ -34,6 +35,10 @@ describe.skipIf(!available.ok).each(GENERATIONS)(`a power cut with $name${availa
       const { code, stderr } = await bed.exec(host, argv).catch(() => ({ code: 1, stderr: 'the host is off' }));
       return code === 0 || stderr;
     });
+
+  async function changeAddress(host: number, verb: 'add' | 'del'): Promise<void> {
+    expect(await bed.network(host, ['ip', 'addr', verb, `${bed.address(host)}/24`, 'dev', 'eth0'])).toMatchObject({ code: 0 });
+  }
 
   beforeAll(async () => {
     await softwareJars(generation.kafka);
@@ -57,7 +62,7 @@ topics: [{ name: orders }]
 
   it('the cluster returns by itself with every acknowledged record', async () => {
     for (const host of HOSTS) {
-      const input = lateUnit(bed.address(host), LATE_MOUNTS[host]);
+      const input = lateUnit(LATE_MOUNTS[host]);
       await bed.exec(host, ['sh', '-c', 'cat >/etc/systemd/system/late.service && systemctl -q enable late'], { input });
     }
     const writer = kcat.write('orders', 'before');
@@ -65,8 +70,13 @@ topics: [{ name: orders }]
     await Promise.all(HOSTS.map((host) => bed.kill(host)));
     // A boot waits for SSH, and may time out without the address.
     const boots = Promise.allSettled([writer.stop(), ...HOSTS.map((host) => bed.boot(host))]);
+    for (const host of HOSTS) {
+      await asRoot(host, 'test', '-e', '/run/held');
+      await changeAddress(host, 'del');
+      await asRoot(host, 'rm', '/run/held');
+    }
     for (const host of [1, 2]) await asRoot(host, 'grep', 'java.net.BindException', `${RUN}/${generation.voter}.retry`);
-    for (const host of HOSTS) await asRoot(host, 'ip', 'addr', 'add', `${bed.address(host)}/24`, 'dev', 'eth0');
+    for (const host of HOSTS) await changeAddress(host, 'add');
     await boots;
     const { services } = (await fams.run('status')).result;
     expect(services.find(({ host, component }) => host === bed.address(2) && component === 'kafka')).toMatchObject({

@@ -87,7 +87,9 @@ streaming:
   it('restarts neither ZooKeeper nor Kafka', async () => {
     const before = await kafkaTierPids();
     const plan = await fams.run('plan');
-    expect(plan.result.actions.map(({ kind }) => kind).filter((kind) => kind !== 'file')).toEqual(HOSTS.map(() => 'service-marks'));
+    expect(plan.result.actions.map(({ kind }) => kind).filter((kind) => kind !== 'file' && kind !== 'service-supervisor')).toEqual(
+      HOSTS.map(() => 'service-marks'),
+    );
     expect(plan.result.notes.join()).toContain('were written by an earlier fams-ops release');
     for (const changes of [plan.result.changes, 0]) {
       const provisioned = await fams.run('provision');

@@ -113,6 +113,8 @@ export function simulatedExecutors(operator: Operator): ExecutorsByKind {
     'service-stop': on(({ service }, machine) => serviceScript.stop(world, machine, service)),
     'service-restart': on(restart),
     'service-boot': on(({ service }, machine) => Promise.resolve(serviceScript.enlist(machine, service))),
+    // The model has only current supervisors.
+    'service-supervisor': on(() => Promise.resolve('ok')),
     'service-marks': on(({ service }, machine) => Promise.resolve(serviceScript.marks(machine, service))),
     'topic-create': real(allExecutors['topic-create']),
     'topic-alter': real(allExecutors['topic-alter']),

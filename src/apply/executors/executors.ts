@@ -18,6 +18,7 @@ import { secretExecutor } from './secret.js';
 import {
   serviceBootExecutor,
   offsetSamplerExecutor,
+  supervisorRenewalExecutor,
   serviceRestartExecutor,
   serviceStartExecutor,
   serviceStopExecutor,
@@ -39,6 +40,7 @@ export const hostActionExecutors = {
   'service-restart': serviceRestartExecutor,
   'service-boot': serviceBootExecutor,
   'service-marks': offsetSamplerExecutor,
+  'service-supervisor': supervisorRenewalExecutor,
   format: formatStorageExecutor,
   remove: removeDirExecutor,
 };

@@ -30,11 +30,24 @@ export const serviceRestartExecutor: ActionExecutor<'service-restart'> = {
 };
 
 export const serviceBootExecutor: ActionExecutor<'service-boot'> = {
-  run: (actions, context) => runUntilFirstFailure(actions, ({ service }) => catchAsFailedResult(() => enableAtBoot(service, context))),
+  run: (actions, context) =>
+    runUntilFirstFailure(actions, ({ service }) =>
+      catchAsFailedResult(() => adjust('enlist', service, context, `enable ${service.component} at boot`)),
+    ),
 };
 
 export const offsetSamplerExecutor: ActionExecutor<'service-marks'> = {
-  run: (actions, context) => runUntilFirstFailure(actions, ({ service }) => catchAsFailedResult(() => startSampler(service, context))),
+  run: (actions, context) =>
+    runUntilFirstFailure(actions, ({ service }) =>
+      catchAsFailedResult(() => adjust('marks', service, context, 'start the offset sampler')),
+    ),
+};
+
+export const supervisorRenewalExecutor: ActionExecutor<'service-supervisor'> = {
+  run: (actions, context) =>
+    runUntilFirstFailure(actions, ({ service }) =>
+      catchAsFailedResult(() => adjust('renew', service, context, `update the supervisor of ${service.component}`)),
+    ),
 };
 
 async function start(service: ServiceDefinition, context: ExecutorContext): Promise<ExecutorResult> {
@@ -76,20 +89,12 @@ async function restart(service: ServiceDefinition, context: ExecutorContext): Pr
   ]);
 }
 
-async function enableAtBoot(service: ServiceDefinition, context: ExecutorContext): Promise<ExecutorResult> {
-  const { code, stdout, stderr } = await run(service, ['enlist', service.component], START_MS, context, 'enlist');
+/** Runs a verb of service.sh that leaves the service running. @param goal completes "Could not ..." */
+async function adjust(verb: string, service: ServiceDefinition, context: ExecutorContext, goal: string): Promise<ExecutorResult> {
+  const { code, stdout, stderr } = await run(service, [verb, service.component], START_MS, context, verb);
   if (code === 0) return { result: resultOf(stdout) };
   const { host } = context.session;
-  return failed(service, context, `Could not enable ${service.component} at boot on ${host}: ${stderr.trim()}`, [
-    `Fix the problem on ${host}, then run the same command again. ${service.component} is still running.`,
-  ]);
-}
-
-async function startSampler(service: ServiceDefinition, context: ExecutorContext): Promise<ExecutorResult> {
-  const { code, stdout, stderr } = await run(service, ['marks', service.component], START_MS, context, 'marks');
-  if (code === 0) return { result: resultOf(stdout) };
-  const { host } = context.session;
-  return failed(service, context, `Could not start the offset sampler on ${host}: ${stderr.trim()}`, [
+  return failed(service, context, `Could not ${goal} on ${host}: ${stderr.trim()}`, [
     `Fix the problem on ${host}, then run the same command again. ${service.component} is still running.`,
   ]);
 }

@@ -22,7 +22,7 @@ interface PlannedRun {
 /** Actions that affect only one host. Any other action may change the Kafka metadata. */
 const HOST_LOCAL_ACTIONS: readonly ActionKind[] = [
   ...(['dir', 'file', 'bundle', 'secret', 'identity', 'remove'] as const),
-  ...(['service-start', 'service-stop', 'service-restart', 'service-boot', 'catch-up', 'exec'] as const),
+  ...(['service-start', 'service-stop', 'service-restart', 'service-boot', 'service-supervisor', 'catch-up', 'exec'] as const),
 ];
 const METADATA_TIMEOUT_MS = 5000;
 

@@ -47,6 +47,8 @@ export type Action = ActionHead &
     | { readonly kind: 'service-boot'; readonly service: ServiceDefinition }
     /** Starts the offset sampler, without restarting the service. */
     | { readonly kind: 'service-marks'; readonly service: ServiceDefinition }
+    /** Replaces a supervisor from an earlier release, without restarting the service. */
+    | { readonly kind: 'service-supervisor'; readonly service: ServiceDefinition }
     | { readonly kind: 'topic-create'; readonly topic: Topic }
     | { readonly kind: 'topic-alter'; readonly topic: Topic; readonly change: TopicChange }
     | { readonly kind: 'topic-delete'; readonly topic: string }
@@ -88,7 +90,7 @@ export interface HostMaintenance {
   readonly command: readonly string[];
   /** Time limit for the command, and again for the reboot. */
   readonly deadlineMs: number;
-  /** Whether the command reboots the host. */
+  /** Whether the command may reboot the host. */
   readonly reboot: boolean;
 }
 
