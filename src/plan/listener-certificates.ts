@@ -9,6 +9,7 @@ import type { ClusterPki, ListenerEndpoint, LoadedListenerCertificate } from '..
 import type { Action } from '../model/plan/action.js';
 import type { Stage } from '../model/plan/stage.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
+import { runsPlannedFiles } from '../service/fingerprint.js';
 
 type InstallAction = Action & { readonly kind: 'listener-certificate' };
 
@@ -31,8 +32,7 @@ export function reloadableListener({ instance, running }: PlacedInstance, chain:
   return listener !== null && chainCoversName(chain, listener.name) ? listener : null;
 }
 
-const willRestart = ({ instance, layout }: PlacedInstance, facts: HostFacts): boolean =>
-  facts.services[instance.component]?.fingerprint !== layout.service.fingerprint;
+const willRestart = ({ layout }: PlacedInstance, facts: HostFacts): boolean => !runsPlannedFiles(layout, facts);
 
 /** A broker starts with its previous certificate if that still works, because only a reload can be rolled back. */
 function listenerAfterStart(

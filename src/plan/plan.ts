@@ -259,6 +259,6 @@ function requiredStep({ instance, layout }: PlacedInstance, facts: FactsByHost):
   // A start script that is still waiting to launch the JVM has already read its config files, so a change needs a restart.
   const isWaiting = service?.state === 'starting' && service.fingerprint !== null;
   if (host === undefined || (service?.state !== 'running' && !isWaiting)) return 'start';
-  if (restartReason(service, layout.service.fingerprint, host) !== null) return 'restart';
+  if (restartReason(service, layout, host) !== null) return 'restart';
   return isWaiting ? 'start' : 'nothing';
 }

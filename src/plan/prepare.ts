@@ -9,6 +9,7 @@ import type { PlacedInstance } from '../model/resolved.js';
 import type { ClusterPki } from '../model/pki.js';
 import { listenerInstallActions } from './listener-certificates.js';
 import { clusterWithSameBuild } from './refusals/software.js';
+import { fingerprintRecordOf } from '../service/fingerprint.js';
 import { hasCurrentCertificate, runningAdvertisedHost } from '../kafka/index.js';
 
 /** Plans a host's directories, software and files. A data directory gets its identity file before anything else is written to it. */
@@ -22,6 +23,8 @@ export function planHostSetup(placed: readonly PlacedInstance[], facts: HostFact
     ...placed.flatMap((placement) => secretActions(placement, facts, trust)),
     ...placed.flatMap((placement) => certificateActions(placement, broker, facts, trust)),
     ...placed.flatMap((placement) => listenerInstallActions(placement, facts, trust)),
+    // Services share files, so every record comes before any of them.
+    ...placed.flatMap((placement) => fingerprintRecordActions(placement, facts)),
     ...placed.flatMap((placement) => placement.layout.files.flatMap((file) => fileActions(placement, file, facts))),
   ].filter(({ id }) => !seen.has(id) && seen.add(id));
 }
@@ -125,6 +128,12 @@ function fileActions(placed: PlacedInstance, file: PlannedFile, facts: HostFacts
   const summary = same ? `set the mode of ${path} to ${mode.toString(8)}` : current.kind === 'absent' ? `write ${path}` : `update ${path}`;
   const diff = current.kind === 'file' && current.text !== null && !same ? unifiedDiff(path, current.text, text) : null;
   return [{ ...actionBase(placed, 'file', path), kind: 'file', summary, path, text, mode, ...(diff !== null && { diff }) }];
+}
+
+function fingerprintRecordActions(placed: PlacedInstance, facts: HostFacts): readonly Action[] {
+  const record = fingerprintRecordOf(placed.layout, facts);
+  const summary = `record which files ${placed.instance.component} has loaded, so that new comments leave it running`;
+  return record === null ? [] : fileActions(placed, record, facts).map((action) => ({ ...action, summary }));
 }
 
 function unifiedDiff(path: string, before: string, after: string): string {

@@ -1,9 +1,10 @@
 import { basename } from 'node:path/posix';
 import { formatList } from '../errors/format.js';
-import type { PlannedFile } from '../model/component.js';
+import type { Layout, PlannedFile } from '../model/component.js';
 import type { FactsByHost, HostFacts, ServiceFacts } from '../model/facts.js';
 import type { Action } from '../model/plan/action.js';
 import type { PlacedInstance } from '../model/resolved.js';
+import { differsOnlyInComments, runsPlannedFiles } from '../service/fingerprint.js';
 import { stopsAtLogout } from './boot.js';
 
 /** A process with a different secret, or with none, cannot authenticate to those that have the current one. */
@@ -13,8 +14,8 @@ export function hasStaleSecret({ instance, layout }: Pick<PlacedInstance, 'insta
 }
 
 /** Null if no restart is needed. */
-export function restartReason(service: ServiceFacts, fingerprint: string, host: HostFacts): string | null {
-  if (service.fingerprint !== fingerprint) return 'its files have changed since it started';
+export function restartReason(service: ServiceFacts, layout: Layout, host: HostFacts): string | null {
+  if (!runsPlannedFiles(layout, host)) return 'its files have changed since it started';
   if (service.supervisorPid === null) return 'its supervisor is not running';
   if (stopsAtLogout(service, host)) return `it would stop when ${host.user} logs out, because lingering is now disabled`;
   return null;
@@ -26,7 +27,7 @@ export function changedStartupFiles({ instance, layout }: PlacedInstance, facts:
   const { watched } = layout.service;
   const isOutdated = ({ path, text }: PlannedFile): boolean => {
     const current = host?.files[path];
-    return current?.kind !== 'file' || current.text !== text;
+    return current?.kind !== 'file' || (current.text !== text && !differsOnlyInComments({ path, text }, current.text));
   };
   const files = layout.files.filter((file) => watched.includes(file.path) && isOutdated(file));
   const software = layout.bundles.filter(({ digestFile, dir, bundle }) => {
@@ -43,7 +44,7 @@ export function restartAction({ instance, layout }: PlacedInstance, facts: Facts
   const service = hostFacts?.services[component];
   const secretReason = hasStaleSecret({ instance, layout }, facts) ? 'it is running without the current cluster secret' : null;
   const filesReason = inputs.length === 0 ? null : `to load the new ${formatList(inputs)}`;
-  const why = secretReason ?? filesReason ?? (hostFacts && service && restartReason(service, layout.service.fingerprint, hostFacts));
+  const why = secretReason ?? filesReason ?? (hostFacts && service && restartReason(service, layout, hostFacts));
   const id = `${host.name}/${component}/service-restart`;
   const summary = `restart ${component}${why ? `: ${why}` : ''}`;
   return { id, host: host.name, component, kind: 'service-restart', summary, risks: [], service: layout.service };

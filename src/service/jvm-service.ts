@@ -6,7 +6,7 @@ import type { SoftwareInstallPaths, DataDir, Instance, PlannedFile, ServiceDefin
 import { fillTemplate } from './files/placeholders.js';
 import { serviceJvmFlags, tmpDirFlag, withUserOptions } from './jvm.js';
 import type { HostDirs } from './paths.js';
-import { sha256 } from './files/sha256.js';
+import { digestFileOf, fingerprintFiles } from './fingerprint.js';
 import { readTemplate } from './files/templates.js';
 import { systemdUnitFile } from './systemd-unit.js';
 
@@ -47,7 +47,7 @@ export function buildJvmService(
 ): { service: ServiceDefinition; files: readonly PlannedFile[] } {
   const { component } = instance;
   const start: PlannedFile = { path: `${dirs.bin}/${component}.run`, text: startScript(instance, dirs, jvm), mode: 0o755 };
-  const digests = jvm.software.map(({ digestFile, bundle }) => ({ path: digestFile, text: `${bundle.digest}\n` }));
+  const digests = jvm.software.map(digestFileOf);
   const preStart = jvm.preStart === undefined ? [] : [jvm.preStart];
   const watched = [...jvm.configFiles, jvm.log4j, ...preStart, start, ...digests];
   const paths = watched.map((file) => file.path);
@@ -105,11 +105,7 @@ const SCRIPTS = [
 ];
 
 /** Content of the marker file that disables start at boot. Local clusters get it, as they must not modify the user's crontab. */
-const NO_BOOT = 'While this file is here, the services are not put into the crontab, and do not come back after a reboot.\n';
-
-/** Hashes the files like `sha256sum FILE... | sha256sum`, which the supervisor runs on the host at each start. */
-export const fingerprintFiles = (files: readonly Pick<PlannedFile, 'path' | 'text'>[]): string =>
-  sha256(files.map(({ path, text }) => `${sha256(text)}  ${path}\n`).join(''));
+const NO_BOOT = 'While this file exists, the services are not enabled at boot.\n';
 
 /** Path of the config copy that each start saves, because the original may be rewritten while the process runs. */
 export const runningConfigCopyPath = ({ run }: HostDirs, component: ComponentName): string => `${run}/${component}.started`;

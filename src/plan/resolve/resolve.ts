@@ -15,6 +15,7 @@ import { sortByStartOrder } from '../order.js';
 import { famsOpsVersionPath } from '../release.js';
 import { firstNonEmptyRefusals, throwIfRefused } from '../../errors/refusal.js';
 import { configCopyPaths, deployedDataDirs, deployedConfigsOf } from '../../service/deployed-config.js';
+import { fingerprintRecordPath } from '../../service/fingerprint.js';
 import { readNodeIdLists } from './rosters.js';
 
 /** The Java to assume when the hosts have not been inspected: in the `render` command, and when building the facts request. */
@@ -140,10 +141,11 @@ export function dataDirsNotInInventory({ placed, specs }: ResolvedCluster, host:
   return [...new Set(deployed)].filter((path) => path.startsWith('/') && !listed.includes(path));
 }
 
-/** Files that exist only after a Kafka upgrade, or with `tls` in the inventory. */
+/** Files that exist only after an upgrade, or with `tls` in the inventory. */
 export const optionalFiles = ({ membership, service, listenerCertificate }: Layout): readonly string[] => [
   ...(listenerCertificate === undefined ? [] : [listenerCertificate.publicPath, listenerCertificate.caPath]),
   ...(membership === undefined ? [] : [featureFloorPath(service.base)]),
+  fingerprintRecordPath(service),
 ];
 
 /** Files that identify a KRaft node but are not rendered from the inventory. */

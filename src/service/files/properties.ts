@@ -48,7 +48,7 @@ export function renderProperties({ template, values, blocks = {}, config = {} }:
       if (key === undefined) return line;
       if (keys.has(key)) throw new Error(`properties: ${key} is set twice`);
       const override = Object.hasOwn(config, key) ? config[key] : undefined;
-      if (override !== undefined && escapePropertyValue(override) !== value) return `# ${line} (the inventory says otherwise, below)`;
+      if (override !== undefined && escapePropertyValue(override) !== value) return `# ${line} (overridden by the inventory, below)`;
       keys.add(key);
       return line;
     });

@@ -9,6 +9,7 @@ import type { Finding } from '../../model/check.js';
 import type { PlannedFile } from '../../model/component.js';
 import type { FileFacts, HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
+import { runsPlannedFiles } from '../../service/fingerprint.js';
 
 export const hostConfig = check({
   id: 'host.config',
@@ -43,7 +44,7 @@ function judgeFiles({ instance, layout }: PlacedInstance, host: HostFacts): Find
   if (unreadable.length > 0)
     return unknown(target, `cannot read ${formatList(unreadable)}`, remedy`Check ${on(host.host, reads('ls -l', unreadable[0] ?? ''))}.`);
   const service = host.services[instance.component];
-  if (service?.state === 'running' && service.fingerprint !== layout.service.fingerprint) {
+  if (service?.state === 'running' && !runsPlannedFiles(layout, host)) {
     const fix = remedy`Restart it safely with ${ops[command]} or ${ops.restart(instance.component, host.host)}.`;
     return warn(target, 'restart pending', 'restart pending: the running process was started with different files', fix);
   }

@@ -70,7 +70,10 @@ export const DECISIONS: readonly Mutant[] = [
   {
     name: 'changed files do not trigger a restart',
     file: RESTART,
-    functions: { restartReason: '(service, fingerprint, host) => original({ ...service, fingerprint }, fingerprint, host)' },
+    functions: {
+      restartReason:
+        '(service, layout, host) => original(service, { ...layout, service: { ...layout.service, fingerprint: service.fingerprint } }, host)',
+    },
     reported: /is running with outdated files/,
     chapters: ['roll'],
   },

@@ -101,7 +101,7 @@ describe.each(SHELLS)('%s', (shell) => {
     writeFileSync(host.mark, '');
     expect(await run(host)).toBe('broker\n');
     expect(existsSync(host.mark)).toBe(true);
-    expect(await run(host)).toMatch(/^\S+ fams-ops: the last start did not load the logs in .*kafka-logs to the end.*\nbroker\n$/);
+    expect(await run(host)).toMatch(/^\S+ fams-ops: the previous start did not finish loading the logs in .*kafka-logs.*\nbroker\n$/);
     expect(existsSync(host.mark)).toBe(false);
     // Simulates the next clean shutdown.
     writeFileSync(host.mark, '');
@@ -113,8 +113,8 @@ describe.each(SHELLS)('%s', (shell) => {
     const host = broker([CONNECTION_LOSS]);
     const child = spawn(shell, [...args, host.script], { stdio: 'ignore' });
     const exited = new Promise<number | null>((resolve) => child.once('close', resolve));
-    await waitUntil('the reason', LONG, () => Promise.resolve(host.waits().includes('does not answer') || host.waits()));
-    expect(host.waits()).toBe('it waits for ZooKeeper, which does not answer (10.0.0.1:2181)\n');
+    await waitUntil('the reason', LONG, () => Promise.resolve(host.waits().includes('is not responding') || host.waits()));
+    expect(host.waits()).toBe('waiting for ZooKeeper, which is not responding (10.0.0.1:2181)\n');
     child.kill('SIGTERM');
     expect(await exited).toBe(143);
   });

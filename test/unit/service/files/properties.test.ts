@@ -112,7 +112,7 @@ describe('config keys from the inventory', () => {
 
   it('are appended, and the lines that they override are commented out', () => {
     expect(render({ z: '26', a: '9' })).toBe(
-      '# why\n# a=1 (the inventory says otherwise, below)\nb=2\n\n# --- From the inventory\na=9\nz=26\n',
+      '# why\n# a=1 (overridden by the inventory, below)\nb=2\n\n# --- From the inventory\na=9\nz=26\n',
     );
   });
 

@@ -45,7 +45,7 @@ describe('server.properties of a cluster with a compacted topic', () => {
   it('uses the buffer size from the inventory', () => {
     expect(cleanerLines({ 'log.cleaner.dedupe.buffer.size': '1000000' })).toEqual([
       'log.cleaner.enable=true',
-      '# log.cleaner.dedupe.buffer.size=134217728 (the inventory says otherwise, below)',
+      '# log.cleaner.dedupe.buffer.size=134217728 (overridden by the inventory, below)',
       'log.cleaner.io.buffer.load.factor=0.5',
       '# --- From the inventory',
       'log.cleaner.dedupe.buffer.size=1000000',
