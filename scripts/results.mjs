@@ -372,7 +372,10 @@ export const RESULTS = {
           user: 'operator',
           machine: 'workstation',
           command: 'provision',
-          changes: [{ of: 'topic orders', what: 'retention.ms', from: '604800000', to: '1209600000', hosts: [] }],
+          changes: [
+            { of: 'topic orders', what: 'retention.ms', from: '604800000', to: '1209600000', hosts: [] },
+            { of: 'topic refunds', what: 'created', operation: 'created', hosts: [] },
+          ],
           moreChanges: 0,
           endedAt: '2026-12-23T09:12:20.000Z',
           outcome: 'done',

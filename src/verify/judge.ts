@@ -1,5 +1,5 @@
 // Evaluates checks on the collected data. Anything that could not be read is reported as unknown, so it can never pass a check.
-import { tierOf } from './select-checks.js';
+import { tierOf } from './tier.js';
 import { replaceHostEvidence } from '../evidence/evidence.js';
 import { errorMessageOf } from '../errors/reason.js';
 import { facts, sshLoginTimeSource } from '../evidence/sources.js';

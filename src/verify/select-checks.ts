@@ -1,25 +1,14 @@
 // Selects the checks to run. The others are reported as skipped, so that they are not mistaken for passed.
 import { CLUSTER_FINDING_TARGET, CHECK_NOT_SELECTED_MESSAGE, NO_REMEDY } from '../evidence/findings.js';
 import { componentRuntimes } from '../components/live.js';
-import { componentSpecs } from '../components/specs.js';
 import { AppError } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
 import type { Check, CheckReport } from '../model/check.js';
-import type { DeploymentTier } from '../model/component.js';
 import { hostChecks } from './checks/catalogue.js';
+import { tierOf } from './tier.js';
 
 /** Host checks first, then the checks of each component in start order. */
 export const allChecks: readonly Check[] = [...hostChecks, ...Object.values(componentRuntimes).flatMap(({ checks }) => checks)];
-
-const COMPONENT_OF_CHECK = new Map(
-  Object.values(componentRuntimes).flatMap(({ name, checks }) => checks.map(({ id }) => [id, name] as const)),
-);
-
-/** The tier of the check's component. For a host check, that of the component in a `host/component` target, otherwise Kafka's. */
-export function tierOf(checkId: string, target: string): DeploymentTier {
-  const component = COMPONENT_OF_CHECK.get(checkId) ?? target.split('/')[1];
-  return componentSpecs.find(({ name }) => name === component)?.tier ?? 'storage';
-}
 
 /** Returns the names of each check's thresholds, which are the valid keys under `verify:` in the inventory. */
 export const thresholdNamesByCheck = (all: readonly Check[]): Readonly<Record<string, readonly string[]>> =>

@@ -1,5 +1,5 @@
 // Downgrades findings caused by stopping a service on purpose, which is not an outage. The host.service check reports the stop.
-import { appendRootCause, NO_REMEDY, toRemedy } from '../evidence/findings.js';
+import { appendRootCause, NO_REMEDY } from '../evidence/findings.js';
 import { instancesOf } from '../cluster/instances.js';
 import { formatList } from '../errors/format.js';
 import type { Check, CheckReport } from '../model/check.js';
@@ -39,5 +39,5 @@ export function downgradeIfServiceStopped<R extends Report>({ dependsOn }: Pick<
   const cause = `${formatList(stopped)} stopped intentionally`;
   if (stopReported && (isSubjectStopped || report.status === 'unknown'))
     return { ...report, status: 'skip', message: `skipped: ${cause}`, ...NO_REMEDY };
-  return { ...report, status: 'warn', message: appendRootCause(report.message, hostService.id, cause), ...toRemedy(RELAUNCH_REMEDY) };
+  return { ...report, status: 'warn', message: appendRootCause(report.message, hostService.id, cause), ...RELAUNCH_REMEDY };
 }

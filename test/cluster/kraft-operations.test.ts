@@ -149,7 +149,7 @@ describe.skipIf(!available.ok)('operations on Kafka 4', () => {
     const [finding] = await findings('kafka.log-dirs');
     expect(finding?.message).toContain('/home/fams/d2');
     const [, ...restart] =
-      printedCommands(finding?.fix ?? '', 'fams-ops')
+      printedCommands(finding ?? { commands: [] }, 'fams-ops')
         .at(-1)
         ?.split(' ') ?? [];
     await succeed(...restart);

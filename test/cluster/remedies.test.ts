@@ -1,6 +1,7 @@
 // Proves each remedy that a check prints: injects the fault, waits for verify to report it, runs the remedy verbatim, and waits for the
 // finding to clear.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { NO_REMEDY } from '../../src/evidence/remedy.js';
 import { bedAvailable, startBed, type Bed } from '../support/bed.js';
 import { describeRun, Fams } from '../support/fams.js';
 import { isDetected, matchesFinding, type VerifyRun } from '../support/fault-table.js';
@@ -48,8 +49,8 @@ describe.skipIf(!available.ok)(`remedies${available.ok ? '' : `: ${available.rea
     try {
       await remedyCase.inject(context);
       const { said: run } = await waitForFinding(true, remedyCase, DETECTION_TIMEOUT_S);
-      const { fix = '' } = run.result.checks.find((check) => matchesFinding(check, remedyCase)) ?? {};
-      const commands = await applyRemedy(remedyCase, context, fix);
+      const remedy = run.result.checks.find((check) => matchesFinding(check, remedyCase)) ?? NO_REMEDY;
+      const commands = await applyRemedy(remedyCase, context, remedy);
       const { seconds } = await waitForFinding(false, remedyCase, RECOVERY_TIMEOUT_S);
       await remedyCase.heal?.(context);
       table.push(
@@ -57,7 +58,7 @@ describe.skipIf(!available.ok)(`remedies${available.ok ? '' : `: ${available.rea
       );
     } catch (error) {
       // The next fault needs a healthy cluster. The manual step may already have been done.
-      await remedyCase.person?.(context, '').catch(() => undefined);
+      await remedyCase.person?.(context, NO_REMEDY).catch(() => undefined);
       await fams.write(HOSTS);
       await fams.run('provision');
       throw error;

@@ -55,7 +55,7 @@ export const FILE_REMEDIES: readonly RemedyCase[] = [
     finding: { id: 'host.disk', target: HOST_ADDRESS, status: 'crit', says: /is mounted read-only/ },
     exit: ANY_VERDICT_EXIT,
     byHand: true,
-    person: ({ faults }, fix) => faults.root(HOST, ['sh', '-c', printedCommands(fix, 'mount')[0] ?? 'false']),
+    person: ({ faults }, remedy) => faults.root(HOST, ['sh', '-c', printedCommands(remedy, 'mount')[0] ?? 'false']),
     heal: ({ faults }) => faults.root(HOST, ['umount', '-l', LOGS]),
   },
   {
@@ -83,7 +83,7 @@ export const FILE_REMEDIES: readonly RemedyCase[] = [
     finding: { id: 'host.roles', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /is not among the roles of the host/ },
     exit: ANY_VERDICT_EXIT,
     byHand: true,
-    person: ({ bed, fams }, fix) =>
+    person: ({ bed, fams }, { fix }) =>
       fams.writeText(
         `cluster: fams\nssh: { identityFile: ${bed.keyFile} }\n` +
           `hosts: [192.168.1.1, 192.168.1.2, { address: ${HOST_ADDRESS}, ${/roles: \[.*?\]/.exec(fix)?.[0] ?? ''} }]\n`,

@@ -1,15 +1,17 @@
-// Extracts the quoted commands from a message and runs them as a user with FAMS_OPS_INVENTORY set would.
+// Runs the commands of a remedy as a user with FAMS_OPS_INVENTORY set would.
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { Remedy } from '../../src/model/remedy.js';
+import { commandLine } from '../../src/evidence/remedy.js';
 import type { FaultContext } from './fault-table.js';
 
 const PROGRAM = fileURLToPath(new URL('../../bin/run.js', import.meta.url));
 const DEADLINE_MS = 300_000;
 
-/** Returns the quoted commands that start with `program`. */
-export const printedCommands = (text: string, program: string): readonly string[] =>
-  [...text.matchAll(/"([^"]+)"/g)].map(([, command = '']) => command).filter((command) => command.split(' ')[0] === program);
+/** The commands of a remedy that start with `program`, as they are printed. */
+export const printedCommands = ({ commands }: Pick<Remedy, 'commands'>, program: string): readonly string[] =>
+  commands.filter(({ argv }) => argv[0] === program).map(commandLine);
 
 /** @returns each command with its exit code; the caller checks the health of the cluster afterwards */
 export async function runPrinted({ bed, fams }: FaultContext, commands: readonly string[]): Promise<readonly string[]> {

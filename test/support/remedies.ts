@@ -3,8 +3,7 @@ import { PROBE, TOPIC } from './zookeeper-faults.js';
 import type { FaultContext } from './fault-table.js';
 import { BASE } from './faults.js';
 import { Kcat } from './kcat.js';
-import { printedCommands } from './printed-commands.js';
-import { ANY_VERDICT_EXIT, HOST_ADDRESS, runOk, HOST, HOSTS, stop, runToolCommand, type RemedyCase } from './remedy-runner.js';
+import { ANY_VERDICT_EXIT, HOST_ADDRESS, runOk, HOST, HOSTS, stop, runHostCommand, type RemedyCase } from './remedy-runner.js';
 import { FILE_REMEDIES } from './file-remedies.js';
 import { waitUntil } from './wait-until.js';
 
@@ -98,7 +97,7 @@ const SERVICES: readonly RemedyCase[] = [
     finding: { id: 'host.service', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /is suspended by a signal/ },
     exit: ANY_VERDICT_EXIT,
     byHand: true,
-    person: ({ faults }, fix) => faults.run(HOST, ['sh', '-c', printedCommands(fix, 'kill')[0] ?? 'false']),
+    person: runHostCommand,
   },
   {
     name: 'a supervisor was killed',
@@ -189,7 +188,7 @@ const BROKERS: readonly RemedyCase[] = [
     finding: { id: 'kafka.preferred', target: 'cluster', status: 'warn', says: /not led by the preferred replica/ },
     exit: ANY_VERDICT_EXIT,
     byHand: true,
-    person: runToolCommand,
+    person: runHostCommand,
     heal: async (scene) => {
       await scene.fams.write(HOSTS);
       await runOk(scene, 'restart', 'kafka', '--limit', HOST_ADDRESS);
@@ -266,7 +265,7 @@ const TOPICS: readonly RemedyCase[] = [
     finding: { id: 'kafka.topic-settings', target: LONELY, status: 'warn', says: /min\.insync\.replicas/ },
     exit: ANY_VERDICT_EXIT,
     byHand: true,
-    person: runToolCommand,
+    person: runHostCommand,
     heal: (scene) => deleteTopic(scene, LONELY),
   },
   {

@@ -1,4 +1,5 @@
 // Faults with remedies, and helpers that run a printed remedy.
+import type { Remedy } from '../../src/model/remedy.js';
 import { describeRun } from './fams.js';
 import type { Fault, FaultContext } from './fault-table.js';
 import type { Component } from './faults.js';
@@ -6,7 +7,7 @@ import { printedCommands, runPrinted } from './printed-commands.js';
 
 export interface RemedyCase extends Fault {
   /** The manual steps of the remedy, run before its commands. */
-  readonly person?: (scene: FaultContext, fix: string) => Promise<unknown>;
+  readonly person?: (scene: FaultContext, remedy: Remedy) => Promise<unknown>;
   /** The remedy contains no fams-ops command. */
   readonly byHand?: true;
   /** Selects the printed commands that apply to this cluster; all by default. */
@@ -27,21 +28,22 @@ export async function runOk({ fams }: FaultContext, ...args: readonly string[]):
 export const stop = (scene: FaultContext, component: Component, host = HOST): Promise<void> =>
   runOk(scene, 'stop', component, '--limit', scene.bed.address(host));
 
-/** Runs the Kafka tool command line from a remedy on the host that the remedy names. */
-export async function runToolCommand({ faults }: FaultContext, fix: string): Promise<void> {
-  const [, host = '', line = 'false'] = /on 192\.168\.1\.(\d): "(\. [^"]+)"/.exec(fix) ?? [];
-  await faults.run(Number(host), ['sh', '-c', line]);
+/** Runs the first host command of a remedy on the host that the remedy names. */
+export async function runHostCommand({ faults }: FaultContext, { commands }: Remedy): Promise<void> {
+  const command = commands.find(({ host }) => host !== null);
+  if (command === undefined) throw new Error('the remedy has no command for a host');
+  await faults.run(Number(command.host?.split('.').at(-1)), command.argv);
 }
 
 /** Runs the manual steps, then the printed commands in order. */
 export async function applyRemedy(
   { person, byHand, meant = /^/ }: RemedyCase,
   scene: FaultContext,
-  fix: string,
+  remedy: Remedy,
 ): Promise<readonly string[]> {
-  await person?.(scene, fix);
+  await person?.(scene, remedy);
   if (byHand) return ['manual steps'];
-  const commands = printedCommands(fix, 'fams-ops').filter((command) => meant.test(command));
-  if (commands.length === 0) throw new Error(`no command in: ${fix}`);
+  const commands = printedCommands(remedy, 'fams-ops').filter((command) => meant.test(command));
+  if (commands.length === 0) throw new Error(`no command in: ${remedy.fix}`);
   return runPrinted(scene, commands);
 }

@@ -19,7 +19,7 @@ export const sourceFiles = (isWanted: (name: string) => boolean): readonly ts.So
     .toSorted()
     .map((name) => ts.createSourceFile(name, readFileSync(join(SRC, name), 'utf8'), ts.ScriptTarget.Latest, true));
 
-export const hasRemediesOfVerify = (name: string): boolean =>
+const hasRemediesOfVerify = (name: string): boolean =>
   (name.includes('/checks/') || OTHER_REMEDY_FILES.test(name)) && !name.startsWith('plan/');
 
 /** The remedies of `verify`, with `…` in place of computed values. */
@@ -29,11 +29,11 @@ export const remedyTexts = (): readonly string[] =>
     .map(({ fix }) => fix.replaceAll(VALUE, '…'))
     .filter((text) => /^(?:[A-Z]|… |…, )[^]*(?:\.|\. …)$/.test(text));
 
-/** Every string, remedy and command of a file, apart from the titles and explanations of checks. */
+/** Every string, remedy and command of a file, apart from the titles and explanations of checks and the steps of errors. */
 export function remediesIn(file: ts.SourceFile): readonly Remedy[] {
   const found: Remedy[] = [];
   const visit = (node: ts.Node): void => {
-    if (ts.isPropertyAssignment(node) && ['explain', 'title'].includes(node.name.getText())) return;
+    if (ts.isPropertyAssignment(node) && ['explain', 'title', 'todo'].includes(node.name.getText())) return;
     const value = evaluate(node);
     if (isRemedy(value) || (typeof value === 'string' && value !== VALUE)) found.push(build.toRemedy(value));
     if (value === VALUE || Array.isArray(value) || ts.isTemplateExpression(node)) ts.forEachChild(node, visit);

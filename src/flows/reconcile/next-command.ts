@@ -1,4 +1,6 @@
 // Pure: suggests the next command after plan, provision or launch.
+import type { Remedy } from '../../model/check.js';
+import { isLaunch } from '../../verify/tier.js';
 import { HOT_LIST_JOB } from '../../cluster/jobs.js';
 import { componentSpecs } from '../../components/specs.js';
 import type { Cluster } from '../../model/cluster.js';
@@ -8,8 +10,6 @@ import { componentTierFilter } from '../../plan/component-filter.js';
 import type { FlowOptions } from '../run/options.js';
 import type { Run } from '../run/run.js';
 
-const LAUNCH = 'fams-ops launch';
-
 /**
  * Suggests "launch" after "provision", "client-config" if no host has a streaming role, and "hot" only if a calculator job exists.
  * @param otherTierProblem problem in the tier (Kafka or streaming) that this command did not deploy
@@ -18,13 +18,13 @@ export function suggestNextCommand(
   tier: DeploymentTier,
   { hosts }: Pick<Cluster, 'hosts'>,
   { components }: Pick<ResolvedCluster, 'components'>,
-  otherTierProblem: string | null,
+  otherTierProblem: Remedy | null,
 ): string {
   const streaming = componentTierFilter(componentSpecs, 'streaming');
   const roles = hosts.flatMap((host) => host.roles);
   if (!roles.some(streaming)) return 'fams-ops client-config';
-  const isLaunched = components.some(streaming) && otherTierProblem?.includes(`"${LAUNCH}"`) !== true;
-  if (tier === 'storage' && !isLaunched) return LAUNCH;
+  const isLaunched = components.some(streaming) && otherTierProblem?.commands.some(isLaunch) !== true;
+  if (tier === 'storage' && !isLaunched) return 'fams-ops launch';
   return roles.includes(HOT_LIST_JOB) ? 'fams-ops hot' : 'fams-ops status';
 }
 

@@ -99,8 +99,9 @@ export const verifyDeployedTier =
     const facts = new Map([...evidence.hosts(hostFacts)].flatMap(([host, read]) => (read.ok ? [[host, read.value] as const] : [])));
     const consoles = webUisOf(filterComponents(resolved, componentTierFilter(componentSpecs, tier)), facts);
     const clients = withObservedTopics(clientConfigOf(run.cluster), evidence.cluster(metadata));
-    const aside = tier === 'storage' ? summarizeStreamingProblems(streamingCheckReports(verdict), facts) : null;
-    const next = suggestNextCommand(tier, run.cluster, resolved, aside);
+    const streaming = tier === 'storage' ? summarizeStreamingProblems(streamingCheckReports(verdict), facts) : null;
+    const next = suggestNextCommand(tier, run.cluster, resolved, streaming);
+    const aside = streaming?.fix ?? null;
     const result = { changes, actions, notes, unreachable, consoles, clients, aside, next, verify: { ...verdict, sentence } };
     return { cluster: name, ok: exitCode === 0, exitCode, result };
   };

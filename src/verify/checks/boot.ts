@@ -1,4 +1,4 @@
-import { okFindingWithAdvice, ok, warn } from '../../evidence/findings.js';
+import { okFindingWithAdvice, ok, warn, remedy, ops, conditional, on, changes } from '../../evidence/findings.js';
 import { deployCommandOf } from '../../components/specs.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
@@ -40,12 +40,12 @@ function judgeHost({ host, user, boot }: HostFacts): Finding {
     absent: `crontab is not installed: ${consequence}`,
   };
   const remedies = {
-    idle: `Start and enable cron on ${host}, then run "fams-ops provision".`,
-    refused: `Allow the user in /etc/cron.allow or /etc/cron.deny on ${host}, then run "fams-ops provision".`,
-    absent: `Install cron on ${host}, then run "fams-ops provision".`,
+    idle: remedy`Start and enable cron on ${host}, then run ${conditional(ops.provision)}.`,
+    refused: remedy`Allow the user in /etc/cron.allow or /etc/cron.deny on ${host}, then run ${conditional(ops.provision)}.`,
+    absent: remedy`Install cron on ${host}, then run ${conditional(ops.provision)}.`,
   };
-  const linger = `Run "loginctl enable-linger ${user}" on ${host} (as root, or as ${user} if permitted), then run "fams-ops provision".`;
-  const fix = `${mayLinger ? linger : remedies[way]} Otherwise, run "fams-ops start" after each reboot of ${host}.`;
+  const linger = remedy`Run ${on(host, conditional(changes('loginctl enable-linger', user)))} (as root, or as ${user} if permitted), then run ${conditional(ops.provision)}.`;
+  const fix = remedy`${mayLinger ? linger : remedies[way]} Otherwise, run ${conditional(changes('fams-ops start'))} after each reboot of ${host}.`;
   return okFindingWithAdvice(host, way, messages[way], fix);
 }
 
@@ -54,7 +54,7 @@ function judgeService({ instance: { component } }: PlacedInstance, host: HostFac
   const service = host.services[component];
   if (service?.state !== 'running') return [];
   const bootWarning = (message: string): readonly Finding[] => [
-    warn(`${host.host}/${component}`, service.bootedBy, message, `Run "fams-ops ${deployCommandOf(component)}".`),
+    warn(`${host.host}/${component}`, service.bootedBy, message, remedy`Run ${ops[deployCommandOf(component)]}.`),
   ];
   if (stopsAtLogout(service, host))
     return bootWarning(`will stop when the last session of ${host.user} ends, because lingering is no longer enabled`);

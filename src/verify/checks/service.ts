@@ -1,20 +1,19 @@
 import { usesRetiredCa } from '../../kafka/index.js';
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { placedInstancesOf } from '../../cluster/instances.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional, on, changes } from '../../evidence/findings.js';
 import { pluralize } from '../../errors/format.js';
 import { deployCommandOf } from '../../components/specs.js';
 import { check } from '../../evidence/check.js';
 import { facts } from '../../evidence/sources.js';
-import type { Finding } from '../../model/check.js';
+import type { Finding, Remedy } from '../../model/check.js';
 import type { FactsByHost, HostFacts, ServiceFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 
 const LIMITS = { recentMinutes: 15, warnRestarts: 2, steadySeconds: 30 };
 
 /** All streaming services share this remedy text, so that the output can group their findings. */
-export const RELAUNCH_REMEDY =
-  'Run "fams-ops launch" to start it again. If you no longer need it, remove its role from the hosts in the inventory.';
+export const RELAUNCH_REMEDY = remedy`Run ${ops.launch} to start it again. If you no longer need it, remove its role from the hosts in the inventory.`;
 
 export const hostService = check({
   id: 'host.service',
@@ -37,7 +36,7 @@ export const hostService = check({
       const finding = judgeService(placement, host, limits);
       if (finding.status === 'ok' || !usesRetiredCa(placement, resolved)) return [finding];
       // The service's certificate is from the previous CA, which the other nodes reject, so advise redeploying instead of starting.
-      return [{ ...finding, fix: `Run "fams-ops ${deployCommandOf(placement.instance.component)}".` }];
+      return [{ ...finding, ...remedy`Run ${ops[deployCommandOf(placement.instance.component)]}.` }];
     }),
   ],
 });
@@ -50,41 +49,41 @@ function judgeAllBrokersDown(placed: readonly PlacedInstance[], facts: FactsByHo
   const isDown = (broker?: ServiceFacts): boolean =>
     broker?.state === 'stopped' || broker?.state === 'failed' || broker?.isRetrying === true;
   if (brokers.length === 0 || !brokers.every(isDown)) return [];
-  return [crit(CLUSTER_FINDING_TARGET, 0, 'no Kafka broker is running', `Start the brokers with "fams-ops start ${KAFKA_COMPONENT}".`)];
+  return [crit(CLUSTER_FINDING_TARGET, 0, 'no Kafka broker is running', remedy`Start the brokers with ${ops.start(KAFKA_COMPONENT)}.`)];
 }
 
 function judgeService({ instance, layout }: PlacedInstance, host: HostFacts, limits: typeof LIMITS): Finding {
   const { component } = instance;
   const target = `${host.host}/${component}`;
-  const selector = `${component} --limit ${host.host}`;
   const service = host.services[component];
-  const logs = `Check "fams-ops logs ${selector}"`;
+  const logs = remedy`Check ${ops.logs(component, host.host)}`;
   if (service === undefined || service.state === 'absent')
-    return warn(target, 'absent', 'is not installed', `Run "fams-ops ${deployCommandOf(component)}".`);
+    return warn(target, 'absent', 'is not installed', remedy`Run ${ops[deployCommandOf(component)]}.`);
   if (service.state === 'failed' || service.isRetrying === true) {
     const problem =
       service.state === 'failed' ? 'failed, and its supervisor stopped restarting it' : 'cannot start, and its supervisor keeps retrying';
     const cause = service.failure === null ? '' : `: ${service.failure.trim()}`;
-    return warn(target, service.state, `${problem}${cause}`, `${logs}, fix the cause, then run "fams-ops start ${selector}".`);
+    const fix = remedy`${logs}, fix the cause, then run ${conditional(ops.start(component, host.host))}.`;
+    return warn(target, service.state, `${problem}${cause}`, fix);
   }
   if (service.state === 'stopped') {
-    const start = `Start it with "fams-ops start ${selector}".`;
+    const start = remedy`Start it with ${ops.start(component, host.host)}.`;
     if (service.stoppedOnPurpose !== true) return warn(target, 'stopped', 'is stopped', start);
     return warn(target, 'stopped', 'was stopped intentionally', deployCommandOf(component) === 'launch' ? RELAUNCH_REMEDY : start);
   }
   if (service.state === 'starting') {
     const restarts = service.restarts === 0 ? '' : ` after ${pluralize(service.restarts, 'restart')}`;
-    const fix = `${logs} and fix any errors. "fams-ops start ${selector}" starts it immediately.`;
+    const fix = remedy`${logs} and fix any errors. ${conditional(ops.start(component, host.host))} starts it immediately.`;
     return warn(target, 'starting', `is not running yet${restarts}: ${service.failure ?? 'its supervisor is about to start it'}`, fix);
   }
-  const running = (message: string, fix: string): Finding => warn(target, 'running', message, fix);
+  const running = (message: string, fix: Remedy): Finding => warn(target, 'running', message, fix);
   const pid = String(service.pid ?? 'unknown');
   if (service.processState === 'T' || service.processState === 't')
-    return running(`process ${pid} is suspended by a signal`, `Resume it with "kill -CONT ${pid}" on ${host.host}.`);
+    return running(`process ${pid} is suspended by a signal`, remedy`Resume it with ${on(host.host, changes('kill -CONT', pid))}.`);
   if (service.supervisorPid === null)
     return running(
       'is running, but has no supervisor to restart it after a crash',
-      `Run "fams-ops restart ${selector}" to restart it under its supervisor.`,
+      remedy`Run ${ops.restart(component, host.host)} to restart it under its supervisor.`,
     );
   const since = `has been running as process ${pid} since ${service.startedAt ?? 'an unknown time'}`;
   if (service.restarts === 0) return ok(target, 'running', since);
@@ -92,7 +91,7 @@ function judgeService({ instance, layout }: PlacedInstance, host: HostFacts, lim
   if (crashedRecently(service, host, limits))
     return running(
       `crashed and was ${times}, most recently at ${service.startedAt ?? 'an unknown time'}`,
-      `${logs} for the cause (${layout.service.logs[0] ?? ''}). "fams-ops restart ${selector}" resets the restart count.`,
+      remedy`${logs} for the cause (${layout.service.logs[0] ?? ''}). ${conditional(ops.restart(component, host.host))} resets the restart count.`,
     );
   return ok(target, 'running', `${since}; it crashed earlier and was ${times}`);
 }

@@ -45,6 +45,23 @@ describe('the remedies in the source', () => {
     expect(remedies.filter(isQualified).map(({ fix }) => fix)).toEqual([]);
   });
 
+  it('have no command that is only text', () => {
+    /** These name a command or a setting, or are in a message instead of a remedy. */
+    const mentions = ['"fams-ops restore"', '"fams-ops logs"', '"fams-ops verify"', '"provision --finalize"', '"ulimit -n"'];
+    const buildsFindings = sourceFiles(() => true).filter(({ text }) =>
+      /evidence\/(?:findings|remedy|check)\.js|define\w+DataSource/.test(text),
+    );
+    const asText = buildsFindings.flatMap((file) =>
+      remediesIn(file).flatMap(({ fix, commands }) => {
+        const text = commands.reduce((rest, command) => rest.replace(`"${commandLine(command)}"`, ''), fix);
+        const quoted = [...text.matchAll(/"[^"]*"/g)].map(([one]) => one).filter((one) => /^"[a-z.][^" ]* /.test(one));
+        return quoted.filter((one) => !mentions.includes(one)).map((one) => `${file.fileName}: ${one}`);
+      }),
+    );
+    expect(buildsFindings.length).toBeGreaterThan(100);
+    expect(asText).toEqual([]);
+  });
+
   it("name the host of every command that is not for the operator's machine", () => {
     const local = remedies.flatMap(({ commands }) => commands).filter(({ host }) => host === null);
     expect([...new Set(local.map(({ argv }) => argv[0]))].toSorted()).toEqual(['fams-ops', 'nc', 'ssh', 'timedatectl']);

@@ -1,5 +1,5 @@
 // Verify outcomes for a three-host cluster: healthy, one broker out of sync, one host unreachable, all hosts unreachable.
-import { tierOf } from '../../../src/verify/select-checks.js';
+import { tierOf } from '../../../src/verify/tier.js';
 import { replaceHostEvidence } from '../../../src/evidence/evidence.js';
 import { restartRemedy, conditional, destroys, ops, reads, remedy, toRemedy } from '../../../src/evidence/findings.js';
 import { brokenShellRemedy } from '../../../src/evidence/sources.js';

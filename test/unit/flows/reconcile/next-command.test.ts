@@ -1,5 +1,6 @@
 // The suggested next command fits the state of the cluster.
 import { expect, it } from 'vitest';
+import { ops } from '../../../../src/evidence/remedy.js';
 import { suggestNextCommand, commandToApplyPlan } from '../../../../src/flows/reconcile/next-command.js';
 import type { ComponentName } from '../../../../src/model/cluster.js';
 import { resolvedFor } from '../../../support/cluster.js';
@@ -14,7 +15,7 @@ it.each([
   ['before the first launch', 'storage', WITH_CALCULATOR, KAFKA_ROLES, null, 'launch'],
   ['after a launch', 'streaming', WITH_CALCULATOR, WITH_CALCULATOR.hosts[0]?.roles ?? [], null, 'hot'],
   ['when everything is already launched', 'storage', WITH_CALCULATOR, WITH_CALCULATOR.hosts[0]?.roles ?? [], null, 'hot'],
-  ['when a launch is due', 'storage', WITH_CALCULATOR, WITH_CALCULATOR.hosts[0]?.roles ?? [], 'Run "fams-ops launch".', 'launch'],
+  ['when a launch is due', 'storage', WITH_CALCULATOR, WITH_CALCULATOR.hosts[0]?.roles ?? [], ops.launch, 'launch'],
   ['without a hot list', 'streaming', clusterOf('producer'), [...KAFKA_ROLES, 'producer'], null, 'status'],
 ] as const)('%s', (_, tier, cluster, components, aside, command) => {
   expect(suggestNextCommand(tier, cluster, { components }, aside)).toBe(`fams-ops ${command}`);
