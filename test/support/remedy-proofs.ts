@@ -208,7 +208,8 @@ export const REMEDY_PROOFS: Readonly<Record<string, Proof>> = {
     'Start the consumers of …. …',
     'Run this check again in a minute. If the lag is not falling, add consumers to … (up to … in total).',
     'The broker has joined this cluster. Add it to the inventory, or stop it.',
-    'Declare the topic in the inventory with replicationFactor: … and run "fams-ops provision"….',
+    'Declare the topic in the inventory with replicationFactor: … and run "fams-ops provision", or delete it.',
+    'Remove … from kafka.config in the inventory, then run "fams-ops provision".',
     'Change it under ….config in the inventory, preview the change with "fams-ops plan", then run "fams-ops provision".',
     'Set …: … for … under topics: in the inventory, then run "fams-ops provision".',
     'Kafka cannot reduce the number of partitions. Update the inventory.',
@@ -251,6 +252,7 @@ export const REMEDY_PROOFS: Readonly<Record<string, Proof>> = {
     'Add these brokers to the inventory, or run "fams-ops rebalance" to move the replicas off them.',
     'Spread the quorum members over at least three racks, with fewer than half of them in any one. Add or remove one member at a time in the inventory, and run "fams-ops provision" after each.',
   ),
+  ...because('growth.test.ts adds brokers and provisions', 'Run "fams-ops provision" to add the missing replicas.'),
   ...because(OTHER_USER, 'Check "ss -lntp" on … as user ….'),
   ...because(SPARK, ...STREAMING_REMEDIES),
   ...because(
