@@ -13,11 +13,19 @@ const OTHER_REMEDY_FILES = /(evidence\/(sources|findings)|verify\/(sources|judge
 /** Stands for a computed value. It needs no shell quoting. */
 export const VALUE = 'VALUE';
 
+const parsed = new Map<string, ts.SourceFile>();
+
+function parse(name: string): ts.SourceFile {
+  const file = parsed.get(name) ?? ts.createSourceFile(name, readFileSync(join(SRC, name), 'utf8'), ts.ScriptTarget.Latest, true);
+  parsed.set(name, file);
+  return file;
+}
+
 export const sourceFiles = (isWanted: (name: string) => boolean): readonly ts.SourceFile[] =>
   readdirSync(SRC, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts') && isWanted(name))
     .toSorted()
-    .map((name) => ts.createSourceFile(name, readFileSync(join(SRC, name), 'utf8'), ts.ScriptTarget.Latest, true));
+    .map(parse);
 
 const hasRemediesOfVerify = (name: string): boolean =>
   (name.includes('/checks/') || OTHER_REMEDY_FILES.test(name)) && !name.startsWith('plan/');

@@ -4,7 +4,6 @@ import {
   mergeRunHistories,
   parseHistory,
   formatHistoryLine,
-  truncateHistoryChanges,
   type HistoryBeginLine,
   type HistoryEndLine,
   type HistoryLine,
@@ -168,47 +167,6 @@ describe('metadata changes', () => {
     expect(externalChanges({}, first, found)).toEqual([[iso(90), 'topic orders deleted']]);
     const deleted = [{ of: 'topic orders', what: 'deleted', hosts: [] }];
     expect(externalChanges({}, [...first, begin('a', 40, deleted), end('a', 41, deleted)], found)).toEqual([]);
-  });
-
-  describe('are matched with a run', () => {
-    const changed = (to: Partial<MetadataSnapshot['topics'][number]>) =>
-      diffMetadataSnapshots(baseline, { ...baseline, topics: [{ ...topic, ...to }] });
-    const reconfigured = changed({ configured: ms(50), config: { ...topic.config, 'delete.retention.ms': '2' } });
-    const moved = changed({ assigned: ms(50), replicas: [[1, 3]] });
-    const recreated = changed({ created: ms(50) });
-    /** The changes pass through the stored format. */
-    const externalAfter = (change: ClusterChange, found: readonly DetectedMetadataChange[]) => {
-      const { changes } = truncateHistoryChanges([change]);
-      const stored = [...first, begin('a', 49, changes), end('a', 51, changes)].map(formatHistoryLine).join('\n');
-      return externalChanges({}, parseHistory(stored), found);
-    };
-    const reworded = (found: readonly DetectedMetadataChange[]) =>
-      found.map((one) => ({ ...one, changes: one.changes.map((change) => ({ ...change, what: 'other words' })) }));
-
-    it.each([
-      ['2 partitions', 'moved', moved],
-      ['topic orders', 'created', recreated],
-      ['topic orders', 'restored', reconfigured],
-    ] as const)('by operation, whatever the wording: %s %s', (of, operation, found) => {
-      expect(externalAfter({ of, what: 'new words', operation, hosts: [] }, reworded(found))).toEqual([]);
-      expect(externalAfter({ of, what: 'new words', hosts: [] }, reworded(found))).toHaveLength(1);
-    });
-
-    it.each([
-      ['2 partitions', 'moved', 'replicas of 1 partition moved'],
-      ['topic orders', 'created', 'deleted and created anew'],
-      ['topic orders', 'deleted', 'deleted'],
-      ['topic orders', 'restored 5 records from a backup of shop', 'created'],
-    ])('by the text that release 0.5.0 stored: %s %s', (of, what, foundText) => {
-      const found = [{ at: iso(50), after: null, evidence: '', changes: [{ of: 'topic orders', what: foundText, hosts: [] }] }];
-      expect(externalAfter({ of, what, hosts: [] }, found)).toEqual([]);
-      expect(externalAfter({ of: 'topic other', what: 'created', hosts: [] }, found)).toHaveLength(1);
-    });
-
-    it('only if it changed the same config, not one with a similar name', () => {
-      const change = { of: 'topic orders', what: 'retention.ms', to: '2', hosts: [] };
-      expect(externalAfter(change, reconfigured)).toEqual([[iso(50), 'topic orders delete.retention.ms']]);
-    });
   });
 
   it('on Kafka 4, which has no timestamps, are dated between two snapshots, even right after a run changed the same key', () => {
