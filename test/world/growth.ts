@@ -104,8 +104,9 @@ export async function grow(sim: GrowingSimulation, size: number, onStep: (step: 
   const ending = await runToEnd(world, sim.attempt(sim.consenting(requested('provision')), 'alice', { onStep }));
   const unavailable = outages.stop();
   if (world.quiet) requireSmoothGrowth(sim, ending, unavailable);
-  // An operator who finds a run interrupted may well start whatever is stopped.
-  else if (world.random.chance(0.3)) await runToEnd(world, sim.attempt(requested('start', { limit: installedHosts(sim) }), 'bob'));
+  // After an interruption, an operator may well start whatever is stopped. That must not let new ZooKeeper servers form an ensemble.
+  else if (!sim.growth.kraft && world.random.chance(0.3))
+    await runToEnd(world, sim.attempt(requested('start', { limit: installedHosts(sim) }), 'bob'));
   await sim.comeBack(requested('provision'));
   requireReplicated(sim);
 }

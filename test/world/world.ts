@@ -205,9 +205,8 @@ export class World {
 
   private begin(machine: Machine, process: Process): void {
     const { component, service } = process;
-    const config = machine.files.get(`${service.base}/conf/${component === 'kafka' ? 'server' : component}.properties`);
-    // The start script keeps a copy of the config that the process has read.
-    if (config !== undefined) machine.files.set(`${service.base}/run/${component}.started`, { ...config });
+    const started = machine.files.get(`${service.base}/conf/${component === 'kafka' ? 'server' : component}.properties`);
+    if (started !== undefined) machine.files.set(`${service.base}/run/${component}.started`, { ...started });
     if (component === 'zookeeper') this.beginMember(machine, process, service);
     else if (component === 'controller') this.beginController(machine, process, service);
     else if (component === 'kafka' && this.voter === 'controller') this.beginNode(machine, process, service);
