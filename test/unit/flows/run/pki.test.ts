@@ -187,9 +187,8 @@ async function provision(
         if (watch) expect(hosts.refusals(), `${done.length} actions, ${action.summary}`).toEqual([]);
       }
       if (isSecurityChangeInProgress(resolved)) continue;
-      // The final health check resolves the PKI once more, and compares the hosts with it.
       const checked = await resolveClusterPki(hosts.assumed, hosts.facts(), hosts.live, rotation);
-      expect(checked?.authority.name, 'the CA that the health check expects').toBe(trust?.authority.name);
+      expect(checked?.authority.name, 'the CA that the final health check expects').toBe(trust?.authority.name);
       return done;
     }
     return expect.fail('provision does not converge');
