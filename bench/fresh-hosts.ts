@@ -9,7 +9,7 @@ import type { Contender } from './figures.js';
 const PROGRAM = fileURLToPath(new URL('../bin/run.js', import.meta.url));
 const FLOOR = fileURLToPath(new URL('floor.mjs', import.meta.url));
 
-export function assertExitCode(outcome: CliRun, code = 0): CliRun {
+export function assertExitCode<Result extends object>(outcome: CliRun<Result>, code = 0): CliRun<Result> {
   if (outcome.code !== code) throw new Error(describeRun(outcome));
   return outcome;
 }

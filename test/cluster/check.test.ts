@@ -1,30 +1,19 @@
 // `check` on real hosts: passing, failing and inconclusive preflight checks.
-import { writeFileSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
+import { beforeAll, expect, it } from 'vitest';
+import type { HealthVerdict } from '../../src/model/check.js';
+import { describeCluster } from '../support/cluster-fixture.js';
 import { describeRun, Fams, type CliRun } from '../support/fams.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3];
 /** A missing crontab is reported, but not as a warning. */
 const NO_CRON = HOSTS.map((host) => `host.boot 192.168.1.${host}: crontab is not installed: services will not start after a reboot`);
 
 /** Returns `id target: message` for each finding with the given status. */
-const findings = (run: CliRun, status: string): readonly string[] =>
+const findings = (run: CliRun<HealthVerdict>, status: string): readonly string[] =>
   run.result.checks.filter((one) => one.status === status).map(({ id, target, message }) => `${id} ${target}: ${message}`);
 
-describe.skipIf(!available.ok)(`check${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  beforeAll(async () => {
-    bed = await startBed({ hosts: 3, rootfs: 'java' });
-    await bed.boot(4, { rootfs: 'bare' });
-    fams = new Fams(bed);
-    await fams.write(HOSTS);
-  });
-  afterAll(async () => {
-    await bed.stop();
-  });
+describeCluster('check', { hosts: 3, deploy: 'nothing' }, ({ bed, fams }) => {
+  beforeAll(() => bed.boot(4, { rootfs: 'bare' }));
 
   it('passes on fresh hosts and leaves no files behind', async () => {
     const run = await fams.run('check');
@@ -39,7 +28,7 @@ describe.skipIf(!available.ok)(`check${available.ok ? '' : `: ${available.reason
   });
 
   it('reports a host without Java together with the problems on other hosts', async () => {
-    await fams.write([1, 2, 4]);
+    await fams.writeInventory({ hosts: [1, 2, 4] });
     await bed.user(1, ['mkdir', '-p', '/home/fams/kafka-logs/orders-0']);
     // sshd forks into the background once it is listening.
     await bed.exec(2, ['/usr/sbin/sshd', '-p', '9092', '-o', 'PidFile=/run/stranger.pid']);
@@ -56,7 +45,7 @@ describe.skipIf(!available.ok)(`check${available.ok ? '' : `: ${available.reason
     } finally {
       await bed.user(1, ['rm', '-r', '/home/fams/kafka-logs']);
       await bed.exec(2, ['sh', '-c', 'kill "$(cat /run/stranger.pid)"']);
-      await fams.write(HOSTS);
+      await fams.writeInventory();
     }
   });
 
@@ -104,9 +93,7 @@ describe.skipIf(!available.ok)(`check${available.ok ? '' : `: ${available.reason
   });
 
   it('reports a host that resolves its own name to 127.0.1.1, as on Debian, and a name that one host cannot resolve', async () => {
-    const { inventory } = fams;
-    const hosts = HOSTS.map((host) => `  - { address: h${host}, ssh: { host: ${bed.address(host)} } }`);
-    writeFileSync(inventory, ['cluster: fams', `ssh: { identityFile: ${bed.keyFile} }`, 'hosts:', ...hosts, ''].join('\n'));
+    await fams.writeInventory({ hosts: HOSTS.map((host) => ({ address: `h${host}`, ssh: { host: bed.address(host) } })) });
     const edit = (host: number, script: string) =>
       bed.exec(host, ['sh', '-c', `cp /etc/hosts /etc/hosts.kept; sed -i "${script}" /etc/hosts`]);
     expect(await fams.run('check').then((run) => [run.code, findings(run, 'crit')])).toEqual([0, []]);
@@ -126,7 +113,7 @@ describe.skipIf(!available.ok)(`check${available.ok ? '' : `: ${available.reason
       ]);
     } finally {
       for (const host of [1, 2]) await bed.exec(host, ['sh', '-c', 'cat /etc/hosts.kept >/etc/hosts']);
-      await fams.write(HOSTS);
+      await fams.writeInventory();
     }
   });
 
@@ -134,7 +121,7 @@ describe.skipIf(!available.ok)(`check${available.ok ? '' : `: ${available.reason
     await bed.pause(3);
     try {
       const alone = new Fams(bed, 'alone');
-      await alone.write([3]);
+      await alone.writeInventory({ hosts: [3] });
       const [run, none] = await Promise.all([fams.run('check'), alone.run('check')]);
       expect([run.code, run.result.status, findings(run, 'crit'), findings(run, 'warn')], describeRun(run)).toEqual([3, 'unknown', [], []]);
       const frozenHostFindings = run.result.checks.filter(({ target }) => target.startsWith('192.168.1.3'));

@@ -1,11 +1,9 @@
 // Recovers from losing the last in-sync replica and the majority of the ZooKeeper ensemble, with the commands from docs/replace-a-host.md.
 import { readFile } from 'node:fs/promises';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams, type CliRun } from '../support/fams.js';
-import { Kcat } from '../support/kcat.js';
+import { expect, it } from 'vitest';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { describeRun } from '../support/fams.js';
 
-const available = bedAvailable();
 const TOPIC = 'user-behavior-topic';
 
 /** Extracts the arguments of each fams-ops command in a section of that page. */
@@ -19,42 +17,20 @@ async function documentedCommands(section: string): Promise<readonly (readonly s
 const records = (from: number, to: number): readonly string[] =>
   Array.from({ length: to - from }, (_, i) => `page${i % 100}|1|0.5|${from + i}`);
 
-describe.skipIf(!available.ok)(`disaster recovery${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  const client = (...hosts: readonly number[]): Kcat => new Kcat(bed, hosts);
-  const stop = async (host: number): Promise<void> => {
-    const stopped = await fams.run('stop', 'kafka', '--limit', bed.address(host));
-    expect(stopped.code, describeRun(stopped)).toBe(0);
-  };
-  const runArgs = async (args: readonly string[]): Promise<CliRun> => fams.run(...args);
-  const reinstall = async (...hosts: readonly number[]): Promise<void> => {
-    for (const host of hosts) {
-      await bed.wipe(host);
-      await bed.newKey(host);
-      await bed.boot(host);
-    }
-  };
-  beforeAll(async () => {
-    bed = await startBed({ hosts: 3, rootfs: 'java' });
-    fams = new Fams(bed);
-    await fams.write([1, 2, 3], `topics: [{ name: ${TOPIC}, partitions: 2, config: { min.insync.replicas: "1" } }]`);
-    const initial = await fams.run('provision');
-    expect(initial.code, describeRun(initial)).toBe(0);
-  });
-  afterAll(async () => {
-    await bed.stop();
-  });
+const inventory = { topics: [{ name: TOPIC, partitions: 2, config: { 'min.insync.replicas': 1 } }] };
+
+describeCluster('disaster recovery', { hosts: 3, inventory }, ({ bed, fams, kcat, kcatOn }) => {
+  const stop = (host: number): Promise<unknown> => fams.succeed('stop', 'kafka', '--limit', bed.address(host));
 
   it('elects the most up-to-date replica when the last in-sync replica is lost', async () => {
-    await client(1, 2, 3).produce(TOPIC, records(0, 400));
+    await kcat.produce(TOPIC, records(0, 400));
     await stop(1);
-    await client(2, 3).produce(TOPIC, records(400, 500));
+    await kcatOn(2, 3).produce(TOPIC, records(400, 500));
     await stop(2);
-    await client(3).produce(TOPIC, records(500, 560));
+    await kcatOn(3).produce(TOPIC, records(500, 560));
     await bed.kill(3);
     await fams.run('start', 'kafka');
-    await reinstall(3);
+    await bed.reinstall(3);
     const provisioned = await fams.run('provision');
     expect([provisioned.code, provisioned.error.todo.join()], describeRun(provisioned)).toEqual([
       5,
@@ -62,41 +38,33 @@ describe.skipIf(!available.ok)(`disaster recovery${available.ok ? '' : `: ${avai
     ]);
 
     const [replaceArgs = [], allowDataLossArgs = []] = await documentedCommands('The lost broker was the last one in sync');
-    const refused = await runArgs(replaceArgs);
-    expect([refused.code, refused.error.code], describeRun(refused)).toEqual([5, 'RISK_REFUSED']);
-    const ends = [...refused.error.what.matchAll(/user-behavior-topic\/\d from offset (\d+)/g)].map(([, end]) => Number(end));
-    expect([ends.length, ends.reduce((sum, end) => sum + end, 0)], refused.error.what).toEqual([2, 500]);
-    const replaced = await runArgs(allowDataLossArgs);
-    expect(replaced.code, describeRun(replaced)).toBe(0);
+    const refused = await fams.fail(5, 'RISK_REFUSED', ...replaceArgs);
+    const ends = [...refused.what.matchAll(/user-behavior-topic\/\d from offset (\d+)/g)].map(([, end]) => Number(end));
+    expect([ends.length, ends.reduce((sum, end) => sum + end, 0)], refused.what).toEqual([2, 500]);
+    await fams.succeed(...allowDataLossArgs);
 
-    expect((await client(1, 2, 3).consume(TOPIC)).toSorted()).toEqual(records(0, 500).toSorted());
+    expect((await kcat.consume(TOPIC)).toSorted()).toEqual(records(0, 500).toSorted());
     const status = await fams.run('status');
     expect(status.result.services.filter(({ restarts }) => restarts > 0)).toEqual([]);
-    await client(1, 2, 3).produce(TOPIC, records(560, 600));
+    await kcat.produce(TOPIC, records(560, 600));
   });
 
   it('rebuilds the ensemble from the only remaining ZooKeeper server', async () => {
     await bed.kill(2);
     await bed.kill(3);
-    await reinstall(2, 3);
+    for (const host of [2, 3]) await bed.reinstall(host);
     const provisioned = await fams.run('provision');
     expect([provisioned.code, provisioned.error.todo.join()], describeRun(provisioned)).toEqual([
       5,
       expect.stringContaining(`fams-ops replace ${bed.address(2)} --allow quorum`),
     ]);
-    const withoutAllow = await fams.run('replace', bed.address(2));
-    expect([withoutAllow.code, withoutAllow.error.code], describeRun(withoutAllow)).toEqual([5, 'RISK_REFUSED']);
+    await fams.fail(5, 'RISK_REFUSED', 'replace', bed.address(2));
     const commands = await documentedCommands('The quorum has lost its majority');
     const codes: number[] = [];
-    for (const command of commands) {
-      const run = await runArgs(command);
-      codes.push(run.code);
-      expect([0, 1], describeRun(run)).toContain(run.code);
-    }
+    for (const command of commands) codes.push((await fams.run(...command)).code);
     expect(codes).toEqual([1, 0]);
     const all = [...records(0, 500), ...records(560, 600)];
-    expect((await client(1, 2, 3).consume(TOPIC)).toSorted()).toEqual(all.toSorted());
-    const again = await fams.run('provision');
-    expect([again.code, again.result.changes], describeRun(again)).toEqual([0, 0]);
+    expect((await kcat.consume(TOPIC)).toSorted()).toEqual(all.toSorted());
+    expect((await fams.succeed('provision')).result.changes).toBe(0);
   });
 });

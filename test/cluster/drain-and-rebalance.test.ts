@@ -1,11 +1,12 @@
 // Partition reassignment under load: rebalances onto a fifth broker, drains a host with and without three kills, then removes it. Prints
 // the bytes moved and the longest write.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams, type CliRun } from '../support/fams.js';
-import { Kcat, type KcatTopic } from '../support/kcat.js';
+import { beforeAll, expect, it } from 'vitest';
+import type { ReassignResult } from '../../src/flows/reconcile/reassignment.js';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { describeRun, type CliRun } from '../support/fams.js';
+import type { TestInventory } from '../support/inventory.js';
+import type { KcatTopic } from '../support/kcat.js';
 
-const available = bedAvailable();
 const TOPIC = 'user-behavior-topic';
 /** With a replication factor of 3, each of five brokers gets 30 replicas. */
 const PARTITIONS = 50;
@@ -26,24 +27,15 @@ function distribution(partitions: readonly Partition[]): Readonly<Record<'replic
   };
 }
 
-describe.skipIf(!available.ok)(`partition reassignment${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  /** ZooKeeper runs on the first three hosts, so only brokers join and leave. */
-  const write = (...hosts: readonly number[]): Promise<void> =>
-    fams.writeText(
-      [
-        'cluster: fams',
-        `ssh: { identityFile: ${bed.keyFile} }`,
-        'hosts:',
-        ...hosts.map((host) => `  - { address: ${bed.address(host)}, roles: [${host <= 3 ? 'zookeeper, ' : ''}kafka] }`),
-        `topics: [{ name: ${TOPIC}, partitions: ${PARTITIONS}, replicationFactor: 3 }]`,
-        '',
-      ].join('\n'),
-    );
-  const client = (...hosts: readonly number[]): Kcat => new Kcat(bed, hosts);
+/** ZooKeeper runs on the first three hosts, so only brokers join and leave. */
+const withHosts = (...hosts: readonly number[]): TestInventory => ({
+  hosts: hosts.map((host) => ({ address: host, roles: host <= 3 ? ['zookeeper', 'kafka'] : ['kafka'] })),
+});
+const inventory = { ...withHosts(1, 2, 3, 4), topics: [{ name: TOPIC, partitions: PARTITIONS, replicationFactor: 3 }] };
+
+describeCluster('partition reassignment', { hosts: 5, inventory }, ({ bed, fams, kcat, kcatOn }) => {
   /** Includes all topics, because the small internal ones take part in the balancing. */
-  const partitions = async (): Promise<readonly Partition[]> => (await client(1, 2).metadata()).topics.flatMap((topic) => topic.partitions);
+  const partitions = async (): Promise<readonly Partition[]> => (await kcatOn(1, 2).metadata()).topics.flatMap((topic) => topic.partitions);
 
   /** Produces continuously with acks=-1 while `work` runs, and returns the longest write in ms. */
   async function longestWriteMs(work: () => Promise<void>): Promise<number> {
@@ -52,7 +44,7 @@ describe.skipIf(!available.ok)(`partition reassignment${available.ok ? '' : `: $
     const writing = (async (): Promise<void> => {
       while (!stop.signal.aborted) {
         const startedAt = performance.now();
-        await client(1, 2, 3).produce(TOPIC, ['page1|1|0.5|1']);
+        await kcat.produce(TOPIC, ['page1|1|0.5|1']);
         longest = Math.max(longest, performance.now() - startedAt);
       }
     })();
@@ -64,24 +56,12 @@ describe.skipIf(!available.ok)(`partition reassignment${available.ok ? '' : `: $
     return Math.round(longest);
   }
 
-  beforeAll(async () => {
-    bed = await startBed({ hosts: 5, rootfs: 'java' });
-    fams = new Fams(bed);
-    await write(1, 2, 3, 4);
-    const provisioned = await fams.run('provision');
-    expect(provisioned.code, describeRun(provisioned)).toBe(0);
-    await client(1, 2, 3, 4).produce(TOPIC, RECORDS);
-  });
-  afterAll(async () => {
-    await bed.stop();
-  });
+  beforeAll(() => kcat.produce(TOPIC, RECORDS));
 
   it('rebalances onto a fifth broker with close to minimal data movement', async () => {
-    await write(1, 2, 3, 4, 5);
-    const joined = await fams.run('provision');
-    expect(joined.code, describeRun(joined)).toBe(0);
-    const moved = await fams.run('rebalance', '--pause-above', '5000');
-    expect(moved.code, describeRun(moved)).toBe(0);
+    await fams.writeInventory(withHosts(1, 2, 3, 4, 5));
+    await fams.succeed('provision');
+    const moved = await fams.succeed('rebalance', '--pause-above', '5000');
     const { movedBytes, leastBytes } = moved.result;
     process.stdout.write(`rebalance: ${movedBytes} bytes moved, minimum ${leastBytes}\n`);
     const { replicas } = distribution(await partitions());
@@ -99,7 +79,7 @@ describe.skipIf(!available.ok)(`partition reassignment${available.ok ? '' : `: $
 
   it('reaches the same distribution whether or not the drain is killed', { timeout: 1_800_000 }, async () => {
     const drain = ['drain', bed.address(4), '--batch', '2MB', '--pause-above', '5000'] as const;
-    const runs: CliRun[] = [];
+    const runs: CliRun<ReassignResult>[] = [];
     const baselineMs = await longestWriteMs(async () => {
       runs.push(await fams.run(...drain));
     });
@@ -108,8 +88,7 @@ describe.skipIf(!available.ok)(`partition reassignment${available.ok ? '' : `: $
     expect(undisturbed?.result.moves.length).toBeGreaterThanOrEqual(29);
     const expected = distribution(await partitions());
 
-    const back = await fams.run('rebalance', '--pause-above', '5000');
-    expect(back.code, describeRun(back)).toBe(0);
+    await fams.succeed('rebalance', '--pause-above', '5000');
 
     const withKillsMs = await longestWriteMs(async () => {
       // Kill before the request to the controller, while replicas are being copied, and around the time they finish.
@@ -118,8 +97,7 @@ describe.skipIf(!available.ok)(`partition reassignment${available.ok ? '' : `: $
         const ended = await fams.at(/batch 2 of/, kill, ...drain);
         expect([ended.came, ended.code], ended.stderr).toEqual([true, null]);
       }
-      const last = await fams.run(...drain);
-      expect(last.code, describeRun(last)).toBe(0);
+      await fams.succeed(...drain);
     });
     const now = await partitions();
     expect(now.every(({ replicas, isrs }) => replicas.length === 3 && isrs.length === 3)).toBe(true);
@@ -133,9 +111,8 @@ describe.skipIf(!available.ok)(`partition reassignment${available.ok ? '' : `: $
   });
 
   it('removes the drained host without leaving pending changes', async () => {
-    const destroyed = await fams.run('destroy', '--confirm', 'fams', '--limit', bed.address(4), '--data');
-    expect(destroyed.code, describeRun(destroyed)).toBe(0);
-    await write(1, 2, 3, 5);
+    await fams.succeed('destroy', '--confirm', 'fams', '--limit', bed.address(4), '--data');
+    await fams.writeInventory(withHosts(1, 2, 3, 5));
     // The client config files on the other hosts no longer list the removed host.
     const again = await fams.run('provision');
     expect([again.code, again.result.changes, again.result.notes], describeRun(again)).toEqual([0, 0, []]);

@@ -1,10 +1,8 @@
 // Loads the rules from "fams-ops firewall" on a host with open ports, and checks who can connect.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
+import { beforeAll, expect, it } from 'vitest';
 import { findInPath } from '../support/browser.js';
-import { describeRun, Fams } from '../support/fams.js';
+import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
 
-const available = bedAvailable();
 const FIREWALLED = 1;
 const PEER = 2;
 const CLIENT = 3;
@@ -14,30 +12,19 @@ const PORTS = [2181, 9092, 2888, 8000];
 /** Listens on the ports given as arguments until its host shuts down. */
 const LISTENER = 'my @all = map { IO::Socket::INET->new(LocalPort => $_, Listen => 99) or die $! } @ARGV; sleep';
 
-describe.skipIf(!available.ok)(`firewall rules${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
+const options: ClusterOptions = { hosts: 4, rootfs: 'bare', inventory: { hosts: [FIREWALLED, PEER] }, deploy: 'nothing' };
+
+describeCluster('firewall rules', options, ({ bed, fams }) => {
   beforeAll(async () => {
-    bed = await startBed({ hosts: 4, rootfs: 'bare' });
-    fams = new Fams(bed);
     const started = await bed.exec(FIREWALLED, [
       ...['sh', '-c', 'setsid perl -MIO::Socket::INET -e "$0" "$@" </dev/null >/dev/null 2>&1 &', LISTENER],
       ...PORTS.map(String),
     ]);
     expect(started.code, started.stderr).toBe(0);
   });
-  afterAll(() => bed.stop());
-
-  const writeInventory = (clients: string): Promise<void> =>
-    fams.writeText(`cluster: fams
-ssh: { identityFile: ${bed.keyFile} }
-${clients}
-hosts: [${[FIREWALLED, PEER].map((host) => bed.address(host)).join(', ')}]
-`);
 
   async function load(format: string, shell: readonly string[]): Promise<void> {
-    const printed = await fams.run('firewall', '--format', format, '--limit', bed.address(FIREWALLED));
-    expect(printed.code, describeRun(printed)).toBe(0);
+    const printed = await fams.succeed('firewall', '--format', format, '--limit', bed.address(FIREWALLED));
     const loaded = await bed.network(FIREWALLED, shell, { input: printed.result.hosts[0]?.rules ?? '' });
     expect(loaded.code, loaded.stderr).toBe(0);
   }
@@ -53,7 +40,6 @@ hosts: [${[FIREWALLED, PEER].map((host) => bed.address(host)).join(', ')}]
   }
 
   it('are not printed until the inventory lists the clients', async () => {
-    await writeInventory('');
     const refused = await fams.run('firewall');
     expect([refused.code, refused.error.todo[1]]).toEqual([2, "If only the cluster's own hosts connect to the brokers, add: clients: []"]);
     expect(await reachablePorts(OUTSIDER)).toEqual([22, ...PORTS]);
@@ -67,13 +53,13 @@ hosts: [${[FIREWALLED, PEER].map((host) => bed.address(host)).join(', ')}]
     it.skipIf(findInPath(clear[0]) === undefined)(
       `allow only cluster hosts and clients, in ${format} format (needs ${clear[0]})`,
       async () => {
-        await writeInventory(`clients: [${bed.address(CLIENT)}]`);
+        await fams.writeInventory({ clients: [bed.address(CLIENT)] });
         await load(format, shell);
         expect(await reachablePorts(PEER)).toEqual([22, ...PORTS]);
         expect(await reachablePorts(CLIENT)).toEqual([22, 2181, 9092, 8000]);
         expect(await reachablePorts(OUTSIDER)).toEqual([22, 8000]);
         // Loading the rules again replaces the previous ones.
-        await writeInventory('clients: []');
+        await fams.writeInventory({ clients: [] });
         await load(format, shell);
         expect(await reachablePorts(PEER)).toEqual([22, ...PORTS]);
         expect(await reachablePorts(CLIENT)).toEqual([22, 8000]);

@@ -1,40 +1,17 @@
 // Fills the disk of each host in turn and then frees it. All services and the hot list must recover.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { Fams, type CheckJson } from '../support/fams.js';
-import { fillCache } from '../support/kafka-jars.js';
-import { Streaming } from '../support/streaming.js';
+import { expect, it } from 'vitest';
+import type { CheckReport } from '../../src/model/check.js';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { hostsWith } from '../support/inventory.js';
 import { waitUntil } from '../support/wait-until.js';
 
-const available = bedAvailable();
-const HOSTS = [1, 2, 3];
-const ROLES = ['zookeeper, kafka, spark-master, calculator', 'zookeeper, kafka, spark-worker', 'zookeeper, kafka, producer'];
+const hosts = hostsWith(['zookeeper', 'kafka'], [['spark-master', 'calculator'], ['spark-worker'], ['producer']]);
+const inventory = { hosts, zookeeper: { heap: '128m' }, kafka: { heap: '256m' } };
 const FULL_MS = 45_000;
 const RECOVERY_MS = 240_000;
 
-describe.skipIf(!available.ok)(`a full disk${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  let stream: Streaming;
-
-  beforeAll(async () => {
-    await fillCache();
-    bed = await startBed({ hosts: 3, rootfs: 'java', disk: 'loop:1400m' });
-    fams = new Fams(bed);
-    stream = new Streaming(bed, fams, HOSTS);
-    await fams.writeText(`cluster: fams
-ssh: { identityFile: ${bed.keyFile} }
-hosts:
-${ROLES.map((roles, i) => `  - { address: ${bed.address(i + 1)}, roles: [${roles}] }`).join('\n')}
-zookeeper: { heap: 128m }
-kafka: { heap: 256m }
-`);
-    await stream.done('provision');
-    await stream.done('launch');
-  });
-  afterAll(() => bed.stop());
-
+describeCluster('a full disk', { hosts: 3, disk: 'loop:1400m', inventory, deploy: 'streaming' }, ({ bed, fams, stream }) => {
   const running = async (): Promise<true | string> => {
     const { result } = await fams.run('status');
     const off = result.services.filter(({ state }) => state !== 'running');
@@ -42,7 +19,7 @@ kafka: { heap: 256m }
   };
 
   /** Uses `verify`, which reads ZooKeeper, because Kafka 0.8.2.1 brokers report a stale ISR. */
-  const isrProblem = async (): Promise<CheckJson | undefined> =>
+  const isrProblem = async (): Promise<CheckReport | undefined> =>
     (await fams.run('verify', '--only', 'kafka.isr')).result.checks.find(({ status }) => status === 'warn' || status === 'crit');
   const inSync = async (): Promise<true | string> => (await isrProblem())?.message ?? true;
 

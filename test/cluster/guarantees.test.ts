@@ -1,12 +1,10 @@
 // Guarantees that no other suite covers: secrets, shell injection, locking, idempotency and safe rolling restarts.
 import { existsSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { BASE, CONFIG, Faults } from '../support/faults.js';
-import { Kcat } from '../support/kcat.js';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
+import { describeRun } from '../support/fams.js';
+import { BASE, CONFIG } from '../support/faults.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3];
 const PASSWORD = 'pw-3f9c"$x`y';
 const PASSPHRASE = "ph-7d1e'$(z)";
@@ -14,44 +12,26 @@ const PASSPHRASE = "ph-7d1e'$(z)";
 const TRACE = '/tmp/fams-ops-was-here';
 const SHELL_SYNTAX = `$(touch ${TRACE}) \`touch ${TRACE}\` ; touch ${TRACE} ' "; touch ${TRACE}; #\\`;
 
-describe.skipIf(!available.ok)(`guarantees${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  let faults: Faults;
-  let kcat: Kcat;
-  let key: string;
+const options: ClusterOptions = { hosts: 3, env: { PASSWORD, SSHD_OPTS: 'LogLevel=VERBOSE' }, deploy: 'nothing' };
+
+describeCluster('guarantees', options, ({ bed, fams, faults, kcat }) => {
+  const key = `${bed.dir}/op/encrypted`;
 
   beforeAll(async () => {
-    bed = await startBed({ hosts: 3, rootfs: 'java', env: { PASSWORD, SSHD_OPTS: 'LogLevel=VERBOSE' } });
-    fams = new Fams(bed);
-    faults = new Faults(bed);
-    kcat = new Kcat(bed, HOSTS);
-    key = `${bed.dir}/op/encrypted`;
     await bed.operator(['cp', bed.keyFile, key]);
     const { code, stderr } = await bed.operator(['ssh-keygen', '-q', '-p', '-P', '', '-N', PASSPHRASE, '-f', key]);
     expect(code, stderr).toBe(0);
     fams.env = { THE_PASSWORD: PASSWORD, THE_PASSPHRASE: PASSPHRASE };
   });
-  afterAll(async () => {
-    await bed.stop();
-  });
 
   /** The first two hosts use the encrypted key, the third the password. Each component has one value full of shell syntax. */
-  const write = (config = '', ids: readonly number[] = []): Promise<void> => {
-    const hosts = HOSTS.map((host, i) => {
-      const id = ids.length === 0 ? '' : `, zookeeperId: ${host}, brokerId: ${String(ids[i])}`;
-      return `{ address: ${bed.address(host)}${host === 3 ? ', ssh: { identityFile: null, passwordEnv: THE_PASSWORD }' : ''}${id} }`;
+  const write = (config: Readonly<Record<string, number>> = {}): Promise<void> =>
+    fams.writeInventory({
+      ssh: { identityFile: key, passphraseEnv: 'THE_PASSPHRASE' },
+      hosts: [1, 2, { address: 3, ssh: { identityFile: null, passwordEnv: 'THE_PASSWORD' } }],
+      zookeeper: { config: { superUser: SHELL_SYNTAX } },
+      kafka: { config: { 'kafka.csv.metrics.dir': SHELL_SYNTAX, ...config } },
     });
-    const quoted = JSON.stringify(SHELL_SYNTAX);
-    return fams.writeText(
-      `cluster: fams\nssh: { identityFile: ${key}, passphraseEnv: THE_PASSPHRASE }\nhosts: [${hosts.join(', ')}]\n` +
-        `zookeeper: { config: { superUser: ${quoted} } }\nkafka: { config: { kafka.csv.metrics.dir: ${quoted}${config} } }\n`,
-    );
-  };
-  const services = async (): Promise<readonly string[]> => {
-    const { result } = await fams.run('status');
-    return result.services.map((one) => `${one.host} ${one.component} ${one.state} ${String(one.pid)} ${String(one.startedAt)}`);
-  };
   const locked = `[ ! -e ${BASE}/lock ] || echo locked`;
   const files = async (): Promise<string> =>
     (
@@ -123,8 +103,8 @@ describe.skipIf(!available.ok)(`guarantees${available.ok ? '' : `: ${available.r
 
   it('a second provision changes nothing, restarts nothing, takes no lock, and runs one script on each host', async () => {
     const sessions = async (host: number): Promise<number> =>
-      (await bed.operator(['grep', '-c', 'Starting session', `${bed.dir}/h${host}/console.log`])).stdout.trim() as unknown as number;
-    const before = await services();
+      Number((await bed.operator(['grep', '-c', 'Starting session', `${bed.dir}/h${host}/console.log`])).stdout);
+    const before = await fams.processes();
     const counts = await Promise.all(HOSTS.map(sessions));
     const watches = HOSTS.map((host) => faults.watch(host, locked));
     const outcome = await fams.run('provision');
@@ -132,12 +112,12 @@ describe.skipIf(!available.ok)(`guarantees${available.ok ? '' : `: ${available.r
     expect([outcome.code, outcome.result.changes], describeRun(outcome)).toEqual([0, 0]);
     expect(lockSightings.map((lines) => lines.length)).toEqual([0, 0, 0]);
     expect((await Promise.all(HOSTS.map(sessions))).map((count, i) => count - (counts[i] ?? 0))).toEqual([1, 1, 1]);
-    expect(await services()).toEqual(before);
+    expect(await fams.processes()).toEqual(before);
   });
 
   it('a rolling restart that would take the only replica offline is refused up front, and runs with --allow downtime', async () => {
     await faults.topics(1, '--create', '--topic', 'lonely', '--replica-assignment', '1');
-    await write(', log.retention.hours: 48');
+    await write({ 'log.retention.hours': 48 });
     const before = await files();
     const watches = HOSTS.map((host) => faults.watch(host, locked));
     const refused = await fams.run('provision');
@@ -151,8 +131,7 @@ describe.skipIf(!available.ok)(`guarantees${available.ok ? '' : `: ${available.r
 
     const watching = faults.watch(1, locked);
     const brokers = kcat.watchBrokers();
-    const allowed = await fams.run('provision', '--allow', 'downtime');
-    expect([0, 3], describeRun(allowed)).toContain(allowed.code);
+    await fams.succeedDespite(['kafka.replication'], 'provision', '--allow', 'downtime');
     expect(await brokers.stop()).toBe(2);
     expect((await watching.stop()).length, 'the lock watcher detects a lock').toBeGreaterThan(0);
     await faults.topics(1, '--delete', '--topic', 'lonely');
@@ -160,9 +139,8 @@ describe.skipIf(!available.ok)(`guarantees${available.ok ? '' : `: ${available.r
   });
 
   it('a rolling restart waits while another broker is down, and continues when it is back', async () => {
-    const stopped = await fams.run('stop', 'kafka', '--limit', bed.address(3));
-    expect(stopped.code, describeRun(stopped)).toBe(0);
-    await write(', log.retention.hours: 49');
+    await fams.succeed('stop', 'kafka', '--limit', bed.address(3));
+    await write({ 'log.retention.hours': 49 });
     const brokers = kcat.watchBrokers();
     const pid = await faults.pidOf(1, 'kafka');
     let back: Promise<unknown> = Promise.resolve();
@@ -182,7 +160,6 @@ describe.skipIf(!available.ok)(`guarantees${available.ok ? '' : `: ${available.r
     expect([ended.came, ended.code], ended.stderr + ended.stdout).toEqual([true, expect.toBeOneOf([0, 3])]);
     expect(await brokers.stop()).toBe(2);
     expect(await faults.pidOf(1, 'kafka')).not.toBe(pid);
-    const rest = await fams.run('provision');
-    expect(rest.code, describeRun(rest)).toBe(0);
+    await fams.succeed('provision');
   });
 });

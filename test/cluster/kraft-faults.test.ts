@@ -1,15 +1,16 @@
 // Kafka 4 failure scenarios: a repeatedly killed first provision, a rolling restart under load, a frozen controller, a replaced host that
 // returns, losing the last in-sync replica or the controller majority, and a host that misses a CA rotation.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams, type CliRun } from '../support/fams.js';
-import { adminKcatFlags, kafka4Inventory } from '../support/kafka-4-client.js';
+import { expect, it } from 'vitest';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { describeRun } from '../support/fams.js';
 import { Faults } from '../support/faults.js';
-import { Kcat } from '../support/kcat.js';
+import type { TestInventory } from '../support/inventory.js';
+import { clientCertificate } from '../support/kafka-4-client.js';
+import { KAFKA_4 } from '../support/streaming-generations.js';
 import { waitUntil } from '../support/wait-until.js';
 
-const available = bedAvailable();
 const TOPIC = 'user-behavior-topic';
+const inventory: TestInventory = { hosts: [1, 2, 3], access: 'closed', topics: [{ name: TOPIC, partitions: 3 }] };
 const KILL_POINTS = [
   /write \S+cluster\.id/,
   /format \S+kafka-controller/,
@@ -19,20 +20,11 @@ const KILL_POINTS = [
 ];
 const records = (from: number, to: number): readonly string[] => Array.from({ length: to - from }, (_, i) => `record ${from + i}`);
 
-describe.skipIf(!available.ok)(`Kafka 4 failures${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  let kcatFlags: readonly string[];
-  const client = (...hosts: readonly number[]): Kcat => new Kcat(bed, hosts, 9094, kcatFlags);
-  const succeeds = async (...args: readonly string[]): Promise<CliRun> => {
-    const run = await fams.run(...args);
-    expect(run.code, describeRun(run)).toBe(0);
-    return run;
-  };
+describeCluster('Kafka 4 failures', { hosts: 4, generation: KAFKA_4, inventory, deploy: 'nothing' }, ({ bed, fams, kcat, kcatOn }) => {
   const clusterIdsOn = async (host: number): Promise<string> =>
     (await bed.user(host, ['sh', '-c', 'cat /home/fams/kafka-*/meta.properties | grep ^cluster.id= | sort -u'])).stdout.trim();
   const expectFullQuorum = async (): Promise<void> => {
-    const { result } = await succeeds('verify', '--fast');
+    const { result } = await fams.succeed('verify', '--fast');
     const quorum = result.checks.filter(({ id, target }) => id.startsWith('controller.') && target === 'cluster');
     expect(quorum.map(({ id, status, value }) => [id, status, value])).toEqual([
       ['controller.replaced', 'ok', 0],
@@ -41,35 +33,26 @@ describe.skipIf(!available.ok)(`Kafka 4 failures${available.ok ? '' : `: ${avail
     ]);
   };
 
-  beforeAll(async () => {
-    bed = await startBed({ hosts: 4, rootfs: 'java' });
-    fams = new Fams(bed);
-    await fams.write([1, 2, 3], kafka4Inventory());
-  });
-  afterAll(async () => {
-    await bed.stop();
-  });
-
   it('bootstraps with a single cluster id, wherever the first provision is killed', async () => {
     for (const killPoint of KILL_POINTS) await fams.at(killPoint, (child) => child.kill('SIGKILL'), 'provision');
-    await succeeds('provision');
+    await fams.succeed('provision');
     const ids = await Promise.all([1, 2, 3].map(clusterIdsOn));
     expect([new Set(ids).size, ids[0]]).toEqual([1, expect.stringMatching(/^cluster\.id=\S{22}$/)]);
     await expectFullQuorum();
-    kcatFlags = await adminKcatFlags(bed);
+    await clientCertificate(bed);
   });
 
   it('keeps all 20,000 records produced during a rolling restart', async () => {
     const batches = Array.from({ length: 100 }, (_, i) => records(i * 200, (i + 1) * 200));
-    const restarting = succeeds('restart');
-    for (const batch of batches) await client(1, 2, 3).produce(TOPIC, batch);
+    const restarting = fams.succeed('restart');
+    for (const batch of batches) await kcat.produce(TOPIC, batch);
     await restarting;
-    const stored = new Set(await client(1, 2, 3).consume(TOPIC));
+    const stored = new Set(await kcat.consume(TOPIC));
     expect(records(0, 20_000).filter((line) => !stored.has(line))).toEqual([]);
   });
 
   const activeController = async (hosts: readonly number[] = [1, 2, 3]): Promise<number> => {
-    const { checks } = (await succeeds('verify', '--fast')).result;
+    const { checks } = (await fams.succeed('verify', '--fast')).result;
     const active = hosts.find((host) =>
       checks.some(
         ({ id, target, message }) => id === 'controller.quorum' && target === `${bed.address(host)}/controller` && message === 'leads',
@@ -89,7 +72,7 @@ describe.skipIf(!available.ok)(`Kafka 4 failures${available.ok ? '' : `: ${avail
       expect(bad).toEqual([]);
     }
     await faults.signal(active, 'controller', 'CONT');
-    await waitUntil('all controllers', 60_000, async () => (await fams.run('verify', '--fast')).code === 0 || 'not yet');
+    await fams.healthy(60_000);
   });
 
   it('lists the topics immediately after the host of the active controller loses power', async () => {
@@ -99,18 +82,18 @@ describe.skipIf(!available.ok)(`Kafka 4 failures${available.ok ? '' : `: ${avail
     expect([0, 3], describeRun(topics)).toContain(topics.code);
     expect(topics.result.topics.map(({ name }) => name)).toContain(TOPIC);
     await bed.boot(active);
-    await succeeds('start');
+    await fams.succeed('start');
     await expectFullQuorum();
   });
 
   it('replaces a lost host with a new one that keeps the node ids', async () => {
     await bed.kill(3);
-    await succeeds('replace', bed.address(3), '--with', bed.address(4));
+    await fams.succeed('replace', bed.address(3), '--with', bed.address(4));
     await expectFullQuorum();
-    const { result } = await succeeds('status');
+    const { result } = await fams.succeed('status');
     const running = result.services.filter(({ host, state }) => host === bed.address(4) && state === 'running');
     expect(running.map(({ component }) => component)).toEqual(['controller', 'kafka']);
-    const { brokers } = await client(1, 2, 4).metadata();
+    const { brokers } = await kcatOn(1, 2, 4).metadata();
     expect(brokers.map(({ id }) => id).toSorted()).toEqual([0, 1, 2]);
   });
 
@@ -123,37 +106,34 @@ describe.skipIf(!available.ok)(`Kafka 4 failures${available.ok ? '' : `: ${avail
       const { checks } = (await fams.run('verify', '--fast')).result;
       return checks.some(({ id, value }) => id === 'controller.replaced' && value === bed.address(3)) || 'not yet';
     });
-    await succeeds('stop', 'kafka', '--limit', bed.address(4));
+    await fams.succeed('stop', 'kafka', '--limit', bed.address(4));
     const tool = `kafka_2.13-4.4.0/bin/kafka-metadata-quorum.sh --bootstrap-server ${bed.address(1)}:9094`;
     const status = await onHost(1, `. $base/conf/tools.env; ${tool} --command-config $base/conf/tools.properties describe --status`);
     expect(status.match(/(?<=CONTROLLER:\/\/)[\d.]+/g)).toEqual([1, 2, 4].map((host) => bed.address(host)));
-    expect((await client(1, 2).metadata()).brokers.map(({ id }) => id).toSorted()).toEqual([0, 1]);
-    await succeeds('start', 'kafka');
+    expect((await kcatOn(1, 2).metadata()).brokers.map(({ id }) => id).toSorted()).toEqual([0, 1]);
+    await fams.succeed('start', 'kafka');
     await bed.kill(3);
     await fams.healthy(180_000);
   });
 
   it('reports the host with the last in-sync replica, and replaces it only with --allow data-loss', async () => {
-    const text = `kafka: { version: 4.4.0, heap: 256m }\ncontroller: { heap: 128m }\ntopics: [{ name: ${TOPIC}, partitions: 3 }, { name: last, partitions: 1, config: { min.insync.replicas: "1" } }]`;
-    await fams.write([1, 2, 4], text);
-    await succeeds('provision');
-    await client(1, 2, 4).produce('last', records(0, 100));
-    await succeeds('stop', 'kafka', '--limit', bed.address(1));
-    await succeeds('stop', 'kafka', '--limit', bed.address(2));
-    await client(4).produce('last', records(100, 120));
+    const last = { name: 'last', partitions: 1, config: { 'min.insync.replicas': 1 } };
+    await fams.writeInventory({ hosts: [1, 2, 4], topics: [{ name: TOPIC, partitions: 3 }, last] });
+    await fams.succeed('provision');
+    await kcatOn(1, 2, 4).produce('last', records(0, 100));
+    await fams.succeed('stop', 'kafka', '--limit', bed.address(1));
+    await fams.succeed('stop', 'kafka', '--limit', bed.address(2));
+    await kcatOn(4).produce('last', records(100, 120));
     await bed.kill(4);
     await fams.run('start', 'kafka');
     const verified = await fams.run('verify', '--fast');
     const lost = verified.result.checks.find(({ id, target }) => id === 'kafka.leader' && target === 'last/0');
     expect(lost?.message).toContain(`(caused by host.ssh: ${bed.address(4)} cannot be reached)`);
-    await bed.wipe(4);
-    await bed.newKey(4);
-    await bed.boot(4);
-    const refused = await fams.run('replace', bed.address(4));
-    expect([refused.code, refused.error.code], describeRun(refused)).toEqual([5, 'RISK_REFUSED']);
-    expect(refused.error.what).toContain('last/0 from offset 100');
-    await succeeds('replace', bed.address(4), '--allow', 'data-loss');
-    expect(await client(1, 2, 4).consume('last')).toEqual(records(0, 100));
+    await bed.reinstall(4);
+    const refused = await fams.fail(5, 'RISK_REFUSED', 'replace', bed.address(4));
+    expect(refused.what).toContain('last/0 from offset 100');
+    await fams.succeed('replace', bed.address(4), '--allow', 'data-loss');
+    expect(await kcatOn(1, 2, 4).consume('last')).toEqual(records(0, 100));
     await expectFullQuorum();
   });
 
@@ -167,30 +147,28 @@ describe.skipIf(!available.ok)(`Kafka 4 failures${available.ok ? '' : `: ${avail
       await bed.wipe(host);
       await bed.boot(host);
     }
-    const withoutAllow = await fams.run('replace', bed.address(first));
-    expect([withoutAllow.code, withoutAllow.error.code], describeRun(withoutAllow)).toEqual([5, 'RISK_REFUSED']);
+    await fams.fail(5, 'RISK_REFUSED', 'replace', bed.address(first));
     const firstReplace = await fams.run('replace', bed.address(first), '--allow', 'quorum');
     expect([firstReplace.code, firstReplace.error], describeRun(firstReplace)).toEqual([1, undefined]);
-    await succeeds('replace', bed.address(second));
+    await fams.succeed('replace', bed.address(second));
     await expectFullQuorum();
-    const stored = new Set(await client(left).consume(TOPIC));
+    const stored = new Set(await kcatOn(left).consume(TOPIC));
     expect(records(0, 20_000).filter((line) => !stored.has(line))).toEqual([]);
-    expect((await succeeds('status')).result.services.filter(({ restarts }) => restarts > 0)).toEqual([]);
-    expect((await succeeds('provision')).result.changes).toBe(0);
+    expect((await fams.succeed('status')).result.services.filter(({ restarts }) => restarts > 0)).toEqual([]);
+    expect((await fams.succeed('provision')).result.changes).toBe(0);
   });
 
   it('reports a host that was down during a CA rotation, and repairs it without restarting the others', async () => {
     const downHost = bed.address(1);
     await bed.kill(1);
     const allowed = ['min-isr', 'quorum', 'downtime'].flatMap((risk) => ['--allow', risk]);
-    const rotated = await fams.run('provision', '--new-certificates', '--without', downHost, ...allowed);
-    expect(rotated.code, describeRun(rotated)).toBe(3);
+    await fams.exitWith(3, 'provision', '--new-certificates', '--without', downHost, ...allowed);
     await bed.boot(1);
     const verified = await fams.run('verify', '--fast');
     expect(verified.result.status, describeRun(verified)).toBe('warn');
     const refused = verified.result.checks.filter(({ id, status }) => id === 'kafka.certificates' && status === 'warn');
     expect(refused.map(({ target }) => target)).toEqual([`${downHost}/controller`, `${downHost}/kafka`]);
-    const { actions } = (await succeeds('provision')).result;
+    const { actions } = (await fams.succeed('provision')).result;
     expect(actions.filter(({ host, kind }) => host !== downHost && ['file', 'service-restart'].includes(kind))).toEqual([]);
     await expectFullQuorum();
   });

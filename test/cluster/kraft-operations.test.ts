@@ -1,32 +1,22 @@
 // Day-two operations on Kafka 4, compared with Kafka's own tools: dynamic configs, replication throttles, a failed log directory, and
 // deleting a topic while a broker is down. Each printed remedy is run.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams, type CheckJson, type CliRun } from '../support/fams.js';
-import { adminKcatFlags } from '../support/kafka-4-client.js';
-import { Kcat } from '../support/kcat.js';
+import { expect, it } from 'vitest';
+import type { CheckReport } from '../../src/model/check.js';
+import { describeCluster } from '../support/cluster-fixture.js';
+import type { TestInventory } from '../support/inventory.js';
 import { printedCommands } from '../support/printed-commands.js';
+import { KAFKA_4 } from '../support/streaming-generations.js';
 import { waitUntil } from '../support/wait-until.js';
 
-const available = bedAvailable();
-const HOSTS = [1, 2, 3];
 const CONF = '/home/fams/.fams-ops/fams/conf';
-const INVENTORY = `kafka: { version: 4.4.0, heap: 256m, config: { log.dirs: "/home/fams/d1,/home/fams/d2" } }
-controller: { heap: 128m }
-topics: [{ name: old, partitions: 6 }]`;
+const inventory: TestInventory = {
+  access: 'closed',
+  kafka: { config: { 'log.dirs': '/home/fams/d1,/home/fams/d2' } },
+  topics: [{ name: 'old', partitions: 6 }],
+};
 const DEADLINE_MS = 240_000;
 
-describe.skipIf(!available.ok)('operations on Kafka 4', () => {
-  let bed: Bed;
-  let fams: Fams;
-  let kcat: Kcat;
-
-  async function succeed(...args: readonly string[]): Promise<CliRun> {
-    const run = await fams.run(...args);
-    expect(run.code, describeRun(run)).toBe(0);
-    return run;
-  }
-
+describeCluster('operations on Kafka 4', { hosts: 3, generation: KAFKA_4, inventory }, ({ bed, fams, kcat }) => {
   async function shell(line: string, ...args: readonly string[]): Promise<string> {
     const { code, stdout, stderr } = await bed.user(1, ['sh', '-c', line, 'sh', ...args], { timeoutMs: DEADLINE_MS });
     expect(code, stdout + stderr).toBe(0);
@@ -46,9 +36,9 @@ describe.skipIf(!available.ok)('operations on Kafka 4', () => {
   const dynamicConfigs = (type: string): Promise<string> => tool('configs', '--describe', '--entity-type', type);
 
   /** The findings of one check that have a remedy. */
-  const findings = async (id: string): Promise<readonly CheckJson[]> =>
+  const findings = async (id: string): Promise<readonly CheckReport[]> =>
     (await fams.run('verify', '--only', id)).result.checks.filter((check) => check.id === id && check.fix !== '');
-  const runRemedy = ({ fix }: CheckJson): Promise<string> => shell(/"(\. [^"]+)"/.exec(fix)?.[1] ?? 'false');
+  const runRemedy = ({ fix }: CheckReport): Promise<string> => shell(/"(\. [^"]+)"/.exec(fix)?.[1] ?? 'false');
 
   const untilFindings = (id: string, status: string | undefined): Promise<void> =>
     waitUntil(`${id} to be ${status ?? 'ok'}`, DEADLINE_MS, async () => {
@@ -56,19 +46,10 @@ describe.skipIf(!available.ok)('operations on Kafka 4', () => {
       return found[0]?.status === status || JSON.stringify(found);
     });
 
-  beforeAll(async () => {
-    bed = await startBed({ hosts: 3, rootfs: 'java' });
-    fams = new Fams(bed);
-    await fams.write(HOSTS, INVENTORY);
-    await succeed('provision');
-    kcat = new Kcat(bed, HOSTS, 9094, await adminKcatFlags(bed));
-  });
-  afterAll(() => bed.stop());
-
   it('reports dynamic configs in plan and verify, with commands that remove them', async () => {
     await tool('configs', '--alter', '--entity-type', 'brokers', '--entity-default', '--add-config', 'log.retention.ms=600000');
     await tool('configs', '--alter', '--entity-type', 'brokers', '--entity-name', '1', '--add-config', 'log.retention.bytes=2000000000');
-    expect((await succeed('plan')).result.notes.join('\n')).toMatch(
+    expect((await fams.succeed('plan')).result.notes.join('\n')).toMatch(
       /log\.retention\.ms is 600000.*\n.*log\.retention\.bytes is 2000000000/,
     );
     const found = await findings('kafka.dynamic-config');
@@ -80,7 +61,7 @@ describe.skipIf(!available.ok)('operations on Kafka 4', () => {
   it('resets a cluster-wide min.insync.replicas that was changed by hand', async () => {
     await tool('configs', '--alter', '--entity-type', 'brokers', '--entity-default', '--add-config', 'min.insync.replicas=1');
     await untilFindings('kafka.dynamic-config', 'warn');
-    await succeed('provision');
+    await fams.succeed('provision');
     expect(await dynamicConfigs('brokers')).toContain('min.insync.replicas=2');
   });
 
@@ -100,8 +81,8 @@ describe.skipIf(!available.ok)('operations on Kafka 4', () => {
       'orders',
       Array.from({ length: 30_000 }, (_, i) => String(i).padEnd(1000, 'x')),
     );
-    await fams.write(HOSTS, INVENTORY.replace('partitions: 6', 'partitions: 6, replicationFactor: 2'));
-    await succeed('provision');
+    await fams.writeInventory({ topics: [{ name: 'old', partitions: 6, replicationFactor: 2 }] });
+    await fams.succeed('provision');
     expect(await dynamicConfigs('topics')).not.toContain('throttled');
 
     const rebalance = ['rebalance', '--pause-above', '60000'];
@@ -109,7 +90,7 @@ describe.skipIf(!available.ok)('operations on Kafka 4', () => {
     expect(killed.came, killed.stdout + killed.stderr).toBe(true);
     expect(await dynamicConfigs('brokers')).toContain('follower.replication.throttled.rate=10000 ');
     expect(await findings('kafka.throttle')).toMatchObject([{ status: 'ok', value: 10_000 }]);
-    expect((await succeed('plan')).result.actions).toEqual([]);
+    expect((await fams.succeed('plan')).result.actions).toEqual([]);
 
     const again = await fams.at(/running reassignments to finish/, (child) => child.kill('SIGKILL'), ...rebalance, '--throttle', '20kB');
     expect(again.came, again.stdout + again.stderr).toBe(true);
@@ -130,11 +111,11 @@ describe.skipIf(!available.ok)('operations on Kafka 4', () => {
   });
 
   it('removes its throttle after a complete run, and restores the rate that the operator had set', async () => {
-    await fams.write(HOSTS, INVENTORY);
+    await fams.writeInventory();
     // Raising the replication factor copies from every broker.
-    const { result } = await succeed('provision');
+    const { result } = await fams.succeed('provision');
     expect(result.actions.filter(({ kind }) => kind === 'reassign')).toHaveLength(6);
-    await succeed('rebalance', '--pause-above', '60000');
+    await fams.succeed('rebalance', '--pause-above', '60000');
     const rates = (await dynamicConfigs('brokers')).match(/^ +\S+throttled\.rate=\d+/gm) ?? [];
     expect(rates.map((line) => line.trim())).toEqual(['follower', 'leader'].map((side) => `${side}.replication.throttled.rate=900000000`));
     expect(await dynamicConfigs('topics')).not.toContain('throttled');
@@ -152,13 +133,13 @@ describe.skipIf(!available.ok)('operations on Kafka 4', () => {
       printedCommands(finding ?? { commands: [] }, 'fams-ops')
         .at(-1)
         ?.split(' ') ?? [];
-    await succeed(...restart);
+    await fams.succeed(...restart);
     await fams.healthy(DEADLINE_MS);
   });
 
   it('deletes a topic while a broker is stopped', async () => {
-    await succeed('stop', 'kafka', '--limit', bed.address(3));
-    await succeed('topics', 'delete', 'old', '--confirm', 'old');
+    await fams.succeed('stop', 'kafka', '--limit', bed.address(3));
+    await fams.succeed('topics', 'delete', 'old', '--confirm', 'old');
     expect((await tool('topics', '--list')).split('\n')).not.toContain('old');
   });
 });

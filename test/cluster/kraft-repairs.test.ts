@@ -1,29 +1,22 @@
 // A single-host Kafka 4 cluster keeps its records through damaged files, a restore from a cold backup, and a change from an IP address to a
 // DNS name.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams, type CliRun } from '../support/fams.js';
-import { adminKcatFlags } from '../support/kafka-4-client.js';
-import { Kcat } from '../support/kcat.js';
+import { beforeAll, expect, it } from 'vitest';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { describeRun } from '../support/fams.js';
+import type { TestInventory } from '../support/inventory.js';
+import { KAFKA_4 } from '../support/streaming-generations.js';
 
-const available = bedAvailable();
 const RECORDS = Array.from({ length: 200 }, (_, i) => `record ${i}`);
-const SETTINGS = `kafka: { version: 4.4.0, heap: 256m, config: { log.dirs: "/home/fams/kafka-logs,/home/fams/more-logs" } }
-controller: { heap: 128m }
-topics: [{ name: user-behavior-topic, partitions: 1 }]`;
+const inventory: TestInventory = {
+  access: 'closed',
+  kafka: { config: { 'log.dirs': '/home/fams/kafka-logs,/home/fams/more-logs' } },
+  topics: [{ name: 'user-behavior-topic', partitions: 1 }],
+};
 const DIRS = 'kafka-logs more-logs kafka-controller';
 const TOOLS =
   '. .fams-ops/fams/conf/tools.env; tool() { name=$1; shift; kafka_2.13-4.4.0/bin/$name "$@" --command-config .fams-ops/fams/conf/tools.properties; }';
 
-describe.skipIf(!available.ok)(`a single-host Kafka 4 cluster${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  let kcat: Kcat;
-  const succeeds = async (...args: readonly string[]): Promise<CliRun> => {
-    const run = await fams.run(...args);
-    expect(run.code, describeRun(run)).toBe(0);
-    return run;
-  };
+describeCluster('a single-host Kafka 4 cluster', { hosts: 1, generation: KAFKA_4, inventory }, ({ bed, fams, kcat }) => {
   const onHost = async (script: string): Promise<string> => {
     const { code, stdout, stderr } = await bed.user(1, ['sh', '-ec', `cd /home/fams; ${script}`], { timeoutMs: 180_000 });
     expect(code, stderr).toBe(0);
@@ -34,16 +27,8 @@ describe.skipIf(!available.ok)(`a single-host Kafka 4 cluster${available.ok ? ''
   const expectRecords = async (): Promise<void> => expect((await kcat.consume('orders')).toSorted()).toEqual(RECORDS.toSorted());
 
   beforeAll(async () => {
-    bed = await startBed({ hosts: 1, rootfs: 'java', names: 'full' });
-    fams = new Fams(bed);
-    await fams.write([1], SETTINGS);
-    await succeeds('provision');
-    kcat = new Kcat(bed, [1], 9094, await adminKcatFlags(bed));
     await topicTool('--create --topic orders --partitions 4');
     await kcat.produce('orders', RECORDS);
-  });
-  afterAll(async () => {
-    await bed.stop();
   });
 
   it('reports and repairs damaged meta.properties and quorum-state files after a power loss', async () => {
@@ -59,33 +44,30 @@ describe.skipIf(!available.ok)(`a single-host Kafka 4 cluster${available.ok ? ''
     expect(reported.toSorted()).toEqual(damaged.map((path) => `/home/fams/${path}`).toSorted());
     const refused = await fams.run('start');
     expect([refused.code, refused.error.causes?.length], describeRun(refused)).toEqual([5, damaged.length]);
-    await succeeds('provision');
+    await fams.succeed('provision');
     expect(await directoryId()).toBe(before);
     await expectRecords();
   });
 
   it('restores a deleted topic from a cold backup', async () => {
-    await succeeds('stop');
+    await fams.succeed('stop');
     await onHost(`tar czf backup.tgz ${DIRS}`);
-    await succeeds('start');
+    await fams.succeed('start');
     await topicTool('--delete --topic orders');
     expect((await kcat.metadata()).topics.map(({ topic }) => topic)).not.toContain('orders');
-    await succeeds('stop');
+    await fams.succeed('stop');
     await onHost(`mkdir aside; mv ${DIRS} aside; tar xzf backup.tgz`);
-    await succeeds('start');
+    await fams.succeed('start');
     await expectRecords();
   });
 
   it('changes its address to a DNS name', async () => {
-    const host = `{ address: h1, ssh: { host: ${bed.address(1)} } }`;
-    await fams.writeText(`cluster: fams\nssh: { identityFile: ${bed.keyFile} }\nhosts: [${host}]\n${SETTINGS}\n`);
-    const refused = await fams.run('provision');
-    expect([refused.code, refused.error.code], describeRun(refused)).toEqual([5, 'DATA_REFUSED']);
-    expect(refused.error.todo[0]).toContain('"fams-ops stop kafka controller"');
-    await succeeds('stop', 'kafka', 'controller');
+    await fams.writeInventory({ hosts: [{ address: 'h1', ssh: { host: bed.address(1) } }] });
+    const refused = await fams.fail(5, 'DATA_REFUSED', 'provision');
+    expect(refused.todo[0]).toContain('"fams-ops stop kafka controller"');
+    await fams.succeed('stop', 'kafka', 'controller');
     // The operator's side of the test bed cannot resolve the name, which causes a warning.
-    const moved = await fams.run('provision');
-    expect([0, 3], describeRun(moved)).toContain(moved.code);
+    await fams.succeedDespite(['kafka.advertised'], 'provision');
     const quorum = await onHost(
       `${TOOLS}; kafka_2.13-4.4.0/bin/kafka-metadata-quorum.sh --bootstrap-server h1:9094 --command-config .fams-ops/fams/conf/tools.properties describe --status`,
     );

@@ -1,17 +1,16 @@
 // Builds and submits the example application from docs/spark-applications.md with the commands on that page. Its ranking must match an
 // independent count, also after a host is lost and after resubmission.
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { adminKcatFlags } from '../support/kafka-4-client.js';
-import { Kcat } from '../support/kcat.js';
+import { beforeAll, expect, it } from 'vitest';
+import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
+import { hostsWith, type TestInventory } from '../support/inventory.js';
+import { clientCertificate } from '../support/kafka-4-client.js';
+import { KAFKA_4 } from '../support/streaming-generations.js';
 import { waitUntil } from '../support/wait-until.js';
 
-const available = bedAvailable();
 const PAGE = readFileSync(new URL('../../docs/spark-applications.md', import.meta.url), 'utf8');
 const TOPIC = 'user-behavior-topic';
 const TIMEOUT_MS = 300_000;
@@ -46,20 +45,26 @@ function printed(stdout: string): readonly (readonly [string, string])[] {
   return [...table.matchAll(/^\|(page\d+) *\|(\S+) *\|$/gm)].map(([, page = '', sum]) => [page, Number(sum).toFixed(6)]);
 }
 
-describe.skipIf(!available.ok)(`the manual's example application on Spark 4${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  let kcat: Kcat;
+const inventory: TestInventory = {
+  access: 'closed',
+  spark: { workerCores: 1 },
+  hosts: hostsWith(['spark-worker'], [['controller', 'kafka', 'spark-master'], []]),
+  topics: [{ name: TOPIC, partitions: 3, replicationFactor: 1 }],
+};
+
+const options: ClusterOptions = { hosts: 2, env: { SHARED: '1' }, generation: KAFKA_4, inventory, deploy: 'nothing' };
+
+describeCluster("the manual's example application on Spark 4", options, ({ bed, fams, kcat }) => {
   let submit: readonly string[] = [];
   const sent: string[] = [];
-  const root = mkdtempSync(join(tmpdir(), 'fams-ops-today-'));
+  const root = join(bed.dir, 'application');
 
   const send = async (lines: readonly string[]): Promise<void> => {
     await kcat.produce(TOPIC, [...lines, 'no page view', 'page1|many|1|1']);
     sent.push(...lines);
   };
   const start = (): { readonly ranks: (deadlineMs?: number) => Promise<unknown>; readonly end: () => Promise<number | null> } => {
-    const argv = fams.argv(...submit).filter((arg) => arg !== '--json');
+    const argv = fams.textArgv(...submit);
     const child = bed.spawnOperator(argv, { env: { NO_COLOR: '1' }, cwd: root });
     const output = { stdout: '', stderr: '' };
     child.stdout.on('data', (chunk: Buffer) => (output.stdout += chunk.toString()));
@@ -80,25 +85,10 @@ describe.skipIf(!available.ok)(`the manual's example application on Spark 4${ava
   };
 
   beforeAll(async () => {
-    bed = await startBed({ hosts: 2, rootfs: 'java', env: { SHARED: '1' } });
-    fams = new Fams(bed);
-    await fams.writeText(`cluster: fams
-ssh: { identityFile: ${bed.keyFile} }
-kafka: { version: 4.4.0, heap: 256m }
-controller: { heap: 128m }
-spark: { workerCores: 1 }
-hosts:
-  - { address: ${bed.address(1)}, roles: [controller, kafka, spark-master, spark-worker] }
-  - { address: ${bed.address(2)}, roles: [spark-worker] }
-topics: [{ name: ${TOPIC}, partitions: 3, replicationFactor: 1 }]
-${block('yaml')}`);
+    await appendFile(fams.inventory, block('yaml'));
     mkdirSync(join(root, 'src/main/java'), { recursive: true });
     writeFileSync(join(root, 'src/main/java/WebPagePopularityValueCalculator.java'), block('java'));
     writeFileSync(join(root, 'pom.xml'), block('xml'));
-  });
-  afterAll(async () => {
-    await bed.stop();
-    rmSync(root, { recursive: true, force: true });
   });
 
   it('is built and given credentials by the documented commands', async () => {
@@ -113,9 +103,8 @@ ${block('yaml')}`);
         expect(output.code, output.stdout + output.stderr).toBe(0);
       }
     }
-    const launched = await fams.run('launch');
-    expect(launched.code, describeRun(launched)).toBe(0);
-    kcat = new Kcat(bed, [1], 9094, await adminKcatFlags(bed));
+    await fams.succeed('launch');
+    await clientCertificate(bed);
   });
 
   it('ranks the pages, also after a host is lost and after resubmission', async () => {

@@ -1,23 +1,20 @@
 // Thirty hosts, of which three run services. Every command must handle all of them without warnings or hangs. Time and memory are printed
 // but not asserted.
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams, type CliRun } from '../support/fams.js';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { describeRun, type CliRun } from '../support/fams.js';
+import type { Args, ResultOf } from '../support/results.js';
 
-const available = bedAvailable();
 const HOSTS = Array.from({ length: 30 }, (_, i) => i + 1);
-const KAFKA_HOSTS = [1, 2, 3];
 
-describe.skipIf(!available.ok)(`thirty hosts${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  let peak: string;
+describeCluster('thirty hosts', { hosts: HOSTS.length, deploy: 'nothing' }, ({ bed, fams }) => {
+  const peak = join(bed.home, 'peak');
   const measured: string[] = [];
 
   /** Runs a command, expects no Node.js warning on stderr, and records its time and memory. */
-  async function run(...args: readonly string[]): Promise<CliRun> {
+  async function run<const A extends Args>(...args: A): Promise<CliRun<ResultOf<A>>> {
     rmSync(peak, { force: true });
     const startedAt = performance.now();
     const outcome = await fams.run(...args);
@@ -28,11 +25,9 @@ describe.skipIf(!available.ok)(`thirty hosts${available.ok ? '' : `: ${available
     return outcome;
   }
 
-  beforeAll(async () => {
-    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
-    fams = new Fams(bed);
-    mkdirSync(bed.home, { recursive: true });
-    peak = join(bed.home, 'peak');
+  beforeAll(() => {
+    // init writes its own.
+    rmSync(fams.inventory);
     const probe = join(bed.home, 'peak.cjs');
     writeFileSync(
       probe,
@@ -40,29 +35,21 @@ describe.skipIf(!available.ok)(`thirty hosts${available.ok ? '' : `: ${available
     );
     fams.env = { NODE_OPTIONS: `--require ${probe}` };
   });
-  afterAll(async () => {
+  afterAll(() => {
     console.log(['Thirty hosts:', ...measured].join('\n  '));
-    await bed.stop();
   });
 
   it('init lists all hosts, and exec reaches them', async () => {
     const outcome = await run('init', ...HOSTS.map((host) => `fams@${bed.address(host)}`));
     expect(outcome.code, describeRun(outcome)).toBe(0);
     expect(new Set(readFileSync(fams.inventory, 'utf8').match(/192\.168\.1\.\d+/g)).size).toBe(HOSTS.length);
-    const roles = (host: number): string => {
-      if (host === 1) return '[zookeeper, kafka, spark-master]';
-      return KAFKA_HOSTS.includes(host) ? '[zookeeper, kafka]' : '[spark-worker]';
-    };
-    await fams.writeText(
-      [
-        'cluster: fams',
-        `ssh: { identityFile: ${bed.keyFile} }`,
-        'zookeeper: { heap: 128m }',
-        'kafka: { heap: 256m }',
-        'hosts:',
-        ...HOSTS.map((host) => `  - { address: ${bed.address(host)}, roles: ${roles(host)} }`),
-      ].join('\n'),
-    );
+    const roles = (host: number): string[] =>
+      host > 3 ? ['spark-worker'] : ['zookeeper', 'kafka', ...(host === 1 ? ['spark-master'] : [])];
+    await fams.writeInventory({
+      hosts: HOSTS.map((host) => ({ address: host, roles: roles(host) })),
+      zookeeper: { heap: '128m' },
+      kafka: { heap: '256m' },
+    });
     const { result, code } = await run('exec', '--', 'echo', 'here');
     expect([code, result.hosts.map(({ stdout }) => stdout.trim())]).toEqual([0, HOSTS.map(() => 'here')]);
   });

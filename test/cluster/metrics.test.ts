@@ -1,18 +1,17 @@
 // The metrics key on both Kafka generations: added to, changed on and removed from a running cluster, and scraped by a real Prometheus.
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams, type CliRun } from '../support/fams.js';
-import { cacheJmxExporter, softwareJars } from '../support/kafka-jars.js';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { describeGenerations } from '../support/cluster-fixture.js';
+import { describeRun } from '../support/fams.js';
+import type { TestInventory } from '../support/inventory.js';
+import { cacheJmxExporter } from '../support/kafka-jars.js';
 import { Kcat } from '../support/kcat.js';
 import { queryPrometheus, readDashboardQueries, readExporterAlerts, startPrometheus } from '../support/prometheus.js';
-import { GENERATIONS } from '../support/streaming-generations.js';
 import { waitUntil } from '../support/wait-until.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3];
-const JVM_OPTIONS = 'jvmOptions: [-XX:TieredStopAtLevel=1]';
+const inventory = { streaming: false, kafka: { heap: '256m' }, topics: [{ name: 'orders' }] };
 const THRESHOLD = / (?:>|<|==) [\d.]+$/;
 
 /** Unlike `Kcat.write`, this reports a failed write: `stop` rejects. */
@@ -37,36 +36,16 @@ function writeSteadily(kcat: Kcat): { stop(): Promise<readonly string[]> } {
   };
 }
 
-describe.skipIf(!available.ok).each(GENERATIONS)(`metrics with $name${available.ok ? '' : `: ${available.reason}`}`, (generation) => {
-  let bed: Bed;
-  let fams: Fams;
-  let kcat: Kcat;
+describeGenerations('metrics', { hosts: HOSTS.length, inventory }, ({ bed, generation, fams }) => {
+  const kcat = new Kcat(bed, HOSTS, 9092, [...generation.kcat, '-X', 'message.send.max.retries=100']);
   let writer: ReturnType<typeof writeSteadily> | undefined;
   let portsWithoutMetrics: readonly string[];
 
-  const writeInventory = (more: string): Promise<void> =>
-    fams.writeText(`cluster: fams
-ssh: { identityFile: ${bed.keyFile} }
-hosts: [${HOSTS.map((host) => bed.address(host)).join(', ')}]
-streaming: false
-kafka: { version: ${generation.kafka.version}, heap: 256m, ${JVM_OPTIONS} }
-${generation.voter}: { heap: 128m, ${JVM_OPTIONS} }
-${generation.voter === 'controller' ? 'access: open' : ''}
-topics: [{ name: orders }]
-${more}
-`);
-
-  async function succeed(...args: readonly string[]): Promise<CliRun> {
-    const run = await fams.run(...args);
-    expect(run.code, describeRun(run)).toBe(0);
-    return run;
-  }
-
   /** Applies the change, and checks that a second run changes nothing. @returns the restarted component of each restart */
-  async function provision(more: string): Promise<readonly string[]> {
-    await writeInventory(more);
-    const { actions } = (await succeed('provision')).result;
-    expect((await succeed('provision')).result.changes).toBe(0);
+  async function provision(changes: TestInventory): Promise<readonly string[]> {
+    await fams.writeInventory(changes);
+    const { actions } = (await fams.succeed('provision')).result;
+    expect((await fams.succeed('provision')).result.changes).toBe(0);
     return actions.flatMap(({ kind, component }) => (kind === 'service-restart' ? [component] : []));
   }
   const restartsOf = (...components: readonly string[]): readonly string[] => components.flatMap((name) => HOSTS.map(() => name));
@@ -81,39 +60,32 @@ ${more}
     [...portsWithoutMetrics, ...ports.map((port) => `${bed.address(1)}:${port}`)].toSorted();
 
   beforeAll(async () => {
-    await softwareJars(generation.kafka);
     await cacheJmxExporter();
-    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
-    fams = new Fams(bed);
-    kcat = new Kcat(bed, HOSTS, 9092, [...generation.kcat, '-X', 'message.send.max.retries=100']);
-    await writeInventory('');
-    await succeed('provision');
     portsWithoutMetrics = await listeners();
     writer = writeSteadily(kcat);
   });
 
   afterAll(async () => {
     await writer?.stop().catch(() => undefined);
-    await bed.stop();
   });
 
   it('refuses a metrics port that another process uses, before any restart', async () => {
-    await writeInventory('metrics: { brokerPort: 22 }');
+    await fams.writeInventory({ metrics: { brokerPort: 22 } });
     const run = await fams.run('provision');
     expect(run.code, describeRun(run)).not.toBe(0);
     expect(JSON.stringify(run.error)).toContain('metrics.brokerPort');
-    await writeInventory('');
-    await succeed('plan', '--exit-code');
+    await fams.writeInventory();
+    await fams.succeed('plan', '--exit-code');
   });
 
   it("adds the exporters in one rolling restart, and opens only their ports on the host's address", async () => {
-    expect(await provision('metrics: true')).toEqual(restartsOf(generation.voter, 'kafka'));
+    expect(await provision({ metrics: true })).toEqual(restartsOf(generation.voter, 'kafka'));
     expect(await listeners()).toEqual(withPorts(9404, 9405));
   });
 
   it('gives Prometheus data for every dashboard query and every alert', { tags: ['prometheus', 'curl'] }, async () => {
     const dir = join(bed.home, 'monitoring');
-    await succeed('monitor', '--output', dir);
+    await fams.succeed('monitor', '--output', dir);
     await startPrometheus(bed, dir);
     await kcat.consume('orders');
     const alerts = (await readExporterAlerts(dir)).map(({ expr }) => expr);
@@ -138,12 +110,12 @@ ${more}
   });
 
   it('restarts only the brokers when their metrics port changes', async () => {
-    expect(await provision('metrics: { brokerPort: 9500 }')).toEqual(restartsOf('kafka'));
+    expect(await provision({ metrics: { brokerPort: 9500 } })).toEqual(restartsOf('kafka'));
     expect(await listeners()).toEqual(withPorts(9500, 9405));
   });
 
   it('removes the exporters in one rolling restart', async () => {
-    expect(await provision('')).toEqual(restartsOf(generation.voter, 'kafka'));
+    expect(await provision({})).toEqual(restartsOf(generation.voter, 'kafka'));
     expect(await listeners()).toEqual(withPorts());
   });
 
@@ -155,7 +127,7 @@ ${more}
   });
 
   it('leaves no exporter files after destroy, although the key is gone', async () => {
-    await succeed('destroy', '--confirm', 'fams');
+    await fams.succeed('destroy', '--confirm', 'fams');
     expect((await bed.user(1, ['sh', '-c', 'find "$HOME" -name "*jmx*" -o -name "*-metrics.yaml"'])).stdout).toBe('');
   });
 });

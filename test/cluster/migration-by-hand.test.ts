@@ -2,44 +2,31 @@
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams, type CliRun } from '../support/fams.js';
+import { beforeAll, expect, it } from 'vitest';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { Fams } from '../support/fams.js';
 import { adminKcatFlags } from '../support/kafka-4-client.js';
 import { kafkaBundle } from '../support/kafka-jars.js';
 import { Kcat } from '../support/kcat.js';
 import { fromManual } from '../support/manual-page.js';
 import { KAFKA_4 } from '../support/streaming-generations.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3];
 const SCRIPT = fileURLToPath(new URL('../../bench/by-hand.sh', import.meta.url));
 const TOPIC = 'by-hand';
 
-describe.skipIf(!available.ok)(`migration of a cluster built by hand${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let next: Fams;
-  let source: Kcat;
-
-  const succeed = async (fams: Fams, ...args: readonly string[]): Promise<CliRun> => {
-    const run = await fams.run(...args);
-    expect(run.code, describeRun(run)).toBe(0);
-    return run;
-  };
+describeCluster('migration of a cluster built by hand', { hosts: HOSTS.length, generation: KAFKA_4, deploy: 'nothing' }, ({ bed }) => {
+  const [next, source] = [new Fams(bed, 'next'), new Kcat(bed, HOSTS)];
 
   beforeAll(async () => {
-    await kafkaBundle(KAFKA_4.kafka);
     const { archive } = await kafkaBundle();
-    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
     const addresses = HOSTS.map((host) => bed.address(host));
     const built = await bed.operator([SCRIPT, bed.keyFile, bed.knownHostsFile, archive, ...addresses], { timeoutMs: 300_000 });
     expect(built.code, built.stderr).toBe(0);
-    [next, source] = [new Fams(bed, 'next'), new Kcat(bed, HOSTS)];
-    await succeed(next, 'init', '--kafka', '4', '--name', 'next', ...addresses);
+    await next.succeed('init', '--kafka', '4', '--name', 'next', ...addresses);
     await appendFile(next.inventory, `ssh: { identityFile: ${bed.keyFile} }\n`);
-    await succeed(next, 'provision');
+    await next.succeed('provision');
   });
-  afterAll(() => bed.stop());
 
   it('copies the records in two rounds, and a group continues where it was', async () => {
     const dir = join(bed.home, 'move');
@@ -49,8 +36,8 @@ describe.skipIf(!available.ok)(`migration of a cluster built by hand${available.
         TOPIC,
         Array.from({ length: 20_000 }, (_, i) => `${name}-${i}:${'x'.repeat(200)}`),
       );
-      await succeed(new Fams(bed, 'none'), 'backup', dir, ...flags);
-      await succeed(next, 'restore', dir, '--yes', ...restoreFlags);
+      await new Fams(bed, 'none').succeed('backup', dir, ...flags);
+      await next.succeed('restore', dir, '--yes', ...restoreFlags);
     };
     await round('first', '--staging');
     const offsets = (await source.ends(TOPIC, 3)).map((end, partition) => `/consumers/billing/offsets/${TOPIC}/${partition}:${end}`);

@@ -1,77 +1,63 @@
 // Follows docs/migrate.md: a counting Kafka 0.8.2.1 cluster moves to Kafka 4 on the same three hosts.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams, type CliRun } from '../support/fams.js';
-import { Faults } from '../support/faults.js';
-import { adminKcatFlags } from '../support/kafka-4-client.js';
+import { beforeAll, expect, it } from 'vitest';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { Fams, LATE_BATCHES } from '../support/fams.js';
+import { hostsWith, STREAMING_ROLES, inventoryText, type TestInventory, type TestHost } from '../support/inventory.js';
+import { clientCertificate, adminFlags } from '../support/kafka-4-client.js';
 import { fillCache } from '../support/kafka-jars.js';
 import { Kcat } from '../support/kcat.js';
 import { fromManual } from '../support/manual-page.js';
 import { listed, recount } from '../support/recount.js';
-import { GENERATIONS, KAFKA_4, TOPIC } from '../support/streaming-generations.js';
+import { KAFKA_4, TOPIC } from '../support/streaming-generations.js';
 import { Streaming } from '../support/streaming.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3];
-const STREAMING = `spark: { workerCores: 2 }
-streaming:
-  producer: { every: 1s, messages: [20, 40] }
-  calculator: { top: 200, interval: 5s, cores: 1 }`;
+const STREAMING: TestInventory = {
+  spark: { workerCores: 2 },
+  streaming: { producer: { every: '1s', messages: [20, 40] }, calculator: { top: 200, interval: '5s', cores: 1 } },
+};
+const hostsFor = (voter: string): readonly TestHost[] => hostsWith([voter, 'kafka'], [STREAMING_ROLES, [], []]);
+const inventory = { ...STREAMING, hosts: hostsFor('zookeeper'), topics: [{ name: TOPIC }, { name: 'orders' }] };
 
-describe.skipIf(!available.ok)(`migration to Kafka 4${available.ok ? '' : `: ${available.reason}`}`, { timeout: 1_200_000 }, () => {
-  let bed: Bed;
-  let old: Fams;
-  let next: Fams;
-  let source: Streaming;
-  let target: Streaming;
+describeCluster('migration to Kafka 4', { hosts: 3, inventory, deploy: 'streaming', timeout: 1_200_000 }, (cluster) => {
+  const { bed, faults, fams: old, stream: source } = cluster;
+  const next = new Fams(bed, 'next');
+  const target = new Streaming(bed, next, HOSTS, KAFKA_4, new Kcat(bed, HOSTS, 9094, adminFlags(bed)));
   const began = Date.now();
 
-  /** Runs a command from the page. Its final checks may warn on a busy machine. */
-  const manual = async (command: string, ...more: readonly string[]): Promise<CliRun> => {
-    const args = fromManual('migrate.md', command).map((arg) => (arg === './move' ? join(bed.home, arg) : arg));
-    const run = await (args.includes('old.yaml') ? old : next).run(
-      ...args.filter((arg) => arg !== '-i' && !arg.endsWith('.yaml')),
-      '--yes',
-      ...more,
-    );
-    expect(/^(?:launch|provision)/.test(command) ? [0, 3] : [0], describeRun(run)).toContain(run.code);
-    return run;
+  /** Runs a command from the page. */
+  const manual = <Command extends string>(command: Command, ...more: readonly string[]) => {
+    const [name, ...args] = fromManual('migrate.md', command);
+    const flags = args.filter((arg) => arg !== '-i' && !arg.endsWith('.yaml')).map((arg) => (arg === './move' ? join(bed.home, arg) : arg));
+    return (args.includes('old.yaml') ? old : next).succeedDespite(LATE_BATCHES, name, ...flags, '--yes', ...more);
   };
   /** Consumes the rest of `orders` on the new cluster as the group `billing`. @returns the keys */
   const consumeAsGroup = async (): Promise<readonly string[]> => {
-    const connection = ['-b', `${bed.address(1)}:9094`, ...(await adminKcatFlags(bed, 'next'))];
+    const connection = ['-b', `${bed.address(1)}:9094`, ...adminFlags(bed)];
     const consume = ['-X', 'auto.offset.reset=earliest', '-e', '-q', '-f', '%k,', '-G', 'billing', 'orders'];
     const { stdout } = await bed.operator(['kcat', ...connection, ...consume], { timeoutMs: 180_000 });
     return stdout.split(',').slice(0, -1).toSorted();
   };
-  const hostsWith = (voter: string): string =>
-    `hosts: [${HOSTS.map((host) => `{ address: ${bed.address(host)}, roles: [${voter}, kafka${host === 1 ? ', spark-master, spark-worker, calculator, producer' : ''}] }`).join(', ')}]`;
 
   beforeAll(async () => {
-    for (const generation of GENERATIONS) await fillCache(generation);
-    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
-    [old, next] = [new Fams(bed, 'old'), new Fams(bed, 'next')];
-    source = new Streaming(bed, old, HOSTS);
-    await old.writeText(
-      `cluster: fams\nssh: { identityFile: ${bed.keyFile} }\n${hostsWith('zookeeper')}\ntopics: [{ name: ${TOPIC} }, { name: orders }]\n${STREAMING}`,
-    );
-    await source.done('provision');
-    await source.done('launch');
+    await fillCache(KAFKA_4);
     await source.kcat.produceKeyed('orders', ['a:1', 'b:', ':3'], '-z', 'snappy');
     await source.caughtUp();
   }, 1_200_000);
-  afterAll(() => bed.stop());
 
   it('builds the new cluster beside the old one without a hand-edited path', async () => {
     await manual('init --kafka 4 --name next -i next.yaml 192.168.1.1-3');
     const written = await readFile(next.inventory, 'utf8');
     await next.writeText(
-      `${written.replace(/^hosts:\n(?: {2}- .*\n)+/m, `${hostsWith('controller')}\n`)}\nssh: { identityFile: ${bed.keyFile} }\n${STREAMING}`,
+      written.replace(
+        /^hosts:\n(?: {2}- .*\n)+/m,
+        inventoryText(STREAMING, { hosts: hostsFor('controller'), ssh: { identityFile: bed.keyFile } }),
+      ),
     );
     await manual('provision -i next.yaml');
-    target = new Streaming(bed, next, HOSTS, KAFKA_4, new Kcat(bed, HOSTS, 9094, await adminKcatFlags(bed, 'next')));
+    await clientCertificate(bed, 'next');
   });
 
   it('copies in rounds while the producer runs, and warns about keys', async () => {
@@ -85,7 +71,7 @@ describe.skipIf(!available.ok)(`migration to Kafka 4${available.ok ? '' : `: ${a
   });
 
   it('lets a consumer try the staged topic while its group lags on the old cluster', async () => {
-    await new Faults(bed).importOffsets(1, 'billing', 'orders', [0, 0, 0]);
+    await faults.importOffsets(1, 'billing', 'orders', [0, 0, 0]);
     expect(await consumeAsGroup()).toEqual(['', 'a', 'b']);
     expect(await consumeAsGroup()).toEqual([]);
   });
@@ -119,14 +105,13 @@ describe.skipIf(!available.ok)(`migration to Kafka 4${available.ok ? '' : `: ${a
     const dir = join(bed.home, 'external');
     const [, , ...flags] = fromManual('migrate.md', 'backup ./move --bootstrap-server 192.168.1.1:9092 --zookeeper 192.168.1.1:2181');
     expect((await new Fams(bed, 'none').run('backup', dir, ...flags)).code).toBe(0);
-    expect((await next.run('restore', dir, '--topics', TOPIC, '--as', 'views', '--yes')).code).toBe(0);
+    await next.succeed('restore', dir, '--topics', TOPIC, '--as', 'views', '--yes');
     expect(await target.kcat.dump('views', false)).toEqual(await source.kcat.dump(TOPIC, false));
   });
 
   it('removes the old cluster and leaves the new one running', async () => {
     await manual('destroy --data -i old.yaml', '--confirm', 'fams');
-    const run = await next.run('verify', '--only', 'kafka.isr,kafka.round-trip');
-    expect(run.code, describeRun(run)).toBe(0);
+    await next.succeed('verify', '--only', 'kafka.isr,kafka.round-trip');
     expect(await target.kcat.dump('orders')).toHaveLength(3);
   });
 });

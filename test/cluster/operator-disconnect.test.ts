@@ -1,32 +1,15 @@
 // Killing fams-ops or dropping its connection during a restart leaves no service stopped. Also checks that stopping the whole cluster does
 // not wait for leadership transfers that cannot happen.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { BASE, Faults } from '../support/faults.js';
+import { expect, it } from 'vitest';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { BASE } from '../support/faults.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3];
 /** Kills the sshd process of each of the user's sessions, which drops the connections. */
 const KILL_SESSIONS =
   'for p in /proc/[0-9]*; do case $(tr "\\0" " " <$p/cmdline 2>/dev/null) in "sshd: fams"* | "sshd-session: fams"*) kill -KILL ${p#/proc/} ;; esac; done; true';
 
-describe.skipIf(!available.ok)(`an operator disconnect${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  let faults: Faults;
-  beforeAll(async () => {
-    bed = await startBed({ hosts: 3, rootfs: 'java' });
-    fams = new Fams(bed);
-    faults = new Faults(bed);
-    await fams.write(HOSTS);
-    const { code, stderr } = await fams.run('provision');
-    expect(code, stderr).toBe(0);
-  });
-  afterAll(async () => {
-    await bed.stop();
-  });
-
+describeCluster('an operator disconnect', { hosts: 3 }, ({ bed, fams, faults }) => {
   /** Calls `disconnect` once the restart has begun on the host, then waits for a new broker process and checks that no down marker is left. */
   async function disconnectDuringRestart(host: number, disconnect: () => Promise<unknown>): Promise<void> {
     const old = await faults.pidOf(host, 'kafka');
@@ -55,17 +38,15 @@ describe.skipIf(!available.ok)(`an operator disconnect${available.ok ? '' : `: $
     await disconnectDuringRestart(3, () => bed.exec(3, ['sh', '-c', KILL_SESSIONS]));
     expect((await restart).error.code).toBe('HOST_LOST');
     await fams.healthy();
-    const again = await fams.run('provision');
-    expect([again.code, again.result.changes], describeRun(again)).toEqual([0, 0]);
+    expect((await fams.succeed('provision')).result.changes).toBe(0);
   });
 
   it('the whole cluster shuts down cleanly within seconds', async () => {
     const began = performance.now();
-    const stopped = await fams.run('stop');
-    expect(stopped.code, describeRun(stopped)).toBe(0);
+    await fams.succeed('stop');
     expect(performance.now() - began).toBeLessThan(13_000);
     for (const host of HOSTS)
       expect((await bed.exec(host, ['test', '-e', '/home/fams/kafka-logs/.kafka_cleanshutdown'])).code, `host ${host}`).toBe(0);
-    expect((await fams.run('start')).code).toBe(0);
+    await fams.succeed('start');
   });
 });

@@ -1,21 +1,20 @@
 // Adds advertise, tls, jvmOptions, quota and manage to a running Kafka 4 cluster under an acks=all producer, and removes them again.
 import { X509Certificate } from 'node:crypto';
-import { readFile, rename, writeFile } from 'node:fs/promises';
+import { readFile, rename, writeFile, appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
+import { beforeAll, expect, it } from 'vitest';
+import type { DeployResult } from '../../src/flows/reconcile/provision-result.js';
+import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
 import { CompanyCa } from '../support/company-ca.js';
-import { describeRun, Fams, type CliRun } from '../support/fams.js';
-import { BASE, Faults } from '../support/faults.js';
-import { adminKcatFlags } from '../support/kafka-4-client.js';
+import { describeRun, type CliRun } from '../support/fams.js';
+import { BASE } from '../support/faults.js';
+import { clientCertificate } from '../support/kafka-4-client.js';
 import { KAFKA_4_SOFTWARE, softwareJars, streamsJar } from '../support/kafka-jars.js';
-import { Kcat } from '../support/kcat.js';
 import { fromManual, manualBlocks } from '../support/manual-page.js';
 import { SMALL_JVM, startSteadyProducer, steadyRecords } from '../support/steady-producer.js';
 import { KAFKA_4 } from '../support/streaming-generations.js';
 import { waitUntil } from '../support/wait-until.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3];
 /** The operator's own address in the test bed. */
 const GATEWAY = '192.168.1.250';
@@ -36,43 +35,44 @@ interface Settings {
   /** Files in the PKI directory. */
   readonly tls?: readonly [certificate: string, key: string] | undefined;
   readonly jvmOption?: string;
-  readonly quota?: string;
+  readonly quota?: { produce: string; consume: string };
 }
 
-describe.skipIf(!available.ok)(`production settings${available.ok ? '' : `: ${available.reason}`}`, { timeout: 1_200_000 }, () => {
-  let bed: Bed;
-  let fams: Fams;
+const options: ClusterOptions = {
+  hosts: HOSTS.length,
+  generation: KAFKA_4,
+  inventory: {
+    access: 'closed',
+    streaming: false,
+    kafka: { config: { 'offsets.topic.num.partitions': 3, 'transaction.state.log.num.partitions': 3 } },
+    topics: [{ name: 'orders' }, { name: 'order-counts' }, { name: 'steady' }],
+  },
+  deploy: 'nothing',
+  timeout: 1_200_000,
+};
+
+describeCluster('production settings', options, ({ bed, fams, faults, kcat }) => {
   let pki: CompanyCa;
-  let kcat: Kcat;
-  let faults: Faults;
   let producer: Awaited<ReturnType<typeof startSteadyProducer>>;
   const acknowledged: string[] = [];
   const ALL: Settings = {
     advertise: GATEWAY,
     tls: ['kafka.crt', 'kafka.key'],
     jvmOption: '-XX:MaxGCPauseMillis=25',
-    quota: '{ produce: 5MB, consume: 20MB }',
+    quota: { produce: '5MB', consume: '20MB' },
   };
 
-  const write = ({ advertise, tls, jvmOption, quota }: Settings): Promise<void> =>
-    fams.writeText(`cluster: fams
-ssh: { identityFile: ${bed.keyFile} }
-hosts: [${HOSTS.map((host) => `{ address: ${bed.address(host)}${advertise ? `, advertise: '${advertise}:1909${host}'` : ''} }`).join(', ')}]
-kafka: { version: 4.4.0, heap: 256m, jvmOptions: [${jvmOption ?? ''}], config: { offsets.topic.num.partitions: 3, transaction.state.log.num.partitions: 3 } }
-controller: { heap: 128m }
-streaming: false
-${tls ? `tls: { certificate: pki/${tls[0]}, key: pki/${tls[1]}, ca: pki/root.crt }` : ''}
-topics: [{ name: orders }, { name: order-counts }, { name: steady }]
-users:
-  - { name: shop, read: ['*'], write: [steady]${quota === undefined ? '' : `, quota: ${quota}`} }
-${STREAMS_USER}
-`);
-  const succeed = async (...args: readonly string[]): Promise<CliRun> => {
-    const run = await fams.run(...args);
-    expect(run.code, describeRun(run)).toBe(0);
-    return run;
+  const write = async ({ advertise, tls, jvmOption, quota }: Settings): Promise<void> => {
+    await fams.writeInventory({
+      hosts: HOSTS.map((host) => ({ address: host, advertise: advertise && `${advertise}:1909${host}` })),
+      kafka: { jvmOptions: jvmOption === undefined ? [] : [jvmOption] },
+      tls: tls && { certificate: `pki/${tls[0]}`, key: `pki/${tls[1]}`, ca: 'pki/root.crt' },
+      users: [{ name: 'shop', read: ['*'], write: ['steady'], quota }],
+    });
+    // `users` is the last key of the file.
+    await appendFile(fams.inventory, `${STREAMS_USER}\n`);
   };
-  const restarted = ({ result }: CliRun): string =>
+  const restarted = ({ result }: CliRun<DeployResult>): string =>
     result.actions
       .filter(({ kind }) => kind === 'service-restart')
       .map(({ component }) => component)
@@ -110,20 +110,17 @@ ${STREAMS_USER}
   };
 
   beforeAll(async () => {
-    await softwareJars(KAFKA_4_SOFTWARE);
-    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
-    [fams, faults, pki] = [new Fams(bed), new Faults(bed, KAFKA_4), new CompanyCa(join(bed.home, 'pki'))];
+    pki = new CompanyCa(join(bed.home, 'pki'));
     pki.issue('kafka', `IP:${GATEWAY}`, 90, 'rsa');
     pki.issue('renewed', `IP:${GATEWAY}`);
     pki.issue('expired', `IP:${GATEWAY}`, -1);
     pki.issue('other', 'DNS:other.example.com');
     bed.spawnOperator([process.execPath, '-e', NAT]);
     await write({});
-    await succeed('provision');
-    kcat = new Kcat(bed, HOSTS, 9094, await adminKcatFlags(bed));
-    await succeed('client-config', '--user', 'shop', '--output', configFile('shop'));
+    await fams.succeed('provision');
+    await clientCertificate(bed);
+    await fams.succeed('client-config', '--user', 'shop', '--output', configFile('shop'));
   }, 1_200_000);
-  afterAll(() => bed.stop());
 
   it.for([
     ['a wrong key', { tls: ['kafka.crt', 'renewed.key'] }, /does not match/],
@@ -137,14 +134,14 @@ ${STREAMS_USER}
     const run = await fams.run('provision');
     expect(JSON.stringify(run.error), describeRun(run)).toMatch(cause);
     await write({});
-    expect((await succeed('plan')).result.changes).toBe(0);
+    expect((await fams.succeed('plan')).result.changes).toBe(0);
   });
 
   it('adds advertise, jvmOptions and quota with one rolling restart of the brokers', async () => {
     await startProducer();
     await write({ ...ALL, tls: undefined });
-    expect(restarted(await succeed('provision'))).toBe('kafka,kafka,kafka');
-    expect((await succeed('provision')).result.changes).toBe(0);
+    expect(restarted(await fams.succeed('provision'))).toBe('kafka,kafka,kafka');
+    expect((await fams.succeed('provision')).result.changes).toBe(0);
     expect((await faults.commands(1)).find((line) => line.includes(' kafka.Kafka '))).toContain('-XX:MaxGCPauseMillis=25');
     expect(await configs('--describe')).toMatch(/consumer_byte_rate=2\.0E7, producer_byte_rate=5000000\.0/);
     await stopProducer();
@@ -156,37 +153,37 @@ ${STREAMS_USER}
     const { subjectAltName } = new X509Certificate(await faults.run(1, ['cat', `${BASE}/conf/node.crt`]));
     expect(subjectAltName).toBe(`IP Address:${bed.address(1)}, DNS:other.example.com, IP Address:${GATEWAY}`);
     await write({ ...ALL, tls: undefined });
-    await succeed('provision');
+    await fams.succeed('provision');
   });
 
   it('warns in client-config if it cannot add the CA from tls', async () => {
     await write({ ...ALL, tls: ['kafka.crt', 'renewed.key'] });
-    const { stdout, stderr } = await bed.operator(fams.argv('client-config').filter((arg) => arg !== '--json'));
+    const { stdout, stderr } = await bed.operator(fams.textArgv('client-config'));
     expect(stdout + stderr).toMatch(/only the CAs that the brokers use now.*does not match/s);
   });
 
   it('adds tls once the client has both CAs', async () => {
     await write(ALL);
-    expect((await succeed('plan')).result.notes.join()).toContain('--keep-password');
-    await succeed(...fromManual('tls.md', 'client-config --user shop --keep-password'), '--output', configFile('shop'));
+    expect((await fams.succeed('plan')).result.notes.join()).toContain('--keep-password');
+    await fams.succeed(...fromManual('tls.md', 'client-config --user shop --keep-password'), '--output', configFile('shop'));
     await startProducer();
-    expect(restarted(await succeed('provision'))).toBe('kafka,kafka,kafka');
-    expect((await succeed('provision')).result.changes).toBe(0);
+    expect(restarted(await fams.succeed('provision'))).toBe('kafka,kafka,kafka');
+    expect((await fams.succeed('provision')).result.changes).toBe(0);
     expect(await Promise.all(HOSTS.map(presented))).toEqual(['kafka', 'kafka', 'kafka']);
   });
 
   it('loads a renewed certificate with another subject and key type without a restart', async () => {
     await write({ ...ALL, tls: ['renewed.crt', 'renewed.key'] });
-    expect(restarted(await succeed('provision'))).toBe('');
+    expect(restarted(await fams.succeed('provision'))).toBe('');
     expect(await Promise.all(HOSTS.map(presented))).toEqual(['renewed', 'renewed', 'renewed']);
     await rename(pki.dir, `${pki.dir}.away`);
-    expect((await succeed('provision')).result.changes).toBe(0);
+    expect((await fams.succeed('provision')).result.changes).toBe(0);
     await rename(`${pki.dir}.away`, pki.dir);
   });
 
   it('reloads a renewed certificate even if a restart is planned', async () => {
     await write({ ...ALL, jvmOption: '-XX:MaxGCPauseMillis=30' });
-    expect(JSON.stringify((await succeed('plan')).result)).toContain(', without a restart');
+    expect(JSON.stringify((await fams.succeed('plan')).result)).toContain(', without a restart');
   });
 
   it('refuses a new advertised name on a machine without the key', async () => {
@@ -198,15 +195,15 @@ ${STREAMS_USER}
   it('reports and repairs a quota that was changed by hand', async () => {
     await configs('--alter', '--add-config', 'producer_byte_rate=9000000');
     expect((await fams.run('verify', '--only', 'kafka.users')).result.status).toBe('warn');
-    expect((await succeed('provision')).result.changes).toBe(1);
+    expect((await fams.succeed('provision')).result.changes).toBe(1);
   });
 
   it("runs the manual's Streams application with exactly-once processing", async () => {
-    await succeed(...fromManual('acls.md', 'client-config --user counter'), '--output', configFile('counter'));
+    await fams.succeed(...fromManual('acls.md', 'client-config --user counter'), '--output', configFile('counter'));
     expect(await readFile(configFile('counter'), 'utf8')).toContain(`${GATEWAY}:19091`);
     await writeFile(join(bed.home, 'Counter.java'), manualBlocks('acls.md', 'java').join(''));
     await writeFile(join(bed.home, 'orders.txt'), 'tea\nmilk\ntea\n');
-    await succeed('topics', 'produce', 'orders', join(bed.home, 'orders.txt'), '--header', 'source=test');
+    await fams.succeed('topics', 'produce', 'orders', join(bed.home, 'orders.txt'), '--header', 'source=test');
     expect((await kcat.records('orders'))[0]?.headers).toEqual(['source', 'test']);
     const classPath = `${join(await softwareJars(KAFKA_4_SOFTWARE), '*')}:${await streamsJar(bed.home)}`;
     const app = bed.spawnOperator(['java', ...SMALL_JVM, `-Djava.io.tmpdir=${bed.home}`, '-cp', classPath, 'Counter.java'], {
@@ -225,7 +222,7 @@ ${STREAMS_USER}
       async () => (await kcat.consume(repartition)).length === 0 || output.slice(-2000),
     );
     app.kill('SIGKILL');
-    expect((await succeed('plan')).result.notes).toEqual([]);
+    expect((await fams.succeed('plan')).result.notes).toEqual([]);
   });
 
   it('lets backup read through the NAT with a client config, and says what that user cannot read', async () => {
@@ -237,8 +234,8 @@ ${STREAMS_USER}
 
   it('removes all keys, and the private key from the hosts', async () => {
     await write({});
-    expect(restarted(await succeed('provision'))).toBe('kafka,kafka,kafka');
-    expect((await succeed('provision')).result.changes).toBe(0);
+    expect(restarted(await fams.succeed('provision'))).toBe('kafka,kafka,kafka');
+    expect((await fams.succeed('provision')).result.changes).toBe(0);
     expect(await faults.run(1, ['cat', `${BASE}/conf/listener.pem`])).toBe('');
     expect(await configs('--describe')).not.toContain('byte_rate');
   });

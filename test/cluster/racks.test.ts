@@ -1,46 +1,28 @@
 // Rack awareness on both Kafka generations: four brokers in racks a, b, c and a. Placement is read with kcat.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { softwareJars } from '../support/kafka-jars.js';
-import { Kcat } from '../support/kcat.js';
-import { GENERATIONS } from '../support/streaming-generations.js';
+import { beforeAll, expect, it } from 'vitest';
+import type { InventoryTopicEntry } from '../../src/inventory/schema/schema.js';
+import { describeGenerations } from '../support/cluster-fixture.js';
 import { waitUntil } from '../support/wait-until.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3, 4];
 const RACK_A = [1, 4];
 const rackOf = (host: number): string => 'abca'.charAt(host - 1);
-const ORDERS = '{ name: orders, partitions: 12, replicationFactor: 3 }';
+const ORDERS = { name: 'orders', partitions: 12, replicationFactor: 3 };
 const records = (prefix: string): readonly string[] => Array.from({ length: 240 }, (_, i) => `${prefix}-${i}`);
 
-describe.skipIf(!available.ok).each(GENERATIONS)(`racks with $name${available.ok ? '' : `: ${available.reason}`}`, (generation) => {
-  let bed: Bed;
-  let fams: Fams;
+describeGenerations('racks', { hosts: HOSTS.length, deploy: 'nothing' }, ({ bed, generation, fams, kcatOn }) => {
   /** Bootstraps from racks b and c, which stay up. */
-  let kcat: Kcat;
+  const kcat = kcatOn(2, 3);
 
-  async function provision(withRacks: boolean, ...topics: readonly string[]): Promise<void> {
-    const hosts = HOSTS.map((host) => {
-      const roles = host === 4 ? 'kafka' : `${generation.voter}, kafka`;
-      return `{ address: ${bed.address(host)}, roles: [${roles}]${withRacks ? `, rack: ${rackOf(host)}` : ''} }`;
-    });
-    await fams.writeText(`cluster: fams
-ssh: { identityFile: ${bed.keyFile} }
-streaming: false
-hosts: [${hosts.join(', ')}]
-${generation.inventory()}
-topics: [${topics.join(', ')}]
-`);
-    const run = await fams.run('provision');
-    // Some steps leave warnings on purpose; the tests assert on kafka.racks.
-    expect([0, 3], describeRun(run)).toContain(run.code);
-  }
-
-  async function succeed(...args: readonly string[]): ReturnType<Fams['run']> {
-    const run = await fams.run(...args);
-    expect(run.code, describeRun(run)).toBe(0);
-    return run;
+  async function provision(withRacks: boolean, ...topics: InventoryTopicEntry[]): Promise<void> {
+    const hosts = HOSTS.map((host) => ({
+      address: host,
+      roles: host === 4 ? ['kafka'] : [generation.voter, 'kafka'],
+      rack: withRacks ? rackOf(host) : undefined,
+    }));
+    await fams.writeInventory({ streaming: false, hosts, topics });
+    // The steps leave partitions in too few racks, and a topic with two replicas, on purpose.
+    await fams.succeedDespite(['kafka.racks', 'kafka.topic-settings', 'host.spare'], 'provision');
   }
 
   /** The hosts of each partition's replicas. */
@@ -65,15 +47,9 @@ topics: [${topics.join(', ')}]
     (await fams.run('verify', '--only', 'kafka.racks')).result.checks.filter(({ id }) => id === 'kafka.racks');
 
   beforeAll(async () => {
-    await softwareJars(generation.kafka);
-    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
-    fams = new Fams(bed);
-    kcat = new Kcat(bed, [2, 3], 9092, generation.kcat);
     await provision(false, ORDERS);
     await kcat.produce('orders', records('before'));
   });
-
-  afterAll(() => bed.stop());
 
   it('reports partitions that were placed before the racks were set', async () => {
     expect(await rackFindings()).toMatchObject([{ status: 'ok' }]);
@@ -86,33 +62,33 @@ topics: [${topics.join(', ')}]
   });
 
   it('repairs them with rebalance, and a second run moves nothing', async () => {
-    await succeed('rebalance');
+    await fams.succeed('rebalance');
     await expectSpread('orders', 12);
     expect(await rackFindings()).toMatchObject([{ status: 'ok' }]);
-    expect((await succeed('rebalance', '--plan')).result.moves).toEqual([]);
+    expect((await fams.succeed('rebalance', '--plan')).result.moves).toEqual([]);
   });
 
   it('spreads new topics, added partitions and added replicas', async () => {
-    const grown = ORDERS.replace('12', '16');
-    await provision(true, grown, '{ name: events, partitions: 8, replicationFactor: 2 }');
+    const grown = { ...ORDERS, partitions: 16 };
+    await provision(true, grown, { name: 'events', partitions: 8, replicationFactor: 2 });
     await expectSpread('orders', 16);
     await expectSpread('events', 8, /^(ab|ac|bc)$/);
-    await provision(true, grown, '{ name: events, partitions: 8, replicationFactor: 3 }');
+    await provision(true, grown, { name: 'events', partitions: 8, replicationFactor: 3 });
     await expectSpread('events', 8);
   });
 
   it('keeps the spread when a broker is drained and filled again', async () => {
-    await succeed('drain', bed.address(4));
+    await fams.succeed('drain', bed.address(4));
     await expectSpread('orders', 16);
     expect((await placement('orders')).flat()).not.toContain(4);
-    await succeed('rebalance');
+    await fams.succeed('rebalance');
     await expectSpread('orders', 16);
     await expectSpread('events', 8);
     expect([...(await placement('orders')), ...(await placement('events'))].flat()).toContain(4);
   });
 
   it('accepts writes with acks=all after a rack is switched off, as whatif predicts', async () => {
-    expect((await succeed('whatif', '--lose', 'a')).result.hosts).toMatchObject([
+    expect((await fams.succeed('whatif', '--lose', 'a')).result.hosts).toMatchObject([
       { host: RACK_A.map((host) => bed.address(host)).join(), racks: ['a'], offline: [], belowMinIsr: [], quorum: true },
     ]);
     for (const host of RACK_A) await bed.kill(host);

@@ -1,30 +1,11 @@
 // Power loss on a host with systemd and cron. Either one starts the services at boot, and cron hands over to systemd without a restart.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams, type CliRun } from '../support/fams.js';
+import { expect, it } from 'vitest';
+import { describeCluster } from '../support/cluster-fixture.js';
 
-const available = bedAvailable();
 const HOST = 1;
 const POLL_OPTIONS = { timeout: 120_000, interval: 2000 };
 
-describe.skipIf(!available.ok)(`after a reboot${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-
-  beforeAll(async () => {
-    bed = await startBed({ hosts: 1, rootfs: 'systemd' });
-    fams = new Fams(bed);
-    await fams.write([HOST]);
-  });
-  afterAll(async () => {
-    await bed.stop();
-  });
-
-  const succeeds = async (...args: readonly string[]): Promise<CliRun> => {
-    const run = await fams.run(...args);
-    expect(run.code, describeRun(run)).toBe(0);
-    return run;
-  };
+describeCluster('after a reboot', { hosts: 1, rootfs: 'systemd', deploy: 'nothing' }, ({ bed, fams }) => {
   const services = async () =>
     (await fams.run('status')).result.services.filter(({ component }) => component === 'zookeeper' || component === 'kafka');
   const serviceStates = async (): Promise<readonly string[]> =>
@@ -44,7 +25,7 @@ describe.skipIf(!available.ok)(`after a reboot${available.ok ? '' : `: ${availab
   const crontab = async (): Promise<string> => (await bed.user(HOST, ['crontab', '-l'])).stdout;
 
   it('cron starts the services if lingering is disabled', async () => {
-    await succeeds('provision', '--yes');
+    await fams.succeed('provision', '--yes');
     expect(await serviceStates()).toEqual(['zookeeper running detached cron', 'kafka running detached cron']);
     await reboot();
     await expect.poll(serviceStates, POLL_OPTIONS).toEqual(['zookeeper running detached cron', 'kafka running detached cron']);
@@ -53,31 +34,31 @@ describe.skipIf(!available.ok)(`after a reboot${available.ok ? '' : `: ${availab
   it('systemd starts the services once lingering is enabled, and switching to it restarts nothing', async () => {
     await bed.exec(HOST, ['loginctl', 'enable-linger', 'fams']);
     const before = await pids();
-    const moved = await succeeds('provision', '--yes');
+    const moved = await fams.succeed('provision', '--yes');
     expect(moved.result.actions.map(({ kind, outcome }) => `${kind} ${String(outcome)}`)).toEqual([
       'service-boot changed',
       'service-boot changed',
     ]);
     expect(await pids()).toEqual(before);
     expect(await crontab()).not.toContain('fams-ops');
-    expect((await succeeds('provision', '--yes')).result.changes).toBe(0);
+    expect((await fams.succeed('provision', '--yes')).result.changes).toBe(0);
     await reboot();
     await expect
       .poll(serviceStates, POLL_OPTIONS)
       .toEqual(['zookeeper running systemd-user systemd', 'kafka running systemd-user systemd']);
     expect(await units()).toEqual(['active', 'active']);
-    expect((await succeeds('provision', '--yes')).result.changes).toBe(0);
+    expect((await fams.succeed('provision', '--yes')).result.changes).toBe(0);
   });
 
   it('a service that the user stopped stays stopped, and systemd reports the same states as fams-ops', async () => {
-    await succeeds('stop', 'kafka');
+    await fams.succeed('stop', 'kafka');
     expect(await units()).toEqual(['active', 'inactive']);
     await reboot();
     await expect.poll(serviceStates, POLL_OPTIONS).toEqual(['zookeeper running systemd-user systemd', 'kafka stopped null null']);
-    await succeeds('start', 'kafka');
+    await fams.succeed('start', 'kafka');
     expect(await units()).toEqual(['active', 'active']);
     const before = await pids();
-    await succeeds('restart', 'kafka', '--allow', 'downtime');
+    await fams.succeed('restart', 'kafka', '--allow', 'downtime');
     expect(await units()).toEqual(['active', 'active']);
     expect((await pids())[0]).toBe(before[0]);
     expect((await pids())[1]).not.toBe(before[1]);
@@ -85,17 +66,17 @@ describe.skipIf(!available.ok)(`after a reboot${available.ok ? '' : `: ${availab
 
   it('cron takes over again when lingering is disabled', async () => {
     await bed.exec(HOST, ['loginctl', 'disable-linger', 'fams']);
-    await succeeds('provision', '--yes', '--allow', 'downtime');
+    await fams.succeed('provision', '--yes', '--allow', 'downtime');
     expect(await serviceStates()).toEqual(['zookeeper running detached cron', 'kafka running detached cron']);
-    expect((await succeeds('provision', '--yes')).result.changes).toBe(0);
+    expect((await fams.succeed('provision', '--yes')).result.changes).toBe(0);
     await reboot();
     await expect.poll(serviceStates, POLL_OPTIONS).toEqual(['zookeeper running detached cron', 'kafka running detached cron']);
   });
 
   it('nothing starts if the cluster was destroyed', async () => {
     await bed.exec(HOST, ['loginctl', 'enable-linger', 'fams']);
-    await succeeds('provision', '--yes');
-    await succeeds('destroy', '--confirm', 'fams');
+    await fams.succeed('provision', '--yes');
+    await fams.succeed('destroy', '--confirm', 'fams');
     expect(await crontab()).not.toContain('fams-ops');
     const left = await bed.user(HOST, ['find', '/home/fams/.config', '-name', 'fams-ops*']);
     expect(left.stdout).toBe('');

@@ -1,42 +1,14 @@
 // Diagnosis and recovery after a broker crash, a killed supervisor, a failed start and a lost host, followed by destroy.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { BASE, Faults } from '../support/faults.js';
-import { Kcat } from '../support/kcat.js';
+import { expect, it } from 'vitest';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { describeRun } from '../support/fams.js';
+import { BASE } from '../support/faults.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3];
 const TOPIC = 'user-behavior-topic';
 const LOGS = '/home/fams/kafka-logs';
 
-describe.skipIf(!available.ok)(`recovery${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  let faults: Faults;
-  let kcat: Kcat;
-
-  beforeAll(async () => {
-    bed = await startBed({ hosts: 3, rootfs: 'java' });
-    fams = new Fams(bed);
-    faults = new Faults(bed);
-    kcat = new Kcat(bed, HOSTS);
-    await fams.write(HOSTS);
-    await succeeds('provision');
-  });
-  afterAll(async () => {
-    await bed.stop();
-  });
-
-  const succeeds = async (...args: readonly string[]): Promise<void> => {
-    const run = await fams.run(...args);
-    expect(run.code, describeRun(run)).toBe(0);
-  };
-  const processes = async (): Promise<readonly string[]> => {
-    const { result } = await fams.run('status');
-    return result.services.map(({ host, component, pid, startedAt }) => `${host} ${component} ${String(pid)} ${String(startedAt)}`);
-  };
-
+describeCluster('recovery', { hosts: 3 }, ({ bed, fams, faults, kcat }) => {
   it('a killed broker loses no acknowledged records and is restarted by its supervisor', async () => {
     const { topics } = await kcat.metadata();
     const leader = topics.find(({ topic }) => topic === TOPIC)?.partitions[0]?.leader ?? 0;
@@ -60,34 +32,32 @@ describe.skipIf(!available.ok)(`recovery${available.ok ? '' : `: ${available.rea
     };
     // A broker that has just restarted briefly reports that it has no topics.
     await expect.poll(missing, { timeout: 60_000 }).toEqual([]);
-    await succeeds('restart', 'kafka', '--limit', bed.address(host));
+    await fams.succeed('restart', 'kafka', '--limit', bed.address(host));
     await fams.healthy();
   });
 
   it('a service whose supervisor was killed keeps running, is reported as unsupervised, and is fixed by one restart', async () => {
-    const before = await processes();
+    const before = await fams.processes();
     await faults.signal(2, 'kafka', 'KILL', 'pid');
     const { result } = await fams.run('status');
     const unsupervised = result.services.filter(({ state, supervisor }) => state === 'running' && supervisor === null);
     expect(unsupervised.map(({ host, component }) => `${host} ${component}`)).toEqual(['192.168.1.2 kafka']);
-    const run = await fams.run('provision');
-    expect(run.code, describeRun(run)).toBe(0);
+    const run = await fams.succeed('provision');
     // The restart is followed by a preferred leader election.
     const services = run.result.actions.filter(({ kind }) => kind !== 'elect');
     expect(services).toMatchObject([{ kind: 'service-restart', host: '192.168.1.2', outcome: 'changed' }]);
     expect(await faults.jvms(2, 'kafka')).toBe(1);
-    const after = await processes();
+    const after = await fams.processes();
     expect(after.filter((one, i) => one !== before[i]).map((one) => one.split(' ').slice(0, 2))).toEqual([['192.168.1.2', 'kafka']]);
   });
 
   it('a service that cannot start fails the run with its last output, and the other brokers keep running', async () => {
-    await fams.write(HOSTS, 'kafka: { config: { kafka.metrics.reporters: no.such.Reporter } }');
-    const run = await fams.run('provision');
-    expect([run.code, run.error.code], describeRun(run)).toEqual([1, 'SERVICE_FAILED']);
-    expect(run.error.what).toMatch(/no\.such\.Reporter/);
+    await fams.writeInventory({ kafka: { config: { 'kafka.metrics.reporters': 'no.such.Reporter' } } });
+    const run = await fams.fail(1, 'SERVICE_FAILED', 'provision');
+    expect(run.what).toMatch(/no\.such\.Reporter/);
     expect((await kcat.metadata()).brokers).toHaveLength(2);
-    await fams.write(HOSTS);
-    await succeeds('provision');
+    await fams.writeInventory();
+    await fams.succeed('provision');
   });
 
   it('unreachable hosts are never reported as healthy', async () => {
@@ -113,7 +83,7 @@ describe.skipIf(!available.ok)(`recovery${available.ok ? '' : `: ${available.rea
     await bed.kill(3);
     await bed.wipe(3);
     await bed.boot(3);
-    await succeeds('replace', bed.address(3));
+    await fams.succeed('replace', bed.address(3));
     const segments = (host: number): Promise<string> =>
       faults.run(host, ['sh', '-c', `cd ${LOGS} && sha256sum ${TOPIC}-*/*.log && cat ../zk_data/myid`]);
     const [first, third] = [await segments(1), await segments(3)];
@@ -133,14 +103,14 @@ describe.skipIf(!available.ok)(`recovery${available.ok ? '' : `: ${available.rea
       ...unmanaged,
       `${LOGS}/README`,
     ]);
-    await succeeds('destroy', '--confirm', 'fams');
+    await fams.succeed('destroy', '--confirm', 'fams');
     const listing = (): Promise<string> => faults.run(2, ['find', '/home/fams', '-path', '*/.ssh', '-prune', '-o', '-type', 'f', '-print']);
     const kept = (await listing()).split('\n').filter((line) => line !== '');
     expect(kept).toEqual(expect.arrayContaining([...unmanaged, `${LOGS}/README`, `${LOGS}/fams-ops.json`, '/home/fams/zk_data/myid']));
     expect(kept.filter((path) => !path.startsWith(LOGS) && !path.startsWith('/home/fams/zk_data/')).toSorted()).toEqual(
       unmanaged.toSorted(),
     );
-    await succeeds('destroy', '--confirm', 'fams', '--data');
+    await fams.succeed('destroy', '--confirm', 'fams', '--data');
     expect(
       (await listing())
         .split('\n')

@@ -1,22 +1,12 @@
 // Hosts that are down, frozen, untrusted or fail preflight checks: each has its own error and exit code, and nothing is changed.
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams, type CliRun } from '../support/fams.js';
+import { beforeEach, expect, it } from 'vitest';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { describeRun } from '../support/fams.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3];
 
-describe.skipIf(!available.ok)(`provision refuses${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  beforeAll(async () => {
-    bed = await startBed({ hosts: 3, rootfs: 'java', disk: '600m' });
-    fams = new Fams(bed);
-  });
-  afterAll(async () => {
-    await bed.stop();
-  });
-  beforeEach(() => fams.write(HOSTS));
+describeCluster('provision refuses', { hosts: 3, disk: '600m', deploy: 'nothing' }, ({ bed, fams }) => {
+  beforeEach(() => fams.writeInventory());
 
   const expectUnchanged = async (): Promise<void> => {
     for (const host of HOSTS) {
@@ -25,7 +15,7 @@ describe.skipIf(!available.ok)(`provision refuses${available.ok ? '' : `: ${avai
     }
   };
   const refused = async (): Promise<readonly [number, string, string]> => {
-    const run: CliRun = await fams.run('provision');
+    const run = await fams.run('provision');
     expect(run.error, describeRun(run)).toBeDefined();
     await expectUnchanged();
     return [run.code, run.error.code, run.error.what];
@@ -54,12 +44,11 @@ describe.skipIf(!available.ok)(`provision refuses${available.ok ? '' : `: ${avai
     const changed = await refused();
     expect(changed).toEqual([4, 'HOST_KEY_CHANGED', expect.stringMatching(/SHA256:.*SHA256:/s)]);
     await bed.operator(['sed', '-i', `/^192\\.168\\.1\\.3 /d`, bed.knownHostsFile]);
-    const accepted = await fams.run('exec', '--accept-new-host-keys', '--', 'true');
-    expect(accepted.code, describeRun(accepted)).toBe(0);
+    await fams.succeed('exec', '--accept-new-host-keys', '--', 'true');
   });
 
   it('a wrong password, without printing it', async () => {
-    await fams.write(HOSTS, '', 'passwordEnv: SECRET');
+    await fams.writeInventory({ ssh: { identityFile: undefined, passwordEnv: 'SECRET' } });
     const run = await bed.operator(fams.argv('exec', '--', 'true'), { env: { SECRET: 'correct horse' }, timeoutMs: 60_000 });
     expect([run.code, run.stdout + run.stderr]).toEqual([4, expect.stringMatching(/denied access to user fams: tried the password/)]);
     expect(run.stdout + run.stderr).not.toContain('correct horse');
@@ -77,9 +66,7 @@ describe.skipIf(!available.ok)(`provision refuses${available.ok ? '' : `: ${avai
     await bed.user(1, ['mkdir', '-p', '/home/fams/kafka-logs']);
     const record = JSON.stringify({ schemaVersion: 1, cluster: 'fams', component: 'kafka', id: 9 });
     await bed.user(1, ['sh', '-c', 'printf %s "$1" >/home/fams/kafka-logs/fams-ops.json', 'sh', record]);
-    await fams.write(HOSTS.slice(1), '', `identityFile: ${bed.keyFile}`);
-    const { inventory } = fams;
-    await bed.operator(['sed', '-i', 's/^hosts: .*/hosts: [{ address: 192.168.1.1, brokerId: 0 }, 192.168.1.2, 192.168.1.3]/', inventory]);
+    await fams.writeInventory({ hosts: [{ address: 1, brokerId: 0 }, 2, 3] });
     expect(await refused()).toEqual([5, 'IDENTITY_REFUSED', expect.stringMatching(/brokerId: 0/)]);
     await bed.user(1, ['rm', '-r', '/home/fams/kafka-logs']);
   });
@@ -109,15 +96,9 @@ describe.skipIf(!available.ok)(`provision refuses${available.ok ? '' : `: ${avai
   });
 
   it('a host without Java', async () => {
-    const bare = await startBed({ hosts: 1, rootfs: 'bare' });
-    try {
-      const one = new Fams(bare);
-      await one.write([1]);
-      const run = await one.run('provision');
-      expect([run.code, run.error.code, run.error.what]).toEqual([1, 'HOST_UNFIT', '192.168.1.1: no Java was found']);
-    } finally {
-      await bare.stop();
-    }
+    await bed.boot(4, { rootfs: 'bare' });
+    await fams.writeInventory({ hosts: [4] });
+    expect(await refused()).toEqual([1, 'HOST_UNFIT', '192.168.1.4: no Java was found']);
   });
 
   it('a concurrent run, and reports who holds the lock', async () => {
@@ -129,9 +110,8 @@ describe.skipIf(!available.ok)(`provision refuses${available.ok ? '' : `: ${avai
       });
       first.once('close', () => resolve());
     });
-    const second = await fams.run('provision');
-    expect([second.code, second.error.code], describeRun(second)).toEqual([5, 'LOCK_HELD']);
-    expect(second.error.what).toMatch(/provision.*since/s);
+    const second = await fams.fail(5, 'LOCK_HELD', 'provision');
+    expect(second.what).toMatch(/provision.*since/s);
     const closed = new Promise((resolve) => first.once('close', resolve));
     first.kill('SIGINT');
     expect(await closed).toBe(130);

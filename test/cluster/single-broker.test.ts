@@ -1,34 +1,12 @@
 // The only broker of a cluster recovers from a crash on its own, and reports what it is waiting for.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { Faults } from '../support/faults.js';
-import { Kcat } from '../support/kcat.js';
+import { expect, it } from 'vitest';
+import { describeCluster } from '../support/cluster-fixture.js';
 
-const available = bedAvailable();
 const TOPIC = 'user-behavior-topic';
 /** Covers the ZooKeeper session timeout and the startup on a busy machine. */
 const RECOVERY_MS = 90_000;
 
-describe.skipIf(!available.ok)(`a single broker${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  let faults: Faults;
-  let kcat: Kcat;
-
-  beforeAll(async () => {
-    bed = await startBed({ hosts: 1, rootfs: 'java' });
-    fams = new Fams(bed);
-    faults = new Faults(bed);
-    kcat = new Kcat(bed, [1]);
-    await fams.write([1]);
-    const outcome = await fams.run('provision');
-    expect(outcome.code, describeRun(outcome)).toBe(0);
-  });
-  afterAll(async () => {
-    await bed.stop();
-  });
-
+describeCluster('a single broker', { hosts: 1 }, ({ bed, fams, faults, kcat }) => {
   const kafka = async () => (await fams.run('status')).result.services.find(({ component }) => component === 'kafka');
   /** Expects a controller, partition leaders and a successful write. */
   async function expectAvailable(): Promise<void> {
@@ -48,8 +26,7 @@ describe.skipIf(!available.ok)(`a single broker${available.ok ? '' : `: ${availa
   it('recovers after a power loss', async () => {
     await bed.kill(1);
     await bed.boot(1);
-    const outcome = await fams.run('start');
-    expect(outcome.code, describeRun(outcome)).toBe(0);
+    await fams.succeed('start');
     await expectAvailable();
   });
 

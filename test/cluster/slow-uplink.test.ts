@@ -2,21 +2,20 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { Faults } from '../support/faults.js';
+import { beforeAll, expect, it } from 'vitest';
+import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3];
 /** Prints the user's SSH files, which fams-ops must never change. */
 const SSH_FILES = 'mkdir -p ~/.ssh && cd ~/.ssh && for file in *; do echo "$file"; cat "$file"; done';
 
-describe.skipIf(!available.ok)(`a slow uplink${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  let faults: Faults;
+const options: ClusterOptions = {
+  hosts: HOSTS.length,
+  inventory: { zookeeper: { heap: '128m' }, kafka: { heap: '256m' } },
+  deploy: 'nothing',
+};
 
+describeCluster('a slow uplink', options, ({ bed, fams, faults }) => {
   const sshFiles = (): Promise<readonly string[]> => Promise.all(HOSTS.map((host) => faults.run(host, ['sh', '-c', SSH_FILES])));
   /** Returns the bytes sent by the operator's machine. Traffic between hosts bypasses its interface. */
   const sentBytes = async (): Promise<number> => {
@@ -39,8 +38,7 @@ describe.skipIf(!available.ok)(`a slow uplink${available.ok ? '' : `: ${availabl
   /** Returns how many times the archive crossed the uplink, and the transfer labels shown to the user. */
   const provision = async (): Promise<{ readonly copies: number; readonly ways: readonly string[] }> => {
     const [files, before] = [await sshFiles(), await sentBytes()];
-    const provisioned = await fams.run('provision');
-    expect(provisioned.code, describeRun(provisioned)).toBe(0);
+    await fams.succeed('provision');
     const bytes = (await sentBytes()) - before;
     expect(await sshFiles()).toEqual(files);
     const transfers = uploads();
@@ -48,29 +46,7 @@ describe.skipIf(!available.ok)(`a slow uplink${available.ok ? '' : `: ${availabl
   };
 
   beforeAll(async () => {
-    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
-    fams = new Fams(bed);
-    faults = new Faults(bed);
-    await fams.write(HOSTS, 'zookeeper: { heap: 128m }\nkafka: { heap: 256m }');
-    const slow = await bed.operator([
-      'tc',
-      'qdisc',
-      'add',
-      'dev',
-      'br0',
-      'root',
-      'tbf',
-      'rate',
-      '20mbit',
-      'burst',
-      '32k',
-      'latency',
-      '500ms',
-    ]);
-    expect(slow).toMatchObject({ code: 0 });
-  });
-  afterAll(async () => {
-    await bed.stop();
+    expect(await bed.operator('tc qdisc add dev br0 root tbf rate 20mbit burst 32k latency 500ms'.split(' '))).toMatchObject({ code: 0 });
   });
 
   it('uploads one copy per host if the hosts cannot SSH to each other', async () => {
@@ -81,8 +57,7 @@ describe.skipIf(!available.ok)(`a slow uplink${available.ok ? '' : `: ${availabl
   });
 
   it('uploads one copy if they can, and shows the source of the other copies', async () => {
-    const destroyed = await fams.run('destroy', '--confirm', 'fams', '--data');
-    expect(destroyed.code, describeRun(destroyed)).toBe(0);
+    await fams.succeed('destroy', '--confirm', 'fams', '--data');
     const key = join(bed.dir, 'op', 'between');
     execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', key]);
     const files = { id_ed25519: key, authorized_keys: `${key}.pub`, known_hosts: bed.knownHostsFile };

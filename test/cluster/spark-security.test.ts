@@ -2,64 +2,40 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { spark13JavaOptions } from '../../src/streaming/spark/1.3/java.js';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
+import { describeCluster } from '../support/cluster-fixture.js';
 import { JAVA_17 } from '../support/cluster.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { fillCache } from '../support/kafka-jars.js';
+import { describeRun, LATE_BATCHES } from '../support/fams.js';
+import { hostsWith, type TestInventory } from '../support/inventory.js';
 import { compileApplication, SUM_OF_SQUARES, unpackSpark } from '../support/spark-applications.js';
 
-const available = bedAvailable();
 const CLUSTER_HOSTS = [1, 2, 3];
 const OUTSIDER = 4;
-const ROLES = ['zookeeper, kafka, spark-master, spark-worker, calculator', 'zookeeper, kafka, spark-worker', 'zookeeper, kafka, producer'];
+const inventory: TestInventory = {
+  clients: ['192.168.1.250'],
+  hosts: hostsWith(['zookeeper', 'kafka'], [['spark-master', 'spark-worker', 'calculator'], ['spark-worker'], ['producer']]),
+  spark: { workerCores: 1 },
+  streaming: { producer: { every: '100ms', messages: [80, 120], seed: 7 }, calculator: { interval: '1s', cores: 1 } },
+};
 const SECRET = '/home/fams/.fams-ops/fams/conf/spark.secret';
 /** Prints the listening non-loopback ports from the kernel's socket table. */
 const LISTENING = `awk '$4 == "0A" && $2 !~ /^0100007F/ { split($2, a, ":"); print a[2] }' /proc/net/tcp /proc/net/tcp6`;
 
-describe.skipIf(!available.ok)(`Spark security${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
+describeCluster('Spark security', { hosts: 4, inventory, deploy: 'nothing' }, ({ bed, fams }) => {
   beforeAll(async () => {
-    await fillCache();
-    bed = await startBed({ hosts: 4, rootfs: 'java' });
-    fams = new Fams(bed);
-    const hosts = CLUSTER_HOSTS.map((host, i) => `  - { address: ${bed.address(host)}, roles: [${ROLES[i] ?? ''}] }`);
-    await fams.writeText(`cluster: fams
-ssh: { identityFile: ${bed.keyFile} }
-clients: [192.168.1.250]
-hosts:
-${hosts.join('\n')}
-spark: { workerCores: 1 }
-streaming:
-  producer: { every: 100ms, messages: [80, 120], seed: 7 }
-  calculator: { interval: 1s, cores: 1 }
-`);
-  });
-  afterAll(() => bed.stop());
-
-  // These steps are hooks, because without a launched cluster every test below would fail with a misleading reason.
-  beforeAll(async () => {
-    const printed = await fams.run('firewall');
-    expect(printed.code, describeRun(printed)).toBe(0);
+    const printed = await fams.succeed('firewall');
     for (const host of CLUSTER_HOSTS) {
       const rules = printed.result.hosts.find((one) => one.host === bed.address(host))?.rules ?? '';
       const loaded = await bed.network(host, ['nft', '-f', '-'], { input: rules });
       expect(loaded.code, loaded.stderr).toBe(0);
     }
+    await fams.succeed('provision');
+    await fams.succeedDespite(LATE_BATCHES, 'launch');
   });
-  for (const command of ['provision', 'launch'])
-    beforeAll(async () => {
-      const run = await fams.run(command);
-      // On a busy machine, the first batches on cold JVMs may be late.
-      expect([0, 3], describeRun(run)).toContain(run.code);
-    });
 
   it('the cluster works with its firewall rules loaded', async () => {
-    const verified = await fams.run('verify');
-    expect([0, 3], describeRun(verified)).toContain(verified.code);
-    expect(verified.result.checks.filter(({ status }) => ['crit', 'unknown'].includes(status))).toEqual([]);
+    await fams.succeedDespite(LATE_BATCHES, 'verify');
   });
 
   it('an outside machine can connect only to the SSH port', async () => {

@@ -1,62 +1,31 @@
 // Calculator failure scenarios. Each must produce a clear state and reason, have a remedy that works as printed, and keep the counts
 // correct.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { BASE, Faults } from '../support/faults.js';
-import { fillCache } from '../support/kafka-jars.js';
+import { expect, it } from 'vitest';
+import { describeGenerations, type ClusterOptions } from '../support/cluster-fixture.js';
+import { describeRun } from '../support/fams.js';
+import { BASE } from '../support/faults.js';
+import { hostsWith, STREAMING_ROLES } from '../support/inventory.js';
 import { linesOf, listed, Recount, type RankingDocument } from '../support/recount.js';
-import { streamingFaults, type StreamingFaultContext } from '../support/streaming-faults.js';
-import { GENERATIONS, TOPIC } from '../support/streaming-generations.js';
-import { Streaming } from '../support/streaming.js';
+import { streamingFaults } from '../support/streaming-faults.js';
+import { TOPIC, type StreamingGeneration } from '../support/streaming-generations.js';
 import { waitUntil } from '../support/wait-until.js';
 
-const available = bedAvailable();
-const ROLES = 'kafka, spark-master, spark-worker, calculator, producer';
 const TOP = 200;
 const DETECTION_TIMEOUT_MS = 240_000;
 
-describe.skipIf(!available.ok).each(GENERATIONS)(`faults with $name${available.ok ? '' : `: ${available.reason}`}`, (generation) => {
-  let bed: Bed;
-  let fams: Fams;
-  let faults: Faults;
-  let stream: Streaming;
-  let context: Omit<StreamingFaultContext, 'reason'>;
-  const table: string[][] = [['fault', 'expected', 'reported by status', 'verify', 'detected after', 'recovered after']];
+const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
+  hosts: 1,
+  inventory: {
+    hosts: hostsWith([voter, 'kafka'], [STREAMING_ROLES]),
+    // Expired segments are deleted within a second.
+    kafka: { config: { 'log.retention.check.interval.ms': 1000 } },
+    spark: { workerCores: 1 },
+    streaming: { producer: { every: '200ms', messages: [20, 40] }, calculator: { top: TOP, interval: '1s', cores: 1 } },
+  },
+});
 
-  beforeAll(async () => {
-    await fillCache(generation);
-    bed = await startBed({ hosts: 1, rootfs: 'java' });
-    fams = new Fams(bed);
-    faults = new Faults(bed, generation);
-    stream = new Streaming(bed, fams, [1], generation);
-    const write = (kafka = ''): Promise<void> =>
-      fams.writeText(`cluster: fams
-ssh: { identityFile: ${bed.keyFile} }
-hosts:
-  - { address: ${bed.address(1)}, roles: [${generation.voter}, ${ROLES}] }
-# Expired segments are deleted within a second.
-${generation.inventory(`log.retention.check.interval.ms: 1000, ${kafka}`)}
-spark: { workerCores: 1 }
-streaming:
-  producer: { every: 200ms, messages: [20, 40] }
-  calculator: { top: ${TOP}, interval: 1s, cores: 1 }
-`);
-    context = { bed, faults, stream, write };
-    await write();
-    await stream.done('provision');
-  });
-  afterAll(async () => {
-    const widths = (table[0] ?? []).map((_, column) => Math.max(...table.map((row) => row[column]?.length ?? 0)));
-    const lines = table.map((row) =>
-      row
-        .map((cell, column) => cell.padEnd(widths[column] ?? 0))
-        .join('  ')
-        .trimEnd(),
-    );
-    process.stdout.write(`\n${lines.join('\n')}\n\n`);
-    await bed.stop();
-  });
+describeGenerations('faults', options, ({ bed, generation, fams, faults, stream }) => {
+  const context = { bed, fams, faults, stream };
 
   /** Expects the hot list to match a recount of the records in its offset ranges. */
   async function expectCorrect(document: RankingDocument): Promise<void> {
@@ -136,38 +105,28 @@ streaming:
   });
 
   it.each(streamingFaults(generation).map((fault) => [fault.name, fault] as const))('%s', async (_name, fault) => {
-    const row = [fault.name, `${fault.state}, ${fault.says.source}`, 'not detected', '', '', ''];
-    table.push(row);
     // There is no hot list if the previous fault deleted all of them.
     const before = await stream.newest().then(
       ({ epoch }) => epoch,
       () => 0,
     );
     await fault.inject({ ...context, reason: '' });
-    const startedAt = performance.now();
     let reason = '';
     await waitUntil(`state ${fault.state} with the expected reason`, DETECTION_TIMEOUT_MS, async () => {
       const status = await calculatorStatus();
       reason = fault.state === 'counting' ? await faults.run(1, ['tail', '-n', '30', `${BASE}/log/calculator.out`]) : status.reason;
-      row[2] = `${status.state}: ${fault.state === 'counting' ? (fault.says.exec(reason)?.[0] ?? '') : reason}`
-        .replaceAll('\n', ' ')
-        .slice(0, 150);
       return (status.state === fault.state && fault.says.test(reason)) || `${status.state}: ${reason}`;
     });
-    row[4] = `${((performance.now() - startedAt) / 1000).toFixed(1)} s`;
     const outcome = await fams.run('verify', '--fast');
     const finding = outcome.result.checks.find(({ id }) => id === 'calculator.counts');
-    row[3] = `${finding?.status ?? 'nothing'}, exit ${outcome.code}`;
     if (fault.state !== 'counting') {
       expect([outcome.code, finding?.status], describeRun(outcome)).toEqual(fault.onPurpose === true ? [3, 'warn'] : [1, 'crit']);
       expect(finding?.message).toMatch(fault.says);
     }
     if (!fault.heal) return;
-    const recoveryStartedAt = performance.now();
     await fault.heal({ ...context, reason });
     await stream.listOf('a hot list with a later epoch', ({ epoch }) => epoch > before || `epoch ${epoch}`);
     const document = await stream.caughtUp();
-    row[5] = `${((performance.now() - recoveryStartedAt) / 1000).toFixed(1)} s`;
     await expectCorrect(document);
   });
 });

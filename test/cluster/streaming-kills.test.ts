@@ -1,22 +1,25 @@
 // Kills, freezes or powers off each part of the streaming tier at 5,000 records per second. The per-page totals must match the topic.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed, type Exit } from '../support/bed.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { BASE, Faults } from '../support/faults.js';
-import { fillCache } from '../support/kafka-jars.js';
+import { afterAll, afterEach, expect, it } from 'vitest';
+import type { Exit } from '../support/bed.js';
+import { describeGenerations, type ClusterOptions } from '../support/cluster-fixture.js';
+import { describeRun } from '../support/fams.js';
+import { BASE, type Faults } from '../support/faults.js';
+import { hostsWith } from '../support/inventory.js';
 import { listed, recount, type PageSum, type RankingDocument } from '../support/recount.js';
-import { GENERATIONS, TOPIC } from '../support/streaming-generations.js';
-import { Streaming } from '../support/streaming.js';
+import { TOPIC, type StreamingGeneration } from '../support/streaming-generations.js';
 import { waitUntil } from '../support/wait-until.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3];
 /** Hosts that may lose power run neither the only producer nor the only master, and only one of the three quorum members. */
-const ROLES = ['spark-worker, calculator', 'spark-worker, calculator', 'spark-master, spark-worker, producer'];
-const MOVED_ROLES = ['spark-worker', 'spark-worker', 'spark-master, spark-worker, producer, calculator'];
+const ROLES = [
+  ['spark-worker', 'calculator'],
+  ['spark-worker', 'calculator'],
+  ['spark-master', 'spark-worker', 'producer'],
+];
+const MOVED_ROLES = [['spark-worker'], ['spark-worker'], ['spark-master', 'spark-worker', 'producer', 'calculator']];
 /** With these roles, no executor runs on the driver's host. */
-const SEPARATE_DRIVER_ROLES = ['spark-worker', 'spark-worker', 'spark-master, producer, calculator'];
+const SEPARATE_DRIVER_ROLES = [['spark-worker'], ['spark-worker'], ['spark-master', 'producer', 'calculator']];
 const FROZEN_MS = 20_000;
 const RECOVERY_MS = 120_000;
 /** The producer generates stays of at most 10 minutes. Fed records have longer stays, so the two can be told apart. */
@@ -28,47 +31,29 @@ const MAKE_FED = `awk 'BEGIN { for (i = 0; i < ${FED}; i++) printf "page%d|%d|%.
 const FEED = `fams.streaming.UserBehaviorMsgProducer ~/.fams-ops/fams/conf/user-behavior.properties --from ${FED_FILE} --rate ${FED_RATE}`;
 const isFed = (line: string): boolean => Number(line.split('|')[2]) > 10.5;
 
-describe.skipIf(!available.ok).each(GENERATIONS)(`$name under load${available.ok ? '' : `: ${available.reason}`}`, (generation) => {
+const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
+  hosts: 3,
+  inventory: {
+    hosts: hostsWith([voter, 'kafka'], ROLES),
+    spark: { workerCores: 1 },
+    streaming: { producer: { every: '100ms', messages: [450, 550], seed: 7 }, calculator: { top: 200, interval: '1s', cores: 1 } },
+  },
+  deploy: 'streaming',
+});
+
+describeGenerations('kills under load', options, ({ bed, generation, fams, faults, stream }) => {
   const { voter } = generation;
-  let bed: Bed;
-  let fams: Fams;
-  let stream: Streaming;
-  let faults: Faults;
   let fed: Exit | undefined;
 
-  const write = (roles: readonly string[]): Promise<void> =>
-    fams.writeText(`cluster: fams
-ssh: { identityFile: ${bed.keyFile} }
-hosts:
-${HOSTS.map((host, i) => `  - { address: ${bed.address(host)}, roles: [${voter}, kafka, ${roles[i] ?? ''}] }`).join('\n')}
-${generation.inventory()}
-spark: { workerCores: 1 }
-streaming:
-  producer: { every: 100ms, messages: [450, 550], seed: 7 }
-  calculator: { top: 200, interval: 1s, cores: 1 }
-`);
+  const write = (roles: typeof ROLES): Promise<void> => fams.writeInventory({ hosts: hostsWith([voter, 'kafka'], roles) });
 
-  beforeAll(async () => {
-    await fillCache(generation);
-    bed = await startBed({ hosts: 3, rootfs: 'java' });
-    fams = new Fams(bed);
-    faults = new Faults(bed, generation);
-    stream = new Streaming(bed, fams, HOSTS, generation);
-    await write(ROLES);
-    await stream.done('provision');
-    await stream.done('launch');
-  });
-  afterAll(async () => {
+  afterAll(() => {
     process.stdout.write(`\n${stream.told.join('\n')}\n\n`);
-    await bed.stop();
   });
 
   afterEach(async ({ task }) => {
     if (task.result?.state !== 'fail') return;
-    const { stdout } = await bed.operator(
-      fams.argv('logs', 'calculator', '--lines', '80').filter((arg) => arg !== '--json'),
-      { timeoutMs: 120_000 },
-    );
+    const { stdout } = await bed.operator(fams.textArgv('logs', 'calculator', '--lines', '80'), { timeoutMs: 120_000 });
     stream.told.push(stdout);
   });
 
@@ -76,8 +61,7 @@ streaming:
 
   /** Stops the producer, waits for the hot list to catch up, and compares every page with the topic. */
   async function compareTotals(): Promise<{ readonly document: RankingDocument; readonly lines: readonly string[] }> {
-    const stopped = await fams.run('launch', '--stop', 'producer');
-    expect(stopped.code, describeRun(stopped)).toBe(0);
+    await fams.succeed('launch', '--stop', 'producer');
     const document = await stream.caughtUp();
     const lines = await stream.kcat.consume(TOPIC);
     const [counted, recounted] = [listed(document), recount(lines)];

@@ -1,63 +1,37 @@
 // Runs a compressed day of the article's load across midnight. The new day must start at exactly the offsets where the old one ends.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { Faults } from '../support/faults.js';
-import { fillCache } from '../support/kafka-jars.js';
+import { afterAll, expect, it } from 'vitest';
+import { describeGenerations, type ClusterOptions } from '../support/cluster-fixture.js';
+import { hostsWith, STREAMING_ROLES } from '../support/inventory.js';
 import { midnightIn, verifyDocuments, type DaySummary } from '../support/midnight.js';
 import type { RankingDocument } from '../support/recount.js';
-import { GENERATIONS, LIST } from '../support/streaming-generations.js';
-import { Streaming } from '../support/streaming.js';
+import { LIST, type StreamingGeneration } from '../support/streaming-generations.js';
 import { waitUntil } from '../support/wait-until.js';
 
-const available = bedAvailable();
-const ROLES = 'kafka, spark-master, spark-worker, calculator, producer';
 /** The article's producer sends 0 to 50 records every 5 s, or 17,280 times a day. At 7 ms, a day takes two minutes. */
 const EVERY = '7ms';
 const DAY_RECORDS = 17_280 * 25;
 /** Seconds between the launch and midnight in the chosen time zone. Longer values are tried if midnight comes too soon. */
 const LEADS_S = [75, 150, 300];
 
-describe.skipIf(!available.ok).each(GENERATIONS)(`midnight with $name${available.ok ? '' : `: ${available.reason}`}`, (generation) => {
-  let bed: Bed;
-  let fams: Fams;
-  let faults: Faults;
-  let stream: Streaming;
-
-  const write = (zone: string): Promise<void> =>
-    fams.writeText(`cluster: fams
-ssh: { identityFile: ${bed.keyFile} }
-hosts:
-  - { address: ${bed.address(1)}, roles: [${generation.voter}, ${ROLES}] }
-${generation.inventory()}
-spark: { workerCores: 1 }
-streaming:
-  producer: { every: ${EVERY}, messages: [0, 50] }
-  calculator: { top: 200, interval: 1s, cores: 1, zone: "${zone}" }
-`);
-
-  beforeAll(async () => {
-    await fillCache(generation);
-    bed = await startBed({ hosts: 1, rootfs: 'java' });
-    fams = new Fams(bed);
-    faults = new Faults(bed, generation);
-    stream = new Streaming(bed, fams, [1], generation);
+const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
+  hosts: 1,
+  inventory: {
+    hosts: hostsWith([voter, 'kafka'], [STREAMING_ROLES]),
+    spark: { workerCores: 1 },
     // This zone is far enough west that its date is not later than in any zone that is close to midnight.
-    await write('-18:00');
-    await stream.done('provision');
-    await stream.done('launch');
-  });
-  afterAll(async () => {
+    streaming: { producer: { every: EVERY, messages: [0, 50] }, calculator: { top: 200, interval: '1s', cores: 1, zone: '-18:00' } },
+  },
+  deploy: 'streaming',
+});
+
+describeGenerations('midnight', options, ({ bed, generation, fams, faults, stream }) => {
+  afterAll(() => {
     process.stdout.write(`\n${stream.told.join('\n')}\n\n`);
-    await bed.stop();
   });
 
   const documents = async (): Promise<readonly RankingDocument[]> =>
     (await stream.kcat.consume(LIST)).map((line) => JSON.parse(line) as RankingDocument);
-  const stop = async (component: string): Promise<void> => {
-    const run = await fams.run('launch', '--stop', component);
-    expect(run.code, describeRun(run)).toBe(0);
-  };
+  const stop = (component: string): Promise<unknown> => fams.succeed('launch', '--stop', component);
 
   /** Makes the calculator recount the whole topic, because earlier counts used the days of other time zones. */
   async function resetCounts(): Promise<void> {
@@ -70,7 +44,7 @@ streaming:
     for (const lead of LEADS_S) {
       await resetCounts();
       const { zone, at } = midnightIn(lead);
-      await write(zone);
+      await fams.writeInventory({ streaming: { calculator: { zone } } });
       await stream.done('launch');
       const { day, epoch } = await stream.caughtUp();
       if (Date.now() < at - spareMs) return { at, day, epoch };

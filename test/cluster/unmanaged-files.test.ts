@@ -1,30 +1,17 @@
 // Unmanaged software and data on real hosts: every command refuses to overwrite or delete them, before changing anything.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
+import { expect, it } from 'vitest';
+import { describeCluster } from '../support/cluster-fixture.js';
 import { describeRun, Fams } from '../support/fams.js';
 
-const available = bedAvailable();
 const HOME = '/home/fams';
 const KAFKA = `${HOME}/kafka_2.10-0.8.2.1`;
 
-describe.skipIf(!available.ok)(`unmanaged files${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  let other: Fams;
-  beforeAll(async () => {
-    bed = await startBed({ hosts: 2, rootfs: 'java' });
-    [fams, other] = [new Fams(bed), new Fams(bed, 'shop')];
-    await fams.write([1, 2], 'zookeeper: { heap: 64m }\nkafka: { heap: 128m }');
-  });
-  afterAll(async () => {
-    await bed.stop();
-  });
+const inventory = { zookeeper: { heap: '64m' }, kafka: { heap: '128m' } };
 
-  const shell = async (host: number, script: string): Promise<string> => {
-    const { code, stdout, stderr } = await bed.user(host, ['sh', '-c', script]);
-    expect(code, stderr).toBe(0);
-    return stdout;
-  };
+describeCluster('unmanaged files', { hosts: 2, inventory, deploy: 'nothing' }, ({ bed, fams, faults }) => {
+  const other = new Fams(bed, 'shop');
+
+  const shell = (host: number, script: string): Promise<string> => faults.run(host, ['sh', '-c', script]);
   const trees = async (): Promise<readonly string[]> =>
     Promise.all([1, 2].map((host) => shell(host, `find ${HOME} -path ${HOME}/.fams-ops/fams/lock -prune -o -print | sort`)));
   /** Expects the command to be refused with a matching message, and no host to be changed. */
@@ -74,19 +61,19 @@ describe.skipIf(!available.ok)(`unmanaged files${available.ok ? '' : `: ${availa
   it('removes shared software with the last cluster that uses it, and each cluster deletes only its own data', async () => {
     const provisioned = await fams.run('provision');
     expect(provisioned.code, describeRun(provisioned)).toBeLessThanOrEqual(3);
-    await other.writeText(
-      `cluster: shop\nssh: { identityFile: ${bed.keyFile} }\nhosts: [${bed.address(1)}]\n` +
-        'zookeeper: { heap: 64m, dataDir: /home/fams/shop-zk, ports: { client: 2281, peer: 2988, election: 3988 } }\n' +
-        'kafka: { heap: 128m, ports: { broker: 9192 }, config: { log.dirs: /home/fams/shop-kafka } }\n' +
-        'topics: [{ name: shop, partitions: 1, replicationFactor: 1 }]\n',
-    );
+    await other.writeInventory(inventory, {
+      cluster: 'shop',
+      hosts: [1],
+      zookeeper: { dataDir: '/home/fams/shop-zk', ports: { client: 2281, peer: 2988, election: 3988 } },
+      kafka: { ports: { broker: 9192 }, config: { 'log.dirs': '/home/fams/shop-kafka' } },
+      topics: [{ name: 'shop', partitions: 1, replicationFactor: 1 }],
+    });
     const second = await other.run('provision');
     expect(
       second.result.actions.map(({ summary }) => summary),
       describeRun(second),
     ).toContain('reuse kafka_2.10-0.8.2.1 installed by cluster "fams"');
-    const destroyed = await fams.run('destroy', '--confirm', 'fams', '--data');
-    expect(destroyed.code, describeRun(destroyed)).toBe(0);
+    const destroyed = await fams.succeed('destroy', '--confirm', 'fams', '--data');
     expect(destroyed.result.notes).toEqual([`${KAFKA} on 192.168.1.1 is kept: cluster "shop" uses it`]);
     expect((await shell(1, `ls -A ${HOME}`)).split('\n').filter((name) => /kafka|zk/.test(name))).toEqual([
       'kafka_2.10-0.8.2.1',
@@ -100,7 +87,7 @@ describe.skipIf(!available.ok)(`unmanaged files${available.ok ? '' : `: ${availa
     expect([kept.code, kept.error.what]).toEqual([5, expect.stringMatching(/did not create: mine\.txt/)]);
     expect((await other.run('status')).result.services.filter(({ state }) => state === 'running')).toHaveLength(2);
     await shell(1, `rm ${KAFKA}/mine.txt`);
-    expect((await other.run('destroy', '--confirm', 'shop', '--data')).code).toBe(0);
+    await other.succeed('destroy', '--confirm', 'shop', '--data');
     expect(await shell(1, `ls -A ${HOME}`)).not.toMatch(/kafka|shop|\.fams-ops/);
   });
 });

@@ -1,25 +1,11 @@
 // `verify --watch` over real SSH: a host that goes down and comes back, and memory usage over time.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { Fams } from '../support/fams.js';
-import { VerifyWatch, type WatchResult } from '../support/verify-watch.js';
+import { expect, it } from 'vitest';
+import type { WatchResult } from '../../src/flows/watch.js';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { VerifyWatch } from '../support/verify-watch.js';
 
-const available = bedAvailable();
-const title = available.ok ? 'verify --watch' : `verify --watch (${available.reason})`;
-
-describe.skipIf(!available.ok)(title, () => {
-  let bed: Bed;
-  let fams: Fams;
-  beforeAll(async () => {
-    // Nothing is installed on these hosts, because testing the connection handling needs no JVM.
-    bed = await startBed({ hosts: 3, rootfs: 'bare' });
-    fams = new Fams(bed);
-    await fams.write([1, 2, 3]);
-  });
-  afterAll(async () => {
-    await bed.stop();
-  });
-
+// Nothing is installed on these hosts, because testing the connection handling needs no JVM.
+describeCluster('verify --watch', { hosts: 3, rootfs: 'bare', deploy: 'nothing' }, ({ bed, fams }) => {
   const changed = (kind: string, host: number) => (poll: WatchResult) =>
     poll.changes.some((one) => one.kind === kind && one.id === 'host.ssh' && one.target === bed.address(host));
   const reached = ({ checks }: WatchResult): readonly string[] =>

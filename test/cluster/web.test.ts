@@ -3,12 +3,10 @@ import { mkdirSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Bed } from '../support/bed.js';
 import { browse, findInPath, type Browsing } from '../support/browser.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { Faults } from '../support/faults.js';
-import { fillCache } from '../support/kafka-jars.js';
+import { describeCluster } from '../support/cluster-fixture.js';
 import { Kcat } from '../support/kcat.js';
 import { runPrinted } from '../support/printed-commands.js';
 import { waitUntil } from '../support/wait-until.js';
@@ -20,9 +18,9 @@ const DASHBOARD_URL = 'http://127.0.0.1:8090/';
 const CLOSE_SESSIONS = 'for p in /proc/[0-9]*; do grep -qs "^sshd: fams" "$p/cmdline" && kill "${p#/proc/}"; done; true';
 const HOST_ADDRESS = '192.168.1.3';
 const TOPIC = 'user-behavior-topic';
-const available = bedAvailable();
 const chromium = findInPath('chromium');
-const missing = available.ok ? (chromium === undefined ? 'chromium is not installed' : '') : available.reason;
+const needs = chromium === undefined ? { ok: false, reason: 'chromium is not installed' } : ({ ok: true } as const);
+const inventory = { zookeeper: { heap: '128m' }, kafka: { heap: '256m' }, verify: { 'host.disk': { warnMegabytes: 1 } } };
 
 interface Fault {
   readonly name: string;
@@ -35,23 +33,11 @@ interface Fault {
   readonly byHand?: true;
 }
 
-describe.skipIf(missing !== '')(`the dashboard${missing === '' ? '' : `: ${missing}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  let faults: Faults;
+describeCluster('the dashboard', { hosts: 3, disk: '700m', inventory, deploy: 'streaming', needs }, ({ bed, fams, faults }) => {
   let browsing: Browsing;
   let server: ReturnType<Bed['spawnOperator']>;
 
   beforeAll(async () => {
-    await fillCache();
-    bed = await startBed({ hosts: 3, rootfs: 'java', disk: '700m' });
-    fams = new Fams(bed);
-    faults = new Faults(bed);
-    await fams.write([1, 2, 3], 'zookeeper: { heap: 128m }\nkafka: { heap: 256m }\nverify: { host.disk: { warnMegabytes: 1 } }');
-    const provisioned = await fams.run('provision');
-    expect(provisioned.code, describeRun(provisioned)).toBe(0);
-    const launched = await fams.run('launch');
-    expect([0, 3], describeRun(launched)).toContain(launched.code);
     // The dashboard is served in the operator's network namespace, so the browser runs there too.
     const wrapper = join(bed.dir, 'chromium');
     const script = `#!/bin/sh\nBED='${bed.dir}' exec '${join(ROOT, 'test', 'testbed', 'bed')}' op '${chromium ?? ''}' "$@"\n`;
@@ -64,7 +50,6 @@ describe.skipIf(missing !== '')(`the dashboard${missing === '' ? '' : `: ${missi
   afterAll(async () => {
     await browsing.close();
     server.kill('SIGINT');
-    await bed.stop();
   });
 
   const stateText = (): Promise<string> => browsing.page.locator('#state').innerText();

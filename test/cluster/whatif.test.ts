@@ -1,12 +1,11 @@
 // Compares the predictions of `whatif` for each host and each pair of hosts with what clients can actually read and write.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams } from '../support/fams.js';
+import { beforeAll, expect, it } from 'vitest';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { describeRun } from '../support/fams.js';
+import { hostsWith, type TestInventory } from '../support/inventory.js';
 import { waitUntil } from '../support/wait-until.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3, 4, 5] as const;
-const ZOOKEEPER_HOSTS: readonly number[] = [1, 2, 3];
 const ZOOKEEPER_PAIRS = [
   [1, 2],
   [1, 3],
@@ -19,7 +18,17 @@ const PARTITIONS = 5;
  * Shorter session and lag timeouts make a loss visible within seconds. A follower fetches from the new leader only after its connection to
  * the lost one has timed out; until then, writes with acks=-1 block.
  */
-const SETTINGS = 'config: { zookeeper.session.timeout.ms: 4000, replica.lag.time.max.ms: 3000, replica.socket.timeout.ms: 4000 }';
+const config = { 'zookeeper.session.timeout.ms': 4000, 'replica.lag.time.max.ms': 3000, 'replica.socket.timeout.ms': 4000 };
+const inventory: TestInventory = {
+  hosts: hostsWith(['kafka'], [['zookeeper'], ['zookeeper'], ['zookeeper'], [], []]),
+  kafka: { config },
+  topics: Object.entries(TOPICS).map(([name, replicationFactor]) => ({
+    name,
+    partitions: PARTITIONS,
+    replicationFactor,
+    config: { 'min.insync.replicas': Math.min(2, replicationFactor) },
+  })),
+};
 const SETTLED_MS = 9000;
 const TIMEOUT_MS = 120_000;
 
@@ -39,41 +48,13 @@ interface Losses {
   readonly belowMinIsr: readonly string[];
 }
 
-describe.skipIf(!available.ok)(`whatif${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
+describeCluster('whatif', { hosts: HOSTS.length, inventory, deploy: 'nothing' }, ({ bed, fams }) => {
   const cut = new Set<number>();
   beforeAll(async () => {
-    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
-    fams = new Fams(bed);
-    const hosts = HOSTS.map(
-      (host) => `  - { address: ${bed.address(host)}, roles: [${ZOOKEEPER_HOSTS.includes(host) ? 'zookeeper, ' : ''}kafka] }`,
-    );
-    const topics = Object.entries(TOPICS).map(
-      ([name, factor]) =>
-        `  - { name: ${name}, partitions: ${PARTITIONS}, replicationFactor: ${factor}, ` +
-        `config: { min.insync.replicas: "${Math.min(2, factor)}" } }`,
-    );
-    await fams.writeText(
-      [
-        'cluster: fams',
-        `ssh: { identityFile: ${bed.keyFile} }`,
-        'hosts:',
-        ...hosts,
-        `kafka: { ${SETTINGS} }`,
-        'topics:',
-        ...topics,
-        '',
-      ].join('\n'),
-    );
-    const provisioned = await fams.run('provision');
     // Expect a warning, because the topic "twin" intentionally has no spare replica.
-    expect(provisioned.code, describeRun(provisioned)).toBe(3);
+    await fams.exitWith(3, 'provision');
     const empty = await lossesNow();
     expect(empty).toEqual({ offline: [], belowMinIsr: [] });
-  });
-  afterAll(async () => {
-    await bed.stop();
   });
 
   /** Disconnects the given hosts. To the others this looks like a power-off, but it can be undone within seconds. */

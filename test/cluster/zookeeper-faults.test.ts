@@ -1,75 +1,39 @@
-// Failure scenarios on Kafka 0.8: verify must detect each one in time, and report nothing for a healthy cluster.
+// Failure scenarios on Kafka 0.8: verify must detect each one, and report nothing for a healthy cluster.
 import { readFileSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
+import { expect, it } from 'vitest';
+import type { WatchResult } from '../../src/flows/watch.js';
+import { describeCluster } from '../support/cluster-fixture.js';
+import type { CliRun } from '../support/fams.js';
+import { waitForVerdict } from '../support/fault-table.js';
+import { VerifyWatch } from '../support/verify-watch.js';
 import { ZOOKEEPER_FAULTS, PROBE, TOPIC } from '../support/zookeeper-faults.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { FaultTable, isDetected, slowest, type VerifyRun } from '../support/fault-table.js';
-import { Faults } from '../support/faults.js';
-import { Kcat } from '../support/kcat.js';
-import { VerifyWatch, type WatchResult as WatchLook } from '../support/verify-watch.js';
 import { violations, type Schema } from '../unit/views/json-schema.js';
 import { parseExposition } from '../unit/views/parse-exposition.js';
 
-const available = bedAvailable();
-const HOSTS = [1, 2, 3];
 const HEALTHY_RUNS = Number(process.env['FAMS_OPS_CALM_RUNS'] ?? 30);
 /** A group that stores its offsets in ZooKeeper, as Kafka 0.8 consumers do. */
 const GROUP = 'readers';
-/** Time limit for detecting a fault. */
-const DETECTION_TIMEOUT_S = 60;
-/** Time limit for one verify run during any fault. It is generous to allow for busy machines. */
-const VERIFY_TIMEOUT_S = 60;
 /** Memory limit for `verify --watch`: Node.js with ssh2, zod and the cipher buffers. */
 const WATCH_MB = 150;
 /** The test disks are small: less than 1 GB free is normal, and a nearly full disk still has room for some writes. */
-const THRESHOLDS = 'verify: { host.disk: { warnMegabytes: 50, critPercent: 20 } }';
+const inventory = { verify: { 'host.disk': { warnMegabytes: 50, critPercent: 20 } } };
 
 const schema = JSON.parse(readFileSync(new URL('../../docs/verify.schema.json', import.meta.url), 'utf8')) as Schema;
 
-describe.skipIf(!available.ok)(`verify on Kafka 0.8${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  let faults: Faults;
-  let kcat: Kcat;
-  const table = new FaultTable();
-
-  beforeAll(async () => {
-    bed = await startBed({ hosts: 3, rootfs: 'java', disk: '900m' });
-    fams = new Fams(bed);
-    faults = new Faults(bed);
-    kcat = new Kcat(bed, HOSTS);
-    await fams.write(HOSTS, THRESHOLDS);
-    const result = await fams.run('provision');
-    expect(result.code, describeRun(result)).toBe(0);
-  });
-  afterAll(async () => {
-    process.stdout.write(`\n${table.toString()}\n\n`);
-    await bed.stop();
-  });
-
-  const printed = (...args: readonly string[]) =>
-    bed.operator([...fams.argv(...args).filter((one) => one !== '--json')], { timeoutMs: 120_000 });
+describeCluster('verify on Kafka 0.8', { hosts: 3, disk: '900m', inventory }, ({ bed, fams, faults, kcat }) => {
+  const printed = (...args: readonly string[]) => bed.operator(fams.textArgv(...args), { timeoutMs: 120_000 });
   const ends = (topic: string): Promise<readonly number[]> => kcat.ends(topic, 3);
   const total = (numbers: readonly number[]): number => numbers.reduce((sum, one) => sum + one, 0);
 
   it('reports no false positives in repeated runs under load', async () => {
     const load = kcat.load(TOPIC);
-    const seconds: number[] = [];
-    for (let run = 0; run < HEALTHY_RUNS; run++) {
-      const startedAt = performance.now();
-      const result = await fams.run('verify', '--fast');
-      seconds.push((performance.now() - startedAt) / 1000);
-      expect(result.code, describeRun(result)).toBe(0);
-    }
+    for (let run = 0; run < HEALTHY_RUNS; run++) await fams.succeed('verify', '--fast');
     expect(await load.stop()).toBeGreaterThan(0);
-    process.stdout.write(`verify --fast under load, seconds: ${seconds.map((one) => one.toFixed(1)).join(' ')}\n`);
   });
 
   it('never writes to an application topic or leaves a consumer group behind', async () => {
     const [real, probe] = [await ends(TOPIC), await ends(PROBE)];
-    const result = await fams.run('verify');
-    expect(result.code, describeRun(result)).toBe(0);
+    await fams.succeed('verify');
     for (const format of ['nagios', 'prometheus']) expect((await printed('verify', '--fast', '--format', format)).code).toBe(0);
     expect(await ends(TOPIC)).toEqual(real);
     // Proves that this measurement detects writes.
@@ -120,7 +84,7 @@ describe.skipIf(!available.ok)(`verify on Kafka 0.8${available.ok ? '' : `: ${av
 
   it('--watch reports a fault and its recovery within two polls, with stable memory usage', async () => {
     const watch = new VerifyWatch(fams);
-    const changed = (kind: string) => (poll: WatchLook) =>
+    const changed = (kind: string) => (poll: WatchResult) =>
       poll.changes.some((one) => one.kind === kind && one.id === 'host.service' && one.target === `${bed.address(3)}/kafka`);
     const memory: number[] = [];
     const polls = async (number: number): Promise<void> => {
@@ -132,8 +96,7 @@ describe.skipIf(!available.ok)(`verify on Kafka 0.8${available.ok ? '' : `: ${av
     await faults.signal(3, 'kafka', 'KILL');
     const before = watch.newest;
     expect((await watch.until(changed('new'))).look).toBeLessThanOrEqual(before + 2);
-    const started = await fams.run('start', 'kafka');
-    expect(started.code, describeRun(started)).toBe(0);
+    await fams.succeed('start', 'kafka');
     const after = watch.newest;
     expect((await watch.until(changed('gone'))).look).toBeLessThanOrEqual(after + 2);
     await watch.until(({ checks }) => checks.every(({ status }) => ['ok', 'skip'].includes(status)));
@@ -146,28 +109,15 @@ describe.skipIf(!available.ok)(`verify on Kafka 0.8${available.ok ? '' : `: ${av
 
   it.each(ZOOKEEPER_FAULTS.map((fault) => [fault.name, fault] as const))('%s', async (_name, fault) => {
     const context = { bed, fams, faults };
-    const polls: VerifyRun[] = [];
-    let startedAt = performance.now();
-    const seconds = (): number => (performance.now() - startedAt) / 1000;
-    const detected = (): boolean => polls.some((poll) => isDetected(fault, poll));
+    const runs: CliRun[] = [];
     try {
       await fault.inject(context);
-      startedAt = performance.now();
-      do {
-        const before = seconds();
-        const result = await fams.run('verify', '--fast');
-        polls.push({ said: result, seconds: seconds() - before });
-      } while (!detected() && seconds() < DETECTION_TIMEOUT_S);
+      await waitForVerdict(fams, fault, true, (run) => runs.push(run));
     } finally {
-      const row = table.row(fault, polls, seconds());
-      if (fault.heal) {
-        await fault.heal(context);
-        row.well(await fams.healthy());
-      }
+      await fault.heal?.(context);
+      if (fault.heal) await fams.healthy();
     }
-    expect(detected(), polls.map(({ said: result }) => describeRun(result)).join('\n')).toBe(true);
-    expect(slowest(polls)).toBeLessThan(VERIFY_TIMEOUT_S);
-    expect(polls.flatMap(({ said: result }) => violations(schema, JSON.parse(result.stdout)))).toEqual([]);
-    if (fault.finding.status !== 'ok') expect(polls.map(({ said: result }) => result.code)).not.toContain(0);
+    expect(runs.flatMap(({ stdout }) => violations(schema, JSON.parse(stdout)))).toEqual([]);
+    if (fault.finding.status !== 'ok') expect(runs.map(({ code }) => code)).not.toContain(0);
   });
 });

@@ -1,15 +1,13 @@
 // Submits user applications to Spark 1.3.1 on three hosts, including the article's, which has a receiver, a checkpoint and executors on two
 // hosts.
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import type { FeedResult } from '../../src/flows/feed.js';
 import { expectDocumented } from '../cli/documented.js';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { fillCache } from '../support/kafka-jars.js';
-import { Kcat } from '../support/kcat.js';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { describeRun } from '../support/fams.js';
+import { hostsWith, type TestInventory } from '../support/inventory.js';
 import {
   ARTICLE,
   LOCAL_MASTER,
@@ -20,11 +18,12 @@ import {
 } from '../support/spark-applications.js';
 import { waitUntil } from '../support/wait-until.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3];
 const TOPIC = 'user-behavior-topic';
 const CLASS = 'com.ibm.spark.exercise.streaming.WebPagePopularityValueCalculator';
-const ROLES = ['zookeeper, kafka, spark-master, spark-worker', 'zookeeper, kafka, spark-worker', 'zookeeper, kafka, producer'];
+const withRoles = (...roles: readonly (readonly string[])[]): TestInventory => ({ hosts: hostsWith(['zookeeper', 'kafka'], roles) });
+/** Each worker has one core, so an application that needs two has executors on two hosts. */
+const inventory = { ...withRoles(['spark-master', 'spark-worker'], ['spark-worker'], ['producer']), spark: { workerCores: 1 } };
 const TIMEOUT_MS = 180_000;
 
 interface MasterStatus {
@@ -32,45 +31,19 @@ interface MasterStatus {
   readonly activeapps: readonly { readonly name: string }[];
 }
 
-describe.skipIf(!available.ok)(`submit on Spark 1.3.1${available.ok ? '' : `: ${available.reason}`}`, () => {
-  let bed: Bed;
-  let fams: Fams;
-  let kcat: Kcat;
+describeCluster('submit on Spark 1.3.1', { hosts: 3, inventory, deploy: 'streaming' }, ({ bed, fams, kcat }) => {
   let jar: string;
-  const root = mkdtempSync(join(tmpdir(), 'fams-ops-programs-'));
   const base = '/home/fams/.fams-ops/fams/submitted';
   beforeAll(async () => {
-    await fillCache();
+    const root = mkdtempSync(join(bed.dir, 'applications-'));
     jar = compileApplication(root, await unpackSpark(root), {
       WebPagePopularityValueCalculator: ARTICLE,
       SumOfSquares: SUM_OF_SQUARES,
       Whereabouts: EXECUTOR_HOSTNAME,
       AtHome: LOCAL_MASTER,
     });
-    bed = await startBed({ hosts: 3, rootfs: 'java' });
-    fams = new Fams(bed);
-    kcat = new Kcat(bed, HOSTS);
-    await write(ROLES);
-    const provisioned = await fams.run('provision');
-    expect(provisioned.code, describeRun(provisioned)).toBe(0);
-    const launched = await fams.run('launch');
-    expect(launched.code, describeRun(launched)).toBe(0);
-    const stopped = await fams.run('launch', '--stop', 'producer');
-    expect(stopped.code, describeRun(stopped)).toBe(0);
+    await fams.succeed('launch', '--stop', 'producer');
   });
-  afterAll(async () => {
-    await bed.stop();
-    rmSync(root, { recursive: true, force: true });
-  });
-
-  /** Each worker has one core, so an application that needs two has executors on two hosts. */
-  const write = (roles: readonly string[]): Promise<void> =>
-    fams.writeText(`cluster: fams
-ssh: { identityFile: ${bed.keyFile} }
-hosts:
-${HOSTS.map((host, i) => `  - { address: ${bed.address(host)}, roles: [${roles[i] ?? ''}] }`).join('\n')}
-spark: { workerCores: 1 }
-`);
 
   const masterStatus = async (): Promise<MasterStatus> => {
     const url = `http://${bed.address(1)}:8080/json/`;
@@ -82,7 +55,7 @@ spark: { workerCores: 1 }
 
   it("runs the article's application with a receiver, state, and a checkpoint shared by executors on two hosts", async () => {
     const zookeeper = HOSTS.map((host) => `${bed.address(host)}:2181`).join(',');
-    const argv = fams.argv('submit', jar, '--class', CLASS, '--', zookeeper, '1').filter((arg) => arg !== '--json');
+    const argv = fams.textArgv('submit', jar, '--class', CLASS, '--', zookeeper, '1');
     const child = bed.spawnOperator(argv, { env: { NO_COLOR: '1' } });
     const output = { stdout: '', stderr: '' };
     child.stdout.on('data', (chunk: Buffer) => (output.stdout += chunk.toString()));
@@ -132,13 +105,11 @@ spark: { workerCores: 1 }
     const elsewhere = await bed.user(2, ['sh', '-c', `ls ${base}/work`]);
     expect(elsewhere.code).not.toBe(0);
 
-    const withoutAllow = await fams.run('stop', 'spark-worker');
-    expect([withoutAllow.code, withoutAllow.error.code], describeRun(withoutAllow)).toEqual([5, 'RISK_REFUSED']);
-    expect(withoutAllow.error.what).toContain('Spark application "Web Page Popularity Value Calculator"');
+    const withoutAllow = await fams.fail(5, 'RISK_REFUSED', 'stop', 'spark-worker');
+    expect(withoutAllow.what).toContain('Spark application "Web Page Popularity Value Calculator"');
 
-    const refused = await fams.run('submit', jar, '--class', 'SumOfSquares');
-    expect([refused.code, refused.error.code], describeRun(refused)).toEqual([1, 'NOT_READY']);
-    expect(refused.error.what).toContain('"Web Page Popularity Value Calculator"');
+    const refused = await fams.fail(1, 'NOT_READY', 'submit', jar, '--class', 'SumOfSquares');
+    expect(refused.what).toContain('"Web Page Popularity Value Calculator"');
 
     child.kill('SIGINT');
     expect(await ended, output.stderr).toBe(130);
@@ -151,8 +122,7 @@ spark: { workerCores: 1 }
   });
 
   it("passes the arguments unchanged and prints the application's output", async () => {
-    const ran = await fams.run('submit', jar, '--class', 'SumOfSquares', '--', 'a b', '$(id)', '热点');
-    expect(ran.code, describeRun(ran)).toBe(0);
+    const ran = await fams.succeed('submit', jar, '--class', 'SumOfSquares', '--', 'a b', '$(id)', '热点');
     expectDocumented('submit', ran.result);
     expect(ran.result).toMatchObject({ exitCode: 0, failure: null, cores: 2, stdout: '333833500|a b|$(id)|热点\n' });
     expect(ran.result.application).toMatch(/^app-/);
@@ -171,8 +141,7 @@ spark: { workerCores: 1 }
   });
 
   it('refuses an application that sets its own master', async () => {
-    const refused = await fams.run('submit', jar, '--class', 'AtHome');
-    expect(refused.code, describeRun(refused)).toBe(1);
+    const refused = await fams.exitWith(1, 'submit', jar, '--class', 'AtHome');
     expect(refused.result).toMatchObject({ stdout: '', failure: expect.stringContaining('Remove setMaster("local[2]")') as string });
     expect(refused.stderr).not.toContain('Exception');
   });
@@ -223,9 +192,8 @@ spark: { workerCores: 1 }
   });
 
   it('continues on another worker when the host of the only executor loses power', async () => {
-    await write(['zookeeper, kafka, spark-master', 'zookeeper, kafka, spark-worker', 'zookeeper, kafka, spark-worker']);
-    const launched = await fams.run('launch');
-    expect(launched.code, describeRun(launched)).toBe(0);
+    await fams.writeInventory(withRoles(['spark-master'], ['spark-worker'], ['spark-worker']));
+    await fams.succeed('launch');
     const argv = fams.argv('submit', jar, '--class', 'Whereabouts', '--cores', '1', '--on', bed.address(1));
     const child = bed.spawnOperator(
       argv.filter((arg) => arg !== '--json'),

@@ -2,11 +2,14 @@
 import { once } from 'node:events';
 import { readdir } from 'node:fs/promises';
 import { expect } from 'vitest';
+import type { BackupResult } from '../../src/flows/backup/summary.js';
+import type { RestoreResult } from '../../src/flows/restore.js';
 import type { CliRun, Fams } from './fams.js';
 import { waitUntil } from './wait-until.js';
 
 /** The number of records that a backup or restore has added. */
-export const added = ({ result }: CliRun): number => result.topics.reduce((sum, { newRecords = NaN }) => sum + newRecords, 0);
+export const added = ({ result }: CliRun<BackupResult | RestoreResult>): number =>
+  result.topics.reduce((sum, { newRecords }) => sum + newRecords, 0);
 
 export const dataFiles = async (root: string): Promise<readonly string[]> =>
   (await readdir(root, { recursive: true }).catch(() => [])).filter((name) => name.endsWith('.log'));

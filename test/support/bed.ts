@@ -1,6 +1,7 @@
 // The test bed: hosts in network namespaces of this machine, created and controlled by test/testbed/bed.
 import { spawn, spawnSync, type ChildProcess, type ChildProcessWithoutNullStreams } from 'node:child_process';
-import { mkdtemp, readFile } from 'node:fs/promises';
+import { randomBytes } from 'node:crypto';
+import { mkdir } from 'node:fs/promises';
 import { Socket } from 'node:net';
 import { constants, homedir, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -71,22 +72,12 @@ function probe(): Availability {
   return status === 0 ? { ok: true } : { ok: false, reason: error?.message ?? stderr.trim() };
 }
 
+export const addressOf = (host: number): string => `192.168.1.${host}`;
+
 export async function startBed(options: BedOptions): Promise<Bed> {
-  const dir = await mkdtemp(join(tmpdir(), 'fams-bed-'));
-  const up = spawn(bedScript, ['up', String(options.hosts)], {
-    env: { ...process.env, ...options.env, ...(await settings(options)), BED: dir, LIFELINE: '3' },
-    stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
-  });
-  // The bed shuts down when this process exits, even on SIGKILL, because the kernel closes this end of the pipe.
-  const lifeline = up.stdio[3];
-  if (!(lifeline instanceof Socket)) throw new Error('no lifeline to the bed');
-  lifeline.unref();
-  const { code, stderr } = await waitForExit(up);
-  if (code !== 0) {
-    await execa(bedScript, ['down'], { env: { BED: dir } });
-    throw new Error(`bed up: exit ${code}: ${stderr.trim()}`);
-  }
-  return new Bed(dir, (await readFile(join(dir, 'op', 'password'), 'utf8')).trim(), lifeline);
+  const bed = new Bed(options);
+  await bed.start();
+  return bed;
 }
 
 async function settings({ rootfs, disk, names, jvm }: Partial<BedOptions>): Promise<Record<string, string>> {
@@ -119,26 +110,37 @@ function waitForExit(child: ChildProcess): Promise<{ code: number | null; stderr
 
 /** Hosts are numbered from 1. The caller must set a timeout for commands on a paused, disconnected or dead host. */
 export class Bed {
-  readonly dir: string;
-  readonly password: string;
-  readonly keyFile: string;
-  readonly knownHostsFile: string;
+  readonly dir = join(tmpdir(), `fams-bed-${randomBytes(4).toString('hex')}`);
+  readonly keyFile = join(this.dir, 'op', 'id_ed25519');
   /** The operator's home directory, isolated from that of the user who runs the tests. */
-  readonly home: string;
-  readonly #lifeline: Socket;
+  readonly home = join(this.dir, 'op', 'home');
+  readonly knownHostsFile = join(this.home, '.ssh', 'known_hosts');
+  readonly password: string;
+  readonly address = addressOf;
+  readonly #options: BedOptions;
   readonly #spawned = new Set<ChildProcess>();
+  #lifeline: Socket | undefined;
 
-  constructor(dir: string, password: string, lifeline: Socket) {
-    this.dir = dir;
-    this.password = password;
-    this.keyFile = join(dir, 'op', 'id_ed25519');
-    this.home = join(dir, 'op', 'home');
-    this.knownHostsFile = join(this.home, '.ssh', 'known_hosts');
-    this.#lifeline = lifeline;
+  constructor(options: BedOptions) {
+    this.#options = options;
+    this.password = options.env?.['PASSWORD'] ?? 'fams-password';
   }
 
-  address(host: number): string {
-    return `192.168.1.${host}`;
+  async start(): Promise<void> {
+    const env = { ...this.#options.env, ...(await settings(this.#options)), PASSWORD: this.password, BED: this.dir, LIFELINE: '3' };
+    await mkdir(this.dir, { mode: 0o700 });
+    const up = spawn(bedScript, ['up', String(this.#options.hosts)], {
+      env: { ...process.env, ...env },
+      stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
+    });
+    // The bed shuts down when this process exits, even on SIGKILL, because the kernel closes this end of the pipe.
+    const lifeline = up.stdio[3];
+    if (!(lifeline instanceof Socket)) throw new Error('no lifeline to the bed');
+    this.#lifeline = lifeline.unref();
+    const { code, stderr } = await waitForExit(up);
+    if (code === 0) return;
+    await this.stop();
+    throw new Error(`bed up: exit ${code}: ${stderr.trim()}`);
   }
 
   /** Runs a local command in the operator's network namespace. */
@@ -204,10 +206,18 @@ export class Bed {
     await this.#checked(['boot', String(host)], await settings(kind));
   }
 
+  /** Replaces a host with a fresh installation: an empty disk and a new host key. */
+  async reinstall(host: number): Promise<void> {
+    await this.kill(host);
+    await this.wipe(host);
+    await this.newKey(host);
+    await this.boot(host);
+  }
+
   async stop(): Promise<void> {
     for (const child of this.#spawned) child.kill('SIGKILL');
     await this.#checked(['down']);
-    this.#lifeline.destroy();
+    this.#lifeline?.destroy();
   }
 
   async #do(verb: string, ...args: readonly (string | number)[]): Promise<void> {

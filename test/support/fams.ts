@@ -2,160 +2,23 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { RemedyCommand } from '../../src/model/check.js';
-import type { ClusterChange } from '../../src/model/history.js';
+import type { JsonErrorOutput } from '../../src/errors/app-error.js';
+import type { CheckReport } from '../../src/model/check.js';
 import type { Bed, Exit } from './bed.js';
+import { inventoryText, type TestInventory } from './inventory.js';
+import type { Args, ResultOf } from './results.js';
+import { waitUntil } from './wait-until.js';
 
 const PROGRAM = fileURLToPath(new URL('../../bin/run.js', import.meta.url));
 
-interface ActionJson {
-  readonly id: string;
-  readonly host: string;
-  readonly component: string;
-  readonly kind: string;
-  readonly summary: string;
-  readonly diff?: string;
-  readonly risks: readonly { readonly name: string }[];
-  readonly outcome?: string;
-}
+/** On a busy machine, the first batches on cold JVMs may be late. */
+export const LATE_BATCHES = ['calculator.batch', 'calculator.lag'];
 
-export interface CheckJson {
-  readonly id: string;
-  readonly target: string;
-  readonly status: string;
-  readonly value: string | number | null;
-  readonly message: string;
-  readonly fix: string;
-  readonly commands: readonly RemedyCommand[];
-}
-
-interface ServiceJson {
-  readonly host: string;
-  readonly component: string;
-  readonly id: number | null;
-  readonly state: string;
-  readonly version: string | null;
-  readonly pid: number | null;
-  readonly startedAt: string | null;
-  readonly supervisor: string | null;
-  readonly bootedBy: string | null;
-  readonly restarts: number;
-  readonly reason: string | null;
-}
-
-export interface JobJson {
-  readonly host: string;
-  readonly state: string;
-  readonly reason?: string;
-  readonly epoch?: number;
-  readonly records?: number;
-  readonly malformed?: number;
-  readonly sent?: number;
-  readonly acknowledged?: number;
-  readonly failed?: number;
-}
-
-/** Result of `exec`, `firewall` and `whatif`. */
-interface HostJson {
-  readonly host: string;
-  readonly exitCode: number;
-  readonly stdout: string;
-  readonly rules?: string;
-  readonly offline?: readonly string[];
-  readonly belowMinIsr?: readonly string[];
-  readonly quorum?: boolean;
-}
-
-/** A `history` event; one without `machine` was not caused by fams-ops. */
-interface EventJson {
-  readonly at: string;
-  readonly machine?: string;
-  readonly command?: string;
-  readonly changes: readonly ClusterChange[];
-}
-
-/** The JSON result fields that the suites use; which are present depends on the command. */
-export interface ResultJson {
-  readonly changes: number;
-  readonly actions: readonly ActionJson[];
-  readonly notes: readonly string[];
-  readonly unreachable: readonly string[];
-  /** Result of `whatif`. */
-  readonly canLose: number;
-  /** Result of `drain` and `rebalance`. */
-  readonly moves: readonly { readonly topic: string; readonly partition: number; readonly bytes: number }[];
-  readonly movedBytes: number;
-  readonly leastBytes: number;
-  readonly verify: { readonly status: string; readonly checks: readonly CheckJson[] };
-  readonly status: string;
-  readonly checks: readonly CheckJson[];
-  readonly services: readonly ServiceJson[];
-  readonly job: JobJson | null;
-  readonly producer: JobJson | null;
-  readonly consoles: readonly { readonly name: string; readonly url: string }[];
-  readonly spark: unknown;
-  readonly hosts: readonly HostJson[];
-  /** Result of `exec --rolling`. */
-  readonly remaining: readonly string[];
-  /** Result of `topics`. */
-  readonly topics: readonly {
-    readonly name: string;
-    readonly records: number;
-    readonly bytes: number;
-    readonly copy?: string;
-    readonly newRecords?: number;
-    readonly lost?: number;
-    readonly current?: boolean;
-  }[];
-  /** Result of `backup`. */
-  readonly missing: readonly string[];
-  /** Result of `topics show`. */
-  readonly partitions: readonly {
-    readonly partition: number;
-    readonly copies: readonly { readonly broker: number; readonly bytes: number | null }[];
-  }[];
-  readonly effectiveConfig: readonly { readonly key: string; readonly value: string | null; readonly source: string }[];
-  /** Result of `logs`. */
-  readonly lines: readonly { readonly host: string; readonly line: string }[];
-  /** Result of `client-config`. */
-  readonly brokers: string;
-  /** Result of `groups`. */
-  readonly groups: readonly {
-    readonly name: string;
-    readonly type: string;
-    readonly members: number | null;
-    readonly lag: number | null;
-    readonly state: string;
-  }[];
-  /** Result of `groups show`. */
-  readonly places: readonly {
-    readonly topic: string;
-    readonly owner: string | null;
-    readonly partition: number;
-    readonly committed: number | null;
-    readonly end: number | null;
-    readonly lag: number;
-  }[];
-  /** Result of `history`. */
-  readonly events: readonly EventJson[];
-  /** Result of `submit`. */
-  readonly host: string;
-  readonly exitCode: number | null;
-  readonly application: string | null;
-}
-
-interface ErrorJson {
-  readonly code: string;
-  readonly what: string;
-  readonly todo: readonly string[];
-  readonly exitCode: number;
-  readonly causes?: readonly ErrorJson[];
-}
-
-export interface CliRun extends Exit {
+/** A run has either `result` or `error`. A test that reads the wrong one fails on `undefined`. */
+export interface CliRun<Result = object> extends Exit {
   readonly ok: boolean;
-  readonly result: ResultJson;
-  readonly error: ErrorJson;
+  readonly result: Result;
+  readonly error: JsonErrorOutput;
 }
 
 /** Outcome of an interrupted run. */
@@ -175,6 +38,9 @@ export class Fams {
   /** Extra variables for each run, such as those that the inventory names in passwordEnv and passphraseEnv. */
   env: Readonly<Record<string, string>> = {};
 
+  /** The layers beneath the changes of `writeInventory`. */
+  baseInventory: readonly TestInventory[] = [];
+
   private readonly program: string;
 
   /** @param program entry point of a different release */
@@ -182,6 +48,11 @@ export class Fams {
     this.bed = bed;
     this.inventory = join(bed.home, `${name}.yaml`);
     this.program = program;
+  }
+
+  /** Writes the base inventory with these changes. The changes of earlier calls are dropped. */
+  writeInventory(...changes: readonly TestInventory[]): Promise<void> {
+    return this.writeText(inventoryText({ cluster: 'fams', ssh: { identityFile: this.bed.keyFile } }, ...this.baseInventory, ...changes));
   }
 
   /** Writes the article's inventory for these hosts, followed by `more`. */
@@ -201,21 +72,52 @@ export class Fams {
     return [process.execPath, this.program, ...own, '-i', this.inventory, '--json', ...(end === -1 ? [] : args.slice(end))];
   }
 
-  /** Runs a command to completion and parses its JSON output. */
-  async run(...args: readonly string[]): Promise<CliRun> {
-    const exit = await this.bed.operator(this.argv(...args), { timeoutMs: DEADLINE_MS, env: { NO_COLOR: '1', ...this.env } });
-    return { ...exit, ...parse(exit) };
+  /** As `argv`, for the text output. */
+  textArgv(...args: Args): readonly string[] {
+    return this.argv(...args).filter((arg) => arg !== '--json');
   }
 
-  /** Polls until all fast checks pass. @returns the elapsed seconds */
-  async healthy(deadlineMs = 120_000): Promise<number> {
-    const began = performance.now();
-    for (;;) {
-      const output = await this.run('verify', '--fast');
-      const seconds = (performance.now() - began) / 1000;
-      if (output.code === 0) return seconds;
-      if (seconds * 1000 > deadlineMs) throw new Error(`not healthy after ${deadlineMs} ms: ${describeRun(output)}`);
-    }
+  /** Runs a command to completion and parses its JSON output. */
+  async run<const A extends Args>(...args: A): Promise<CliRun<ResultOf<A>>> {
+    return parse(await this.bed.operator(this.argv(...args), { timeoutMs: DEADLINE_MS, env: { NO_COLOR: '1', ...this.env } }));
+  }
+
+  /** Rejects unless the command exits with 0. */
+  succeed<const A extends Args>(...args: A): Promise<CliRun<ResultOf<A>>> {
+    return this.exitWith(0, ...args);
+  }
+
+  /** Also accepts exit code 3, if all findings are warnings of the given checks. */
+  async succeedDespite<const A extends Args>(checkIds: readonly string[], ...args: A): Promise<CliRun<ResultOf<A>>> {
+    const run = await this.run(...args);
+    const found = problemsOf(run);
+    const isAllowed = found.length > 0 && found.every(({ id, status }) => status === 'warn' && checkIds.includes(id));
+    if (run.code === 0 || (run.code === 3 && isAllowed)) return run;
+    throw unexpected(args, `exit code 0, or warnings of ${checkIds.join(', ')}`, run);
+  }
+
+  async exitWith<const A extends Args>(exitCode: number, ...args: A): Promise<CliRun<ResultOf<A>>> {
+    const run = await this.run(...args);
+    if (run.code !== exitCode) throw unexpected(args, `exit code ${exitCode}`, run);
+    return run;
+  }
+
+  /** Rejects unless the command ends with this error. */
+  async fail(exitCode: number, errorCode: JsonErrorOutput['code'], ...args: Args): Promise<JsonErrorOutput> {
+    const run: PartialCliRun = await this.exitWith(exitCode, ...args);
+    if (run.error?.code !== errorCode) throw unexpected(args, errorCode, run);
+    return run.error;
+  }
+
+  /** One line per service, which changes when the service restarts. */
+  async processes(): Promise<readonly string[]> {
+    const { services } = (await this.run('status')).result;
+    return services.map((one) => `${one.host} ${one.component} ${one.state} ${String(one.pid)} ${String(one.startedAt)}`);
+  }
+
+  /** Polls until all fast checks pass. */
+  healthy(deadlineMs = 120_000): Promise<void> {
+    return waitUntil('a healthy cluster', deadlineMs, () => this.succeed('verify', '--fast').then(() => true));
   }
 
   spawn(...args: readonly string[]): ReturnType<Bed['spawnOperator']> {
@@ -239,22 +141,28 @@ export class Fams {
   }
 }
 
-function parse(exit: Exit): Pick<CliRun, 'ok' | 'result' | 'error'> {
+function parse<Result>(exit: Exit): CliRun<Result> {
   try {
-    return JSON.parse(exit.stdout) as Pick<CliRun, 'ok' | 'result' | 'error'>;
+    return { ...exit, ...(JSON.parse(exit.stdout) as Omit<CliRun<Result>, keyof Exit>) };
   } catch {
     throw new Error(`no JSON on stdout (exit ${exit.code}): ${exit.stdout}\n${exit.stderr}`);
   }
 }
 
-/** Which fields are present depends on how the run ended. */
+/** Which fields are present depends on the command and on how the run ended. */
 interface PartialCliRun extends Exit {
-  readonly error?: ErrorJson;
-  readonly result?: { readonly checks?: readonly CheckJson[]; readonly verify?: { readonly checks: readonly CheckJson[] } | null };
+  readonly error?: JsonErrorOutput;
+  readonly result?: object;
+}
+
+function problemsOf({ result }: PartialCliRun): readonly CheckReport[] {
+  const { checks = [], verify }: { checks?: readonly CheckReport[]; verify?: { checks: readonly CheckReport[] } | null } = { ...result };
+  return (verify?.checks ?? checks).filter(({ status }) => status !== 'ok' && status !== 'skip');
 }
 
 /** Summarizes what went wrong, for the message of a failed assertion. */
-export function describeRun({ code, error, result, stderr }: PartialCliRun): string {
-  const checks = (result?.verify?.checks ?? result?.checks ?? []).filter((check) => !['ok', 'skip'].includes(check.status));
-  return JSON.stringify({ code, error, checks }, null, 1) + stderr.slice(-3000);
-}
+export const describeRun = (run: PartialCliRun): string =>
+  JSON.stringify({ code: run.code, error: run.error, checks: problemsOf(run) }, null, 1) + run.stderr.slice(-3000);
+
+const unexpected = (args: Args, expected: string, run: PartialCliRun): Error =>
+  new Error(`fams-ops ${args.join(' ')}: expected ${expected}, got ${describeRun(run)}`);

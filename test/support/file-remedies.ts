@@ -1,7 +1,7 @@
 // Faults in the files, data and software of a host, each with its remedy.
 import { BASE, SOFTWARE } from './faults.js';
 import { printedCommands } from './printed-commands.js';
-import { ANY_VERDICT_EXIT, HOST_ADDRESS, HOST, HOSTS, type RemedyCase } from './remedy-runner.js';
+import { ANY_VERDICT_EXIT, HOST_ADDRESS, HOST, type RemedyCase } from './remedy-runner.js';
 
 const LOGS = '/home/fams/kafka-logs';
 const IDENTITY = `${LOGS}/fams-ops.json`;
@@ -41,10 +41,10 @@ export const FILE_REMEDIES: readonly RemedyCase[] = [
   },
   {
     name: 'the inventory has different data directories',
-    inject: ({ fams }) => fams.write(HOSTS, 'kafka: { config: { log.dirs: /home/fams/elsewhere } }'),
+    inject: ({ fams }) => fams.writeInventory({ kafka: { config: { 'log.dirs': '/home/fams/elsewhere' } } }),
     finding: { id: 'host.identity', target: `${HOST_ADDRESS}/kafka`, status: 'crit', says: /which is not in the inventory/ },
     exit: ANY_VERDICT_EXIT,
-    person: ({ fams }) => fams.write(HOSTS),
+    person: ({ fams }) => fams.writeInventory(),
   },
   {
     name: 'a file system is mounted read-only',
@@ -75,19 +75,12 @@ export const FILE_REMEDIES: readonly RemedyCase[] = [
   },
   {
     name: 'a service runs after its role was removed',
-    inject: ({ bed, fams }) =>
-      fams.writeText(
-        `cluster: fams\nssh: { identityFile: ${bed.keyFile} }\n` +
-          `hosts: [192.168.1.1, 192.168.1.2, { address: ${HOST_ADDRESS}, roles: [zookeeper] }]\n`,
-      ),
+    inject: ({ fams }) => fams.writeInventory({ hosts: [1, 2, { address: HOST, roles: ['zookeeper'] }] }),
     finding: { id: 'host.roles', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /is not among the roles of the host/ },
     exit: ANY_VERDICT_EXIT,
     byHand: true,
-    person: ({ bed, fams }, { fix }) =>
-      fams.writeText(
-        `cluster: fams\nssh: { identityFile: ${bed.keyFile} }\n` +
-          `hosts: [192.168.1.1, 192.168.1.2, { address: ${HOST_ADDRESS}, ${/roles: \[.*?\]/.exec(fix)?.[0] ?? ''} }]\n`,
-      ),
-    heal: ({ fams }) => fams.write(HOSTS),
+    person: ({ fams }, { fix }) =>
+      fams.writeInventory({ hosts: [1, 2, { address: HOST, roles: /roles: \[(.*?)\]/.exec(fix)?.[1]?.split(', ') }] }),
+    heal: ({ fams }) => fams.writeInventory(),
   },
 ];

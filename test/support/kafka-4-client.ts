@@ -22,7 +22,13 @@ export async function clientCertificate(bed: Bed, cluster = 'fams'): Promise<{ r
 
 /** kcat flags for connecting to the internal listener with the admin certificate. */
 export async function adminKcatFlags(bed: Bed, cluster = 'fams'): Promise<readonly string[]> {
-  const { ca, own } = await clientCertificate(bed, cluster);
+  await clientCertificate(bed, cluster);
+  return adminFlags(bed);
+}
+
+/** As `adminKcatFlags`, but usable only after `clientCertificate`. */
+export function adminFlags(bed: Bed): readonly string[] {
+  const [ca, own] = [join(bed.home, 'entry', 'ca.crt'), join(bed.home, 'entry', 'fams-ops.pem')];
   const settings = [
     'security.protocol=ssl',
     `ssl.ca.location=${ca}`,

@@ -12,7 +12,10 @@ export function manualCommands(page: string): readonly string[] {
   return lines.map((line) => line.replace(/\s+#.*/, '').trim()).filter((line) => line.startsWith('fams-ops '));
 }
 
+type FirstWord<Text extends string> = Text extends `${infer Word} ${string}` ? Word : Text;
+
 /** The arguments of a command that must be on the page. */
+export function fromManual<Command extends string>(page: string, command: Command): readonly [FirstWord<Command>, ...string[]];
 export function fromManual(page: string, command: string): readonly string[] {
   if (!manualCommands(page).includes(`fams-ops ${command}`)) throw new Error(`docs/${page} does not contain "fams-ops ${command}"`);
   return command.match(/'[^']*'|\S+/g)?.map((word) => word.replace(/^'|'$/g, '')) ?? [];

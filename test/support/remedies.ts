@@ -1,11 +1,11 @@
 // Faults whose printed remedies are tested: commands run verbatim, and the test performs the manual steps.
-import { PROBE, TOPIC } from './zookeeper-faults.js';
 import type { FaultContext } from './fault-table.js';
 import { BASE } from './faults.js';
-import { Kcat } from './kcat.js';
-import { ANY_VERDICT_EXIT, HOST_ADDRESS, runOk, HOST, HOSTS, stop, runHostCommand, type RemedyCase } from './remedy-runner.js';
 import { FILE_REMEDIES } from './file-remedies.js';
+import { Kcat } from './kcat.js';
+import { ANY_VERDICT_EXIT, HOST_ADDRESS, HOST, stop, runHostCommand, type RemedyCase } from './remedy-runner.js';
 import { waitUntil } from './wait-until.js';
+import { PROBE, TOPIC } from './zookeeper-faults.js';
 
 const LONELY = 'lonely';
 const GROUP = 'readers';
@@ -62,7 +62,7 @@ const SERVICES: readonly RemedyCase[] = [
     exit: ANY_VERDICT_EXIT,
     person: fixStartScript,
     // The crashes are reported until a manual restart; the next fault tests that.
-    heal: (scene) => runOk(scene, 'restart', 'kafka', '--limit', HOST_ADDRESS),
+    heal: (scene) => scene.fams.succeed('restart', 'kafka', '--limit', HOST_ADDRESS),
   },
   {
     name: 'a service crashed repeatedly',
@@ -73,7 +73,7 @@ const SERVICES: readonly RemedyCase[] = [
         if (restarts < 2) await scene.faults.signal(HOST, 'kafka', 'KILL');
         return restarts >= 2 || `${restarts} restarts`;
       });
-      await runOk(scene, 'start', 'kafka', '--limit', HOST_ADDRESS);
+      await scene.fams.succeed('start', 'kafka', '--limit', HOST_ADDRESS);
     },
     finding: { id: 'host.service', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /crashed and was restarted \d+ times/ },
     exit: ANY_VERDICT_EXIT,
@@ -115,7 +115,7 @@ const SERVICES: readonly RemedyCase[] = [
     exit: ANY_VERDICT_EXIT,
     byHand: true,
     person: ({ faults }) => faults.endNewerZookeeper(HOST),
-    heal: (scene) => runOk(scene, 'start', 'zookeeper', '--limit', HOST_ADDRESS),
+    heal: (scene) => scene.fams.succeed('start', 'zookeeper', '--limit', HOST_ADDRESS),
   },
   {
     name: 'a host is lost with its disks',
@@ -145,7 +145,7 @@ const BROKERS: readonly RemedyCase[] = [
   },
   {
     name: 'no broker is registered',
-    inject: (scene) => runOk(scene, 'stop', 'kafka'),
+    inject: (scene) => scene.fams.succeed('stop', 'kafka'),
     finding: { id: 'kafka.registered', target: 'cluster', status: 'crit', says: /no broker is registered/ },
     exit: ANY_VERDICT_EXIT,
   },
@@ -181,7 +181,7 @@ const BROKERS: readonly RemedyCase[] = [
     name: 'a partition is not led by its preferred replica',
     inject: async (scene) => {
       // By default, this becomes a warning only after 15 minutes.
-      await scene.fams.write(HOSTS, 'verify: { kafka.preferred: { warnPercent: 0, settleMinutes: 0 } }');
+      await scene.fams.writeInventory({ verify: { 'kafka.preferred': { warnPercent: 0, settleMinutes: 0 } } });
       // fams-ops elects preferred leaders after starting a broker; the supervisor does not.
       await scene.faults.signal(HOST, 'kafka', 'KILL');
     },
@@ -190,8 +190,8 @@ const BROKERS: readonly RemedyCase[] = [
     byHand: true,
     person: runHostCommand,
     heal: async (scene) => {
-      await scene.fams.write(HOSTS);
-      await runOk(scene, 'restart', 'kafka', '--limit', HOST_ADDRESS);
+      await scene.fams.writeInventory();
+      await scene.fams.succeed('restart', 'kafka', '--limit', HOST_ADDRESS);
     },
   },
 ];
@@ -275,7 +275,7 @@ const TOPICS: readonly RemedyCase[] = [
     exit: ANY_VERDICT_EXIT,
     // The command asks for confirmation.
     byHand: true,
-    person: (scene) => runOk(scene, 'groups', 'delete', GROUP, '--yes'),
+    person: (scene) => scene.fams.succeed('groups', 'delete', GROUP, '--yes'),
   },
 ];
 

@@ -1,6 +1,5 @@
 // Faults with remedies, and helpers that run a printed remedy.
 import type { Remedy } from '../../src/model/remedy.js';
-import { describeRun } from './fams.js';
 import type { Fault, FaultContext } from './fault-table.js';
 import type { Component } from './faults.js';
 import { printedCommands, runPrinted } from './printed-commands.js';
@@ -14,19 +13,13 @@ export interface RemedyCase extends Fault {
   readonly meant?: RegExp;
 }
 
-export const HOSTS = [1, 2, 3];
 /** The host on which most faults are injected. */
 export const HOST = 3;
 export const HOST_ADDRESS = `192.168.1.${HOST}`;
 export const ANY_VERDICT_EXIT = [0, 1, 3];
 
-export async function runOk({ fams }: FaultContext, ...args: readonly string[]): Promise<void> {
-  const run = await fams.run(...args);
-  if (run.code !== 0) throw new Error(`fams-ops ${args.join(' ')}: ${describeRun(run)}`);
-}
-
-export const stop = (scene: FaultContext, component: Component, host = HOST): Promise<void> =>
-  runOk(scene, 'stop', component, '--limit', scene.bed.address(host));
+export const stop = (scene: FaultContext, component: Component, host = HOST): Promise<unknown> =>
+  scene.fams.succeed('stop', component, '--limit', scene.bed.address(host));
 
 /** Runs the first host command of a remedy on the host that the remedy names. */
 export async function runHostCommand({ faults }: FaultContext, { commands }: Remedy): Promise<void> {

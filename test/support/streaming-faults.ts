@@ -1,6 +1,7 @@
 // Faults injected in order into a running streaming tier, each with what status and verify must report.
 import { randomBytes } from 'node:crypto';
 import type { Bed } from './bed.js';
+import type { Fams } from './fams.js';
 import { BASE, type Faults } from './faults.js';
 import { LIST, TOPIC, type StreamingGeneration } from './streaming-generations.js';
 import type { Streaming } from './streaming.js';
@@ -11,8 +12,7 @@ export interface StreamingFaultContext {
   readonly bed: Bed;
   readonly faults: Faults;
   readonly stream: Streaming;
-  /** Rewrites the inventory with these broker configs. */
-  readonly write: (kafka?: string) => Promise<void>;
+  readonly fams: Fams;
   /** The reason that status reported. */
   readonly reason: string;
 }
@@ -198,7 +198,7 @@ export const streamingFaults = ({ takenOver, damaged, lost, refusesTime }: Strea
     state: 'failed',
     says: /the snapshot of \S+ \(\d+ pages\) has \d+ bytes, but the limit is \d+: raise message\.max\.bytes/,
     heal: async (scene) => {
-      await scene.write('message.max.bytes: 8388608');
+      await scene.fams.writeInventory({ kafka: { config: { 'message.max.bytes': 8_388_608 } } });
       await scene.stream.done('provision', '--allow', 'downtime');
       await launch(scene);
     },

@@ -1,10 +1,11 @@
 // The differences between the two generations of the streaming tier, so that the same suites run against both.
 import { writeFile } from 'node:fs/promises';
-import { execPath } from 'node:process';
 import { join } from 'node:path';
+import { execPath } from 'node:process';
 import { gzipSync } from 'node:zlib';
 import type { Bed } from './bed.js';
 import type { Faults } from './faults.js';
+import type { TestInventory } from './inventory.js';
 import type { RankingDocument } from './recount.js';
 import type { Streaming } from './streaming.js';
 
@@ -31,6 +32,8 @@ export interface StreamingGeneration {
   readonly jobs: 'spark-1.3' | 'spark-4';
   /** The component whose instances elect a leader. */
   readonly voter: 'zookeeper' | 'controller';
+  /** The inventory keys that select this generation, with plaintext access. */
+  readonly settings: TestInventory;
   /** Inventory lines, with the given broker configs. */
   readonly inventory: (config?: string) => string;
   /** kcat flags for this generation's protocol. */
@@ -87,6 +90,7 @@ const KAFKA_0_8: StreamingGeneration = {
   spark: '1.3.1',
   jobs: 'spark-1.3',
   voter: 'zookeeper',
+  settings: {},
   inventory: (config = '') => `kafka: { config: { ${config} } }`,
   kcat: ['-X', 'api.version.request=false', '-X', 'broker.version.fallback=0.8.2.1', '-X', 'message.timeout.ms=60000'],
   entry: (address) => ['--zookeeper', `${address}:2181`],
@@ -135,6 +139,7 @@ export const KAFKA_4: StreamingGeneration = {
   spark: '4.3.0',
   jobs: 'spark-4',
   voter: 'controller',
+  settings: { access: 'open', kafka: { version: '4.4.0', heap: '256m' }, controller: { heap: '128m' } },
   inventory: (config = '') => `access: open\nkafka: { version: 4.4.0, heap: 256m, config: { ${config} } }\ncontroller: { heap: 128m }`,
   kcat: ['-X', 'message.timeout.ms=60000'],
   entry: (address) => ['--bootstrap-server', `${address}:9092`],

@@ -1,8 +1,10 @@
 // Observes the streaming tier of a test bed: published rankings, processed offsets and recovery times.
+import type { StatusResult } from '../../src/flows/status.js';
 import type { Bed } from './bed.js';
-import { describeRun, type Fams, type JobJson, type CliRun } from './fams.js';
+import { describeRun, type Fams, type CliRun } from './fams.js';
 import { Kcat } from './kcat.js';
 import type { RankingDocument } from './recount.js';
+import type { Args, ResultOf } from './results.js';
 import { DEFAULT_GENERATION, LIST, TOPIC } from './streaming-generations.js';
 import { waitUntil } from './wait-until.js';
 
@@ -83,7 +85,7 @@ export class Streaming {
     return after;
   }
 
-  async job(): Promise<JobJson | null> {
+  async job(): Promise<StatusResult['job']> {
     return (await this.fams.run('status')).result.job;
   }
 
@@ -129,7 +131,7 @@ export class Streaming {
   }
 
   /** Runs a command that must complete. Its final checks may fail, for example on late batches or a job that needs manual action. */
-  async done(...args: readonly string[]): Promise<CliRun> {
+  async done<const A extends Args>(...args: A): Promise<CliRun<ResultOf<A>>> {
     const run = await this.fams.run(...args);
     if (!('result' in run)) throw new Error(`fams-ops ${args.join(' ')}: ${describeRun(run)}`);
     return run;

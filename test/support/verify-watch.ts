@@ -1,15 +1,8 @@
 // Runs `verify --watch` and reads its results one by one.
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import type { CheckJson, Fams } from './fams.js';
-
-export interface WatchResult {
-  readonly look: number;
-  readonly startedAt: string;
-  readonly ms: number;
-  readonly checks: readonly CheckJson[];
-  readonly changes: readonly { readonly kind: string; readonly id: string; readonly target: string }[];
-}
+import type { WatchResult } from '../../src/flows/watch.js';
+import type { Fams } from './fams.js';
 
 export class VerifyWatch {
   private readonly child: ReturnType<Fams['spawn']>;

@@ -1,7 +1,6 @@
 // Faults injected in order into a running three-node cluster, each with the finding that verify must report.
 import type { Fault, FaultContext } from './fault-table.js';
 import { BASE, CONFIG, SOFTWARE, type Component, type Faults } from './faults.js';
-import { describeRun } from './fams.js';
 import { waitUntil } from './wait-until.js';
 
 const DELETION_TIMEOUT_MS = 60_000;
@@ -10,14 +9,10 @@ const DELETION_TIMEOUT_MS = 60_000;
 export const TOPIC = 'user-behavior-topic';
 export const PROBE = 'fams-ops-probe';
 
-async function runOk({ fams }: FaultContext, ...args: readonly string[]): Promise<void> {
-  const run = await fams.run(...args);
-  if (run.code !== 0) throw new Error(`fams-ops ${args.join(' ')}: ${describeRun(run)}`);
-}
 const start = (scene: FaultContext, component: Component, host: number) =>
-  runOk(scene, 'start', component, '--limit', scene.bed.address(host));
+  scene.fams.succeed('start', component, '--limit', scene.bed.address(host));
 const stop = (scene: FaultContext, component: Component, host: number) =>
-  runOk(scene, 'stop', component, '--limit', scene.bed.address(host));
+  scene.fams.succeed('stop', component, '--limit', scene.bed.address(host));
 
 async function deleteTopic(faults: Faults, topic: string): Promise<void> {
   await faults.topics(1, '--delete', '--topic', topic);
@@ -48,7 +43,7 @@ const HOSTS: readonly Fault[] = [
     inject: ({ bed }) => bed.kill(3),
     heal: async (scene) => {
       await scene.bed.boot(3);
-      await runOk(scene, 'start');
+      await scene.fams.succeed('start');
     },
     finding: { id: 'host.ssh', target: '192.168.1.3', status: 'warn' },
     // If the controller ran on that host, 0.8.2.1 leaves partitions without a leader for about 30 s.
@@ -81,8 +76,8 @@ const HOSTS: readonly Fault[] = [
     // A service that cannot write crashes and is restarted, which is reported until a manual restart.
     heal: async (scene) => {
       await scene.bed.drain(3);
-      await runOk(scene, 'start');
-      await runOk(scene, 'restart', '--limit', scene.bed.address(3));
+      await scene.fams.succeed('start');
+      await scene.fams.succeed('restart', '--limit', scene.bed.address(3));
     },
     finding: { id: 'host.disk', target: '192.168.1.3', status: 'crit' },
     exit: [1],
@@ -146,7 +141,7 @@ const BROKERS: readonly Fault[] = [
   {
     name: 'broker supervisor killed',
     inject: ({ faults }) => faults.signal(3, 'kafka', 'KILL', 'pid'),
-    heal: (scene) => runOk(scene, 'provision'),
+    heal: (scene) => scene.fams.succeed('provision'),
     finding: { id: 'host.service', target: '192.168.1.3/kafka', status: 'warn', says: /has no supervisor to restart it/ },
     exit: [1, 3],
   },
@@ -188,7 +183,7 @@ const ENSEMBLE: readonly Fault[] = [
   {
     name: 'two of three ZooKeeper servers down',
     inject: (scene) => stop(scene, 'zookeeper', 2),
-    heal: (scene) => runOk(scene, 'start', 'zookeeper'),
+    heal: (scene) => scene.fams.succeed('start', 'zookeeper'),
     finding: { id: 'zookeeper.quorum', target: 'cluster', status: 'crit' },
     exit: [1],
   },
@@ -198,7 +193,7 @@ const TOPICS: readonly Fault[] = [
   {
     name: 'probe topic deleted',
     inject: ({ faults }) => deleteTopic(faults, PROBE),
-    heal: (scene) => runOk(scene, 'provision'),
+    heal: (scene) => scene.fams.succeed('provision'),
     finding: { id: 'kafka.topics', target: PROBE, status: 'warn' },
     exit: [3],
   },
@@ -217,7 +212,7 @@ const TOPICS: readonly Fault[] = [
     heal: async (scene) => {
       await start(scene, 'kafka', 3);
       await waitForDeletion(scene.faults, PROBE);
-      await runOk(scene, 'provision');
+      await scene.fams.succeed('provision');
     },
     finding: { id: 'kafka.pending', target: 'cluster', status: 'warn', says: /topic deletion pending: fams-ops-probe/ },
     exit: [3],
@@ -236,7 +231,7 @@ const TOPICS: readonly Fault[] = [
     },
     heal: async (scene) => {
       await deleteTopic(scene.faults, TOPIC);
-      await runOk(scene, 'provision');
+      await scene.fams.succeed('provision');
     },
     finding: { id: 'kafka.topics', target: TOPIC, status: 'warn', says: /replica/ },
     exit: [3],
@@ -264,7 +259,7 @@ const FILES: readonly Fault[] = [
   {
     name: 'jar removed',
     inject: ({ faults }) => faults.run(2, ['sh', '-c', 'rm "$1"/libs/jopt-simple*', 'sh', SOFTWARE]),
-    heal: (scene) => runOk(scene, 'provision'),
+    heal: (scene) => scene.fams.succeed('provision'),
     finding: { id: 'host.bundle', target: '192.168.1.2', status: 'warn' },
     exit: [1, 3],
   },

@@ -13,7 +13,7 @@ export const BACKUP_ROWS: readonly Row[] = [
     command: 'backup',
     title: 'saves the records that kcat reads',
     test: async (cluster) => {
-      const { topics } = (await cluster.succeeds('backup', backupDir(cluster), '--topics', 'ord*')).result;
+      const { topics } = (await cluster.fams.succeed('backup', backupDir(cluster), '--topics', 'ord*')).result;
       expect(topics).toMatchObject([{ name: ORDERS, records: (await cluster.kcat.consume(ORDERS)).length }]);
     },
   },
@@ -21,8 +21,8 @@ export const BACKUP_ROWS: readonly Row[] = [
     command: 'restore',
     title: 'writes a copy that kcat cannot tell from the original',
     test: async (cluster) => {
-      await cluster.succeeds('restore', backupDir(cluster), '--as', COPY, '--staging', '--yes');
-      await cluster.succeeds('restore', backupDir(cluster), '--as', COPY, '--yes');
+      await cluster.fams.succeed('restore', backupDir(cluster), '--as', COPY, '--staging', '--yes');
+      await cluster.fams.succeed('restore', backupDir(cluster), '--as', COPY, '--yes');
       expect(await cluster.kcat.dump(COPY)).toEqual(await cluster.kcat.dump(ORDERS));
     },
   },
@@ -33,7 +33,9 @@ export const BACKUP_ROWS: readonly Row[] = [
       const keys = Array.from({ length: 20 }, (_, i) => `key-ü${i}`);
       const file = join(cluster.bed.home, 'lines.txt');
       await writeFile(file, keys.map((key) => `${key}:ours\r\n`).join(''));
-      expect((await cluster.succeeds('topics', 'produce', COPY, file, '--key-separator', ':')).result).toMatchObject({ acknowledged: 20 });
+      expect((await cluster.fams.succeed('topics', 'produce', COPY, file, '--key-separator', ':')).result).toMatchObject({
+        acknowledged: 20,
+      });
       await cluster.kcat.produceKeyed(
         COPY,
         keys.map((key) => `${key}:theirs`),
@@ -46,7 +48,7 @@ export const BACKUP_ROWS: readonly Row[] = [
           .toSorted();
       expect(placed('ours')).toHaveLength(20);
       expect(placed('ours')).toEqual(placed('theirs'));
-      await cluster.succeeds('topics', 'delete', COPY, '--confirm', COPY);
+      await cluster.fams.succeed('topics', 'delete', COPY, '--confirm', COPY);
     },
   },
 ];

@@ -1,8 +1,9 @@
 // Everything that differs between the two shared clusters: the inventory, and how kcat and Kafka's own tools are invoked.
 import type { Bed } from '../../support/bed.js';
+import { BASE } from '../../support/faults.js';
+import type { TestInventory } from '../../support/inventory.js';
 import { adminKcatFlags } from '../../support/kafka-4-client.js';
 import { Kcat } from '../../support/kcat.js';
-import { BASE } from '../../support/faults.js';
 import { DEFAULT_GENERATION, KAFKA_4, type StreamingGeneration } from '../../support/streaming-generations.js';
 import { GROUP_TOOL_TIMEOUT, nonEmptyLines, parseTable, type KafkaTools } from './kafka-tools.js';
 
@@ -34,9 +35,7 @@ export interface Generation {
   readonly software: StreamingGeneration;
   /** The streaming roles of each host. */
   readonly streamingRoles: readonly (readonly string[])[];
-  /** Top-level lines of the inventory. */
-  readonly inventory: string;
-  readonly brokerConfig: Readonly<Record<string, string | number>>;
+  readonly inventory: TestInventory;
   /** Directories in the home that `destroy` keeps. */
   readonly dataDirs: readonly string[];
   /** Flags of `drain` and `rebalance`. */
@@ -64,8 +63,7 @@ export const ZOOKEEPER: Generation = {
   id: 'zookeeper',
   software: DEFAULT_GENERATION,
   streamingRoles: [['spark-master', 'spark-worker', 'calculator'], ['spark-worker', 'calculator'], ['producer']],
-  inventory: '',
-  brokerConfig: { 'offsets.topic.num.partitions': 3 },
+  inventory: { kafka: { config: { 'offsets.topic.num.partitions': 3 } } },
   dataDirs: ['kafka-logs', 'zk_data'],
   reassignmentFlags: [],
   connect: (address) => ['--zookeeper', `${address}:2181`],
@@ -99,18 +97,23 @@ export const KRAFT: Generation = {
   software: KAFKA_4,
   // On one host only: Spark 4 is 280 MB to upload and unpack.
   streamingRoles: [['spark-master', 'spark-worker', 'calculator', 'producer'], [], []],
-  inventory: 'controller: { heap: 128m }\nusers: [{ name: shop, read: [orders] }]',
-  brokerConfig: {
-    'log.dirs': '/home/fams/kafka-logs,/home/fams/kafka-logs-2',
-    'log.cleaner.backoff.ms': 1000,
-    // A dynamic change of the cleaner's configs allocates a second buffer, and two of the default size exceed this heap.
-    'log.cleaner.dedupe.buffer.size': 8_000_000,
-    'log.segment.bytes': 100_000_000,
-    'message.max.bytes': 2_000_000,
-    'group.initial.rebalance.delay.ms': 0,
-    'offsets.topic.num.partitions': 3,
-    'transaction.state.log.num.partitions': 3,
-    'share.coordinator.state.topic.num.partitions': 3,
+  inventory: {
+    controller: { heap: '128m' },
+    users: [{ name: 'shop', read: ['orders'] }],
+    kafka: {
+      config: {
+        'log.dirs': '/home/fams/kafka-logs,/home/fams/kafka-logs-2',
+        'log.cleaner.backoff.ms': 1000,
+        // A dynamic change of the cleaner's configs allocates a second buffer, and two of the default size exceed this heap.
+        'log.cleaner.dedupe.buffer.size': 8_000_000,
+        'log.segment.bytes': 100_000_000,
+        'message.max.bytes': 2_000_000,
+        'group.initial.rebalance.delay.ms': 0,
+        'offsets.topic.num.partitions': 3,
+        'transaction.state.log.num.partitions': 3,
+        'share.coordinator.state.topic.num.partitions': 3,
+      },
+    },
   },
   dataDirs: ['kafka-controller', 'kafka-logs', 'kafka-logs-2'],
   reassignmentFlags: ['--throttle', '20MB'],

@@ -38,7 +38,7 @@ export const GROUP_ROWS: readonly Row[] = [
     command: 'groups show',
     title: "reports the same offsets and lag as Kafka's tool",
     test: async (cluster) => {
-      const { places } = (await cluster.succeeds('groups', 'show', BILLING.group)).result;
+      const { places } = (await cluster.fams.succeed('groups', 'show', BILLING.group)).result;
       const expected = await cluster.generation.groupOffsets(cluster.tools, BILLING.group, ORDERS);
       expect(expected).not.toEqual([]);
       expect(places.filter(({ committed }) => committed !== null)).toMatchObject(expected);
@@ -50,16 +50,16 @@ export const GROUP_ROWS: readonly Row[] = [
     test: async (cluster) => {
       const { generation, tools, kcat } = cluster;
       const reset = ['groups', 'reset', AUDIT.group, '--topic', ORDERS, '--to', 'earliest'];
-      await cluster.fails(2, 'QUESTION_UNANSWERED', ...reset);
+      await cluster.fams.fail(2, 'QUESTION_UNANSWERED', ...reset);
       const running = generation.consume(tools, { ...AUDIT, count: 1 });
       try {
         await expect.poll(() => listed(cluster), { timeout: DEADLINE_MS, interval: 1000 }).toContain('audit 1 0 keeps-up');
-        await cluster.fails(5, 'RISK_REFUSED', ...reset, '--yes');
+        await cluster.fams.fail(5, 'RISK_REFUSED', ...reset, '--yes');
       } finally {
         await kcat.produce(ORDERS, ['the record that ends the consumer']);
         await running;
       }
-      await cluster.succeeds(...reset, '--yes');
+      await cluster.fams.succeed(...reset, '--yes');
       const again = await generation.consume(tools, { ...AUDIT, count: await recordCount(cluster) });
       expect(nonEmptyLines(again).toSorted()).toEqual((await kcat.consume(ORDERS)).toSorted());
     },
@@ -68,7 +68,7 @@ export const GROUP_ROWS: readonly Row[] = [
     command: 'groups delete',
     title: "deletes the offsets, as confirmed by Kafka's tool",
     test: async (cluster) => {
-      for (const { group } of [BILLING, AUDIT]) await cluster.succeeds('groups', 'delete', group, '--yes');
+      for (const { group } of [BILLING, AUDIT]) await cluster.fams.succeed('groups', 'delete', group, '--yes');
       expect(await listed(cluster)).toEqual([]);
       expect((await cluster.generation.groupNames(cluster.tools)).filter((name) => !isConsoleGroup(name))).toEqual([]);
     },

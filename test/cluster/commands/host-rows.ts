@@ -32,9 +32,9 @@ export const HOST_ROWS: readonly Row[] = [
       const records = await sortedRecords(cluster.kcat);
       await cluster.bed.boot(EXTRA_HOST);
       await cluster.writeInventory({ hosts: [...HOSTS, EXTRA_HOST] });
-      await cluster.succeeds('provision');
+      await cluster.fams.succeed('provision');
       const before = await replicasOn(cluster, EXTRA_HOST);
-      const { moves } = (await cluster.succeeds('rebalance', ...NO_PAUSE, ...cluster.generation.reassignmentFlags)).result;
+      const { moves } = (await cluster.fams.succeed('rebalance', ...NO_PAUSE, ...cluster.generation.reassignmentFlags)).result;
       const gained = (await replicasOn(cluster, EXTRA_HOST)).filter((name) => !before.includes(name));
       expect(gained).not.toEqual([]);
       expect(moves.map(({ topic, partition }) => `${topic}/${partition}`)).toEqual(expect.arrayContaining(gained));
@@ -47,7 +47,7 @@ export const HOST_ROWS: readonly Row[] = [
     test: async (cluster) => {
       const { bed, kcat, tools, generation } = cluster;
       const records = await sortedRecords(kcat);
-      await cluster.succeeds('drain', bed.address(EXTRA_HOST), ...NO_PAUSE, ...generation.reassignmentFlags);
+      await cluster.fams.succeed('drain', bed.address(EXTRA_HOST), ...NO_PAUSE, ...generation.reassignmentFlags);
       expect(await replicasOn(cluster, EXTRA_HOST)).toEqual([]);
       expect(await cluster.underReplicated()).toEqual([]);
       expect(await sortedRecords(kcat)).toEqual(records);
@@ -62,7 +62,7 @@ export const HOST_ROWS: readonly Row[] = [
     essential: true,
     test: async (cluster) => {
       const { bed, kcat } = cluster;
-      await cluster.succeeds('destroy', '--confirm', 'fams', '--data', '--limit', bed.address(EXTRA_HOST));
+      await cluster.fams.succeed('destroy', '--confirm', 'fams', '--data', '--limit', bed.address(EXTRA_HOST));
       await cluster.writeInventory();
       // A Kafka 0.8 broker keeps former brokers in its metadata responses.
       if (cluster.generation.id === 'kraft')
@@ -79,14 +79,11 @@ export const HOST_ROWS: readonly Row[] = [
     test: async (cluster) => {
       const { bed, generation } = cluster;
       const [records, replicas] = [await sortedRecords(cluster.kcat), await replicasOn(cluster, 3)];
-      await bed.kill(3);
-      await bed.wipe(3);
-      await bed.newKey(3);
-      await bed.boot(3);
-      await cluster.fails(5, 'IDENTITY_REFUSED', 'provision');
-      const { checks } = (await cluster.succeeds('replace', bed.address(3))).result.verify;
+      await bed.reinstall(3);
+      await cluster.fams.fail(5, 'IDENTITY_REFUSED', 'provision');
+      const { verify } = (await cluster.fams.succeed('replace', bed.address(3))).result;
       await cluster.connect();
-      const quorum = checks.find(({ id, target }) => id === `${generation.software.voter}.quorum` && target === 'cluster');
+      const quorum = verify?.checks.find(({ id, target }) => id === `${generation.software.voter}.quorum` && target === 'cluster');
       expect(quorum).toMatchObject({ status: 'ok', value: '3/3' });
       expect(await replicasOn(cluster, 3)).toEqual(replicas);
       expect(await cluster.underReplicated()).toEqual([]);
@@ -102,9 +99,9 @@ export const TEARDOWN_ROWS: readonly Row[] = [
     slow: true,
     test: async (cluster) => {
       expect((await cluster.fams.run('destroy')).code).toBe(2);
-      await cluster.succeeds('destroy', '--confirm', 'fams');
+      await cluster.fams.succeed('destroy', '--confirm', 'fams');
       expect(await cluster.shell(2, 'ls')).toEqual(cluster.generation.dataDirs);
-      await cluster.succeeds('provision');
+      await cluster.fams.succeed('provision');
       await cluster.connect();
       expect(await cluster.kcat.consume(ORDERS)).toContain(FIRST_RECORD);
       expect(await new OffsetSamplers(cluster.bed, HOSTS).running()).toHaveLength(3);
@@ -114,7 +111,7 @@ export const TEARDOWN_ROWS: readonly Row[] = [
     command: 'destroy',
     title: 'with --data removes everything',
     test: async (cluster) => {
-      await cluster.succeeds('destroy', '--confirm', 'fams', '--data');
+      await cluster.fams.succeed('destroy', '--confirm', 'fams', '--data');
       expect(await new OffsetSamplers(cluster.bed, HOSTS).running()).toEqual([]);
       for (const host of HOSTS) expect((await cluster.shell(host, 'ls -A')).join()).not.toMatch(/kafka|spark|zk_data|\.fams-ops/);
     },

@@ -20,7 +20,7 @@ export const INSPECTION_ROWS: readonly Row[] = [
     command: 'check',
     title: 'recognizes the ports and the data of the provisioned cluster',
     test: async (cluster) => {
-      const { checks } = (await cluster.succeeds('check')).result;
+      const { checks } = (await cluster.fams.succeed('check')).result;
       expect(checks.filter(({ status }) => !['ok', 'skip'].includes(status))).toEqual([]);
       expect(checks.find(({ id }) => id === 'host.reach')?.message).toMatch(/^can reach .* on \d+ ports \([1-9]\d* in use\)/);
     },
@@ -29,7 +29,7 @@ export const INSPECTION_ROWS: readonly Row[] = [
     command: 'status',
     title: 'reports the broker ids that kcat sees and the pids of the JVMs',
     test: async (cluster) => {
-      const { services } = (await cluster.succeeds('status')).result;
+      const { services } = (await cluster.fams.succeed('status')).result;
       const { brokers } = await cluster.kcat.metadata();
       for (const host of HOSTS) {
         const address = cluster.bed.address(host);
@@ -45,7 +45,7 @@ export const INSPECTION_ROWS: readonly Row[] = [
     test: async (cluster) => {
       const ends = async (topic: string): Promise<number> => sum(await cluster.kcat.ends(topic, 3));
       const [probes, orders] = [await ends(PROBE_TOPIC), await ends(ORDERS)];
-      expect((await cluster.succeeds('verify', '--fast')).result.status).toBe('ok');
+      expect((await cluster.fams.succeed('verify', '--fast')).result.status).toBe('ok');
       expect(await ends(PROBE_TOPIC)).toBeGreaterThanOrEqual(probes + 3);
       expect(await ends(ORDERS)).toBe(orders);
     },
@@ -64,7 +64,7 @@ export const INSPECTION_ROWS: readonly Row[] = [
     command: 'whatif',
     title: 'predicts that the cluster survives the loss of one host, but not two',
     test: async (cluster) => {
-      expect((await cluster.succeeds('whatif')).result.canLose).toBe(1);
+      expect((await cluster.fams.succeed('whatif')).result.canLose).toBe(1);
       const { result } = await cluster.fams.run('whatif', '--lose', [2, 3].map((host) => cluster.bed.address(host)).join());
       const [{ offline = [], belowMinIsr = [], quorum } = {}] = result.hosts;
       expect(quorum).toBe(false);
@@ -97,7 +97,7 @@ export const INSPECTION_ROWS: readonly Row[] = [
     command: 'logs',
     title: "prints lines from each broker's log",
     test: async (cluster) => {
-      const { lines } = (await cluster.succeeds('logs', 'kafka', '-n', '5')).result;
+      const { lines } = (await cluster.fams.succeed('logs', 'kafka', '-n', '5')).result;
       for (const host of HOSTS) {
         const printed = lines.filter((one) => one.host === cluster.bed.address(host) && one.line.trim() !== '').map(({ line }) => line);
         expect(printed).not.toEqual([]);
@@ -110,7 +110,7 @@ export const INSPECTION_ROWS: readonly Row[] = [
     command: 'exec',
     title: 'passes its arguments unchanged',
     test: async (cluster) => {
-      const { hosts } = (await cluster.succeeds('exec', '--', 'printf', '[%s]', '$(id)', "it's; a\nline")).result;
+      const { hosts } = (await cluster.fams.succeed('exec', '--', 'printf', '[%s]', '$(id)', "it's; a\nline")).result;
       expect(hosts.map(({ stdout }) => stdout)).toEqual(HOSTS.map(() => "[$(id)][it's; a\nline]"));
     },
   },
@@ -123,7 +123,7 @@ export const INSPECTION_ROWS: readonly Row[] = [
       const markerOf = (host: number): string => `a recent line on host ${host}`;
       for (const host of HOSTS)
         await cluster.shell(host, `test -f ${BASE}/log/kafka.log && echo '${markerOf(host)}' >>${BASE}/log/kafka.log`);
-      expect((await cluster.succeeds('diag', '--output', archive)).result).toMatchObject({ missing: [] });
+      expect((await cluster.fams.succeed('diag', '--output', archive)).result).toMatchObject({ missing: [] });
       mkdirSync(folder);
       await execa('tar', ['-xzf', archive, '-C', folder, '--strip-components', '1']);
       const read = (path: string): string => readFileSync(join(folder, path), 'utf8');
@@ -147,7 +147,7 @@ export const INSPECTION_ROWS: readonly Row[] = [
     title: 'lists the brokers that kcat sees',
     only: 'zookeeper',
     test: async (cluster) => {
-      const { brokers } = (await cluster.succeeds('client-config')).result;
+      const { brokers } = (await cluster.fams.succeed('client-config')).result;
       expect(brokers.split(',')).toEqual((await cluster.kcat.metadata()).brokers.map(({ name }) => name).toSorted());
     },
   },
@@ -158,7 +158,7 @@ export const INSPECTION_ROWS: readonly Row[] = [
     test: async (cluster) => {
       const { bed, kcat, generation } = cluster;
       const file = join(bed.home, 'shop.properties');
-      const { brokers } = (await cluster.succeeds('client-config', '--user', 'shop', '--output', file)).result;
+      const { brokers } = (await cluster.fams.succeed('client-config', '--user', 'shop', '--output', file)).result;
       const tool = join(dirname(await softwareJars(generation.software.kafka)), 'bin', 'kafka-get-offsets.sh');
       const argv = [tool, '--bootstrap-server', brokers, '--command-config', file];
       const offsets = nonEmptyLines(stdoutOf(argv, await bed.operator(argv, { timeoutMs: DEADLINE_MS })));

@@ -18,8 +18,8 @@ export const BUILD_ROWS: readonly Row[] = [
       const plan = await cluster.fams.run('plan', '--exit-code');
       expect(plan.code, describeRun(plan)).toBe(10);
       expect(plan.result.changes).toBeGreaterThan(20);
-      await cluster.fails(1, 'NOT_READY', 'start');
-      await cluster.fails(1, 'NOT_READY', 'launch');
+      await cluster.fams.fail(1, 'NOT_READY', 'start');
+      await cluster.fams.fail(1, 'NOT_READY', 'launch');
       expect(await cluster.shell(1, 'ls -A')).not.toContain('.fams-ops');
     },
   },
@@ -28,11 +28,11 @@ export const BUILD_ROWS: readonly Row[] = [
     title: 'installs three brokers that kcat can use, and passes the console round trip',
     essential: true,
     test: async (cluster) => {
-      const { result } = await cluster.succeeds('provision');
+      const { result } = await cluster.fams.succeed('provision');
       await cluster.connect();
       const { bed, kcat, generation } = cluster;
-      expect(result.verify.status).toBe('ok');
-      expect(result.verify.checks.find(({ id }) => id === 'kafka.console')?.status).toBe('ok');
+      expect(result.verify?.status).toBe('ok');
+      expect(result.verify?.checks.find(({ id }) => id === 'kafka.console')?.status).toBe('ok');
       const { brokers } = await kcat.metadata();
       expect(brokers.map(({ name }) => name).toSorted()).toEqual(HOSTS.map((host) => `${bed.address(host)}:${generation.kcatPort}`));
       const partitions = await cluster.partitions(ORDERS);
@@ -46,7 +46,7 @@ export const BUILD_ROWS: readonly Row[] = [
     title: 'changes nothing the second time, and no port accepts an unauthenticated client',
     only: 'kraft',
     test: async (cluster) => {
-      expect((await cluster.succeeds('provision')).result.changes).toBe(0);
+      expect((await cluster.fams.succeed('provision')).result.changes).toBe(0);
       expect(await unauthenticatedAccess(cluster.bed, 1, [9092, 9093, 9094, 9095])).toEqual([]);
     },
   },
@@ -57,11 +57,11 @@ export const CHANGE_ROWS: readonly Row[] = [
     command: 'provision',
     title: 'leaves a used cluster unchanged: no restart and no lock',
     test: async (cluster) => {
-      const state = async (): Promise<unknown> => [await cluster.services(), await cluster.shell(1, `ls -a ${BASE}`)];
+      const state = async (): Promise<unknown> => [await cluster.fams.processes(), await cluster.shell(1, `ls -a ${BASE}`)];
       const before = await state();
-      expect((await cluster.succeeds('provision')).result.changes).toBe(0);
+      expect((await cluster.fams.succeed('provision')).result.changes).toBe(0);
       expect(await state()).toEqual(before);
-      await cluster.succeeds('plan', '--exit-code');
+      await cluster.fams.succeed('plan', '--exit-code');
     },
   },
   {
@@ -73,8 +73,8 @@ export const CHANGE_ROWS: readonly Row[] = [
       const script = `grep -hE ' (WARN|ERROR|FATAL) ' ${BASE}/log/zookeeper.log ${BASE}/log/kafka.log | grep -v 'caught end of stream' || :`;
       const warnings = async (): Promise<readonly string[]> => (await Promise.all(HOSTS.map((host) => cluster.shell(host, script)))).flat();
       const before = await warnings();
-      await cluster.succeeds('provision');
-      await cluster.succeeds('verify', '--fast');
+      await cluster.fams.succeed('provision');
+      await cluster.fams.succeed('verify', '--fast');
       expect((await warnings()).filter((line) => !before.includes(line))).toEqual([]);
     },
   },
@@ -83,7 +83,7 @@ export const CHANGE_ROWS: readonly Row[] = [
     title: 'shows a changed broker config as a rolling restart, with the diff',
     test: async (cluster) => {
       await cluster.writeInventory();
-      const { actions } = (await cluster.succeeds('plan')).result;
+      const { actions } = (await cluster.fams.succeed('plan')).result;
       const kinds = actions.map(({ kind }) => kind).toSorted();
       expect(kinds).toEqual(['elect', 'file', 'file', 'file', 'service-restart', 'service-restart', 'service-restart']);
       expect(actions.find(({ kind }) => kind === 'file')?.diff).toMatch(/^\+log\.retention\.hours=48$/m);
@@ -94,7 +94,7 @@ export const CHANGE_ROWS: readonly Row[] = [
     title: 'performs a rolling restart under load without losing acknowledged records',
     test: async (cluster) => {
       const { kcat, generation } = cluster;
-      const before = await cluster.services();
+      const before = await cluster.fams.processes();
       const brokers = kcat.watchBrokers();
       const writing = kcat.write(ORDERS, 'roll');
       const run = await cluster.fams.run('provision').finally(() => writing.stop());
@@ -105,7 +105,7 @@ export const CHANGE_ROWS: readonly Row[] = [
       const stored = new Set(await kcat.consume(ORDERS));
       expect(writing.acknowledged.length).toBeGreaterThan(0);
       expect(writing.acknowledged.filter((line) => !stored.has(line))).toEqual([]);
-      const unchanged = (await cluster.services()).filter((service) => before.includes(service) && service.includes(' running '));
+      const unchanged = (await cluster.fams.processes()).filter((service) => before.includes(service) && service.includes(' running '));
       expect(unchanged.map((service) => service.split(' ')[1])).toEqual(HOSTS.map(() => generation.software.voter));
     },
   },
@@ -114,14 +114,14 @@ export const CHANGE_ROWS: readonly Row[] = [
     title: 'refuses an inventory with different data directories',
     slow: true,
     test: async (cluster) => {
-      const before = await cluster.services();
+      const before = await cluster.fams.processes();
       await cluster.writeInventory({ brokerConfig: { ...RETENTION, 'log.dirs': '/home/fams/elsewhere' } });
       try {
-        for (const command of ['plan', 'provision']) await cluster.fails(5, 'DATA_REFUSED', command);
+        for (const command of ['plan', 'provision']) await cluster.fams.fail(5, 'DATA_REFUSED', command);
       } finally {
         await cluster.writeInventory();
       }
-      expect(await cluster.services()).toEqual(before);
+      expect(await cluster.fams.processes()).toEqual(before);
     },
   },
 ];

@@ -4,10 +4,10 @@ import { expectDocumented } from '../../cli/documented.js';
 import { BASE, Faults } from '../../support/faults.js';
 import { OffsetSamplers } from '../../support/offset-samplers.js';
 import { waitUntil } from '../../support/wait-until.js';
+import { backupDir } from './backup-rows.js';
 import { HOSTS } from './generations.js';
 import { stdoutOf } from './kafka-tools.js';
 import { FIRST_RECORD } from './provision-rows.js';
-import { backupDir } from './backup-rows.js';
 import type { Row } from './row.js';
 import { DEADLINE_MS, ORDERS, PARTITIONS, type SharedCluster } from './shared-cluster.js';
 
@@ -55,11 +55,11 @@ export const SERVICE_ROWS: readonly Row[] = [
     command: 'stop',
     title: 'stops all processes, and verify reports that the cluster is down',
     test: async (cluster) => {
-      await cluster.succeeds('stop');
+      await cluster.fams.succeed('stop');
       expect(await jvmCounts(cluster)).toEqual([0, 0, 0]);
       expect(await new OffsetSamplers(cluster.bed, HOSTS).running()).toEqual([]);
       // The streaming tier has not been launched.
-      const installed = (await cluster.services()).filter((service) => !service.includes(' absent '));
+      const installed = (await cluster.fams.processes()).filter((service) => !service.includes(' absent '));
       expect(installed.map((service) => service.split(' ').slice(1, 3).join(' '))).toEqual(
         [cluster.generation.software.voter, 'kafka'].flatMap((component) => HOSTS.map(() => `${component} stopped`)),
       );
@@ -71,11 +71,11 @@ export const SERVICE_ROWS: readonly Row[] = [
     title: 'starts the cluster with its records, but not the services that were never launched',
     essential: true,
     test: async (cluster) => {
-      await cluster.succeeds('start');
-      await cluster.succeeds('verify', '--fast');
+      await cluster.fams.succeed('start');
+      await cluster.fams.succeed('verify', '--fast');
       expect(await jvmCounts(cluster)).toEqual([2, 2, 2]);
       expect(await cluster.kcat.consume(ORDERS)).toContain(FIRST_RECORD);
-      expect((await cluster.fails(1, 'NOT_READY', 'start', 'calculator')).error.todo.join()).toContain('fams-ops launch');
+      expect((await cluster.fams.fail(1, 'NOT_READY', 'start', 'calculator')).todo.join()).toContain('fams-ops launch');
     },
   },
   {
@@ -83,13 +83,13 @@ export const SERVICE_ROWS: readonly Row[] = [
     title: 'restarts only the selected services on one host, and waits until the replicas are in sync',
     test: async (cluster) => {
       const { bed, fams, generation } = cluster;
-      const before = await cluster.services();
+      const before = await cluster.fams.processes();
       const restart = fams.argv('restart', generation.software.voter, 'kafka', '--limit', bed.address(3));
       // Run under a different hostname, which the `history` row checks.
       const argv = ['unshare', '--uts', 'sh', '-c', `hostname ${OTHER_MACHINE}; exec "$@"`, 'sh', ...restart];
       stdoutOf(argv, await bed.operator(argv, { timeoutMs: 2 * DEADLINE_MS }));
       expect(await cluster.underReplicated()).toEqual([]);
-      const changed = (await cluster.services()).filter((service) => !before.includes(service));
+      const changed = (await cluster.fams.processes()).filter((service) => !before.includes(service));
       expect(changed.map((service) => service.split(' ').slice(0, 3).join(' '))).toEqual(
         [generation.software.voter, 'kafka'].map((component) => `${bed.address(3)} ${component} running`),
       );
@@ -104,18 +104,18 @@ export const SERVICE_ROWS: readonly Row[] = [
       const all = HOSTS.map((host) => bed.address(host)).join();
       await tools.run(...configure(ORDERS, { 'retention.ms': '7200000' }));
       await cluster.shell(2, `sh ${BASE}/bin/service.sh restart ${BASE} kafka 60`);
-      const { result } = await cluster.succeeds('history');
+      const { result } = await cluster.fams.succeed('history');
       await tools.run(...configure(ORDERS, { 'retention.ms': null }));
       await expect.poll(() => cluster.underReplicated(), { timeout: DEADLINE_MS }).toEqual([]);
       // Restores the preferred leaders on the restarted broker.
-      await cluster.succeeds('provision');
+      await cluster.fams.succeed('provision');
 
       expectDocumented('history', result);
       const events = result.events
-        .filter(({ command = '' }) => !command.startsWith('groups '))
-        .map(({ machine, command, changes }) => [
-          ...(machine === undefined ? ['outside'] : [machine === OTHER_MACHINE ? 'another' : 'we', command]),
-          ...changes.slice(0, 1).map(({ of, what, from, to, hosts }) => [of, what, from, to, hosts.join()]),
+        .filter((event) => event.kind !== 'run' || !event.command.startsWith('groups '))
+        .map((event) => [
+          ...(event.kind === 'run' ? [event.machine === OTHER_MACHINE ? 'another' : 'we', event.command] : ['outside']),
+          ...event.changes.slice(0, 1).map(({ of, what, from, to, hosts }) => [of, what, from, to, hosts.join()]),
         ]);
       const crash = ['outside', ['kafka', expect.stringMatching(KILLED), undefined, undefined, bed.address(1)]];
       const restored = (records: string): readonly unknown[] => [

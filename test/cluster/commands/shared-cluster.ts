@@ -1,7 +1,6 @@
 // The three-host cluster that all rows of the command table share, with the independent clients that check them.
-import { expect } from 'vitest';
 import type { Bed } from '../../support/bed.js';
-import { describeRun, Fams, type CliRun } from '../../support/fams.js';
+import { Fams } from '../../support/fams.js';
 import type { Kcat, KcatTopic } from '../../support/kcat.js';
 import { TOPIC } from '../../support/streaming-generations.js';
 import { HOSTS, type Generation } from './generations.js';
@@ -64,38 +63,21 @@ export class SharedCluster {
 
   writeInventory({ hosts = HOSTS, brokerConfig = RETENTION, verify = {} }: InventoryOptions = {}): Promise<void> {
     const { software, streamingRoles, inventory } = this.generation;
-    const rolesOf = (host: number): readonly string[] =>
+    const rolesOf = (host: number): string[] =>
       host === EXTRA_HOST ? ['kafka'] : [software.voter, 'kafka', ...(streamingRoles[host - 1] ?? [])];
-    const config = JSON.stringify({ ...this.generation.brokerConfig, ...brokerConfig });
-    return this.fams.writeText(`cluster: fams
-ssh: { identityFile: ${this.bed.keyFile} }
-hosts:
-${hosts.map((host) => `  - { address: ${this.bed.address(host)}, roles: [${rolesOf(host).join(', ')}] }`).join('\n')}
-kafka: { version: ${software.kafka.version}, heap: 256m, jvmOptions: [-XX:TieredStopAtLevel=1], config: ${config} }
-topics: [{ name: ${TOPIC}, partitions: 3 }, { name: ${ORDERS}, partitions: 3 }]
-# Two clusters share the test machine, so latency is not meaningful here.
-verify: ${JSON.stringify({ 'kafka.round-trip': { warnMs: 60_000 }, ...verify })}
-spark: { workerCores: 1 }
-streaming:
-  producer: { every: 100ms, messages: [80, 120], seed: 7 }
-  # A frozen driver keeps its cores, so the standby needs a free one.
-  calculator: { top: 200, interval: 1s, cores: 1 }
-${inventory}
-`);
-  }
-
-  /** Runs fams-ops and expects exit code 0. */
-  async succeeds(...args: readonly string[]): Promise<CliRun> {
-    const run = await this.fams.run(...args);
-    expect(run.code, `fams-ops ${args.join(' ')}: ${describeRun(run)}`).toBe(0);
-    return run;
-  }
-
-  /** Runs fams-ops and expects an error. */
-  async fails(exitCode: number, errorCode: string, ...args: readonly string[]): Promise<CliRun> {
-    const run = await this.fams.run(...args);
-    expect(run, `fams-ops ${args.join(' ')}: ${describeRun(run)}`).toMatchObject({ code: exitCode, error: { code: errorCode } });
-    return run;
+    return this.fams.writeInventory(inventory, {
+      hosts: hosts.map((host) => ({ address: host, roles: rolesOf(host) })),
+      kafka: { version: software.kafka.version, heap: '256m', config: brokerConfig },
+      topics: [TOPIC, ORDERS].map((name) => ({ name, partitions: 3 })),
+      // Two clusters share the test machine, so latency is not meaningful here.
+      verify: { 'kafka.round-trip': { warnMs: 60_000 }, ...verify },
+      spark: { workerCores: 1 },
+      streaming: {
+        producer: { every: '100ms', messages: [80, 120], seed: 7 },
+        // A frozen driver keeps its cores, so the standby needs a free one.
+        calculator: { top: 200, interval: '1s', cores: 1 },
+      },
+    });
   }
 
   /** Runs `topics tail`, which prints one JSON object per record. */
@@ -108,12 +90,6 @@ ${inventory}
   /** Runs a shell script as the cluster user and returns its non-empty output lines. */
   async shell(host: number, script: string): Promise<readonly string[]> {
     return nonEmptyLines(stdoutOf([script], await this.bed.user(host, ['sh', '-c', script], { timeoutMs: DEADLINE_MS })));
-  }
-
-  /** Returns one line per service. The line changes when the service restarts. */
-  async services(): Promise<readonly string[]> {
-    const { result } = await this.fams.run('status');
-    return result.services.map((one) => `${one.host} ${one.component} ${one.state} ${String(one.pid)} ${String(one.startedAt)}`);
   }
 
   /** Returns the partitions according to kcat, or none if the topic does not exist. */

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { expectDocumented } from '../../cli/documented.js';
-import { describeRun } from '../../support/fams.js';
+import { describeRun, LATE_BATCHES } from '../../support/fams.js';
 import { linesOf, listed, recount } from '../../support/recount.js';
 import { TOPIC } from '../../support/streaming-generations.js';
 import { Streaming } from '../../support/streaming.js';
@@ -19,9 +19,7 @@ export const STREAMING_ROWS: readonly Row[] = [
     title: 'starts Spark and the jobs, and the first hot list is correct',
     test: async (cluster) => {
       const { bed, fams, generation } = cluster;
-      const run = await fams.run('launch');
-      // On a busy machine, the first batches on cold JVMs may be late.
-      expect([0, 3], describeRun(run)).toContain(run.code);
+      const run = await fams.succeedDespite(LATE_BATCHES, 'launch');
       const stream = streamOf(cluster);
       const document = await stream.newest();
       const lines = linesOf(document, await stream.log());
@@ -47,24 +45,21 @@ export const STREAMING_ROWS: readonly Row[] = [
     title: 'and provision change nothing the second time',
     slow: true,
     test: async (cluster) => {
-      const run = await cluster.fams.run('launch');
-      // Late batches depend on the load of the test machine.
-      const problems = run.result.verify.checks.filter(({ id, status }) => !['ok', 'skip'].includes(status) && id !== 'calculator.batch');
-      expect([run.result.changes, problems], describeRun(run)).toEqual([0, []]);
-      expect((await cluster.succeeds('provision')).result.changes).toBe(0);
+      expect((await cluster.fams.succeedDespite(LATE_BATCHES, 'launch')).result.changes).toBe(0);
+      expect((await cluster.fams.succeed('provision')).result.changes).toBe(0);
     },
   },
   {
     command: 'hot',
     title: 'matches the per-page totals of the topic once the producer is stopped',
     test: async (cluster) => {
-      await cluster.succeeds('launch', '--stop', 'producer');
+      await cluster.fams.succeed('launch', '--stop', 'producer');
       const stream = streamOf(cluster);
       const document = await stream.caughtUp();
       const lines = await cluster.kcat.consume(TOPIC);
       expect([document.records, document.malformed, listed(document)]).toEqual([lines.length, 0, recount(lines)]);
       expect(Object.values(document.offsets)).toEqual((await stream.ends()).map((next) => ({ from: 0, next })));
-      const shown = await cluster.succeeds('hot', '--once');
+      const shown = await cluster.fams.succeed('hot', '--once');
       expect(shown.result).toMatchObject({ stale: false, records: lines.length, malformed: 0, top: recount(lines) });
       const { producer } = (await cluster.fams.run('status')).result;
       expect(producer).toMatchObject({ failed: 0, acknowledged: producer?.sent });
@@ -105,15 +100,15 @@ export const STREAMING_ROWS: readonly Row[] = [
     command: 'launch',
     title: '--stop stops the streaming tier, and an intentionally stopped calculator is only a warning',
     test: async (cluster) => {
-      await cluster.succeeds('launch', '--stop', 'calculator');
+      await cluster.fams.succeed('launch', '--stop', 'calculator');
       const run = await cluster.fams.run('verify', '--fast');
       expect(run.code, describeRun(run)).toBe(3);
       expect(run.result.checks.find(({ id }) => id === 'calculator.counts')?.status).toBe('skip');
       expect(run.result.checks.find(({ id, status }) => id === 'host.service' && status === 'warn')?.message).toBe(
         'was stopped intentionally',
       );
-      await cluster.succeeds('launch', '--stop');
-      const running = (await cluster.services()).filter((service) => service.includes(' running '));
+      await cluster.fams.succeed('launch', '--stop');
+      const running = (await cluster.fams.processes()).filter((service) => service.includes(' running '));
       expect(new Set(running.map((service) => service.split(' ')[1]))).toEqual(new Set([cluster.generation.software.voter, 'kafka']));
     },
   },

@@ -17,7 +17,7 @@ export const TOPIC_ROWS: readonly Row[] = [
       const { kcat } = cluster;
       const records = Array.from({ length: 40 }, (_, i) => `page${i % 8}|${i}`);
       await kcat.produce(ORDERS, records, 'snappy');
-      const { topics } = (await cluster.succeeds('topics')).result;
+      const { topics } = (await cluster.fams.succeed('topics')).result;
       expect(topics.map(({ name }) => name).toSorted()).toEqual((await kcat.metadata()).topics.map(({ topic }) => topic).toSorted());
       expect(topics.find(({ name }) => name === ORDERS)).toMatchObject({
         records: sum(await kcat.ends(ORDERS, 3)) - sum(await kcat.begins(ORDERS, 3)),
@@ -29,7 +29,7 @@ export const TOPIC_ROWS: readonly Row[] = [
     command: 'topics show',
     title: 'reports the leaders, replicas and offsets that kcat sees',
     test: async (cluster) => {
-      const { result } = await cluster.succeeds('topics', 'show', ORDERS);
+      const { result } = await cluster.fams.succeed('topics', 'show', ORDERS);
       const [begins, ends] = [await cluster.kcat.begins(ORDERS, 3), await cluster.kcat.ends(ORDERS, 3)];
       expect(result.partitions).toMatchObject(
         (await cluster.partitions(ORDERS)).map(({ partition, leader, replicas }) => ({
@@ -60,14 +60,14 @@ export const TOPIC_ROWS: readonly Row[] = [
     test: async (cluster) => {
       await cluster.tools.run('kafka-topics.sh', '--create', '--topic', 'by-hand', '--partitions', '2', '--replication-factor', '3');
       await expect.poll(() => cluster.partitions('by-hand'), { timeout: DEADLINE_MS }).toHaveLength(2);
-      expect((await cluster.succeeds('plan')).result.notes.join()).toContain('"fams-ops topics delete by-hand"');
-      await cluster.fails(2, 'QUESTION_UNANSWERED', 'topics', 'delete', 'by-hand');
-      expect((await cluster.succeeds('topics', 'delete', 'by-hand', '--confirm', 'by-hand')).result.changes).toBe(1);
+      expect((await cluster.fams.succeed('plan')).result.notes.join()).toContain('"fams-ops topics delete by-hand"');
+      await cluster.fams.fail(2, 'QUESTION_UNANSWERED', 'topics', 'delete', 'by-hand');
+      expect((await cluster.fams.succeed('topics', 'delete', 'by-hand', '--confirm', 'by-hand')).result.changes).toBe(1);
       expect(await cluster.partitions('by-hand')).toEqual([]);
       // Kafka 4 renames the directories to *-delete and removes them a minute later.
       const left = await Promise.all(HOSTS.map((host) => cluster.shell(host, 'ls kafka-logs*')));
       expect(left.flat().filter((name) => name.startsWith('by-hand') && !name.endsWith('-delete'))).toEqual([]);
-      await cluster.fails(5, 'DATA_REFUSED', 'topics', 'delete', TOPIC, '--confirm', TOPIC);
+      await cluster.fams.fail(5, 'DATA_REFUSED', 'topics', 'delete', TOPIC, '--confirm', TOPIC);
     },
   },
 ];

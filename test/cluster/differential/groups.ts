@@ -1,6 +1,7 @@
 // Compares `groups` and `groups show` with Kafka's tools for consumer, streams and share groups.
 import { beforeAll, describe, expect, it } from 'vitest';
-import { describeRun, type ResultJson } from '../../support/fams.js';
+import type { GroupsResult } from '../../../src/flows/groups.js';
+import { describeRun } from '../../support/fams.js';
 import { isConsoleGroup } from '../commands/generations.js';
 import { sum, type SharedCluster } from '../commands/shared-cluster.js';
 import { groups, type GroupPartition, type Groups } from './kafka-tool-output.js';
@@ -23,10 +24,10 @@ export function describeGroups(cluster: () => SharedCluster): void {
   describe('groups', () => {
     let types: Groups['types'];
     let partitions: readonly GroupPartition[];
-    let listed: ResultJson['groups'];
+    let listed: GroupsResult['groups'];
     beforeAll(async () => {
       ({ types, partitions } = await groups(cluster().tools));
-      listed = (await cluster().succeeds('groups')).result.groups;
+      listed = (await cluster().fams.succeed('groups')).result.groups;
     });
 
     const partitionsOf = (name: string): readonly GroupPartition[] =>
@@ -50,7 +51,7 @@ export function describeGroups(cluster: () => SharedCluster): void {
     });
 
     it.each(GROUPS.map(({ name }) => name))('show %s reports the offset, lag and member of each partition', async (name) => {
-      const run = await cluster().succeeds('groups', 'show', name);
+      const run = await cluster().fams.succeed('groups', 'show', name);
       const expected = partitionsOf(name);
       const places = run.result.places.map((place) => ({ ...place, group: name })).toSorted(byPartition);
       const isListed = (place: (typeof places)[number]): boolean => expected.some((one) => byPartition(one, place) === 0);
@@ -60,13 +61,13 @@ export function describeGroups(cluster: () => SharedCluster): void {
     });
 
     it('show also lists partitions without a committed offset', async () => {
-      const { places } = (await cluster().succeeds('groups', 'show', 'partial:eu/1')).result;
+      const { places } = (await cluster().fams.succeed('groups', 'show', 'partial:eu/1')).result;
       expect(places.toSorted(byPartition).map(({ committed }) => committed)).toEqual([4, null]);
     });
 
     it('reset --to latest moves a group to the high watermarks, past an open transaction and in partitions without an offset', async () => {
       const { generation, tools } = cluster();
-      await cluster().succeeds('groups', 'reset', 'partial:eu/1', '--to', 'latest', '--yes');
+      await cluster().fams.succeed('groups', 'reset', 'partial:eu/1', '--to', 'latest', '--yes');
       expect((await generation.groupOffsets(tools, 'partial:eu/1', 'payments')).map(({ lag }) => lag)).toEqual([0, 0]);
     });
   });

@@ -64,7 +64,7 @@ export function describeTopics(cluster: () => SharedCluster): void {
     });
 
     it('lists every topic with its records, bytes and effective retention', async () => {
-      const { topics } = (await cluster().succeeds('topics')).result;
+      const { topics } = (await cluster().fams.succeed('topics')).result;
       expect(topics.map(({ name }) => name).toSorted()).toEqual([...new Set(end.map(({ topic }) => topic))].toSorted());
       for (const topic of topics) {
         const { name } = topic;
@@ -79,7 +79,7 @@ export function describeTopics(cluster: () => SharedCluster): void {
     });
 
     it.each(SHOWN)('show %s reports the offsets, the size of each replica, and every config with its source', async (topic) => {
-      const { result } = await cluster().succeeds('topics', 'show', topic);
+      const { result } = await cluster().fams.succeed('topics', 'show', topic);
       const partitions = result.partitions.map((one) => ({ ...one, copies: one.copies.toSorted((a, b) => a.broker - b.broker) }));
       expect.soft(partitions).toMatchObject(
         offsetsOf(end, topic).map((endOffset, partition) => ({

@@ -1,6 +1,8 @@
 // Compares `verify` with kafka-transactions.sh, kafka-configs.sh, kafka-acls.sh and kafka-log-dirs.sh, and runs its remedies.
 import { beforeAll, describe, expect, it } from 'vitest';
-import { describeRun, type CheckJson, type CliRun } from '../../support/fams.js';
+import type { VerifyResult } from '../../../src/flows/verify.js';
+import type { CheckReport } from '../../../src/model/check.js';
+import { describeRun, type CliRun } from '../../support/fams.js';
 import { HOSTS } from '../commands/generations.js';
 import { parseTable } from '../commands/kafka-tools.js';
 import { DEADLINE_MS, type SharedCluster } from '../commands/shared-cluster.js';
@@ -11,19 +13,19 @@ const CAUSED_BY_WORKLOAD = ['kafka.dynamic-config', 'kafka.transactions', 'kafka
 const OWN_CONFIG = 'min.insync.replicas';
 const SECOND_LOG_DIR = '/home/fams/kafka-logs-2';
 
-const hasRemedy = ({ fix }: CheckJson): boolean => /\bbin\/kafka-/.test(fix);
+const hasRemedy = ({ fix }: CheckReport): boolean => /\bbin\/kafka-/.test(fix);
 const aclText = (acl: Acl): string => Object.values(acl).join(' ');
 
 /** @param managedAcls returns the ACLs that existed before the workload */
 export function describeVerify(cluster: () => SharedCluster, managedAcls: () => readonly Acl[]): void {
   describe('verify', () => {
-    let verified: CliRun;
+    let verified: CliRun<VerifyResult>;
     beforeAll(async () => {
       await cluster().writeInventory({ verify: { 'kafka.transactions': { warnSeconds: 1 } } });
       verified = await cluster().fams.run('verify', '--fast', '--only', 'kafka');
     });
 
-    const findings = (check: string): readonly CheckJson[] => verified.result.checks.filter(({ id }) => id === check);
+    const findings = (check: string): readonly CheckReport[] => verified.result.checks.filter(({ id }) => id === check);
     const openTransactions = async (): Promise<readonly string[]> =>
       (await transactions(cluster().tools)).filter(({ state }) => state === 'Ongoing').map(({ id }) => id);
     const unmanagedAcls = async (): Promise<readonly Acl[]> =>
@@ -94,7 +96,7 @@ export function describeVerify(cluster: () => SharedCluster, managedAcls: () => 
       ]);
       expect({ open, dynamic, users }).toEqual({ open: [], dynamic: [], users: ['shop'] });
       expect(all.map(aclText).toSorted()).toEqual(managedAcls().map(aclText).toSorted());
-      await cluster().succeeds('verify', '--only', CAUSED_BY_WORKLOAD.join());
+      await cluster().fams.succeed('verify', '--only', CAUSED_BY_WORKLOAD.join());
     });
 
     it('reports an offline log directory', async () => {
