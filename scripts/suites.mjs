@@ -1,10 +1,12 @@
-// Runs all test suites. Most wait for real processes and can time out on a busy machine, so failed files are retried once on their own, and
+// Runs lint and all test suites. Arguments go to Vitest; of the shards of `--shard K/N`, only the first runs lint.
+// Most suites wait for real processes and can time out on a busy machine, so failed files are retried once on their own, and
 // the retry is reported. A second failure is final.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
 import { formatTestSummary } from './summary.mjs';
 import { addSbinToPath, installAdvice } from './tools.mjs';
 
@@ -16,6 +18,12 @@ delete process.env.NODE_EXTRA_CA_CERTS;
 addSbinToPath();
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
+const { shard = '1/1' } = parseArgs({ options: { shard: { type: 'string' } }, strict: false }).values;
+if (parseInt(shard) === 1 && spawnSync(process.execPath, [join(root, 'scripts', 'lint.mjs')], { stdio: 'inherit' }).status !== 0) {
+  process.stdout.write(formatTestSummary([], 1));
+  process.exit(1);
+}
+
 const folder = mkdtempSync(join(tmpdir(), 'fams-suites-'));
 const print = (text) => process.stdout.write(`${text}\n`);
 
