@@ -1,7 +1,6 @@
 // Fills the disk of each host in turn and then frees it. All services and the hot list must recover.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import type { CheckReport } from '../../src/model/check.js';
 import { describeCluster } from '../support/cluster-fixture.js';
 import { hostsWith } from '../support/inventory.js';
 import { waitUntil } from '../support/wait-until.js';
@@ -18,11 +17,6 @@ describeCluster('a full disk', { hosts: 3, disk: 'loop:1400m', inventory, deploy
     return off.length === 0 || off.map(({ host, component, state }) => `${component} on ${host}: ${state}`).join(', ');
   };
 
-  /** Uses `verify`, which reads ZooKeeper, because Kafka 0.8.2.1 brokers report a stale ISR. */
-  const isrProblem = async (): Promise<CheckReport | undefined> =>
-    (await fams.run('verify', '--only', 'kafka.isr')).result.checks.find(({ status }) => status === 'warn' || status === 'crit');
-  const inSync = async (): Promise<true | string> => (await isrProblem())?.message ?? true;
-
   it.each([
     [2, 'the worker and its executor'],
     [1, 'the master and the driver'],
@@ -31,17 +25,15 @@ describeCluster('a full disk', { hosts: 3, disk: 'loop:1400m', inventory, deploy
     await bed.fill(host);
     await sleep(FULL_MS);
     const run = await fams.run('verify', '--fast');
-    expect(run.result.checks.filter(({ id, status }) => id === 'host.ports' && status === 'crit')).toEqual([]);
+    const critical = run.result.checks.filter(({ status }) => status === 'crit').map(({ id }) => id);
+    expect(critical).toContain('host.disk');
+    expect(critical).not.toContain('host.ports');
     await bed.drain(host);
     const drained = Date.now();
     await waitUntil('all services to run', RECOVERY_MS, running);
-    // The broker either catches up on its own or needs the restart that verify suggests.
-    await waitUntil('all replicas to be in sync', RECOVERY_MS, inSync).catch(async () => {
-      const [, command = ''] = /"fams-ops ([^"]*)"/.exec((await isrProblem())?.fix ?? '') ?? [];
-      expect(command).toMatch(/^restart kafka --limit /);
-      await stream.done(...command.split(' '));
-      await waitUntil('all replicas to be in sync', RECOVERY_MS, inSync);
-    });
+    // A Kafka 0.8 broker may lose a replica fetcher to a full disk. The restart is the remedy, and waits until all replicas are in sync.
+    await fams.succeed('restart', 'kafka', '--limit', bed.address(host));
+    await fams.succeed('verify', '--only', 'kafka.isr');
     await stream.listOf(
       'a hot list after the disk was freed',
       ({ batchTime }) => Date.parse(batchTime) > drained + 10_000 || batchTime,

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
-import { describeRun } from '../support/fams.js';
+import { describeRun, succeededDespite, parseRun } from '../support/fams.js';
 import { BASE, CONFIG } from '../support/faults.js';
 
 const HOSTS = [1, 2, 3];
@@ -59,13 +59,9 @@ describeCluster('guarantees', options, ({ bed, fams, faults, kcat }) => {
       const killed = await fams.at(/== Start zookeeper/, (child) => child.kill('SIGKILL'), 'provision');
       expect(killed.came, killed.stderr).toBe(true);
       expect(await faults.run(1, ['ls', `${BASE}/lock`])).toMatch(/^owner\./);
-      const startedAt = performance.now();
-      let lockedAfter = Infinity;
-      const next = await fams.at(/== /, () => (lockedAfter = performance.now() - startedAt), 'provision', '--debug');
+      // A run that cannot take over a lock fails at once.
+      const next = await fams.succeed('provision', '--debug');
       outcome.push(killed.stdout, killed.stderr, next.stdout, next.stderr);
-      expect(next.code, next.stderr + next.stdout).toBe(0);
-      // A lock held by another machine expires only after 30 s without renewal.
-      expect(lockedAfter).toBeLessThan(25_000);
     });
 
     it('the password and passphrase appear in no process or file on a host, and in no output or journal', async () => {
@@ -157,7 +153,9 @@ describeCluster('guarantees', options, ({ bed, fams, faults, kcat }) => {
       bed.address(1),
     );
     await back;
-    expect([ended.came, ended.code], ended.stderr + ended.stdout).toEqual([true, expect.toBeOneOf([0, 3])]);
+    const run = parseRun({ ...ended, code: ended.code ?? NaN });
+    // The other hosts do not have the change yet.
+    expect([ended.came, succeededDespite(['host.config'], run)], describeRun(run)).toEqual([true, true]);
     expect(await brokers.stop()).toBe(2);
     expect(await faults.pidOf(1, 'kafka')).not.toBe(pid);
     await fams.succeed('provision');

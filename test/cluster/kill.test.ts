@@ -14,10 +14,7 @@ const KILL_POINTS = [
 
 describeCluster('kill -9 of fams-ops', { hosts: 3, deploy: 'nothing' }, ({ fams, faults }) => {
   it('at five points of the first provision still results in a healthy cluster', async () => {
-    for (const killPoint of KILL_POINTS) {
-      const { came, code, stdout, stderr } = await fams.at(killPoint, (child) => child.kill('SIGKILL'), 'provision');
-      expect([came, code], `${killPoint.source}: ${stdout}${stderr}`).toEqual([true, null]);
-    }
+    for (const killPoint of KILL_POINTS) await fams.killAt(killPoint, 'provision');
     const run = await fams.succeed('provision');
     expect(run.result.verify?.status).toBe('ok');
   });

@@ -34,7 +34,7 @@ describeCluster('Kafka 4 failures', { hosts: 4, generation: KAFKA_4, inventory, 
   };
 
   it('bootstraps with a single cluster id, wherever the first provision is killed', async () => {
-    for (const killPoint of KILL_POINTS) await fams.at(killPoint, (child) => child.kill('SIGKILL'), 'provision');
+    for (const killPoint of KILL_POINTS) await fams.killAt(killPoint, 'provision');
     await fams.succeed('provision');
     const ids = await Promise.all([1, 2, 3].map(clusterIdsOn));
     expect([new Set(ids).size, ids[0]]).toEqual([1, expect.stringMatching(/^cluster\.id=\S{22}$/)]);
@@ -78,9 +78,10 @@ describeCluster('Kafka 4 failures', { hosts: 4, generation: KAFKA_4, inventory, 
   it('lists the topics immediately after the host of the active controller loses power', async () => {
     const active = await activeController();
     await bed.kill(active);
-    const topics = await fams.run('topics');
-    expect([0, 3], describeRun(topics)).toContain(topics.code);
-    expect(topics.result.topics.map(({ name }) => name)).toContain(TOPIC);
+    const { result } = await fams.exitWith(3, 'topics');
+    // The sizes of the replicas on that host are unknown.
+    expect(result.hosts.filter(({ reason }) => reason !== null).map(({ host }) => host)).toEqual([bed.address(active)]);
+    expect(result.topics.map(({ name }) => name)).toContain(TOPIC);
     await bed.boot(active);
     await fams.succeed('start');
     await expectFullQuorum();

@@ -86,14 +86,12 @@ describeCluster('operations on Kafka 4', { hosts: 3, generation: KAFKA_4, invent
     expect(await dynamicConfigs('topics')).not.toContain('throttled');
 
     const rebalance = ['rebalance', '--pause-above', '60000'];
-    const killed = await fams.at(/0 of \d+ done/, (child) => child.kill('SIGKILL'), ...rebalance, '--throttle', '10kB');
-    expect(killed.came, killed.stdout + killed.stderr).toBe(true);
+    await fams.killAt(/0 of \d+ done/, ...rebalance, '--throttle', '10kB');
     expect(await dynamicConfigs('brokers')).toContain('follower.replication.throttled.rate=10000 ');
     expect(await findings('kafka.throttle')).toMatchObject([{ status: 'ok', value: 10_000 }]);
     expect((await fams.succeed('plan')).result.actions).toEqual([]);
 
-    const again = await fams.at(/running reassignments to finish/, (child) => child.kill('SIGKILL'), ...rebalance, '--throttle', '20kB');
-    expect(again.came, again.stdout + again.stderr).toBe(true);
+    await fams.killAt(/running reassignments to finish/, ...rebalance, '--throttle', '20kB');
     expect(await findings('kafka.throttle')).toMatchObject([{ value: 20_000 }]);
 
     // The operator raises the rate manually, so the reassignment finishes without fams-ops, which must not remove those rates.

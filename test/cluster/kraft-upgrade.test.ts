@@ -90,8 +90,7 @@ describeCluster('Kafka upgrade', options, ({ bed, fams, faults, stream }) => {
         .map(({ component }) => component)
         .join(),
     ).toBe('controller,controller,controller,kafka,kafka,kafka');
-    const killed = await fams.at(/restart kafka/, (child) => child.kill('SIGKILL'), 'provision');
-    expect(killed.came, killed.stderr).toBe(true);
+    await fams.killAt(/restart kafka/, 'provision');
     expect(await finding('kafka.version')).toMatchObject({
       status: 'warn',
       value: OLD,
@@ -163,7 +162,7 @@ describeCluster('Kafka upgrade', options, ({ bed, fams, faults, stream }) => {
     const report = await producer.stop();
     expect(report.failed, report.stderr).toBe(0);
     expect((await stream.kcat.consume('orders')).toSorted()).toEqual(steadyRecords(report));
-    await fams.run('launch', '--stop', 'producer');
+    await fams.succeed('launch', '--stop', 'producer');
     const document = await stream.caughtUp();
     const lines = await stream.kcat.consume(TOPIC);
     expect([document.records, listed(document)]).toEqual([lines.length, recount(lines)]);

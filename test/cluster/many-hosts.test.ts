@@ -4,7 +4,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun, type CliRun } from '../support/fams.js';
+import { describeRun, succeededDespite, type CliRun } from '../support/fams.js';
 import type { Args, ResultOf } from '../support/results.js';
 
 const HOSTS = Array.from({ length: 30 }, (_, i) => i + 1);
@@ -56,7 +56,7 @@ describeCluster('thirty hosts', { hosts: HOSTS.length, deploy: 'nothing' }, ({ b
 
   it('check reports on every host, and plan succeeds', async () => {
     const outcome = await run('check');
-    expect([0, 1, 3]).toContain(outcome.code);
+    expect(succeededDespite([], outcome), describeRun(outcome)).toBe(true);
     const logins = outcome.result.checks.filter((check) => check.id === 'host.login' || check.id === 'host.java-fits');
     expect(new Set(logins.map(({ target }) => target.split('/')[0])).size, describeRun(outcome)).toBe(HOSTS.length);
     const plan = await run('plan');

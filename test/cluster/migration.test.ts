@@ -89,7 +89,7 @@ describeCluster('migration to Kafka 4', { hosts: 3, inventory, deploy: 'streamin
   it('continues the hot list exactly', async () => {
     const { epoch } = await source.newest();
     await manual('launch -i next.yaml');
-    await next.run('launch', '--stop', 'producer');
+    await next.succeed('launch', '--stop', 'producer');
     const [document, lines] = [await target.caughtUp(), await target.kcat.consume(TOPIC)];
     expect([document.epoch, document.records, listed(document)]).toEqual([epoch + 1, lines.length, recount(lines)]);
   });
@@ -97,7 +97,7 @@ describeCluster('migration to Kafka 4', { hosts: 3, inventory, deploy: 'streamin
   it('can go back', async () => {
     await manual('launch --stop -i next.yaml');
     await manual('launch -i old.yaml');
-    await old.run('launch', '--stop', 'producer');
+    await old.succeed('launch', '--stop', 'producer');
     expect(listed(await source.caughtUp())).toEqual(recount(await source.kcat.consume(TOPIC)));
   });
 

@@ -59,8 +59,8 @@ describeCluster('unmanaged files', { hosts: 2, inventory, deploy: 'nothing' }, (
   });
 
   it('removes shared software with the last cluster that uses it, and each cluster deletes only its own data', async () => {
-    const provisioned = await fams.run('provision');
-    expect(provisioned.code, describeRun(provisioned)).toBeLessThanOrEqual(3);
+    // With two brokers, producers stop when one is down.
+    await fams.succeedDespite(['kafka.topic-settings'], 'provision');
     await other.writeInventory(inventory, {
       cluster: 'shop',
       hosts: [1],

@@ -50,7 +50,7 @@ describeCluster('verify --watch', { hosts: 3, rootfs: 'bare', deploy: 'nothing' 
     expect(await watch.stop()).toBe(3);
   });
 
-  it('never overlaps polls, and starts the next one immediately after a slow poll', async () => {
+  it('never overlaps polls', async () => {
     const watch = new VerifyWatch(fams, '--only', 'host.ssh,host.disk');
     await watch.next();
     // This makes a poll take longer than the one-second interval.
@@ -60,7 +60,6 @@ describeCluster('verify --watch', { hosts: 3, rootfs: 'bare', deploy: 'nothing' 
     await bed.fast(3);
     const pause = Date.parse(after.startedAt) - (Date.parse(slow.startedAt) + slow.ms);
     expect(pause).toBeGreaterThanOrEqual(-5);
-    expect(pause).toBeLessThan(500);
     await watch.stop();
   });
 

@@ -29,4 +29,5 @@ export async function killWhen(fams: Fams, awaited: string, isDue: () => Promise
   await waitUntil(awaited, 240_000, async () => (await isDue()) || 'not yet');
   child.kill('SIGKILL');
   await closed;
+  expect(child.signalCode, `fams-ops ${args.join(' ')} ended before the kill`).toBe('SIGKILL');
 }

@@ -79,7 +79,7 @@ export class Fams {
 
   /** Runs a command to completion and parses its JSON output. */
   async run<const A extends Args>(...args: A): Promise<CliRun<ResultOf<A>>> {
-    return parse(await this.bed.operator(this.argv(...args), { timeoutMs: DEADLINE_MS, env: { NO_COLOR: '1', ...this.env } }));
+    return parseRun(await this.bed.operator(this.argv(...args), { timeoutMs: DEADLINE_MS, env: { NO_COLOR: '1', ...this.env } }));
   }
 
   /** Rejects unless the command exits with 0. */
@@ -90,9 +90,7 @@ export class Fams {
   /** Also accepts exit code 3, if all findings are warnings of the given checks. */
   async succeedDespite<const A extends Args>(checkIds: readonly string[], ...args: A): Promise<CliRun<ResultOf<A>>> {
     const run = await this.run(...args);
-    const found = problemsOf(run);
-    const isAllowed = found.length > 0 && found.every(({ id, status }) => status === 'warn' && checkIds.includes(id));
-    if (run.code === 0 || (run.code === 3 && isAllowed)) return run;
+    if (succeededDespite(checkIds, run)) return run;
     throw unexpected(args, `exit code 0, or warnings of ${checkIds.join(', ')}`, run);
   }
 
@@ -124,6 +122,13 @@ export class Fams {
     return this.bed.spawnOperator(this.argv(...args), { env: { NO_COLOR: '1', ...this.env } });
   }
 
+  /** Kills a command with SIGKILL as soon as stderr matches `moment`, and rejects if it ends first. */
+  async killAt(moment: RegExp, ...args: Args): Promise<void> {
+    const { code, stdout, stderr } = await this.at(moment, (child) => child.kill('SIGKILL'), ...args);
+    if (code !== null)
+      throw new Error(`fams-ops ${args.join(' ')} exited with ${code} before a kill at ${moment.source}: ${stdout}${stderr}`);
+  }
+
   /** Runs a command and calls `act` as soon as stderr matches `moment`; `came` is false if it never matched. */
   async at(moment: RegExp, act: (child: ReturnType<Bed['spawnOperator']>) => unknown, ...args: readonly string[]): Promise<InterruptedRun> {
     const child = this.spawn(...args);
@@ -141,7 +146,7 @@ export class Fams {
   }
 }
 
-function parse<Result>(exit: Exit): CliRun<Result> {
+export function parseRun<Result>(exit: Exit): CliRun<Result> {
   try {
     return { ...exit, ...(JSON.parse(exit.stdout) as Omit<CliRun<Result>, keyof Exit>) };
   } catch {
@@ -158,6 +163,14 @@ interface PartialCliRun extends Exit {
 function problemsOf({ result }: PartialCliRun): readonly CheckReport[] {
   const { checks = [], verify }: { checks?: readonly CheckReport[]; verify?: { checks: readonly CheckReport[] } | null } = { ...result };
   return (verify?.checks ?? checks).filter(({ status }) => status !== 'ok' && status !== 'skip');
+}
+
+/** Whether the run exited with 0, or with 3 and only warnings of the given checks. */
+export function succeededDespite(checkIds: readonly string[], run: PartialCliRun): boolean {
+  const found = problemsOf(run);
+  return (
+    run.code === 0 || (run.code === 3 && found.length > 0 && found.every(({ id, status }) => status === 'warn' && checkIds.includes(id)))
+  );
 }
 
 /** Summarizes what went wrong, for the message of a failed assertion. */
