@@ -1,5 +1,6 @@
-// Kafka 4 failure scenarios: a repeatedly killed first provision, a rolling restart under load, a frozen controller, a replaced host that
-// returns, losing the last in-sync replica or the controller majority, and a host that misses a CA rotation.
+// Kafka 4 failure scenarios: a repeatedly killed first provision, a frozen controller, a replaced host that returns, losing the last
+// in-sync replica or the controller majority, and a host that misses a CA rotation.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { describeCluster } from '../support/cluster-fixture.js';
 import { describeRun } from '../support/fams.js';
@@ -40,15 +41,7 @@ describeCluster('Kafka 4 failures', { hosts: 4, generation: KAFKA_4, inventory, 
     expect([new Set(ids).size, ids[0]]).toEqual([1, expect.stringMatching(/^cluster\.id=\S{22}$/)]);
     await expectFullQuorum();
     await clientCertificate(bed);
-  });
-
-  it('keeps all 20,000 records produced during a rolling restart', async () => {
-    const batches = Array.from({ length: 100 }, (_, i) => records(i * 200, (i + 1) * 200));
-    const restarting = fams.succeed('restart');
-    for (const batch of batches) await kcat.produce(TOPIC, batch);
-    await restarting;
-    const stored = new Set(await kcat.consume(TOPIC));
-    expect(records(0, 20_000).filter((line) => !stored.has(line))).toEqual([]);
+    await kcat.produce(TOPIC, records(0, 20_000));
   });
 
   const activeController = async (hosts: readonly number[] = [1, 2, 3]): Promise<number> => {
@@ -66,7 +59,7 @@ describeCluster('Kafka 4 failures', { hosts: 4, generation: KAFKA_4, inventory, 
     const faults = new Faults(bed);
     await faults.signal(active, 'controller', 'STOP');
     // A broker that finds the new active controller too late would lose its session within this time.
-    for (const end = performance.now() + 20_000; performance.now() < end;) {
+    for (const end = performance.now() + 20_000; performance.now() < end; await sleep(1000)) {
       const { result } = await fams.run('verify', '--fast');
       const bad = result.checks.filter(({ id, status }) => status === 'crit' || (id === 'kafka.registered' && status !== 'ok'));
       expect(bad).toEqual([]);

@@ -1,14 +1,22 @@
-// Killing fams-ops or dropping its connection during a restart leaves no service stopped.
+// After fams-ops is killed or loses its connection, the next run converges, and no service is left stopped.
 import { expect, it } from 'vitest';
 import { describeCluster } from '../support/cluster-fixture.js';
 import { BASE } from '../support/faults.js';
 
 const HOSTS = [1, 2, 3];
+/** Progress output at which the first provision is killed. */
+const KILL_POINTS = [
+  /changed {2}mark \S+ as owned by/,
+  /changed {2}upload and unpack/,
+  /== Start zookeeper/,
+  /== Start kafka/,
+  /== Create and update topics/,
+];
 /** Kills the sshd process of each of the user's sessions, which drops the connections. */
 const KILL_SESSIONS =
   'for p in /proc/[0-9]*; do case $(tr "\\0" " " <$p/cmdline 2>/dev/null) in "sshd: fams"* | "sshd-session: fams"*) kill -KILL ${p#/proc/} ;; esac; done; true';
 
-describeCluster('an operator disconnect', { hosts: 3 }, ({ bed, fams, faults }) => {
+describeCluster('an operator disconnect', { hosts: 3, deploy: 'nothing' }, ({ bed, fams, faults }) => {
   /** Calls `disconnect` once the restart has begun on the host, then waits for a new broker process and checks that no down marker is left. */
   async function disconnectDuringRestart(host: number, disconnect: () => Promise<unknown>): Promise<void> {
     const old = await faults.pidOf(host, 'kafka');
@@ -25,6 +33,14 @@ describeCluster('an operator disconnect', { hosts: 3 }, ({ bed, fams, faults }) 
     expect((await bed.exec(host, ['test', '-e', `${BASE}/run/kafka.down`])).code).toBe(1);
     await expect.poll(async () => (await bed.exec(host, ['cat', `${BASE}/run/kafka.restart.end`])).stdout, { timeout: 60_000 }).toBe('0\n');
   }
+
+  it('a first provision that is killed at five points converges to one process per service', async () => {
+    for (const killPoint of KILL_POINTS) await fams.killAt(killPoint, 'provision');
+    expect((await fams.succeed('provision')).result.verify?.status).toBe('ok');
+    for (const host of HOSTS)
+      expect([await faults.jvms(host, 'kafka'), await faults.jvms(host, 'zookeeper')], `host ${host}`).toEqual([1, 1]);
+    expect((await fams.succeed('provision')).result.changes).toBe(0);
+  });
 
   it('the broker restarts even if fams-ops is killed while it is stopping', async () => {
     const restart = fams.spawn('restart', 'kafka', '--limit', bed.address(2));

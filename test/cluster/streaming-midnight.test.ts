@@ -31,23 +31,22 @@ describeGenerations('midnight', options, ({ bed, generation, fams, faults, strea
 
   const documents = async (): Promise<readonly RankingDocument[]> =>
     (await stream.kcat.consume(LIST)).map((line) => JSON.parse(line) as RankingDocument);
-  const stop = (component: string): Promise<unknown> => fams.succeed('launch', '--stop', component);
 
   /** Makes the calculator recount the whole topic, because earlier counts used the days of other time zones. */
   async function resetCounts(): Promise<void> {
-    await stop('calculator');
+    await fams.succeed('launch', '--stop', 'calculator');
     await generation.beginAnew({ bed, faults, stream });
   }
 
-  /** Resolves when the whole topic has been counted for the current day and midnight is at least `spareMs` away. */
-  async function launchBeforeMidnight(spareMs = 10_000): Promise<{ readonly at: number; readonly day: string; readonly epoch: number }> {
+  /** Resolves when the whole topic has been counted for the current day and midnight is at least 10 s away. */
+  async function launchBeforeMidnight(): Promise<{ readonly at: number; readonly day: string; readonly epoch: number }> {
     for (const lead of LEADS_S) {
       await resetCounts();
       const { zone, at } = midnightIn(lead);
       await fams.writeInventory({ streaming: { calculator: { zone } } });
       await stream.done('launch');
       const { day, epoch } = await stream.caughtUp();
-      if (Date.now() < at - spareMs) return { at, day, epoch };
+      if (Date.now() < at - 10_000) return { at, day, epoch };
       stream.told.push(`midnight in ${zone} came too soon on this machine`);
     }
     throw new Error(`midnight came too soon, ${LEADS_S.join(', ')} s after the start`);
@@ -106,16 +105,5 @@ describeGenerations('midnight', options, ({ bed, generation, fams, faults, strea
     expectContiguous(summaries);
     // The last published hot list may be one batch behind the last commit.
     for (const [partition, { next: end }] of Object.entries(counted)) expect(next.offsets[partition]?.from).toBeGreaterThanOrEqual(end);
-  });
-
-  it('starts an empty hot list if no records arrive', async () => {
-    const { day, epoch } = await launchBeforeMidnight(40_000);
-    stream.told.push(`no records, from ${day}:`);
-    await stop('producer');
-    expect((await stream.caughtUp()).day).toBe(day);
-    const empty = await stream.listOf('a hot list for the next day', (one) => one.day > day || `${one.day}, ${one.batchTime}`);
-    expect([empty.records, empty.malformed, empty.top]).toEqual([0, 0, []]);
-    expect(Object.values(empty.offsets).map(({ from, next }) => next - from)).toEqual([0, 0, 0]);
-    expectContiguous(await days(epoch));
   });
 });

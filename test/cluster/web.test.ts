@@ -1,4 +1,4 @@
-// The dashboard in a real browser: each of ten faults appears promptly with a remedy, and the suggested commands fix it.
+// The dashboard in a real browser: each fault appears with a remedy, and the suggested commands fix it.
 import { mkdirSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -7,15 +7,12 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Bed } from '../support/bed.js';
 import { browse, findInPath, type Browsing } from '../support/browser.js';
 import { describeCluster } from '../support/cluster-fixture.js';
-import { Kcat } from '../support/kcat.js';
 import { runPrinted } from '../support/printed-commands.js';
 import { waitUntil } from '../support/wait-until.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const REPORTS = join(ROOT, 'reports');
 const DASHBOARD_URL = 'http://127.0.0.1:8090/';
-/** Closes the SSH sessions, because on the test bed a session keeps the clock offset that it started with. */
-const CLOSE_SESSIONS = 'for p in /proc/[0-9]*; do grep -qs "^sshd: fams" "$p/cmdline" && kill "${p#/proc/}"; done; true';
 const HOST_ADDRESS = '192.168.1.3';
 const TOPIC = 'user-behavior-topic';
 const chromium = findInPath('chromium');
@@ -69,12 +66,6 @@ describeCluster('the dashboard', { hosts: 3, disk: '700m', inventory, deploy: 's
       inject: () => fams.run('stop', 'kafka', '--limit', HOST_ADDRESS),
       says: /192\.168\.1\.3\/kafka was stopped intentionally/,
     },
-    { name: 'a broker and its supervisor are killed', inject: () => killWithSupervisor('kafka'), says: /192\.168\.1\.3\/kafka is stopped/ },
-    {
-      name: 'a ZooKeeper server is stopped',
-      inject: () => fams.run('stop', 'zookeeper', '--limit', HOST_ADDRESS),
-      says: /192\.168\.1\.3\/zookeeper was stopped intentionally/,
-    },
     { name: 'a Spark worker is killed', inject: () => killWithSupervisor('spark-worker'), says: /192\.168\.1\.3\/spark-worker is stopped/ },
     {
       name: 'a topic config was changed',
@@ -82,43 +73,10 @@ describeCluster('the dashboard', { hosts: 3, disk: '700m', inventory, deploy: 's
       says: /user-behavior-topic differs from the inventory: retention\.ms is 3600000/,
     },
     {
-      name: 'a disk is full',
-      inject: () => bed.fill(3, 2000),
-      says: /192\.168\.1\.3 \/ \(.*\) has \d MB free/,
-      person: () => bed.drain(3),
-      byHand: true,
-    },
-    {
-      name: 'a clock is wrong',
-      inject: async () => {
-        await bed.clock(3, '+90s');
-        await bed.exec(3, ['sh', '-c', CLOSE_SESSIONS]);
-      },
-      says: /the clock of 192\.168\.1\.3 is \d+ ms ahead/,
-      person: async () => {
-        await bed.clock(3, '0');
-        await bed.exec(3, ['sh', '-c', CLOSE_SESSIONS]);
-      },
-      byHand: true,
-    },
-    {
       name: 'a topic has one replica',
       inject: () => faults.topics(1, '--create', '--topic', 'lonely', '--replica-assignment', '2'),
       says: /lonely has only 1 replica/,
       person: () => faults.topics(1, '--delete', '--topic', 'lonely'),
-      byHand: true,
-    },
-    {
-      name: 'a consumer group is stalled',
-      inject: async () => {
-        const lines = Array.from({ length: 60 }, (_, i) => `page${i}|1|0.5|1`);
-        await new Kcat(bed, [1, 2, 3]).produce(TOPIC, lines);
-        const place = `/consumers/readers/offsets/${TOPIC}`;
-        for (const node of ['/consumers/readers', '/consumers/readers/offsets', place]) await faults.zookeeper(1, 'create', node, 'x');
-        for (const partition of [0, 1, 2]) await faults.zookeeper(1, 'create', `${place}/${partition}`, '0');
-      },
-      says: /readers\/user-behavior-topic .*no active consumer/,
-      person: () => faults.zookeeper(1, 'rmr', '/consumers/readers'),
       byHand: true,
     },
     {

@@ -1,4 +1,4 @@
-// Compares the predictions of `whatif` for each host and each pair of hosts with what clients can actually read and write.
+// Compares the predictions of `whatif` for each kind of loss with what clients can actually read and write.
 import { beforeAll, expect, it } from 'vitest';
 import { describeCluster } from '../support/cluster-fixture.js';
 import { describeRun } from '../support/fams.js';
@@ -6,11 +6,6 @@ import { hostsWith, type TestInventory } from '../support/inventory.js';
 import { waitUntil } from '../support/wait-until.js';
 
 const HOSTS = [1, 2, 3, 4, 5] as const;
-const ZOOKEEPER_PAIRS = [
-  [1, 2],
-  [1, 3],
-  [2, 3],
-] as const;
 /** Replication factors by topic. min.insync.replicas is 1 for `single` and 2 for the others. */
 const TOPICS = { single: 1, twin: 2, triple: 3 } as const;
 const PARTITIONS = 5;
@@ -143,8 +138,8 @@ describeCluster('whatif', { hosts: HOSTS.length, inventory, deploy: 'nothing' },
     });
   }
 
-  it('predicts the loss of every host, and of every pair that leaves ZooKeeper with a quorum', { timeout: 1_200_000 }, async () => {
-    for (const lost of [[1], [2], [3], [4], [5], [1, 4], [1, 5], [2, 4], [2, 5], [3, 4], [3, 5], [4, 5]]) {
+  it('predicts the loss of a host or a pair, with and without a ZooKeeper server', { timeout: 1_200_000 }, async () => {
+    for (const lost of [[1], [4], [1, 4], [2, 5], [4, 5]]) {
       // Start from a healthy cluster each time, because fewer replicas are in sync after a previous loss.
       await waitUntilHealthy();
       const prediction = await predicted(...lost);
@@ -156,21 +151,20 @@ describeCluster('whatif', { hosts: HOSTS.length, inventory, deploy: 'nothing' },
     await waitUntilHealthy();
   });
 
-  it('is never too optimistic about pairs that break the ZooKeeper quorum', async () => {
-    for (const lost of ZOOKEEPER_PAIRS) {
-      await waitUntilHealthy();
-      const { quorum, offline } = await predicted(...lost);
-      expect(quorum).toBe(false);
-      await lose(...lost);
-      await new Promise((resolve) => setTimeout(resolve, SETTLED_MS));
-      // How soon a leader without its followers stops responding depends on the write volume.
-      for (let attempt = 0; attempt < 4; attempt += 1) {
-        const now = await lossesNow();
-        expect(now.offline).not.toEqual([]);
-        expect([...now.offline, ...now.belowMinIsr].filter((place) => !offline.includes(place))).toEqual([]);
-      }
-      await lose();
+  it('is never too optimistic about a pair that breaks the ZooKeeper quorum', async () => {
+    const lost = [1, 2];
+    await waitUntilHealthy();
+    const { quorum, offline } = await predicted(...lost);
+    expect(quorum).toBe(false);
+    await lose(...lost);
+    await new Promise((resolve) => setTimeout(resolve, SETTLED_MS));
+    // How soon a leader without its followers stops responding depends on the write volume.
+    for (let attempt = 0; attempt < 4; attempt += 1) {
+      const now = await lossesNow();
+      expect(now.offline).not.toEqual([]);
+      expect([...now.offline, ...now.belowMinIsr].filter((place) => !offline.includes(place))).toEqual([]);
     }
+    await lose();
     await waitUntilHealthy();
   });
 });

@@ -24,7 +24,8 @@ export interface Fault {
     readonly status: 'ok' | 'warn' | 'crit' | 'unknown';
     readonly says?: RegExp;
   };
-  readonly exit: readonly number[];
+  /** Default: 1 for a critical finding. Otherwise 3, or 1 while the fault also causes a critical one. */
+  readonly exit?: readonly number[];
 }
 
 export function matchesFinding(check: CheckReport, { finding: { id, target, status, says = /./ } }: Fault): boolean {
@@ -44,7 +45,10 @@ export async function waitForVerdict(
     last = await fams.run('verify', '--fast');
     onRun?.(last);
     const isFound = last.result.checks.some((check) => matchesFinding(check, fault));
-    return (isPresent ? isFound && fault.exit.includes(last.code) : !isFound) || describeRun(last);
+    return (
+      (isPresent ? isFound && (fault.exit ?? (fault.finding.status === 'crit' ? [1] : [1, 3])).includes(last.code) : !isFound) ||
+      describeRun(last)
+    );
   });
   if (last === undefined) throw new Error('verify did not run');
   return last;

@@ -1,7 +1,7 @@
 // Faults in the files, data and software of a host, each with its remedy.
 import { BASE, SOFTWARE } from './faults.js';
 import { printedCommands } from './printed-commands.js';
-import { ANY_VERDICT_EXIT, HOST_ADDRESS, HOST, type RemedyCase } from './remedy-runner.js';
+import { HOST_ADDRESS, HOST, type RemedyCase } from './remedy-runner.js';
 
 const LOGS = '/home/fams/kafka-logs';
 const IDENTITY = `${LOGS}/fams-ops.json`;
@@ -12,7 +12,6 @@ export const FILE_REMEDIES: readonly RemedyCase[] = [
     name: 'a file was edited manually',
     inject: ({ faults }) => faults.edit(HOST, `${BASE}/conf/server.properties`, '$a num.io.threads=9'),
     finding: { id: 'host.config', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /server\.properties/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'a process runs with outdated files',
@@ -24,26 +23,22 @@ export const FILE_REMEDIES: readonly RemedyCase[] = [
       await faults.edit(HOST, file, '$d');
     },
     finding: { id: 'host.config', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /restart pending/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'a jar was removed',
     inject: ({ faults }) => faults.run(HOST, ['sh', '-c', 'rm "$1"/libs/jopt-simple*', 'sh', SOFTWARE]),
     finding: { id: 'host.bundle', target: HOST_ADDRESS, status: 'warn', says: /were modified after installation/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'the identity file is missing',
     inject: ({ faults }) => faults.run(HOST, ['mv', IDENTITY, '/tmp/identity']),
     finding: { id: 'host.identity', target: `${HOST_ADDRESS}/kafka`, status: 'crit', says: /the identity file is missing/ },
-    exit: ANY_VERDICT_EXIT,
     person: ({ faults }) => faults.run(HOST, ['mv', '/tmp/identity', IDENTITY]),
   },
   {
     name: 'the inventory has different data directories',
     inject: ({ fams }) => fams.writeInventory({ kafka: { config: { 'log.dirs': '/home/fams/elsewhere' } } }),
     finding: { id: 'host.identity', target: `${HOST_ADDRESS}/kafka`, status: 'crit', says: /which is not in the inventory/ },
-    exit: ANY_VERDICT_EXIT,
     person: ({ fams }) => fams.writeInventory(),
   },
   {
@@ -53,7 +48,6 @@ export const FILE_REMEDIES: readonly RemedyCase[] = [
       await faults.root(HOST, ['mount', '-o', 'remount,ro,bind', LOGS]);
     },
     finding: { id: 'host.disk', target: HOST_ADDRESS, status: 'crit', says: /is mounted read-only/ },
-    exit: ANY_VERDICT_EXIT,
     byHand: true,
     person: ({ faults }, remedy) => faults.root(HOST, ['sh', '-c', printedCommands(remedy, 'mount')[0] ?? 'false']),
     heal: ({ faults }) => faults.root(HOST, ['umount', '-l', LOGS]),
@@ -62,14 +56,12 @@ export const FILE_REMEDIES: readonly RemedyCase[] = [
     name: 'the software directory contains an unmanaged file',
     inject: ({ faults }) => faults.run(HOST, ['touch', UNMANAGED_JAR]),
     finding: { id: 'host.bundle', target: HOST_ADDRESS, status: 'warn', says: /files that are not part of the bundle: .*mine\.jar/ },
-    exit: ANY_VERDICT_EXIT,
     person: ({ faults }) => faults.run(HOST, ['mv', UNMANAGED_JAR, '/home/fams/mine.jar']),
   },
   {
     name: 'the software was not installed by fams-ops',
     inject: ({ faults }) => faults.run(HOST, ['sh', '-c', 'rm "$1"/bundles/*.record', 'sh', BASE]),
     finding: { id: 'host.bundle', target: HOST_ADDRESS, status: 'warn', says: /was not installed by fams-ops/ },
-    exit: ANY_VERDICT_EXIT,
     person: ({ faults }) => faults.run(HOST, ['mv', SOFTWARE, `${SOFTWARE}.away`]),
     heal: ({ faults }) => faults.run(HOST, ['rm', '-r', `${SOFTWARE}.away`]),
   },
@@ -77,7 +69,6 @@ export const FILE_REMEDIES: readonly RemedyCase[] = [
     name: 'a service runs after its role was removed',
     inject: ({ fams }) => fams.writeInventory({ hosts: [1, 2, { address: HOST, roles: ['zookeeper'] }] }),
     finding: { id: 'host.roles', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /is not among the roles of the host/ },
-    exit: ANY_VERDICT_EXIT,
     byHand: true,
     person: ({ fams }, { fix }) =>
       fams.writeInventory({ hosts: [1, 2, { address: HOST, roles: /roles: \[(.*?)\]/.exec(fix)?.[1]?.split(', ') }] }),

@@ -3,7 +3,7 @@ import type { FaultContext } from './fault-table.js';
 import { BASE } from './faults.js';
 import { FILE_REMEDIES } from './file-remedies.js';
 import { Kcat } from './kcat.js';
-import { ANY_VERDICT_EXIT, HOST_ADDRESS, HOST, stop, runHostCommand, type RemedyCase } from './remedy-runner.js';
+import { HOST_ADDRESS, HOST, stop, runHostCommand, type RemedyCase } from './remedy-runner.js';
 import { waitUntil } from './wait-until.js';
 import { PROBE, TOPIC } from './zookeeper-faults.js';
 
@@ -44,7 +44,6 @@ const SERVICES: readonly RemedyCase[] = [
     name: 'a service is stopped',
     inject: (scene) => stop(scene, 'kafka'),
     finding: { id: 'host.service', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /was stopped intentionally/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'a service and its supervisor were killed',
@@ -53,13 +52,11 @@ const SERVICES: readonly RemedyCase[] = [
       await faults.signal(HOST, 'kafka', 'KILL');
     },
     finding: { id: 'kafka.clean-stop', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /did not shut down cleanly/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'a supervisor backs off before the next start',
     inject: breakStartScript,
     finding: { id: 'host.service', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /is not running yet.*it exited with status 1/ },
-    exit: ANY_VERDICT_EXIT,
     person: fixStartScript,
     // The crashes are reported until a manual restart; the next fault tests that.
     heal: (scene) => scene.fams.succeed('restart', 'kafka', '--limit', HOST_ADDRESS),
@@ -76,7 +73,6 @@ const SERVICES: readonly RemedyCase[] = [
       await scene.fams.succeed('start', 'kafka', '--limit', HOST_ADDRESS);
     },
     finding: { id: 'host.service', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /crashed and was restarted \d+ times/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'a supervisor gave up',
@@ -88,14 +84,12 @@ const SERVICES: readonly RemedyCase[] = [
       });
     },
     finding: { id: 'host.service', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /keeps exiting within 10 s/ },
-    exit: ANY_VERDICT_EXIT,
     person: fixStartScript,
   },
   {
     name: 'a process is suspended',
     inject: ({ faults }) => faults.signal(HOST, 'kafka', 'STOP'),
     finding: { id: 'host.service', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /is suspended by a signal/ },
-    exit: ANY_VERDICT_EXIT,
     byHand: true,
     person: runHostCommand,
   },
@@ -103,7 +97,6 @@ const SERVICES: readonly RemedyCase[] = [
     name: 'a supervisor was killed',
     inject: ({ faults }) => faults.signal(HOST, 'kafka', 'KILL', 'pid'),
     finding: { id: 'host.service', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /has no supervisor to restart it/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'a port is used by an unmanaged process',
@@ -112,7 +105,6 @@ const SERVICES: readonly RemedyCase[] = [
       await scene.faults.newerZookeeper(HOST);
     },
     finding: { id: 'host.ports', target: `${HOST_ADDRESS}/zookeeper`, status: 'crit' },
-    exit: ANY_VERDICT_EXIT,
     byHand: true,
     person: ({ faults }) => faults.endNewerZookeeper(HOST),
     heal: (scene) => scene.fams.succeed('start', 'zookeeper', '--limit', HOST_ADDRESS),
@@ -121,7 +113,6 @@ const SERVICES: readonly RemedyCase[] = [
     name: 'a host is lost with its disks',
     inject: ({ bed }) => bed.kill(HOST),
     finding: { id: 'host.ssh', target: HOST_ADDRESS, status: 'warn', says: /cannot be reached/ },
-    exit: ANY_VERDICT_EXIT,
     person: async ({ bed }) => {
       await bed.wipe(HOST);
       await bed.boot(HOST);
@@ -134,38 +125,32 @@ const BROKERS: readonly RemedyCase[] = [
     name: 'a running broker is not registered',
     inject: ({ faults }) => faults.zookeeper(1, 'delete', '/brokers/ids/2'),
     finding: { id: 'kafka.registered', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /is not registered/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'a broker is registered with a different address',
     inject: ({ faults }) =>
       faults.zookeeper(1, 'set', '/brokers/ids/2', '{"jmx_port":-1,"timestamp":"1448000000000","host":"10.0.0.9","version":1,"port":9092}'),
     finding: { id: 'kafka.registered', target: `${HOST_ADDRESS}/kafka`, status: 'crit', says: /10\.0\.0\.9/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'no broker is registered',
     inject: (scene) => scene.fams.succeed('stop', 'kafka'),
     finding: { id: 'kafka.registered', target: 'cluster', status: 'crit', says: /no broker is registered/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'the controller is an unregistered broker',
     inject: ({ faults }) => faults.zookeeper(1, 'set', '/controller', '{"version":1,"brokerid":9,"timestamp":"1448000000000"}'),
     finding: { id: 'kafka.controller', target: 'cluster', status: 'crit', says: /broker 9, which is not registered/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'a broker is not responding',
     inject: (scene) => stop(scene, 'kafka'),
     finding: { id: 'kafka.metadata', target: `${HOST_ADDRESS}/kafka`, status: 'warn', says: /is not responding/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'replicas are missing from the ISR',
     inject: (scene) => stop(scene, 'kafka'),
     finding: { id: 'kafka.isr', target: `${TOPIC}/0`, status: 'warn', says: /missing broker 2/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'a partition has no leader',
@@ -174,7 +159,6 @@ const BROKERS: readonly RemedyCase[] = [
       await stop(scene, 'kafka');
     },
     finding: { id: 'kafka.leader', target: `${LONELY}/0`, status: 'crit' },
-    exit: ANY_VERDICT_EXIT,
     heal: (scene) => deleteTopic(scene, LONELY),
   },
   {
@@ -186,7 +170,6 @@ const BROKERS: readonly RemedyCase[] = [
       await scene.faults.signal(HOST, 'kafka', 'KILL');
     },
     finding: { id: 'kafka.preferred', target: 'cluster', status: 'warn', says: /not led by the preferred replica/ },
-    exit: ANY_VERDICT_EXIT,
     byHand: true,
     person: runHostCommand,
     heal: async (scene) => {
@@ -201,13 +184,11 @@ const ENSEMBLE: readonly RemedyCase[] = [
     name: 'a ZooKeeper server is not responding',
     inject: (scene) => stop(scene, 'zookeeper'),
     finding: { id: 'zookeeper.ruok', target: `${HOST_ADDRESS}/zookeeper`, status: 'warn' },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'a ZooKeeper server is not serving requests',
     inject: (scene) => stop(scene, 'zookeeper'),
     finding: { id: 'zookeeper.quorum', target: `${HOST_ADDRESS}/zookeeper`, status: 'warn' },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'ZooKeeper has no quorum',
@@ -216,7 +197,6 @@ const ENSEMBLE: readonly RemedyCase[] = [
       await stop(scene, 'zookeeper', 2);
     },
     finding: { id: 'zookeeper.quorum', target: 'cluster', status: 'crit', says: /no quorum/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'no ZooKeeper server accepts writes',
@@ -225,7 +205,6 @@ const ENSEMBLE: readonly RemedyCase[] = [
       await stop(scene, 'zookeeper', 2);
     },
     finding: { id: 'zookeeper.write', target: 'cluster', status: 'crit', says: /no ZooKeeper server accepts writes/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'a ZooKeeper server has the wrong id',
@@ -237,7 +216,6 @@ const ENSEMBLE: readonly RemedyCase[] = [
       await faults.service(HOST, 'start', 'zookeeper');
     },
     finding: { id: 'zookeeper.myid', target: `${HOST_ADDRESS}/zookeeper`, status: 'crit', says: /has id 4, but the inventory specifies 3/ },
-    exit: ANY_VERDICT_EXIT,
     person: async ({ faults }) => {
       await faults.edit(HOST, '/home/fams/zk_data/myid', 's/.*/3/');
       await faults.edit(HOST, `${BASE}/conf/zookeeper.properties`, 's/^server\\.4=/server.3=/');
@@ -250,20 +228,17 @@ const TOPICS: readonly RemedyCase[] = [
     name: 'a topic is missing',
     inject: (scene) => deleteTopic(scene, PROBE),
     finding: { id: 'kafka.topics', target: PROBE, status: 'warn', says: /does not exist/ },
-    exit: ANY_VERDICT_EXIT,
   },
   {
     name: 'the round trip has no probe topic',
     inject: (scene) => deleteTopic(scene, PROBE),
     finding: { id: 'kafka.round-trip', target: PROBE, status: 'unknown', says: /does not exist/ },
-    exit: ANY_VERDICT_EXIT,
     meant: /provision/,
   },
   {
     name: 'min.insync.replicas is not set',
     inject: ({ faults }) => faults.topics(1, '--create', '--topic', LONELY, '--replica-assignment', '0:1:2'),
     finding: { id: 'kafka.topic-settings', target: LONELY, status: 'warn', says: /min\.insync\.replicas/ },
-    exit: ANY_VERDICT_EXIT,
     byHand: true,
     person: runHostCommand,
     heal: (scene) => deleteTopic(scene, LONELY),
@@ -272,7 +247,6 @@ const TOPICS: readonly RemedyCase[] = [
     name: 'a consumer group has no members',
     inject: createIdleGroup,
     finding: { id: 'kafka.lag', target: `${GROUP}/${TOPIC}`, status: 'warn' },
-    exit: ANY_VERDICT_EXIT,
     // The command asks for confirmation.
     byHand: true,
     person: (scene) => scene.fams.succeed('groups', 'delete', GROUP, '--yes'),

@@ -16,7 +16,6 @@ export interface RemedyCase extends Fault {
 /** The host on which most faults are injected. */
 export const HOST = 3;
 export const HOST_ADDRESS = `192.168.1.${HOST}`;
-export const ANY_VERDICT_EXIT = [0, 1, 3];
 
 export const stop = (scene: FaultContext, component: Component, host = HOST): Promise<unknown> =>
   scene.fams.succeed('stop', component, '--limit', scene.bed.address(host));

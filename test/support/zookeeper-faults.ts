@@ -1,6 +1,7 @@
 // Faults injected in order into a running three-node cluster, each with the finding that verify must report.
+// A fault whose printed remedy is tested is in remedies.ts instead.
 import type { Fault, FaultContext } from './fault-table.js';
-import { BASE, CONFIG, SOFTWARE, type Component, type Faults } from './faults.js';
+import type { Component, Faults } from './faults.js';
 import { waitUntil } from './wait-until.js';
 
 const DELETION_TIMEOUT_MS = 60_000;
@@ -24,10 +25,6 @@ const waitForDeletion = (faults: Faults, topic: string): Promise<void> =>
     const listed = await faults.topics(1, '--list');
     return !listed.includes(topic) || listed;
   });
-
-/** The content of a broker's registration znode. */
-const registration = (address: string): string =>
-  JSON.stringify({ jmx_port: -1, timestamp: '1448000000000', host: address, version: 1, port: 9092 });
 
 const HOSTS: readonly Fault[] = [
   {
@@ -98,62 +95,6 @@ const HOSTS: readonly Fault[] = [
   },
 ];
 
-const BROKERS: readonly Fault[] = [
-  {
-    name: 'broker stopped',
-    inject: (scene) => stop(scene, 'kafka', 3),
-    finding: { id: 'kafka.registered', target: '192.168.1.3/kafka', status: 'warn' },
-    exit: [3],
-  },
-  {
-    name: 'replicas of the stopped broker are out of sync',
-    inject: () => Promise.resolve(),
-    finding: { id: 'kafka.isr', target: `${TOPIC}/0`, status: 'warn', says: /missing broker 2/ },
-    exit: [3],
-  },
-  {
-    name: 'partition whose only broker is down',
-    inject: async (scene) => {
-      await start(scene, 'kafka', 3);
-      await scene.faults.topics(1, '--create', '--topic', 'lonely', '--replica-assignment', '2');
-      await stop(scene, 'kafka', 3);
-    },
-    heal: async (scene) => {
-      await start(scene, 'kafka', 3);
-      await deleteTopic(scene.faults, 'lonely');
-    },
-    finding: { id: 'kafka.leader', target: 'lonely/0', status: 'crit' },
-    exit: [1],
-  },
-  {
-    name: 'broker frozen',
-    inject: ({ faults }) => faults.signal(3, 'kafka', 'STOP'),
-    heal: ({ faults }) => faults.signal(3, 'kafka', 'CONT'),
-    finding: { id: 'host.service', target: '192.168.1.3/kafka', status: 'warn', says: /is suspended by a signal/ },
-    exit: [1, 3],
-  },
-  {
-    name: 'broker killed and restarted by its supervisor',
-    inject: ({ faults }) => faults.signal(3, 'kafka', 'KILL'),
-    finding: { id: 'host.service', target: '192.168.1.3/kafka', status: 'warn', says: /crashed and was restarted/ },
-    exit: [1, 3],
-  },
-  {
-    name: 'broker supervisor killed',
-    inject: ({ faults }) => faults.signal(3, 'kafka', 'KILL', 'pid'),
-    heal: (scene) => scene.fams.succeed('provision'),
-    finding: { id: 'host.service', target: '192.168.1.3/kafka', status: 'warn', says: /has no supervisor to restart it/ },
-    exit: [1, 3],
-  },
-  {
-    name: 'broker registered with a different address',
-    inject: ({ faults }) => faults.zookeeper(1, 'set', '/brokers/ids/2', registration('10.0.0.9')),
-    heal: ({ bed, faults }) => faults.zookeeper(1, 'set', '/brokers/ids/2', registration(bed.address(3))),
-    finding: { id: 'kafka.registered', target: '192.168.1.3/kafka', status: 'crit', says: /10\.0\.0\.9/ },
-    exit: [1],
-  },
-];
-
 const ENSEMBLE: readonly Fault[] = [
   {
     name: 'newer ZooKeeper that rejects four-letter commands',
@@ -190,13 +131,6 @@ const ENSEMBLE: readonly Fault[] = [
 ];
 
 const TOPICS: readonly Fault[] = [
-  {
-    name: 'probe topic deleted',
-    inject: ({ faults }) => deleteTopic(faults, PROBE),
-    heal: (scene) => scene.fams.succeed('provision'),
-    finding: { id: 'kafka.topics', target: PROBE, status: 'warn' },
-    exit: [3],
-  },
   {
     name: 'probe topic cannot be recreated: its deletion waits for a broker',
     inject: async (scene) => {
@@ -240,30 +174,6 @@ const TOPICS: readonly Fault[] = [
 
 const FILES: readonly Fault[] = [
   {
-    name: 'configuration edited manually',
-    inject: ({ faults }) => faults.edit(2, CONFIG, '$a num.io.threads=9'),
-    finding: { id: 'host.config', target: '192.168.1.2/kafka', status: 'warn', says: /server\.properties/ },
-    exit: [3],
-  },
-  {
-    name: 'service running with outdated files',
-    inject: async ({ faults }) => {
-      const service = (...args: readonly string[]) => faults.run(2, ['sh', `${BASE}/bin/service.sh`, ...args]);
-      await service('stop', BASE, 'kafka', '60');
-      await service('start', BASE, 'kafka');
-      await faults.edit(2, CONFIG, '$d');
-    },
-    finding: { id: 'host.config', target: '192.168.1.2/kafka', status: 'warn', says: /restart pending/ },
-    exit: [1, 3],
-  },
-  {
-    name: 'jar removed',
-    inject: ({ faults }) => faults.run(2, ['sh', '-c', 'rm "$1"/libs/jopt-simple*', 'sh', SOFTWARE]),
-    heal: (scene) => scene.fams.succeed('provision'),
-    finding: { id: 'host.bundle', target: '192.168.1.2', status: 'warn' },
-    exit: [1, 3],
-  },
-  {
     // Must be last: it is never healed.
     name: 'Java removed',
     inject: ({ faults }) => faults.root(2, ['rm', '-r', '/usr/lib/jvm']),
@@ -273,4 +183,4 @@ const FILES: readonly Fault[] = [
 ];
 
 /** A fault without `heal` persists, and the next one is injected on top of it. */
-export const ZOOKEEPER_FAULTS: readonly Fault[] = [...HOSTS, ...BROKERS, ...ENSEMBLE, ...TOPICS, ...FILES];
+export const ZOOKEEPER_FAULTS: readonly Fault[] = [...HOSTS, ...ENSEMBLE, ...TOPICS, ...FILES];
