@@ -14,7 +14,7 @@ const inventory = { zookeeper: { dataDir: '/srv/zk' }, kafka: { config: { 'log.d
 
 const crits = (run: CliRun<HealthVerdict>): readonly CheckReport[] => run.result.checks.filter(({ status }) => status === 'crit');
 
-describeCluster('a hardened host', { hosts: 1, rootfs: 'systemd', inventory, deploy: 'nothing' }, ({ bed, fams, kcat }) => {
+describeCluster('a hardened host', { hosts: 1, rootfs: 'systemd', jvm: 'untuned', inventory, deploy: 'nothing' }, ({ bed, fams, kcat }) => {
   const root = (script: string) => bed.exec(HOST, ['sh', '-c', script]);
 
   beforeAll(async () => {

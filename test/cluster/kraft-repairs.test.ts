@@ -31,6 +31,10 @@ describeCluster('a single-host Kafka 4 cluster', { hosts: 1, generation: KAFKA_4
     await kcat.produce('orders', RECORDS);
   });
 
+  it("runs on the test bed's AppCDS archive, which a JVM would ignore silently", async () => {
+    expect(await onHost('read -r pid _ <.fams-ops/fams/run/kafka.child; cat /proc/$pid/maps')).toContain('/etc/jvm-classes.jsa');
+  });
+
   it('reports and repairs damaged meta.properties and quorum-state files after a power loss', async () => {
     const directoryId = (): Promise<string> => onHost('grep ^directory.id= kafka-controller/meta.properties');
     const before = await directoryId();

@@ -55,10 +55,6 @@ describeCluster('the dashboard', { hosts: 3, disk: '700m', inventory, deploy: 's
       const status = await browsing.page.locator('#state').getAttribute('data-status');
       return status === 'ok' || `${String(status)}: ${await stateText()}`;
     });
-  const killWithSupervisor = async (component: 'kafka' | 'spark-worker'): Promise<void> => {
-    await faults.signal(3, component, 'KILL', 'pid');
-    await faults.signal(3, component, 'KILL');
-  };
 
   const FAULTS: readonly Fault[] = [
     {
@@ -66,7 +62,14 @@ describeCluster('the dashboard', { hosts: 3, disk: '700m', inventory, deploy: 's
       inject: () => fams.run('stop', 'kafka', '--limit', HOST_ADDRESS),
       says: /192\.168\.1\.3\/kafka was stopped intentionally/,
     },
-    { name: 'a Spark worker is killed', inject: () => killWithSupervisor('spark-worker'), says: /192\.168\.1\.3\/spark-worker is stopped/ },
+    {
+      name: 'a Spark worker is killed',
+      inject: async () => {
+        await faults.signal(3, 'spark-worker', 'KILL', 'pid');
+        await faults.signal(3, 'spark-worker', 'KILL');
+      },
+      says: /192\.168\.1\.3\/spark-worker is stopped/,
+    },
     {
       name: 'a topic config was changed',
       inject: () => faults.topics(1, '--alter', '--topic', TOPIC, '--config', 'retention.ms=3600000'),
