@@ -1,7 +1,7 @@
 // Runs lint and all test suites. Arguments go to Vitest; of the shards of `--shard K/N`, only the first runs lint.
 // Most suites wait for real processes and can time out on a busy machine, so failed files are retried once on their own, and
 // the retry is reported. A second failure is final.
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -18,6 +18,9 @@ delete process.env.NODE_EXTRA_CA_CERTS;
 addSbinToPath();
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
+// On a new machine, the cluster suites would wait a minute or two for the hosts' file system, mostly with idle cores. They report a failure.
+if (process.argv.length === 2) spawn('sh', ['-c', 'test/testbed/bed probe && test/testbed/rootfs.sh java'], { cwd: root, stdio: 'ignore' });
+
 const { shard = '1/1' } = parseArgs({ options: { shard: { type: 'string' } }, strict: false }).values;
 if (parseInt(shard) === 1 && spawnSync(process.execPath, [join(root, 'scripts', 'lint.mjs')], { stdio: 'inherit' }).status !== 0) {
   process.stdout.write(formatTestSummary([], 1));
