@@ -146,7 +146,7 @@ export class Fams {
   }
 }
 
-export function parseRun<Result>(exit: Exit): CliRun<Result> {
+export function parseRun<Result = object>(exit: Exit): CliRun<Result> {
   try {
     return { ...exit, ...(JSON.parse(exit.stdout) as Omit<CliRun<Result>, keyof Exit>) };
   } catch {

@@ -3,10 +3,6 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Bed } from './bed.js';
 
-/** Inventory lines for Kafka 4, with the given broker configs. */
-export const kafka4Inventory = (config = ''): string =>
-  `kafka: { version: 4.4.0, heap: 256m, config: { ${config} } }\ncontroller: { heap: 128m }\ntopics: [{ name: user-behavior-topic, partitions: 3 }]`;
-
 /** Copies the CA certificate, and the key and certificate of fams-ops, to the operator's side. @returns their paths */
 export async function clientCertificate(bed: Bed, cluster = 'fams'): Promise<{ readonly ca: string; readonly own: string }> {
   const dir = join(bed.home, 'entry');
