@@ -7,7 +7,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cli/verify': 40,
   'backup-model/random-histories': 400,
   'unit/apply/executors-killed': 200,
-  'unit/inventory/any-text': 200,
+  'unit/inventory/any-text': 40,
   'unit/service/supervise': 150,
   'world/mutations': 600,
   'world/world': 150,

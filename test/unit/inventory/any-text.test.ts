@@ -3,7 +3,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AppError } from '../../../src/errors/app-error.js';
 import type { Cluster } from '../../../src/model/cluster.js';
+import { IS_FULL_RUN } from '../../support/full-run.js';
 import { parse } from './read.js';
+
+const EFFORT = IS_FULL_RUN ? 3 : 1;
 
 /** A complete inventory. The tests replace each of its values in turn. */
 const full = (): Record<string, unknown> => ({
@@ -133,7 +136,7 @@ describe('handles any value at', () => {
             expect([...Object.values(dirs).flat(), heap].join('')).toMatch(/^[A-Za-z0-9._/+@-]+$/);
         }
       }),
-      { numRuns: 15 },
+      { numRuns: 5 * EFFORT },
     );
   });
 });
@@ -152,7 +155,7 @@ it('handles any key in any mapping', { timeout: 300_000 }, () => {
         outcome(yaml(withValue([...path, key], value)));
       },
     ),
-    { numRuns: 200 },
+    { numRuns: 70 * EFFORT },
   );
 });
 
@@ -186,12 +189,12 @@ it('handles arbitrary text and arbitrary edits to a valid inventory', () => {
   );
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => void outcome(text)),
-    { numRuns: 500 },
+    { numRuns: 170 * EFFORT },
   );
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(valid.length), fc.nat(6), piece), { maxLength: 5 }), (edits) => {
       outcome(edits.reduce((text, [at, length, what]) => text.slice(0, at) + what + text.slice(at + length), valid));
     }),
-    { numRuns: 500 },
+    { numRuns: 170 * EFFORT },
   );
 }, 60_000);
