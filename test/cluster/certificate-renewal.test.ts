@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bedAvailable, startBed, type Bed } from '../support/bed.js';
 import { CA_EXTENSIONS, CertificateMaker, rsaKey } from '../support/certificate-maker.js';
-import { describeRun, Fams, type CliRun } from '../support/fams.js';
+import { describeRun, Fams } from '../support/fams.js';
 import { BASE, Faults } from '../support/faults.js';
 import { KAFKA_4_SOFTWARE, softwareJars } from '../support/kafka-jars.js';
 import { KAFKA_4 } from '../support/streaming-generations.js';
@@ -40,12 +40,7 @@ streaming: false
 tls: { certificate: pki/tls.crt, key: pki/tls.key, ca: pki/tls-ca.crt }
 topics: [${topics}]`,
     );
-  const run = async (code: number, ...args: readonly string[]): Promise<CliRun> => {
-    const ended = await fams.run(...args);
-    expect(ended.code, describeRun(ended)).toBe(code);
-    return ended;
-  };
-  const renew = (code: number): Promise<CliRun> => run(code, 'provision', '--only', 'certificates');
+  const renew = (code: number) => fams.exitWith(code, 'provision', '--only', 'certificates');
   const subjectOn = async (host: number): Promise<string | undefined> => {
     const verify = ['-CAfile', join(pki.dir, 'x1.crt'), '-verify_ip', bed.address(host), '-verify_return_error'];
     const { code, stdout } = await bed.operator(['openssl', 's_client', '-connect', `${bed.address(host)}:9093`, ...verify]);
@@ -75,7 +70,7 @@ topics: [${topics}]`,
 
   it('refuses a chain that leaves the deployed root, even with --yes', async () => {
     pki.use(['new'], ROOTS);
-    expect((await run(5, 'provision', '--yes')).error.what).toContain('trust only "CN=x1"');
+    expect((await fams.exitWith(5, 'provision', '--yes')).error.what).toContain('trust only "CN=x1"');
   });
 
   it('loads a cross-signed chain, and no other pending edit', async () => {
@@ -92,7 +87,7 @@ topics: [${topics}]`,
     expect((await renew(1)).error.what).toContain('presents its previous certificate again');
     expect(await presented()).toBe('new,new,new');
     pki.use(['new', 'cross'], ROOTS);
-    expect((await run(0, 'plan')).result.changes).toBe(0);
+    expect((await fams.succeed('plan')).result.changes).toBe(0);
   });
 
   it('goes back after a kill in the middle of a reload', async () => {
@@ -105,7 +100,7 @@ topics: [${topics}]`,
     expect((await renew(0)).result.changes).toBe(1);
     expect(await faults.run(1, ['cat', `${BASE}/conf/listener.pem`])).toBe(pki.read('new.key') + pki.pem('new', 'cross'));
     expect(await presented()).toBe('new,new,new');
-    await run(0, 'verify', '--only', 'kafka.dynamic-config,kafka.listener-certificate');
+    await fams.succeed('verify', '--only', 'kafka.dynamic-config,kafka.listener-certificate');
     expect(failedAt.replaceAll(`${bed.address(1)}\n`, '')).toBe('');
   });
 
@@ -123,7 +118,7 @@ topics: [${topics}]`,
     await waitUntil('a healthy cluster', 180_000, async () => (await fams.run('verify', '--only', 'kafka.isr')).ok || 'not in sync');
     const onlyRsa = '$a listener.name.closed.ssl.cipher.suites=TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256';
     for (const host of HOSTS) await faults.edit(host, `${BASE}/conf/server.properties`, onlyRsa);
-    expect((await run(1, 'restart', 'kafka')).error.what).toContain('to accept clients');
+    expect((await fams.exitWith(1, 'restart', 'kafka')).error.what).toContain('to accept clients');
     expect((await presented()).split(',').filter((subject) => subject === '')).toHaveLength(1);
     await fams.run('provision');
     expect(await presented()).toMatch(/^\w+,\w+,\w+$/);

@@ -1,7 +1,8 @@
 // Grows a cluster from one host to three with one provision, on both Kafka generations. Replicas and records are read with kcat.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { DeployResult } from '../../src/flows/reconcile/provision-result.js';
 import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams } from '../support/fams.js';
+import { describeRun, Fams, type CliRun } from '../support/fams.js';
 import { Kcat } from '../support/kcat.js';
 import { GENERATIONS } from '../support/streaming-generations.js';
 
@@ -22,7 +23,7 @@ describe.skipIf(!available.ok).each(GENERATIONS)(`growth with $name${available.o
 
   const kcatOn = (...hosts: readonly number[]): Kcat => new Kcat(bed, hosts, 9092, generation.kcat);
 
-  async function provision(hosts: readonly number[], ...flags: readonly string[]): ReturnType<Fams['run']> {
+  async function provision(hosts: readonly number[], ...flags: readonly string[]): Promise<CliRun<DeployResult>> {
     const config = `offsets.topic.num.partitions: 3${isKraft ? ', transaction.state.log.num.partitions: 3' : ''}`;
     await fams.write(hosts, `streaming: false\n${generation.inventory(config)}\ntopics: [{ name: orders, partitions: 3 }]`);
     const run = await fams.run('provision', ...flags);

@@ -59,10 +59,11 @@ describeCluster('Kafka 4 failures', { hosts: 4, generation: KAFKA_4, inventory, 
     const faults = new Faults(bed);
     await faults.signal(active, 'controller', 'STOP');
     // A broker that finds the new active controller too late would lose its session within this time.
-    for (const end = performance.now() + 20_000; performance.now() < end; await sleep(1000)) {
+    for (const end = performance.now() + 20_000; performance.now() < end;) {
       const { result } = await fams.run('verify', '--fast');
       const bad = result.checks.filter(({ id, status }) => status === 'crit' || (id === 'kafka.registered' && status !== 'ok'));
       expect(bad).toEqual([]);
+      await sleep(1000);
     }
     await faults.signal(active, 'controller', 'CONT');
     await fams.healthy(60_000);

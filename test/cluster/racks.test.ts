@@ -58,7 +58,7 @@ describeGenerations('racks', { hosts: HOSTS.length, deploy: 'nothing' }, ({ bed,
     const findings = await rackFindings();
     expect(findings).toMatchObject([{ status: 'warn' }]);
     expect(findings[0]?.fix).toContain('"fams-ops rebalance"');
-    expect((await fams.run('whatif', '--lose', 'a')).result.hosts[0]?.belowMinIsr?.length).toBeGreaterThan(0);
+    expect((await fams.run('whatif', '--lose', 'a')).result.hosts[0]?.belowMinIsr.length).toBeGreaterThan(0);
   });
 
   it('repairs them with rebalance, and a second run moves nothing', async () => {

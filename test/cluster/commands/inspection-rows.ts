@@ -66,9 +66,10 @@ export const INSPECTION_ROWS: readonly Row[] = [
     test: async (cluster) => {
       expect((await cluster.fams.succeed('whatif')).result.canLose).toBe(1);
       const { result } = await cluster.fams.run('whatif', '--lose', [2, 3].map((host) => cluster.bed.address(host)).join());
-      const [{ offline = [], belowMinIsr = [], quorum } = {}] = result.hosts;
-      expect(quorum).toBe(false);
-      expect([...offline, ...belowMinIsr]).toEqual(expect.arrayContaining(PARTITIONS.map((partition) => `${ORDERS}/${partition}`)));
+      expect(result.hosts).toMatchObject([{ quorum: false }]);
+      expect(result.hosts.flatMap(({ offline, belowMinIsr }) => [...offline, ...belowMinIsr])).toEqual(
+        expect.arrayContaining(PARTITIONS.map((partition) => `${ORDERS}/${partition}`)),
+      );
     },
   },
   {
