@@ -53,8 +53,9 @@ describe.skipIf(!available.ok).each(GENERATIONS)(`growth with $name${available.o
     // A standalone ZooKeeper server has to restart to join an ensemble.
     const grown = await provision([1, 2, 3], ...(isKraft ? [] : ['--allow', 'downtime']));
     expect(grown.result.actions.filter(({ risks }) => risks.length > 0)).toHaveLength(isKraft ? 0 : 1);
+    // Kafka 0.8 brokers report outdated ISRs, so the failover below is what shows that the replicas are in sync.
     const { topics } = await kcatOn(1).metadata();
-    expect(Object.fromEntries(topics.map(({ topic, partitions }) => [topic, partitions.map(({ isrs }) => isrs.length)]))).toEqual({
+    expect(Object.fromEntries(topics.map(({ topic, partitions }) => [topic, partitions.map(({ replicas }) => replicas.length)]))).toEqual({
       orders: [3, 3, 3],
       'fams-ops-probe': [3, 3, 3],
       __consumer_offsets: [3, 3, 3],
@@ -64,9 +65,10 @@ describe.skipIf(!available.ok).each(GENERATIONS)(`growth with $name${available.o
 
     await bed.kill(1);
     const survivors = kcatOn(2, 3);
-    const inSync = async (): Promise<readonly number[]> =>
-      (await survivors.metadata()).topics.flatMap(({ partitions }) => partitions.map(({ isrs }) => isrs.length));
-    await expect.poll(async () => new Set(await inSync()), FAILOVER).toEqual(new Set([2]));
+    const leaders = async (): Promise<readonly number[]> =>
+      (await survivors.metadata()).topics.flatMap(({ partitions }) => partitions.map(({ leader }) => leader));
+    // The first host has broker 0, and -1 means no leader.
+    await expect.poll(async () => Math.min(...(await leaders())), FAILOVER).toBeGreaterThan(0);
     await survivors.produce('orders', records('after'), 'none', isKraft ? 'shop' : undefined);
     expect((await consumeAsGroup(2)).toSorted()).toEqual(records('after').toSorted());
     expect(await survivors.consume('orders')).toHaveLength(120);
