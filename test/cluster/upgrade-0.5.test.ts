@@ -9,6 +9,7 @@ import { describeRun, Fams } from '../support/fams.js';
 import { softwareJars } from '../support/kafka-jars.js';
 import { buildRelease, releaseAvailable } from '../support/previous-release.js';
 import { GENERATIONS } from '../support/streaming-generations.js';
+import { waitUntil } from '../support/wait-until.js';
 
 const RELEASE = '6872b38e';
 const available = [bedAvailable(), releaseAvailable(RELEASE)].find(({ ok }) => !ok) ?? { ok: true };
@@ -38,7 +39,7 @@ streaming: false
       bed = await startBed({ hosts: 2, rootfs: 'systemd' });
       fams = new Fams(bed);
       // Host 1 runs its supervisors as systemd units, and host 2 as detached processes.
-      await expect.poll(async () => (await bed.exec(1, ['loginctl', 'enable-linger', 'fams'])).code, { timeout: 120_000 }).toBe(0);
+      await waitUntil('logind', 120_000, async () => (await bed.exec(1, ['loginctl', 'enable-linger', 'fams'])).code === 0 || 'not ready');
       await write();
       // The test bed cannot reach a Maven repository.
       execFileSync(process.execPath, [program, 'bundle', '-i', fams.inventory], { stdio: 'ignore' });
