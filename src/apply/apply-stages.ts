@@ -115,11 +115,11 @@ const isStop = (kind: ActionKind): boolean => kind === 'service-stop' || kind ==
  * The quorum leader and the active controller stop last. Checked before each step, because leadership moves when a node stops.
  * If a node hangs, it is the only one that is safe to stop, so it goes first.
  */
-async function nextAction(remaining: readonly Action[], { runtimes, resolved, live }: ApplyContext): Promise<Action> {
+async function nextAction(remaining: readonly Action[], { runtimeOf, resolved, live }: ApplyContext): Promise<Action> {
   const [first] = remaining;
   if (first === undefined) throw new Error('no actions left');
   if (remaining.length === 1 || !isStop(first.kind)) return first;
-  const runtime = runtimes[first.component];
+  const runtime = runtimeOf(first.component);
   const last = await runtime.lastToStop(resolved, live);
   const candidates = remaining.filter(({ host }) => host !== last);
   for (const action of candidates.length > 1 ? candidates : []) {

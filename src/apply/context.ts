@@ -22,7 +22,7 @@ export interface ApplyDependencies {
   readonly executors: ExecutorsByKind;
   readonly createAdmin: KafkaAdminFactory;
   /** Runtime behaviour of each component: readiness gates and the risks of a stop. */
-  readonly runtimes: Readonly<Record<ComponentName, ComponentRuntime>>;
+  readonly runtimeOf: (component: ComponentName) => ComponentRuntime;
   /** Returns the error of a service that keeps crashing, or null while its supervisor has not given up. */
   readonly serviceFailure: (live: LiveCluster, host: HostName, service: ServiceDefinition) => Promise<AppError | null>;
   readonly clock: Clock;

@@ -18,11 +18,11 @@ const SAFE_TO_STOP_MS = 300_000;
 /** A broker opens all listeners together, so this only allows for slow handshakes. */
 const CLIENT_LISTENER_MS = 30_000;
 
-export type GateContext = Pick<ApplyContext, 'runtimes' | 'serviceFailure' | 'clock' | 'resolved' | 'live' | 'sink' | 'signal'>;
+export type GateContext = Pick<ApplyContext, 'runtimeOf' | 'serviceFailure' | 'clock' | 'resolved' | 'live' | 'sink' | 'signal'>;
 
 /** @throws AppError GATE_TIMEOUT, or SERVICE_FAILED with the cause if a service keeps exiting */
 export async function waitForReadinessGate(ref: ReadinessGateRef, context: GateContext): Promise<void> {
-  const gate = context.runtimes[ref.component].ready(context.resolved, ref.hosts);
+  const gate = context.runtimeOf(ref.component).ready(context.resolved, ref.hosts);
   const began = context.clock.now();
   let lastCheck = began;
   await waitUntil({
@@ -53,7 +53,7 @@ export async function waitForClientListeners(
   context: GateContext,
 ): Promise<void> {
   for (const { component, hosts } of gates) {
-    const { clientProblem } = context.runtimes[component];
+    const { clientProblem } = context.runtimeOf(component);
     const starts = (action: Action): boolean =>
       (action.kind === 'service-start' ? [action.component] : componentsRestartedBy(action)).includes(component);
     const started = hosts.filter((host) => actions.some((action) => action.host === host && starts(action)));
@@ -93,7 +93,7 @@ async function throwIfServiceFailed(component: string, hosts: readonly HostName[
 export async function waitUntilSafeToStop(action: Action, context: ApplyContext): Promise<void> {
   const placed = placedInstancesOf(context.resolved, action.component).find(({ instance }) => instance.host.name === action.host);
   if (placed === undefined) throw new Error(`no instance for ${action.id}`);
-  const runtime = context.runtimes[action.component];
+  const runtime = context.runtimeOf(action.component);
   /** Since when every poll has reported a transient risk, such as a leader election; null if the last poll reported none. */
   let transientSince: number | null = null;
   let refused: readonly Risk[] = [];

@@ -1,4 +1,4 @@
-// Registry of component runtimes. To add a component, see specs.ts.
+// Registry of component runtimes. See "Add a component" in CONTRIBUTING.md.
 import type { ComponentName } from '../model/cluster.js';
 import type { ComponentRuntime } from '../model/component-runtime.js';
 import { calculatorRuntime, producerRuntime, sparkMasterRuntime, sparkWorkerRuntime } from '../streaming/live.js';
@@ -11,7 +11,7 @@ import {
   zookeeperRuntime,
 } from '../kafka/live.js';
 
-export const componentRuntimes: Readonly<Record<ComponentName, ComponentRuntime>> = {
+export const componentRuntimes = {
   zookeeper: zookeeperRuntime,
   controller: controllerRuntime,
   kafka: { ...createBrokerRuntime(createAdmin, zkBrokerChecks), clientProblem: clientListenerProblem },
@@ -20,3 +20,9 @@ export const componentRuntimes: Readonly<Record<ComponentName, ComponentRuntime>
   producer: producerRuntime,
   calculator: calculatorRuntime,
 };
+
+export function runtimeOf(component: ComponentName): ComponentRuntime {
+  const runtime = Object.values(componentRuntimes).find(({ name }) => name === component);
+  if (runtime === undefined) throw new Error(`no runtime is registered for ${component}`);
+  return runtime;
+}

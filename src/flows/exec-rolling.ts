@@ -89,7 +89,7 @@ async function decide(
   const live = { ...run.connections.live, signal: run.options.signal };
   // The active controller goes last, so that there is only one failover.
   const last = await Promise.all(
-    [KAFKA_COMPONENT, quorumComponent(resolved.specs)].map((name) => run.dependencies.runtimes[name].lastToStop(resolved, live)),
+    [KAFKA_COMPONENT, quorumComponent(resolved.specs)].map((name) => run.dependencies.runtimeOf(name).lastToStop(resolved, live)),
   );
   const ordered = reachable.toSorted((a, b) => last.lastIndexOf(a) - last.lastIndexOf(b));
   const hostFacts = reachable.flatMap((host) => facts.get(host) ?? []);

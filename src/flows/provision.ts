@@ -20,7 +20,7 @@ import { securityNotes } from '../plan/security-notes.js';
 import { orphanedServiceNotes } from '../plan/orphans.js';
 import { undeclaredTopicNotes } from '../plan/topics.js';
 import { planFeatureFloor, upgradeNotes } from '../plan/upgrade.js';
-import { planUsers } from '../plan/users.js';
+import { planUsers, componentUsersIn } from '../plan/users.js';
 import { probeClientListeners, protectClients } from './reconcile/client-listeners.js';
 import { addFinalization } from './reconcile/finalize.js';
 import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from './reconcile/provision-result.js';
@@ -104,7 +104,7 @@ export async function planKafkaWithPreflight(
 
 /** Reads the SCRAM users and ACLs. A cluster without brokers has none yet. */
 async function readSecurityState({ resolved, metadata, reads }: ObservationWithReadCache): Promise<ReadResult<CredentialsAndAcls | null>> {
-  if (resolved.cluster.access === 'open') return { ok: true, value: null };
+  if (resolved.cluster.access === 'open' && componentUsersIn('storage', resolved).length === 0) return { ok: true, value: null };
   if (!metadata.ok) return metadata;
   return metadata.value.brokers.length === 0 ? { ok: true, value: EMPTY_SECURITY_STATE } : reads.read(usersAndAclsSource);
 }

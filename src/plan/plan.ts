@@ -15,6 +15,7 @@ import { planClusterSettings } from './cluster-settings.js';
 import { dropUnreachableHosts, filterComponents } from './component-filter.js';
 import { hasIncompatibleCertificate, needsQuorumBootstrap, planStorageFormat } from '../kafka/index.js';
 import { listenerReloadStage } from './listener-certificates.js';
+import { startDependencies } from './order.js';
 import { withPreferredElection } from './preferred-election.js';
 import { offsetSamplerStage } from './offset-sampler.js';
 import { planHostSetup } from './prepare.js';
@@ -43,7 +44,14 @@ export function planProvision(
   users: readonly Stage[] = [],
 ): ProvisionPlan {
   const resolved = dropUnreachableHosts(fullCluster, facts);
-  const services = deferSoftwareSwitch(planServices(resolved, facts, []), resolved, facts);
+  // An orphaned broker or quorum member may hold the last copy of some data, so stopping it is left to the user.
+  const storesData = (component: ComponentName): boolean =>
+    resolved.specs.some(({ name, deployedConfig }) => name === component && deployedConfig !== null);
+  const orphans = orphanedServices(resolved, facts).filter(({ component }) => !storesData(component));
+  const planned = deferSoftwareSwitch(planServices(resolved, facts, orphans), resolved, facts);
+  // Clients of the brokers cannot become ready without their topics and ACLs.
+  const clients = planned.filter((one) => startsClient(one, resolved));
+  const services = planned.filter((one) => !clients.includes(one));
   const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT);
   // An unregistered broker with outdated files may need its restart to register, so no replica is planned for it.
   const starting = brokers.filter((broker) => requiredStep(broker, facts) !== 'restart').map(({ instance }) => instance.id);
@@ -59,20 +67,19 @@ export function planProvision(
     after: [],
   };
   const topicsLate = !metadata.ok && services.length > 0;
-  // An orphaned broker or quorum member may hold the last copy of some data, so stopping it is left to the user.
-  const orphans = orphanedServiceNotes(resolved, facts);
   // With its new replicas in sync, a partition stays available while its first broker restarts.
   const roll = topics.protectsRestart ? services.findIndex(({ id }) => id === `roll:${KAFKA_COMPONENT}`) : -1;
   const stages = [
     ...services.toSpliced(roll === -1 ? services.length : roll, 0, ...topics.raising),
     ...(topicsLate ? [{ ...stage, late: metadata.reason }] : stage.actions.length > 0 ? [stage] : []),
     ...(metadata.ok || topicsLate ? users : []),
+    ...clients,
     ...topics.lowering,
   ];
   const hasData = brokers.some((broker) => instanceHoldsData(broker, facts));
   return {
     stages: withPreferredElection(stages, resolved, facts),
-    notes: [...topics.notes, ...orphans, ...replacedHostNotes(resolved, facts)],
+    notes: [...topics.notes, ...orphanedServiceNotes(filterComponents(resolved, storesData), facts), ...replacedHostNotes(resolved, facts)],
     needsAnotherRound:
       topics.lowering.length > 0 ||
       (hasData &&
@@ -80,6 +87,9 @@ export function planProvision(
         (topicsLate || topics.isPostponed || brokers.some((one) => hasOutdatedReplicationFactor(one, facts)))),
   };
 }
+
+const startsClient = ({ actions }: Stage, { specs }: ResolvedCluster): boolean =>
+  actions.some(({ kind, component }) => kind.startsWith('service-') && startDependencies(component, specs).includes(KAFKA_COMPONENT));
 
 /** Streaming services hold no data that a stop would lose, so orphaned ones are stopped. */
 export function planLaunch(fullCluster: ResolvedCluster, facts: FactsByHost): Plan {

@@ -4,7 +4,7 @@ import { caName } from '../../src/certificates/parse.js';
 import type { PlannedCertificate } from '../../src/model/membership.js';
 import type { FactsByHost } from '../../src/model/facts.js';
 import type { ResolvedCluster } from '../../src/model/resolved.js';
-import type { ClusterPki } from '../../src/model/pki.js';
+import type { ClusterPki, CertificateName } from '../../src/model/pki.js';
 import { deployedPki, needsPki, newCaValidity, planPki } from '../../src/kafka/kraft/security/pki.js';
 import { sha256 } from './machine.js';
 
@@ -27,8 +27,8 @@ let generated: Generated | null = null;
 
 const keyOf = (ca: string, { name, address }: Pick<PlannedCertificate, 'name' | 'address'>): string => `${ca} ${name} ${address ?? ''}`;
 
-/** Must be called before a Kafka 4 cluster is simulated. */
-export async function generatePki(): Promise<void> {
+/** Must be called before a Kafka 4 cluster is simulated. @param clients components that need a client certificate */
+export async function generatePki(...clients: readonly CertificateName[]): Promise<void> {
   if (generated !== null) return;
   const certificates = new Map<string, string>();
   const fresh: GeneratedPki[] = [];
@@ -39,8 +39,8 @@ export async function generatePki(): Promise<void> {
     const key = sha256(signer.key);
     const name = caName(key);
     fresh.push({ clusterId, authority: { name, certificates: signer.certificate, key } });
-    for (const address of [...ADDRESSES, null]) {
-      const use = { name: address === null ? 'fams-ops' : 'node', address } as const;
+    const nodes = ADDRESSES.map((address) => ({ name: 'node', address }) as const);
+    for (const use of [...nodes, ...(['fams-ops', ...clients] as const).map((client) => ({ name: client, address: null }))]) {
       const { certificate } = await issueCertificate(signer, { ...use, from: new Date(from), until: new Date('2036-01-01T12:00:00Z') });
       certificates.set(keyOf(name, use), certificate);
     }

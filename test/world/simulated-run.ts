@@ -1,5 +1,6 @@
 // Builds a `Run` for the real reconciler, with simulated connections, dependencies and observation.
 import type { ApplyDependencies } from '../../src/apply/context.js';
+import { runtimeOf } from '../../src/components/live.js';
 import { createCalculatorRuntime } from '../../src/streaming/calculator/live.js';
 import { createControllerRuntime } from '../../src/kafka/kraft/quorum/live.js';
 import { createBrokerRuntime } from '../../src/kafka/live/broker.js';
@@ -77,19 +78,19 @@ function optionsOf({ cluster, request, aborter }: Operator): FlowOptions {
 
 function dependenciesOf(operator: Operator): ApplyDependencies {
   const reads = simulatedReads(operator);
-  const recording = (component: ComponentRuntime): ComponentRuntime => recordRiskChecks(component, operator);
+  const runtimes = [
+    createZooKeeperRuntime(reads),
+    createControllerRuntime(reads),
+    createBrokerRuntime(() => simulatedAdmin(operator)),
+    createSparkMasterRuntime(reads),
+    createSparkWorkerRuntime(reads),
+    createProducerRuntime(reads),
+    createCalculatorRuntime(reads),
+  ];
   return {
     executors: simulatedExecutors(operator),
     createAdmin: () => simulatedAdmin(operator),
-    runtimes: {
-      zookeeper: recording(createZooKeeperRuntime(reads)),
-      controller: recording(createControllerRuntime(reads)),
-      kafka: recording(createBrokerRuntime(() => simulatedAdmin(operator))),
-      'spark-master': recording(createSparkMasterRuntime(reads)),
-      'spark-worker': recording(createSparkWorkerRuntime(reads)),
-      producer: recording(createProducerRuntime(reads)),
-      calculator: recording(createCalculatorRuntime(reads)),
-    },
+    runtimeOf: (component) => recordRiskChecks(runtimes.find(({ name }) => name === component) ?? runtimeOf(component), operator),
     serviceFailure: () => Promise.resolve(null),
     clock: operator,
     holder: () => Promise.resolve(operator.holder()),

@@ -151,7 +151,7 @@ async function decide<R extends object>(
   const assessed = await addRestartRisks(gated, decision.removesInstances === true, {
     resolved,
     live,
-    runtimes: run.dependencies.runtimes,
+    runtimeOf: run.dependencies.runtimeOf,
   });
   return {
     ...decision,

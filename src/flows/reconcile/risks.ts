@@ -13,7 +13,7 @@ import type { Stage } from '../../model/plan/stage.js';
 export async function addRestartRisks(
   stages: readonly Stage[],
   stopsArePermanent: boolean,
-  { resolved, runtimes, live }: Pick<ApplyContext, 'resolved' | 'runtimes' | 'live'>,
+  { resolved, runtimeOf, live }: Pick<ApplyContext, 'resolved' | 'runtimeOf' | 'live'>,
 ): Promise<readonly Stage[]> {
   const stoppedBy = (action: Action): readonly ComponentName[] =>
     stopsArePermanent && action.kind === 'service-stop' ? [action.component] : componentsRestartedBy(action);
@@ -32,7 +32,7 @@ export async function addRestartRisks(
       .map(({ instance }) => instance)
       .filter(({ component, host }) => host.name === action.host && stoppedBy(action).includes(component));
     const assessments = stopped.map((instance) =>
-      runtimes[instance.component].stopRisks(instance, resolved, live, stoppedTogetherWith(action), reassignedBefore(action)),
+      runtimeOf(instance.component).stopRisks(instance, resolved, live, stoppedTogetherWith(action), reassignedBefore(action)),
     );
     const risks = (await Promise.all(assessments)).flatMap((assessment) => assessment.risks);
     const isLasting = ({ name, lasting }: Risk): boolean => lasting || (stopsArePermanent && name === 'downtime');

@@ -63,7 +63,7 @@ function stopRisksOf(
       const placed = resolved.placed.find(({ instance }) => instance.component === component && instance.host.name === host);
       if (placed === undefined) return { action, risks: [UNKNOWN_ROLE_RISK] };
       const together = stops.filter((other) => other.component === component && other.host !== host).map((other) => other.host);
-      return { action, risks: (await dependencies.runtimes[component].stopRisks(placed.instance, resolved, live, together)).risks };
+      return { action, risks: (await dependencies.runtimeOf(component).stopRisks(placed.instance, resolved, live, together)).risks };
     }),
   );
 }

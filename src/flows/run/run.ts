@@ -7,7 +7,7 @@ import { openJournal } from '../../apply/journal.js';
 import { detectServiceFailure } from '../../apply/service-watch.js';
 import { systemClock } from '../../apply/system-clock.js';
 import { createAdmin } from '../../kafka/live.js';
-import { componentRuntimes } from '../../components/live.js';
+import { runtimeOf } from '../../components/live.js';
 import { loadInventory } from '../../inventory/load.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
 import type { DeploymentTier } from '../../model/component.js';
@@ -53,7 +53,7 @@ export interface CommandRunSpec {
 const REAL_DEPENDENCIES: ApplyDependencies = {
   executors: allExecutors,
   createAdmin,
-  runtimes: componentRuntimes,
+  runtimeOf,
   serviceFailure: detectServiceFailure,
   clock: systemClock,
   holder: currentProcessAsLockHolder,

@@ -10,6 +10,7 @@ import { openJournal } from '../../../src/apply/journal.js';
 import { ArchiveDistributor } from '../../../src/apply/relay.js';
 import { waitUntil } from '../../../src/apply/wait.js';
 import type { AppError } from '../../../src/errors/app-error.js';
+import type { ComponentName } from '../../../src/model/cluster.js';
 import type { Action } from '../../../src/model/plan/action.js';
 import type { RunEvent } from '../../../src/model/event.js';
 import type { ComponentRuntime } from '../../../src/model/component-runtime.js';
@@ -20,7 +21,7 @@ import type { HostSession } from '../../../src/model/session.js';
 import { restartAction } from '../../../src/plan/restart.js';
 import { instantClock } from '../../support/instant-clock.js';
 import { createAdmin } from '../../../src/kafka/live/generations.js';
-import { componentRuntimes } from '../../../src/components/live.js';
+import { runtimeOf } from '../../../src/components/live.js';
 import { resolvedCluster } from '../../support/evidence.js';
 
 const { signal } = new AbortController();
@@ -47,7 +48,7 @@ function contextOf(kafka: Partial<ComponentRuntime>, allow: readonly Risk['name'
     relay: new ArchiveDistributor(instantClock()),
     executors: allExecutors,
     createAdmin,
-    runtimes: { ...componentRuntimes, kafka: { ...stub, ...kafka } },
+    runtimeOf: (component: ComponentName) => (component === 'kafka' ? { ...stub, ...kafka } : runtimeOf(component)),
     serviceFailure: () => Promise.resolve(null),
     clock: instantClock(),
     holder: currentProcessAsLockHolder,
