@@ -1,7 +1,9 @@
 // The members of the metadata quorum: KRaft controllers or ZooKeeper servers.
 import type { ComponentName } from '../model/cluster.js';
 import type { ComponentSpec } from '../model/component.js';
+import type { FactsByHost } from '../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
+import { instanceHoldsData } from './instances.js';
 
 export const majorityOf = (size: number): number => Math.floor(size / 2) + 1;
 
@@ -20,3 +22,9 @@ export const quorumMembersOf = ({ placed, specs }: Pick<ResolvedCluster, 'placed
   const quorum = quorumComponent(specs);
   return placed.filter(({ instance }) => instance.component === quorum);
 };
+
+/** Whether the quorum has ever been in service, as shown by data on an instance that depends on it. */
+export function quorumWasInService({ specs, placed }: ResolvedCluster, facts: FactsByHost): boolean {
+  const dependents = specs.filter(({ needs }) => needs.includes(quorumComponent(specs))).map(({ name }) => name);
+  return placed.some((placement) => dependents.includes(placement.instance.component) && instanceHoldsData(placement, facts));
+}

@@ -10,7 +10,7 @@ import type { HostName } from '../model/cluster.js';
 import type { EventSink } from '../model/event.js';
 import type { HostFacts } from '../model/facts.js';
 import { planMaintenance, programNameOf, type MaintenanceRequest } from '../plan/maintenance.js';
-import { isServiceActive } from '../plan/orphans.js';
+import { isServiceActive } from '../service/actions.js';
 import type { ExecResult, HostExecResult } from './exec.js';
 import type { ClusterChangeOptions } from './reconcile/locked-run.js';
 import { reconcile, type ReconcileDecision, type Reconciler } from './reconcile/reconcile.js';

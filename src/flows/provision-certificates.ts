@@ -3,12 +3,10 @@ import { toRemedy, remedy, conditional, reads, changes } from '../evidence/remed
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
 import { placedInstancesOf } from '../cluster/instances.js';
 import { AppError } from '../errors/app-error.js';
+import { plannerOf } from '../kafka/index.js';
 import type { CheckReport, RemedyOrText } from '../model/check.js';
 import type { Cluster } from '../model/cluster.js';
-import type { Stage } from '../model/plan/stage.js';
 import type { PlacedInstance } from '../model/resolved.js';
-import { listenerCaRecordActions, listenerReloadStage } from '../plan/listener-certificates.js';
-import { reviewListenerCertificates } from '../plan/refusals/listener-certificates.js';
 import { healthVerdictOf, verdictSummary } from '../verify/verdict.js';
 import { probeClientListeners, protectClients } from './reconcile/client-listeners.js';
 import { verifyDeployedTier, type DeployResult } from './reconcile/provision-result.js';
@@ -48,22 +46,11 @@ const brokersWithTls = ({ resolved, facts }: ClusterObservation, limit: readonly
 export function decideCertificates(observed: ClusterObservation, options: Pick<FlowOptions, 'questions' | 'limit'>): ReconcileDecision {
   const { facts } = observed;
   const resolved = { ...observed.resolved, placed: brokersWithTls(observed, options.limit) };
-  const { placed, trust } = resolved;
-  if (placed.length === 0)
+  if (resolved.placed.length === 0)
     throw new AppError('NOT_READY', 'No broker with tls is deployed on these hosts.', {
       todo: ['Run "fams-ops provision" without --only.'],
     });
-  const reload = listenerReloadStage(placed, facts, trust, false);
-  const records = placed.flatMap((broker) => {
-    const host = facts.get(broker.instance.host.name);
-    return host === undefined ? [] : listenerCaRecordActions(broker, host, trust);
-  });
-  const stages: readonly Stage[] = [reload, { id: 'prepare', title: 'Record the CA', actions: records, width: 'all', after: [] }];
-  const decision = {
-    stages: stages.filter(({ actions }) => actions.length > 0),
-    ...reviewListenerCertificates(resolved, facts, 'certificates'),
-  };
-  return protectClients(decision, { ...observed, resolved }, options, 'certificates');
+  return protectClients(plannerOf(resolved).planCertificateRenewal(resolved, facts), { ...observed, resolved }, options, 'certificates');
 }
 
 /** Judges only what the brokers present, so that an unrelated warning does not fail a renewal hook. */

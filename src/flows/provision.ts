@@ -1,6 +1,6 @@
 // provision: brings up Kafka as the inventory describes it, and verifies it with a console producer and consumer round trip.
 import { EMPTY_SECURITY_STATE } from '../cluster/acls.js';
-import { isSecurityChangeInProgress, kafkaGenerationOf } from '../kafka/index.js';
+import { kafkaGenerationOf, plannerOf } from '../kafka/index.js';
 import { usersAndAclsSource } from '../kafka/live.js';
 import { componentSpecs } from '../components/specs.js';
 import { AppError } from '../errors/app-error.js';
@@ -9,17 +9,14 @@ import type { ResolvedCluster } from '../model/resolved.js';
 import type { Plan } from '../model/plan/stage.js';
 import type { ReadResult } from '../model/read-result.js';
 import type { CredentialsAndAcls } from '../model/acls.js';
-import { leavesReloadUnfinished, listenerCleanupStages } from '../plan/listener-certificates.js';
-import { reviewListenerCertificates } from '../plan/refusals/listener-certificates.js';
 import { planProvision } from '../plan/plan.js';
 import { partialGrowthRefusals } from '../plan/quorum-growth.js';
 import { checkNoKeylessCompaction } from '../plan/refusals/compaction.js';
 import { deployRefusals } from '../plan/refusals/refusals.js';
 import { filterComponents, componentTierFilter } from '../plan/component-filter.js';
-import { securityNotes } from '../plan/security-notes.js';
 import { orphanedServiceNotes } from '../plan/orphans.js';
 import { undeclaredTopicNotes } from '../plan/topics.js';
-import { planFeatureFloor, upgradeNotes } from '../plan/upgrade.js';
+import { upgradeNotes } from '../plan/upgrade.js';
 import { planUsers, componentUsersIn } from '../plan/users.js';
 import { probeClientListeners, protectClients } from './reconcile/client-listeners.js';
 import { addFinalization } from './reconcile/finalize.js';
@@ -58,10 +55,10 @@ export const provision = (options: ProvisionOptions): Promise<Outcome<DeployResu
 
 /** @throws AppError USAGE for a flag that needs Kafka 4 */
 function requireSupportedFlags({ software: { kafka } }: Cluster, { caRotation, finalize }: ProvisionOptions): void {
-  if (kafkaGenerationOf(kafka.version).supports.acls) return;
-  if (finalize === true)
+  const { supports } = kafkaGenerationOf(kafka.version);
+  if (finalize === true && !supports.featureLevels)
     throw new AppError('USAGE', `--finalize requires Kafka 4; Kafka ${kafka.version} has no feature levels.`, { todo: ['Omit the flag.'] });
-  if (caRotation !== 'new') return;
+  if (caRotation !== 'new' || supports.tls) return;
   throw new AppError('USAGE', `--new-certificates requires Kafka 4; Kafka ${kafka.version} does not use certificates.`, {
     todo: ['Omit the flag. To rotate the Spark secret, run "fams-ops launch --new-secret".'],
   });
@@ -117,24 +114,17 @@ export function decideProvision(
 ): ReconcileDecision {
   const { facts, metadata, resolved } = observation;
   const kafkaTier = kafkaTierOf(observation);
-  const listeners = reviewListenerCertificates(kafkaTier, facts);
+  const own = plannerOf(resolved).surroundProvision(observation);
   const { stages, notes, needsAnotherRound } = planProvision(kafkaTier, facts, metadata, usersPlan.stages);
   // Also report orphaned streaming services, which the next launch will clean up.
   const streaming = orphanedServiceNotes(filterComponents(resolved, componentTierFilter(componentSpecs, 'streaming')), facts);
   const compaction = checkNoKeylessCompaction(stages, resolved.cluster, hasChanged ? 'TOPIC_FAILED' : 'DATA_REFUSED');
   return {
-    stages: [...planFeatureFloor(observation), ...stages, ...listenerCleanupStages(kafkaTier, facts)],
-    notes: [
-      ...upgradeNotes(observation),
-      ...notes,
-      ...usersPlan.notes,
-      ...streaming,
-      ...securityNotes(resolved, facts),
-      ...listeners.notes,
-    ],
-    needsAnotherRound: needsAnotherRound || isSecurityChangeInProgress(resolved) || leavesReloadUnfinished(kafkaTier, facts),
+    stages: [...own.before, ...stages, ...own.after],
+    notes: [...upgradeNotes(observation), ...notes, ...usersPlan.notes, ...streaming, ...own.notes],
+    needsAnotherRound: needsAnotherRound || own.needsAnotherRound,
     // Topics of a stopped cluster are planned only after it has been started, so a compaction error must then abort the run midway.
-    refusals: [...deployRefusals(kafkaTier, observation, replaced), ...listeners.refusals, ...(hasChanged ? compaction : [])],
+    refusals: [...deployRefusals(kafkaTier, observation, replaced), ...own.refusals, ...(hasChanged ? compaction : [])],
     blockers: hasChanged ? [] : [...compaction, ...partialGrowthRefusals(kafkaTier, facts, options?.limit ?? [])],
   };
 }

@@ -14,29 +14,14 @@ export {
 } from './generations.js';
 export { advertisedClientEndpoints, INTERNAL_LISTENER } from './kraft/config/listeners.js';
 export { findDamagedKraftFiles, quorumStatePath } from './kraft/damaged-files.js';
-export { needsQuorumBootstrap, planStorageFormat, withLostVoterIdentity } from './kraft/format.js';
-export { checkVoterEndpointsUnchanged } from './kraft/quorum/moved-voters.js';
-export { formerHostnames, formerNodeAddresses, resolvedIps } from './kraft/quorum/replaced-hosts.js';
-export {
-  canRunOn,
-  deployedVersions,
-  downgradeRefusals,
-  featureFloorOf,
-  featureFloorPath,
-  mergeFloors,
-  recordedFeatureFloor,
-  renderFeatureFloor,
-  versionInPath,
-  type FeatureFloor,
-} from './kraft/releases/feature-floor.js';
+export { formerHostnames } from './kraft/quorum/replaced-hosts.js';
+export { deployedVersions, featureFloorPath } from './kraft/releases/feature-floor.js';
 export {
   clientCaCertificates,
   deployedListenerCertificate,
-  hasUnfinishedReload,
   listenerCaFileText,
   missingCaWarnings,
   runningAdvertisedHost,
-  tlsListenerOf,
 } from './kraft/security/listener-certificate.js';
 export { mtlsClientConfig } from './kraft/security/mtls-client.js';
 export {
@@ -49,7 +34,6 @@ export {
   needsPki,
   newCaValidity,
   planPki,
-  previousCasInUse,
 } from './kraft/security/pki.js';
 export { usesRetiredCa } from './kraft/security/retired-ca.js';
 export { maxBrokerMessageBytes } from './message-size.js';
@@ -61,4 +45,5 @@ export {
   type DetectedMetadataChange,
   type MetadataSnapshot,
 } from './metadata-diff.js';
+export { plannerOf, type GenerationPlanner } from './planners.js';
 export { validateChroot, ZK_CHROOT_SCHEMA } from './zk/config/chroot.js';

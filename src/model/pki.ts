@@ -104,3 +104,6 @@ export interface ListenerCertificateFiles {
   readonly publicPath: string;
   readonly caPath: string;
 }
+
+/** `certificates`: the run only reloads, so a broker that would keep its certificate is a failure, not a note. */
+export type ProvisionScope = 'all' | 'certificates';

@@ -1,6 +1,9 @@
 // Desired and observed state combined: every instance with its actual id, its actual Java and its layout.
 import type { ComponentName } from './cluster.js';
 import type { ComponentSpec, Instance, Layout, ResolvedInstances, DeployedConfig } from './component.js';
+import type { FactsByHost } from './facts.js';
+import type { ClusterMetadata } from './observed.js';
+import type { ReadResult } from './read-result.js';
 
 export interface ResolvedCluster extends ResolvedInstances {
   /** The component specs for the software versions in the inventory. */
@@ -17,4 +20,10 @@ export interface PlacedInstance {
   readonly onDisk: DeployedConfig | null;
   /** From the configuration that the running process was started with; null if no process is running. */
   readonly running: DeployedConfig | null;
+}
+
+export interface ObservedCluster {
+  readonly resolved: ResolvedCluster;
+  readonly facts: FactsByHost;
+  readonly metadata: ReadResult<ClusterMetadata>;
 }

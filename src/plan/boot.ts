@@ -24,6 +24,3 @@ function bootAction({ instance, layout }: PlacedInstance, { boot, services }: Ho
 }
 
 export const bootMechanism = ({ way }: HostFacts['boot']): ServiceFacts['bootedBy'] => (way === 'systemd' || way === 'cron' ? way : null);
-
-/** Whether the service stops when its user's last session ends: it runs under the systemd user manager, and lingering is off. */
-export const stopsAtLogout = ({ managed }: ServiceFacts, { boot }: HostFacts): boolean => managed && !boot.lingers;

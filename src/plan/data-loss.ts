@@ -12,7 +12,7 @@ import { partitionName } from '../model/plan/replicas.js';
 import type { Risk } from '../model/plan/risk.js';
 import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
 import type { ReadResult } from '../model/read-result.js';
-import { isServiceActive } from './orphans.js';
+import { isServiceActive } from '../service/actions.js';
 
 /**
  * Adds data-loss risks to the actions that delete broker data. For a running broker, they are assessed after its stop, as ISRs may shrink.

@@ -16,12 +16,6 @@ interface EmptyMemberPlan {
   readonly risks: readonly Risk[];
 }
 
-/** Whether the quorum has ever been in service, as shown by data on an instance that depends on it. */
-export function quorumWasInService({ specs, placed }: ResolvedCluster, facts: FactsByHost): boolean {
-  const dependents = specs.filter(({ needs }) => needs.includes(quorumComponent(specs))).map(({ name }) => name);
-  return placed.some((placement) => dependents.includes(placement.instance.component) && instanceHoldsData(placement, facts));
-}
-
 /** Members without data start only after a majority is up. Otherwise they and a lagging member could elect a leader that lacks writes. */
 export function planEmptyMemberStart(
   resolved: ResolvedCluster,

@@ -7,7 +7,8 @@ import type { FactsByHost } from '../model/facts.js';
 import type { Action } from '../model/plan/action.js';
 import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import { isServiceActive, isServiceExpectedUp } from './orphans.js';
+import { isServiceActive } from '../service/actions.js';
+import { isServiceExpectedUp } from './orphans.js';
 import { preferredElectionStage } from './preferred-election.js';
 
 export interface MaintenanceRequest {

@@ -8,16 +8,12 @@ import type { ServiceDefinition } from '../model/component.js';
 import type { FactsByHost, ServiceFacts } from '../model/facts.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
-import { stopAction } from './service-actions.js';
+import { stopAction, isServiceActive } from '../service/actions.js';
 
 export interface OrphanedService {
   readonly component: ComponentName;
   readonly host: Host;
 }
-
-/** Whether the service is running or its supervisor is about to start it. */
-export const isServiceActive = (service?: Pick<ServiceFacts, 'state'>): boolean =>
-  service?.state === 'running' || service?.state === 'starting';
 
 /** Whether the service is running or about to. One that keeps failing is active too, but waiting for it is pointless. */
 export const isServiceExpectedUp = (service?: Pick<ServiceFacts, 'state' | 'isRetrying'>): boolean =>

@@ -1,7 +1,7 @@
 // Builds the stages of provision and launch from the resolved cluster and the facts. All decisions on what to change are made here.
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
 import { instanceHoldsData, placedInstancesOf } from '../cluster/instances.js';
-import { quorumComponent } from '../cluster/quorum-members.js';
+import { quorumComponent, quorumWasInService } from '../cluster/quorum-members.js';
 import type { Action } from '../model/plan/action.js';
 import type { ReadResult } from '../model/read-result.js';
 import type { ComponentName } from '../model/cluster.js';
@@ -13,17 +13,14 @@ import type { ReadinessGateRef, Plan, Stage } from '../model/plan/stage.js';
 import { enableAtBootStage } from './boot.js';
 import { planClusterSettings } from './cluster-settings.js';
 import { dropUnreachableHosts, filterComponents } from './component-filter.js';
-import { hasIncompatibleCertificate, needsQuorumBootstrap, planStorageFormat } from '../kafka/index.js';
-import { listenerReloadStage } from './listener-certificates.js';
+import { hasIncompatibleCertificate, plannerOf } from '../kafka/index.js';
 import { startDependencies } from './order.js';
 import { withPreferredElection } from './preferred-election.js';
 import { offsetSamplerStage } from './offset-sampler.js';
 import { planHostSetup } from './prepare.js';
-import { quorumWasInService, planEmptyMemberStart } from './empty-members.js';
-import { planStorageRepairs } from './repair.js';
-import { planControllerUnblocking, controllersBlockingJoin, replacedHostNotes, writeNodeIdListsLast } from './replaced-hosts.js';
-import { hasStaleSecret, changedStartupFiles, restartAction, restartReason } from './restart.js';
-import { startAction, stopAction } from './service-actions.js';
+import { planEmptyMemberStart } from './empty-members.js';
+import { hasStaleSecret, changedStartupFiles, restartAction, restartReason } from '../service/restart.js';
+import { startAction, stopAction } from '../service/actions.js';
 import { stopOrphansStage, orphanedServiceNotes, orphanedServices, type OrphanedService } from './orphans.js';
 import { deferSoftwareSwitch } from './software-switch.js';
 import { supervisorUpdateStage, withRetriesStopped } from './supervisors.js';
@@ -79,7 +76,11 @@ export function planProvision(
   const hasData = brokers.some((broker) => instanceHoldsData(broker, facts));
   return {
     stages: withPreferredElection(stages, resolved, facts),
-    notes: [...topics.notes, ...orphanedServiceNotes(filterComponents(resolved, storesData), facts), ...replacedHostNotes(resolved, facts)],
+    notes: [
+      ...topics.notes,
+      ...orphanedServiceNotes(filterComponents(resolved, storesData), facts),
+      ...plannerOf(resolved).replacedHostNotes(resolved, facts),
+    ],
     needsAnotherRound:
       topics.lowering.length > 0 ||
       (hasData &&
@@ -110,18 +111,26 @@ function planServices(
   orphans: readonly OrphanedService[],
   hasRun = quorumWasInService(resolved, facts),
 ): readonly Stage[] {
+  const planner = plannerOf(resolved);
   const growth = quorumGrowthOf(resolved, facts);
-  const bootstrapping = !hasRun && growth === null && needsQuorumBootstrap(resolved, facts);
+  const bootstrapping = !hasRun && growth === null && planner.needsQuorumBootstrap(resolved, facts);
   const setup = resolved.cluster.hosts.flatMap((host) => {
     const hostFacts = facts.get(host.name);
     const placed = resolved.placed.filter(({ instance }) => instance.host.name === host.name);
     if (hostFacts === undefined) return [];
-    const actions = [...planHostSetup(placed, hostFacts, resolved.trust), ...planStorageFormat(placed, facts, bootstrapping)];
+    const actions = [
+      ...planHostSetup(placed, hostFacts, resolved.trust, planner),
+      ...planner.planStorageFormat(placed, facts, bootstrapping),
+    ];
     return withRetriesStopped(actions, placed, hostFacts);
   });
   const running = resolved.placed.filter((placement) => requiredStep(placement, facts) === 'nothing');
   const stages: readonly Stage[] = [
-    ...writeNodeIdListsLast({ id: 'prepare', title: 'Prepare the hosts', actions: setup, width: 'all', after: [] }, resolved, facts),
+    ...planner.writeNodeIdListsLast(
+      { id: 'prepare', title: 'Prepare the hosts', actions: setup, width: 'all', after: [] },
+      resolved,
+      facts,
+    ),
     ...resolved.components
       .filter((component) => instancesToStart(resolved, component, facts).length === 0)
       .toReversed()
@@ -152,11 +161,12 @@ function serviceStages(
   { hasRun, growth }: { readonly hasRun: boolean; readonly growth: QuorumGrowth | null },
 ): readonly Stage[] {
   const placed = placedInstancesOf(resolved, component);
-  const repairs = planStorageRepairs(resolved, component, placed, facts);
+  const planner = plannerOf(resolved);
+  const repairs = planner.planStorageRepairs(resolved, component, placed, facts);
   const others = placed.filter((placement) => !repairs.late.includes(placement));
   const start = others.filter((placement) => repairs.early.includes(placement) || requiredStep(placement, facts) === 'start');
   const running = others.filter((placement) => !start.includes(placement));
-  const blocking = controllersBlockingJoin(start, running, facts);
+  const blocking = planner.controllersBlockingJoin(start, running, facts);
   const restart = running.filter((placement) => requiredStep(placement, facts) === 'restart' && !blocking.includes(placement));
   const lateHosts = repairs.late.map(({ instance }) => instance.host.name);
   const withoutLate = (gates: readonly ReadinessGateRef[]): readonly ReadinessGateRef[] =>
@@ -170,16 +180,16 @@ function serviceStages(
   if (growth !== null && component === quorumComponent(resolved.specs)) {
     const added = restart.filter((placement) => !growth.existing.includes(placement));
     return [
-      ...planControllerUnblocking(blocking, running, facts),
+      ...planner.planControllerUnblocking(blocking, running, facts),
       ...repairs.before,
       ...quorumGrowthStages(growth, { start, restart }, facts),
       ...repairs.after,
-      ...restartStages(component, added, [], facts, ready, listenerReloadStage(placed, facts, trust)),
+      ...restartStages(component, added, [], facts, ready, planner.listenerReloadStage(placed, facts, trust)),
     ];
   }
   const { empty, gates, risks } = planEmptyMemberStart(resolved, component, start, facts, hasRun);
   return [
-    ...planControllerUnblocking(blocking, running, facts),
+    ...planner.planControllerUnblocking(blocking, running, facts),
     ...repairs.before,
     {
       id: `start:${component}`,
@@ -199,7 +209,7 @@ function serviceStages(
     },
     ...repairs.after,
     ...(moved ? [stopOrphansStage(component, orphans, resolved.cluster, ready)] : []),
-    ...restartStages(component, restart, rejected, facts, ready, listenerReloadStage(placed, facts, trust)),
+    ...restartStages(component, restart, rejected, facts, ready, planner.listenerReloadStage(placed, facts, trust)),
   ];
 }
 

@@ -7,13 +7,17 @@ import type { PlannedSecret } from '../model/membership.js';
 import type { FileFacts, HostFacts } from '../model/facts.js';
 import type { PlacedInstance } from '../model/resolved.js';
 import type { ClusterPki } from '../model/pki.js';
-import { listenerInstallActions } from './listener-certificates.js';
 import { clusterWithSameBuild } from './refusals/software.js';
 import { fingerprintRecordOf } from '../service/fingerprint.js';
-import { hasCurrentCertificate, runningAdvertisedHost } from '../kafka/index.js';
+import { hasCurrentCertificate, runningAdvertisedHost, type GenerationPlanner } from '../kafka/index.js';
 
 /** Plans a host's directories, software and files. A data directory gets its identity file before anything else is written to it. */
-export function planHostSetup(placed: readonly PlacedInstance[], facts: HostFacts, trust: ClusterPki | null = null): readonly Action[] {
+export function planHostSetup(
+  placed: readonly PlacedInstance[],
+  facts: HostFacts,
+  trust: ClusterPki | null = null,
+  planner?: GenerationPlanner,
+): readonly Action[] {
   const seen = new Set<string>();
   const [broker] = placedInstancesOf({ placed }, KAFKA_COMPONENT);
   return [
@@ -22,7 +26,7 @@ export function planHostSetup(placed: readonly PlacedInstance[], facts: HostFact
     ...placed.flatMap((placement) => bundleActions(placement, facts)),
     ...placed.flatMap((placement) => secretActions(placement, facts, trust)),
     ...placed.flatMap((placement) => certificateActions(placement, broker, facts, trust)),
-    ...placed.flatMap((placement) => listenerInstallActions(placement, facts, trust)),
+    ...placed.flatMap((placement) => planner?.listenerInstallActions(placement, facts, trust) ?? []),
     // Services share files, so every record comes before any of them.
     ...placed.flatMap((placement) => fingerprintRecordActions(placement, facts)),
     ...placed.flatMap((placement) => placement.layout.files.flatMap((file) => fileActions(placement, file, facts))),

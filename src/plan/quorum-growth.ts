@@ -11,8 +11,8 @@ import type { Action } from '../model/plan/action.js';
 import type { Stage } from '../model/plan/stage.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import { deployedConfigsOf } from '../service/deployed-config.js';
-import { changedStartupFiles, restartAction } from './restart.js';
-import { startAction } from './service-actions.js';
+import { changedStartupFiles, restartAction } from '../service/restart.js';
+import { startAction } from '../service/actions.js';
 
 export interface QuorumGrowth {
   readonly existing: readonly PlacedInstance[];

@@ -7,16 +7,10 @@ import type { ComponentSpec } from '../model/component.js';
 import type { FactsByHost, ServiceFacts } from '../model/facts.js';
 import type { ClusterMetadata } from '../model/observed.js';
 import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
-import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
+import type { PlacedInstance, ObservedCluster } from '../model/resolved.js';
 import type { ReadResult } from '../model/read-result.js';
 import { startDependencies } from './order.js';
 import { isServiceExpectedUp } from './orphans.js';
-
-export interface ObservedCluster {
-  readonly resolved: ResolvedCluster;
-  readonly facts: FactsByHost;
-  readonly metadata: ReadResult<ClusterMetadata>;
-}
 
 /** A service that is not ready after this time is considered stuck. A broker with many unflushed segments takes minutes to register. */
 const MAX_STARTUP_MS = 600_000;

@@ -1,9 +1,10 @@
 // Plans the deletions of `destroy`. Only directories recorded as owned by this cluster are deleted, and the host checks each again.
+import { previousSoftwareRemoval } from '../service/actions.js';
 import { BASE_DIR_ENTRY_PATTERN } from '../service/paths.js';
 import type { Action, DirectoryRemoval } from '../model/plan/action.js';
 import type { Host } from '../model/cluster.js';
 import type { SoftwareInstallPaths, DataDir } from '../model/component.js';
-import type { FactsByHost, HostFacts, PreviousSoftware } from '../model/facts.js';
+import type { FactsByHost, HostFacts } from '../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { Plan } from '../model/plan/stage.js';
 import { isSymlinkFree, realPath } from './refusals/symlinks.js';
@@ -66,12 +67,6 @@ function planHostRemoval(host: Host, placed: readonly PlacedInstance[], facts: H
     ],
   };
 }
-
-export const previousSoftwareRemoval = ({ dir, real, record }: PreviousSoftware): DirectoryRemoval => ({
-  path: dir,
-  real,
-  proof: { of: 'software', record },
-});
 
 /** Null if the software can be deleted. */
 function reasonToKeep({ dir }: SoftwareInstallPaths, host: Host, facts: HostFacts): string | null {

@@ -5,9 +5,9 @@ import type { Instance } from '../model/component.js';
 import type { FactsByHost, ServiceFacts } from '../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { Stage } from '../model/plan/stage.js';
-import { restartAction } from './restart.js';
-import { startAction, stopAction } from './service-actions.js';
-import { isServiceActive, isServiceExpectedUp, stopOrphanAction, orphanedServices } from './orphans.js';
+import { restartAction } from '../service/restart.js';
+import { startAction, stopAction, isServiceActive } from '../service/actions.js';
+import { isServiceExpectedUp, stopOrphanAction, orphanedServices } from './orphans.js';
 
 type InstanceFilter = (instance: Pick<Instance, 'component' | 'host'>) => boolean;
 

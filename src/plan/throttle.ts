@@ -2,7 +2,7 @@ import { KAFKA_COMPONENT } from '../cluster/brokers.js';
 import { placedInstancesOf } from '../cluster/instances.js';
 import type { Action } from '../model/plan/action.js';
 import type { Stage } from '../model/plan/stage.js';
-import type { ObservedCluster } from './readiness-gates.js';
+import type { ObservedCluster } from '../model/resolved.js';
 
 /** Returns no stage while a reassignment is in progress, because the reassignment still needs the throttle. */
 export function unthrottleStages({ resolved, facts, metadata }: ObservedCluster): readonly Stage[] {

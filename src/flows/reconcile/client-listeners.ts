@@ -3,11 +3,12 @@ import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { placedInstancesOf } from '../../cluster/instances.js';
 import { AppError } from '../../errors/app-error.js';
 import { formatList } from '../../errors/format.js';
+import { plannerOf } from '../../kafka/index.js';
 import { clientListenersSource, summarizeClientListeners } from '../../kafka/live.js';
+import type { ProvisionScope } from '../../model/pki.js';
 import type { Action, ActionKind } from '../../model/plan/action.js';
 import type { Risk } from '../../model/plan/risk.js';
 import type { Stage } from '../../model/plan/stage.js';
-import { caChangeOf, type ProvisionScope } from '../../plan/refusals/listener-certificates.js';
 import type { ClusterObservation, ObservationWithReadCache } from '../run/observe.js';
 import type { FlowOptions } from '../run/options.js';
 import type { ReconcileDecision } from './reconcile.js';
@@ -37,7 +38,7 @@ export function protectClients(
   const decision = { ...planned, stages: guardRestarts(planned.stages, observed) };
   const changes = placedInstancesOf(resolved, KAFKA_COMPONENT)
     .filter(({ instance }) => limit.length === 0 || limit.includes(instance.host.name))
-    .flatMap((broker) => caChangeOf(broker, facts.get(broker.instance.host.name), resolved.trust) ?? []);
+    .flatMap((broker) => plannerOf(resolved).caChangeOf(broker, facts.get(broker.instance.host.name), resolved.trust) ?? []);
   if (changes.length === 0) return decision;
   const cas = formatList([...new Set(changes.flatMap(({ abandonedCas }) => abandonedCas))]);
   const effect = `will see a certificate from another CA, and cannot connect if they trust only ${cas}`;

@@ -4,10 +4,10 @@ import { formatLevels, levelsAbove, runningKafkaVersions } from '../../cluster/f
 import { AppError } from '../../errors/app-error.js';
 import { formatList } from '../../errors/format.js';
 import { refusal } from '../../errors/refusal.js';
-import { deployedVersions } from '../../kafka/index.js';
+import { deployedVersions, plannerOf } from '../../kafka/index.js';
 import type { RegisteredNode } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { planFinalization, upgradeNotes } from '../../plan/upgrade.js';
+import { upgradeNotes } from '../../plan/upgrade.js';
 import type { ClusterObservation } from '../run/observe.js';
 import type { Run } from '../run/run.js';
 import type { ReconcileDecision } from './reconcile.js';
@@ -37,7 +37,7 @@ export async function addFinalization(decision: ReconcileDecision, observed: Clu
     return { ...decision, refusals: refusal('RISK_REFUSED', problem, { todo: [PROVISION_FIRST] }) };
   }
   const raised = levelsAbove(await admin.features.releaseDefaults(), features.finalized);
-  const stages = planFinalization(observed, raised);
+  const stages = plannerOf(resolved).planFinalization(observed, raised);
   const notes = decision.notes.filter((note) => !upgradeNotes(observed).includes(note));
   if (Object.keys(raised).length === 0)
     return { ...decision, stages: [...decision.stages, ...stages], notes: [...notes, `Kafka ${version} is already finalized.`] };

@@ -4,7 +4,7 @@ import type { LiveCluster } from '../../model/live.js';
 import { componentsRestartedBy, type Action } from '../../model/plan/action.js';
 import type { Risk } from '../../model/plan/risk.js';
 import type { Stage } from '../../model/plan/stage.js';
-import { hasStaleSecret } from '../../plan/restart.js';
+import { hasStaleSecret } from '../../service/restart.js';
 import type { ClusterObservation } from '../run/observe.js';
 
 export async function addSparkAppRisks(

@@ -1,12 +1,12 @@
 // Plans a host replacement while the metadata quorum is down: the new quorum member is started first to restore it.
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { majorityOf, quorumMembersOf } from '../../cluster/quorum-members.js';
+import { plannerOf } from '../../kafka/index.js';
 import { lostVoterIdentityReader } from '../../kafka/live.js';
 import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { Action } from '../../model/plan/action.js';
 import type { ReadinessGateRef, Stage } from '../../model/plan/stage.js';
-import { downgradeRefusals, withLostVoterIdentity } from '../../kafka/index.js';
 import { planQuorum } from '../../plan/plan.js';
 import { instanceHasNoData } from '../../plan/refusals/empty-brokers.js';
 import { unmanagedDataRefusals } from '../../plan/refusals/data.js';
@@ -39,7 +39,7 @@ export async function decideQuorumRestore(host: HostName, observation: ClusterOb
     refusals: firstNonEmptyRefusals(
       members.flatMap((member) => unmanagedDataRefusals(member, facts)),
       overlappingDirRefusals(resolved.cluster, members, facts),
-      downgradeRefusals(resolved, facts, observation.metadata),
+      plannerOf(resolved).downgradeRefusals(resolved, facts, observation.metadata),
     ),
   };
   const replacement = members.find(({ instance }) => instance.host.name === host);
@@ -49,6 +49,6 @@ export async function decideQuorumRestore(host: HostName, observation: ClusterOb
     return decision;
   const vote = await readVote(replacement, survivors, live);
   if (!vote.ok) return { ...decision, refusals: [vote.refusal] };
-  const applyVote = (action: Action): Action => withLostVoterIdentity(action, replacement, vote.value);
+  const applyVote = (action: Action): Action => plannerOf(resolved).withLostVoterIdentity(action, replacement, vote.value);
   return { ...decision, stages: decision.stages.map((stage) => ({ ...stage, actions: stage.actions.map(applyVote) })) };
 }

@@ -8,7 +8,7 @@ import { kraftToolCommands } from './tool-commands.js';
 import { advertisedEndpointOf, clientPortKey } from './config/listeners.js';
 import { kraftConfigRules } from './config/rules.js';
 import { brokerSpec } from './broker-spec.js';
-import { checkSafeToBootstrap } from './format.js';
+import { checkSafeToBootstrap } from './plan/format.js';
 import { duplicateNodeIdRefusals } from './node-ids.js';
 import { topicRefusals } from './topic-refusals.js';
 

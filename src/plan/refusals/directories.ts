@@ -5,7 +5,7 @@ import type { ComponentSpec } from '../../model/component.js';
 import type { FactsByHost } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import type { Stage } from '../../model/plan/stage.js';
-import { checkVoterEndpointsUnchanged, findDamagedKraftFiles } from '../../kafka/index.js';
+import { findDamagedKraftFiles, plannerOf } from '../../kafka/index.js';
 import { quorumGrowthOf } from '../quorum-growth.js';
 import { unmanagedDataRefusals } from './data.js';
 import { firstNonEmptyRefusals, refusal } from '../../errors/refusal.js';
@@ -33,7 +33,7 @@ export function checkInstanceDirs(
     // The home, user and cluster name are the same for all hosts, so one refusal is enough.
     checkHomeDirUnchanged(resolved, facts, checked).slice(0, 1),
     checked.flatMap((placed) => firstNonEmptyRefusals(subjects([placed]).flatMap(movedData), unmanagedDataRefusals(placed, facts))),
-    checkVoterEndpointsUnchanged(resolved),
+    plannerOf(resolved).checkVoterEndpointsUnchanged(resolved),
     subjects(checked)
       .flatMap((subject) => quorumChangeRefusals(subject, addresses, specs, isGrowing))
       .slice(0, 1),

@@ -1,9 +1,6 @@
 import type { AppError } from '../../errors/app-error.js';
 import type { HostName } from '../../model/cluster.js';
-import type { FactsByHost } from '../../model/facts.js';
-import type { ClusterMetadata } from '../../model/observed.js';
-import type { ResolvedCluster } from '../../model/resolved.js';
-import type { ReadResult } from '../../model/read-result.js';
+import type { ResolvedCluster, ObservedCluster } from '../../model/resolved.js';
 import { kafkaGenerationOf } from '../../kafka/index.js';
 import { exposedSecretRefusals, missingCaKeyRefusals } from '../secret.js';
 import { emptyBrokerRefusals } from './empty-brokers.js';
@@ -15,13 +12,6 @@ import { firstNonEmptyRefusals } from '../../errors/refusal.js';
 import { checkImplicitQuorumMembers } from './implicit-members.js';
 import { checkBrokersHaveTopicData } from './missing-data.js';
 import { checkNoUnmanagedSoftware } from './software.js';
-
-interface ObservedCluster {
-  /** The whole cluster, not only the part being planned. */
-  readonly resolved: ResolvedCluster;
-  readonly facts: FactsByHost;
-  readonly metadata: ReadResult<ClusterMetadata>;
-}
 
 /** @param replaced hosts that the user has declared as replaced */
 export const deployRefusals = (

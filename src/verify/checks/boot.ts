@@ -5,7 +5,8 @@ import { facts } from '../../evidence/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
-import { bootMechanism, stopsAtLogout } from '../../plan/boot.js';
+import { bootMechanism } from '../../plan/boot.js';
+import { stopsAtLogout } from '../../service/restart.js';
 
 export const hostBoot = check({
   id: 'host.boot',

@@ -18,7 +18,7 @@ import type { LiveCluster, GatePollResult } from '../../../src/model/live.js';
 import type { Risk } from '../../../src/model/plan/risk.js';
 import type { Stage } from '../../../src/model/plan/stage.js';
 import type { HostSession } from '../../../src/model/session.js';
-import { restartAction } from '../../../src/plan/restart.js';
+import { restartAction } from '../../../src/service/restart.js';
 import { instantClock } from '../../support/instant-clock.js';
 import { createAdmin } from '../../../src/kafka/live/generations.js';
 import { runtimeOf } from '../../../src/components/live.js';

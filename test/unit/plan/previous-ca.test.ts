@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { issueCertificate, createCa, type IssuedCertificate } from '../../../src/certificates/issue.js';
 import { parseCertificate } from '../../../src/certificates/parse.js';
-import { securityNotes } from '../../../src/plan/security-notes.js';
+import { securityNotes } from '../../../src/kafka/kraft/plan/security-notes.js';
 import { planPki } from '../../../src/kafka/kraft/security/pki.js';
 import type { ClusterOptions } from '../../support/cluster.js';
 import { clusterFor, fileOf, freshHost } from '../../support/facts.js';

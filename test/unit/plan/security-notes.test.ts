@@ -1,7 +1,7 @@
 // After a destroy that kept the data, the CA is gone, so the plan must warn that clients need the new one.
 import { expect, it } from 'vitest';
 import type { ClientAccessMode } from '../../../src/model/cluster.js';
-import { securityNotes } from '../../../src/plan/security-notes.js';
+import { securityNotes } from '../../../src/kafka/kraft/plan/security-notes.js';
 import { planPki } from '../../../src/kafka/kraft/security/pki.js';
 import { clusterFor, dirOf, freshHost } from '../../support/facts.js';
 

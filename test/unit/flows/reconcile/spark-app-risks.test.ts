@@ -4,8 +4,8 @@ import { addSparkAppRisks } from '../../../../src/flows/reconcile/spark-app-risk
 import { refuseUnacceptedRisks } from '../../../../src/flows/reconcile/risks.js';
 import type { Action } from '../../../../src/model/plan/action.js';
 import type { LiveCluster } from '../../../../src/model/live.js';
-import { restartAction } from '../../../../src/plan/restart.js';
-import { stopAction } from '../../../../src/plan/service-actions.js';
+import { restartAction } from '../../../../src/service/restart.js';
+import { stopAction } from '../../../../src/service/actions.js';
 import { executor, hostOf, streamingCluster } from '../../../support/evidence-streaming.js';
 
 const children = [executor(1, { app: 'app-2' })];

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { applyHostLimit } from '../../../../src/flows/run/scope.js';
 import type { Stage } from '../../../../src/model/plan/stage.js';
-import { startAction } from '../../../../src/plan/service-actions.js';
+import { startAction } from '../../../../src/service/actions.js';
 import { resolvedCluster } from '../../../support/evidence.js';
 
 const brokers = resolvedCluster().placed.filter(({ instance }) => instance.component === 'kafka');

@@ -1,7 +1,7 @@
 // Deciding whether controllers bootstrap a new quorum, join an existing one, or must not be formatted.
 import { describe, expect, it } from 'vitest';
 import type { HostFacts } from '../../../../src/model/facts.js';
-import { planStorageFormat, needsQuorumBootstrap, checkSafeToBootstrap } from '../../../../src/kafka/kraft/format.js';
+import { planStorageFormat, needsQuorumBootstrap, checkSafeToBootstrap } from '../../../../src/kafka/kraft/plan/format.js';
 import { clusterFor, dirOf, freshHost } from '../../../support/facts.js';
 
 const HOSTS = ['10.0.0.1', '10.0.0.2', '10.0.0.3'] as const;

@@ -1,22 +1,19 @@
 // Reviews the certificates from the inventory's `tls`: which are refused, and which cut off clients that trust the deployed CA.
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
-import type { AppError } from '../../errors/app-error.js';
-import { formatList } from '../../errors/format.js';
-import { refusal } from '../../errors/refusal.js';
-import { deployedListenerCertificate, hasUnfinishedReload, tlsListenerOf } from '../../kafka/index.js';
-import type { FactsByHost, HostFacts } from '../../model/facts.js';
-import type { CertificateDefect, ClusterPki, ListenerCertificate, LoadedListenerCertificate } from '../../model/pki.js';
-import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
-import { reloadableListener } from '../listener-certificates.js';
+import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
+import { placedInstancesOf } from '../../../cluster/instances.js';
+import type { AppError } from '../../../errors/app-error.js';
+import { formatList } from '../../../errors/format.js';
+import { refusal } from '../../../errors/refusal.js';
+import type { FactsByHost, HostFacts } from '../../../model/facts.js';
+import type { CertificateDefect, ClusterPki, ListenerCertificate, LoadedListenerCertificate, ProvisionScope } from '../../../model/pki.js';
+import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
+import { deployedListenerCertificate, hasUnfinishedReload, tlsListenerOf } from '../security/listener-certificate.js';
+import { reloadableListener } from './listener-certificates.js';
 
 interface Review {
   readonly refusals: readonly AppError[];
   readonly notes: readonly string[];
 }
-
-/** `certificates`: the run only reloads, so a broker that would keep its certificate is a failure, not a note. */
-export type ProvisionScope = 'all' | 'certificates';
 
 export function reviewListenerCertificates(resolved: ResolvedCluster, facts: FactsByHost, scope: ProvisionScope = 'all'): Review {
   const reviews = placedInstancesOf(resolved, KAFKA_COMPONENT).flatMap((broker) => {

@@ -1,12 +1,12 @@
 // The controllers block the address of a replaced host, from the first file written until the address is used again.
 import { describe, expect, it } from 'vitest';
-import { readProperties } from '../../../src/service/files/properties-parser.js';
-import type { FactsByHost } from '../../../src/model/facts.js';
-import type { ResolvedCluster } from '../../../src/model/resolved.js';
-import { replacedHostNotes } from '../../../src/plan/replaced-hosts.js';
-import { formerHostnames, replacedHostIps } from '../../../src/kafka/kraft/quorum/replaced-hosts.js';
-import { fileOf, freshHost } from '../../support/facts.js';
-import { changeHost, kraftCluster, kraftFacts, stagesFor, type KraftOptions } from '../../support/kraft-facts.js';
+import { readProperties } from '../../../../../src/service/files/properties-parser.js';
+import type { FactsByHost } from '../../../../../src/model/facts.js';
+import type { ResolvedCluster } from '../../../../../src/model/resolved.js';
+import { replacedHostNotes } from '../../../../../src/kafka/kraft/plan/replaced-hosts.js';
+import { formerHostnames, replacedHostIps } from '../../../../../src/kafka/kraft/quorum/replaced-hosts.js';
+import { fileOf, freshHost } from '../../../../support/facts.js';
+import { changeHost, kraftCluster, kraftFacts, stagesFor, type KraftOptions } from '../../../../support/kraft-facts.js';
 
 const KEY = 'max.connections.per.ip.overrides';
 const withThird = (address: string): KraftOptions => ({

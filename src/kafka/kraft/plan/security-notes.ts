@@ -1,13 +1,13 @@
 // Plan notes on security changes that affect clients: closed listeners and CA rotation.
-import { KAFKA_COMPONENT } from '../cluster/brokers.js';
-import { placedInstancesOf } from '../cluster/instances.js';
-import { certificatesIn, parseCertificate, isoDate } from '../certificates/parse.js';
-import { formatList } from '../errors/format.js';
-import type { FactsByHost } from '../model/facts.js';
-import type { ResolvedCluster } from '../model/resolved.js';
-import type { CertificateAuthority } from '../model/pki.js';
-import { quorumWasInService } from './empty-members.js';
-import { deployedPki, isCaRotationInProgress, previousCasInUse } from '../kafka/index.js';
+import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
+import { placedInstancesOf } from '../../../cluster/instances.js';
+import { certificatesIn, parseCertificate, isoDate } from '../../../certificates/parse.js';
+import { quorumWasInService } from '../../../cluster/quorum-members.js';
+import { formatList } from '../../../errors/format.js';
+import type { FactsByHost } from '../../../model/facts.js';
+import type { ResolvedCluster } from '../../../model/resolved.js';
+import type { CertificateAuthority } from '../../../model/pki.js';
+import { deployedPki, isCaRotationInProgress, previousCasInUse } from '../security/pki.js';
 
 export function securityNotes(resolved: ResolvedCluster, facts: FactsByHost): readonly string[] {
   const { trust } = resolved;

@@ -1,16 +1,16 @@
 // An empty or truncated meta.properties or quorum-state is detected, reported and repaired without endangering the quorum.
 import { describe, expect, it } from 'vitest';
-import { buildCheckEvidence, perHostEvidenceEntry } from '../../../src/evidence/evidence.js';
-import { facts as factsSource } from '../../../src/evidence/sources.js';
-import type { FactsByHost } from '../../../src/model/facts.js';
-import { findDamagedKraftFiles } from '../../../src/kafka/kraft/damaged-files.js';
-import { checkDirsBeforeStart } from '../../../src/plan/refusals/directories.js';
-import { deployedPki } from '../../../src/kafka/kraft/security/pki.js';
-import { planRestart } from '../../../src/plan/services.js';
-import { hostIdentity } from '../../../src/verify/checks/identity.js';
-import { fileOf, runningService } from '../../support/facts.js';
-import { changeHost, kraftCluster, kraftFacts, stagesFor, type KraftOptions } from '../../support/kraft-facts.js';
-import { textOf } from '../../support/moved-data.js';
+import { buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/evidence/evidence.js';
+import { facts as factsSource } from '../../../../../src/evidence/sources.js';
+import type { FactsByHost } from '../../../../../src/model/facts.js';
+import { findDamagedKraftFiles } from '../../../../../src/kafka/kraft/damaged-files.js';
+import { checkDirsBeforeStart } from '../../../../../src/plan/refusals/directories.js';
+import { deployedPki } from '../../../../../src/kafka/kraft/security/pki.js';
+import { planRestart } from '../../../../../src/plan/services.js';
+import { hostIdentity } from '../../../../../src/verify/checks/identity.js';
+import { fileOf, runningService } from '../../../../support/facts.js';
+import { changeHost, kraftCluster, kraftFacts, stagesFor, type KraftOptions } from '../../../../support/kraft-facts.js';
+import { textOf } from '../../../../support/moved-data.js';
 
 const [A, B, C] = ['10.0.0.1', '10.0.0.2', '10.0.0.3'] as const;
 const [ONE, THREE] = [{ hosts: [A] }, { hosts: [A, B, C] }];

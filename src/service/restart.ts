@@ -4,8 +4,7 @@ import type { Layout, PlannedFile } from '../model/component.js';
 import type { FactsByHost, HostFacts, ServiceFacts } from '../model/facts.js';
 import type { Action } from '../model/plan/action.js';
 import type { PlacedInstance } from '../model/resolved.js';
-import { differsOnlyInComments, runsPlannedFiles } from '../service/fingerprint.js';
-import { stopsAtLogout } from './boot.js';
+import { differsOnlyInComments, runsPlannedFiles } from './fingerprint.js';
 
 /** A process with a different secret, or with none, cannot authenticate to those that have the current one. */
 export function hasStaleSecret({ instance, layout }: Pick<PlacedInstance, 'instance' | 'layout'>, facts: FactsByHost): boolean {
@@ -49,3 +48,6 @@ export function restartAction({ instance, layout }: PlacedInstance, facts: Facts
   const summary = `restart ${component}${why ? `: ${why}` : ''}`;
   return { id, host: host.name, component, kind: 'service-restart', summary, risks: [], service: layout.service };
 }
+
+/** Whether the service stops when its user's last session ends: it runs under the systemd user manager, and lingering is off. */
+export const stopsAtLogout = ({ managed }: ServiceFacts, { boot }: HostFacts): boolean => managed && !boot.lingers;

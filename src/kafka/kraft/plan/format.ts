@@ -1,14 +1,14 @@
 // Plans the formatting of KRaft data directories, and decides whether it bootstraps a new cluster.
-import { majorityOf, quorumMembersOf } from '../../cluster/quorum-members.js';
-import { formatList } from '../../errors/format.js';
-import type { AppError } from '../../errors/app-error.js';
-import type { FactsByHost } from '../../model/facts.js';
-import type { InitialQuorum } from '../../model/membership.js';
-import type { Action } from '../../model/plan/action.js';
-import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
-import { findDamagedKraftFiles } from './damaged-files.js';
-import { instanceHoldsData } from '../../cluster/instances.js';
-import { refusal } from '../../errors/refusal.js';
+import { majorityOf, quorumMembersOf } from '../../../cluster/quorum-members.js';
+import { formatList } from '../../../errors/format.js';
+import type { AppError } from '../../../errors/app-error.js';
+import type { FactsByHost } from '../../../model/facts.js';
+import type { InitialQuorum } from '../../../model/membership.js';
+import type { Action } from '../../../model/plan/action.js';
+import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
+import { findDamagedKraftFiles } from '../damaged-files.js';
+import { instanceHoldsData } from '../../../cluster/instances.js';
+import { refusal } from '../../../errors/refusal.js';
 
 /**
  * Whether the controllers must bootstrap a new cluster. No metadata can be committed until a majority has started, so until then any

@@ -1,4 +1,6 @@
-import type { Action } from '../model/plan/action.js';
+// Actions on services and their software that every planner builds.
+import type { ServiceFacts, PreviousSoftware } from '../model/facts.js';
+import type { Action, DirectoryRemoval } from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';
 import type { ServiceDefinition } from '../model/component.js';
 import type { PlacedInstance } from '../model/resolved.js';
@@ -19,3 +21,13 @@ export function startAction({ instance, layout }: PlacedInstance): Action {
   const id = `${host.name}/${component}/service-start`;
   return { id, host: host.name, component, kind: 'service-start', summary: `start ${component}`, risks: [], service: layout.service };
 }
+
+/** Whether the service is running or its supervisor is about to start it. */
+export const isServiceActive = (service?: Pick<ServiceFacts, 'state'>): boolean =>
+  service?.state === 'running' || service?.state === 'starting';
+
+export const previousSoftwareRemoval = ({ dir, real, record }: PreviousSoftware): DirectoryRemoval => ({
+  path: dir,
+  real,
+  proof: { of: 'software', record },
+});
