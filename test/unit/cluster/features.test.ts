@@ -7,5 +7,5 @@ it('offers a rollback only until a finalization has begun', () => {
   expect(describeUnfinalized(UPGRADED, UPGRADED.finalized).message).toContain('a rollback is still possible');
   const interrupted = describeUnfinalized(UPGRADED, UPGRADED.supported);
   expect(interrupted.message).not.toContain('still possible');
-  expect(interrupted.advice).toBe('Run "fams-ops provision --finalize" to finish the upgrade.');
+  expect(interrupted.advice.fix).toBe('Run "fams-ops provision --finalize" to finish the upgrade.');
 });
