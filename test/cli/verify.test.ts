@@ -215,8 +215,13 @@ describe('--watch', () => {
 
   it('redraws the screen for each poll on a terminal', async () => {
     const commandLine = `'${process.execPath}' '${CLI_PATH}' verify --watch 1 --only host.ssh -i bare.yaml`;
-    const script = `timeout -s INT 6 script -qec "stty cols 80 rows 24; exec ${commandLine}" /dev/null`;
-    const { stdout } = await sandbox.command(['/bin/sh', '-c', script], { TERM: 'xterm', SHELL: '/bin/sh' }).ended;
+    const script = `exec timeout -s INT 50 script -qec "stty cols 80 rows 24; exec ${commandLine}" /dev/null`;
+    const { child, ended } = sandbox.command(['/bin/sh', '-c', script], { TERM: 'xterm', SHELL: '/bin/sh' });
+    let seen = '';
+    child.stdout.on('data', (text: string) => {
+      if (!child.killed && (seen += text).includes('poll 3,')) child.kill('SIGINT');
+    });
+    const { stdout } = await ended;
     const frames = stdout.split('\u001b[H').slice(1);
     expect(frames.length).toBeGreaterThan(1);
     expect(frames[0]).toContain('poll 1,');
