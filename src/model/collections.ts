@@ -9,7 +9,7 @@ export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): Rea
   return groups;
 }
 
-/** Of equally frequent values, the first. Null if there is none. */
+/** Returns the most frequent value (the first one in a tie), or null for an empty list. */
 export function mostFrequent<T>(values: readonly T[]): T | null {
   const count = (value: T): number => values.filter((other) => other === value).length;
   return values.toSorted((a, b) => count(b) - count(a))[0] ?? null;

@@ -69,7 +69,7 @@ export interface LoadedListenerCertificate extends Required<ListenerCertificate>
   /** Whether the private key is available, locally or on a host. */
   readonly hasKey: boolean;
   readonly keyProblem: string;
-  /** Of the keystore file that the broker should have; null if the key is not on this machine. */
+  /** SHA-256 of the broker's desired keystore file; null if the key is not on this machine. */
   readonly keystoreSha256: string | null;
 }
 
@@ -79,7 +79,7 @@ export type ListenerCertificateState =
   | { readonly kind: 'unreadable'; readonly reason: string }
   | ({ readonly kind: 'invalid' } & CertificateDefect);
 
-/** What a client finds when it connects to a running broker. */
+/** The result of probing the client listener of a running broker. */
 export interface ObservedClientListener {
   /** PEM: the chain that the TLS listener presents; null if there is no such listener or its handshake fails. */
   readonly presented: string | null;

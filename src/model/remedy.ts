@@ -1,4 +1,4 @@
-// What to do about a finding. Views choose commands from `commands`, never from the text.
+// The remedy of a finding. Views choose commands from `commands`, never from the text.
 import type { HostName } from './cluster.js';
 
 /** The most that a command may do. */

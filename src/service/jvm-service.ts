@@ -78,7 +78,7 @@ export function buildJvmService(
   };
 }
 
-/** What the supervisor waits for before each start; see templates/service/causes.sh. */
+/** The data directories and peer names that the supervisor waits for before each start; see templates/service/causes.sh. */
 const requirementLines = ({ data, peers = [] }: JvmService): string =>
   [...(data?.records ?? []).map(({ path }) => `dir ${path}\n`), ...peers.map((peer) => `peer ${peer}\n`)].join('');
 

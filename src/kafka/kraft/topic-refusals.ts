@@ -25,7 +25,7 @@ export function topicRefusals(resolved: ResolvedCluster, metadata: ReadResult<Cl
   if (placedInstancesOf(resolved, KAFKA_COMPONENT).length === 0) return [];
   const { cluster } = resolved;
   const existing = indexByName(metadata.ok ? metadata.value.topics : []);
-  // Of the names that collide, an existing topic keeps its own, then a topic that Kafka will need, then the first in the inventory.
+  // Precedence among colliding names: existing topics, then Kafka's internal topics, then inventory order.
   const names = [...existing.keys(), ...KAFKA_INTERNAL_TOPICS.keys(), ...cluster.topics.map(({ name }) => name)];
   const owners = new Map(names.toReversed().map((name) => [collisionKey(name), name]));
   return cluster.topics.flatMap((topic) => {

@@ -1,4 +1,4 @@
-// Removes from a service's file what only a person reads, so that rewording it restarts nothing. If in doubt, text is kept.
+// Strips comments and message texts from a service's files, so that rewording them restarts nothing. Ambiguous text is kept.
 
 /** The one kind of comment that counts: it stands for a certificate, whose file is secret and so cannot be watched. */
 const CERTIFICATE_COMMENT = /^#.* (from \S+ until \S+, signed by .+)$/;
