@@ -1,16 +1,14 @@
 // @module-tag openssl
 // Renews the certificate from `tls` on three brokers, under a client that keeps opening connections and trusts only the first root.
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
+import { beforeAll, expect, it } from 'vitest';
 import { CA_EXTENSIONS, CertificateMaker, rsaKey } from '../support/certificate-maker.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { BASE, Faults } from '../support/faults.js';
-import { KAFKA_4_SOFTWARE, softwareJars } from '../support/kafka-jars.js';
+import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
+import { BASE } from '../support/faults.js';
+import { hostsWith } from '../support/inventory.js';
 import { KAFKA_4 } from '../support/streaming-generations.js';
 import { waitUntil } from '../support/wait-until.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3];
 const ROOTS = ['x1', 'x2'];
 /** With this, brokers load an RSA key but complete no handshake with it, which no check of the files can foresee. */
@@ -22,24 +20,24 @@ setInterval(() => hosts.forEach((host) => {
   socket.on('error', () => socket.authorized || console.log(host));
 }), 1000);`;
 
-describe.skipIf(!available.ok)(`certificate renewal${available.ok ? '' : `: ${available.reason}`}`, { timeout: 600_000 }, () => {
-  let bed: Bed;
-  let fams: Fams;
+const options: ClusterOptions = {
+  hosts: HOSTS.length,
+  generation: KAFKA_4,
+  inventory: {
+    hosts: hostsWith(['kafka'], [['controller'], [], []]),
+    access: 'closed',
+    kafka: { jvmOptions: [ONLY_ECDSA], config: { 'offsets.topic.num.partitions': 3 } },
+    streaming: false,
+    tls: { certificate: 'pki/tls.crt', key: 'pki/tls.key', ca: 'pki/tls-ca.crt' },
+    topics: [],
+  },
+  deploy: 'nothing',
+};
+
+describeCluster('certificate renewal', options, ({ bed, fams, faults }) => {
   let pki: CertificateMaker;
-  let faults: Faults;
   let failedAt = '';
 
-  const write = (topics = ''): Promise<void> =>
-    fams.writeText(
-      `cluster: fams
-ssh: { identityFile: ${bed.keyFile} }
-hosts: [${HOSTS.map((host) => `{ address: ${bed.address(host)}, roles: [kafka${host === 1 ? ', controller' : ''}] }`).join(', ')}]
-kafka: { version: 4.4.0, heap: 256m, jvmOptions: [${ONLY_ECDSA}, '-XX:TieredStopAtLevel=1'], config: { offsets.topic.num.partitions: 3 } }
-controller: { heap: 128m }
-streaming: false
-tls: { certificate: pki/tls.crt, key: pki/tls.key, ca: pki/tls-ca.crt }
-topics: [${topics}]`,
-    );
   const renew = (code: number) => fams.exitWith(code, 'provision', '--only', 'certificates');
   const subjectOn = async (host: number): Promise<string | undefined> => {
     const verify = ['-CAfile', join(pki.dir, 'x1.crt'), '-verify_ip', bed.address(host), '-verify_return_error'];
@@ -49,9 +47,7 @@ topics: [${topics}]`,
   const presented = async (): Promise<string> => (await Promise.all(HOSTS.map(subjectOn))).join();
 
   beforeAll(async () => {
-    await softwareJars(KAFKA_4_SOFTWARE);
-    bed = await startBed({ hosts: HOSTS.length, rootfs: 'java' });
-    [fams, faults, pki] = [new Fams(bed), new Faults(bed, KAFKA_4), new CertificateMaker(join(bed.home, 'pki'))];
+    pki = new CertificateMaker(join(bed.home, 'pki'));
     const addresses = HOSTS.map((host) => bed.address(host));
     const names = `subjectAltName=${addresses.map((address) => `IP:${address}`).join()}`;
     for (const root of ROOTS) pki.issue(root, null, CA_EXTENSIONS);
@@ -60,13 +56,11 @@ topics: [${topics}]`,
     pki.issue('rsa', 'x1', names, { key: rsaKey(2048) });
     pki.issue('new', 'x2', names);
     pki.use(['old'], ROOTS);
-    await write();
-    const created = await fams.run('provision');
-    expect(await presented(), describeRun(created)).toBe('old,old,old');
+    await fams.succeed('provision');
+    expect(await presented()).toBe('old,old,old');
     const client = bed.spawnOperator([process.execPath, '-e', CLIENT, join(pki.dir, 'x1.crt'), ...addresses]);
     client.stdout.on('data', (chunk: Buffer) => (failedAt += chunk.toString()));
-  }, 900_000);
-  afterAll(() => bed.stop());
+  });
 
   it('refuses a chain that leaves the deployed root, even with --yes', async () => {
     pki.use(['new'], ROOTS);
@@ -74,12 +68,12 @@ topics: [${topics}]`,
   });
 
   it('loads a cross-signed chain, and no other pending edit', async () => {
-    await write('{ name: pending }');
+    await fams.writeInventory({ topics: [{ name: 'pending' }] });
     pki.use(['new', 'cross'], ROOTS);
     expect((await renew(0)).result.actions.map(({ kind }) => kind)).toEqual(HOSTS.map(() => 'listener-certificate'));
     expect([await presented(), failedAt]).toEqual(['new,new,new', '']);
     expect((await renew(0)).result.changes).toBe(0);
-    await write();
+    await fams.writeInventory();
   });
 
   it('puts the previous certificate back on the first broker if Java cannot serve the new one', async () => {

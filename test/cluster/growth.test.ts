@@ -1,35 +1,23 @@
 // Grows a cluster from one host to three with one provision, on both Kafka generations. Replicas and records are read with kcat.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { DeployResult } from '../../src/flows/reconcile/provision-result.js';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams, type CliRun } from '../support/fams.js';
-import { Kcat } from '../support/kcat.js';
-import { GENERATIONS } from '../support/streaming-generations.js';
+import { expect, it } from 'vitest';
+import { describeGenerations, type ClusterOptions } from '../support/cluster-fixture.js';
+import { KAFKA_4, type StreamingGeneration } from '../support/streaming-generations.js';
 
-const available = bedAvailable();
 const FAILOVER = { timeout: 180_000, interval: 2000 };
 const records = (prefix: string): readonly string[] => Array.from({ length: 60 }, (_, i) => `${prefix}-${i}`);
 
-describe.skipIf(!available.ok).each(GENERATIONS)(`growth with $name${available.ok ? '' : `: ${available.reason}`}`, (generation) => {
-  const isKraft = generation.voter === 'controller';
-  let bed: Bed;
-  let fams: Fams;
+const options = (generation: StreamingGeneration): ClusterOptions => ({
+  hosts: 3,
+  inventory: {
+    hosts: [1],
+    streaming: false,
+    kafka: { config: { 'offsets.topic.num.partitions': 3, ...(generation === KAFKA_4 && { 'transaction.state.log.num.partitions': 3 }) } },
+    topics: [{ name: 'orders', partitions: 3 }],
+  },
+});
 
-  beforeAll(async () => {
-    bed = await startBed({ hosts: 3, rootfs: 'java' });
-    fams = new Fams(bed);
-  });
-  afterAll(() => bed.stop());
-
-  const kcatOn = (...hosts: readonly number[]): Kcat => new Kcat(bed, hosts, 9092, generation.kcat);
-
-  async function provision(hosts: readonly number[], ...flags: readonly string[]): Promise<CliRun<DeployResult>> {
-    const config = `offsets.topic.num.partitions: 3${isKraft ? ', transaction.state.log.num.partitions: 3' : ''}`;
-    await fams.write(hosts, `streaming: false\n${generation.inventory(config)}\ntopics: [{ name: orders, partitions: 3 }]`);
-    const run = await fams.run('provision', ...flags);
-    expect(run.code, describeRun(run)).toBe(0);
-    return run;
-  }
+describeGenerations('growth', options, ({ bed, generation, fams, kcatOn }) => {
+  const isKraft = generation === KAFKA_4;
 
   /** Reads the records after the committed offsets of a consumer group, and commits. */
   async function consumeAsGroup(host: number): Promise<readonly string[]> {
@@ -46,12 +34,12 @@ describe.skipIf(!available.ok).each(GENERATIONS)(`growth with $name${available.o
   }
 
   it('replicates every topic, and then survives the loss of the first host', async () => {
-    await provision([1]);
     await kcatOn(1).produce('orders', records('before'), 'none', isKraft ? 'shop' : undefined);
     expect(await consumeAsGroup(1)).toHaveLength(60);
 
+    await fams.writeInventory({ hosts: [1, 2, 3] });
     // A standalone ZooKeeper server has to restart to join an ensemble.
-    const grown = await provision([1, 2, 3], ...(isKraft ? [] : ['--allow', 'downtime']));
+    const grown = await fams.succeed('provision', ...(isKraft ? [] : ['--allow', 'downtime']));
     expect(grown.result.actions.filter(({ risks }) => risks.length > 0)).toHaveLength(isKraft ? 0 : 1);
     // Kafka 0.8 brokers report outdated ISRs, so the failover below is what shows that the replicas are in sync.
     const { topics } = await kcatOn(1).metadata();

@@ -1,13 +1,9 @@
 // All hosts lose power together and get their addresses and disks late; and exec --rolling meets reboots that systemd has scheduled.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { softwareJars } from '../support/kafka-jars.js';
-import { Kcat } from '../support/kcat.js';
-import { GENERATIONS } from '../support/streaming-generations.js';
+import { beforeAll, expect, it } from 'vitest';
+import { describeGenerations, type ClusterOptions } from '../support/cluster-fixture.js';
+import { describeRun } from '../support/fams.js';
 import { waitUntil } from '../support/wait-until.js';
 
-const available = bedAvailable();
 const HOSTS = [1, 2, 3];
 const TIMEOUT_MS = 300_000;
 const RUN = '/home/fams/.fams-ops/fams/run';
@@ -25,11 +21,14 @@ ExecStart=/bin/sh -c "${mount === undefined ? '' : `mount -t tmpfs late ${mount}
 WantedBy=sysinit.target
 `;
 
-describe.skipIf(!available.ok).each(GENERATIONS)(`a power cut with $name${available.ok ? '' : `: ${available.reason}`}`, (generation) => {
-  let bed: Bed;
-  let fams: Fams;
-  let kcat: Kcat;
+const options: ClusterOptions = {
+  hosts: HOSTS.length,
+  rootfs: 'systemd',
+  inventory: { hosts: [1, 2, { address: 3, paths: { home: '/srv/fams' } }], streaming: false, topics: [{ name: 'orders' }] },
+  deploy: 'nothing',
+};
 
+describeGenerations('a power cut', options, ({ bed, generation, fams, kcat }) => {
   const asRoot = (host: number, ...argv: readonly string[]): Promise<void> =>
     waitUntil(`${argv.join(' ')} on host ${host}`, TIMEOUT_MS, async () => {
       const { code, stderr } = await bed.exec(host, argv).catch(() => ({ code: 1, stderr: 'the host is off' }));
@@ -41,24 +40,10 @@ describe.skipIf(!available.ok).each(GENERATIONS)(`a power cut with $name${availa
   }
 
   beforeAll(async () => {
-    await softwareJars(generation.kafka);
-    bed = await startBed({ hosts: HOSTS.length, rootfs: 'systemd' });
-    fams = new Fams(bed);
-    kcat = new Kcat(bed, HOSTS, 9092, generation.kcat);
     for (const host of [1, 3]) await asRoot(host, 'loginctl', 'enable-linger', 'fams');
     await asRoot(3, 'install', '-d', '-o', 'fams', '/srv/fams');
-    await fams.writeText(`cluster: fams
-ssh: { identityFile: ${bed.keyFile} }
-hosts: [${bed.address(1)}, ${bed.address(2)}, { address: ${bed.address(3)}, paths: { home: /srv/fams } }]
-${generation.inventory()}
-streaming: false
-topics: [{ name: orders }]
-`);
-    const run = await fams.run('provision');
-    // The final checks may time out on a busy machine; the first test waits for acknowledged records instead.
-    expect(run.result.changes, describeRun(run)).toBeGreaterThan(0);
+    await fams.succeed('provision');
   });
-  afterAll(() => bed.stop());
 
   it('the cluster returns by itself with every acknowledged record', async () => {
     for (const host of HOSTS) {
@@ -113,14 +98,12 @@ topics: [{ name: orders }]
     const refused = await fams.run('exec', '--rolling', '--limit', second, '--', 'true');
     expect([refused.code, refused.error.todo[0]]).toEqual([5, expect.stringContaining(`"sudo shutdown -c" on ${first}`)]);
     await asRoot(1, 'shutdown', '-c');
-    const run = await fams.run('exec', '--rolling', '--reboot', '--limit', second, '--', 'true');
-    expect(run.code, describeRun(run)).toBe(0);
+    const run = await fams.succeed('exec', '--rolling', '--reboot', '--limit', second, '--', 'true');
     expect(run.result).toMatchObject({ hosts: [{ exitCode: 0, rebooted: false }], remaining: [] });
   });
 
   it('destroy removes what waits for a late disk', async () => {
-    const run = await fams.run('destroy', '--confirm', 'fams');
-    expect(run.code, describeRun(run)).toBe(0);
+    await fams.succeed('destroy', '--confirm', 'fams');
     expect((await bed.user(3, ['find', '/home/fams/.config', '-name', 'fams-ops*'])).stdout).toBe('');
   });
 });

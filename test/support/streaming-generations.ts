@@ -34,8 +34,6 @@ export interface StreamingGeneration {
   readonly voter: 'zookeeper' | 'controller';
   /** The inventory keys that select this generation, with plaintext access. */
   readonly settings: TestInventory;
-  /** Inventory lines, with the given broker configs. */
-  readonly inventory: (config?: string) => string;
   /** kcat flags for this generation's protocol. */
   readonly kcat: readonly string[];
   /** Connection arguments for Kafka's tools. */
@@ -91,7 +89,6 @@ const KAFKA_0_8: StreamingGeneration = {
   jobs: 'spark-1.3',
   voter: 'zookeeper',
   settings: {},
-  inventory: (config = '') => `kafka: { config: { ${config} } }`,
   kcat: ['-X', 'api.version.request=false', '-X', 'broker.version.fallback=0.8.2.1', '-X', 'message.timeout.ms=60000'],
   entry: (address) => ['--zookeeper', `${address}:2181`],
   configure: (topic, settings) => [
@@ -140,7 +137,6 @@ export const KAFKA_4: StreamingGeneration = {
   jobs: 'spark-4',
   voter: 'controller',
   settings: { access: 'open', kafka: { version: '4.4.0', heap: '256m' }, controller: { heap: '128m' } },
-  inventory: (config = '') => `access: open\nkafka: { version: 4.4.0, heap: 256m, config: { ${config} } }\ncontroller: { heap: 128m }`,
   kcat: ['-X', 'message.timeout.ms=60000'],
   entry: (address) => ['--bootstrap-server', `${address}:9092`],
   configure: (topic, settings) => {
