@@ -1,6 +1,5 @@
 // Follows docs/upgrade.md on three hosts, under an acks=all producer and with the calculator running.
 import { execFile } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +7,7 @@ import { promisify } from 'node:util';
 import { beforeAll, expect, it } from 'vitest';
 import type { CheckReport } from '../../src/model/check.js';
 import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
-import { describeRun } from '../support/fams.js';
+import { describeRun, LATE_BATCHES } from '../support/fams.js';
 import { BASE } from '../support/faults.js';
 import { hostsWith, STREAMING_ROLES, type TestInventory } from '../support/inventory.js';
 import { fromManual } from '../support/manual-page.js';
@@ -59,7 +58,7 @@ describeCluster('Kafka upgrade', options, ({ bed, fams, faults, stream }) => {
     expect(stderr).toContain('trusted on first use');
     expect(existsSync(join(bed.home, `kafka_2.13-${OLD}.lock.json`))).toBe(true);
     await fams.succeed('provision');
-    await fams.run('launch');
+    await fams.succeedDespite(LATE_BATCHES, 'launch');
     producer = await startSteadyProducer(bed, `bootstrap.servers=${HOSTS.map((host) => `${bed.address(host)}:9092`).join()}`, 'orders');
   }, 1_200_000);
 
@@ -102,12 +101,10 @@ describeCluster('Kafka upgrade', options, ({ bed, fams, faults, stream }) => {
     expect(await versions()).toEqual(Array(6).fill(OLD));
   });
 
-  it('continues a killed upgrade after a lost host is replaced', async () => {
+  it('continues an upgrade that --step has paused, after a lost host is replaced', async () => {
     await setVersion(NEW);
-    const child = fams.spawn('provision', '--step');
-    child.stdout.resume();
-    child.stderr.resume();
-    await once(child, 'close');
+    await fams.succeedDespite(['kafka.version', 'host.config'], 'provision', '--step');
+    expect((await versions()).filter((version) => version === NEW)).toHaveLength(1);
     await bed.kill(3);
     await bed.wipe(3);
     await bed.boot(3);

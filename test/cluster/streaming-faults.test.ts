@@ -2,7 +2,7 @@
 // correct.
 import { expect, it } from 'vitest';
 import { describeGenerations, type ClusterOptions } from '../support/cluster-fixture.js';
-import { describeRun } from '../support/fams.js';
+import { describeRun, LATE_BATCHES } from '../support/fams.js';
 import { BASE } from '../support/faults.js';
 import { hostsWith, STREAMING_ROLES } from '../support/inventory.js';
 import { linesOf, listed, Recount, type RankingDocument } from '../support/recount.js';
@@ -57,8 +57,8 @@ describeGenerations('faults', options, ({ bed, generation, fams, faults, stream 
       expect.stringContaining(`Missing topics: ${TOPIC}`),
     ]);
     expect((await bed.user(1, ['ls', `${BASE}/bin/calculator.run`])).code).not.toBe(0);
-    await stream.done('provision');
-    await stream.done('launch');
+    await fams.succeed('provision');
+    await fams.succeedDespite(LATE_BATCHES, 'launch');
     await expectCorrect(await stream.caughtUp());
   });
 

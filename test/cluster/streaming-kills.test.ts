@@ -121,7 +121,7 @@ describeGenerations('kills under load', options, ({ bed, generation, fams, fault
 
   it('continues through a rolling restart of the brokers', async () => {
     await stream.disturbed('a restart of all brokers', async () => {
-      const { result } = await stream.done('restart', 'kafka');
+      const { result } = await fams.succeed('restart', 'kafka');
       const restarts = result.actions.filter(({ kind }) => kind === 'service-restart');
       expect(restarts.map(({ component, outcome }) => [component, outcome])).toEqual(HOSTS.map(() => ['kafka', 'changed']));
     });
@@ -148,7 +148,7 @@ describeGenerations('kills under load', options, ({ bed, generation, fams, fault
     const owner = await stream.owner();
     await stream.disturbed(`power off of the driver's host (host ${owner})`, () => bed.kill(owner));
     await bed.boot(owner);
-    await stream.done('start');
+    await fams.succeed('start');
     await waitUntil(
       'the restarted driver to stand by',
       RECOVERY_MS,
@@ -183,7 +183,7 @@ describeGenerations('kills under load', options, ({ bed, generation, fams, fault
     const planned = await fams.run('launch', '--plan');
     const stops = planned.result.actions.filter(({ kind }) => kind === 'service-stop').map(({ host, component }) => `${component} ${host}`);
     expect(stops.toSorted(), describeRun(planned)).toEqual([1, 2].map((host) => `calculator ${bed.address(host)}`));
-    await stream.disturbed('the calculator role moved to host 3', () => stream.done('launch'));
+    await stream.disturbed('the calculator role moved to host 3', () => stream.relaunch());
     const after = await stream.newest();
     expect([after.epoch > before.epoch, after.records >= before.records, after.offsets['0']?.from]).toEqual([true, true, 0]);
     const { result } = await fams.run('status');
@@ -199,7 +199,7 @@ describeGenerations('kills under load', options, ({ bed, generation, fams, fault
 
   it('continues when the host of its only executor loses power', async () => {
     await write(SEPARATE_DRIVER_ROLES);
-    await stream.done('launch');
+    await stream.relaunch();
     await stream.owner();
     const host = await stream.executorHost();
     await stream.disturbed(`power off of the executor's host (host ${host})`, () => bed.kill(host));

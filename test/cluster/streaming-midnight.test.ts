@@ -44,7 +44,7 @@ describeGenerations('midnight', options, ({ bed, generation, fams, faults, strea
       await resetCounts();
       const { zone, at } = midnightIn(lead);
       await fams.writeInventory({ streaming: { calculator: { zone } } });
-      await stream.done('launch');
+      await stream.relaunch();
       const { day, epoch } = await stream.caughtUp();
       if (Date.now() < at - 10_000) return { at, day, epoch };
       stream.told.push(`midnight in ${zone} came too soon on this machine`);
@@ -95,7 +95,7 @@ describeGenerations('midnight', options, ({ bed, generation, fams, faults, strea
     await faults.signal(1, 'calculator', 'KILL');
     const counted = (await stream.newest()).offsets;
     await waitUntil('midnight to pass', 60_000, () => Promise.resolve(Date.now() > at + 8000 || `${at + 8000 - Date.now()} ms to go`));
-    await stream.done('launch');
+    await stream.relaunch();
     const next = await stream.listOf(
       'a hot list for the next day',
       (one) => (one.day > day && one.records > 0) || `${one.day}, ${one.records}`,

@@ -35,12 +35,12 @@ const TIMEOUT_MS = 300_000;
 const JAR = `${BASE}/jobs/fams-jobs.jar`;
 
 const kill = ({ faults }: StreamingFaultContext): Promise<void> => faults.signal(HOST, 'calculator', 'KILL');
-const stop = ({ stream }: StreamingFaultContext, component = 'calculator'): Promise<unknown> => stream.done('stop', component);
+const stop = ({ fams }: StreamingFaultContext, component = 'calculator'): Promise<unknown> => fams.succeed('stop', component);
 /** Bypasses "fams-ops start", which would report that the calculator does not come up. */
 const startUnchecked = async ({ faults }: StreamingFaultContext): Promise<void> => {
   await faults.run(HOST, ['sh', `${BASE}/bin/service.sh`, 'start', BASE, 'calculator']);
 };
-const launch = ({ stream }: StreamingFaultContext): Promise<unknown> => stream.done('launch');
+const launch = ({ stream }: StreamingFaultContext): Promise<unknown> => stream.relaunch();
 
 const waitForDeletion = ({ faults }: StreamingFaultContext, topic: string): Promise<void> =>
   waitUntil(`the deletion of ${topic}`, TIMEOUT_MS, async () => {
@@ -59,7 +59,7 @@ async function resetAsInstructed(scene: StreamingFaultContext): Promise<void> {
   if (host !== scene.bed.address(HOST)) throw new Error(`unexpected host: ${String(host)}`);
   const typed = await scene.bed.ssh(HOST, [command], { timeoutMs: 60_000 });
   if (typed.code !== 0) throw new Error(`${command}: exit ${typed.code}: ${typed.stdout}${typed.stderr}`);
-  await scene.stream.done('start', 'calculator');
+  await scene.fams.succeed('start', 'calculator');
 }
 
 /** About 1,000 incompressible bytes. */
@@ -70,7 +70,7 @@ const CLOCK_AHEAD: StreamingFault = {
   inject: async (scene) => {
     await stop(scene);
     await scene.bed.clock(HOST, '+3d');
-    await scene.stream.done('start', 'calculator');
+    await scene.fams.succeed('start', 'calculator');
     const today = new Date().toISOString().slice(0, 10);
     await scene.stream.listOf('a hot list for a future day', ({ day }) => day > today || day);
     await stop(scene);
@@ -95,7 +95,7 @@ const REJECTED_TIMESTAMPS: StreamingFault = {
     });
     await stop(scene);
     await scene.bed.clock(HOST, '0');
-    await scene.stream.done('start', 'calculator');
+    await scene.fams.succeed('start', 'calculator');
   },
   state: 'counting',
   says: /the brokers rejected the record timestamps/,
@@ -119,7 +119,7 @@ export const streamingFaults = ({ takenOver, damaged, lost, refusesTime }: Strea
     state: 'waiting-for-cores',
     onPurpose: true,
     says: /Spark has not allocated an executor/,
-    heal: ({ stream }) => stream.done('start', 'spark-worker'),
+    heal: ({ fams }) => fams.succeed('start', 'spark-worker'),
   },
   {
     name: 'the jar is missing',
@@ -140,9 +140,9 @@ export const streamingFaults = ({ takenOver, damaged, lost, refusesTime }: Strea
     },
     state: 'failed',
     says: /topic page-popularity-topic does not exist/,
-    heal: async ({ faults, stream }) => {
+    heal: async ({ faults, fams }) => {
       await faults.topics(HOST, '--create', '--topic', LIST, '--partitions', '1', '--replication-factor', '1');
-      await stream.done('start', 'calculator');
+      await fams.succeed('start', 'calculator');
     },
   },
   {
@@ -199,7 +199,7 @@ export const streamingFaults = ({ takenOver, damaged, lost, refusesTime }: Strea
     says: /the snapshot of \S+ \(\d+ pages\) has \d+ bytes, but the limit is \d+: raise message\.max\.bytes/,
     heal: async (scene) => {
       await scene.fams.writeInventory({ kafka: { config: { 'message.max.bytes': 8_388_608 } } });
-      await scene.stream.done('provision', '--allow', 'downtime');
+      await scene.fams.succeed('provision', '--allow', 'downtime');
       await launch(scene);
     },
   },
@@ -217,7 +217,7 @@ export const streamingFaults = ({ takenOver, damaged, lost, refusesTime }: Strea
   {
     name: 'the input topic was recreated',
     inject: async (scene) => {
-      await scene.stream.done('provision');
+      await scene.fams.succeed('provision');
       await startUnchecked(scene);
     },
     state: 'failed',

@@ -1,10 +1,9 @@
 // Observes the streaming tier of a test bed: published rankings, processed offsets and recovery times.
 import type { StatusResult } from '../../src/flows/status.js';
 import type { Bed } from './bed.js';
-import { describeRun, type Fams, type CliRun } from './fams.js';
+import { LATE_BATCHES, type Fams } from './fams.js';
 import { Kcat } from './kcat.js';
 import type { RankingDocument } from './recount.js';
-import type { Args, ResultOf } from './results.js';
 import { DEFAULT_GENERATION, LIST, TOPIC } from './streaming-generations.js';
 import { waitUntil } from './wait-until.js';
 
@@ -130,11 +129,9 @@ export class Streaming {
     return host;
   }
 
-  /** Runs a command that must complete. Its final checks may fail, for example on late batches or a job that needs manual action. */
-  async done<const A extends Args>(...args: A): Promise<CliRun<ResultOf<A>>> {
-    const run = await this.fams.run(...args);
-    if (!('result' in run)) throw new Error(`fams-ops ${args.join(' ')}: ${describeRun(run)}`);
-    return run;
+  /** Launches the tier after a fault. Services that crashed recently are still reported as warnings. */
+  async relaunch(): Promise<void> {
+    await this.fams.succeedDespite([...LATE_BATCHES, 'host.service'], 'launch');
   }
 }
 
