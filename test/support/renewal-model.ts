@@ -1,5 +1,6 @@
 // Three brokers with `tls` in memory, on which the real planner and the real executor of listener certificates run.
 import { createHash } from 'node:crypto';
+import { dirname } from 'node:path';
 import { listenerCertificateExecutor } from '../../src/apply/executors/listener-certificate.js';
 import type { ClusterExecutorContext } from '../../src/apply/executors/executor.js';
 import { createCa } from '../../src/certificates/issue.js';
@@ -12,11 +13,14 @@ import { protectClients } from '../../src/flows/reconcile/client-listeners.js';
 import type { ReconcileDecision } from '../../src/flows/reconcile/reconcile.js';
 import type { ClusterObservation } from '../../src/flows/run/observe.js';
 import { deployedListenerCertificate } from '../../src/kafka/index.js';
+import { createAdmin } from '../../src/kafka/live/generations.js';
 import type { TlsFiles } from '../../src/model/cluster.js';
 import type { HostFacts } from '../../src/model/facts.js';
+import type { LiveCluster } from '../../src/model/live.js';
 import type { ListenerCertificate, ListenerCertificateState, ListenerEndpoint, ProvisionScope } from '../../src/model/pki.js';
 import type { Action } from '../../src/model/plan/action.js';
 import type { Prompter } from '../../src/model/prompter.js';
+import type { HostSession, ScriptOutcome } from '../../src/model/session.js';
 import { resolveCluster } from '../../src/plan/resolve/resolve.js';
 import { resolvedFor } from './cluster.js';
 import { fileOf, freshHost } from './facts.js';
@@ -26,6 +30,12 @@ import { kraftFacts } from './kraft-facts.js';
 export const HOSTS = ['a.test', 'b.test', 'c.test'] as const;
 export const CONF = '/home/fams/.fams-ops/fams/conf';
 const { certificate: CLUSTER_CA } = await createCa(new Date(0), new Date());
+
+const printed = (stdout: string): Promise<ScriptOutcome> =>
+  Promise.resolve({ kind: 'exit', code: 0, stdout, stderr: '', truncated: false });
+const unused = (): never => {
+  throw new Error('not modelled');
+};
 
 class ModelBroker {
   readonly files = new Map<string, string>();
@@ -141,13 +151,13 @@ export class RenewalModel {
 
   private contextOf(host: string, { resolved }: ClusterObservation): ClusterExecutorContext {
     const broker = this.broker(host);
-    const run = (_script: string, args: readonly string[]): Promise<{ readonly stdout: string }> => {
-      if (args.length === 1) return Promise.resolve({ stdout: broker.files.get(args[0] ?? '') ?? '' });
+    const run = (_script: string, args: readonly string[]): Promise<ScriptOutcome> => {
+      if (args.length === 1) return printed(broker.files.get(args[0] ?? '') ?? '');
       for (let i = 0; i < args.length; i += 4) {
         this.step();
         broker.files.set(args[i] ?? '', Buffer.from(args[i + 3] ?? '', 'base64').toString());
       }
-      return Promise.resolve({ stdout: 'changed\n'.repeat(args.length / 4) });
+      return printed('changed\n'.repeat(args.length / 4));
     };
     const reloadListenerCertificate = (_listener: ListenerEndpoint, { chain }: ListenerCertificate): Promise<void> => {
       this.step();
@@ -157,9 +167,16 @@ export class RenewalModel {
       broker.hasOverride = false;
       return Promise.resolve();
     };
-    const users = { checkCanReload: () => Promise.resolve(), reloadListenerCertificate };
-    const cluster = { resolved, admin: { users }, sink: () => undefined, signal: new AbortController().signal, clock: instantClock() };
-    // Only the members that the executor uses.
-    return { session: { host, run }, cluster } as unknown as ClusterExecutorContext;
+    const session: HostSession = { host, label: host, lost: undefined, run, put: unused, follow: unused, dial: unused, close: unused };
+    const { signal } = new AbortController();
+    const live: LiveCluster = { signal, isReachable: unused, session: unused, dial: unused };
+    const real = createAdmin(resolved, live);
+    const admin = { ...real, users: real.users && { ...real.users, checkCanReload: () => Promise.resolve(), reloadListenerCertificate } };
+    return {
+      session,
+      base: dirname(CONF),
+      bundles: {},
+      cluster: { resolved, live, admin, sink: () => undefined, signal, clock: instantClock() },
+    };
   }
 }
