@@ -1,6 +1,5 @@
 // verify --watch: polls the cluster over persistent connections. Polls never overlap or queue up.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { setFlagsFromString } from 'node:v8';
 import { AppError } from '../errors/app-error.js';
 import type { Cluster } from '../model/cluster.js';
 import { diffCheckReports, type FindingChange } from '../verify/changes.js';
@@ -32,7 +31,6 @@ export interface WatchOptions extends VerifyOptions {
 /** Polls until aborted, and returns the last complete result. @throws AppError INTERRUPTED if no poll completed */
 export async function watch(options: WatchOptions): Promise<Outcome<WatchResult>> {
   const { everyMs, onPoll, signal } = options;
-  tuneGcForLowMemory();
   const cluster = await loadClusterForChecks(options);
   const pool = new SshConnectionPool(cluster, options);
   let last: Outcome<WatchResult> | null = null;
@@ -54,11 +52,6 @@ export async function watch(options: WatchOptions): Promise<Outcome<WatchResult>
   }
   if (last !== null) return last;
   throw new AppError('INTERRUPTED', 'Interrupted before the first round of checks finished.', { todo: [] });
-}
-
-/** Makes V8 collect garbage sooner. A poll retains nothing, but V8 would let about 40 MB of garbage accumulate. */
-export function tuneGcForLowMemory(): void {
-  for (const flag of ['--optimize-for-size', '--semi-space-growth-factor=1']) setFlagsFromString(flag);
 }
 
 async function unlessAborted<T>(signal: AbortSignal, work: () => Promise<T>): Promise<T | null> {

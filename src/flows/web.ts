@@ -7,7 +7,6 @@ import { connectToAnyHost, HotListReader, hotListPollIntervalMs, requireCalculat
 import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
 import { SshConnectionPool } from './run/connection-pool.js';
 import { loadClusterForChecks } from './verify.js';
-import { tuneGcForLowMemory } from './watch.js';
 import { ConsumerGroupPoller } from './web/groups.js';
 import { HotListHistory, type HotListTrend } from './web/hot-trend.js';
 import type { DashboardSnapshot } from './web/snapshot.js';
@@ -60,7 +59,6 @@ export async function web(options: WebOptions): Promise<Outcome<WebResult>> {
   const verifyOptions = { ...options, fast: true, only: [], skip: [], topic: null };
   const cluster = await loadClusterForChecks(verifyOptions);
   if (options.hot) requireCalculatorHost(cluster);
-  tuneGcForLowMemory();
   const dashboard = await options.open({
     cluster: cluster.name,
     zone: cluster.streaming.calculator.zone,

@@ -66,13 +66,13 @@ describeCluster('verify --watch', { hosts: 3, rootfs: 'bare', deploy: 'nothing' 
   it('does not use more memory over time', async () => {
     const watch = new VerifyWatch(fams);
     const samples: number[] = [];
-    for (const poll of [10, 20, 30, 40]) {
+    for (let poll = 1; poll <= 60; poll += 1) {
       await watch.until((one) => one.look === poll);
       samples.push(Math.round(watch.residentMb()));
     }
-    // Node.js itself uses 45 MB, and ssh2's cipher another 16 MB.
-    expect(Math.max(...samples), samples.join(', ')).toBeLessThan(115);
-    expect((samples.at(-1) ?? 0) - (samples[1] ?? 0), samples.join(', ')).toBeLessThan(15);
+    // V8 lets about 40 MB of garbage accumulate between full collections.
+    expect(Math.max(...samples), samples.join(', ')).toBeLessThan(200);
+    expect(Math.min(...samples.slice(40)) - Math.max(...samples.slice(0, 30)), samples.join(', ')).toBeLessThan(15);
     await watch.stop();
   });
 });
