@@ -28,7 +28,7 @@ const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
   },
 });
 
-describeGenerations('exec --rolling', options, ({ bed, fams, kcat }) => {
+describeGenerations('exec --rolling', options, ({ bed, fams, faults, kcat }) => {
   let writer: ReturnType<Kcat['write']>;
 
   const states = async (): Promise<readonly string[]> => (await fams.run('status')).result.services.map(({ state }) => state);
@@ -118,7 +118,9 @@ describeGenerations('exec --rolling', options, ({ bed, fams, kcat }) => {
     expect(await states()).toEqual(allRunning);
     const refused = await fams.run('exec', '--rolling', '--limit', bed.address(1), '--', 'true');
     const [, pid = ''] = /"sudo kill (\d+)"/.exec(refused.error.todo.join()) ?? [];
-    expect([refused.code, (await bed.exec(3, ['kill', pid])).code], describeRun(refused)).toEqual([5, 0]);
+    expect(refused.code, describeRun(refused)).toBe(5);
+    // The hosts have only the shell's kill.
+    await faults.root(3, ['sh', '-c', `kill ${pid}`]);
   });
 
   it('does not count a host as done whose services do not start', async () => {
@@ -129,7 +131,7 @@ describeGenerations('exec --rolling', options, ({ bed, fams, kcat }) => {
     const command = `until [ -e /tmp/turn ]; do touch /tmp/asks; sleep 1; done; [ ! -s /tmp/turn ] || echo 'exit 1' >${script}`;
     const running = fams.run('exec', '--rolling', ...limit, '--', 'sh', '-c', command);
     const order: number[] = [];
-    await waitUntil('both hosts', 600_000, async () => {
+    await waitUntil('both hosts', 300_000, async () => {
       for (const host of [1, 2].filter((other) => !order.includes(other)))
         if ((await bed.exec(host, ['test', '-e', '/tmp/asks'])).code === 0)
           await bed.user(host, ['sh', '-c', `printf '${order.push(host) === 2 ? 'break' : ''}' >/tmp/next; mv /tmp/next /tmp/turn`]);
