@@ -34,7 +34,8 @@ describe.skipIf(process.platform !== 'linux')('a Kafka 4 cluster with active pro
 
   const writeInventory = (access: ClientAccessMode): void => {
     const hosts = ADDRESSES.map((address, i) => `  - { name: n${i + 1}, address: ${address}, paths: { home: ${root}/n${i + 1} } }`);
-    const kafka = 'kafka: { version: 4.4.0, heap: 256m, config: { offsets.topic.num.partitions: 3 } }';
+    const kafka =
+      'kafka: { version: 4.4.0, heap: 256m, jvmOptions: [-XX:TieredStopAtLevel=1], config: { offsets.topic.num.partitions: 3 } }';
     const lines = ['cluster: trial', 'connection: local', `access: ${access}`, kafka, 'topics: [{ name: orders }]', 'hosts:', ...hosts];
     sandbox.write('trial.yaml', `${lines.join('\n')}\n`);
   };

@@ -32,7 +32,8 @@ describe.skipIf(process.platform !== 'linux')('expired certificates', () => {
       const name = `n${i + 1}`;
       return `  - { name: ${name}, address: ${address}, paths: { home: ${root}/${name} } }`;
     });
-    const kafka = 'kafka: { version: 4.4.0, heap: 256m, config: { offsets.topic.num.partitions: 3 } }';
+    const kafka =
+      'kafka: { version: 4.4.0, heap: 256m, jvmOptions: [-XX:TieredStopAtLevel=1], config: { offsets.topic.num.partitions: 3 } }';
     sandbox.write(
       'trial.yaml',
       `${['cluster: trial', 'connection: local', kafka, 'topics: [{ name: orders }]', 'hosts:', ...hosts].join('\n')}\n`,

@@ -22,6 +22,7 @@ access: both
 kafka:
   version: 4.4.0
   heap: 256m
+  jvmOptions: [-XX:TieredStopAtLevel=1]
   config: { compression.type: zstd, offsets.topic.num.partitions: 5, transaction.state.log.num.partitions: 3, share.coordinator.state.topic.num.partitions: 3 }
 controller: { heap: 128m }
 hosts: [{ name: n1, address: ${ADDRESS}, roles: [controller, kafka], paths: { home: ${dir}/n1 } }]

@@ -22,7 +22,7 @@ describe.skipIf(process.platform !== 'linux')('a Kafka 4 cluster that was change
       'security.yaml',
       `cluster: security
 connection: local
-kafka: { version: 4.4.0, heap: 256m }
+kafka: { version: 4.4.0, heap: 256m, jvmOptions: [-XX:TieredStopAtLevel=1] }
 controller: { heap: 128m }
 hosts: [{ name: n1, address: ${ADDRESS}, roles: [controller, kafka], paths: { home: ${sandbox.dir}/n1 } }]
 access: ${access}

@@ -16,7 +16,7 @@ const ADDRESS = `127.${100 + Math.floor(Math.random() * 100)}.${process.pid % 25
 
 const inventory = (dir: string, users: string): string => `cluster: users
 connection: local
-kafka: { version: 4.4.0, heap: 256m }
+kafka: { version: 4.4.0, heap: 256m, jvmOptions: [-XX:TieredStopAtLevel=1] }
 controller: { heap: 128m }
 hosts: [{ name: n1, address: ${ADDRESS}, paths: { home: ${dir}/n1 } }]
 topics:
