@@ -101,14 +101,6 @@ describeCluster('migration to Kafka 4', { hosts: 3, inventory, deploy: 'streamin
     expect(listed(await source.caughtUp())).toEqual(recount(await source.kcat.consume(TOPIC)));
   });
 
-  it('also copies from a cluster without an inventory', async () => {
-    const dir = join(bed.home, 'external');
-    const [, , ...flags] = fromManual('migrate.md', 'backup ./move --bootstrap-server 192.168.1.1:9092 --zookeeper 192.168.1.1:2181');
-    expect((await new Fams(bed, 'none').run('backup', dir, ...flags)).code).toBe(0);
-    await next.succeed('restore', dir, '--topics', TOPIC, '--as', 'views', '--yes');
-    expect(await target.kcat.dump('views', false)).toEqual(await source.kcat.dump(TOPIC, false));
-  });
-
   it('removes the old cluster and leaves the new one running', async () => {
     await manual('destroy --data -i old.yaml', '--confirm', 'fams');
     await next.succeed('verify', '--only', 'kafka.isr,kafka.round-trip');

@@ -19,7 +19,6 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/check': 100,
   'cluster/commands-kraft': 700,
   'cluster/commands-zookeeper': 450,
-  'cluster/diag': 60,
   'cluster/drain-and-rebalance': 400,
   'cluster/exec-rolling': 600,
   'cluster/expired-certificates': 100,
