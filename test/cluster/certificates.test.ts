@@ -19,7 +19,7 @@ const ADDRESSES = [1, 2, 3].map((n) => `127.0.112.${n}`);
 const CREDENTIALS = { user: 'shop', password: 'of the test' };
 const WRITE_TIMEOUT_MS = 120_000;
 
-describe.skipIf(process.platform !== 'linux')('a Kafka 4 cluster with active producers', () => {
+describe.skipIf(process.platform !== 'linux')('a Kafka 4 cluster with active producers', { timeout: 1_200_000 }, () => {
   const sandbox = new CliSandbox();
   const root = mkdtempSync(join(homedir(), '.fams-certificates-'));
   const writers: SteadyWriter[] = [];
