@@ -65,9 +65,12 @@ written_since() {
   tail -c "+$((from + 1))" "$1" 2>/dev/null | tail -c 65536
 }
 
-# root_cause: prints the innermost exception of the last stack trace on stdin.
+# root_cause: prints the innermost exception of the last stack trace on stdin. The shutdown that follows a failed start of Kafka can fail
+# too, and Kafka then exits with that exception, so it counts only if there is no earlier one.
 root_cause() {
-  LC_ALL=C sed -nE 's/^(Caused by: |Exception in thread "[^"]*" )?(([a-z][A-Za-z0-9_]*\.)+[A-Za-z0-9_$]*(Exception|Error)(:.*)?)$/\2/p' |
+  LC_ALL=C sed -nE -e '/Fatal error during [a-z]+ shutdown/{x;/./q;x;}' \
+    -e 's/^(Caused by: |Exception in thread "[^"]*" )?(([a-z][A-Za-z0-9_]*\.)+[A-Za-z0-9_$]*(Exception|Error)(:.*)?)$/\2/' \
+    -e 't found' -e 'd' -e ':found' -e 'h;p' |
     tail -n 1
 }
 

@@ -21,9 +21,9 @@ log=$base/log/$component.log
 . "$base/bin/causes.sh"
 
 max_out=1048576  # bytes; a larger .out file is rotated at the next start
-short_life=10    # seconds; an earlier exit counts as a failed start
+short_life=10    # seconds; a process that lives this long has started, unless earlier ones took longer to fail
 max_short=5      # consecutive failed starts before the service is reported as failing
-long_life=60     # seconds of uptime after which the backoff is reset
+long_life=60     # seconds; an earlier exit counts as a failed start, and a later one resets the backoff
 longest_pause=30 # seconds
 mount_pause=2    # seconds between checks for a data directory
 max_events=500   # lines
@@ -185,10 +185,12 @@ reset_failures() {
 await_recovery() {
   while [ "$early" -gt 0 ] && [ -z "$stopping" ] && job_lives; do
     clock
-    if [ -n "$failing" ] && [ $((up - began)) -ge "$short_life" ]; then
+    if [ -n "$failing" ] && [ "$longest_early" -lt "$short_life" ] && [ $((up - began)) -ge "$short_life" ]; then
       reset_failures
       note started
     elif [ $((up - began)) -ge $((short_life + 2 * longest_early)) ]; then
+      [ -z "$failing" ] || note started
+      reset_failures
       restarts=$((restarts > early ? restarts - early : 0)) early=0 longest_early=0
       put restarts "$restarts"
     else
@@ -230,14 +232,15 @@ record_exit() {
     cause='' early=0 longest_early=0
   fi
   # SIGKILL (from the OOM killer or an operator) does not count as a failed start, because the next start may succeed.
-  if [ "$lived" -lt "$short_life" ] && [ "$status" != "$killed" ]; then short=$((short + 1)); else reset_failures; fi
+  if [ "$lived" -lt "$long_life" ] && [ "$status" != "$killed" ]; then short=$((short + 1)); else reset_failures; fi
   [ "$lived" -lt "$long_life" ] || delay=1
   say "ended $(how) after $lived s; next start in $delay s"
   [ -n "$failing" ] || note "ended $(how) after $lived s"
   # A JVM that cannot start may write a crash report at every attempt. Those of the first attempts are enough.
   [ -z "$failing" ] || rm -f "$base/log/hs_err_pid$child.log"
   put retry "$(($(date +%s) + delay)) it exited $(how) after $lived s${cause:+: $cause}"
-  [ "$short" -lt "$max_short" ] || report_failing "it keeps exiting within $short_life s of its start, most recently $(how)${cause:+: $cause}"
+  within=$((longest_early < short_life ? short_life : long_life))
+  [ "$short" -lt "$max_short" ] || report_failing "it keeps exiting within $within s of its start, most recently $(how)${cause:+: $cause}"
 }
 
 leave() {

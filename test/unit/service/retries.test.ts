@@ -1,5 +1,5 @@
 // How the supervisor retries a service that cannot start, and what it waits for, in every supported shell.
-import { mkdirSync, readdirSync, rmdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { SHELLS } from '../../support/test-shells.js';
@@ -59,6 +59,20 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(crashReports).toHaveLength(events(it).filter((kind) => kind === 'ended').length);
   });
 
+  test('reports failed starts that are slow, as on a busy host, and recovers unaided', { timeout: LONG }, async (context) => {
+    context.skip(shell === 'busybox', 'the backoff cannot be shortened');
+    const it = service('/bin/sleep 1; echo "no such class"; exit 3');
+    const supervisor = join(it.base, 'bin', 'supervise.sh');
+    writeFileSync(supervisor, readFileSync(supervisor, 'utf8').replace('short_life=10', 'short_life=1'));
+    shortenBackoff(it);
+    await it.call('boot');
+    await until(it, 'seven starts', () => retries(it) >= 7);
+    expect(events(it).filter((kind) => kind === 'failed')).toHaveLength(1);
+    expect(it.text('failing')).toBe('it keeps exiting within 60 s of its start, most recently with status 3: no such class\n');
+    it.runs(FOREVER);
+    await until(it, 'the recovery', () => !it.has('failing'));
+  });
+
   test('an explicit start ends the failing state', { timeout: LONG }, async () => {
     const it = service('exit 3');
     shortenBackoff(it);
@@ -83,6 +97,11 @@ describe.each(SHELLS)('%s', (shell) => {
     [
       'its log',
       `echo 'WARNING: restricted method'; printf '%s\\nINFO shut down\\n' '${TRACE}' >>"$HOME/.fams-ops/test/log/kafka.log"`,
+      BIND,
+    ],
+    [
+      'before an error in the shutdown that follows',
+      `printf '%s\\n' '${TRACE}' 'ERROR Fatal error during broker shutdown.' 'java.lang.IllegalStateException: not started'`,
       BIND,
     ],
     ['no stack trace', `echo "Unrecognized VM option 'X'"; echo; echo 'Error: no JVM'`, "Unrecognized VM option 'X' Error: no JVM"],
