@@ -19,11 +19,14 @@ export const commandLine = ({ argv }: Pick<RemedyCommand, 'argv'>): string =>
 
 const quoted = (command: RemedyCommand): Remedy => ({ fix: `"${commandLine(command)}"`, commands: [command] });
 
+/** A pipe needs a shell. So does kill, which is only a shell builtin on hosts without procps. */
+const NEEDS_SHELL = /\||^kill /;
+
 /** `words` is a literal, which may contain a pipe. Each of `args` is one argument, whatever characters it has. */
 const commandThat =
   (effect: CommandEffect) =>
   (words: string, ...args: readonly string[]): Remedy => {
-    const argv = words.includes('|') ? ['sh', '-c', [words, ...args.map(quoteShellArg)].join(' ')] : [...words.split(' '), ...args];
+    const argv = NEEDS_SHELL.test(words) ? ['sh', '-c', [words, ...args.map(quoteShellArg)].join(' ')] : [...words.split(' '), ...args];
     return quoted({ argv, host: null, effect, conditional: false });
   };
 

@@ -20,11 +20,11 @@ export const HOST_ADDRESS = `192.168.1.${HOST}`;
 export const stop = (scene: FaultContext, component: Component, host = HOST): Promise<unknown> =>
   scene.fams.succeed('stop', component, '--limit', scene.bed.address(host));
 
-/** Runs the first host command of a remedy on the host that the remedy names. */
-export async function runHostCommand({ faults }: FaultContext, { commands }: Remedy): Promise<void> {
+/** Runs the first host command of a remedy on the host that the remedy names, in the way that `Next:` suggests. */
+export async function runHostCommand({ fams }: FaultContext, { commands }: Remedy): Promise<void> {
   const command = commands.find(({ host }) => host !== null);
-  if (command === undefined) throw new Error('the remedy has no command for a host');
-  await faults.run(Number(command.host?.split('.').at(-1)), command.argv);
+  if (!command?.host) throw new Error('the remedy has no command for a host');
+  await fams.succeed('exec', '--limit', command.host, '--', ...command.argv);
 }
 
 /** Runs the manual steps, then the printed commands in order. */

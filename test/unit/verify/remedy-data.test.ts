@@ -1,5 +1,5 @@
 // Remedies as data: arguments stay arguments, and only a safe command is offered on its own.
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { changes, commandLine, firstSafeStep, inSequence, reads, remedy } from '../../../src/evidence/remedy.js';
 import type { Remedy } from '../../../src/model/check.js';
@@ -16,6 +16,14 @@ describe.each(['a b', "it's", '"; echo b', '$(echo c)', '*', '', 'a | b', '\\'])
     expect(output(['sh', '-c', fix.slice(1, -1)])).toBe(name);
     expect(commands.map(({ argv }) => output(argv))).toEqual([name]);
   });
+});
+
+it('runs kill on a host that has it only as a shell builtin', () => {
+  const { fix, commands } = changes('kill -0', String(process.pid));
+  expect(fix).toBe(`"kill -0 ${process.pid}"`);
+  const [program = '', ...args] = commands[0]?.argv ?? [];
+  expect(program).toBe('sh');
+  expect(spawnSync('/bin/sh', args, { env: { PATH: '/nonexistent' } }).status).toBe(0);
 });
 
 it('takes no command from interpolated text', () => {
