@@ -41,7 +41,7 @@ export class Faults {
 
   /** The recorded pid of the service's JVM (`child`) or supervisor (`pid`). */
   async pidOf(host: number, component: Component, record: 'child' | 'pid' = 'child'): Promise<number> {
-    return Number((await this.run(host, ['cut', '-d', ' ', '-f', '1', `${BASE}/run/${component}.${record}`])).trim());
+    return parseInt(await this.run(host, ['cat', `${BASE}/run/${component}.${record}`]));
   }
 
   async signal(host: number, component: Component, signal: 'KILL' | 'STOP' | 'CONT', record: 'child' | 'pid' = 'child'): Promise<void> {
