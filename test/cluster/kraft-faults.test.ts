@@ -12,13 +12,8 @@ import { waitUntil } from '../support/wait-until.js';
 
 const TOPIC = 'user-behavior-topic';
 const inventory: TestInventory = { hosts: [1, 2, 3], access: 'closed', topics: [{ name: TOPIC, partitions: 3 }] };
-const KILL_POINTS = [
-  /write \S+cluster\.id/,
-  /format \S+kafka-controller/,
-  /start controller/,
-  /start kafka/,
-  /== Create and update topics/,
-];
+/** Controllers and brokers start in one stage, so the run after the third kill finds all of them starting. */
+const KILL_POINTS = [/write \S+cluster\.id/, /format \S+kafka-controller/, /start kafka/, /== Create and update topics/];
 const records = (from: number, to: number): readonly string[] => Array.from({ length: to - from }, (_, i) => `record ${from + i}`);
 
 describeCluster('Kafka 4 failures', { hosts: 4, generation: KAFKA_4, inventory, deploy: 'nothing' }, ({ bed, fams, kcat, kcatOn }) => {

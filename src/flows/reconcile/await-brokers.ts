@@ -1,5 +1,5 @@
 // Makes the first cluster observation of a run. Commands that depend on replica placement first wait for brokers that are starting.
-// Other commands do not wait, because they may be about to fix whatever keeps a broker from starting.
+// Other commands may be about to fix whatever keeps a broker from starting, so provision waits only if it has nothing else to do.
 import { waitForReadinessGate } from '../../apply/gates.js';
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { quorumComponent } from '../../cluster/quorum-members.js';
@@ -14,7 +14,12 @@ const COMMANDS_NEEDING_BROKERS: readonly string[] = ['launch', 'replace', 'drain
 /** Observes the cluster once starting brokers are up, if the command needs them. A failed start is reported later, during planning. */
 export async function observeAfterBrokersStart(run: Run): Promise<ObservationWithReadCache> {
   const observation = await run.observe(run.options);
-  const gate = COMMANDS_NEEDING_BROKERS.includes(run.command) ? startingBrokers(observation) : undefined;
+  return COMMANDS_NEEDING_BROKERS.includes(run.command) ? awaitStartingBrokers(run, observation) : observation;
+}
+
+/** @returns a new observation after the wait, or the given one if no broker is starting */
+export async function awaitStartingBrokers(run: Run, observation: ObservationWithReadCache): Promise<ObservationWithReadCache> {
+  const gate = startingBrokers(observation);
   if (gate === undefined) return observation;
   const { connections, dependencies, options } = run;
   const { sink, signal } = options;

@@ -15,7 +15,7 @@ import { famsOpsUpgradeNotes, famsOpsDowngradeRefusal } from '../../plan/release
 import { withDependencyGates } from '../../plan/readiness-gates.js';
 import { unthrottleStages } from '../../plan/throttle.js';
 import { requireConfirmation } from '../run/confirm.js';
-import { observeAfterBrokersStart } from './await-brokers.js';
+import { awaitStartingBrokers, observeAfterBrokersStart } from './await-brokers.js';
 import { withClusterLock } from './locked-run.js';
 import { requireAllHostFacts, type ObservationWithReadCache } from '../run/observe.js';
 import type { Outcome } from '../run/options.js';
@@ -72,10 +72,8 @@ export interface ReconcileOptions extends RollingRestartOptions {
 
 /** @throws AppError RISK_REFUSED, LOCK_HELD, or any error from `decide` or a failed action */
 export async function reconcile<R extends object>(run: Run, reconciler: Reconciler<R>, flags: ReconcileOptions): Promise<Outcome<R>> {
-  // A plan shows the current state and does not wait for starting brokers.
-  const observation = await (flags.planOnly ? run.observe(run.options) : observeAfterBrokersStart(run));
-  const first = await decide(observation, run, reconciler, true);
-  const { notes } = first;
+  const first = await decideFirst(run, reconciler, flags);
+  const { observation, notes } = first;
   if (flags.planOnly) {
     const refused =
       first.stages.length > 0 ? blockersOf(first, run, flags).map(({ message }) => `applying this plan would be refused: ${message}`) : [];
@@ -96,6 +94,16 @@ export async function reconcile<R extends object>(run: Run, reconciler: Reconcil
       return reconciler.finish({ kind: 'changed', observation: null, actions, notes }, current);
     });
   });
+}
+
+async function decideFirst<R extends object>(run: Run, reconciler: Reconciler<R>, { planOnly }: ReconcileOptions): Promise<PreparedPlan> {
+  // A plan shows the current state and does not wait for starting brokers.
+  if (planOnly) return decide(await run.observe(run.options), run, reconciler, true);
+  const first = await decide(await observeAfterBrokersStart(run), run, reconciler, true);
+  if (first.stages.length > 0 || run.command !== 'provision' || first.observation.metadata.ok) return first;
+  // After a killed run, all services may still be starting. Topics and users can be compared only once they are up.
+  const observation = await awaitStartingBrokers(run, first.observation);
+  return observation === first.observation ? first : decide(observation, run, reconciler, true);
 }
 
 const confirmStopsIfNeeded = async (
