@@ -516,6 +516,7 @@ export const RESULTS = {
         intervalMs: 2000,
         batchMs: 84,
         delayMs: 96,
+        slowBatches: 0,
         lag: { 0: 0, 1: 0, 2: 0 },
         records: 1323,
         malformed: 0,
