@@ -8,6 +8,8 @@ import type { PlacedInstance } from '../model/resolved.js';
 export function offsetSamplerStage(placed: readonly PlacedInstance[], facts: FactsByHost): Stage {
   const withoutSampler = placed.filter(({ instance, layout }) => {
     const service = facts.get(instance.host.name)?.services[instance.component];
+    // The supervisor that replaces an old one starts the sampler.
+    if (service?.hasOldSupervisor === true) return false;
     return layout.service.hasOffsetSampler && service?.hasOffsetSampler === false && service.supervisorPid !== null;
   });
   const actions = withoutSampler.map(({ instance: { component, host }, layout }): Action => ({
