@@ -13,7 +13,8 @@ import { addSbinToPath, installAdvice } from './tools.mjs';
 /** More failed files than this are unlikely to be timeouts. */
 const MAX_RETRIED_FILES = 6;
 
-// Node 20 reads this file on every start, which takes 0.2 s. No test connects to a server that needs it.
+// Node 20 reads this file on every start, which takes 0.2 s. Only git-install needs it, to reach npm's registry through a proxy.
+process.env.FAMS_OPS_NPM_CA_CERTS = process.env.NODE_EXTRA_CA_CERTS ?? '';
 delete process.env.NODE_EXTRA_CA_CERTS;
 addSbinToPath();
 

@@ -26,6 +26,8 @@ describe.skipIf(commit === null)('npm install from a git URL', () => {
   const url = `git+file://${ROOT.slice(0, -1)}#${commit ?? ''}`;
   // This test may run as an npm script. Remove npm's variables, which a user's shell would not have.
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_|^INIT_CWD$|^NODE_ENV$/i.test(name)));
+  // scripts/suites.mjs renames this variable. Behind a TLS proxy, npm would otherwise retry every request for a minute.
+  env['NODE_EXTRA_CA_CERTS'] ??= env['FAMS_OPS_NPM_CA_CERTS'];
 
   beforeAll(() => {
     folder = realpathSync(mkdtempSync(join(tmpdir(), 'fams-git-')));
