@@ -159,7 +159,8 @@ describe.skipIf(process.platform !== 'linux')('the demo', () => {
       return status === 'ok' || `${String(status)}: ${await verdict.innerText()}`;
     });
     await page.locator('#link[data-state="live"]').waitFor({ timeout: 60_000 });
-    expect(await page.locator('#hot-chart canvas').count()).toBeGreaterThan(0);
+    // The chart shows gains per minute, so its first point needs a minute of hot lists.
+    await page.locator('#hot-chart canvas').waitFor({ timeout: 180_000 });
     mkdirSync(REPORTS, { recursive: true });
     // Skip the animations, so that the screenshots show the rows in their final positions.
     const animations = 'disabled';

@@ -12,7 +12,8 @@ import { waitUntil } from '../support/wait-until.js';
 
 const HOSTS = [1, 2, 3];
 const inventory = { streaming: false, kafka: { heap: '256m' }, topics: [{ name: 'orders' }] };
-const THRESHOLD = / (?:>|<|==) [\d.]+$/;
+/** Follows an alert's query: the threshold, and possibly a clause that also fires if the metric is missing. */
+const THRESHOLD = / (?:>|<|==) [\d.]+(?: or absent\([^()]+\))?$/;
 
 /** Unlike `Kcat.write`, this reports a failed write: `stop` rejects. */
 function writeSteadily(kcat: Kcat): { stop(): Promise<readonly string[]> } {

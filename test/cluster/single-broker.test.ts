@@ -19,7 +19,7 @@ describeCluster('a single broker', { hosts: 1 }, ({ bed, fams, faults, kcat }) =
     await faults.signal(1, 'kafka', 'KILL');
     await expect
       .poll(kafka, { timeout: RECOVERY_MS })
-      .toMatchObject({ state: 'starting', pid: null, reason: expect.stringContaining('last session') as string });
+      .toMatchObject({ state: 'starting', pid: null, reason: expect.stringContaining('previous ZooKeeper session') as string });
     await expectAvailable();
   });
 
@@ -33,7 +33,9 @@ describeCluster('a single broker', { hosts: 1 }, ({ bed, fams, faults, kcat }) =
   it('reports that it is waiting for ZooKeeper, and recovers when ZooKeeper is back', async () => {
     await fams.run('stop', 'zookeeper');
     await faults.signal(1, 'kafka', 'KILL');
-    await expect.poll(async () => (await kafka())?.reason, { timeout: RECOVERY_MS }).toMatch(/waits for ZooKeeper, which does not answer/);
+    await expect
+      .poll(async () => (await kafka())?.reason, { timeout: RECOVERY_MS })
+      .toMatch(/waiting for ZooKeeper, which is not responding/);
     // The broker keeps waiting while verify runs.
     const { result } = await fams.run('verify', '--fast');
     const outcome = result.checks.filter(({ target }) => target === '192.168.1.1/kafka');

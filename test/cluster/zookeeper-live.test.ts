@@ -272,7 +272,8 @@ describe('stopping and losing nodes', () => {
     // The round trip is excluded, because clients that already know the brokers keep working for a while.
     const metadataChecks = componentRuntimes.kafka.checks.filter(({ slow, id }) => !slow && id !== 'kafka.round-trip');
     const kafka = (await reports(metadataChecks)).filter(({ target }) => target === 'cluster');
-    expect(kafka.every(({ status }) => status === 'unknown')).toBe(true);
+    // The version comes from the class paths of the brokers, not from the metadata.
+    expect(kafka.filter(({ status }) => status !== 'unknown').map(({ id }) => id)).toEqual(['kafka.version']);
     expect(kafka.length).toBeGreaterThan(4);
     expect(await brokerStopRisks(0)).toEqual(['min-isr']);
     expect(await componentRuntimes.kafka.lastToStop(bed.resolved, bed.live)).toBeNull();

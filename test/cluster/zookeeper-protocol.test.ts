@@ -212,8 +212,11 @@ test('with one of three brokers left, a write fails with the name of the Kafka e
   await waitForIsr(1, left);
   const { address, ports } = left[0] ?? cluster.node(0);
   const message = { key: null, value: Buffer.from('one') };
-  const sent = produceMessages(() => dialTcp(address, ports.broker), { topic: TOPIC, partition: 0 }, [message], LIMITS);
-  await expect(sent).rejects.toThrow(`${TOPIC}/0 could not be written: notEnoughReplicas (19)`);
+  const send = (): Promise<number> =>
+    produceMessages(() => dialTcp(address, ports.broker), { topic: TOPIC, partition: 0 }, [message], LIMITS);
+  // Metadata omits a dead broker before the leader has shrunk its ISR. A write in between is appended, and fails when the ISR shrinks.
+  await expect(send()).rejects.toThrow(/notEnoughReplicas \(19\)|notEnoughReplicasAfterAppend \(20\)/);
+  await expect(send()).rejects.toThrow(`${TOPIC}/0 could not be written: notEnoughReplicas (19)`);
 });
 
 test('a frozen ZooKeeper server times out and is skipped', async () => {
