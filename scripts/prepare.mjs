@@ -1,6 +1,6 @@
 // The npm `prepare` script. It runs when npm packs this folder (also to install from git) and after `npm ci` in a clone.
 // Only a package needs a build now; in a clone, `npm run demo` and `npm test` build on demand.
-import { lstatSync, mkdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -17,6 +17,16 @@ function removeTemporaryLink(installDir) {
   if (!isTemporary || !isLinked) return;
   rmSync(installDir);
   mkdirSync(installDir);
+  copyDependencies(installDir);
+}
+
+/** Creating the link deleted the dependencies that npm had unpacked in the install directory, and npm does not unpack them again. */
+function copyDependencies(installDir) {
+  const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8'));
+  for (const [path, { dev }] of Object.entries(packages)) {
+    // Optional packages for other platforms are not installed.
+    if (path !== '' && !dev && existsSync(join(root, path))) cpSync(join(root, path), join(installDir, path), { recursive: true });
+  }
 }
 
 if (resolvedPackage !== undefined) {
