@@ -3,6 +3,7 @@ import type { AppError } from '../errors/app-error.js';
 import type { Clock } from '../model/clock.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
 import type { ServiceDefinition } from '../model/component.js';
+import type { ConnectAdminFactory } from '../model/connect.js';
 import type { EventSink } from '../model/event.js';
 import type { ComponentRuntime } from '../model/component-runtime.js';
 import type { KafkaAdminFactory, KafkaAdmin } from '../model/kafka-admin.js';
@@ -21,6 +22,7 @@ import type { ArchiveDistributor } from './relay.js';
 export interface ApplyDependencies {
   readonly executors: ExecutorsByKind;
   readonly createAdmin: KafkaAdminFactory;
+  readonly createConnectAdmin: ConnectAdminFactory;
   /** Runtime behaviour of each component: readiness gates and the risks of a stop. */
   readonly runtimeOf: (component: ComponentName) => ComponentRuntime;
   /** Returns the error of a service that keeps crashing, or null while its supervisor has not given up. */

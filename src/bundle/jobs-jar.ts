@@ -1,4 +1,4 @@
-// Builds the jobs jar from jobs/ with Maven when its sources change, and packages it as a bundle.
+// Builds the jar of a module in jobs/ with Maven when its sources change, and packages it as a bundle.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { cp, mkdir, readFile } from 'node:fs/promises';
@@ -12,11 +12,13 @@ import { packageFileUrl } from '../package/files.js';
 import { withTempDirectory } from './cache.js';
 import { bundleDigestOf } from './identity.js';
 import { runMaven } from './maven/maven.js';
-import type { Bundle, ObtainBundleOptions } from './obtain.js';
+import type { Bundle, ObtainBundleOptions, SoftwareSource } from './obtain.js';
 import { bundleMissingError } from './errors.js';
 
 /** Folder in jobs/ for one Spark generation. Shared sources are in jobs/common. */
 export type SparkJobsModule = 'spark-1.3' | 'spark-4';
+
+type JavaModule = SparkJobsModule | 'connect';
 
 const JOBS_DIR = fileURLToPath(packageFileUrl('jobs/'));
 const SOURCES = join('src', 'main');
@@ -38,17 +40,30 @@ export async function obtainSparkJobsBundle(
   jobsDir = JOBS_DIR,
 ): Promise<Bundle> {
   const jar = await obtainJobsJar(options, module, jobsDir);
-  const { path } = jar;
-  const { digest } = identityOf(jar);
+  return packJar(jar, identityOf(jar), options);
+}
+
+/** The digest is that of the sources. Another JDK builds other bytes from them, which must not restart the workers. */
+export function connectExtensionSource(name: string): SoftwareSource {
+  const release = { name, version: '1', directory: name };
+  const identity = (): SoftwareArchiveIdentity => ({ ...release, digest: digestOfSources('connect', JOBS_DIR) });
+  return {
+    release,
+    obtain: async (options) => packJar(await obtainJobsJar(options, 'connect'), identity(), options),
+    identify: () => Promise.resolve(identity()),
+  };
+}
+
+async function packJar({ path }: JobsJar, identity: SoftwareArchiveIdentity, options: ObtainBundleOptions): Promise<Bundle> {
+  const { directory, digest } = identity;
   const { packTarball } = await import('./archive/tarball.js');
-  const packed = await packTarball(SPARK_JOBS_BUNDLE.directory, [{ path: JAR, mode: MODE, content: await readFile(path) }]);
-  const archive = join(options.cacheDir, `${SPARK_JOBS_BUNDLE.directory}-${digest.slice(0, 32)}.tgz`);
+  const packed = await packTarball(directory, [{ path: JAR, mode: MODE, content: await readFile(path) }]);
+  const archive = join(options.cacheDir, `${directory}-${digest.slice(0, 32)}.tgz`);
   const existing = await readFile(archive).catch(() => null);
   // withTempDirectory creates the cache, or explains why it is not writable.
   if (existing?.equals(packed) !== true) await withTempDirectory(options.cacheDir, () => writeFileAtomically(archive, packed));
   return {
-    ...SPARK_JOBS_BUNDLE,
-    digest,
+    ...identity,
     archive,
     sha256: hashOf(packed),
     bytes: packed.length,
@@ -70,11 +85,7 @@ const identityOf = (jar: JobsJar): SoftwareArchiveIdentity => ({
 });
 
 /** @throws AppError BUNDLE_MISSING if the jar is missing or stale and cannot be built */
-export async function obtainJobsJar(
-  options: ObtainBundleOptions,
-  module: SparkJobsModule = 'spark-1.3',
-  jobsDir = JOBS_DIR,
-): Promise<JobsJar> {
+export async function obtainJobsJar(options: ObtainBundleOptions, module: JavaModule = 'spark-1.3', jobsDir = JOBS_DIR): Promise<JobsJar> {
   const sources = digestOfSources(module, jobsDir);
   const path = jarPathOf(module, jobsDir, sources, options.cacheDir);
   const savedStamp = await readFile(stampPathOf(path), 'utf8').catch(() => '');
@@ -103,14 +114,14 @@ export async function obtainJobsJar(
  * The package ships the Spark 1.3 jar in the module's `target`. The Spark 4 jar is built by the first `launch` that needs it and is stored
  * in the cache, because the user may not have write access to the package.
  */
-const jarPathOf = (module: SparkJobsModule, jobsDir: string, sources: string, cacheDir: string): string =>
+const jarPathOf = (module: JavaModule, jobsDir: string, sources: string, cacheDir: string): string =>
   module === 'spark-1.3'
     ? join(jobsDir, module, 'target', JAR)
     : join(cacheDir, `${SPARK_JOBS_BUNDLE.directory}-${module}-${sources.slice(0, 32)}.jar`);
 
 /** Builds in a temporary directory so that concurrent builds do not conflict. */
-async function build(module: SparkJobsModule, jobsDir: string, options: ObtainBundleOptions): Promise<Buffer> {
-  options.progress('Building the jobs jar');
+async function build(module: JavaModule, jobsDir: string, options: ObtainBundleOptions): Promise<Buffer> {
+  options.progress(module === 'connect' ? 'Building the Connect extension' : 'Building the jobs jar');
   return withTempDirectory(options.cacheDir, async (dir) => {
     for (const part of buildInputsOf(module)) await cp(join(jobsDir, part), join(dir, part), { recursive: true });
     await runMaven(['-B', '-Dmaven.test.skip=true', 'package'], join(dir, module), {
@@ -143,14 +154,14 @@ function explainOldJdk(error: unknown): unknown {
 }
 
 /** The files that affect the jar. Test sources are excluded, and do not ship with fams-ops. */
-const buildInputsOf = (module: SparkJobsModule): readonly string[] => [
-  join('common', SOURCES),
+const buildInputsOf = (module: JavaModule): readonly string[] => [
+  ...(module === 'connect' ? [] : [join('common', SOURCES)]),
   join(module, 'pom.xml'),
   join(module, SOURCES),
 ];
 
 /** Reads synchronously: every run hashes these small files, and asynchronous reads would be much slower. */
-function digestOfSources(module: SparkJobsModule, jobsDir: string): string {
+function digestOfSources(module: JavaModule, jobsDir: string): string {
   try {
     const paths = buildInputsOf(module).flatMap((part) => filesOf(jobsDir, part));
     return bundleDigestOf(paths.map((path) => ({ path, mode: MODE, content: hashOf(readFileSync(join(jobsDir, path))) })));

@@ -10,6 +10,8 @@ export interface PinnedJar {
   readonly artifact: string;
   readonly version: string;
   readonly classifier?: string;
+  /** Absent for a jar. */
+  readonly type?: string;
   /** File name in the bundle. */
   readonly file: string;
   readonly sha256: string;

@@ -25,6 +25,8 @@ export interface Bundle extends Omit<ArchiveInspection, 'sha512'> {
   readonly official: boolean;
   /** The bundle's files, relative to its top-level directory, if known without reading the archive. */
   readonly files?: readonly string[];
+  /** For a Connect plugin: the classes that a connector's config may name. */
+  readonly classes?: readonly string[];
 }
 
 export interface BundleRequest extends RequiredRelease {

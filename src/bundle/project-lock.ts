@@ -20,16 +20,21 @@ export async function findLockFile(
 ): Promise<BundleLockFile | undefined> {
   const shipped = await readBundleLockFile(product, wanted);
   if (shipped !== undefined || dir === undefined || product.isResolvable?.(wanted) !== true) return shipped;
-  const file = lockPathOf(product, wanted, dir);
+  const lock = await readProjectLock(lockPathOf(product, wanted, dir), wanted.version);
+  return lock && { ...lock, scala: wanted.scala ?? '' };
+}
+
+/** Undefined if the file does not exist. @throws AppError BUNDLE_REFUSED if it is invalid */
+export async function readProjectLock(file: string, version: string): Promise<BundleLockFile | undefined> {
   if (!existsSync(file)) return undefined;
   try {
     const lock: unknown = JSON.parse((await readFile(file, 'utf8')).replace(/^\uFEFF/, ''));
     if (!isLockFile(lock)) throw new Error('an entry is missing or malformed');
-    if (lock.version !== wanted.version) throw new Error(`it is for version ${lock.version}`);
+    if (lock.version !== version) throw new Error(`it is for version ${lock.version}`);
     const { newestKafkaLock } = await import('./maven/resolve-kafka.js');
     // Maven executes the plugin, so its name is never taken from a file that others can edit.
     const { plugin, own = '' } = await newestKafkaLock();
-    return { ...lock, scala: wanted.scala ?? '', plugin, own };
+    return { ...lock, plugin, own };
   } catch (cause) {
     const todo = ['Restore the file from version control, or delete it to resolve the jars again.'];
     throw new AppError('BUNDLE_REFUSED', `The lock file is invalid: ${errorMessageOf(cause)}`, { where: { file }, todo, cause });
@@ -43,19 +48,26 @@ export async function createLockFile(
   dir: string,
   options: BundleCacheOptions,
 ): Promise<BundleLockFile> {
-  const { resolveKafkaLockFile } = await import('./maven/resolve-kafka.js');
-  const lock = await resolveKafkaLockFile(wanted, options);
-  const file = lockPathOf(product, wanted, dir);
+  const isConnect = product.name === 'connect';
+  const lock = isConnect
+    ? await (await import('./maven/resolve-connect.js')).resolveConnectLockFile(wanted.version, options)
+    : await (await import('./maven/resolve-kafka.js')).resolveKafkaLockFile(wanted, options);
+  await writeProjectLock(lockPathOf(product, wanted, dir), lock, `${isConnect ? 'Kafka Connect' : 'Kafka'} ${wanted.version}`, options);
+  return lock;
+}
+
+/** @param what the software's name and version @throws AppError OUTPUT_FAILED */
+export async function writeProjectLock(file: string, lock: BundleLockFile, what: string, { progress }: BundleCacheOptions): Promise<void> {
   try {
     await writeFileAtomically(file, `${JSON.stringify(lock, null, 2)}\n`);
   } catch (cause) {
     const todo = ["Make the inventory's directory writable, then run the same command again."];
     throw new AppError('OUTPUT_FAILED', `Could not write the lock file: ${errorMessageOf(cause)}`, { where: { file }, todo, cause });
   }
-  options.progress(
-    `fams-ops ships no checksums for Kafka ${wanted.version}, so its ${lock.jars.length} jars are trusted on first use. Wrote ${file}: commit it with the inventory. From now on every jar is verified against it.`,
+  const trusted = lock.jars.length === 1 ? 'it is' : `its ${lock.jars.length} jars are`;
+  progress(
+    `fams-ops ships no checksums for ${what}, so ${trusted} trusted on first use. Wrote ${file}: commit it with the inventory. From now on every jar is verified against it.`,
   );
-  return lock;
 }
 
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null;
@@ -65,7 +77,7 @@ const isName = (value: unknown): boolean => typeof value === 'string' && /^\w[\w
 
 const isPinnedJar = (jar: unknown): boolean =>
   isObject(jar) &&
-  [jar['group'], jar['artifact'], jar['version'], jar['file'], jar['classifier'] ?? 'none'].every(isName) &&
+  [jar['group'], jar['artifact'], jar['version'], jar['file'], jar['classifier'] ?? 'none', jar['type'] ?? 'jar'].every(isName) &&
   typeof jar['sha256'] === 'string' &&
   /^[0-9a-f]{64}$/.test(jar['sha256']) &&
   typeof jar['bytes'] === 'number' &&

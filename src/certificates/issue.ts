@@ -1,6 +1,6 @@
 // Creates the cluster's CA and issues certificates for the nodes and for fams-ops. Node.js can parse X.509 but cannot generate it.
 import 'reflect-metadata';
-import { createHash, createPrivateKey, randomBytes, webcrypto } from 'node:crypto';
+import { createECDH, createHash, createPrivateKey, createPublicKey, hkdfSync, randomBytes, webcrypto } from 'node:crypto';
 import { isIP } from 'node:net';
 import {
   AuthorityKeyIdentifierExtension,
@@ -42,10 +42,39 @@ const SIGNING_ALGORITHM = { name: 'ECDSA', hash: 'SHA-256' } as const;
 export async function createCa(from: Date, until: Date): Promise<IssuedCertificate> {
   const keys = await generateKeys();
   const key = await privateKeyPem(keys.privateKey);
+  return { certificate: await selfSigned(caName(createHash('sha256').update(key).digest('hex')), keys, from, until), key };
+}
+
+/**
+ * A root CA that shares no trust with `parent`, but whose key is derived from the parent's. It therefore needs no storage, and is rotated
+ * with the parent. Each call returns another certificate for the same name and key, and any of them validates what the others have issued.
+ */
+export async function deriveCa(parent: IssuedCertificate, purpose: string): Promise<IssuedCertificate> {
+  const { d = '' } = createPrivateKey(parent.key).export({ format: 'jwk' });
+  const secret = Buffer.from(hkdfSync('sha256', Buffer.from(d, 'base64url'), '', `fams-ops ${purpose} CA`, 32));
+  // Keeps the value below the order of the curve.
+  secret[0] = (secret[0] ?? 0) & 0x7f;
+  const curve = createECDH('prime256v1');
+  curve.setPrivateKey(secret);
+  const point = curve.getPublicKey();
+  const [x, y] = [point.toString('base64url', 1, 33), point.toString('base64url', 33)];
+  const privateKey = createPrivateKey({ format: 'jwk', key: { kty: 'EC', crv: 'P-256', d: secret.toString('base64url'), x, y } });
+  const key = privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+  const spki = createPublicKey(privateKey).export({ type: 'spki', format: 'der' });
+  const keys = {
+    privateKey: await signingKeyOf({ key }),
+    publicKey: await webcrypto.subtle.importKey('spki', spki, KEY_ALGORITHM, true, ['verify']),
+  };
+  const { notBefore, notAfter } = new X509Certificate(parent.certificate);
+  const name = `fams-ops ${purpose} CA ${createHash('sha256').update(spki).digest('hex').slice(0, 16)}`;
+  return { certificate: await selfSigned(name, keys, notBefore, notAfter), key };
+}
+
+async function selfSigned(name: string, keys: webcrypto.CryptoKeyPair, from: Date, until: Date): Promise<string> {
   const certificate = await X509CertificateGenerator.createSelfSigned(
     {
       serialNumber: serialNumber(),
-      name: `CN=${caName(createHash('sha256').update(key).digest('hex'))}`,
+      name: `CN=${name}`,
       notBefore: from,
       notAfter: until,
       keys,
@@ -54,7 +83,7 @@ export async function createCa(from: Date, until: Date): Promise<IssuedCertifica
     },
     webcrypto,
   );
-  return { certificate: certificatePem(certificate), key };
+  return certificatePem(certificate);
 }
 
 /** Cross-signs the new CA with the previous one, so that clients that trust only the previous CA accept the new one. */
@@ -119,7 +148,7 @@ export async function issueCertificate(ca: IssuedCertificate, request: Certifica
 
 const generateKeys = (): Promise<webcrypto.CryptoKeyPair> => webcrypto.subtle.generateKey(KEY_ALGORITHM, true, ['sign', 'verify']);
 
-const signingKeyOf = ({ key }: IssuedCertificate): Promise<webcrypto.CryptoKey> =>
+const signingKeyOf = ({ key }: Pick<IssuedCertificate, 'key'>): Promise<webcrypto.CryptoKey> =>
   webcrypto.subtle.importKey('pkcs8', createPrivateKey(key).export({ type: 'pkcs8', format: 'der' }), KEY_ALGORITHM, false, ['sign']);
 
 const certificatePem = (certificate: X509Certificate): string => `${certificate.toString('pem')}\n`;

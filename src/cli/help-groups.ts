@@ -3,7 +3,7 @@ export const HELP_COMMAND_GROUPS: readonly { readonly title: string; readonly co
   { title: 'Setup commands', commands: ['doctor', 'init', 'check', 'firewall', 'plan', 'provision', 'demo', 'bundle', 'render'] },
   {
     title: 'Inspection commands',
-    commands: ['status', 'verify', 'web', 'topics', 'groups', 'history', 'logs', 'client-config', 'monitor'],
+    commands: ['status', 'verify', 'web', 'topics', 'groups', 'connectors', 'history', 'logs', 'client-config', 'monitor'],
   },
   { title: 'Maintenance commands', commands: ['start', 'stop', 'restart', 'exec', 'drain', 'rebalance', 'destroy'] },
   { title: 'Streaming commands', commands: ['launch', 'hot', 'feed', 'submit'] },

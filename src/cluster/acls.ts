@@ -14,6 +14,7 @@ const REQUIRED_OPERATIONS = [
   { key: 'write', on: 'topic', operations: ['describe', 'write'] },
   { key: 'manage', on: 'topic', operations: MANAGE_OPERATIONS },
   { key: 'groups', on: 'group', operations: ['read'] },
+  { key: 'ownedGroups', on: 'group', operations: ['read', 'delete'] },
   { key: 'transactions', on: 'transactions', operations: ['describe', 'write'] },
 ] as const satisfies readonly {
   readonly key: keyof KafkaUser;

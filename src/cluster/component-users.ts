@@ -11,4 +11,7 @@ export const isComponentUser = (user: string, specs: readonly ComponentSpec[]): 
   specs.some(({ name, acls }) => acls !== undefined && user === `${SUBJECT_PREFIX}${name}`);
 
 export const componentUsers = ({ cluster, specs }: Pick<ResolvedCluster, 'cluster' | 'specs'>): readonly KafkaUser[] =>
-  assignedSpecs({ cluster, specs }).flatMap(({ name, acls }) => (acls ? [{ name: `${SUBJECT_PREFIX}${name}`, ...acls(cluster) }] : []));
+  assignedSpecs({ cluster, specs }).flatMap(({ name, acls, principals }) => [
+    ...(acls ? [{ name: `${SUBJECT_PREFIX}${name}`, ...acls(cluster) }] : []),
+    ...(principals?.(cluster) ?? []),
+  ]);

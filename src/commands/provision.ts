@@ -9,6 +9,7 @@ import {
   allowRiskFlag,
   rollingRestartOptionsOf,
   toRiskNames,
+  commaSeparated,
   rollingRestartFlags,
   nonDefaultInventoryPath,
   withoutHostsFlag,
@@ -43,13 +44,18 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
     only: Flags.option({
       options: ['certificates'] as const,
       helpValue: 'certificates',
-      exclusive: ['new-certificates', 'finalize', 'remove-user'],
+      exclusive: ['new-certificates', 'finalize', 'remove-user', 'remove-connector'],
       summary: 'Only load the files in tls into the running brokers, without a restart. For a renewal hook (Kafka 4).',
     })(),
     all: listAllChangesFlag,
     allow: allowRiskFlag,
     without: withoutHostsFlag,
     'remove-user': removeUser,
+    'remove-connector': Flags.string({
+      ...commaSeparated,
+      helpValue: 'NAME,',
+      summary: 'Delete these connectors, which are no longer in the inventory. Their offsets stay.',
+    }),
     ...rollingRestartFlags,
   };
 
@@ -74,6 +80,7 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
       allow: toRiskNames(flags.allow),
       without: flags.without ?? [],
       removeUsers: flags['remove-user'] ?? [],
+      removeConnectors: flags['remove-connector'] ?? [],
       ...rollingRestartOptionsOf(flags),
     });
   }

@@ -1,4 +1,5 @@
 // Registry of component runtimes. See "Add a component" in CONTRIBUTING.md.
+import { connectRuntime } from '../connect/live.js';
 import type { ComponentName } from '../model/cluster.js';
 import type { ComponentRuntime } from '../model/component-runtime.js';
 import { calculatorRuntime, producerRuntime, sparkMasterRuntime, sparkWorkerRuntime } from '../streaming/live.js';
@@ -15,6 +16,7 @@ export const componentRuntimes = {
   zookeeper: zookeeperRuntime,
   controller: controllerRuntime,
   kafka: { ...createBrokerRuntime(createAdmin, zkBrokerChecks), clientProblem: clientListenerProblem },
+  connect: connectRuntime,
   'spark-master': sparkMasterRuntime,
   'spark-worker': sparkWorkerRuntime,
   producer: producerRuntime,

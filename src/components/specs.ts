@@ -1,4 +1,5 @@
 // Registry of component specs. See "Add a component" in CONTRIBUTING.md.
+import { connectSpecsFor } from '../connect/index.js';
 import { AppError } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
 import type { ComponentName, KafkaSoftware } from '../model/cluster.js';
@@ -7,7 +8,11 @@ import { streamingSpecsFor } from '../streaming/index.js';
 import { kafkaReleaseOf, newestKafkaReleases, type KafkaRelease } from '../kafka/index.js';
 
 /** Each gives its components for a Kafka release, in start order; none if it does not support the release. */
-const SPEC_SOURCES: readonly ((release: KafkaRelease) => readonly ComponentSpec[])[] = [({ specs }) => specs, streamingSpecsFor];
+const SPEC_SOURCES: readonly ((release: KafkaRelease) => readonly ComponentSpec[])[] = [
+  ({ specs }) => specs,
+  connectSpecsFor,
+  streamingSpecsFor,
+];
 
 const specsByVersion = new Map<string, readonly ComponentSpec[]>();
 

@@ -14,6 +14,7 @@ import { loadInventory } from '../inventory/load.js';
 import type { Cluster } from '../model/cluster.js';
 import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
 import { obtainSoftware, type SoftwareBundles } from './run/software.js';
+import { connectProduct } from '../bundle/products/connect.js';
 
 export interface BundleResult {
   readonly bundles: readonly {
@@ -46,10 +47,11 @@ export async function bundle(options: FlowOptions & { readonly sbom: string | nu
   });
 }
 
-async function writeSbom(file: string, { name, software, file: inventory }: Cluster, bundles: SoftwareBundles): Promise<void> {
+async function writeSbom(file: string, { name, software, connect, file: inventory }: Cluster, bundles: SoftwareBundles): Promise<void> {
   const locks: Readonly<Record<string, BundleLockFile | undefined>> = {
     kafka: software.kafka.bundle === 'auto' ? await findLockFile(kafkaProduct, software.kafka, dirname(inventory)) : undefined,
     spark: software.spark.bundle === 'auto' ? await readBundleLockFile(sparkProduct, software.spark) : undefined,
+    connect: connect && (await findLockFile(connectProduct, { version: connect.version, sha256: null }, dirname(inventory))),
     [JMX_EXPORTER]: await readJmxExporterLockFile(),
   };
   const lockedBundles = Object.values(bundles).map((bundle) => ({ ...bundle, lock: locks[bundle.name] }));

@@ -19,6 +19,7 @@ import { undeclaredTopicNotes } from '../plan/topics.js';
 import { upgradeNotes } from '../plan/upgrade.js';
 import { planUsers, componentUsersIn } from '../plan/users.js';
 import { probeClientListeners, protectClients } from './reconcile/client-listeners.js';
+import { addConnectors } from './reconcile/connectors.js';
 import { addFinalization } from './reconcile/finalize.js';
 import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from './reconcile/provision-result.js';
 import type { ObservationWithReadCache, ClusterObservation } from './run/observe.js';
@@ -32,6 +33,8 @@ import { withCommandRun, type Run } from './run/run.js';
 export interface ProvisionOptions extends DeployOptions {
   /** Users to delete from the cluster after they were removed from the inventory. */
   readonly removeUsers?: readonly string[];
+  /** Connectors to delete after they were removed from the inventory. */
+  readonly removeConnectors?: readonly string[];
   /** Also raise the feature levels to the defaults of the release. */
   readonly finalize?: boolean;
 }
@@ -45,6 +48,7 @@ export const provision = (options: ProvisionOptions): Promise<Outcome<DeployResu
       hostPolicy: deployUnreachablePolicy(options),
       subject: [
         ...(options.removeUsers ?? []).flatMap((user) => ['--remove-user', user]),
+        ...(options.removeConnectors ?? []).flatMap((name) => ['--remove-connector', name]),
         ...(options.finalize === true ? ['--finalize'] : []),
       ],
       validate: (cluster) => requireSupportedFlags(cluster, options),
@@ -54,7 +58,14 @@ export const provision = (options: ProvisionOptions): Promise<Outcome<DeployResu
   );
 
 /** @throws AppError USAGE for a flag that needs Kafka 4 */
-function requireSupportedFlags({ software: { kafka } }: Cluster, { caRotation, finalize }: ProvisionOptions): void {
+function requireSupportedFlags(
+  { software: { kafka }, connect }: Cluster,
+  { caRotation, finalize, removeConnectors = [] }: ProvisionOptions,
+): void {
+  if (removeConnectors.length > 0 && connect === undefined)
+    throw new AppError('USAGE', '--remove-connector needs a Connect worker, but no host has the connect role.', {
+      todo: ['Remove the connectors first, and the role in a later run.'],
+    });
   const { supports } = kafkaGenerationOf(kafka.version);
   if (finalize === true && !supports.featureLevels)
     throw new AppError('USAGE', `--finalize requires Kafka 4; Kafka ${kafka.version} has no feature levels.`, { todo: ['Omit the flag.'] });
@@ -65,9 +76,12 @@ function requireSupportedFlags({ software: { kafka } }: Cluster, { caRotation, f
 }
 
 const deciderFor =
-  ({ planOnly, removeUsers = [], finalize }: ProvisionOptions): Reconciler<DeployResult>['decide'] =>
+  ({ planOnly, removeUsers = [], removeConnectors = [], finalize }: ProvisionOptions): Reconciler<DeployResult>['decide'] =>
   async (observed, run, probing) => {
-    const decision = await (planOnly ? decidePlan : planKafkaWithPreflight)(observed, run, probing, [], removeUsers);
+    const decision = await (planOnly ? decidePlan : planKafkaWithPreflight)(observed, run, probing, [], {
+      users: removeUsers,
+      connectors: removeConnectors,
+    });
     return finalize === true ? addFinalization(decision, observed, run) : decision;
   };
 
@@ -91,11 +105,12 @@ export async function planKafkaWithPreflight(
   run: Run,
   probing: boolean,
   replaced: readonly HostName[] = [],
-  removedUsers: readonly string[] = [],
+  removed: Readonly<Record<'users' | 'connectors', readonly string[]>> = { users: [], connectors: [] },
 ): Promise<ReconcileDecision> {
   const [security, probed] = await Promise.all([readSecurityState(observed), probeClientListeners(observed)]);
-  const plan = planUsers(observed.resolved, security, removedUsers);
-  const decision = await addUnregisterNodesStage(decideProvision(probed, run, replaced, plan), observed);
+  const plan = planUsers(observed.resolved, security, removed.users);
+  const kafka = await addUnregisterNodesStage(decideProvision(probed, run, replaced, plan), observed);
+  const decision = await addConnectors(kafka, observed, run, { validates: probing, toRemove: removed.connectors });
   return addPreflightResults(protectClients(decision, probed, run.options, 'all'), kafkaTierOf(observed), observed, probing);
 }
 

@@ -13,6 +13,7 @@ import { formatKeyPath, valueAtKeyPath } from './text/path.js';
 import { InventoryProblemCollector } from './text/problems.js';
 import { repairInventory } from './text/repair.js';
 import { checkConfigSections } from './rules/config.js';
+import { checkConnect } from './rules/connect.js';
 import { checkDirectoryOverlap } from './rules/directories.js';
 import type { InventoryRuleContext } from './rules/context.js';
 import { checkGroupPrefixOverlap } from './rules/default-groups.js';
@@ -114,6 +115,7 @@ function validate(source: YamlSource, problems: InventoryProblemCollector, optio
   checkStreamingSettings(context);
   checkClientListeners(context);
   checkUrlsHaveChecksum(context);
+  checkConnect(context);
   if (options.limits) checkThresholdNames(context, options.limits);
   return cluster;
 }

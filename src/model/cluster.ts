@@ -1,4 +1,8 @@
 // The desired state: the inventory with all defaults filled in. Immutable, and never contains observed values.
+import type { ConnectSettings } from './connect-settings.js';
+import type { TextPosition } from './text-position.js';
+
+export type { TextPosition };
 
 /** A host's name in the inventory; unique within a cluster. */
 export type HostName = string;
@@ -35,6 +39,8 @@ export interface Cluster {
   readonly hooks: RollingRestartHooks;
   /** Absent unless the inventory enables the Prometheus exporters. Has only the ports that it sets; see metricsPortOf. */
   readonly metrics?: Readonly<Record<string, number | undefined>>;
+  /** Absent unless a host has the `connect` role. */
+  readonly connect?: ConnectSettings;
 }
 
 /** `closed`: TLS and SASL/SCRAM only. `open`: plaintext without authentication. `both`: one listener of each kind. */
@@ -48,6 +54,8 @@ export interface KafkaUser {
   readonly write: readonly string[];
   /** The consumer groups that the user may use. */
   readonly groups: readonly string[];
+  /** The consumer groups that the user may also delete. The inventory cannot set this. */
+  readonly ownedGroups?: readonly string[];
   /** The transactional ids that the user may use. */
   readonly transactions: readonly string[];
   /** The topics that the user may read, write, create, configure, purge and delete. */
@@ -218,11 +226,6 @@ export interface Topic {
   readonly config: Readonly<Record<string, string>>;
   /** Created by fams-ops for its own use, such as the probe topic, rather than declared in the inventory. */
   readonly internal: boolean;
-}
-
-export interface TextPosition {
-  readonly line: number;
-  readonly column: number;
 }
 
 export interface InventoryProblem extends TextPosition {

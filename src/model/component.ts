@@ -129,6 +129,8 @@ export interface ComponentSpec {
   readonly metrics?: { readonly key: string; readonly port: number; readonly of: string };
   /** The ACLs of the principal `CN=NAME`, for a client of the brokers. Its certificate is part of the layout. */
   readonly acls?: (cluster: Cluster) => Omit<KafkaUser, 'name'>;
+  /** Further principals whose certificates are part of the layout. */
+  readonly principals?: (cluster: Cluster) => readonly KafkaUser[];
   /** The internal topics to create if a host has the role. @param cluster has only the declared topics */
   readonly topics?: (cluster: Cluster) => readonly Pick<Topic, 'name' | 'partitions' | 'config'>[];
   /** Computes the files, directories, ports and service that one instance needs on its host, without I/O. */

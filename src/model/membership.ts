@@ -36,6 +36,8 @@ export interface PlannedCertificate extends CertificateValidity {
   readonly advertised?: string;
   /** The name that the broker advertised until now. Clients may still bootstrap from it. */
   readonly formerName?: string;
+  /** A second certificate with the same names and dates, from a separate CA of this name; see `deriveCa`. The file ends with that CA. */
+  readonly derived?: { readonly ca: string; readonly path: string };
 }
 
 export interface StorageFormatSpec {

@@ -36,8 +36,8 @@ export interface CertificateValidity {
   readonly until: string;
 }
 
-/** Certificate common names: `node` for every Kafka process, `fams-ops` for the admin client, and a client component's own name. */
-export type CertificateName = 'node' | 'fams-ops' | ComponentName;
+/** Certificate common names: `node` for every Kafka process, `fams-ops` for the admin client, and a client component's or connector's name. */
+export type CertificateName = 'node' | 'fams-ops' | ComponentName | `connector-${string}`;
 
 /** A certificate from the inventory's `tls`, for one broker's client listener. */
 export interface ListenerCertificate {

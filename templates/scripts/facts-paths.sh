@@ -186,7 +186,7 @@ a_bundle() {
 
 # previous_dirs N DIR RECORD: reports the other directories of this product that only this cluster has installed.
 previous_dirs() {
-  for earlier in "${3%.record}"*.record; do
+  for earlier in "$3" "${3%.record}"@*.record; do
     read_record "$earlier" && [ -d "$placed" ] && [ ! -L "$placed" ] && ! names_dir "$2" || continue
     [ -n "$(tenants "$home" "$placed" "$earlier")" ] || block "previous $1" printf '%s\000%s' "$placed" "$(real_path "$placed")"
   done

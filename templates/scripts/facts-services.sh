@@ -53,7 +53,7 @@ runtime() {
 parents='' matches=''
 processes() {
   matches=$(LC_ALL=C grep -aoE -e "^[0-9]+ \\(.*\\) [A-Za-z] (none$parents) |JDK_JAVA_OPTIONS=|-Dlog4j[.]configuration=file:/[!-~]*" \
-    -e '/(kafka_[0-9.]+|spark)-[0-9.]+(-bin-[^/]*)?/(libs?|jars)/' \
+    -e '/(kafka_[0-9.]+|spark|connect)-[0-9.]+(-bin-[^/]*)?/(libs?|jars)/' \
     /proc/[0-9]*/stat /proc/[0-9]*/environ /proc/[0-9]*/cmdline 2>/dev/null)
   IFS='|'
   for parent in ${parents#|}; do

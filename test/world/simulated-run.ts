@@ -28,6 +28,7 @@ import { runLockScript } from './lock-model.js';
 import type { Operator } from './operator.js';
 import { simulatedReads } from './reads.js';
 import { resolveSimulatedPki } from './pki.js';
+import { createConnectAdmin } from '../../src/connect/live.js';
 
 export function simulatedRun(operator: Operator): Run {
   const { cluster, request } = operator;
@@ -90,6 +91,7 @@ function dependenciesOf(operator: Operator): ApplyDependencies {
   return {
     executors: simulatedExecutors(operator),
     createAdmin: () => simulatedAdmin(operator),
+    createConnectAdmin,
     runtimeOf: (component) => recordRiskChecks(runtimes.find(({ name }) => name === component) ?? runtimeOf(component), operator),
     serviceFailure: () => Promise.resolve(null),
     clock: operator,

@@ -14,20 +14,20 @@ export const certificateExecutor: ActionExecutor<'certificate', ClusterExecutorC
 };
 
 async function writeCertificate(action: ActionOfKind<'certificate'>, context: ClusterExecutorContext): Promise<ExecutorResult> {
-  const { path, publicPath, name, address, advertised, formerName, since, until } = action;
-  const { issueCertificate } = await import('../../certificates/issue.js');
+  const { path, publicPath, name, address, advertised, formerName, since, until, derived } = action;
+  const { deriveCa, issueCertificate } = await import('../../certificates/issue.js');
   const ca = await loadCa(context.cluster);
-  const { certificate, key } = await issueCertificate(ca, {
-    name,
-    address,
-    advertised,
-    formerName,
-    from: new Date(since),
-    until: new Date(until),
-  });
+  const request = { name, address, advertised, formerName, from: new Date(since), until: new Date(until) };
+  const { certificate, key } = await issueCertificate(ca, request);
+  const issueDerived = async (purpose: string): Promise<string> => {
+    const separateCa = await deriveCa(ca, purpose);
+    const issued = await issueCertificate(separateCa, request);
+    return issued.key + issued.certificate + separateCa.certificate;
+  };
   const certificates = [certificate, ...certificatesIn(ca.certificate).slice(1)].join('');
   // Write the public certificate file last: its presence is taken as proof that the private key file exists.
   return writeFiles(context, [
+    ...(derived === undefined ? [] : [{ path: derived.path, mode: '600', text: await issueDerived(derived.ca) }]),
     { path, mode: '600', text: key + certificates },
     { path: publicPath, mode: '644', text: certificates },
   ]);

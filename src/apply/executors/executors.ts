@@ -1,7 +1,9 @@
 // The production executors: remote scripts for host actions, KafkaAdmin for topics, replicas and users.
+import { createConnectAdmin } from '../../connect/live.js';
 import { bundleExecutor } from './bundle.js';
 import { replicaCatchUpExecutor } from './catch-up.js';
 import { certificateExecutor } from './certificate.js';
+import { connectorExecutors } from './connector.js';
 import { preferredElectionExecutor } from './elect.js';
 import { clusterSettingExecutor } from './cluster-setting.js';
 import type { ExecutorsByKind } from './executor.js';
@@ -59,6 +61,7 @@ export const allExecutors: ExecutorsByKind = {
   certificate: certificateExecutor,
   'listener-certificate': listenerCertificateExecutor,
   'user-quota': userQuotaExecutor,
+  ...connectorExecutors(createConnectAdmin),
   reassign: reassignExecutor,
   unthrottle: unthrottleExecutor,
   succeed: electUncleanExecutor,

@@ -61,11 +61,11 @@ export class ZipReader {
   }
 
   /** Returns undefined if the entry does not exist. @throws InvalidZipError */
-  async read(name: string): Promise<Buffer | undefined> {
+  async read(name: string, maxBytes = MAX_ENTRY_BYTES): Promise<Buffer | undefined> {
     const entry = this.entries.get(name);
     if (entry === undefined) return undefined;
     const bytes = Math.max(entry.uncompressedSize, entry.compressedSize);
-    if (bytes > MAX_ENTRY_BYTES) throw new InvalidZipError(`has an oversized entry ${name} (${bytes} bytes)`);
+    if (bytes > maxBytes) throw new InvalidZipError(`has an oversized entry ${name} (${bytes} bytes)`);
     try {
       // yauzl fails as soon as the content exceeds its declared size.
       return await buffer(await this.archive.openReadStreamPromise(entry));

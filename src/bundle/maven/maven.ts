@@ -79,8 +79,11 @@ function htmlArtifactError(artifact: string, workaround: string): AppError {
   return bundleMissingError(problem, { command: 'mvn' }, [fix, workaround]);
 }
 
-export const mavenCoordinatesXml = (jar: Pick<PinnedJar, 'group' | 'artifact' | 'version' | 'classifier'>): string =>
+export type MavenCoordinates = Pick<PinnedJar, 'group' | 'artifact' | 'version' | 'classifier' | 'type'>;
+
+export const mavenCoordinatesXml = (jar: MavenCoordinates): string =>
   `<groupId>${jar.group}</groupId><artifactId>${jar.artifact}</artifactId><version>${jar.version}</version>` +
+  (jar.type === undefined ? '' : `<type>${jar.type}</type>`) +
   (jar.classifier === undefined ? '' : `<classifier>${jar.classifier}</classifier>`);
 
 export const mavenPom = (content: string): string => `<project xmlns="http://maven.apache.org/POM/4.0.0">

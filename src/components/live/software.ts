@@ -4,6 +4,7 @@ import { productSource, type SoftwareSource } from '../../bundle/obtain.js';
 import { identifyJmxExporterBundle, JMX_EXPORTER_RELEASE, jmxExporterProduct } from '../../bundle/products/jmx-exporter.js';
 import { kafkaProduct } from '../../bundle/products/kafka.js';
 import { sparkProduct } from '../../bundle/products/spark.js';
+import { connectSoftware } from '../../connect/live.js';
 import type { Cluster } from '../../model/cluster.js';
 import { sparkGenerationOf } from '../../streaming/index.js';
 
@@ -16,6 +17,7 @@ export const softwareSourcesOf = (cluster: Cluster): readonly SoftwareSource[] =
     obtain: (options) => obtainSparkJobsBundle(options, sparkGenerationOf(cluster).jobs),
     identify: (options) => identifySparkJobsBundle(options, sparkGenerationOf(cluster).jobs),
   },
+  ...connectSoftware(cluster),
   ...(cluster.metrics === undefined
     ? []
     : [{ ...productSource(jmxExporterProduct, JMX_EXPORTER_RELEASE), identify: identifyJmxExporterBundle }]),

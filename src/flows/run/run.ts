@@ -8,6 +8,7 @@ import { detectServiceFailure } from '../../apply/service-watch.js';
 import { systemClock } from '../../apply/system-clock.js';
 import { createAdmin } from '../../kafka/live.js';
 import { runtimeOf } from '../../components/live.js';
+import { createConnectAdmin } from '../../connect/live.js';
 import { loadInventory } from '../../inventory/load.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
 import type { DeploymentTier } from '../../model/component.js';
@@ -53,6 +54,7 @@ export interface CommandRunSpec {
 const REAL_DEPENDENCIES: ApplyDependencies = {
   executors: allExecutors,
   createAdmin,
+  createConnectAdmin,
   runtimeOf,
   serviceFailure: detectServiceFailure,
   clock: systemClock,

@@ -1,5 +1,6 @@
 // Rules for roles, sections, ports and authentication settings that only some Kafka releases support.
 import { isManagedByUser } from '../../cluster/acls.js';
+import { CONNECT } from '../../connect/index.js';
 import { kafkaGenerationOf, kafkaReleaseOf } from '../../kafka/index.js';
 import { sparkGenerationOf } from '../../streaming/index.js';
 import { componentSpecs as allSpecs } from '../../components/specs.js';
@@ -24,7 +25,9 @@ export function checkKafkaVersionSupport(context: InventoryRuleContext): void {
   const supported = inventorySectionSpecs(specs);
   for (const { path, section, spec } of locateInventorySections(inventory, allSpecs)) {
     const match = supported.find(({ key }) => key === spec.key);
-    if (match === undefined)
+    if (match === undefined && spec.key === CONNECT)
+      reportUnsupported(path, 'Remove this section and the connect role. Kafka Connect requires Kafka 4.');
+    else if (match === undefined)
       reportUnsupported(path, `Remove this section. Valid sections for this release: ${formatList(supported.map(({ key }) => key))}.`);
     for (const port of Object.keys(section.ports ?? {}))
       if (match !== undefined && match.settings.ports[port] === undefined)

@@ -1,5 +1,6 @@
 // Rules across hosts: addresses, names, ids and ports must be unique, and roles must exist and have their dependencies.
 import { componentSpecs } from '../../components/specs.js';
+import { CONNECT } from '../../connect/index.js';
 import { nearestName } from '../../errors/nearest.js';
 import { declaredNodeIdOf, normalizeHostEntry, inventorySectionOf } from '../text/accessors.js';
 import type { ComponentName } from '../../model/cluster.js';
@@ -33,6 +34,8 @@ export function checkHostRolesExist({
       const path = ['hosts', i, 'roles', j];
       if (!validRoles.includes(role)) {
         allKnown = false;
+        // One error at its section is enough.
+        if (role === CONNECT && inventorySectionOf(inventory, role) !== undefined) continue;
         problems.error(path, 'unknown role', () => {
           if (isComponent(role)) return `This role is not available with this Kafka release. Valid roles: ${validRoles.join(', ')}.`;
           const guess = nearestName(role, validRoles);

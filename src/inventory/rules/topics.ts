@@ -2,12 +2,14 @@
 import { kafkaReleaseOf } from '../../kafka/index.js';
 import { OFFSETS_TOPIC } from '../../cluster/internal-topics.js';
 import { PROBE_TOPIC } from '../../cluster/probe-topic.js';
+import { CONNECT_TOPICS } from '../../connect/index.js';
 import { checkConfigMapping } from './config.js';
 import type { InventoryRuleContext } from './context.js';
 
 const RESERVED_TOPICS: Readonly<Record<string, string>> = {
   [PROBE_TOPIC]: 'fams-ops uses this topic for health checks',
   [OFFSETS_TOPIC]: 'Kafka stores consumer offsets in this topic',
+  ...Object.fromEntries(Object.values(CONNECT_TOPICS).map((name) => [name, 'Kafka Connect stores its state in this topic'])),
 };
 
 export function checkDeclaredTopics(context: InventoryRuleContext): void {

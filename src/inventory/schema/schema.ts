@@ -4,6 +4,7 @@ import { newestKafkaReleases } from '../../kafka/index.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import * as fields from './fields.js';
+import { CONNECT_FIELDS } from './connect.js';
 import { metricsSchema } from './metrics.js';
 import { advertiseSchema, tlsSchema } from './client-listener.js';
 import { connectionSchema, hostSshSchema, javaSchema, pathsSchema, sshSchema, validatedStringSchema } from './shared.js';
@@ -87,7 +88,7 @@ function hostSchema(specs: readonly ComponentSpec[]) {
         .min(1)
         .meta({
           description:
-            'Components to run on this host; other hosts are not affected. Default: all components, spread over the hosts without roles: controller (Kafka 4) or zookeeper (Kafka 0.8) on an odd number of them, at most five; spark-master and calculator on the first; producer on the last.',
+            'Components to run on this host; other hosts are not affected. Default: all components, spread over the hosts without roles: controller (Kafka 4) or zookeeper (Kafka 0.8) on an odd number of them, at most five; spark-master and calculator on the first; producer on the last. connect runs only on hosts that list it.',
         })
         .optional(),
       connection: connectionSchema().optional(),
@@ -99,7 +100,7 @@ function hostSchema(specs: readonly ComponentSpec[]) {
     .meta({ description: 'A host, with settings that override the top-level ones.' });
 }
 
-const EXTRAS: Readonly<Record<string, z.ZodRawShape>> = EXTRA_KAFKA_SPARK_FIELDS;
+const EXTRAS: Readonly<Record<string, z.ZodRawShape>> = { ...EXTRA_KAFKA_SPARK_FIELDS, connect: CONNECT_FIELDS };
 
 const schemaCache = new WeakMap<readonly ComponentSpec[], ReturnType<typeof buildSchema>>();
 

@@ -66,6 +66,7 @@ const PORT_DESCRIPTIONS: Readonly<Record<string, string>> = {
   client: 'ZooKeeper port for brokers and other clients.',
   peer: 'ZooKeeper port on which followers connect to the leader.',
   election: 'ZooKeeper port for leader election.',
+  rest: 'HTTPS port of the Connect REST API, for the other workers and fams-ops.',
   master: 'RPC port of the Spark master.',
   masterWeb: 'Web UI port of the Spark master.',
   worker: 'RPC port of the Spark worker.',

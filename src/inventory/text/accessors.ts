@@ -4,6 +4,7 @@ import type { KafkaSection, SparkSection } from '../schema/section.js';
 import { inventorySectionSpecs, type InventorySectionSpec } from '../sections.js';
 import type { KeyPath } from './path.js';
 import type { YamlSource } from './source.js';
+import type { ConnectSection } from '../schema/connect.js';
 
 export const normalizeHostEntry = (entry: HostEntry): HostEntryObject => (typeof entry === 'string' ? { address: entry } : entry);
 
@@ -12,6 +13,7 @@ export const inventorySectionOf = (of: Inventory | HostEntryObject, key: string)
   Reflect.get(of, key) as InventorySection | undefined;
 
 export const kafkaSectionOf = (inventory: Inventory): KafkaSection => (Reflect.get(inventory, 'kafka') as KafkaSection | undefined) ?? {};
+export const connectSectionOf = (inventory: Inventory & { readonly connect?: ConnectSection }): ConnectSection => inventory.connect ?? {};
 export const sparkSectionOf = (inventory: Inventory): SparkSection => (Reflect.get(inventory, 'spark') as SparkSection | undefined) ?? {};
 
 /** The top-level `kafka.config` of the inventory, which applies to all brokers and provides the defaults for topics. */

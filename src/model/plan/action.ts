@@ -1,6 +1,7 @@
 // Actions are plain data: `plan` prints them, `apply` executes the same values, and the journal records them.
 import type { ComponentName, HostName, Topic, UserQuota } from '../cluster.js';
 import type { SoftwareInstallPaths, ServiceDefinition } from '../component.js';
+import type { ConnectorConfig, ConnectorTargetState } from '../connect.js';
 import type { PlannedCertificate, StorageFormatSpec } from '../membership.js';
 import type { DataDirIdentity } from '../facts.js';
 import type { AclChange } from '../acls.js';
@@ -60,6 +61,22 @@ export type Action = ActionHead &
     | { readonly kind: 'user-quota'; readonly user: string; readonly quota: UserQuota | null }
     /** Deletes the user's credentials and ACLs. */
     | { readonly kind: 'user-remove'; readonly user: string }
+    /** Writes a file to the worker's secrets. The plan has only the source of its content: a variable, or another worker. */
+    | {
+        readonly kind: 'connector-secret';
+        readonly file: string;
+        readonly source: { readonly variable: string } | { readonly host: HostName };
+      }
+    /** Validates and applies the config if it differs, sets the state, and then removes `unusedSecrets` from all workers. */
+    | {
+        readonly kind: 'connector';
+        readonly name: string;
+        readonly config: ConnectorConfig;
+        readonly state: ConnectorTargetState;
+        readonly unusedSecrets: readonly string[];
+      }
+    /** Deletes the connector, its ACLs, its secrets and its certificate. Its offsets stay. */
+    | { readonly kind: 'connector-remove'; readonly name: string }
     | {
         readonly kind: 'reassign';
         readonly move: Reassignment;

@@ -157,7 +157,9 @@ const membershipFiles = ({ membership, certificates = [], dataDirs }: Layout): r
 
 /** Files whose contents must not appear in the facts. */
 const secretPathsOf = ({ secret, membership, certificates = [], listenerCertificate }: Layout): readonly string[] => [
-  ...[secret ?? [], membership?.caKey ?? [], certificates].flat().map(({ path }) => path),
+  ...[secret ?? [], membership?.caKey ?? [], certificates, certificates.flatMap(({ derived }) => derived ?? [])]
+    .flat()
+    .map(({ path }) => path),
   ...(listenerCertificate === undefined ? [] : [listenerCertificate.path, listenerCertificate.previousPath]),
 ];
 

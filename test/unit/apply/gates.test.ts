@@ -23,6 +23,7 @@ import { instantClock } from '../../support/instant-clock.js';
 import { createAdmin } from '../../../src/kafka/live/generations.js';
 import { runtimeOf } from '../../../src/components/live.js';
 import { resolvedCluster } from '../../support/evidence.js';
+import { createConnectAdmin } from '../../../src/connect/live.js';
 
 const { signal } = new AbortController();
 const live: LiveCluster = {
@@ -47,6 +48,7 @@ function contextOf(kafka: Partial<ComponentRuntime>, allow: readonly Risk['name'
     pacing: { before: () => Promise.resolve(true), after: () => Promise.resolve(), onAborted: (_: unknown, error: AppError) => error },
     relay: new ArchiveDistributor(instantClock()),
     executors: allExecutors,
+    createConnectAdmin,
     createAdmin,
     runtimeOf: (component: ComponentName) => (component === 'kafka' ? { ...stub, ...kafka } : runtimeOf(component)),
     serviceFailure: () => Promise.resolve(null),

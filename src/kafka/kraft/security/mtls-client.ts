@@ -1,13 +1,13 @@
 // mTLS client config for components that are clients of the brokers. Like nodes they use a certificate, but with limited ACLs.
-import type { ComponentName } from '../../../model/cluster.js';
 import type { Instance, ResolvedInstances } from '../../../model/component.js';
+import type { CertificateName } from '../../../model/pki.js';
 import type { JobKafkaClientFiles } from '../../../model/spark-generation.js';
 import { renderProperties } from '../../../service/files/properties.js';
 import { readTemplate } from '../../../service/files/templates.js';
 import { hostDirsOf } from '../../../service/paths.js';
 import { plannedCertValidity } from '../node-layout.js';
 
-export function mtlsClientConfig(name: ComponentName, { host }: Instance, { cluster, trust }: ResolvedInstances): JobKafkaClientFiles {
+export function mtlsClientConfig(name: CertificateName, { host }: Instance, { cluster, trust }: ResolvedInstances): JobKafkaClientFiles {
   const { conf } = hostDirsOf(cluster, host);
   const validity = plannedCertValidity(trust, host, name);
   const [keystore, truststore] = [`${conf}/${name}.pem`, `${conf}/programs.crt`];

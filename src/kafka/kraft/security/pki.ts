@@ -186,6 +186,7 @@ export function hasCurrentCertificate(use: PlannedCertificate, { authority }: Pi
   const existing = verifyCertificate(text, signer, use.address);
   return (
     facts.secrets[use.path]?.kind === 'there' &&
+    (use.derived === undefined || facts.secrets[use.derived.path]?.kind === 'there') &&
     existing !== null &&
     (use.advertised === undefined || verifyCertificate(text, signer, use.advertised) !== null) &&
     isoDate(existing.notBefore) === use.since &&

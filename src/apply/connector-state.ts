@@ -1,0 +1,59 @@
+// Brings a connector into a target state. Connect accepts the request at once and carries it out later.
+import { reportedTargetState } from '../connect/index.js';
+import { errorMessageOf } from '../errors/reason.js';
+import { reads } from '../evidence/remedy.js';
+import type { ConnectAdmin, ConnectorTargetState, DeployedConnector } from '../model/connect.js';
+import type { GatePollResult } from '../model/live.js';
+import type { ClusterActionContext } from './executors/executor.js';
+import { waitUntil } from './wait.js';
+
+const DEADLINE_MS = 120_000;
+
+type WaitContext = Pick<ClusterActionContext, 'signal' | 'sink' | 'clock'>;
+
+/** @returns false if the connector had that state already @throws AppError GATE_TIMEOUT */
+export async function setConnectorState(
+  name: string,
+  state: ConnectorTargetState,
+  admin: ConnectAdmin,
+  context: WaitContext,
+): Promise<boolean> {
+  const before = (await admin.connectors()).find((one) => one.name === name);
+  await admin.setState(name, state);
+  await waitForConnector(name, state, admin, context);
+  return before === undefined || reportedTargetState(before) !== state;
+}
+
+/** A failed task also ends the wait: it is the checks that judge whether a connector works. */
+export async function waitForConnector(
+  name: string,
+  state: ConnectorTargetState,
+  admin: ConnectAdmin,
+  context: WaitContext,
+): Promise<void> {
+  await waitUntil({
+    ...context,
+    waitsFor: `connector ${name} to be ${state}`,
+    deadlineMs: DEADLINE_MS,
+    todo: [`Check ${reads('fams-ops connectors show', name).fix}, then run the same command again.`],
+    poll: () =>
+      admin.connectors().then(
+        (all) =>
+          progressOf(
+            all.find((one) => one.name === name),
+            state,
+          ),
+        (error: unknown) => ({ done: false, detail: errorMessageOf(error) }),
+      ),
+  });
+}
+
+function progressOf(connector: DeployedConnector | undefined, target: ConnectorTargetState): GatePollResult {
+  if (connector === undefined) return { done: false, detail: 'it has no status yet' };
+  const { state, tasks } = connector;
+  const wanted = target.toUpperCase();
+  const detail = `it is ${state.toLowerCase()}; tasks: ${tasks.map((task) => task.state.toLowerCase()).join(', ') || 'none'}`;
+  if (target === 'stopped') return { done: state === wanted && tasks.length === 0, detail };
+  const areTasksDone = (target === 'paused' || tasks.length > 0) && tasks.every((task) => [wanted, 'FAILED'].includes(task.state));
+  return { done: state === 'FAILED' || (state === wanted && areTasksDone), detail };
+}

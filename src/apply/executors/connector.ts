@@ -1,0 +1,106 @@
+// Applies connectors through the workers' REST API. Every step compares first, so an interrupted action can be repeated.
+import { instanceOnHost, instancesOf } from '../../cluster/instances.js';
+import {
+  changedKeys,
+  CONNECT,
+  misspelledKeyNotes,
+  principalOf,
+  secretFilesOf,
+  secretsDirOf,
+  validationError,
+} from '../../connect/index.js';
+import { AppError } from '../../errors/app-error.js';
+import { changes } from '../../evidence/remedy.js';
+import type { HostName } from '../../model/cluster.js';
+import type { ConnectAdmin, ConnectAdminFactory } from '../../model/connect.js';
+import type { ActionOfKind } from '../../model/plan/action.js';
+import { setConnectorState } from '../connector-state.js';
+import {
+  catchAsFailedResult,
+  runUntilFirstFailure,
+  type ActionExecutor,
+  type ClusterActionContext,
+  type ClusterExecutorContext,
+  type ExecutorResult,
+  type ExecutorsByKind,
+} from './executor.js';
+import { writeFiles } from './script-results.js';
+
+type Kind = 'connector-secret' | 'connector' | 'connector-remove';
+
+export function connectorExecutors(createAdmin: ConnectAdminFactory): Pick<ExecutorsByKind, Kind> {
+  const executorOf = <K extends Kind>(
+    execute: (action: ActionOfKind<K>, admin: ConnectAdmin, context: ClusterExecutorContext) => Promise<ExecutorResult>,
+  ): ActionExecutor<K, ClusterExecutorContext> => ({
+    run: (actions, context) => {
+      const admin = createAdmin(context.cluster.resolved, context.cluster.live);
+      return runUntilFirstFailure(actions, (action) => catchAsFailedResult(() => execute(action, admin, context)));
+    },
+  });
+  return {
+    'connector-secret': executorOf<'connector-secret'>(writeSecret),
+    connector: executorOf<'connector'>((action, admin, { cluster }) => applyConnector(action, admin, cluster)),
+    'connector-remove': executorOf<'connector-remove'>(({ name }, admin, { cluster }) => removeConnector(name, admin, cluster)),
+  };
+}
+
+const reachableWorkers = ({ resolved, live }: ClusterActionContext): readonly HostName[] =>
+  instancesOf(resolved, CONNECT).flatMap(({ host }) => (live.isReachable(host.name) ? [host.name] : []));
+
+async function writeSecret(
+  { host, file, source }: ActionOfKind<'connector-secret'>,
+  admin: ConnectAdmin,
+  context: ClusterExecutorContext,
+): Promise<ExecutorResult> {
+  const { resolved } = context.cluster;
+  const text = 'host' in source ? await admin.readSecret(source.host, file) : (process.env[source.variable] ?? '');
+  const dir = secretsDirOf(resolved.cluster, instanceOnHost(host, CONNECT, resolved).host);
+  return writeFiles(context, [{ path: `${dir}/${file}`, mode: '600', text }]);
+}
+
+async function applyConnector(
+  action: ActionOfKind<'connector'>,
+  admin: ConnectAdmin,
+  context: ClusterActionContext,
+): Promise<ExecutorResult> {
+  const { name, config, state, unusedSecrets } = action;
+  const current = await admin.config(name);
+  const differs = current === null || changedKeys(current, config).length > 0;
+  if (differs) await requireValid(action, admin, context);
+  // A connector that is to stop must not start with its new config first.
+  if (current !== null && differs && state !== 'running') await admin.setState(name, state);
+  if (current === null) await admin.create(name, config);
+  else if (differs) await admin.update(name, config);
+  if (current === null && (await admin.offsets(name)).length > 0) {
+    const text = `Connector ${name} continues from the offsets of an earlier connector of that name. To start again, run ${changes('fams-ops connectors reset', name).fix}.`;
+    context.sink({ kind: 'note', text });
+  }
+  const hasMoved = await setConnectorState(name, state, admin, context);
+  if (unusedSecrets.length > 0) await Promise.all(reachableWorkers(context).map((host) => admin.removeFiles(host, unusedSecrets, null)));
+  return { result: differs || hasMoved || unusedSecrets.length > 0 ? 'changed' : 'ok' };
+}
+
+async function requireValid(
+  { name, config }: ActionOfKind<'connector'>,
+  admin: ConnectAdmin,
+  { resolved, sink }: ClusterActionContext,
+): Promise<void> {
+  const connector = resolved.cluster.connect?.connectors.find((one) => one.name === name);
+  if (connector === undefined) throw new Error(`connector ${name} is not in the inventory`);
+  const validation = await admin.validate(config);
+  for (const text of misspelledKeyNotes(connector, validation)) sink({ kind: 'note', text });
+  const error = validationError(connector, validation, resolved.cluster.file);
+  // Exit code 2 would claim that nothing was touched.
+  if (error !== null) throw new AppError('COMMAND_FAILED', error.message, error);
+}
+
+/** The certificate goes last: it is what names the connector to a later run. */
+async function removeConnector(name: string, admin: ConnectAdmin, context: ClusterActionContext): Promise<ExecutorResult> {
+  // A task needs its ACLs to commit its last offsets.
+  if ((await admin.config(name)) !== null) await setConnectorState(name, 'stopped', admin, context);
+  await admin.delete(name);
+  await context.admin.users?.remove(principalOf(name));
+  for (const host of reachableWorkers(context))
+    await admin.removeFiles(host, secretFilesOf(name, new Map([[host, await admin.files(host)]])), name);
+  return { result: 'changed' };
+}

@@ -1,0 +1,63 @@
+// Fetches a Connect plugin from Maven. The first run writes a lock file next to the inventory, and later runs verify against it.
+import { join } from 'node:path';
+import { AppError } from '../../errors/app-error.js';
+import { errorMessageOf } from '../../errors/reason.js';
+import { withTempDirectory } from '../cache.js';
+import { bundleMissingError } from '../errors.js';
+import type { BundleLockFile } from '../lock.js';
+import { fetchJars, type MavenCoordinates } from '../maven/maven.js';
+import type { MavenOptions } from '../maven/process.js';
+import { newestKafkaLock } from '../maven/resolve-kafka.js';
+import { resolveArtifacts } from '../maven/resolve.js';
+import type { ObtainBundleOptions } from '../obtain.js';
+import { readProjectLock, writeProjectLock } from '../project-lock.js';
+
+/** The worker provides these. A second copy in a plugin breaks class loading. */
+const PROVIDED = ['kafka-clients', 'connect-api', 'connect-runtime'].map((name) => `org.apache.kafka:${name}`).concat('org.slf4j:*');
+
+/** Debezium publishes each connector as an archive with its drivers, which its POM leaves out. */
+function parseCoordinates(text: string): MavenCoordinates {
+  const [group = '', artifact = '', version = '', type, classifier] = text.split(':');
+  if (type === undefined && group === 'io.debezium' && artifact.startsWith('debezium-connector-'))
+    return { group, artifact, version, type: 'tar.gz', classifier: 'plugin' };
+  return { group, artifact, version, ...(type !== undefined && { type }), ...(classifier !== undefined && { classifier }) };
+}
+
+const mavenOptions = (coordinates: string, options: ObtainBundleOptions): MavenOptions => ({
+  ...options,
+  purpose: `fetch ${coordinates}`,
+  workaround: 'Or download the plugin yourself, and put its path in connect.plugins.',
+});
+
+/** Null if there is no lock file yet and `offline` is set. @throws AppError BUNDLE_MISSING, or BUNDLE_REFUSED for an invalid lock file */
+export async function lockPlugin(text: string, lockDir: string, options: ObtainBundleOptions): Promise<BundleLockFile | null> {
+  const coordinates = parseCoordinates(text);
+  const { version, type = 'jar' } = coordinates;
+  const file = join(lockDir, `${text.replaceAll(':', '-')}.lock.json`);
+  const existing = await readProjectLock(file, version);
+  if (existing !== undefined || options.offline) return existing ?? null;
+  const { plugin } = await newestKafkaLock();
+  options.progress(`Resolving ${text} with Maven`);
+  const request = { artifacts: [coordinates], excluded: type === 'jar' ? PROVIDED : ['*:*'], plugin };
+  const jars = await withTempDirectory(options.cacheDir, (dir) => resolveArtifacts(request, dir, mavenOptions(text, options))).catch(
+    (cause: unknown) => {
+      if (!(cause instanceof AppError) || !/Could not find artifact|was not found/.test(errorMessageOf(cause))) throw cause;
+      const todo = ['Correct the coordinates in connect.plugins. If the plugin is in another repository, add that to your Maven settings.'];
+      throw bundleMissingError(`${text} or one of its dependencies is not in the Maven repository`, { command: 'mvn' }, todo, cause);
+    },
+  );
+  const lock = { version, plugin, jars: jars.toSorted((a, b) => (a.file < b.file ? -1 : 1)) };
+  await writeProjectLock(file, lock, text, options);
+  return lock;
+}
+
+/** @returns the paths of the verified files in `dir` */
+export async function fetchPlugin(
+  text: string,
+  lock: BundleLockFile,
+  dir: string,
+  options: ObtainBundleOptions,
+): Promise<readonly string[]> {
+  await fetchJars(lock, dir, mavenOptions(text, options));
+  return lock.jars.map(({ file }) => join(dir, file));
+}

@@ -1,0 +1,23 @@
+import type { ConnectorsResult } from '../../flows/connectors.js';
+import type { FlowOptions, Outcome } from '../../flows/run/options.js';
+import { formatConnectors } from '../../views/connectors.js';
+import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
+
+export default class Connectors extends BaseCommand<typeof Connectors, ConnectorsResult> {
+  static override summary = 'List Kafka Connect connectors with their state and progress';
+  static override description =
+    'The health of a connector is judged by its tasks and their progress, as in "fams-ops verify". Exits with 3 if something could not be read.';
+  static override examples = [
+    { command: '<%= config.bin %> <%= command.id %>', description: 'List all connectors' },
+    { command: '<%= config.bin %> <%= command.id %> --json', description: 'Print the list as JSON' },
+  ];
+
+  protected override async act(_input: CommandInput<typeof Connectors>, flow: FlowOptions): Promise<Outcome<ConnectorsResult>> {
+    const { listConnectors } = await import('../../flows/connectors.js');
+    return listConnectors(flow);
+  }
+
+  protected override show(result: ConnectorsResult): string {
+    return formatConnectors(result);
+  }
+}

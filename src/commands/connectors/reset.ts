@@ -1,0 +1,24 @@
+import * as Args from '@oclif/core/args';
+import type { ConnectorSummary } from '../../connect/index.js';
+import type { FlowOptions, Outcome } from '../../flows/run/options.js';
+import { formatConnectorChange } from '../../views/connectors.js';
+import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
+
+export default class ConnectorsReset extends BaseCommand<typeof ConnectorsReset, ConnectorSummary> {
+  static override summary = 'Delete the offsets of a connector, so that it starts again';
+  static override description =
+    'Asks first. Stops the connector, deletes its offsets and brings it back into the state that the inventory specifies. It then copies everything again. No record is deleted.';
+  static override examples = [
+    { command: '<%= config.bin %> <%= command.id %> orders-db', description: 'Take a new snapshot of a database' },
+  ];
+  static override args = { name: Args.string({ required: true, description: 'Connector name, as listed by "fams-ops connectors".' }) };
+
+  protected override async act({ args }: CommandInput<typeof ConnectorsReset>, flow: FlowOptions): Promise<Outcome<ConnectorSummary>> {
+    const { resetConnector } = await import('../../flows/connectors.js');
+    return resetConnector({ ...flow, name: args.name });
+  }
+
+  protected override show(result: ConnectorSummary): string {
+    return formatConnectorChange(result, 'Reset the offsets of connector');
+  }
+}

@@ -1,0 +1,22 @@
+import * as Args from '@oclif/core/args';
+import type { ConnectorSummary } from '../../connect/index.js';
+import type { FlowOptions, Outcome } from '../../flows/run/options.js';
+import { formatConnectorChange } from '../../views/connectors.js';
+import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
+
+export default class ConnectorsRestart extends BaseCommand<typeof ConnectorsRestart, ConnectorSummary> {
+  static override summary = 'Restart a connector and its tasks';
+  static override description =
+    'The tasks continue from their offsets. The workers restart failed tasks by themselves, so this is for a task that hangs. Exits with 1 if a task fails at once.';
+  static override examples = [{ command: '<%= config.bin %> <%= command.id %> orders-db', description: 'Restart one connector' }];
+  static override args = { name: Args.string({ required: true, description: 'Connector name, as listed by "fams-ops connectors".' }) };
+
+  protected override async act({ args }: CommandInput<typeof ConnectorsRestart>, flow: FlowOptions): Promise<Outcome<ConnectorSummary>> {
+    const { restartConnector } = await import('../../flows/connectors.js');
+    return restartConnector({ ...flow, name: args.name });
+  }
+
+  protected override show(result: ConnectorSummary): string {
+    return formatConnectorChange(result, 'Restarted connector');
+  }
+}

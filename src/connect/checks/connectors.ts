@@ -1,0 +1,62 @@
+// connect.connectors: the connectors on the workers match the inventory.
+import { formatList } from '../../errors/format.js';
+import { check } from '../../evidence/check.js';
+import { CLUSTER_FINDING_TARGET, conditional, destroys, ok, okFindingWithAdvice, ops, remedy, warn } from '../../evidence/findings.js';
+import type { Finding } from '../../model/check.js';
+import type { Cluster } from '../../model/cluster.js';
+import type { Connector, DeployedConnector } from '../../model/connect.js';
+import { changedKeys, isManagedConnector, renderConnectorConfig } from '../connector-config.js';
+import { connectorFilesSource, connectorsSource } from '../live/sources.js';
+import { CONNECT } from '../names.js';
+import { reportedTargetState } from '../plan.js';
+import { planSecretFiles, type FilesByWorker } from '../secret-files.js';
+
+export const connectConnectors = check({
+  id: 'connect.connectors',
+  title: 'Connectors match the inventory',
+  phase: 'running',
+  needs: { state: connectorsSource, files: connectorFilesSource },
+  of: CONNECT,
+  limits: {},
+  explain:
+    'Compares the config and the state of each connector with the inventory, and checks that every worker has its secrets. The values ' +
+    'of secrets are compared only by "fams-ops plan". A connector that was removed from the inventory is a warning. One that fams-ops ' +
+    'did not create is a note.',
+  judge: ({ state: { connectors }, files }, { cluster }) => {
+    const declared = cluster.connect?.connectors ?? [];
+    const findings = [
+      ...declared.map((one) => judgeDeclared(one, connectors, files, cluster)),
+      ...connectors.filter(({ name }) => !declared.some((one) => one.name === name)).map(judgeUndeclared),
+    ];
+    return findings.length > 0 ? findings : [ok(CLUSTER_FINDING_TARGET, 0, 'there are no connectors')];
+  },
+});
+
+function judgeDeclared(connector: Connector, all: readonly DeployedConnector[], files: FilesByWorker, cluster: Cluster): Finding {
+  const target = `connector ${connector.name}`;
+  const fix = remedy`Review the differences with ${ops.plan}, then run ${ops.provision} to fix them.`;
+  const deployed = all.find(({ name }) => name === connector.name);
+  if (deployed === undefined) return warn(target, null, 'does not exist', fix);
+  const secrets = planSecretFiles(connector, deployed.config, files, {});
+  const keys = changedKeys(
+    deployed.config,
+    renderConnectorConfig(connector, new Map(secrets.map(({ key, file }) => [key, file])), cluster),
+  );
+  const state = reportedTargetState(deployed);
+  const problems = [
+    ...(keys.length === 0 ? [] : [`differs from the inventory in ${formatList(keys)}`]),
+    ...(state === connector.state ? [] : [`is ${state}, but the inventory specifies ${connector.state}`]),
+    ...secrets.flatMap(({ key, missingOn }) =>
+      missingOn.length === 0 ? [] : [`the secret ${key} is missing on ${formatList(missingOn)}`],
+    ),
+  ];
+  return problems.length === 0 ? ok(target, 0, 'matches the inventory') : warn(target, problems.length, problems.join('; '), fix);
+}
+
+function judgeUndeclared(connector: DeployedConnector): Finding {
+  const target = `connector ${connector.name}`;
+  if (!isManagedConnector(connector))
+    return okFindingWithAdvice(target, null, 'was created outside the inventory', 'To manage it, add it to connect.connectors.');
+  const remove = conditional(destroys('fams-ops provision --remove-connector', connector.name));
+  return warn(target, null, 'is no longer in the inventory', remedy`Remove it with ${remove}, or add it back to the inventory.`);
+}

@@ -1,0 +1,171 @@
+// The client for a cluster's Connect workers.
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { z } from 'zod';
+import { instanceOnHost, instancesOf } from '../../cluster/instances.js';
+import { AppError } from '../../errors/app-error.js';
+import { errorMessageOf } from '../../errors/reason.js';
+import { ops } from '../../evidence/remedy.js';
+import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
+import { loadRemoteScript } from '../../hosts/session/scripts.js';
+import type { HostName } from '../../model/cluster.js';
+import type { ResolvedInstances } from '../../model/component.js';
+import type { ConnectAdmin, ConnectorFiles, ConnectState, TaskActivity } from '../../model/connect.js';
+import type { LiveCluster } from '../../model/live.js';
+import type { ReadResult } from '../../model/read-result.js';
+import { hostDirsOf } from '../../service/paths.js';
+import type { HttpRequest, HttpResponse } from '../../wire/http-json.js';
+import { certificateNameOf, CONNECT, secretsDirOf } from '../names.js';
+import {
+  activitySchema,
+  configSchema,
+  connectorsSchema,
+  errorMessageIn,
+  offsetsSchema,
+  parseResponse,
+  validationSchema,
+} from './responses.js';
+import { WorkerClient } from './worker.js';
+
+/** For requests that a worker answers from memory. */
+export const READ_MS = 8000;
+/** Longer than the 90 s after which a worker gives up, so that its own error arrives. */
+const CHANGE_MS = 100_000;
+const REBALANCE_MS = 60_000;
+const RETRY_MS = 1000;
+const SCRIPT_MS = 20_000;
+
+const STATE_PATHS = { running: 'resume', paused: 'pause', stopped: 'stop' } as const;
+
+type Request = Pick<HttpRequest, 'method' | 'path' | 'body'>;
+
+export const workerClients = (resolved: ResolvedInstances, live: LiveCluster): readonly WorkerClient[] =>
+  instancesOf(resolved, CONNECT).map((instance) => new WorkerClient(instance, resolved.cluster, live));
+
+const requestError = (problem: string): AppError =>
+  new AppError('WIRE_FAILED', problem, {
+    todo: [`Check ${ops.status.fix} and ${ops.logs(CONNECT).fix}, then run the same command again.`],
+  });
+
+function parsed<T>(schema: z.ZodType<T>, { status, text }: HttpResponse, what: string): T {
+  const value = status === 200 ? parseResponse(schema, text) : null;
+  if (value !== null) return value;
+  throw requestError(`Could not ${what}: ${status === 200 ? 'the response has an unexpected format' : errorMessageIn(text)}`);
+}
+
+/** Asks all workers at once, so that a dead one does not delay the result. */
+async function fromFirstWorker<T>(workers: readonly WorkerClient[], read: (worker: WorkerClient) => Promise<T>): Promise<T> {
+  const reasons: string[] = [];
+  const reads = workers.map((worker) =>
+    read(worker).catch((error: unknown) => {
+      reasons.push(`${worker.instance.host.name}: ${errorMessageOf(error)}`);
+      throw error;
+    }),
+  );
+  return Promise.any(reads).catch(() => Promise.reject(requestError(`No Connect worker responds (${reasons.toSorted().join('; ')})`)));
+}
+
+/** A worker that is not in the group would answer from an outdated copy of the connectors. */
+export async function requireHealthy(worker: WorkerClient): Promise<WorkerClient> {
+  const { status, text } = await worker.send({ method: 'GET', path: '/health' }, READ_MS + 4000);
+  if (status !== 200) throw requestError(errorMessageIn(text));
+  return worker;
+}
+
+export function createConnectAdmin(resolved: ResolvedInstances, live: LiveCluster): ConnectAdmin {
+  const { cluster } = resolved;
+  const workers = workerClients(resolved, live);
+  let chosen: WorkerClient | null = null;
+
+  /** Connect responds with 409 while it rebalances. */
+  async function send(request: Request, deadlineMs = CHANGE_MS): Promise<HttpResponse> {
+    const deadline = performance.now() + REBALANCE_MS;
+    for (;;) {
+      const worker = chosen ?? (await fromFirstWorker(workers, requireHealthy));
+      chosen = null;
+      const response = await worker.send(request, deadlineMs);
+      chosen = worker;
+      if (response.status !== 409 || performance.now() > deadline) return response;
+      await sleep(RETRY_MS, undefined, { signal: live.signal });
+    }
+  }
+  async function change(what: string, request: Request, accepted: readonly number[] = []): Promise<void> {
+    const { status, text } = await send(request);
+    if (status >= 300 && !accepted.includes(status)) throw requestError(`Could not ${what}: ${errorMessageIn(text)}`);
+  }
+  async function runScript(host: HostName, script: string, args: readonly string[], what: string): Promise<string> {
+    const session = live.session(host);
+    return requireScriptSuccess(session, await session.run(loadRemoteScript(script), args, { deadlineMs: SCRIPT_MS }), what).stdout;
+  }
+  const dirsOf = (name: HostName) => {
+    const { host } = instanceOnHost(name, CONNECT, resolved);
+    return { conf: hostDirsOf(cluster, host).conf, secrets: secretsDirOf(cluster, host) };
+  };
+  const pathOf = (name: string, rest = ''): string => `/connectors/${encodeURIComponent(name)}${rest}`;
+
+  return {
+    connectors: async () =>
+      parsed(
+        connectorsSchema,
+        await send({ method: 'GET', path: '/connectors?expand=status&expand=info' }, READ_MS),
+        'list the connectors',
+      ),
+    async config(name) {
+      const response = await send({ method: 'GET', path: pathOf(name, '/config') });
+      return response.status === 404 ? null : parsed(configSchema, response, `read the config of connector ${name}`);
+    },
+    async validate(config) {
+      const path = `/connector-plugins/${encodeURIComponent(config['connector.class'] ?? '')}/config/validate`;
+      const response = await send({ method: 'PUT', path, body: config });
+      if (response.status === 400) return { errors: [{ key: null, message: errorMessageIn(response.text) }], knownKeys: [] };
+      return parsed(validationSchema, response, `validate the config of connector ${config['name'] ?? ''}`);
+    },
+    create: (name, config) =>
+      change(`create connector ${name}`, { method: 'POST', path: '/connectors', body: { name, config, initial_state: 'STOPPED' } }),
+    update: (name, config) => change(`update connector ${name}`, { method: 'PUT', path: pathOf(name, '/config'), body: config }),
+    setState: (name, state) =>
+      change(`${STATE_PATHS[state]} connector ${name}`, { method: 'PUT', path: pathOf(name, `/${STATE_PATHS[state]}`) }),
+    restart: (name) => change(`restart connector ${name}`, { method: 'POST', path: pathOf(name, '/restart?includeTasks=true') }),
+    delete: (name) => change(`delete connector ${name}`, { method: 'DELETE', path: pathOf(name) }, [404]),
+    offsets: async (name) =>
+      parsed(offsetsSchema, await send({ method: 'GET', path: pathOf(name, '/offsets') }), `read the offsets of connector ${name}`),
+    resetOffsets: (name) => change(`reset the offsets of connector ${name}`, { method: 'DELETE', path: pathOf(name, '/offsets') }),
+    async files(host) {
+      const { conf, secrets } = dirsOf(host);
+      return parseFiles(await runScript(host, 'connector-files', [conf, secrets], 'list the files of the connectors'));
+    },
+    readSecret: (host, file) => runScript(host, 'secret', [`${dirsOf(host).secrets}/${file}`], `read the secret ${file}`),
+    async removeFiles(host, files, connector) {
+      const { conf, secrets } = dirsOf(host);
+      const certificate = connector === null ? [] : ['crt', 'pem'].map((type) => `${conf}/${certificateNameOf(connector)}.${type}`);
+      await runScript(
+        host,
+        'connector-remove',
+        [...files.map((file) => `${secrets}/${file}`), ...certificate],
+        'remove the files of a connector',
+      );
+    },
+  };
+}
+
+const parseFiles = (text: string): ConnectorFiles => ({
+  secrets: new Map([...text.matchAll(/^([0-9a-f]{64}) [ *]([\w.-]+@[\w.-]+@\d+)$/gm)].map(([, hash = '', file = '']) => [file, hash])),
+  certificates: [...text.matchAll(/^certificate connector-([\w.-]+)\.pem$/gm)].map(([, name = '']) => name),
+});
+
+/** @throws AppError WIRE_FAILED if no worker responds */
+export async function readConnectState(resolved: ResolvedInstances, live: LiveCluster): Promise<ConnectState> {
+  const activityOf = async (worker: WorkerClient): Promise<readonly [HostName, ReadResult<readonly TaskActivity[]>]> => {
+    const host = worker.instance.host.name;
+    try {
+      const response = await worker.send({ method: 'GET', path: '/fams-ops/tasks' }, READ_MS);
+      return [host, { ok: true, value: parsed(activitySchema, response, 'read the progress of the tasks') }];
+    } catch (error) {
+      return [host, { ok: false, reason: errorMessageOf(error) }];
+    }
+  };
+  const [connectors, activity] = await Promise.all([
+    createConnectAdmin(resolved, live).connectors(),
+    Promise.all(workerClients(resolved, live).map(activityOf)),
+  ]);
+  return { connectors, activity: new Map(activity) };
+}

@@ -1,0 +1,85 @@
+// Parses the responses of Connect's REST API and of the fams-ops extension.
+import { z } from 'zod';
+import type {
+  ConfigValidation,
+  ConnectorConfig,
+  ConnectorOffset,
+  DeployedConnector,
+  ReportedState,
+  TaskActivity,
+} from '../../model/connect.js';
+
+/** Connect accepts null as a value. */
+export const configSchema: z.ZodType<ConnectorConfig> = z.record(
+  z.string(),
+  z
+    .string()
+    .nullable()
+    .transform((value) => value ?? ''),
+);
+
+const reported = z.object({ state: z.string(), worker_id: z.string().nullish(), trace: z.string().nullish() });
+
+const reportedState = ({ state, worker_id: worker, trace }: z.output<typeof reported>): ReportedState => ({
+  state,
+  worker: worker ?? null,
+  trace: trace ?? null,
+});
+
+const connector = z.object({
+  info: z.object({ name: z.string(), config: configSchema }),
+  status: z.object({ type: z.string().nullish(), connector: reported, tasks: z.array(reported.extend({ id: z.number() })) }),
+});
+
+export const connectorsSchema: z.ZodType<readonly DeployedConnector[]> = z.record(z.string(), connector).transform((all) =>
+  Object.values(all)
+    .map(({ info, status }) => ({
+      ...info,
+      type: status.type ?? 'unknown',
+      ...reportedState(status.connector),
+      tasks: status.tasks.map((task) => ({ id: task.id, ...reportedState(task) })),
+    }))
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1)),
+);
+
+const result = z.object({ name: z.string(), errors: z.array(z.string().nullable()) });
+
+export const validationSchema: z.ZodType<ConfigValidation> = z
+  .object({ configs: z.array(z.object({ definition: z.object({ name: z.string() }).nullish(), value: result.nullish() })) })
+  .transform(({ configs }) => ({
+    errors: configs.flatMap(({ value }) => value?.errors.map((message) => ({ key: value.name, message: message ?? 'is invalid' })) ?? []),
+    knownKeys: configs.flatMap(({ definition }) => definition?.name ?? []),
+  }));
+
+const pluginData = z.record(z.string(), z.unknown()).nullable();
+
+export const offsetsSchema: z.ZodType<readonly ConnectorOffset[]> = z
+  .object({ offsets: z.array(z.object({ partition: pluginData, offset: pluginData })) })
+  .transform(({ offsets }) => offsets);
+
+export const activitySchema: z.ZodType<readonly TaskActivity[]> = z.array(
+  z.object({
+    connector: z.string(),
+    task: z.number(),
+    records: z.number().nullable(),
+    idleMs: z.number(),
+    failureAgesMs: z.array(z.number()),
+    failure: z.string().nullable(),
+    retrying: z.object({ errors: z.number(), ageMs: z.number(), trace: z.string() }).nullable(),
+    sending: z.object({ topic: z.string(), waitedMs: z.number() }).nullable(),
+    lagByMinute: z.array(z.number()),
+  }),
+);
+
+/** Null if the text is not JSON of that shape. */
+export function parseResponse<T>(schema: z.ZodType<T>, text: string): T | null {
+  try {
+    return schema.parse(JSON.parse(text));
+  } catch {
+    return null;
+  }
+}
+
+/** The first line of the message in an error response. */
+export const errorMessageIn = (text: string): string =>
+  (parseResponse(z.object({ message: z.string() }), text)?.message ?? text).replace(/\s+/g, ' ').slice(0, 1000);

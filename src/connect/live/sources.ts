@@ -1,0 +1,89 @@
+// The evidence for the Connect checks.
+import { instanceOnHost, instancesOf } from '../../cluster/instances.js';
+import { errorMessageOf } from '../../errors/reason.js';
+import { ops, remedy, restartRemedy } from '../../evidence/findings.js';
+import { defineClusterDataSource, defineHostDataSource } from '../../evidence/sources.js';
+import { consumerGroupsSource } from '../../kafka/live.js';
+import type { ConnectorFiles, ConnectState } from '../../model/connect.js';
+import type { ConsumerGroup } from '../../model/observed.js';
+import { hostDirsOf } from '../../service/paths.js';
+import { CONNECT } from '../names.js';
+import { isSink } from '../principals.js';
+import { createConnectAdmin, READ_MS, readConnectState, requireHealthy } from './admin.js';
+import { WorkerClient, type Credentials } from './worker.js';
+
+/** Reading the certificate, then up to three requests. */
+const DEADLINE_MS = 5 * READ_MS;
+
+/** Null for a healthy worker; otherwise the reason. */
+export const workerHealthSource = defineHostDataSource<string | null>({
+  id: 'connect-health',
+  of: CONNECT,
+  what: 'the Connect worker',
+  fix: (host) => restartRemedy(CONNECT, host),
+  deadlineMs: DEADLINE_MS,
+  read: (host, { resolved, live }) =>
+    requireHealthy(new WorkerClient(instanceOnHost(host, CONNECT, resolved), resolved.cluster, live)).then(() => null, errorMessageOf),
+});
+
+/** The clients that the REST listener should have refused, but has answered. */
+export const restAccessSource = defineHostDataSource<readonly string[]>({
+  id: 'connect-access',
+  of: CONNECT,
+  what: "the Connect worker's REST listener",
+  fix: (host) => restartRemedy(CONNECT, host),
+  deadlineMs: DEADLINE_MS,
+  maxAgeMs: 300_000,
+  read: async (host, { resolved, live }) => {
+    const instance = instanceOnHost(host, CONNECT, resolved);
+    const worker = new WorkerClient(instance, resolved.cluster, live);
+    const request = { method: 'GET', path: '/' } as const;
+    const { ca } = await worker.credentials();
+    const kafkaClient = await worker.readPem(`${hostDirsOf(resolved.cluster, instance.host).conf}/${CONNECT}.pem`);
+    if (kafkaClient === null) throw new Error("the worker's Kafka certificate is missing");
+    const isAnswered = (credentials: Credentials): Promise<boolean> =>
+      worker.send(request, READ_MS, credentials).then(
+        () => true,
+        () => false,
+      );
+    const [anonymous, clusterCa] = await Promise.all([isAnswered({ ca }), isAnswered({ ...kafkaClient, ca })]);
+    // A failed request proves a refusal only if the listener is up.
+    await worker.send(request, READ_MS);
+    return [...(anonymous ? ['without a certificate'] : []), ...(clusterCa ? ['with a certificate from the cluster CA'] : [])];
+  },
+});
+
+export const connectorFilesSource = defineHostDataSource<ConnectorFiles>({
+  id: 'connector-files',
+  of: CONNECT,
+  what: 'the secrets of the connectors',
+  fix: (host) => `Check that the cluster's user can read conf/connect-secrets on ${host}.`,
+  deadlineMs: DEADLINE_MS,
+  maxAgeMs: 60_000,
+  read: (host, { resolved, live }) => createConnectAdmin(resolved, live).files(host),
+});
+
+export interface ConnectorsEvidence extends ConnectState {
+  /** Null if they could not be read. */
+  readonly groups: readonly ConsumerGroup[] | null;
+}
+
+export const connectorsSource = defineClusterDataSource<ConnectorsEvidence>({
+  id: 'connectors',
+  what: 'the connectors',
+  fix: remedy`See the connect.workers check, and ${ops.logs(CONNECT)}.`,
+  deadlineMs: DEADLINE_MS + consumerGroupsSource.deadlineMs,
+  read: async (context) => {
+    const { resolved, live } = context;
+    if (instancesOf(resolved, CONNECT).length === 0) return { connectors: [], activity: new Map(), groups: [] };
+    const readGroups = (): Promise<readonly ConsumerGroup[] | null> =>
+      context.once(consumerGroupsSource).then(
+        ({ groups, missing }) => (missing.length === 0 ? groups : null),
+        () => null,
+      );
+    // The lag is read first, so that a record that arrives in between does not make an idle sink look stalled.
+    const groups = resolved.cluster.connect?.connectors.some(isSink) === true ? await readGroups() : undefined;
+    const state = await readConnectState(resolved, live);
+    return { ...state, groups: groups === undefined && state.connectors.some(isSink) ? await readGroups() : (groups ?? null) };
+  },
+});

@@ -1,0 +1,54 @@
+// Decides which file holds each secret of a connector. A changed secret gets a new file, CONNECTOR@KEY@VERSION, so the running config keeps
+// its secret until the new one has been validated, and the config change that follows restarts the tasks.
+import type { HostName } from '../model/cluster.js';
+import { mostFrequent } from '../model/collections.js';
+import type { Connector, ConnectorConfig, ConnectorFiles } from '../model/connect.js';
+import { sha256 } from '../service/files/sha256.js';
+import { referencedSecret } from './connector-config.js';
+
+export type FilesByWorker = ReadonlyMap<HostName, ConnectorFiles>;
+
+export interface SecretFile {
+  readonly key: string;
+  readonly file: string;
+  /** Where the value is; null if it is neither in the environment nor on a worker. */
+  readonly source: { readonly variable: string } | { readonly host: HostName } | null;
+  /** The workers that lack the file, or have other content in it. */
+  readonly missingOn: readonly HostName[];
+}
+
+export const secretFilesOf = (connector: string, workers: FilesByWorker): readonly string[] =>
+  [...new Set([...workers.values()].flatMap(({ secrets }) => [...secrets.keys()]))].filter((file) => file.startsWith(`${connector}@`));
+
+const versionOf = (file: string): number => Number(/@(\d{1,9})$/.exec(file)?.[1] ?? 0);
+
+/** A variable that is not set keeps the deployed secret. @param deployed empty if the connector is new or cannot be read */
+export function planSecretFiles(
+  { name, secretsEnv }: Connector,
+  deployed: ConnectorConfig,
+  workers: FilesByWorker,
+  env: Readonly<Record<string, string | undefined>>,
+): readonly SecretFile[] {
+  const hashesOf = (file: string): readonly string[] => [...workers.values()].flatMap(({ secrets }) => secrets.get(file) ?? []);
+  const hostsWhere = (matches: (hash: string | undefined) => boolean, file: string): readonly HostName[] =>
+    [...workers].filter(([, { secrets }]) => matches(secrets.get(file))).map(([host]) => host);
+  return Object.entries(secretsEnv).map(([key, variable]): SecretFile => {
+    const prefix = `${name}@${key}@`;
+    const candidates = [
+      referencedSecret(deployed[key]) ?? '',
+      ...secretFilesOf(name, workers).toSorted((a, b) => versionOf(b) - versionOf(a)),
+    ].filter((file) => file.startsWith(prefix));
+    const next = `${prefix}${Math.max(0, ...candidates.map(versionOf)) + 1}`;
+    const value = env[variable] ?? '';
+    if (value !== '') {
+      const wanted = sha256(value);
+      const file = candidates.find((one) => hashesOf(one).includes(wanted)) ?? next;
+      return { key, file, source: { variable }, missingOn: hostsWhere((hash) => hash !== wanted, file) };
+    }
+    // An older or newer file is no substitute for the one in use, which may be on a worker that is down.
+    const [file = next] = candidates;
+    const kept = mostFrequent(hashesOf(file));
+    const [host] = hostsWhere((hash) => hash === kept, file);
+    return { key, file, source: host === undefined ? null : { host }, missingOn: hostsWhere((hash) => hash !== kept, file) };
+  });
+}

@@ -1,0 +1,79 @@
+// Adds the connectors and their secrets to the plan of provision.
+import { placedInstancesOf } from '../../cluster/instances.js';
+import { CONNECT, misspelledKeyNotes, planConnectors, unknownClassErrors, validationError } from '../../connect/index.js';
+import type { AppError } from '../../errors/app-error.js';
+import type { ConnectAdmin, DeployedConnector } from '../../model/connect.js';
+import type { Action } from '../../model/plan/action.js';
+import type { Stage } from '../../model/plan/stage.js';
+import { runsPlannedFiles } from '../../service/fingerprint.js';
+import type { ClusterObservation } from '../run/observe.js';
+import type { Run } from '../run/run.js';
+import type { ReconcileDecision } from './reconcile.js';
+
+interface ConnectorRequest {
+  /** Whether to let a worker validate the changed configs now. They are validated again when they are applied. */
+  readonly validates: boolean;
+  /** The names given with --remove-connector. */
+  readonly toRemove: readonly string[];
+}
+
+export async function addConnectors(
+  decision: ReconcileDecision,
+  { resolved, facts }: ClusterObservation,
+  { cluster, connections, options, dependencies, bundles }: Run,
+  { validates, toRemove }: ConnectorRequest,
+): Promise<ReconcileDecision> {
+  if (cluster.connect === undefined) return decision;
+  const reachable = placedInstancesOf(resolved, CONNECT).flatMap(({ instance, layout }) => {
+    const host = facts.get(instance.host.name);
+    return host === undefined
+      ? []
+      : [{ name: host.host, isRunning: host.services[CONNECT]?.state === 'running', isCurrent: runsPlannedFiles(layout, host) }];
+  });
+  // A connector needs its files on every worker, so --limit skips it unless it includes them all.
+  const host = (reachable.find(({ name }) => options.limit.length > 0 && !options.limit.includes(name)) ?? reachable[0])?.name;
+  if (host === undefined)
+    return { ...decision, notes: [...decision.notes, 'No Connect worker is reachable, so the connectors are not compared.'] };
+  const admin = dependencies.createConnectAdmin(resolved, { ...connections.live, signal: options.signal });
+  const [deployed, files] = await Promise.all([
+    reachable.some(({ isRunning }) => isRunning) ? admin.connectors().catch(() => null) : null,
+    Promise.all(reachable.map(async ({ name }) => [name, await admin.files(name)] as const)),
+  ]);
+  const plan = planConnectors({ cluster, deployed, workers: new Map(files), host, env: options.env, toRemove });
+  const classes = Object.values(bundles).flatMap((bundle) => bundle.classes ?? []);
+  const unknown = unknownClassErrors(cluster, deployed ?? [], classes);
+  // A worker with other plugins, or without a new secret, could reject a valid config.
+  const canValidate =
+    reachable.every(({ isRunning, isCurrent }) => isCurrent || !isRunning) &&
+    plan.secrets.actions.length + plan.blockers.length + unknown.length === 0;
+  const validated = validates && canValidate && deployed !== null ? await validate(plan.connectors.actions, deployed, admin, cluster) : [];
+  return {
+    ...decision,
+    stages: [...withSecrets(decision.stages, plan.secrets), plan.connectors].filter(
+      ({ actions, late }) => actions.length > 0 || late !== undefined,
+    ),
+    notes: [...decision.notes, ...plan.notes, ...validated.flatMap(({ notes }) => notes)],
+    refusals: [...decision.refusals, ...unknown, ...validated.flatMap(({ error }) => error ?? [])],
+    blockers: [...(decision.blockers ?? []), ...plan.blockers],
+  };
+}
+
+/** After the stage that creates their directory, and before a worker starts. */
+const withSecrets = (stages: readonly Stage[], secrets: Stage): readonly Stage[] =>
+  stages.toSpliced(stages.findIndex(({ id }) => id === 'prepare') + 1, 0, secrets);
+
+async function validate(
+  actions: readonly Action[],
+  deployed: readonly DeployedConnector[],
+  admin: ConnectAdmin,
+  { connect, file }: Run['cluster'],
+): Promise<readonly { readonly error: AppError | null; readonly notes: readonly string[] }[]> {
+  const results = (connect?.connectors ?? []).map(async (connector) => {
+    const action = actions.find((one) => one.kind === 'connector' && one.name === connector.name);
+    const isNew = !deployed.some(({ name }) => name === connector.name);
+    if (action?.kind !== 'connector' || (!isNew && action.diff === undefined)) return [];
+    const validation = await admin.validate(action.config);
+    return [{ error: validationError(connector, validation, file), notes: misspelledKeyNotes(connector, validation) }];
+  });
+  return (await Promise.all(results)).flat();
+}

@@ -1,0 +1,53 @@
+// Applies the defaults of `connect.plugins` and `connect.connectors`.
+import { basename } from 'node:path';
+import { DEFAULT_CONNECT_VERSION } from '../../connect/index.js';
+import type { TextPosition } from '../../model/cluster.js';
+import type { Connector, ConnectSettings, PluginSource } from '../../model/connect.js';
+import type { ConnectSection } from '../schema/connect.js';
+import { formatConfigValues } from '../text/accessors.js';
+import type { KeyPath } from '../text/path.js';
+import type { YamlSource } from '../text/source.js';
+
+type SourceEntry = string | { readonly source: string; readonly sha256?: string | undefined };
+
+const MAVEN_COORDINATES = /^\w[\w.-]*(:\w[\w.-]*){2,4}$/;
+
+export function buildConnect(section: ConnectSection, yaml: YamlSource, resolvePath: (path: string) => string): ConnectSettings {
+  const positionOf = (...path: KeyPath): TextPosition => yaml.position(yaml.offsetOf(['connect', ...path]));
+  const sourceOf = (entry: SourceEntry): PluginSource => {
+    const { source, sha256 } = typeof entry === 'string' ? { source: entry, sha256: undefined } : entry;
+    const kind = /^https?:/i.test(source) ? 'url' : MAVEN_COORDINATES.test(source) ? 'maven' : 'path';
+    return { kind, location: kind === 'path' ? resolvePath(source) : source, sha256: sha256?.toLowerCase() ?? null };
+  };
+  return {
+    version: section.version ?? DEFAULT_CONNECT_VERSION,
+    plugins: (section.plugins ?? []).map((entry, i) => {
+      const { name, extra = [] } = typeof entry === 'string' ? {} : entry;
+      return { name: name ?? pluginNameOf(sourceOf(entry)), sources: [entry, ...extra].map(sourceOf), position: positionOf('plugins', i) };
+    }),
+    connectors: (section.connectors ?? []).map(({ name, user = null, state = 'running', secretsEnv = {}, config }, i): Connector => {
+      const keysOf = (field: string, of: object) => Object.keys(of).map((key) => [key, positionOf('connectors', i, field, key)] as const);
+      return {
+        name,
+        user,
+        state,
+        secretsEnv,
+        config: formatConfigValues(config, ['connect', 'connectors', i, 'config'], yaml),
+        position: positionOf('connectors', i),
+        positions: Object.fromEntries([...keysOf('config', config), ...keysOf('secretsEnv', secretsEnv)]),
+      };
+    }),
+  };
+}
+
+/** Without the version, so that a new version replaces the old one. */
+function pluginNameOf({ kind, location }: PluginSource): string {
+  const file = kind === 'maven' ? (location.split(':')[1] ?? '') : basename(kind === 'url' ? location.replace(/[?#].*/, '') : location);
+  const name = file.replace(/[-_]v?\d+\.\d.*$|\.(jar|zip|tgz|tar|tar\.gz)$/i, '').toLowerCase();
+  return (
+    name
+      .replace(/[^a-z0-9]+/g, '-')
+      .replace(/^-|-$/g, '')
+      .slice(0, 64) || 'plugin'
+  );
+}

@@ -1,0 +1,40 @@
+// The plugins and connectors in the inventory.
+import type { TextPosition } from './text-position.js';
+
+export interface ConnectSettings {
+  readonly version: string;
+  readonly plugins: readonly ConnectPlugin[];
+  readonly connectors: readonly Connector[];
+}
+
+export interface ConnectPlugin {
+  /** Lower-case letters, digits and hyphens. It names the plugin's directory, and does not change with the version. */
+  readonly name: string;
+  /** The plugin itself, then its extra jars. */
+  readonly sources: readonly PluginSource[];
+  readonly position: TextPosition;
+}
+
+export interface PluginSource {
+  readonly kind: 'maven' | 'url' | 'path';
+  /** `GROUP:ARTIFACT:VERSION[:TYPE[:CLASSIFIER]]`, a URL, or a path on the local machine. */
+  readonly location: string;
+  readonly sha256: string | null;
+}
+
+export type ConnectorTargetState = 'running' | 'paused' | 'stopped';
+
+export type ConnectorConfig = Readonly<Record<string, string>>;
+
+export interface Connector {
+  readonly name: string;
+  /** The user whose ACLs the connector gets; null with `access: open`. */
+  readonly user: string | null;
+  readonly state: ConnectorTargetState;
+  /** The name of an environment variable by config key, never the secret itself. */
+  readonly secretsEnv: Readonly<Record<string, string>>;
+  readonly config: ConnectorConfig;
+  readonly position: TextPosition;
+  /** By key of `config` and `secretsEnv`. */
+  readonly positions: Readonly<Record<string, TextPosition>>;
+}

@@ -1,0 +1,4 @@
+export interface TextPosition {
+  readonly line: number;
+  readonly column: number;
+}
