@@ -1,6 +1,7 @@
 // Dashboard entry point: renders the state from the event stream and marks it as stale over time.
 import { hashOf, LANGUAGES, languageOf, parseHash, searchWith } from './address.js';
 import { serverTime } from './clock.js';
+import { connectorsTable } from './connectors.js';
 import { byId, element, link, setText } from './elements.js';
 import { Format } from './format.js';
 import { Groups } from './groups.js';
@@ -18,7 +19,7 @@ import { wordsOf } from './words.js';
 
 /** Rows per section in the overview. */
 const OVERVIEW_ROWS = 5;
-const SECTIONS = ['hosts', 'topics', 'groups', 'hot', 'history'];
+const SECTIONS = ['hosts', 'topics', 'groups', 'connectors', 'hot', 'history'];
 
 const language = languageOf(location.search, navigator.languages);
 const words = wordsOf(language);
@@ -30,6 +31,7 @@ const hosts = new Hosts(byId('hosts-table'), words, format);
 const topics = new Topics(byId('topics-table'), words, format, show);
 const writeRateChart = new Lines(byId('topics-chart'), { title: words.written, words, format });
 const groups = new Groups(byId('groups-table'), words, format, show);
+const connectors = connectorsTable(byId('connectors-table'), words, format, show);
 const timeline = new Timeline(words, format);
 const hot = new Hot(words, format);
 
@@ -66,6 +68,9 @@ function show() {
   const noGroups = shown.groups?.seen !== undefined && Object.keys(shown.groups.seen.rows).length === 0;
   byId('groups-table').hidden = noGroups;
   if (noGroups) setText(byId('groups-more'), words.noGroups);
+  part('connectors', shown.connectors, failures, ({ rows }, read) =>
+    hiddenRows(connectors.show(rows, maxRows('connectors')), current && read),
+  );
   part('history', shown.history, failures, (seen) => {
     const left = timeline.show(seen, maxRows('history'), now);
     return left === 0 ? '' : words.more(left);
@@ -145,6 +150,7 @@ for (const [id, text] of Object.entries({
   'hosts-title': words.hosts,
   'topics-title': words.topics,
   'groups-title': words.groups,
+  'connectors-title': words.connectors,
   'history-title': words.history,
   'hot-title': words.hot,
   'hot-page': words.page,

@@ -104,6 +104,16 @@ const aclSchema = z.object({
   patternType: z.string(),
 });
 
+const connectorSchema = z.object({
+  name: z.string(),
+  /** The start of the run that read the offsets. */
+  at: time,
+  /** The JSON of Connect's REST API, as text, because its numbers can exceed 53 bits. */
+  offsets: z.string(),
+  /** The topics that the connector has written to. */
+  topics: z.array(z.string()),
+});
+
 export const manifestSchema = z.object({
   at: time,
   /** A second copy of backup.json, which has no checksum of its own. */
@@ -114,6 +124,8 @@ export const manifestSchema = z.object({
   patterns: z.array(z.string()).optional(),
   /** The copies of each topic are in chronological order. */
   copies: z.array(copySchema),
+  /** Kafka Connect's source connectors. */
+  connectors: z.array(connectorSchema).optional(),
   acls: z.array(aclSchema),
   quotas: z.array(z.object({ entity: z.record(z.string(), z.string().nullable()), values: z.record(z.string(), z.number().nullable()) })),
   /** Reasons why the backup is incomplete, including the `failures` of the current copies. */
@@ -125,6 +137,7 @@ export type Manifest = z.output<typeof manifestSchema>;
 export type TopicCopy = z.output<typeof copySchema>;
 export type PartitionCopy = z.output<typeof partitionSchema>;
 export type SavedGroup = z.output<typeof groupSchema>;
+export type SavedConnector = z.output<typeof connectorSchema>;
 export type RecordMark = z.output<typeof markSchema>;
 /** The offsets from `from` up to, but not including, `next`. */
 export type OffsetRange = z.output<typeof rangeSchema>;

@@ -63,7 +63,7 @@ export function summarizeConnectors(
   { connectors, activity }: ConnectState,
   groups: readonly ConsumerGroup[] | null,
   resolved: ResolvedInstances,
-  limits: Limits,
+  limits: Limits = { ...HEALTH_LIMITS, ...resolved.cluster.thresholds['connect.tasks'] },
 ): readonly ConnectorSummary[] {
   const hosts = new Map(instancesOf(resolved, CONNECT).map((worker) => [instanceEndpoint(worker, 'rest'), worker.host.name]));
   return connectors.map((connector) => {

@@ -15,4 +15,4 @@ export { isSink, principalOf, userAclsOf } from './principals.js';
 export { rootCauseOf } from './root-cause.js';
 export { secretFilesOf } from './secret-files.js';
 export { connectSpecsFor } from './spec.js';
-export { HEALTH_LIMITS, summarizeConnectors, type ConnectorSummary } from './health.js';
+export { summarizeConnectors, type ConnectorSummary } from './health.js';

@@ -24,7 +24,6 @@ export const WORKER_KEYS: ConfigKeyTable = {
     'worker.unsync.backoff.ms': POSITIVE,
     'request.timeout.ms': POSITIVE,
     'topic.creation.enable': { type: 'boolean' },
-    'topic.tracking.enable': { type: 'boolean' },
     'exactly.once.source.support': { type: 'enum', values: ['enabled', 'preparing', 'disabled'] },
     'plugin.discovery': { type: 'enum', values: ['service_load', 'hybrid_warn', 'hybrid_fail', 'only_scan'] },
   },
@@ -34,6 +33,7 @@ export const WORKER_KEYS: ConfigKeyTable = {
     listeners: 'set connect.ports.rest instead',
     'plugin.path': 'list the plugins under connect.plugins',
     'rest.extension.classes': DERIVED,
+    'topic.tracking.enable': 'a backup needs to know the topics of each connector',
     'connector.client.config.override.policy': 'each connector needs its own certificate',
   },
   patterns: [

@@ -103,7 +103,7 @@ function connectorActions(
   const config = renderConnectorConfig(connector, new Map(secrets.map(({ key, file }) => [key, file])), cluster);
   const unusedSecrets = secretFilesOf(name, workers).filter((file) => !secrets.some((secret) => secret.file === file));
   const action = { ...actionHead(host, 'connector', name), name, config, state, unusedSecrets };
-  if (deployed === null) return [{ ...action, summary: `create or update connector ${name}, once the workers respond` }];
+  if (deployed === null) return [{ ...action, summary: `create or update connector ${name}` }];
   if (current === undefined) return [{ ...action, summary: `create connector ${name}${state === 'running' ? '' : ` (${state})`}` }];
   const keys = changedKeys(current.config, config);
   const parts = [

@@ -1,13 +1,6 @@
 // connectors: lists the Kafka Connect connectors, and shows, restarts or resets one.
 import { setConnectorState, waitForConnector } from '../apply/connector-state.js';
-import {
-  HEALTH_LIMITS,
-  isSink,
-  reportedTargetState,
-  summarizeConnectors,
-  withSecretsHidden,
-  type ConnectorSummary,
-} from '../connect/index.js';
+import { isSink, reportedTargetState, summarizeConnectors, withSecretsHidden, type ConnectorSummary } from '../connect/index.js';
 import { connectorsSource } from '../connect/live.js';
 import { AppError, toAppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
@@ -80,8 +73,7 @@ function withWorkers<R>(
       cache = null;
       const state = await withProgressMessage(options.sink, 'Querying the Connect workers', () => current.read(connectorsSource));
       if (!state.ok) throw toAppError(state.cause ?? new Error(state.reason));
-      const limits = { ...HEALTH_LIMITS, ...run.cluster.thresholds['connect.tasks'] };
-      const summaries = summarizeConnectors(state.value, state.value.groups, resolved, limits);
+      const summaries = summarizeConnectors(state.value, state.value.groups, resolved);
       return state.value.connectors.flatMap((deployed) =>
         summaries.filter(({ name }) => name === deployed.name).map((summary) => ({ deployed, summary })),
       );

@@ -71,7 +71,7 @@ export async function monitor({ inventory, output, node, program, metrics, backu
   };
   const quorum = cluster.hosts.some(({ roles }) => roles.includes('zookeeper')) ? 'zookeeper' : 'kraft';
   const files = [
-    ...healthCheckFiles(quorum, placeholders),
+    ...healthCheckFiles(cluster, quorum, placeholders),
     ...(cluster.metrics === undefined ? [] : exporterFiles(cluster, quorum, placeholders)),
     ...(backup === undefined ? [] : renderFiles(BACKUP_FILES, { ...placeholders, ...backupPlaceholders(backup, placeholders.metrics) })),
   ];
@@ -86,15 +86,19 @@ export async function monitor({ inventory, output, node, program, metrics, backu
   return successOutcome(cluster.name, { output, files: files.map(({ name, use }) => ({ name, use })) });
 }
 
-const healthCheckFiles = (quorum: MetadataQuorumKind, placeholders: Placeholders): readonly MonitoringFile[] => [
-  { name: 'prometheus-rules.yaml', use: ADD_RULES, text: renderRules('prometheus-rules.yaml', quorum, placeholders) },
+const healthCheckFiles = ({ connect }: Cluster, quorum: MetadataQuorumKind, placeholders: Placeholders): readonly MonitoringFile[] => [
+  {
+    name: 'prometheus-rules.yaml',
+    use: ADD_RULES,
+    text: renderRules('prometheus-rules.yaml', [quorum, ...(connect ? ['connect'] : [])], placeholders),
+  },
   { name: 'grafana-dashboard.json', use: IMPORT_DASHBOARD, text: renderHealthDashboard(quorum) },
   ...renderFiles(SCHEDULING_FILES, placeholders),
 ];
 
 const exporterFiles = (cluster: Cluster, quorum: MetadataQuorumKind, placeholders: Placeholders): readonly MonitoringFile[] => [
   { name: 'prometheus-scrape.yaml', use: 'add it to scrape_config_files in prometheus.yml', text: renderScrapeConfig(cluster) },
-  { name: 'prometheus-kafka-rules.yaml', use: ADD_RULES, text: renderRules('prometheus-kafka-rules.yaml', quorum, placeholders) },
+  { name: 'prometheus-kafka-rules.yaml', use: ADD_RULES, text: renderRules('prometheus-kafka-rules.yaml', [quorum], placeholders) },
   { name: 'grafana-kafka-dashboard.json', use: IMPORT_DASHBOARD, text: renderExporterDashboard(quorum) },
 ];
 

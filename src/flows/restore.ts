@@ -62,6 +62,8 @@ export interface RestoreResult {
   readonly staging: boolean;
   readonly topics: readonly RestoredTopic[];
   readonly groups: readonly RestoredGroup[];
+  /** The source connectors whose offsets this run sets. */
+  readonly connectors: readonly string[];
   readonly hotList: boolean;
   /** The ACLs and quotas that the cluster lacks and the inventory does not manage. */
   readonly access: UnmanagedAccess & { readonly restored: boolean };
@@ -134,6 +136,7 @@ async function prepare(backup: Backup, options: RestoreOptions, target: RestoreT
       partitions: [],
     })),
     groups: [],
+    connectors: plan.connectors.map(({ name }) => name),
     hotList: false,
     access: { ...(await findUnmanagedAccess(backup.manifest, target)), restored: options.acls },
     notes: plan.notes,
@@ -158,6 +161,8 @@ async function apply(
   const groups = await withProgressMessage(target.sink, 'Restoring the group offsets', () =>
     restoreGroups(plan.groups, plan.topics, ledger, target, target.now + target.clock.now() - began),
   );
+  // Before the final configs, because the connectors of a finished topic are left alone.
+  for (const { name, offsets } of plan.connectors) await target.connect?.importOffsets(name, offsets);
   const hotList = await restoreHotList(plan.topics, target);
   await applyFinalConfigs(
     plan.topics.filter(({ isFinished }) => !isFinished),

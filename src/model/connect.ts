@@ -90,6 +90,12 @@ export interface ConnectAdmin {
   /** Succeeds if the connector does not exist. Its offsets stay. */
   delete(name: string): Promise<void>;
   offsets(name: string): Promise<readonly ConnectorOffset[]>;
+  /** The offsets as JSON text, in which large numbers stay exact. Null if there are none. */
+  exportOffsets(name: string): Promise<string | null>;
+  /** Replaces all offsets with those of `exportOffsets`. The connector must be stopped. */
+  importOffsets(name: string, offsets: string): Promise<void>;
+  /** The topics that the connector has used in this cluster. */
+  topics(name: string): Promise<readonly string[]>;
   /** The connector must be stopped. */
   resetOffsets(name: string): Promise<void>;
   files(host: HostName): Promise<ConnectorFiles>;

@@ -42,7 +42,7 @@ function accessLines({ access: { acls, quotas, restored }, applied }: RestoreRes
 }
 
 export function restoreResultLines(result: RestoreResult): readonly string[] {
-  const { topics, groups, staging, notes } = result;
+  const { topics, groups, connectors, staging, notes } = result;
   if (topics.length === 0) return ['No topic was restored.', ...accessLines(result), ...notes];
   const rows = topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partition, records, checksum }) => [`${name}/${partition}`, String(records), checksum]),
@@ -63,6 +63,9 @@ export function restoreResultLines(result: RestoreResult): readonly string[] {
       'record',
     )}. Every partition was read back and matches the backup.`,
     ...(restored === '' ? [] : [`Restored the offsets of ${restored}.`]),
+    ...(connectors.length === 0
+      ? []
+      : [`Restored the offsets of ${formatList(connectors)}. Set each state to running, and run "fams-ops provision".`]),
     ...(settled === '' ? [] : [`These groups already had their offsets: ${settled}.`]),
     ...(running === ''
       ? []

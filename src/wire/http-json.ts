@@ -14,8 +14,8 @@ export interface HttpRequest {
   readonly path: string;
   /** The Host header. */
   readonly authority: string;
-  /** Sent as JSON. */
-  readonly body?: object;
+  /** Sent as JSON. A string is JSON already. */
+  readonly body?: object | string;
   readonly tls?: Pick<ConnectionOptions, 'ca' | 'cert' | 'key' | 'host'>;
 }
 
@@ -72,6 +72,6 @@ function exchange(
       response.once('end', () => resolve({ status, text: Buffer.concat(chunks).toString('utf8') }));
     });
     outgoing.on('error', reject);
-    outgoing.end(body && JSON.stringify(body));
+    outgoing.end(typeof body === 'object' ? JSON.stringify(body) : body);
   });
 }

@@ -1,7 +1,8 @@
 # Part of facts.sh: finds serious errors that each service has logged since its process started.
 log_end=262144 # bytes to search at the end of each log
 max_lines=50   # lines to report per log
-error_pattern='(^|[^A-Za-z])FATAL([^A-Za-z]|$)|OutOfMemoryError|No space left on device|Too many open files|[Hh]alting due to|Error due to'
+# "FATAL:" is not a log level. PostgreSQL's messages start with it, and a connector logs them.
+error_pattern='(^|[^A-Za-z])FATAL([^A-Za-z:]|$)|OutOfMemoryError|No space left on device|Too many open files|[Hh]alting due to|Error due to'
 
 # a_log N SINCE PATH: queues the log of a running service for the search. SINCE is the process start time in epoch seconds.
 logs='' log_places=''

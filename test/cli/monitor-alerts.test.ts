@@ -50,6 +50,10 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     [`fams_ops_check_status{${VERIFY},check="kafka.log-dirs",target="a/kafka"}`]: [0, 2],
     [`fams_ops_check_status{${VERIFY},check="kafka.isr",target="t"}`]: [2, 2],
   }),
+  ConnectWorkerDown: fromVerify({ [`fams_ops_check_status{${VERIFY},check="connect.workers",target="a/connect"}`]: [0, 1] }),
+  ConnectorNotProgressing: fromVerify({
+    [`fams_ops_check_status{${VERIFY},check="connect.tasks",target="connector orders"}`]: [0, (minute) => (minute % 8 < 4 ? 1 : 2)],
+  }),
   ZooKeeperMemberIsOff: fromVerify({ [`zk_up{${VERIFY},zk_host="a:2181"}`]: [1, 0] }),
   FamsOpsBackupTooOld: {
     series: { [`fams_ops_backup_last_success_timestamp_seconds{${VERIFY}}`]: [now, -4 * 3600] },
@@ -146,7 +150,8 @@ let sandbox: CliSandbox;
 beforeAll(async () => {
   sandbox = new CliSandbox();
   for (const version of VERSIONS) {
-    sandbox.write('fams.yaml', `cluster: fams\nkafka: { version: ${version} }\nmetrics: true\nhosts: [127.0.0.1]\n`);
+    const host = version === '0.8.2.1' ? '127.0.0.1' : '{ address: 127.0.0.1, roles: [controller, kafka, connect] }';
+    sandbox.write('fams.yaml', `cluster: fams\nkafka: { version: ${version} }\nmetrics: true\nhosts: [${host}]\n`);
     expect(await sandbox.run('monitor', '-o', version, '-i', 'fams.yaml', '--backup', 'backups')).toMatchObject({ code: 0 });
   }
 }, 120_000);

@@ -22,6 +22,7 @@ import {
   errorMessageIn,
   offsetsSchema,
   parseResponse,
+  topicsSchema,
   validationSchema,
 } from './responses.js';
 import { WorkerClient } from './worker.js';
@@ -67,7 +68,8 @@ async function fromFirstWorker<T>(workers: readonly WorkerClient[], read: (worke
 /** A worker that is not in the group would answer from an outdated copy of the connectors. */
 export async function requireHealthy(worker: WorkerClient): Promise<WorkerClient> {
   const { status, text } = await worker.send({ method: 'GET', path: '/health' }, READ_MS + 4000);
-  if (status !== 200) throw requestError(errorMessageIn(text));
+  // The listener opens before the worker has registered its resources.
+  if (status !== 200) throw requestError(status === 404 ? 'the worker is starting' : errorMessageIn(text));
   return worker;
 }
 
@@ -101,6 +103,8 @@ export function createConnectAdmin(resolved: ResolvedInstances, live: LiveCluste
     return { conf: hostDirsOf(cluster, host).conf, secrets: secretsDirOf(cluster, host) };
   };
   const pathOf = (name: string, rest = ''): string => `/connectors/${encodeURIComponent(name)}${rest}`;
+  const resetOffsets = (name: string): Promise<void> =>
+    change(`reset the offsets of connector ${name}`, { method: 'DELETE', path: pathOf(name, '/offsets') });
 
   return {
     connectors: async () =>
@@ -128,7 +132,17 @@ export function createConnectAdmin(resolved: ResolvedInstances, live: LiveCluste
     delete: (name) => change(`delete connector ${name}`, { method: 'DELETE', path: pathOf(name) }, [404]),
     offsets: async (name) =>
       parsed(offsetsSchema, await send({ method: 'GET', path: pathOf(name, '/offsets') }), `read the offsets of connector ${name}`),
-    resetOffsets: (name) => change(`reset the offsets of connector ${name}`, { method: 'DELETE', path: pathOf(name, '/offsets') }),
+    async exportOffsets(name) {
+      const response = await send({ method: 'GET', path: pathOf(name, '/offsets') });
+      return parsed(offsetsSchema, response, `read the offsets of connector ${name}`).length === 0 ? null : response.text;
+    },
+    async importOffsets(name, offsets) {
+      await resetOffsets(name);
+      await change(`set the offsets of connector ${name}`, { method: 'PATCH', path: pathOf(name, '/offsets'), body: offsets });
+    },
+    topics: async (name) =>
+      parsed(topicsSchema, await send({ method: 'GET', path: pathOf(name, '/topics') }), `list the topics of connector ${name}`),
+    resetOffsets,
     async files(host) {
       const { conf, secrets } = dirsOf(host);
       return parseFiles(await runScript(host, 'connector-files', [conf, secrets], 'list the files of the connectors'));

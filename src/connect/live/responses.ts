@@ -57,6 +57,10 @@ export const offsetsSchema: z.ZodType<readonly ConnectorOffset[]> = z
   .object({ offsets: z.array(z.object({ partition: pluginData, offset: pluginData })) })
   .transform(({ offsets }) => offsets);
 
+export const topicsSchema: z.ZodType<readonly string[]> = z
+  .record(z.string(), z.object({ topics: z.array(z.string()) }))
+  .transform((all) => Object.values(all).flatMap(({ topics }) => topics));
+
 export const activitySchema: z.ZodType<readonly TaskActivity[]> = z.array(
   z.object({
     connector: z.string(),
@@ -80,6 +84,8 @@ export function parseResponse<T>(schema: z.ZodType<T>, text: string): T | null {
   }
 }
 
-/** The first line of the message in an error response. */
+/** The message of an error response, in one line. The web server's own errors are HTML pages. */
 export const errorMessageIn = (text: string): string =>
-  (parseResponse(z.object({ message: z.string() }), text)?.message ?? text).replace(/\s+/g, ' ').slice(0, 1000);
+  (parseResponse(z.object({ message: z.string() }), text)?.message ?? /<title>(.*)<\/title>/.exec(text)?.[1] ?? text)
+    .replace(/\s+/g, ' ')
+    .slice(0, 1000);

@@ -15,6 +15,7 @@ import { errorMessageOf } from '../../errors/reason.js';
 import type { FlowOptions } from '../run/options.js';
 import { withProgressMessage } from '../run/phase.js';
 import { couldNotRead, readGroups, readSourceState, restoreInto, type SourceState, type SourceTopic } from './cluster-state.js';
+import { mergeConnectors, readSourceConnectors } from './connectors.js';
 import { reviewGaps } from './gaps.js';
 import type { LogAccess } from './partition-log.js';
 import { setAsideDamagedFiles } from './repair.js';
@@ -63,13 +64,21 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
     ids = await source.log.ids();
   }
   const readRestores = await restoreReader(source, dir);
+  const unread: string[] = [];
+  const connectorOffsets = await (source.connect === undefined ? Promise.resolve([]) : readSourceConnectors(source.connect, now)).catch(
+    (error: unknown) => {
+      flow.signal.throwIfAborted();
+      unread.push(couldNotRead('the offsets of the connectors', errorMessageOf(error)));
+      return [];
+    },
+  );
   const state = await withProgressMessage(flow.sink, 'Reading topics and groups', () =>
     readSourceState(source, ids, request, previous, readRestores),
   );
   const { copies: before, hasLostDetails = false } =
     previous === null ? await rebuildCopies(dir, state.existing, now) : { copies: previous.copies };
   if (isCheckDue && previous === null) await setAsideDamagedFiles(dir, before, flow);
-  const report: Report = { failures: [], missing: [...state.missing, ...(hasLostDetails ? [REBUILT_MANIFEST] : [])], notes: [] };
+  const report: Report = { failures: [], missing: [...unread, ...state.missing, ...(hasLostDetails ? [REBUILT_MANIFEST] : [])], notes: [] };
   if (previous === null && before.length > 0 && !hasLostDetails)
     report.notes.push('The directory had no intact manifest, so this run continued after its data files.');
   const { clockOffsetMs } = source;
@@ -83,12 +92,17 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   report.notes.push(...deletionNotes(before, pruned.copies, state));
   const gaps = await reviewGaps(pruned.copies, request);
   const isReported = ({ topic, closedAt }: TopicCopy): boolean => closedAt === null && !matchesAnyPattern(topic, request.exclude);
+  const { connectors, notes } = mergeConnectors(previous?.connectors ?? [], connectorOffsets, {
+    existing: state.selectable,
+    saved: new Set(gaps.copies.flatMap((copy) => (copy.lastBackup === now && copy.failures.length === 0 ? [copy.topic] : []))),
+  });
   const manifest: Manifest = {
     at: now,
     identity,
     checkedAt: isCheckDue ? now : previous?.checkedAt,
     patterns: [...new Set([...(previous?.patterns ?? []), ...request.topics])],
     copies: [...gaps.copies],
+    ...(connectors.length > 0 && { connectors: [...connectors] }),
     acls: state.acls,
     quotas: state.quotas,
     missing: [...new Set([...report.missing, ...report.failures, ...gaps.copies.filter(isReported).flatMap(({ failures }) => failures)])],
@@ -101,7 +115,7 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
     ...summary,
     prunedBytes: pruned.bytes,
     missing: [...summary.missing, ...gaps.problems],
-    notes: [...report.notes, ...gaps.notes],
+    notes: [...report.notes, ...gaps.notes, ...notes],
   };
 }
 

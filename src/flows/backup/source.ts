@@ -5,6 +5,7 @@ import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { currentSeriesOf } from '../../cluster/offset-samples/rate.js';
 import { HOT_LIST_SNAPSHOT_TOPIC } from '../../cluster/snapshot-topic.js';
 import { withTopicDefaults } from '../../cluster/topic-settings.js';
+import { createConnectAdmin } from '../../connect/live.js';
 import { medianHostTime } from '../../evidence/cluster-clock.js';
 import { kafkaGenerationOf } from '../../kafka/index.js';
 import { createAdmin, readOffsetSamples } from '../../kafka/live.js';
@@ -17,6 +18,7 @@ import { HOUR_MS } from '../../model/units.js';
 import { readCommittedSnapshot } from '../../streaming/live.js';
 import { readBrokerConfigs } from '../topics/broker-configs.js';
 import type { KafkaAdminContext } from '../run/kafka-context.js';
+import type { ConnectorReader } from './connectors.js';
 import { readRestoreRecords, type RestoreRecordsRead } from './restore-records.js';
 import { DATA_REQUEST_MS } from './transfer.js';
 
@@ -35,6 +37,8 @@ export interface BackupSource extends ReadOnlyCluster {
   readonly restoreRecords: () => Promise<RestoreRecordsRead>;
   /** Null if records have their own timestamps, or there are no samples. @param since time of the previous backup, or 0 */
   readonly samples: (since: number) => Promise<OffsetSamples | null>;
+  /** Absent if the cluster has no Connect worker. */
+  readonly connect?: ConnectorReader;
   readonly hotList: () => Promise<{ readonly topic: string; readonly snapshot: Buffer } | null>;
 }
 
@@ -52,6 +56,7 @@ export function inventorySource({ cluster, connections, resolved, live, facts, m
       const { topics } = withTopicDefaults({ ...metadata, topics: selected }, await readBrokerConfigs(admin, resolved, facts));
       return new Map(topics.map((topic) => [topic.name, { ok: true, value: topic }]));
     },
+    ...(cluster.connect !== undefined && { connect: createConnectAdmin(resolved, live) }),
     clock: systemClock,
     clockOffsetMs: medianHostTime(facts) - Date.now(),
     brokerStarts: [...facts]

@@ -12,9 +12,10 @@ export function renderMonitoringFile(name: string, values: Placeholders): string
   return fillTemplate(template, Object.fromEntries(Object.entries(values).filter(([value]) => template.includes(`\${${value}}`))));
 }
 
-/** The common rule groups, followed by those of the generation. */
-export const renderRules = (name: string, quorum: MetadataQuorumKind, values: Placeholders): string =>
-  renderMonitoringFile(name, values) + renderMonitoringFile(`${quorum}/${name}`, values).replace(/^(?=.)/gm, '  ');
+/** The common rule groups, followed by those in each of the folders. */
+export const renderRules = (name: string, folders: readonly string[], values: Placeholders): string =>
+  renderMonitoringFile(name, values) +
+  folders.map((folder) => renderMonitoringFile(`${folder}/${name}`, values).replace(/^(?=.)/gm, '  ')).join('');
 
 const dashboardSchema = z.looseObject({ tags: z.array(z.string()), panels: z.array(z.unknown()) });
 

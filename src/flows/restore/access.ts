@@ -1,6 +1,6 @@
 // The ACLs and quotas in a backup that the target lacks and that its inventory does not manage.
 import type { Manifest } from '../../backup/manifest.js';
-import { isComponentUser } from '../../cluster/component-users.js';
+import { componentUsers, isComponentUser } from '../../cluster/component-users.js';
 import { quotaEntityName } from '../../cluster/quotas.js';
 import { indexByName } from '../../cluster/topics.js';
 import type { Acl, ClientQuota } from '../../model/acls.js';
@@ -23,10 +23,11 @@ export async function findUnmanagedAccess(
   const presentAcls = new Set((await admin.users.listAcls()).map(identify));
   const presentQuotas = new Set((await admin.users.read()).quotas?.map(quotaEntityName));
   const users = indexByName(cluster.users);
+  const derived = indexByName(componentUsers({ cluster, specs }));
   // Deny and per-host ACLs are never managed, even for a user in the inventory.
   const isManaged = ({ principal, permission, host }: Acl): boolean => {
     const name = principal.replace(/^User:/, '');
-    return (users.has(name) || isComponentUser(name, specs)) && permission === 'Allow' && host === '*';
+    return (users.has(name) || isComponentUser(name, specs) || derived.has(name)) && permission === 'Allow' && host === '*';
   };
   const hasManagedQuota = ({ entity }: ClientQuota): boolean =>
     Object.keys(entity).length === 1 && users.get(entity['user'] ?? '')?.quota !== undefined;

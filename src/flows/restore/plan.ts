@@ -1,11 +1,13 @@
 // Plans a restore: refuses what cannot work, and lists what the user should know first.
 import type { Backup } from '../../backup/directory.js';
+import type { SavedConnector } from '../../backup/manifest.js';
 import { firstRecordsOf, timeRangeOf, type TimeRange } from '../../backup/partition-reader.js';
 import { KAFKA_INTERNAL_TOPICS } from '../../cluster/internal-topics.js';
 import { AppError } from '../../errors/app-error.js';
 import { unlistedFileNotes } from '../backup/gaps.js';
 import { inspectCopies } from '../backup/repair.js';
 import { chooseCopy, otherCopyNotes, restoredStateNotes, selectTopics } from './choose.js';
+import { planConnectorRestore } from './connectors.js';
 import { requireRecordsFit } from './fit.js';
 import { groupNotes } from './group-notes.js';
 import { readTargetGroups, translateGroups, type TranslatedGroup } from './groups.js';
@@ -16,6 +18,7 @@ import { copyProblems, missingRecordNotes, settingNotes, untilNotes } from './to
 export interface RestorePlan {
   readonly topics: readonly (TopicRestore & { readonly timeRange: TimeRange | null })[];
   readonly groups: readonly TranslatedGroup[];
+  readonly connectors: readonly SavedConnector[];
   /** Whether the backup has everything that its last run was to save. */
   readonly isComplete: boolean;
   readonly notes: readonly string[];
@@ -52,10 +55,12 @@ export async function planRestore(backup: Backup, request: RestoreRequest, targe
     ),
   );
   const groups = request.staging ? [] : await translateGroups(topics);
-  requireWork(topics, groups, request);
+  const declared = target.resolved.cluster.connect?.connectors.map(({ name }) => name) ?? [];
+  const { connectors, notes: connectorNotes } = await planConnectorRestore(backup.manifest, topics, request, { ...target, declared });
+  if (connectors.length === 0) requireWork(topics, groups, request);
   if (!request.staging) notes.push(...groupNotes(topics, groups, await readTargetGroups(target), target.now));
   const partial = [...problems].map((reason) => `The last backup was partial. ${reason}`);
-  return { topics, groups, isComplete: problems.size === 0, notes: [...partial, ...notes] };
+  return { topics, groups, connectors, isComplete: problems.size === 0, notes: [...partial, ...notes, ...connectorNotes] };
 }
 
 function requireOrdinaryTopic(name: string, { resolved }: RestoreTarget): void {

@@ -17,6 +17,7 @@ import { DATA_REQUEST_MS, Retrier } from '../backup/transfer.js';
 import type { Run } from '../run/run.js';
 import { readBrokerConfigs } from '../topics/broker-configs.js';
 import { requireClusterMetadata } from '../run/kafka-context.js';
+import type { ConnectorWriter } from './connectors.js';
 
 export interface RestoreTarget {
   readonly sink: EventSink;
@@ -25,6 +26,8 @@ export interface RestoreTarget {
   readonly resolved: ResolvedCluster;
   readonly live: LiveCluster;
   readonly admin: KafkaAdmin;
+  /** Absent if the cluster has no Connect worker. */
+  readonly connect?: ConnectorWriter;
   readonly retrier: Retrier;
   /** The topics include the configs that they inherit. */
   readonly metadata: ClusterMetadata;
@@ -56,6 +59,7 @@ export async function observeTarget(run: Run): Promise<RestoreTarget> {
     resolved,
     live,
     admin,
+    ...(resolved.cluster.connect !== undefined && { connect: run.dependencies.createConnectAdmin(resolved, live) }),
     retrier: new Retrier(admin, live.signal, clock),
     metadata: withTopicDefaults(metadata, configs),
     defaults: Object.fromEntries([...topicDefaults].map(([key, { value }]) => [key, value ?? ''])),

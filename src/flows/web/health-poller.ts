@@ -1,4 +1,6 @@
 // Polls cluster health more cheaply than a full verify: while nothing changes, each check's result is cached until it expires.
+import { summarizeConnectors } from '../../connect/index.js';
+import { connectorsSource } from '../../connect/live.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { consumerGroupsSource, metadata } from '../../kafka/live.js';
 import { facts } from '../../evidence/sources.js';
@@ -52,7 +54,11 @@ export class HealthPoller {
     this.snapshot = { resolved: result.resolved, facts: hostFacts, metadata: result.evidence.cluster(metadata) };
     // Not every poll reads the consumer groups; keep the previous member counts when this one did not.
     const groupEvidence = result.evidence.cluster(consumerGroupsSource);
+    const connect = result.evidence.cluster(connectorsSource);
     this.last = {
+      ...(this.cluster.connect !== undefined && {
+        connectors: connect.ok ? { ok: true, value: summarizeConnectors(connect.value, connect.value.groups, result.resolved) } : connect,
+      }),
       verdict: now,
       since: firstSeenTimes(now.checks, this.last, Date.now()),
       components: result.resolved.components,

@@ -1,4 +1,6 @@
 // Data model of the dashboard: the latest value of each section, when it was read, and the last error.
+import type { ConnectorSummary } from '../../connect/index.js';
+import type { ReadResult } from '../../model/read-result.js';
 import type { HostName, ComponentName } from '../../model/cluster.js';
 import type { DiskFacts, ServiceFacts } from '../../model/facts.js';
 import type { ClusterHistory } from '../../model/history.js';
@@ -39,6 +41,8 @@ export interface HealthOverview {
   readonly hosts: readonly HostOverview[];
   /** Member count by consumer group, as read by the health checks. */
   readonly consumers: ReadonlyMap<string, number>;
+  /** Absent if the cluster has no Connect worker. */
+  readonly connectors?: ReadResult<readonly ConnectorSummary[]>;
 }
 
 export interface HostOverview {

@@ -1,9 +1,10 @@
 // kafka.lag: consumer groups keep up with the producers.
-import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, conditional, destroys } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, conditional, destroys, reads } from '../../evidence/findings.js';
 import { pluralize, formatList } from '../../errors/format.js';
 import { check } from '../../evidence/check.js';
 import type { Finding } from '../../model/check.js';
 import type { ConsumerGroup, GroupPartitionOffsets } from '../../model/observed.js';
+import { componentUsers } from '../../cluster/component-users.js';
 import { lagExcludingMarkers, lagOf, withoutConsoleGroups } from '../../cluster/consumer-lag.js';
 import { hasMembers, isGroupActive } from '../../cluster/group-activity.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
@@ -27,10 +28,12 @@ export const kafkaLag = check({
     'groups" lists those too. On Kafka 4, all group types are checked. A group that commits without members counts as active for five ' +
     'minutes after a commit, or longer if it regularly commits at longer intervals. Lag that consists only of transaction markers is ' +
     'not a warning.',
-  judge: ({ groups: { groups, missing, now } }, _resolved, _placed, limits) => {
-    const findings = withoutConsoleGroups(groups).flatMap((group) =>
-      partitionsByTopic(group).map((partitions) => judgeTopic(group, isGroupActive(group, now), partitions, limits.warnRecords)),
-    );
+  judge: ({ groups: { groups, missing, now } }, resolved, _placed, limits) => {
+    const owned = new Set(componentUsers(resolved).flatMap(({ ownedGroups = [] }) => ownedGroups));
+    const findings = withoutConsoleGroups(groups).flatMap((group) => {
+      const state = { active: isGroupActive(group, now), isOwned: owned.has(group.name) };
+      return partitionsByTopic(group).map((partitions) => judgeTopic(group, state, partitions, limits.warnRecords));
+    });
     if (missing.length > 0)
       return [...findings, unknown(CLUSTER_FINDING_TARGET, missing.join(' '), 'See the kafka.leader and kafka.metadata checks.')];
     return findings.length > 0 ? findings : [ok(CLUSTER_FINDING_TARGET, 0, 'no group has committed an offset')];
@@ -46,12 +49,25 @@ const partitionsByTopic = (group: ConsumerGroup): readonly (readonly GroupPartit
 const formatPartitions = (partitions: readonly GroupPartitionOffsets[]): string =>
   formatList(partitions.map(({ partition }) => String(partition)));
 
-/** @param active whether the group has active consumers; null if unknown */
-function judgeTopic(group: ConsumerGroup, active: boolean | null, partitions: readonly GroupPartitionOffsets[], limit: number): Finding {
+interface GroupState {
+  /** Whether the group has active consumers; null if unknown. */
+  readonly active: boolean | null;
+  /** Whether a sink connector of the inventory keeps its offsets in the group. */
+  readonly isOwned: boolean;
+}
+
+function judgeTopic(
+  group: ConsumerGroup,
+  { active, isOwned }: GroupState,
+  partitions: readonly GroupPartitionOffsets[],
+  limit: number,
+): Finding {
   const name = escapeInvisibleChars(group.name);
   const topic = partitions[0]?.topic ?? '';
   const target = `${name}/${topic}`;
-  const deleteHint = remedy`If the group is no longer used, run ${conditional(destroys('fams-ops groups delete', ...groupNameArgs(group.name)))}.`;
+  const deleteHint = isOwned
+    ? remedy`The group belongs to a connector: see ${reads('fams-ops connectors')}.`
+    : remedy`If the group is no longer used, run ${conditional(destroys('fams-ops groups delete', ...groupNameArgs(group.name)))}.`;
   const truncated = partitions.filter(({ committed, earliest }) => earliest !== null && committed !== null && committed < earliest);
   // An unknown lag counts as 0. That is safe because the code below checks for unknown lags before it uses `total`.
   const lag = (partition: GroupPartitionOffsets): number => lagOf(partition) ?? 0;

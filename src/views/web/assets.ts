@@ -7,8 +7,8 @@ const CSS = 'text/css; charset=utf-8';
 const JAVASCRIPT = 'text/javascript; charset=utf-8';
 const STYLES = ['theme', 'page', 'state', 'parts'];
 const SCRIPTS = [
-  ...['address', 'clock', 'command', 'elements', 'format', 'groups', 'hosts', 'hot', 'lines', 'merge', 'page', 'palette', 'points'],
-  ...['state', 'stream', 'table', 'timeline', 'topics', 'words'],
+  ...['address', 'clock', 'command', 'connectors', 'elements', 'format', 'groups', 'hosts', 'hot', 'lines', 'merge', 'page', 'palette'],
+  ...['points', 'state', 'stream', 'table', 'timeline', 'topics', 'words'],
 ];
 
 const FILES: Readonly<Record<string, string>> = {

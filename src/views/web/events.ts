@@ -39,7 +39,7 @@ export interface FindingView {
   /** Time of the first poll that reported the finding; omitted if it already existed at startup. */
   readonly since?: number;
   /** The dashboard section and table row that show the finding's target. */
-  readonly place?: { readonly section: 'hosts' | 'topics' | 'groups'; readonly name: string };
+  readonly place?: { readonly section: 'hosts' | 'topics' | 'groups' | 'connectors'; readonly name: string };
 }
 
 export interface FindingGroupView {
@@ -133,6 +133,23 @@ export interface GroupsView {
   readonly rows: RowsByName<GroupView>;
 }
 
+export interface ConnectorView {
+  readonly status: DisplayStatus;
+  readonly message: string;
+  readonly tasks: number;
+  /** The tasks that Connect reports as running. */
+  readonly running: number;
+  /** Records since the tasks started. */
+  readonly records?: number;
+  /** A sink's consumer lag in records. */
+  readonly lag?: number;
+  readonly workers: readonly string[];
+}
+
+export interface ConnectorsView {
+  readonly rows: RowsByName<ConnectorView>;
+}
+
 export interface HistoryEventView {
   readonly at: number;
   /** Who made the change; omitted for changes made outside fams-ops. */
@@ -181,6 +198,7 @@ export interface DashboardState {
   readonly hosts?: DashboardSectionData<HostsView>;
   readonly topics?: DashboardSectionData<TopicsView>;
   readonly groups?: DashboardSectionData<GroupsView>;
+  readonly connectors?: DashboardSectionData<ConnectorsView>;
   readonly history?: DashboardSectionData<HistoryView>;
   readonly hot?: DashboardSectionData<HotListView>;
   readonly hotLines?: TimeSeriesByName;

@@ -25,7 +25,7 @@ import type {
 } from './events.js';
 import { groupFindingsByRemedy, type FindingGroup } from './faults.js';
 import { splitRemedyAtCommands } from './remedy.js';
-import { dashboardRowOfFinding, toGroupsView, toHostsView, toTopicsView } from './tables.js';
+import { dashboardRowOfFinding, toConnectorsView, toGroupsView, toHostsView, toTopicsView } from './tables.js';
 import { roundToHundredths, sanitizeDisplayName, sanitizeDisplayText } from './text.js';
 
 const MAX_FAULTS = 20;
@@ -57,6 +57,11 @@ export function createDashboardStateMapper({
   const groups = memoizeLast((part: DashboardSectionState<readonly GroupSummary[]>, { seen }: DashboardSectionState<HealthOverview>) =>
     toSection(part, (polled) => toGroupsView(polled, seen)),
   );
+  const connectors = memoizeLast(({ seen, at, failure }: DashboardSectionState<HealthOverview>) => {
+    const read = seen?.connectors;
+    if (read === undefined) return {};
+    return toSection({ seen: read.ok ? read.value : null, at, failure: read.ok ? failure : read.reason }, toConnectorsView);
+  });
   const history = memoizeLast((part: DashboardSectionState<ClusterHistory>) => toSection(part, toHistoryView));
   const hot = memoizeLast((part: DashboardSectionState<HotListTrend>) => toSection(part, toHotListView));
   const hotLines = memoizeLast(({ seen }: DashboardSectionState<HotListTrend>) => (seen === null ? {} : toSeries(seen.lines)));
@@ -69,6 +74,7 @@ export function createDashboardStateMapper({
     topics: topics(overview.topics, overview.look),
     topicLines: topicLines(overview.topics),
     groups: groups(overview.groups, overview.look),
+    connectors: connectors(overview.look),
     history: history(overview.history),
     hot: hot(overview.hot),
     hotLines: hotLines(overview.hot),

@@ -1,4 +1,5 @@
-// Dashboard tables of hosts, topics and consumer groups. Rows take their status from the findings, so that both agree.
+// Dashboard tables of hosts, topics, consumer groups and connectors. Rows take their status from the findings, so that both agree.
+import type { ConnectorSummary } from '../../connect/index.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { CLUSTER_FINDING_TARGET } from '../../evidence/findings.js';
 import type { GroupSummary } from '../../flows/groups/summary.js';
@@ -7,13 +8,24 @@ import type { TopicOverview, TopicsOverview } from '../../flows/web/topics.js';
 import type { CheckReport } from '../../model/check.js';
 import { HOUR_MS } from '../../model/units.js';
 import { formatUnreadablePartitions } from '../groups.js';
-import type { FindingView, GroupView, GroupsView, HostView, HostsView, TopicView, TopicsView, DisplayStatus } from './events.js';
+import type {
+  ConnectorsView,
+  FindingView,
+  GroupView,
+  GroupsView,
+  HostView,
+  HostsView,
+  TopicView,
+  TopicsView,
+  DisplayStatus,
+} from './events.js';
 import { roundToHundredths, sanitizeDisplayName, sanitizeDisplayText } from './text.js';
 
 type RowRef = NonNullable<FindingView['place']>;
 
 /** Findings of the consumer lag check have `group/topic` as their target and the lag in records as their value. */
 const LAG_CHECK = 'kafka.lag';
+const CONNECTOR_TARGET = 'connector ';
 /** A topic is shown as healthy only if these checks gave a result other than unknown. */
 const PARTITION_CHECKS = ['kafka.leader', 'kafka.isr'];
 const MAX_TOPICS_PER_GROUP = 12;
@@ -23,6 +35,8 @@ export function dashboardRowOfFinding({ id, target }: CheckReport, hosts: Readon
   if (target === CLUSTER_FINDING_TARGET) return null;
   // Handle lag findings first, because a consumer group id may contain slashes or look like a host name.
   if (id === LAG_CHECK) return { section: 'groups', name: target.replace(/\/[^/]*$/, '') };
+  if (id.startsWith('connect.') && target.startsWith(CONNECTOR_TARGET))
+    return { section: 'connectors', name: target.slice(CONNECTOR_TARGET.length) };
   const [, partitioned] = /^([\w.-]+)\/\d+$/.exec(target) ?? [];
   const [host = ''] = target.split('/');
   if (partitioned === undefined && hosts.has(host)) return { section: 'hosts', name: host };
@@ -138,4 +152,21 @@ function checkedGroup(reports: readonly CheckReport[], members: number | undefin
     ...(lags.length < reports.length && { atLeast: true }),
     ...(behindMs !== undefined && { behindMs }),
   };
+}
+
+export function toConnectorsView(connectors: readonly ConnectorSummary[]): ConnectorsView {
+  const rows = connectors.map(({ name, status, message, tasks, lag }) => {
+    const counts = tasks.flatMap(({ records }) => records ?? []);
+    const row = {
+      status: worstStatus([{ status }], 'ok'),
+      message: sanitizeDisplayText(message),
+      tasks: tasks.length,
+      running: tasks.filter(({ state }) => state === 'running').length,
+      ...(counts.length > 0 && { records: counts.reduce((sum, count) => sum + count) }),
+      ...(lag !== null && { lag }),
+      workers: [...new Set(tasks.flatMap(({ worker }) => worker ?? []))].map(sanitizeDisplayName),
+    };
+    return [sanitizeDisplayName(name), row] as const;
+  });
+  return { rows: Object.fromEntries(rows) };
 }

@@ -1,0 +1,53 @@
+// The offsets of source connectors in a backup. Those of a sink are the offsets of its consumer group.
+//
+// Invariant: every record that a connector wrote before its saved offsets is in the same backup. So the offsets are read before the
+// topics, and replace the earlier ones only if this run has saved all topics of the connector.
+import type { SavedConnector } from '../../backup/manifest.js';
+import { formatList } from '../../errors/format.js';
+import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import type { ConnectAdmin } from '../../model/connect.js';
+
+export type ConnectorReader = Pick<ConnectAdmin, 'connectors' | 'exportOffsets' | 'topics'>;
+
+export async function readSourceConnectors(connect: ConnectorReader, at: number): Promise<readonly SavedConnector[]> {
+  const sources = (await connect.connectors()).filter(({ type }) => type !== 'sink');
+  const read = await Promise.all(
+    sources.map(async ({ name }) => {
+      const offsets = await connect.exportOffsets(name);
+      // A connector of a rebuilt cluster has no offsets until they are restored, and must not replace the saved ones.
+      return offsets === null ? [] : [{ name, at, offsets, topics: [...(await connect.topics(name))] }];
+    }),
+  );
+  return read.flat();
+}
+
+interface RunTopics {
+  /** The topics of the cluster that can be backed up. */
+  readonly existing: readonly string[];
+  /** Those that this run has saved up to their end. */
+  readonly saved: ReadonlySet<string>;
+}
+
+/** A connector that was not read keeps its entry, as a deleted topic keeps its records. */
+export function mergeConnectors(
+  previous: readonly SavedConnector[],
+  read: readonly SavedConnector[],
+  { existing, saved }: RunTopics,
+): { readonly connectors: readonly SavedConnector[]; readonly notes: readonly string[] } {
+  const connectors = new Map(previous.map((one) => [one.name, one]));
+  const notes: string[] = [];
+  for (const connector of read) {
+    const { name } = connector;
+    const earlier = connectors.get(name);
+    // Connect knows a topic only once the connector has written to it in this cluster. Without any, it may be each of them.
+    const known = new Set([...(earlier?.topics ?? []), ...connector.topics]);
+    const topics = existing.filter((topic) => known.size === 0 || known.has(topic));
+    const unsaved = topics.filter((topic) => !saved.has(topic));
+    if (unsaved.length === 0 && topics.length > 0) connectors.set(name, { ...connector, topics });
+    else if (unsaved.length < topics.length)
+      notes.push(
+        `The offsets of connector ${escapeInvisibleChars(name)} were not saved, because this run did not save ${formatList(unsaved)}.`,
+      );
+  }
+  return { connectors: [...connectors.values()], notes };
+}
