@@ -54,6 +54,19 @@ const PROVISIONED = {
   next: 'fams-ops launch',
   verify: VERDICT,
 };
+const CONNECTOR = {
+  name: 'orders-copy',
+  type: 'sink',
+  state: 'running',
+  worker: '192.168.1.1',
+  status: 'ok',
+  message: '1 task running',
+  fix: '',
+  commands: [],
+  lag: 12,
+  tasks: [{ id: 0, state: 'running', worker: '192.168.1.2', records: 5000, idleMs: 240, restarts: 0, lastError: null }],
+};
+const CONNECTOR_CHANGE = { example: CONNECTOR, notesOnly: true, notes: 'The connector after the change, as one entry of `connectors`.' };
 const SERVICES = { ...CHANGES, unreachable: [] };
 const SERVICES_NOTES = '`changes`, `actions` and `unreachable`, as for `provision`.';
 const REASSIGNMENT = { topic: 'user-behavior-topic', partition: 0, from: [0, 1, 2], to: [3, 1, 2], bytes: 1048576, outcome: 'changed' };
@@ -279,6 +292,27 @@ export const RESULTS = {
     example: { format: 'nftables', hosts: [{ host: '192.168.1.1', rules: '#!/usr/sbin/nft -f\n...' }] },
     notes: '`rules` is a script for `nft -f`, or a shell script with `--format iptables`.',
   },
+  connectors: {
+    example: { connectors: [CONNECTOR], missing: [] },
+    notes: [
+      '`state` is what Connect reports. `status`, `message`, `fix` and `commands` are those of the `connect.tasks` check.',
+      "`lag` is a sink's consumer lag in records, and null for a source. `records` counts from the start of the task.",
+      '`missing` names the connectors of the inventory that do not exist yet.',
+    ],
+  },
+  'connectors reset': CONNECTOR_CHANGE,
+  'connectors restart': CONNECTOR_CHANGE,
+  'connectors show': {
+    example: {
+      ...CONNECTOR,
+      config: { name: 'orders-copy', topics: 'db.public.orders' },
+      offsets: [{ partition: { kafka_topic: 'db.public.orders', kafka_partition: 0 }, offset: { kafka_offset: 5000 } }],
+      offsetsError: null,
+    },
+    notes: [
+      'The keys in `partition` and `offset` depend on the plugin. `offsets` is null if they could not be read; `offsetsError` says why.',
+    ],
+  },
   groups: {
     example: {
       topic: null,
@@ -475,6 +509,7 @@ export const RESULTS = {
         },
       ],
       groups: [{ name: 'billing', outcome: 'restored', offsets: [{ topic: 'orders', partition: 0, offset: 4200 }] }],
+      connectors: ['orders-db'],
       hotList: false,
       access: { acls: [], quotas: [], restored: false },
       notes: [],
@@ -483,6 +518,7 @@ export const RESULTS = {
       'With `--plan`, `applied` is false and `partitions` is empty.',
       '`records`, `bytes` and `timeRange` describe the whole copy; `timeRange` is null if it has no records. `newRecords` and `newBytes` are what this run writes.',
       "A group's `outcome` is `restored`, or `running` if its offsets were left alone, which gives exit code 3.",
+      '`connectors` names the source connectors whose offsets this run sets.',
       '`access` lists the ACLs and quotas that the cluster lacks and the inventory does not manage.',
     ],
   },

@@ -18,6 +18,7 @@ export const TOOLS = {
   newuidmap: 'uidmap',
   nft: 'nftables',
   openssl: 'openssl',
+  pg_createcluster: 'postgresql',
   prometheus: 'prometheus',
   promtool: 'prometheus',
   ps: 'procps',

@@ -21,13 +21,13 @@ missing() {
   printf 'missing %s %s\n' "$1" "$2"
 }
 
-# each DIR NAME: prints the last lines of each file in DIR. Skips JVM memory dumps, which are too large and contain all of the data.
+# each DIR NAME: prints the last lines of each file in DIR. Skips keystores, and JVM memory dumps, which contain all of the data.
 each() {
   left=$max_files
   for file in "$1"/* "$1"/.[!.]*; do
     if [ ! -f "$file" ] || [ -L "$file" ]; then continue; fi
     title=${file##*/}
-    case $title in *[!A-Za-z0-9._-]* | *.hprof | *.gz | core*) continue ;; esac
+    case $title in *[!A-Za-z0-9._-]* | *.hprof | *.gz | core* | *.pem | *.p12) continue ;; esac
     if [ ! -r "$file" ]; then
       missing "$2/$title" 'the file is not readable'
       continue

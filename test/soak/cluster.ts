@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { startBed, type Bed } from '../support/bed.js';
 import { Fams } from '../support/fams.js';
 import { BASE, Faults } from '../support/faults.js';
+import { downloadSoftware } from '../support/connect-example.js';
 import { KAFKA_4_SOFTWARE, kafkaBundle } from '../support/kafka-jars.js';
 import { waitUntil } from '../support/wait-until.js';
 import { Canaries } from './canaries.js';
@@ -56,6 +57,11 @@ export class SoakCluster {
 
   writeInventory(state: DesiredState): Promise<void> {
     return this.fams.writeText(inventoryText(state, (host) => this.bed.address(host)));
+  }
+
+  /** For Connect and its plugin, which only the inventory names. */
+  downloadSoftware(): Promise<void> {
+    return downloadSoftware(this.fams);
   }
 
   clientProperties(user: string): string {

@@ -16,6 +16,8 @@ export const KEY_PASSPHRASE_ENV = 'SOAK_KEY_PASSPHRASE';
 export interface DesiredState {
   readonly release: (typeof RELEASES)[number];
   readonly hasExtraBroker: boolean;
+  /** Two workers with a sink of the clients' topic, so that `verify` must see it make progress after each step. */
+  readonly hasConnect: boolean;
   readonly brokerIoThreads: number;
   readonly controllerHeapMb: number;
   readonly partitions: number;
@@ -25,9 +27,10 @@ export interface DesiredState {
   readonly spareUser: string;
 }
 
-export const initialState = (release: DesiredState['release'], hasExtraBroker: boolean): DesiredState => ({
+export const initialState = (release: DesiredState['release'], hasExtraBroker: boolean, hasConnect: boolean): DesiredState => ({
   release,
   hasExtraBroker,
+  hasConnect,
   brokerIoThreads: 2,
   controllerHeapMb: 128,
   partitions: 4,
@@ -38,12 +41,34 @@ export const initialState = (release: DesiredState['release'], hasExtraBroker: b
 
 export const hostsOf = (state: DesiredState): readonly [number, ...number[]] => (state.hasExtraBroker ? ALL_HOSTS : CONTROLLER_HOSTS);
 
+const CONNECT = {
+  heap: '160m',
+  plugins: ['org.apache.kafka:connect-file:4.3.1'],
+  connectors: [
+    {
+      name: 'sink',
+      user: USER,
+      config: {
+        'connector.class': 'org.apache.kafka.connect.file.FileStreamSinkConnector',
+        'key.converter': 'org.apache.kafka.connect.storage.StringConverter',
+        'value.converter': 'org.apache.kafka.connect.storage.StringConverter',
+        topics: TOPIC,
+        file: '/dev/null',
+      },
+    },
+  ],
+};
+
+const rolesOf = (host: number, { hasConnect }: DesiredState): readonly string[] =>
+  host === EXTRA_HOST ? ['kafka'] : ['controller', 'kafka', ...(hasConnect && host <= 2 ? ['connect'] : [])];
+
 export function inventoryText(state: DesiredState, address: (host: number) => string): string {
   const inventory = {
     cluster: 'fams',
     streaming: false,
     ssh: { passwordEnv: SSH_PASSWORD_ENV },
-    hosts: hostsOf(state).map((host) => ({ address: address(host), roles: host === EXTRA_HOST ? ['kafka'] : ['controller', 'kafka'] })),
+    hosts: hostsOf(state).map((host) => ({ address: address(host), roles: rolesOf(host, state) })),
+    ...(state.hasConnect && { connect: CONNECT }),
     tls: { certificate: 'pki/kafka.crt', key: 'pki/kafka.key', ca: 'pki/root.crt', passphraseEnv: KEY_PASSPHRASE_ENV },
     kafka: {
       version: state.release,

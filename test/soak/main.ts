@@ -13,6 +13,7 @@ const HELP = `npm run soak -- [--seed N] [--minutes M]   runs random operations 
   --steps N               stops after N steps
   --operations NAME,...   only these of: ${OPERATION_NAMES.join(', ')}
   --faults NAME,...       only these of: ${FAULT_NAMES.join(', ')}
+  --connect               also runs two Kafka Connect workers with a sink
   --lose-records          then destroys records, to show that the checker fails
   --list                  prints the steps without running them`;
 
@@ -28,6 +29,7 @@ const optionsSchema = z.object({
   operations: namesFrom(OPERATION_NAMES),
   faults: namesFrom(FAULT_NAMES),
   'lose-records': z.boolean().default(false),
+  connect: z.boolean().default(false),
   list: z.boolean().default(false),
   help: z.boolean().default(false),
 });
@@ -37,7 +39,17 @@ function parseOptions(): Options | string {
   const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
   try {
     const { values } = parseArgs({
-      options: { seed: text, minutes: text, steps: text, operations: text, faults: text, 'lose-records': flag, list: flag, help: flag },
+      options: {
+        seed: text,
+        minutes: text,
+        steps: text,
+        operations: text,
+        faults: text,
+        connect: flag,
+        'lose-records': flag,
+        list: flag,
+        help: flag,
+      },
     });
     return optionsSchema.parse({ operations: undefined, faults: undefined, ...values });
   } catch (error) {
@@ -80,7 +92,10 @@ async function soakOnce(options: Options): Promise<boolean> {
   else {
     const only = (flag: string, chosen: readonly string[], all: readonly string[]): string =>
       chosen.join() === all.join() ? '' : ` --${flag} ${chosen.join()}`;
-    const filters = only('operations', options.operations, OPERATION_NAMES) + only('faults', options.faults, FAULT_NAMES);
+    const filters =
+      only('operations', options.operations, OPERATION_NAMES) +
+      only('faults', options.faults, FAULT_NAMES) +
+      (options.connect ? ' --connect' : '');
     print(
       `Logs: ${reportDir}\nRepeat: npm run soak -- --seed ${options.seed} --minutes ${2 * options.minutes} --steps ${soak.history.length}${filters}`,
     );

@@ -19,6 +19,7 @@ export interface ScheduleOptions {
   readonly seed: number;
   readonly operations: readonly OperationName[];
   readonly faults: readonly FaultName[];
+  readonly connect?: boolean;
 }
 
 /** The fault strikes `delayMs` after progress line number `line` of command number `command`. */
@@ -44,7 +45,11 @@ export interface Schedule {
 
 export function scheduleOf(options: ScheduleOptions): Schedule {
   const random = new Random(options.seed);
-  const initial = initialState(options.operations.includes('release') ? RELEASES[0] : RELEASES[1], random.chance(0.7));
+  const initial = initialState(
+    options.operations.includes('release') ? RELEASES[0] : RELEASES[1],
+    random.chance(0.7),
+    options.connect ?? false,
+  );
   return { initial, steps: stepsFrom(initial, random, options) };
 }
 

@@ -55,6 +55,7 @@ export class Soak {
     const state = this.schedule.initial;
     this.log(`provision Kafka ${state.release} on ${hostsOf(state).length} of 4 hosts`);
     await cluster.writeInventory(state);
+    if (state.hasConnect) await cluster.downloadSoftware();
     await this.convergence.repeat(['provision']);
     await this.runCommand(issuePassword(state, USER), null);
     await cluster.learnKeys(hostsOf(state));

@@ -109,7 +109,7 @@ export function layoutOf(resolved: ResolvedInstances, component: ComponentName, 
 
 function hostFor(one: HostOptions, options: ClusterOptions): Host {
   const own = specsOf(options);
-  const storage = own.filter(({ tier }) => tier === 'storage').map(({ name }) => name);
+  const storage = own.filter(({ tier, placement }) => tier === 'storage' && placement !== 'explicit').map(({ name }) => name);
   const { address, home = '/home/fams', roles = storage, ids = {} } = one;
   const settings = (spec: ComponentSpec): ComponentSettings => {
     const { heap, ports, dirs, config } = spec.section;

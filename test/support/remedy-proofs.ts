@@ -25,6 +25,19 @@ const because = (reason: string, ...texts: readonly string[]): Readonly<Record<s
 
 export const REMEDY_PROOFS: Readonly<Record<string, Proof>> = {
   ...because(
+    'only Kafka Connect has this fault; connect.test.ts runs the remedy',
+    'Review the differences with "fams-ops plan", then run "fams-ops provision" to fix them.',
+    'Remove it with …, or add it back to the inventory.',
+    'Run "fams-ops provision" to restore its config.',
+  ),
+  ...because(
+    INFORMATIONAL,
+    'To manage it, add it to connect.connectors.',
+    'See the connect.workers check, and "fams-ops logs …".',
+    'The group belongs to a connector: see "fams-ops connectors".',
+  ),
+  ...because(ENVIRONMENT, "Check that the cluster's user can read conf/connect-secrets on …."),
+  ...because(
     'backup.test.ts and migration.test.ts finish a restore this way',
     'Finish the restore: run the same "fams-ops restore" command without --staging.',
   ),

@@ -10,7 +10,7 @@ import {
   validationError,
 } from '../../connect/index.js';
 import { AppError } from '../../errors/app-error.js';
-import { changes } from '../../evidence/remedy.js';
+import { destroys } from '../../evidence/remedy.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ConnectAdmin, ConnectAdminFactory } from '../../model/connect.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
@@ -72,7 +72,7 @@ async function applyConnector(
   if (current === null) await admin.create(name, config);
   else if (differs) await admin.update(name, config);
   if (current === null && (await admin.offsets(name)).length > 0) {
-    const text = `Connector ${name} continues from the offsets of an earlier connector of that name. To start again, run ${changes('fams-ops connectors reset', name).fix}.`;
+    const text = `Connector ${name} continues from the offsets of an earlier connector of that name. To start again, run ${destroys('fams-ops connectors reset', name).fix}.`;
     context.sink({ kind: 'note', text });
   }
   const hasMoved = await setConnectorState(name, state, admin, context);

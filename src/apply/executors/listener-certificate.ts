@@ -7,7 +7,7 @@ import { certificatesIn, privateKeyIn } from '../../certificates/parse.js';
 import { loadListenerKey } from '../../certificates/tls-files.js';
 import { AppError } from '../../errors/app-error.js';
 import { errorMessageOf } from '../../errors/reason.js';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
+import { readSecretFiles } from '../../hosts/session/read-secret.js';
 import { listenerCaFileText } from '../../kafka/index.js';
 import type { UserAdmin } from '../../model/kafka-admin.js';
 import type { ListenerEndpoint } from '../../model/pki.js';
@@ -81,8 +81,7 @@ const waitForBroker = ({ host }: InstallAction, users: UserAdmin, context: Clust
       ),
   });
 
-const readFile = async (session: HostSession, path: string): Promise<string> =>
-  (await session.run(loadRemoteScript('secret'), [path], { deadlineMs: READ_MS })).stdout;
+const readFile = (session: HostSession, path: string): Promise<string> => readSecretFiles(session, [path], { deadlineMs: READ_MS });
 
 const chainIn = (pem: string): string => certificatesIn(pem).join('');
 
@@ -119,7 +118,7 @@ async function rollBack(
     return failure(`Going back to the previous certificate failed too: ${reasonOf(error)}.`, repair);
   }
   const outcome = 'It presents its previous certificate again, and the remaining brokers were not changed.';
-  return failure(outcome, 'Correct the files of tls, then run the same command again.');
+  return failure(outcome, 'If the cause is the certificate, correct the files of tls. Then run the same command again.');
 }
 
 const reasonOf = (error: unknown): string => errorMessageOf(error).replace(/\.$/, '');

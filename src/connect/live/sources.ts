@@ -33,7 +33,7 @@ export const restAccessSource = defineHostDataSource<readonly string[]>({
   what: "the Connect worker's REST listener",
   fix: (host) => restartRemedy(CONNECT, host),
   deadlineMs: DEADLINE_MS,
-  maxAgeMs: 300_000,
+  maxAgeMs: 60_000,
   read: async (host, { resolved, live }) => {
     const instance = instanceOnHost(host, CONNECT, resolved);
     const worker = new WorkerClient(instance, resolved.cluster, live);

@@ -3,7 +3,7 @@ import { certificatesIn, privateKeyIn } from '../../certificates/parse.js';
 import { instanceEndpoint, portOf } from '../../cluster/instances.js';
 import { AppError } from '../../errors/app-error.js';
 import { ops } from '../../evidence/remedy.js';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
+import { readSecretFiles } from '../../hosts/session/read-secret.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { Instance } from '../../model/component.js';
 import type { LiveCluster } from '../../model/live.js';
@@ -63,8 +63,8 @@ export class WorkerClient {
   /** Reads a file with a key and a chain from the worker's host. `ca` is the last certificate. Null if the file is missing. */
   async readPem(path: string): Promise<Required<Credentials> | null> {
     const options = { deadlineMs: READ_MS, signal: this.live.signal };
-    const { stdout } = await this.live.session(this.instance.host.name).run(loadRemoteScript('secret'), [path], options);
-    const [key, chain] = [privateKeyIn(stdout), certificatesIn(stdout)];
+    const text = await readSecretFiles(this.live.session(this.instance.host.name), [path], options);
+    const [key, chain] = [privateKeyIn(text), certificatesIn(text)];
     return key === null || chain.length === 0 ? null : { key, cert: chain.join(''), ca: chain.at(-1) ?? '' };
   }
 }

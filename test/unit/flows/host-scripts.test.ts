@@ -96,28 +96,37 @@ describe.each(SHELLS)('%s', (shell) => {
     expect((await limits())?.hostname.answer).toBe('known');
   });
 
-  it('diag-host collects log tails, supervisor state and process details, but no heap dumps', { timeout: TIMEOUT_MS }, async () => {
-    const it = service();
-    await it.call('start');
-    const log = join(it.base, 'log');
-    writeFileSync(join(log, 'kafka.log'), Array.from({ length: 50 }, (_, i) => `line ${i}\n`).join(''));
-    writeFileSync(join(log, 'long.log'), `${'x'.repeat(3 << 20)}\nlast\n`);
-    writeFileSync(join(log, 'java_pid1.hprof'), 'memory');
-    writeFileSync(join(log, 'two words'), 'no');
-    symlinkSync('/etc/passwd', join(log, 'link.log'));
-    const { blocks, missing, complete } = parseHostDiagOutput((await run(it, 'diag-host', it.base, '10', 'kafka', 'zookeeper')).stdout);
-    expect(complete).toBe(true);
-    expect(blocks.get('log/kafka.log')).toBe(Array.from({ length: 10 }, (_, i) => `line ${40 + i}\n`).join(''));
-    expect(blocks.get('log/long.log')).toMatch(/^x+\nlast\n$/);
-    expect(blocks.get('log/long.log')?.length).toBeLessThanOrEqual(2 << 20);
-    expect([...blocks.keys()].filter((name) => name.startsWith('log/')).sort()).toEqual(['log/kafka.log', 'log/kafka.out', 'log/long.log']);
-    expect(blocks.get('run/kafka.child')).toBe(it.text('child'));
-    expect(blocks.get('process/kafka.limits')).toMatch(/^Max open files/m);
-    expect(blocks.get('process/kafka.cmdline')).toBe('sleep\n1000\n');
-    expect(blocks.get('system/meminfo')).toMatch(/^MemTotal/);
-    expect(blocks.get('system/df')).toMatch(/Mounted on/);
-    expect(missing).toEqual([{ name: 'process/zookeeper', reason: 'the process is not running' }]);
-  });
+  it(
+    'diag-host collects log tails, supervisor state and process details, but no heap dumps or keystores',
+    { timeout: TIMEOUT_MS },
+    async () => {
+      const it = service();
+      await it.call('start');
+      const log = join(it.base, 'log');
+      writeFileSync(join(log, 'kafka.log'), Array.from({ length: 50 }, (_, i) => `line ${i}\n`).join(''));
+      writeFileSync(join(log, 'long.log'), `${'x'.repeat(3 << 20)}\nlast\n`);
+      writeFileSync(join(log, 'java_pid1.hprof'), 'memory');
+      for (const name of ['key.pem', 'key.p12']) writeFileSync(join(log, name), 'key');
+      writeFileSync(join(log, 'two words'), 'no');
+      symlinkSync('/etc/passwd', join(log, 'link.log'));
+      const { blocks, missing, complete } = parseHostDiagOutput((await run(it, 'diag-host', it.base, '10', 'kafka', 'zookeeper')).stdout);
+      expect(complete).toBe(true);
+      expect(blocks.get('log/kafka.log')).toBe(Array.from({ length: 10 }, (_, i) => `line ${40 + i}\n`).join(''));
+      expect(blocks.get('log/long.log')).toMatch(/^x+\nlast\n$/);
+      expect(blocks.get('log/long.log')?.length).toBeLessThanOrEqual(2 << 20);
+      expect([...blocks.keys()].filter((name) => name.startsWith('log/')).sort()).toEqual([
+        'log/kafka.log',
+        'log/kafka.out',
+        'log/long.log',
+      ]);
+      expect(blocks.get('run/kafka.child')).toBe(it.text('child'));
+      expect(blocks.get('process/kafka.limits')).toMatch(/^Max open files/m);
+      expect(blocks.get('process/kafka.cmdline')).toBe('sleep\n1000\n');
+      expect(blocks.get('system/meminfo')).toMatch(/^MemTotal/);
+      expect(blocks.get('system/df')).toMatch(/Mounted on/);
+      expect(missing).toEqual([{ name: 'process/zookeeper', reason: 'the process is not running' }]);
+    },
+  );
 
   it('diag-host reports a missing base directory', { timeout: TIMEOUT_MS }, async () => {
     const it = service();

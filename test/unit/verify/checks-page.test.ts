@@ -13,6 +13,7 @@ const PARTS: readonly (readonly [string, string])[] = [
   ['kafka', 'Kafka'],
   ['controller', 'KRaft controllers'],
   ['zookeeper', 'ZooKeeper'],
+  ['connect', 'Kafka Connect'],
   ['spark', 'Spark'],
   ['producer', 'Producer'],
   ['calculator', 'Calculator'],

@@ -23,6 +23,7 @@ describe('all checks', () => {
       'zookeeper',
       'controller',
       'kafka',
+      'connect',
       'spark',
       'producer',
       'calculator',

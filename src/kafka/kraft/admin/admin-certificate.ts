@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { certificatesIn, parseCertificate, privateKeyIn } from '../../../certificates/parse.js';
 import { AppError } from '../../../errors/app-error.js';
 import { errorMessageOf } from '../../../errors/reason.js';
-import { loadRemoteScript } from '../../../hosts/session/scripts.js';
+import { readSecretFiles } from '../../../hosts/session/read-secret.js';
 import type { Cluster } from '../../../model/cluster.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
@@ -69,11 +69,9 @@ async function readClientCertificate(holders: readonly PlacedInstance[], live: L
     if (clientCert === undefined || layout.membership === undefined || !live.isReachable(host)) continue;
     try {
       const files = [clientCert.path, layout.membership.truststore];
-      const { stdout } = await live
-        .session(host)
-        .run(loadRemoteScript('secret'), files, { deadlineMs: READ_TIMEOUT_MS, signal: live.signal });
-      const key = privateKeyIn(stdout);
-      const all = certificatesIn(stdout);
+      const text = await readSecretFiles(live.session(host), files, { deadlineMs: READ_TIMEOUT_MS, signal: live.signal });
+      const key = privateKeyIn(text);
+      const all = certificatesIn(text);
       const caCerts = all.filter(isSelfSigned);
       const chain = all.filter((one) => !isSelfSigned(one));
       if (key !== null && chain.length > 0 && caCerts.length > 0) return { tls: { ca: caCerts.join(''), cert: chain.join(''), key } };

@@ -19,6 +19,7 @@ import { throwOnErrorCode } from './throw-on-error.js';
 const DEADLINE_MS = 60_000;
 const HANDSHAKE_MS = 8000;
 const POLL_MS = 100;
+const RETRY_MS = 1000;
 /** A listener that worked before the reload is given up after this many failed handshakes in a row, because its clients fail as well. */
 const MAX_FAILURES = 3;
 
@@ -42,18 +43,32 @@ export async function reloadListenerCertificate(
   const live = { ...interruptible.live, signal: new AbortController().signal };
   const context = { ...interruptible, live, access: () => loadAdminCredentials(interruptible.resolved, live) };
   const { id, keystore } = brokerOn(context, listener.host);
-  const setOverride = (value: string | null): Promise<void> =>
-    withBroker(context, id, async (client) => {
-      const resources = [{ ...brokerResource(id), configs: [toAlterableConfig(LISTENER_KEYSTORE_KEY, value)] }];
-      const { responses } = await client.send(alterConfigs, { resources });
-      for (const result of responses) throwOnErrorCode(client, 'Kafka rejected the keystore', result);
-    });
+  const setOverride = async (value: string | null): Promise<void> => {
+    const resources = [{ ...brokerResource(id), configs: [toAlterableConfig(LISTENER_KEYSTORE_KEY, value)] }];
+    const { client, responses } = await untilAnswered(() =>
+      withBroker(context, id, async (broker) => ({ client: broker, ...(await broker.send(alterConfigs, { resources })) })),
+    );
+    for (const result of responses) throwOnErrorCode(client, 'Kafka rejected the keystore', result);
+  };
   const wasServing = (await handshake(live, listener, null).catch(() => null)) !== null;
   // The controller ignores a value that is already set, as after an interrupted run.
   await setOverride(null);
   await setOverride(keystore);
   await proveCertificate(live, listener, certificate, wasServing);
   await setOverride(null);
+}
+
+/** A broker that has just started can be too busy to respond in time, which says nothing about the certificate. */
+export async function untilAnswered<T>(request: () => Promise<T>): Promise<T> {
+  const deadline = performance.now() + DEADLINE_MS;
+  for (;;) {
+    try {
+      return await request();
+    } catch (error) {
+      if (performance.now() > deadline) throw error;
+      await sleep(RETRY_MS);
+    }
+  }
 }
 
 const handshake = (live: Pick<LiveCluster, 'dial'>, { host, port, name }: ListenerEndpoint, ca: string | null): Promise<string> =>

@@ -41,7 +41,9 @@ async function node(days: number) {
     signal: new AbortController().signal,
     isReachable: () => true,
     session: () =>
-      ({ run: () => Promise.resolve({ stdout: clientCert.key + clientCert.certificate + ca.certificate }) }) as unknown as HostSession,
+      ({
+        run: () => Promise.resolve({ kind: 'exit', stdout: clientCert.key + clientCert.certificate + ca.certificate }),
+      }) as unknown as HostSession,
     dial: server.dial,
   };
   return { certificate, resolved, live, logins: () => logins };
