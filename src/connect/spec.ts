@@ -53,31 +53,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   const bundles = [runtime, extension, ...plugins, ...exporter.software];
   const { certificate, truststore } = mtlsClientConfig(CONNECT, instance, resolved);
   const restCertificate = `${dirs.conf}/connect-rest.pem`;
-  const config: PlannedFile = {
-    path: `${dirs.conf}/connect.properties`,
-    mode: 0o644,
-    text: renderProperties({
-      template: readTemplate('connect/connect.properties'),
-      config: settings.config,
-      values: {
-        ...CONNECT_TOPICS,
-        since: certificate.since,
-        until: certificate.until,
-        authority: resolved.trust?.authority.name ?? '',
-        brokers: instancesOf(resolved, KAFKA_COMPONENT)
-          .map((broker) => instanceEndpoint(broker, 'internal'))
-          .join(','),
-        group: WORKER_GROUP,
-        keystore: certificate.path,
-        truststore: truststore.path,
-        listener: instanceEndpoint(instance, 'rest'),
-        plugins: plugins.map(({ dir }) => dir).join(','),
-        secrets: secretsDirOf(cluster, host),
-        conf: dirs.conf,
-        run: dirs.run,
-      },
-    }),
-  };
+  const config = workerConfig(instance, resolved, plugins);
   const { service, files } = buildJvmService(instance, dirs, {
     mainClass: 'fams.connect.Worker',
     flags: [...exporter.flags, '-Dlog4j2.logEventFactory=fams.connect.LogEvents'],
@@ -106,5 +82,37 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     stateFile: null,
     config: null,
     heaps: [settings.heap],
+  };
+}
+
+function workerConfig(instance: Instance, resolved: ResolvedInstances, plugins: Layout['bundles']): PlannedFile {
+  const { cluster } = resolved;
+  const { host, settings } = instance;
+  const dirs = hostDirsOf(cluster, host);
+  const { certificate, truststore } = mtlsClientConfig(CONNECT, instance, resolved);
+  return {
+    path: `${dirs.conf}/connect.properties`,
+    mode: 0o644,
+    text: renderProperties({
+      template: readTemplate('connect/connect.properties'),
+      config: settings.config,
+      values: {
+        ...CONNECT_TOPICS,
+        since: certificate.since,
+        until: certificate.until,
+        authority: resolved.trust?.authority.name ?? '',
+        brokers: instancesOf(resolved, KAFKA_COMPONENT)
+          .map((broker) => instanceEndpoint(broker, 'internal'))
+          .join(','),
+        group: WORKER_GROUP,
+        keystore: certificate.path,
+        truststore: truststore.path,
+        listener: instanceEndpoint(instance, 'rest'),
+        plugins: plugins.map(({ dir }) => dir).join(','),
+        secrets: secretsDirOf(cluster, host),
+        conf: dirs.conf,
+        run: dirs.run,
+      },
+    }),
   };
 }

@@ -179,7 +179,7 @@ describeCluster('Kafka Connect', { ...options, deploy: 'nothing' }, ({ bed, fams
     await fams.writeInventory(withConnectors(connectors.map((one) => ({ ...one, state: 'stopped' }))));
     await fams.succeed('provision');
     await fams.succeed('backup', backup);
-    await fams.succeed('destroy', '--confirm', 'fams');
+    await fams.succeed('destroy', '--confirm', 'fams', '--data');
     await insert();
     fams.env = { ORDERS_DB_PASSWORD: SECOND_PASSWORD };
     await fams.succeed('provision');

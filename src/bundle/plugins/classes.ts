@@ -3,7 +3,7 @@ import { open } from 'node:fs/promises';
 import { errorMessageOf } from '../../errors/reason.js';
 import { ZipReader } from '../archive/zip-reader.js';
 
-const MANIFEST = /^META-INF\/services\/org\.apache\.kafka\.connect\./;
+const MANIFEST_PREFIX = 'META-INF/services/org.apache.kafka.connect.';
 const CONNECTOR_MANIFEST = /^META-INF\/services\/org\.apache\.kafka\.connect\.(source|sink)\./;
 
 async function fromEach<T>(jars: ReadonlyMap<string, string>, read: (zip: ZipReader) => Promise<readonly T[]>): Promise<readonly T[]> {
@@ -25,7 +25,9 @@ async function fromEach<T>(jars: ReadonlyMap<string, string>, read: (zip: ZipRea
 export async function pluginClassesIn(jars: ReadonlyMap<string, string>): Promise<readonly string[]> {
   const manifests = await fromEach(jars, (zip) =>
     Promise.all(
-      [...zip.entries.keys()].filter((name) => MANIFEST.test(name)).map(async (name) => ({ name, text: String(await zip.read(name)) })),
+      [...zip.entries.keys()]
+        .filter((name) => name.startsWith(MANIFEST_PREFIX))
+        .map(async (name) => ({ name, text: String(await zip.read(name)) })),
     ),
   );
   const listed = manifests.flatMap(({ text }) => text.replace(/#.*/g, '').match(/\S+/g) ?? []);

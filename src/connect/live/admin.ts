@@ -1,20 +1,18 @@
 // The client for a cluster's Connect workers.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
-import { instanceOnHost, instancesOf } from '../../cluster/instances.js';
+import { instancesOf } from '../../cluster/instances.js';
 import { AppError } from '../../errors/app-error.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import { ops } from '../../evidence/remedy.js';
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ResolvedInstances } from '../../model/component.js';
-import type { ConnectAdmin, ConnectorFiles, ConnectState, TaskActivity } from '../../model/connect.js';
+import type { ConnectAdmin, ConnectState, TaskActivity } from '../../model/connect.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ReadResult } from '../../model/read-result.js';
-import { hostDirsOf } from '../../service/paths.js';
 import type { HttpRequest, HttpResponse } from '../../wire/http-json.js';
-import { certificateNameOf, CONNECT, secretsDirOf } from '../names.js';
+import { CONNECT } from '../names.js';
+import { connectorFileAccess } from './files.js';
 import {
   activitySchema,
   configSchema,
@@ -33,7 +31,6 @@ export const READ_MS = 8000;
 const CHANGE_MS = 100_000;
 const REBALANCE_MS = 60_000;
 const RETRY_MS = 1000;
-const SCRIPT_MS = 20_000;
 
 const STATE_PATHS = { running: 'resume', paused: 'pause', stopped: 'stop' } as const;
 
@@ -73,13 +70,15 @@ export async function requireHealthy(worker: WorkerClient): Promise<WorkerClient
   return worker;
 }
 
-export function createConnectAdmin(resolved: ResolvedInstances, live: LiveCluster): ConnectAdmin {
-  const { cluster } = resolved;
-  const workers = workerClients(resolved, live);
-  let chosen: WorkerClient | null = null;
+const pathOf = (name: string, rest = ''): string => `/connectors/${encodeURIComponent(name)}${rest}`;
 
-  /** Connect responds with 409 while it rebalances. */
-  async function send(request: Request, deadlineMs = CHANGE_MS): Promise<HttpResponse> {
+/** Sends to one healthy worker until it fails. Connect responds with 409 while it rebalances. */
+function senderFor(
+  workers: readonly WorkerClient[],
+  signal: AbortSignal,
+): (request: Request, deadlineMs?: number) => Promise<HttpResponse> {
+  let chosen: WorkerClient | null = null;
+  return async (request, deadlineMs = CHANGE_MS) => {
     const deadline = performance.now() + REBALANCE_MS;
     for (;;) {
       const worker = chosen ?? (await fromFirstWorker(workers, requireHealthy));
@@ -87,22 +86,17 @@ export function createConnectAdmin(resolved: ResolvedInstances, live: LiveCluste
       const response = await worker.send(request, deadlineMs);
       chosen = worker;
       if (response.status !== 409 || performance.now() > deadline) return response;
-      await sleep(RETRY_MS, undefined, { signal: live.signal });
+      await sleep(RETRY_MS, undefined, { signal });
     }
-  }
+  };
+}
+
+export function createConnectAdmin(resolved: ResolvedInstances, live: LiveCluster): ConnectAdmin {
+  const send = senderFor(workerClients(resolved, live), live.signal);
   async function change(what: string, request: Request, accepted: readonly number[] = []): Promise<void> {
     const { status, text } = await send(request);
     if (status >= 300 && !accepted.includes(status)) throw requestError(`Could not ${what}: ${errorMessageIn(text)}`);
   }
-  async function runScript(host: HostName, script: string, args: readonly string[], what: string): Promise<string> {
-    const session = live.session(host);
-    return requireScriptSuccess(session, await session.run(loadRemoteScript(script), args, { deadlineMs: SCRIPT_MS }), what).stdout;
-  }
-  const dirsOf = (name: HostName) => {
-    const { host } = instanceOnHost(name, CONNECT, resolved);
-    return { conf: hostDirsOf(cluster, host).conf, secrets: secretsDirOf(cluster, host) };
-  };
-  const pathOf = (name: string, rest = ''): string => `/connectors/${encodeURIComponent(name)}${rest}`;
   const resetOffsets = (name: string): Promise<void> =>
     change(`reset the offsets of connector ${name}`, { method: 'DELETE', path: pathOf(name, '/offsets') });
 
@@ -143,28 +137,9 @@ export function createConnectAdmin(resolved: ResolvedInstances, live: LiveCluste
     topics: async (name) =>
       parsed(topicsSchema, await send({ method: 'GET', path: pathOf(name, '/topics') }), `list the topics of connector ${name}`),
     resetOffsets,
-    async files(host) {
-      const { conf, secrets } = dirsOf(host);
-      return parseFiles(await runScript(host, 'connector-files', [conf, secrets], 'list the files of the connectors'));
-    },
-    readSecret: (host, file) => runScript(host, 'secret', [`${dirsOf(host).secrets}/${file}`], `read the secret ${file}`),
-    async removeFiles(host, files, connector) {
-      const { conf, secrets } = dirsOf(host);
-      const certificate = connector === null ? [] : ['crt', 'pem'].map((type) => `${conf}/${certificateNameOf(connector)}.${type}`);
-      await runScript(
-        host,
-        'connector-remove',
-        [...files.map((file) => `${secrets}/${file}`), ...certificate],
-        'remove the files of a connector',
-      );
-    },
+    ...connectorFileAccess(resolved, live),
   };
 }
-
-const parseFiles = (text: string): ConnectorFiles => ({
-  secrets: new Map([...text.matchAll(/^([0-9a-f]{64}) [ *]([\w.-]+@[\w.-]+@\d+)$/gm)].map(([, hash = '', file = '']) => [file, hash])),
-  certificates: [...text.matchAll(/^certificate connector-([\w.-]+)\.pem$/gm)].map(([, name = '']) => name),
-});
 
 /** @throws AppError WIRE_FAILED if no worker responds */
 export async function readConnectState(resolved: ResolvedInstances, live: LiveCluster): Promise<ConnectState> {

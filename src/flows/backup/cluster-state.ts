@@ -13,7 +13,7 @@ import { formatList } from '../../errors/format.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { TopicConfigs } from '../../model/kafka-admin.js';
-import type { TopicState } from '../../model/observed.js';
+import type { ClusterMetadata, TopicState } from '../../model/observed.js';
 import { groupByTopic, partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import type { ClusterIds } from '../../model/record-log.js';
 import type { PartitionBounds } from './copy-partition.js';
@@ -35,8 +35,6 @@ export interface SourceState extends Pick<Manifest, 'acls' | 'quotas' | 'missing
   /** The topics that are being restored, including those that are not selected. */
   readonly staged: ReadonlySet<string>;
   readonly restores: RestoreRecords;
-  /** The topics that could be selected. */
-  readonly selectable: readonly string[];
   /** False if groups or the hot list may be missing from `topics`. */
   readonly hasAllOffsets: boolean;
 }
@@ -52,9 +50,7 @@ export async function readSourceState(
   readRestores: () => Promise<RestoreRecords>,
 ): Promise<SourceState> {
   const [restores, metadata] = await Promise.all([readRestores(), source.metadata()]);
-  const internal = new Set([...KAFKA_INTERNAL_TOPICS.keys(), PROBE_TOPIC, HOT_LIST_SNAPSHOT_TOPIC, ...source.internalTopics]);
-  const selectable = activeTopics(metadata).filter(({ name }) => !internal.has(name));
-  const selected = selectTopics(selectable, selection, previous);
+  const selected = selectTopics(metadata, source, selection, previous);
   const configs = await source.topicConfigs(selected);
   const { groups, missing } = await readGroups(source, new Set(selected.map(({ name }) => name)));
   const tolerate =
@@ -96,17 +92,7 @@ export async function readSourceState(
     ...metadata.topics.filter(isStaging).map(({ name }) => name),
     ...topics.flatMap((one) => (one.isStaging ? [one.topic] : [])),
   ]);
-  return {
-    topics,
-    selectable: selectable.map(({ name }) => name),
-    existing,
-    staged,
-    restores,
-    hasAllOffsets,
-    acls: [...(access?.acls ?? previous?.acls ?? [])],
-    quotas,
-    missing,
-  };
+  return { topics, existing, staged, restores, hasAllOffsets, acls: [...(access?.acls ?? previous?.acls ?? [])], quotas, missing };
 }
 
 /** The record of an earlier topic with the same name does not count. */
@@ -130,8 +116,17 @@ export async function readBounds(
   };
 }
 
+export const isBackedUp = (topic: string, { internalTopics }: BackupSource): boolean =>
+  !KAFKA_INTERNAL_TOPICS.has(topic) && ![PROBE_TOPIC, HOT_LIST_SNAPSHOT_TOPIC, ...internalTopics].includes(topic);
+
 /** @throws AppError USAGE for a pattern that matches nothing in the cluster or the backup, which is usually a typo */
-function selectTopics(topics: readonly TopicState[], selection: TopicSelection, previous: Manifest | null): readonly TopicState[] {
+function selectTopics(
+  metadata: ClusterMetadata,
+  source: BackupSource,
+  selection: TopicSelection,
+  previous: Manifest | null,
+): readonly TopicState[] {
+  const topics = activeTopics(metadata).filter(({ name }) => isBackedUp(name, source));
   const names = topics.map(({ name }) => name);
   const [unmatched] = unmatchedPatterns(
     selection.topics.filter((pattern) => previous?.patterns?.includes(pattern) !== true),

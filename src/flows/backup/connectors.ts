@@ -2,14 +2,15 @@
 //
 // Invariant: every record that a connector wrote before its saved offsets is in the same backup. So the offsets are read before the
 // topics, and replace the earlier ones only if this run has saved all topics of the connector.
-import type { SavedConnector } from '../../backup/manifest.js';
+import type { SavedConnector, TopicCopy } from '../../backup/manifest.js';
 import { formatList } from '../../errors/format.js';
+import { errorMessageOf } from '../../errors/reason.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { ConnectAdmin } from '../../model/connect.js';
+import { couldNotRead, isBackedUp, type SourceState } from './cluster-state.js';
+import type { BackupSource } from './source.js';
 
-export type ConnectorReader = Pick<ConnectAdmin, 'connectors' | 'exportOffsets' | 'topics'>;
-
-export async function readSourceConnectors(connect: ConnectorReader, at: number): Promise<readonly SavedConnector[]> {
+async function readSourceConnectors(connect: ConnectAdmin, at: number): Promise<readonly SavedConnector[]> {
   const sources = (await connect.connectors()).filter(({ type }) => type !== 'sink');
   const read = await Promise.all(
     sources.map(async ({ name }) => {
@@ -20,6 +21,24 @@ export async function readSourceConnectors(connect: ConnectorReader, at: number)
   );
   return read.flat();
 }
+
+export async function readConnectorOffsets(
+  { connect }: BackupSource,
+  now: number,
+  signal: AbortSignal,
+): Promise<{ readonly connectors: readonly SavedConnector[]; readonly missing: readonly string[] }> {
+  try {
+    return { connectors: connect === undefined ? [] : await readSourceConnectors(connect, now), missing: [] };
+  } catch (error) {
+    signal.throwIfAborted();
+    return { connectors: [], missing: [couldNotRead('the offsets of the connectors', errorMessageOf(error))] };
+  }
+}
+
+export const topicsOfRun = ({ existing }: SourceState, copies: readonly TopicCopy[], source: BackupSource, now: number): RunTopics => ({
+  existing: [...existing.keys()].filter((topic) => isBackedUp(topic, source)),
+  saved: new Set(copies.flatMap(({ topic, lastBackup, failures }) => (lastBackup === now && failures.length === 0 ? [topic] : []))),
+});
 
 interface RunTopics {
   /** The topics of the cluster that can be backed up. */

@@ -15,7 +15,7 @@ import { errorMessageOf } from '../../errors/reason.js';
 import type { FlowOptions } from '../run/options.js';
 import { withProgressMessage } from '../run/phase.js';
 import { couldNotRead, readGroups, readSourceState, restoreInto, type SourceState, type SourceTopic } from './cluster-state.js';
-import { mergeConnectors, readSourceConnectors } from './connectors.js';
+import { mergeConnectors, readConnectorOffsets, topicsOfRun } from './connectors.js';
 import { reviewGaps } from './gaps.js';
 import type { LogAccess } from './partition-log.js';
 import { setAsideDamagedFiles } from './repair.js';
@@ -51,11 +51,8 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   const { dir, keepMs, checkEveryMs } = request;
   const now = Date.now();
   let ids = await source.log.ids();
-  const { identity, manifest: previous } = await claimDirectory(dir, {
-    source: source.name,
-    clusterId: ids.cluster,
-    isLegacy: source.isLegacy,
-  });
+  const owner = { source: source.name, clusterId: ids.cluster, isLegacy: source.isLegacy };
+  const { identity, manifest: previous } = await claimDirectory(dir, owner);
   // A clock that was ahead must not suspend the verification.
   const isCheckDue = checkEveryMs !== null && Math.abs(now - (previous?.checkedAt ?? -Infinity)) >= checkEveryMs;
   if (isCheckDue && previous !== null) {
@@ -64,45 +61,35 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
     ids = await source.log.ids();
   }
   const readRestores = await restoreReader(source, dir);
-  const unread: string[] = [];
-  const connectorOffsets = await (source.connect === undefined ? Promise.resolve([]) : readSourceConnectors(source.connect, now)).catch(
-    (error: unknown) => {
-      flow.signal.throwIfAborted();
-      unread.push(couldNotRead('the offsets of the connectors', errorMessageOf(error)));
-      return [];
-    },
-  );
+  const offsets = await readConnectorOffsets(source, now, flow.signal);
   const state = await withProgressMessage(flow.sink, 'Reading topics and groups', () =>
     readSourceState(source, ids, request, previous, readRestores),
   );
   const { copies: before, hasLostDetails = false } =
     previous === null ? await rebuildCopies(dir, state.existing, now) : { copies: previous.copies };
   if (isCheckDue && previous === null) await setAsideDamagedFiles(dir, before, flow);
-  const report: Report = { failures: [], missing: [...unread, ...state.missing, ...(hasLostDetails ? [REBUILT_MANIFEST] : [])], notes: [] };
+  const report: Report = {
+    failures: [],
+    missing: [...offsets.missing, ...state.missing, ...(hasLostDetails ? [REBUILT_MANIFEST] : [])],
+    notes: [],
+  };
   if (previous === null && before.length > 0 && !hasLostDetails)
     report.notes.push('The directory had no intact manifest, so this run continued after its data files.');
-  const { clockOffsetMs } = source;
-  const isClockAhead = (clockOffsetMs ?? 0) < -MAX_CLOCK_OFFSET_MS;
-  if (keepMs !== null && isClockAhead)
-    report.notes.push("The local clock is ahead of the hosts' clocks, so --keep counts back from theirs.");
-  const cutoff = keepMs === null ? -Infinity : now + Math.min(0, clockOffsetMs ?? 0) - keepMs;
+  const [cutoff, { clockOffsetMs }] = [pruningCutoff(keepMs, now, source, report), source];
   const context = { ...flow, source, dir, now, cutoff, clockOffsetMs, backupId: identity.id, readRestores };
   const { copies, additions, restores } = await backUpTopics(state, before, previous?.at ?? 0, context, report);
   const pruned = await prune(copies, { ...state, restores: restoresInProgress(state, restores) }, request, context, report);
   report.notes.push(...deletionNotes(before, pruned.copies, state));
   const gaps = await reviewGaps(pruned.copies, request);
   const isReported = ({ topic, closedAt }: TopicCopy): boolean => closedAt === null && !matchesAnyPattern(topic, request.exclude);
-  const { connectors, notes } = mergeConnectors(previous?.connectors ?? [], connectorOffsets, {
-    existing: state.selectable,
-    saved: new Set(gaps.copies.flatMap((copy) => (copy.lastBackup === now && copy.failures.length === 0 ? [copy.topic] : []))),
-  });
+  const merged = mergeConnectors(previous?.connectors ?? [], offsets.connectors, topicsOfRun(state, gaps.copies, source, now));
   const manifest: Manifest = {
     at: now,
     identity,
     checkedAt: isCheckDue ? now : previous?.checkedAt,
     patterns: [...new Set([...(previous?.patterns ?? []), ...request.topics])],
     copies: [...gaps.copies],
-    ...(connectors.length > 0 && { connectors: [...connectors] }),
+    ...(merged.connectors.length > 0 && { connectors: [...merged.connectors] }),
     acls: state.acls,
     quotas: state.quotas,
     missing: [...new Set([...report.missing, ...report.failures, ...gaps.copies.filter(isReported).flatMap(({ failures }) => failures)])],
@@ -115,8 +102,15 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
     ...summary,
     prunedBytes: pruned.bytes,
     missing: [...summary.missing, ...gaps.problems],
-    notes: [...report.notes, ...gaps.notes, ...notes],
+    notes: [...report.notes, ...gaps.notes, ...merged.notes],
   };
+}
+
+function pruningCutoff(keepMs: number | null, now: number, { clockOffsetMs }: BackupSource, { notes }: Report): number {
+  if (keepMs === null) return -Infinity;
+  if ((clockOffsetMs ?? 0) < -MAX_CLOCK_OFFSET_MS)
+    notes.push("The local clock is ahead of the hosts' clocks, so --keep counts back from theirs.");
+  return now + Math.min(0, clockOffsetMs ?? 0) - keepMs;
 }
 
 /** A run that missed a restore would append the restored records to the copy that they came from. A new directory has no such copy. */

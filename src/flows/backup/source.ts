@@ -10,6 +10,7 @@ import { medianHostTime } from '../../evidence/cluster-clock.js';
 import { kafkaGenerationOf } from '../../kafka/index.js';
 import { createAdmin, readOffsetSamples } from '../../kafka/live.js';
 import type { Clock } from '../../model/clock.js';
+import type { ConnectAdmin } from '../../model/connect.js';
 import type { ReadOnlyCluster } from '../../model/kafka-admin.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
@@ -18,7 +19,6 @@ import { HOUR_MS } from '../../model/units.js';
 import { readCommittedSnapshot } from '../../streaming/live.js';
 import { readBrokerConfigs } from '../topics/broker-configs.js';
 import type { KafkaAdminContext } from '../run/kafka-context.js';
-import type { ConnectorReader } from './connectors.js';
 import { readRestoreRecords, type RestoreRecordsRead } from './restore-records.js';
 import { DATA_REQUEST_MS } from './transfer.js';
 
@@ -38,7 +38,7 @@ export interface BackupSource extends ReadOnlyCluster {
   /** Null if records have their own timestamps, or there are no samples. @param since time of the previous backup, or 0 */
   readonly samples: (since: number) => Promise<OffsetSamples | null>;
   /** Absent if the cluster has no Connect worker. */
-  readonly connect?: ConnectorReader;
+  readonly connect?: ConnectAdmin;
   readonly hotList: () => Promise<{ readonly topic: string; readonly snapshot: Buffer } | null>;
 }
 

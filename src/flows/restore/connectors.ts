@@ -4,10 +4,8 @@ import { reportedTargetState } from '../../connect/index.js';
 import { AppError } from '../../errors/app-error.js';
 import { formatList } from '../../errors/format.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
-import type { ConnectAdmin } from '../../model/connect.js';
 import type { RestoreRequest, TopicRestore } from './plan-topic.js';
-
-export type ConnectorWriter = Pick<ConnectAdmin, 'connectors' | 'exportOffsets' | 'importOffsets'>;
+import type { ConnectorWriter } from './target.js';
 
 export interface ConnectorRestore {
   /** The connectors that get their offsets. */

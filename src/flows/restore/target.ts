@@ -5,6 +5,7 @@ import { AppError } from '../../errors/app-error.js';
 import { medianHostTime } from '../../evidence/cluster-clock.js';
 import { kafkaGenerationOf } from '../../kafka/index.js';
 import type { Clock } from '../../model/clock.js';
+import type { ConnectAdmin } from '../../model/connect.js';
 import type { EventSink } from '../../model/event.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { ConfigValue } from '../../model/kafka-config.js';
@@ -17,7 +18,8 @@ import { DATA_REQUEST_MS, Retrier } from '../backup/transfer.js';
 import type { Run } from '../run/run.js';
 import { readBrokerConfigs } from '../topics/broker-configs.js';
 import { requireClusterMetadata } from '../run/kafka-context.js';
-import type { ConnectorWriter } from './connectors.js';
+
+export type ConnectorWriter = Pick<ConnectAdmin, 'connectors' | 'exportOffsets' | 'importOffsets'>;
 
 export interface RestoreTarget {
   readonly sink: EventSink;

@@ -55,7 +55,10 @@ export const hostSpare = check({
       ];
     const criticalHosts = hosts.map(({ name }) => name).filter((name) => !impactOfLosingHosts([name], state).serves);
     const message = `cannot tolerate a host failure: losing any of ${formatList(criticalHosts)} would affect clients`;
-    if (hosts.length < 3) return [ok(CLUSTER_FINDING_TARGET, 0, `${message}; fault tolerance requires three hosts`)];
+    // A host that runs only an optional component, such as a Connect worker, cannot make Kafka redundant.
+    const optional = resolved.specs.flatMap(({ name, placement }) => (placement === 'explicit' ? [name] : []));
+    const counted = hosts.filter(({ roles }) => roles.some((role) => !optional.includes(role)));
+    if (counted.length < 3) return [ok(CLUSTER_FINDING_TARGET, 0, `${message}; fault tolerance requires three hosts`)];
     const unreachable = hosts.map(({ name }) => name).filter((name) => !reach.has(name));
     const fix = remedy`Run ${reads('fams-ops whatif')} to see the impact of losing each host, and fix the other problems that verify reports.`;
     return [attributeToHostOutage(unreachable, warn(CLUSTER_FINDING_TARGET, 0, message, fix))];

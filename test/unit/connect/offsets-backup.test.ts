@@ -3,7 +3,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Manifest, SavedConnector, TopicCopy } from '../../../src/backup/manifest.js';
 import { mergeConnectors } from '../../../src/flows/backup/connectors.js';
-import { planConnectorRestore, type ConnectorWriter } from '../../../src/flows/restore/connectors.js';
+import { planConnectorRestore } from '../../../src/flows/restore/connectors.js';
+import type { ConnectorWriter } from '../../../src/flows/restore/target.js';
 
 const TOPICS = ['a', 'b', 'c'];
 

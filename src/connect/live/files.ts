@@ -1,0 +1,49 @@
+// The secrets and certificates of connectors on the workers' hosts.
+import { instanceOnHost } from '../../cluster/instances.js';
+import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
+import { loadRemoteScript } from '../../hosts/session/scripts.js';
+import type { HostName } from '../../model/cluster.js';
+import type { ResolvedInstances } from '../../model/component.js';
+import type { ConnectAdmin, ConnectorFiles } from '../../model/connect.js';
+import type { LiveCluster } from '../../model/live.js';
+import { hostDirsOf } from '../../service/paths.js';
+import { certificateNameOf, CONNECT, secretsDirOf } from '../names.js';
+
+const SCRIPT_MS = 20_000;
+
+export function connectorFileAccess(
+  resolved: ResolvedInstances,
+  live: LiveCluster,
+): Pick<ConnectAdmin, 'files' | 'readSecret' | 'removeFiles'> {
+  const { cluster } = resolved;
+  async function runScript(host: HostName, script: string, args: readonly string[], what: string): Promise<string> {
+    const session = live.session(host);
+    return requireScriptSuccess(session, await session.run(loadRemoteScript(script), args, { deadlineMs: SCRIPT_MS }), what).stdout;
+  }
+  const dirsOf = (name: HostName) => {
+    const { host } = instanceOnHost(name, CONNECT, resolved);
+    return { conf: hostDirsOf(cluster, host).conf, secrets: secretsDirOf(cluster, host) };
+  };
+  return {
+    async files(host) {
+      const { conf, secrets } = dirsOf(host);
+      return parseFiles(await runScript(host, 'connector-files', [conf, secrets], 'list the files of the connectors'));
+    },
+    readSecret: (host, file) => runScript(host, 'secret', [`${dirsOf(host).secrets}/${file}`], `read the secret ${file}`),
+    async removeFiles(host, files, connector) {
+      const { conf, secrets } = dirsOf(host);
+      const certificate = connector === null ? [] : ['crt', 'pem'].map((type) => `${conf}/${certificateNameOf(connector)}.${type}`);
+      await runScript(
+        host,
+        'connector-remove',
+        [...files.map((file) => `${secrets}/${file}`), ...certificate],
+        'remove the files of a connector',
+      );
+    },
+  };
+}
+
+const parseFiles = (text: string): ConnectorFiles => ({
+  secrets: new Map([...text.matchAll(/^([0-9a-f]{64}) [ *]([\w.-]+@[\w.-]+@\d+)$/gm)].map(([, hash = '', file = '']) => [file, hash])),
+  certificates: [...text.matchAll(/^certificate connector-([\w.-]+)\.pem$/gm)].map(([, name = '']) => name),
+});
