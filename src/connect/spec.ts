@@ -94,7 +94,8 @@ function workerConfig(instance: Instance, resolved: ResolvedInstances, plugins: 
     path: `${dirs.conf}/connect.properties`,
     mode: 0o644,
     text: renderProperties({
-      template: readTemplate('connect/connect.properties'),
+      // A worker refuses to start with an empty plugin.path.
+      template: readTemplate('connect/connect.properties').replace(/^plugin\.path=/m, plugins.length === 0 ? '# $&' : '$&'),
       config: settings.config,
       values: {
         ...CONNECT_TOPICS,
