@@ -1,6 +1,4 @@
 // firewall: prints rules for each host that restrict the cluster's ports to its own hosts and clients. It contacts no host.
-import { portOf } from '../cluster/instances.js';
-import { driverUiPortRange, sparkAppPortRange } from '../streaming/index.js';
 import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster, HostName } from '../model/cluster.js';
@@ -45,10 +43,7 @@ export function firewallRulesOf(host: HostName, clients: readonly string[], { cl
   const instances = placed.filter(({ instance }) => instance.host.name === host);
   const ports = instances.flatMap(({ layout }) => layout.ports);
   const single = ({ port }: (typeof ports)[number]): PortInterval => [port, port];
-  const drivers = instances.filter(({ layout }) => layout.bundles.some(({ bundle }) => bundle.name === 'spark'));
-  const driverUiPorts = instances.flatMap(({ instance }) =>
-    instance.settings.ports['driverWeb'] === undefined ? [] : [portOf(instance, 'driverWeb')],
-  );
+  const ranges = [...new Map(instances.flatMap(({ layout }) => layout.portRanges ?? []).map((range) => [range.join(), range])).values()];
   return {
     cluster: cluster.name,
     host,
@@ -58,10 +53,10 @@ export function firewallRulesOf(host: HostName, clients: readonly string[], { cl
     open: ports
       .filter(({ admin, webUi, internal, metrics, clients: forClients }) => metrics ?? forClients ?? (admin && !webUi && !internal))
       .map(single),
+    // nftables rejects a set whose intervals overlap.
     closed: [
-      ...ports.filter(({ name }) => name !== 'driverWeb').map(single),
-      ...driverUiPorts.map(driverUiPortRange),
-      ...(drivers.length > 0 ? [sparkAppPortRange(cluster)] : []),
+      ...ports.filter(({ port }) => !ranges.some(([first, last]) => port >= first && port <= last)).map(single),
+      ...ranges.toSorted((a, b) => a[0] - b[0]),
     ],
   };
 }

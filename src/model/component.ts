@@ -174,6 +174,8 @@ export interface SoftwareArchiveIdentity {
 
 export interface Layout {
   readonly ports: readonly PortSpec[];
+  /** Inclusive ranges in which its processes take the first free port. Only cluster hosts connect to them. */
+  readonly portRanges?: readonly (readonly [number, number])[];
   /** The components that this instance's processes connect to. */
   readonly connectsTo: readonly ComponentName[];
   /** Set if submitted Spark applications run here. They connect to Kafka like any other client. */

@@ -4,7 +4,7 @@ export { CLOCK_SKEW_TOLERANCE_MS, dropStaleHotLists, formatInvalidHotListCount, 
 export { ageByHostClockMs, jobStateOf } from './job-state.js';
 export { stdinProducerCommand } from './producer/feed-command.js';
 export { countedRangesOf, withCountedRanges, type CountedRange } from './snapshot-text.js';
-export { driverUiPortRange, sparkAppPortRange } from './spark/application-ports.js';
+export { sparkAppPortRange } from './spark/application-ports.js';
 export { RESERVED_SPARK_CONF, sparkDriverCommand, submittedAppsDir } from './spark/driver-command.js';
 export { sparkGenerationOf, supportedSparkVersions } from './spark/generations.js';
 export { streamingSpecsFor } from './specs.js';

@@ -17,7 +17,7 @@ import {
   SPARK_MASTER,
   SPARK_WORKER,
 } from '../spark/paths.js';
-import { sparkAppPortProperties } from '../spark/application-ports.js';
+import { sparkAppPortProperties, driverUiPortRange, sparkAppPortRange } from '../spark/application-ports.js';
 import { DRIVER_UI_PORT, sparkInventorySection } from '../spark/section.js';
 import { sparkGenerationOf } from '../spark/generations.js';
 import { JOBS_JAR, streamingJobsBundle, sparkInstallDirs, sparkJarsClasspath, sparkBundle } from '../spark/software.js';
@@ -102,6 +102,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   const scratch = ['', '/local'].map((part) => ({ path: `${sparkScratchDir(places)}${part}`, mode: 0o700 }));
   return {
     ports: [{ name: 'driverWeb', address: webUiBindAddress(instance, resolved), port: portOf(instance, 'driverWeb'), webUi: true }],
+    portRanges: [driverUiPortRange(portOf(instance, 'driverWeb')), sparkAppPortRange(resolved.cluster)],
     connectsTo: ['kafka', SPARK_MASTER],
     dirs: [...baseDirLayout(host, places), ...scratch],
     dataDirs: [],

@@ -11,6 +11,7 @@ import { sparkInventorySection } from '../spark/section.js';
 import { sparkGenerationOf } from '../spark/generations.js';
 import { JOBS_JAR, streamingJobsBundle, sparkJarsClasspath, sparkBundle } from '../spark/software.js';
 import { readTemplate } from '../../service/files/templates.js';
+import { sparkAppPortRange } from '../spark/application-ports.js';
 
 /** A small heap is enough: the producer only buffers unacknowledged records. */
 export const PRODUCER_HEAP = '96m';
@@ -55,6 +56,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   });
   return {
     ports: [],
+    portRanges: [sparkAppPortRange(resolved.cluster)],
     connectsTo: ['kafka'],
     dirs: baseDirLayout(host, places),
     dataDirs: [],

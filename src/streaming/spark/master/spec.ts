@@ -9,6 +9,7 @@ import { sparkLogConfig, webUiBindAddress, sparkScratchDir, sparkEnvironment, SP
 import { sparkInventorySection } from '../section.js';
 import { sparkGenerationOf } from '../generations.js';
 import { streamingJobsBundle, sparkInstallDirs, sparkJarsClasspath, sparkBundle } from '../software.js';
+import { sparkAppPortRange } from '../application-ports.js';
 
 export const sparkMasterSpec: StreamingComponentSpec = {
   name: SPARK_MASTER,
@@ -53,6 +54,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
       { name: 'masterWeb', address: webUiBindAddress(instance, resolved), port: portOf(instance, 'masterWeb'), webUi: true, admin: true },
     ],
     // The driver of a submitted application may run on this host and read from the brokers.
+    portRanges: [sparkAppPortRange(resolved.cluster)],
     connectsTo: ['zookeeper', SPARK_WORKER, 'kafka'],
     runsApplications: true,
     dirs: [...baseDirLayout(host, places), { path: sparkScratchDir(places), mode: 0o700 }, { path: recovery, mode: 0o700 }],

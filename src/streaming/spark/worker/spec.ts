@@ -11,6 +11,7 @@ import { sparkLogConfig, masterUrl, webUiBindAddress, sparkScratchDir, sparkEnvi
 import { sparkInventorySection } from '../section.js';
 import { sparkGenerationOf } from '../generations.js';
 import { JOBS_JAR, streamingJobsBundle, sparkInstallDirs, sparkJarsClasspath, sparkBundle } from '../software.js';
+import { sparkAppPortRange } from '../application-ports.js';
 
 export const sparkWorkerSpec: StreamingComponentSpec = {
   name: SPARK_WORKER,
@@ -63,6 +64,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
       { name: 'workerWeb', address: webUiBindAddress(instance, resolved), port: web, webUi: true },
     ],
     // The worker connects to Kafka because its executors consume from the brokers.
+    portRanges: [sparkAppPortRange(resolved.cluster)],
     connectsTo: [SPARK_MASTER, 'kafka'],
     runsApplications: true,
     dirs: [...baseDirLayout(host, places), ...['', '/work', '/local'].map((part) => ({ path: `${scratch}${part}`, mode: 0o700 }))],
