@@ -18,11 +18,13 @@ import {
   read,
   reportsOf,
   resolvedCluster,
+  topic,
   failedRead,
   withHost,
   withoutHost,
 } from '../../support/evidence.js';
 import { service } from '../../support/service-facts.js';
+import { resolvedWith } from '../../support/connect-model.js';
 
 const resolved = resolvedCluster();
 
@@ -64,6 +66,17 @@ describe('host.spare', () => {
       );
     expect(brief(reportsOf(hostSpare, off('stopped'), resolved))).toContain('warn cluster');
     expect(brief(reportsOf(hostSpare, off('running'), resolved))).toContain('unknown cluster');
+  });
+
+  it('does not expect redundancy from hosts that only run an optional component', () => {
+    const one = resolvedCluster({ hosts: 1, topics: [topic('t', 1, 1)] });
+    const withTwoMore = (role: 'connect' | 'producer'): ResolvedCluster => ({
+      ...one,
+      specs: [...one.specs, ...resolvedWith([]).specs.filter(({ name }) => name === 'connect')],
+      cluster: { ...one.cluster, hosts: resolved.cluster.hosts.map((host, i) => (i === 0 ? host : { ...host, roles: [role] })) },
+    });
+    expect(brief(reportsOf(hostSpare, healthy(one), withTwoMore('connect')))).toEqual(['ok cluster']);
+    expect(brief(reportsOf(hostSpare, healthy(one), withTwoMore('producer')))).toEqual(['warn cluster']);
   });
 });
 

@@ -1,7 +1,7 @@
 // The dashboard's tables agree with its findings, and never show an unknown state as healthy.
 import { describe, expect, it } from 'vitest';
 import type { HealthOverview } from '../../../../src/flows/web/overview.js';
-import { toGroupsView, toHostsView, toTopicsView } from '../../../../src/views/web/tables.js';
+import { toConnectorsView, toGroupsView, toHostsView, toTopicsView } from '../../../../src/views/web/tables.js';
 import { report } from '../verify-outcomes.js';
 import { groupNamed, healthOverview, topicNamed } from './overviews.js';
 
@@ -56,6 +56,23 @@ describe('groups', () => {
       status: 'ok',
       lag: 0,
       members: 1,
+    });
+  });
+});
+
+describe('connectors', () => {
+  const task = { id: 0, state: 'running', worker: 'n1', records: 5, idleMs: 0, restarts: 0, lastError: null };
+  const connector = { name: 'orders', type: 'source', state: 'running', worker: 'n1', lag: null, fix: '', commands: [] };
+
+  it('have the status of their finding although Connect reports them as running, and no count that was not read', () => {
+    const tasks = [task, { ...task, id: 1, state: 'failed', worker: 'n2', records: null }];
+    const { rows } = toConnectorsView([
+      { ...connector, status: 'crit', message: 'task 1 has failed', tasks },
+      { ...connector, name: 'unread', status: 'unknown', message: 'no answer', tasks: [{ ...task, records: null }] },
+    ]);
+    expect(rows).toEqual({
+      orders: { status: 'crit', message: 'task 1 has failed', tasks: 2, running: 1, records: 5, workers: ['n1', 'n2'] },
+      unread: { status: 'unknown', message: 'no answer', tasks: 1, running: 1, workers: ['n1'] },
     });
   });
 });
