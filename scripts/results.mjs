@@ -256,6 +256,26 @@ export const RESULTS = {
       'With `--rolling`, `remaining` lists the hosts that are not done, and each host has `rebooted`.',
     ],
   },
+  failover: {
+    example: {
+      mode: 'planned',
+      primary: 'west',
+      standby: 'east',
+      epoch: 2,
+      topics: [{ name: 'orders', lastCopied: null }],
+      lag: 12,
+      groups: [{ name: 'billing', unread: 150, reread: 0, missing: 0 }],
+      blockedMs: 6200,
+      problems: [],
+      outcome: 'changed',
+    },
+    notes: [
+      '`mode` is `planned`, `source-lost` or `abort`. `outcome` is `changed`, `unchanged`, or `planned` with `--plan`. `primary`, `standby` and `epoch` are the state afterwards.',
+      '`lastCopied` is set with `--source-lost`: the timestamp of the last copied record. `lag` counts the records that were not copied when the plan was made.',
+      '`unread` counts the records that a group had not read; in a plan, it includes transaction markers. `reread` is the most that it gets beyond those, and `missing` those that the new primary lacks.',
+      '`problems` lists what is left to do, and makes the exit code 3.',
+    ],
+  },
   feed: {
     example: {
       host: '192.168.1.3',

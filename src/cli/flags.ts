@@ -4,16 +4,21 @@ import type { RollingRestartOptions } from '../flows/reconcile/pacing.js';
 import type { RiskName } from '../model/plan/risk.js';
 
 const RISKS: readonly RiskName[] = ['downtime', 'min-isr', 'quorum', 'data-loss', 'programs', 'older-release'];
+const PROVISION_RISKS: readonly RiskName[] = [...RISKS, 'unblock-writes'];
 
 export const commaSeparated = { delimiter: ',', multiple: true, multipleNonGreedy: true } as const;
 
-export const allowRiskFlag = Flags.string({
-  multiple: true,
-  multipleNonGreedy: true,
-  options: [...RISKS],
-  helpValue: 'RISK',
-  summary: `Accept a risk by name: ${RISKS.join(', ')}. Can be repeated.`,
-});
+const allowFlagFor = (risks: readonly RiskName[]) =>
+  Flags.string({
+    multiple: true,
+    multipleNonGreedy: true,
+    options: [...risks],
+    helpValue: 'RISK',
+    summary: `Accept a risk by name: ${risks.join(', ')}. Can be repeated.`,
+  });
+
+export const allowRiskFlag = allowFlagFor(RISKS);
+export const allowProvisionRiskFlag = allowFlagFor(PROVISION_RISKS);
 
 /** Variant of --allow for commands that cannot disrupt clients. */
 export const allowOlderReleaseFlag = Flags.string({
@@ -38,7 +43,8 @@ export const DEFAULT_INVENTORY = 'inventory/fams.yaml';
 export const nonDefaultInventoryPath = (inventory: string): string | null => (inventory === DEFAULT_INVENTORY ? null : inventory);
 
 /** Narrows the type only: oclif has already validated the names. */
-export const toRiskNames = (names: readonly string[] | undefined): readonly RiskName[] => RISKS.filter((risk) => names?.includes(risk));
+export const toRiskNames = (names: readonly string[] | undefined): readonly RiskName[] =>
+  PROVISION_RISKS.filter((risk) => names?.includes(risk));
 
 export const rollingRestartFlags = {
   pause: Flags.boolean({ summary: 'Prompt before each restart. Answering "no" stops the run cleanly.' }),

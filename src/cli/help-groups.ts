@@ -7,5 +7,5 @@ export const HELP_COMMAND_GROUPS: readonly { readonly title: string; readonly co
   },
   { title: 'Maintenance commands', commands: ['start', 'stop', 'restart', 'exec', 'drain', 'rebalance', 'destroy'] },
   { title: 'Streaming commands', commands: ['launch', 'hot', 'feed', 'submit'] },
-  { title: 'Recovery commands', commands: ['backup', 'restore', 'whatif', 'replace', 'diag', 'unlock'] },
+  { title: 'Recovery commands', commands: ['backup', 'restore', 'failover', 'whatif', 'replace', 'diag', 'unlock'] },
 ];

@@ -6,6 +6,7 @@ import type { Acl, ManagedAcl, AclResourceType, ScramCredential, CredentialsAndA
 import { SCRAM_SETTINGS } from './credentials.js';
 import { isComponentUser, componentUsers } from './component-users.js';
 import { requiredAclsOf, subtractAcls } from './acls.js';
+import { withoutMirrorAccess } from './mirror.js';
 
 /** ACLs that differ only in their operation. One kafka-acls.sh command removes exactly these. */
 export interface AclWithOperations extends Omit<Acl, 'operation'> {
@@ -28,9 +29,10 @@ const WILDCARD = 'User:*';
 
 /** Critical risks first, then warnings, then by principal. */
 export function findUnmanagedPrincipals(
-  target: Target & Pick<ResolvedCluster, 'specs'>,
-  state: CredentialsAndAcls,
+  target: Target & Pick<ResolvedCluster, 'specs' | 'mirror'>,
+  observed: CredentialsAndAcls,
 ): readonly UnmanagedPrincipal[] {
+  const state = withoutMirrorAccess(observed, target);
   const declared = [...target.cluster.users, ...componentUsers(target)];
   const managedUsers = new Set(state.managedUsers);
   const managed = new Set([...managedUsers, ...declared.map(({ name }) => name)]);
@@ -45,7 +47,7 @@ export function findUnmanagedPrincipals(
     !isComponentUser(user, target.specs) &&
     mechanism === SCRAM_SETTINGS.mechanism &&
     iterations === SCRAM_SETTINGS.iterations;
-  const acls = groupBy([...state.otherAcls, ...manualAcls.map(aclOf)], ({ principal }) => principal);
+  const acls = groupBy([...state.otherAcls, ...manualAcls.map(namedAclOf)], ({ principal }) => principal);
   const credentials = groupBy(
     state.credentials.filter((credential) => superUsers.includes(credential.user) || !isManaged(credential)),
     ({ user }) => `${USER}${user}`,
@@ -97,7 +99,7 @@ const RESOURCE_TYPES: Readonly<Record<AclResourceType, string>> = {
   transactions: 'TransactionalId',
 };
 
-const aclOf = ({ user, operation, on, name, pattern }: ManagedAcl): Acl => ({
+export const namedAclOf = ({ user, operation, on, name, pattern }: ManagedAcl): Acl => ({
   principal: `${USER}${user}`,
   host: '*',
   permission: 'Allow',

@@ -6,7 +6,7 @@ import { deployErrorLines } from '../views/quiet-findings.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 import {
   listAllChangesFlag,
-  allowRiskFlag,
+  allowProvisionRiskFlag,
   rollingRestartOptionsOf,
   toRiskNames,
   commaSeparated,
@@ -48,7 +48,7 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
       summary: 'Only load the files in tls into the running brokers, without a restart. For a renewal hook (Kafka 4).',
     })(),
     all: listAllChangesFlag,
-    allow: allowRiskFlag,
+    allow: allowProvisionRiskFlag,
     without: withoutHostsFlag,
     'remove-user': removeUser,
     'remove-connector': Flags.string({

@@ -8,6 +8,7 @@ import type { HostName } from '../model/cluster.js';
 import type { ResolvedInstances } from '../model/component.js';
 import type { ConnectState, DeployedConnector, ReportedState, TaskActivity } from '../model/connect.js';
 import type { ConsumerGroup } from '../model/observed.js';
+import { CHECKPOINTS_CONNECTOR } from './mirror/names.js';
 import { CONNECT, sinkGroupOf } from './names.js';
 import { rootCauseOf } from './root-cause.js';
 
@@ -163,7 +164,8 @@ function judgeProgress(
   limits: Limits,
 ): readonly Problem[] {
   const restart = remedy`Check ${ops.logs(CONNECT)} and the system that it connects to. To restart it, run ${conditional(restarts('fams-ops connectors restart', name))}.`;
-  if (tasks.length === 0) return [{ status: 'warn', message: 'has no tasks', fix: restart }];
+  // The mirror's checkpoint connector has a task only once a group reads a mirrored topic.
+  if (tasks.length === 0 && name !== CHECKPOINTS_CONNECTOR) return [{ status: 'warn', message: 'has no tasks', fix: restart }];
   if (type !== 'sink') return [];
   if (lag === null) return [{ status: 'unknown', message: 'its consumer lag could not be read', fix: remedy`See the kafka.lag check.` }];
   return tasks.flatMap(({ id, activity }): readonly Problem[] => {

@@ -16,3 +16,21 @@ export { rootCauseOf } from './root-cause.js';
 export { secretFilesOf } from './secret-files.js';
 export { connectSpecsFor } from './spec.js';
 export { summarizeConnectors, type ConnectorSummary } from './health.js';
+export { aclsWithout } from './mirror/acls.js';
+export { decideFailover, type FailoverDecision, type FailoverMode, type FailoverReport } from './mirror/decide.js';
+export type { FailoverContext } from './mirror/failover.js';
+export {
+  isMirrorConnector,
+  isSelectedTopic,
+  MIRROR_PASSWORD_FILE,
+  MIRROR_TOPICS,
+  mirrorRecordPath,
+  OFFSET_SYNCS_TOPIC,
+} from './mirror/names.js';
+export { NO_MIRROR_PLAN, observePair, planMirror, previewMirror, type MirrorPlan } from './mirror/plan.js';
+export { planMirrorRemoval, type PlannedStep } from './mirror/plan-steps.js';
+export { formatMirrorRecord, parseMirrorRecord, recordedMirrorOf, withoutMirrorTopics } from './mirror/record.js';
+export type { MirrorSide, OffsetSync, SideState, Wait } from './mirror/side.js';
+export { readMirrorStatus, type MirrorStatus } from './mirror/status.js';
+export { applyMirrorStep } from './mirror/steps.js';
+export { parseOffsetSync } from './mirror/gaps.js';

@@ -3,3 +3,4 @@ export { createConnectAdmin } from './live/admin.js';
 export { connectRuntime } from './live/runtime.js';
 export { connectSoftware } from './live/software.js';
 export { connectorsSource } from './live/sources.js';
+export { mirrorSource } from './mirror/checks/mirror.js';

@@ -6,6 +6,7 @@ import type { Connector, ConnectorTargetState, DeployedConnector } from '../mode
 import type { Action, ActionOfKind } from '../model/plan/action.js';
 import type { Stage } from '../model/plan/stage.js';
 import { changedKeys, formatConfigDiff, isManagedConnector, renderConnectorConfig } from './connector-config.js';
+import { isMirrorConnector } from './mirror/names.js';
 import { CONNECT, sinkGroupOf } from './names.js';
 import { isSink } from './principals.js';
 import { planSecretFiles, secretFilesOf, type FilesByWorker, type SecretFile } from './secret-files.js';
@@ -125,7 +126,7 @@ function planRemovals({
   toRemove,
 }: ConnectorPlanInputs): Pick<Stage, 'actions'> & Pick<ConnectorPlan, 'notes'> {
   const declared = new Set(cluster.connect?.connectors.map(({ name }) => name));
-  const undeclared = (deployed ?? []).filter(({ name }) => !declared.has(name));
+  const undeclared = (deployed ?? []).filter((one) => !declared.has(one.name) && !isMirrorConnector(one));
   const foreign = undeclared.filter((one) => !isManagedConnector(one)).map(({ name }) => name);
   const departed = undeclared.filter(isManagedConnector).map(({ name }) => name);
   const withFiles = [...workers.values()].flatMap(({ certificates }) => certificates);

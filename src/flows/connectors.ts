@@ -1,6 +1,13 @@
 // connectors: lists the Kafka Connect connectors, and shows, restarts or resets one.
 import { setConnectorState, waitForConnector } from '../apply/connector-state.js';
-import { isSink, reportedTargetState, summarizeConnectors, withSecretsHidden, type ConnectorSummary } from '../connect/index.js';
+import {
+  isMirrorConnector,
+  isSink,
+  reportedTargetState,
+  summarizeConnectors,
+  withSecretsHidden,
+  type ConnectorSummary,
+} from '../connect/index.js';
 import { connectorsSource } from '../connect/live.js';
 import { AppError, toAppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
@@ -161,6 +168,10 @@ export const resetConnector = (options: ConnectorOptions): Promise<Outcome<Conne
     const { name } = options;
     const { admin, run } = context;
     const { deployed } = await readOne(name, context);
+    if (isMirrorConnector(deployed))
+      throw new AppError('DATA_REFUSED', `Connector ${name} belongs to the mirror, which would copy every record a second time.`, {
+        todo: ['To copy a topic anew, delete it on the standby, then run "fams-ops provision".'],
+      });
     const state = run.cluster.connect?.connectors.find((one) => one.name === name)?.state ?? reportedTargetState(deployed);
     const effect = isSink(deployed)
       ? 'It reads its topics again from their start, and writes every record again.'

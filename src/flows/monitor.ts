@@ -86,11 +86,15 @@ export async function monitor({ inventory, output, node, program, metrics, backu
   return successOutcome(cluster.name, { output, files: files.map(({ name, use }) => ({ name, use })) });
 }
 
-const healthCheckFiles = ({ connect }: Cluster, quorum: MetadataQuorumKind, placeholders: Placeholders): readonly MonitoringFile[] => [
+const healthCheckFiles = (
+  { connect, mirror }: Cluster,
+  quorum: MetadataQuorumKind,
+  placeholders: Placeholders,
+): readonly MonitoringFile[] => [
   {
     name: 'prometheus-rules.yaml',
     use: ADD_RULES,
-    text: renderRules('prometheus-rules.yaml', [quorum, ...(connect ? ['connect'] : [])], placeholders),
+    text: renderRules('prometheus-rules.yaml', [quorum, ...(connect ? ['connect'] : []), ...(mirror ? ['mirror'] : [])], placeholders),
   },
   { name: 'grafana-dashboard.json', use: IMPORT_DASHBOARD, text: renderHealthDashboard(quorum) },
   ...renderFiles(SCHEDULING_FILES, placeholders),

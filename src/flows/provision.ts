@@ -3,6 +3,7 @@ import { EMPTY_SECURITY_STATE } from '../cluster/acls.js';
 import { kafkaGenerationOf, plannerOf } from '../kafka/index.js';
 import { usersAndAclsSource } from '../kafka/live.js';
 import { componentSpecs } from '../components/specs.js';
+import { withoutMirrorTopics } from '../connect/index.js';
 import { AppError } from '../errors/app-error.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { ResolvedCluster } from '../model/resolved.js';
@@ -18,6 +19,7 @@ import { orphanedServiceNotes } from '../plan/orphans.js';
 import { undeclaredTopicNotes } from '../plan/topics.js';
 import { upgradeNotes } from '../plan/upgrade.js';
 import { planUsers, componentUsersIn } from '../plan/users.js';
+import { MirrorProvisioner } from './mirror/provision.js';
 import { probeClientListeners, protectClients } from './reconcile/client-listeners.js';
 import { addConnectors } from './reconcile/connectors.js';
 import { addFinalization } from './reconcile/finalize.js';
@@ -54,7 +56,12 @@ export const provision = (options: ProvisionOptions): Promise<Outcome<DeployResu
       validate: (cluster) => requireSupportedFlags(cluster, options),
     },
     { ...options, caRotation: options.caRotation ?? 'renewed' },
-    (run) => reconcile(run, { decide: deciderFor(options), finish: verifyDeployedTier('storage') }, options),
+    (run) => {
+      const mirror = new MirrorProvisioner();
+      const dependencies = { ...run.dependencies, executors: { ...run.dependencies.executors, mirror: mirror.executor } };
+      const reconciler = { decide: deciderFor(options, mirror), finish: verifyDeployedTier('storage') };
+      return reconcile({ ...run, dependencies }, reconciler, options).finally(() => mirror.close());
+    },
   );
 
 /** @throws AppError USAGE for a flag that needs Kafka 4 */
@@ -76,13 +83,17 @@ function requireSupportedFlags(
 }
 
 const deciderFor =
-  ({ planOnly, removeUsers = [], removeConnectors = [], finalize }: ProvisionOptions): Reconciler<DeployResult>['decide'] =>
+  (
+    { planOnly, removeUsers = [], removeConnectors = [], finalize }: ProvisionOptions,
+    mirror: MirrorProvisioner,
+  ): Reconciler<DeployResult>['decide'] =>
   async (observed, run, probing) => {
     const decision = await (planOnly ? decidePlan : planKafkaWithPreflight)(observed, run, probing, [], {
       users: removeUsers,
       connectors: removeConnectors,
     });
-    return finalize === true ? addFinalization(decision, observed, run) : decision;
+    const mirrored = await mirror.add(decision, observed, run);
+    return finalize === true ? addFinalization(mirrored, observed, run) : mirrored;
   };
 
 /** Adds notes on topics missing from the inventory and on dynamic configs, for --plan only. Applying a plan changes neither. */
@@ -91,7 +102,11 @@ async function decidePlan(...args: Parameters<typeof planKafkaWithPreflight>): P
   const decision = await planKafkaWithPreflight(...args);
   const { metadata } = observed;
   if (!metadata.ok) return decision;
-  const notes = [...decision.notes, ...undeclaredTopicNotes(run.cluster, metadata.value), ...(await describeDynamicOverrides(observed))];
+  const notes = [
+    ...decision.notes,
+    ...undeclaredTopicNotes(run.cluster, withoutMirrorTopics(metadata.value, observed.resolved)),
+    ...(await describeDynamicOverrides(observed)),
+  ];
   return { ...decision, notes };
 }
 

@@ -1,4 +1,5 @@
 // verify: queries hosts and services in parallel, checks the results against the inventory and reports the cluster's health.
+import { mirrorSource } from '../connect/live.js';
 import { sshLoginTimeSource } from '../evidence/sources.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Check, HealthVerdict } from '../model/check.js';
@@ -10,6 +11,8 @@ import { gatherCheckEvidence } from '../verify/gather.js';
 import { evaluateChecks } from '../verify/judge.js';
 import type { ClusterReadCache } from '../verify/reads.js';
 import { verdictExitCode, verdictSummary, healthVerdictOf } from '../verify/verdict.js';
+import { isInMirror } from './mirror/peer.js';
+import { gatherMirrorStatus } from './mirror/status.js';
 import { connectToCluster, type HostConnections } from './run/connections.js';
 import { withProgressMessage } from './run/phase.js';
 import { observeWithoutMetadata } from './run/observe.js';
@@ -79,12 +82,11 @@ export async function checkCluster(cluster: Cluster, connections: HostConnection
 }
 
 /** Like `checkCluster`, but reuses the command's cached query results and fetches only what the checks still need. */
-export async function checkClusterWithCache(
-  reads: ClusterReadCache,
-  options: CheckSelection & Pick<FlowOptions, 'signal'>,
-): Promise<ClusterHealth> {
+export async function checkClusterWithCache(reads: ClusterReadCache, options: CheckSelection & FlowOptions): Promise<ClusterHealth> {
   const { checks, skipped } = selectChecks(allChecks, options);
   const { resolved } = reads;
+  if (isInMirror(resolved) && checks.some(({ needs }) => needs.includes(mirrorSource)))
+    reads.supply(mirrorSource, () => gatherMirrorStatus(reads, options));
   const gathered = await gatherCheckEvidence(checks, reads, options.singlePass);
   // Ctrl-C aborts the queries, so their results are incomplete and must not produce a health verdict.
   options.signal.throwIfAborted();

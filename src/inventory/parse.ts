@@ -20,6 +20,7 @@ import { checkGroupPrefixOverlap } from './rules/default-groups.js';
 import { checkKafkaVersionSupport } from './rules/generation.js';
 import { checkInventoryHosts, checkDuplicateHosts, checkHostRolesExist } from './rules/hosts.js';
 import { checkKafkaInventoryRules } from './rules/kafka.js';
+import { checkMirror } from './rules/mirror.js';
 import { checkUrlsHaveChecksum } from './rules/software.js';
 import { checkStreamingSettings } from './rules/streaming.js';
 import { checkThresholdNames, type ThresholdNamesByCheck } from './rules/thresholds.js';
@@ -116,6 +117,7 @@ function validate(source: YamlSource, problems: InventoryProblemCollector, optio
   checkClientListeners(context);
   checkUrlsHaveChecksum(context);
   checkConnect(context);
+  checkMirror(context);
   if (options.limits) checkThresholdNames(context, options.limits);
   return cluster;
 }

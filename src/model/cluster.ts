@@ -1,5 +1,6 @@
 // The desired state: the inventory with all defaults filled in. Immutable, and never contains observed values.
 import type { ConnectSettings } from './connect-settings.js';
+import type { MirrorSettings } from './mirror-settings.js';
 import type { TextPosition } from './text-position.js';
 
 export type { TextPosition };
@@ -41,6 +42,7 @@ export interface Cluster {
   readonly metrics?: Readonly<Record<string, number | undefined>>;
   /** Absent unless a host has the `connect` role. */
   readonly connect?: ConnectSettings;
+  readonly mirror?: MirrorSettings;
 }
 
 /** `closed`: TLS and SASL/SCRAM only. `open`: plaintext without authentication. `both`: one listener of each kind. */

@@ -98,6 +98,8 @@ export interface ConnectAdmin {
   topics(name: string): Promise<readonly string[]>;
   /** The connector must be stopped. */
   resetOffsets(name: string): Promise<void>;
+  /** The connector must be stopped. Its other offsets stay. */
+  alterOffsets(name: string, offsets: readonly ConnectorOffset[]): Promise<void>;
   files(host: HostName): Promise<ConnectorFiles>;
   readSecret(host: HostName, file: string): Promise<string>;
   /** Removes secrets by file name, then the certificate of `connector` if one is given. */

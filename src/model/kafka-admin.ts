@@ -14,12 +14,12 @@ import type {
   RegisteredNode,
   TopicState,
 } from './observed.js';
-import type { TopicChange } from './plan/action.js';
 import type { PartitionId, Reassignment, UncleanElection } from './plan/replicas.js';
 import type { ReadResult } from './read-result.js';
 import type { RecordLog, RecordReader } from './record-log.js';
 import type { PlacedInstance, ResolvedCluster } from './resolved.js';
 import type { Acl, AclChange, ClientQuota, CredentialsAndAcls } from './acls.js';
+import type { TopicAlteration } from './topic-change.js';
 import type { TransactionAdmin } from './transactions.js';
 import type { ListenerCertificate, ListenerEndpoint } from './pki.js';
 
@@ -91,6 +91,17 @@ export interface KafkaAdmin {
   readonly users: UserAdmin | null;
   /** Null on Kafka versions without transactions. */
   readonly transactions: TransactionAdmin | null;
+  /** Absent on Kafka versions without ACLs. */
+  readonly writeBlock?: WriteBlockAdmin;
+}
+
+export interface WriteBlockAdmin {
+  /** Deletes exact matches only. A missing ACL is not an error. */
+  deleteAcls(acls: readonly Acl[]): Promise<void>;
+  /** By the id of each unfenced broker. Throws if one does not respond. A fenced broker catches up before it serves clients. */
+  aclsByBroker(): Promise<ReadonlyMap<number, readonly Acl[]>>;
+  /** The leaders' log end offsets, which include records that are not replicated yet. Keyed by `partitionName`. */
+  logEndOffsets(partitions: readonly PartitionId[]): Promise<ReadonlyMap<string, ReadResult<number>>>;
 }
 
 export interface FeatureAdmin {
@@ -134,10 +145,7 @@ export interface UserAdmin {
   authenticate(host: HostName, user: string, password: string): Promise<void>;
 }
 
-export interface TopicAlteration {
-  readonly name: string;
-  readonly change: TopicChange;
-}
+export type { TopicAlteration };
 
 /** An inclusive range that contains an offset. The bounds are equal if the offset is known exactly. */
 export interface OffsetBounds {

@@ -75,6 +75,7 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
   'connector-secret': ({ file, host }) => simpleChange(`connector ${file.split('@')[0] ?? ''}`, 'secret written', host),
   connector: ({ name, state, diff }) => simpleChange(`connector ${name}`, diff === undefined ? state : `config changed, ${state}`),
   'connector-remove': ({ name }) => simpleChange(`connector ${name}`, 'removed'),
+  mirror: ({ summary }) => simpleChange('mirror', summary.replace(/^mirror, /, '')),
   'user-rights': ({ change: { user, toCreate, toDelete } }) => [
     ...describeAcls(toCreate).flatMap((acl) => simpleChange(`user ${user}`, `may ${acl}`)),
     ...describeAcls(toDelete).flatMap((acl) => simpleChange(`user ${user}`, `may no longer ${acl}`)),

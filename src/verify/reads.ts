@@ -91,6 +91,13 @@ export class ClusterReadCache implements EvidenceReadContext {
     return read;
   }
 
+  /** Reads a data source with this function, for a caller that has more than the read context offers. */
+  supply<T>(source: ClusterEvidenceSource<T>, supplier: () => Promise<T>): void {
+    if (this.#entries.some((entry) => entry.source === source)) return;
+    const read = readWithDeadline(source.deadlineMs, supplier);
+    this.#remember({ kind: 'cluster', source, read, startedAt: performance.now(), ms: 0 }, [read]);
+  }
+
   async once<T>(source: ClusterEvidenceSource<T>): Promise<T> {
     const read = await this.read(source);
     if (read.ok) return read.value;

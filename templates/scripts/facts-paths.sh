@@ -15,6 +15,8 @@ stat_paths() {
 # a_status LINE: handles one line of `stat` output. Adds it to $large_files if the file is too large to report its content.
 a_status() {
   add_user "${1%%|*}"
+  # The mirror record grows with the number of topics.
+  case $1 in *'/conf/mirror.json|'*) return ;; esac
   size=${1#*|}
   size=${size%%|*}
   [ "${size#* }" -le "$largest" ] || large_files=$large_files$1

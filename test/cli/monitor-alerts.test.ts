@@ -54,6 +54,10 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ConnectorNotProgressing: fromVerify({
     [`fams_ops_check_status{${VERIFY},check="connect.tasks",target="connector orders"}`]: [0, (minute) => (minute % 8 < 4 ? 1 : 2)],
   }),
+  MirrorRolesWrong: fromVerify({ [`fams_ops_check_status{${VERIFY},check="mirror.roles",target="cluster"}`]: [0, 2] }),
+  MirrorBehind: fromVerify({
+    [`fams_ops_check_status{${VERIFY},check="mirror.lag",target="topic orders"}`]: [0, (minute) => (minute % 8 < 4 ? 1 : 2)],
+  }),
   ZooKeeperMemberIsOff: fromVerify({ [`zk_up{${VERIFY},zk_host="a:2181"}`]: [1, 0] }),
   FamsOpsBackupTooOld: {
     series: { [`fams_ops_backup_last_success_timestamp_seconds{${VERIFY}}`]: [now, -4 * 3600] },
@@ -151,7 +155,8 @@ beforeAll(async () => {
   sandbox = new CliSandbox();
   for (const version of VERSIONS) {
     const host = version === '0.8.2.1' ? '127.0.0.1' : '{ address: 127.0.0.1, roles: [controller, kafka, connect] }';
-    sandbox.write('fams.yaml', `cluster: fams\nkafka: { version: ${version} }\nmetrics: true\nhosts: [${host}]\n`);
+    const mirror = version === '0.8.2.1' ? '' : 'mirror: { from: east.yaml, topics: [orders] }\n';
+    sandbox.write('fams.yaml', `cluster: fams\nkafka: { version: ${version} }\nmetrics: true\nhosts: [${host}]\n${mirror}`);
     expect(await sandbox.run('monitor', '-o', version, '-i', 'fams.yaml', '--backup', 'backups')).toMatchObject({ code: 0 });
   }
 }, 120_000);

@@ -28,6 +28,7 @@ const COMMAND_ARGS: Readonly<Record<string, readonly string[] | null>> = {
   doctor: [],
   drain: ['second'],
   exec: ['--', 'true'],
+  failover: [],
   feed: ['events.txt'],
   firewall: [],
   groups: [],

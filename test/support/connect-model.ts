@@ -125,6 +125,7 @@ export class ConnectModel {
       }),
     restart: unused,
     resetOffsets: unused,
+    alterOffsets: unused,
     exportOffsets: unused,
     importOffsets: unused,
     topics: unused,

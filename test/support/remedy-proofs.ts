@@ -23,7 +23,29 @@ const tried = (name: string): Proof => ({ tried: name });
 const because = (reason: string, ...texts: readonly string[]): Readonly<Record<string, Proof>> =>
   Object.fromEntries(texts.map((text) => [text, { because: reason }]));
 
+const MIRROR_REMEDIES = {
+  ...because(
+    'needs two clusters; failover.test.ts or test/mirror-model runs the remedy',
+    'Review the changes with "fams-ops plan", then run "fams-ops provision".',
+    'Run "fams-ops provision", which blocks writes on the one with the lower epoch.',
+    '…, or add --abort to keep the old primary.',
+    'Add it back, or run "fams-ops provision --allow unblock-writes".',
+    'They follow within a minute. If not, run "fams-ops provision".',
+    `Add the user to the standby's inventory, provision it, and run "fams-ops client-config --user NAME" with it.`,
+  ),
+  ...because(
+    INFORMATIONAL,
+    'Run "fams-ops verify" with both inventories, and fix the other problems first.',
+    'Bring it back. If it is gone for good, see "Standby cluster and failover" in the manual.',
+    'See the mirror.roles check.',
+    `Check "fams-ops connectors -i …" and "fams-ops logs connect -i …". The standby's workers must reach the primary's brokers.`,
+    `Check "fams-ops connectors" with the standby's inventory, and that the group has no members there.`,
+  ),
+  ...because(INVENTORY, "Raise the topic's retention. …", "Raise the topic's retention above the longest outage of the mirror."),
+};
+
 export const REMEDY_PROOFS: Readonly<Record<string, Proof>> = {
+  ...MIRROR_REMEDIES,
   ...because(
     'only Kafka Connect has this fault; connect.test.ts runs the remedy',
     'Review the differences with "fams-ops plan", then run "fams-ops provision" to fix them.',

@@ -5,6 +5,7 @@ import type { ClientConfigOutput } from '../../src/flows/client-config.js';
 import type { DestroyResult } from '../../src/flows/destroy.js';
 import type { DiagResult } from '../../src/flows/diag.js';
 import type { ExecResult } from '../../src/flows/exec.js';
+import type { FailoverResult } from '../../src/flows/failover.js';
 import type { FeedResult } from '../../src/flows/feed.js';
 import type { FirewallResult } from '../../src/flows/firewall.js';
 import type { ConnectorSummary } from '../../src/connect/index.js';
@@ -33,6 +34,7 @@ interface Results {
   diag: DiagResult;
   drain: ReassignResult;
   exec: ExecResult;
+  failover: FailoverResult;
   feed: FeedResult;
   firewall: FirewallResult;
   connectors: ConnectorsResult;

@@ -109,6 +109,7 @@ export function simulatedExecutors(operator: Operator): ExecutorsByKind {
     'connector-secret': allExecutors['connector-secret'],
     connector: allExecutors.connector,
     'connector-remove': allExecutors['connector-remove'],
+    mirror: allExecutors.mirror,
     exec: allExecutors.exec,
     'listener-certificate': allExecutors['listener-certificate'],
     'user-quota': allExecutors['user-quota'],

@@ -62,6 +62,7 @@ export const allExecutors: ExecutorsByKind = {
   'listener-certificate': listenerCertificateExecutor,
   'user-quota': userQuotaExecutor,
   ...connectorExecutors(createConnectAdmin),
+  mirror: { run: () => Promise.reject(new Error('provision supplies this executor, because it needs the other cluster')) },
   reassign: reassignExecutor,
   unthrottle: unthrottleExecutor,
   succeed: electUncleanExecutor,

@@ -7,6 +7,7 @@ import type { Cluster } from '../../model/cluster.js';
 import type { Connector, DeployedConnector } from '../../model/connect.js';
 import { changedKeys, isManagedConnector, renderConnectorConfig } from '../connector-config.js';
 import { connectorFilesSource, connectorsSource } from '../live/sources.js';
+import { isMirrorConnector } from '../mirror/names.js';
 import { CONNECT } from '../names.js';
 import { reportedTargetState } from '../plan.js';
 import { planSecretFiles, type FilesByWorker } from '../secret-files.js';
@@ -55,6 +56,7 @@ function judgeDeclared(connector: Connector, all: readonly DeployedConnector[], 
 
 function judgeUndeclared(connector: DeployedConnector): Finding {
   const target = `connector ${connector.name}`;
+  if (isMirrorConnector(connector)) return ok(target, 0, 'belongs to the mirror; see the mirror checks');
   if (!isManagedConnector(connector))
     return okFindingWithAdvice(target, null, 'was created outside the inventory', 'To manage it, add it to connect.connectors.');
   const remove = conditional(destroys('fams-ops provision --remove-connector', connector.name));

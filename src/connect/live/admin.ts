@@ -137,6 +137,8 @@ export function createConnectAdmin(resolved: ResolvedInstances, live: LiveCluste
     topics: async (name) =>
       parsed(topicsSchema, await send({ method: 'GET', path: pathOf(name, '/topics') }), `list the topics of connector ${name}`),
     resetOffsets,
+    alterOffsets: (name, offsets) =>
+      change(`set the offsets of connector ${name}`, { method: 'PATCH', path: pathOf(name, '/offsets'), body: { offsets } }),
     ...connectorFileAccess(resolved, live),
   };
 }

@@ -3,6 +3,7 @@ import type { ComponentRuntime } from '../../model/component-runtime.js';
 import { connectConnectors } from '../checks/connectors.js';
 import { connectTasks } from '../checks/tasks.js';
 import { connectAccess, connectWorkers } from '../checks/workers.js';
+import { mirrorChecks } from '../mirror/checks/mirror.js';
 import { CONNECT } from '../names.js';
 import { requireHealthy, workerClients } from './admin.js';
 
@@ -28,5 +29,5 @@ export const connectRuntime: ComponentRuntime = {
   }),
   stopRisks: () => Promise.resolve({ risks: [], detail: 'tasks continue from their offsets, on another worker or after the restart' }),
   lastToStop: () => Promise.resolve(null),
-  checks: [connectWorkers, connectAccess, connectConnectors, connectTasks],
+  checks: [connectWorkers, connectAccess, connectConnectors, connectTasks, ...mirrorChecks],
 };

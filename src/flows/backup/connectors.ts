@@ -3,6 +3,7 @@
 // Invariant: every record that a connector wrote before its saved offsets is in the same backup. So the offsets are read before the
 // topics, and replace the earlier ones only if this run has saved all topics of the connector.
 import type { SavedConnector, TopicCopy } from '../../backup/manifest.js';
+import { isMirrorConnector } from '../../connect/index.js';
 import { formatList } from '../../errors/format.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
@@ -11,7 +12,7 @@ import { couldNotRead, isBackedUp, type SourceState } from './cluster-state.js';
 import type { BackupSource } from './source.js';
 
 async function readSourceConnectors(connect: ConnectAdmin, at: number): Promise<readonly SavedConnector[]> {
-  const sources = (await connect.connectors()).filter(({ type }) => type !== 'sink');
+  const sources = (await connect.connectors()).filter((one) => one.type !== 'sink' && !isMirrorConnector(one));
   const read = await Promise.all(
     sources.map(async ({ name }) => {
       const offsets = await connect.exportOffsets(name);

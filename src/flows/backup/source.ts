@@ -2,9 +2,11 @@
 import { crc32 } from 'node:zlib';
 import { systemClock } from '../../apply/system-clock.js';
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
+import { belongsToMirror, mirrorRecordOf } from '../../cluster/mirror.js';
 import { currentSeriesOf } from '../../cluster/offset-samples/rate.js';
 import { HOT_LIST_SNAPSHOT_TOPIC } from '../../cluster/snapshot-topic.js';
 import { withTopicDefaults } from '../../cluster/topic-settings.js';
+import { MIRROR_TOPICS } from '../../connect/index.js';
 import { createConnectAdmin } from '../../connect/live.js';
 import { medianHostTime } from '../../evidence/cluster-clock.js';
 import { kafkaGenerationOf } from '../../kafka/index.js';
@@ -50,8 +52,13 @@ export function inventorySource({ cluster, connections, resolved, live, facts, m
     ...admin,
     name: cluster.name,
     isLegacy,
-    internalTopics: cluster.topics.filter(({ internal }) => internal).map(({ name }) => name),
-    readAccess: users && (async () => ({ acls: await users.listAcls(), quotas: (await users.read()).quotas ?? [] })),
+    internalTopics: [...cluster.topics.filter(({ internal }) => internal).map(({ name }) => name), ...MIRROR_TOPICS],
+    readAccess:
+      users &&
+      (async () => ({
+        acls: (await users.listAcls()).filter((acl) => !belongsToMirror(acl, mirrorRecordOf(resolved))),
+        quotas: (await users.read()).quotas ?? [],
+      })),
     topicConfigs: async (selected) => {
       const { topics } = withTopicDefaults({ ...metadata, topics: selected }, await readBrokerConfigs(admin, resolved, facts));
       return new Map(topics.map((topic) => [topic.name, { ok: true, value: topic }]));

@@ -3,6 +3,7 @@ import type { Backup } from '../../backup/directory.js';
 import type { SavedConnector } from '../../backup/manifest.js';
 import { firstRecordsOf, timeRangeOf, type TimeRange } from '../../backup/partition-reader.js';
 import { KAFKA_INTERNAL_TOPICS } from '../../cluster/internal-topics.js';
+import { requireWritesAllowed } from '../../cluster/mirror.js';
 import { AppError } from '../../errors/app-error.js';
 import { unlistedFileNotes } from '../backup/gaps.js';
 import { inspectCopies } from '../backup/repair.js';
@@ -64,6 +65,7 @@ export async function planRestore(backup: Backup, request: RestoreRequest, targe
 }
 
 function requireOrdinaryTopic(name: string, { resolved }: RestoreTarget): void {
+  requireWritesAllowed(name, resolved);
   if (KAFKA_INTERNAL_TOPICS.has(name) || resolved.cluster.topics.some((topic) => topic.internal && topic.name === name))
     throw new AppError('DATA_REFUSED', `Cannot restore into ${name}, which the cluster uses itself.`, {
       todo: ['Leave it out with --exclude, or choose another name with --as.'],

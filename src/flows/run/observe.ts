@@ -60,6 +60,14 @@ export const observeCluster = (
 export const observeWithoutMetadata = async (reads: ClusterReadCache, options: FlowOptions): Promise<ClusterReadCache> =>
   (await resolveHosts(reads, resolveInputsOf(reads.resolved.cluster, null, options))).reads;
 
+/** Reads only the hosts, so it works while Kafka is down. */
+export const observeHosts = (
+  cluster: Cluster,
+  connections: HostConnections,
+  options: FlowOptions,
+): Promise<Pick<ClusterObservation, 'facts' | 'resolved'>> =>
+  resolveHosts(createReadCache(cluster, connections, options), resolveInputsOf(cluster, null, options));
+
 const resolveInputsOf = (cluster: Cluster, bundles: SoftwareBundleIds | null, options: FlowOptions): ClusterResolveInputs => ({
   newSecret: options.newSecret === true,
   ...(options.caRotation !== undefined && { caRotation: options.caRotation }),

@@ -51,7 +51,7 @@ export interface CommandRunSpec {
   readonly hostPolicy: UnreachableHostPolicy;
 }
 
-const REAL_DEPENDENCIES: ApplyDependencies = {
+export const REAL_DEPENDENCIES: ApplyDependencies = {
   executors: allExecutors,
   createAdmin,
   createConnectAdmin,

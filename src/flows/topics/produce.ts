@@ -4,6 +4,7 @@ import { stat } from 'node:fs/promises';
 import { addAbortSignal } from 'node:stream';
 import { systemClock } from '../../apply/system-clock.js';
 import { KAFKA_INTERNAL_TOPICS } from '../../cluster/internal-topics.js';
+import { requireWritesAllowed } from '../../cluster/mirror.js';
 import { isStaging } from '../../cluster/staging.js';
 import { effectiveTopicSetting, withTopicDefaults } from '../../cluster/topic-settings.js';
 import { isCompacted } from '../../cluster/topics.js';
@@ -80,8 +81,9 @@ async function produceContextOf(state: TopicState, context: KafkaAdminContext): 
   return { topic, admin, retrier: new Retrier(admin, live.signal, systemClock), clock: systemClock, signal: live.signal };
 }
 
-function requireWritableTopic({ topic, partition }: ProduceOptions, { cluster, metadata }: KafkaAdminContext): TopicState {
+function requireWritableTopic({ topic, partition }: ProduceOptions, { cluster, metadata, resolved }: KafkaAdminContext): TopicState {
   const state = requireTopic(topic, metadata);
+  requireWritesAllowed(topic, resolved);
   if (KAFKA_INTERNAL_TOPICS.has(topic) || cluster.topics.some(({ name, internal }) => internal && name === topic))
     throw new AppError('DATA_REFUSED', `The cluster uses ${topic} itself, so nothing was written.`, { todo: ['Choose another topic.'] });
   if (isStaging(state))

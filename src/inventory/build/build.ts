@@ -71,6 +71,7 @@ export function clusterFromInventory(
     ...(hosts.some((host) => host.roles.includes(CONNECT)) && {
       connect: buildConnect(connectSectionOf(inventory), source, (path) => resolveLocalPath(path, file, options.home)),
     }),
+    ...(inventory.mirror && { mirror: { ...inventory.mirror, from: resolveLocalPath(inventory.mirror.from, file, options.home) } }),
     streaming,
     thresholds: inventory.verify ?? {},
     hooks: { beforeHost: inventory.hooks?.beforeHost ?? [], afterHost: inventory.hooks?.afterHost ?? [] },

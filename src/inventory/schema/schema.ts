@@ -6,6 +6,7 @@ import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import * as fields from './fields.js';
 import { CONNECT_FIELDS } from './connect.js';
 import { metricsSchema } from './metrics.js';
+import { mirrorSchema } from './mirror.js';
 import { advertiseSchema, tlsSchema } from './client-listener.js';
 import { connectionSchema, hostSshSchema, javaSchema, pathsSchema, sshSchema, validatedStringSchema } from './shared.js';
 import { configSchema, section, EXTRA_KAFKA_SPARK_FIELDS } from './section.js';
@@ -158,6 +159,7 @@ function buildSchema(specs: readonly ComponentSpec[]) {
       ...clientAuthSchemaFields,
       tls: tlsSchema.optional(),
       metrics: metricsSchema(specs).optional(),
+      mirror: mirrorSchema.optional(),
       streaming: z
         .union([z.boolean(), streamingSchema])
         .meta({

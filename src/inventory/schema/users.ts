@@ -18,11 +18,11 @@ const validateTopicPattern: FieldValidator = (value) =>
     ? undefined
     : { message: 'is not a valid topic name or prefix', hint: 'Use only letters, digits and . _ -. A trailing * makes the name a prefix.' };
 
-const topicListSchema = (description: string) =>
-  z
-    .array(validatedStringSchema(validateTopicPattern, 'A topic name, or a prefix followed by *.', { pattern: PATTERN }))
-    .meta({ description })
-    .optional();
+export const topicPatternSchema = validatedStringSchema(validateTopicPattern, 'A topic name, or a prefix followed by *.', {
+  pattern: PATTERN,
+});
+
+const topicListSchema = (description: string) => z.array(topicPatternSchema).meta({ description }).optional();
 
 /** The maximum string length is the only limit that the Kafka protocol puts on these ids. */
 const MAX_ID_BYTES = 32_767;

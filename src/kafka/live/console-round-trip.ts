@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { placedInstancesOf } from '../../cluster/instances.js';
+import { requireWritesAllowed } from '../../cluster/mirror.js';
 import { PROBE_TOPIC } from '../../cluster/probe-topic.js';
 import { AppError } from '../../errors/app-error.js';
 import { combineAbortSignals } from '../../errors/signals.js';
@@ -42,6 +43,7 @@ export async function runConsoleRoundTrip(
   reachable: readonly HostName[],
   topic: string | null,
 ): Promise<ProduceConsumeResult> {
+  if (topic !== null) requireWritesAllowed(topic, resolved);
   const [from, to] = pickHosts(tools, resolved, reachable);
   const probe = { topic: topic ?? PROBE_TOPIC, token: `fams-ops-${new Date().toISOString()}-${randomBytes(6).toString('hex')}`, reachable };
   const startedAt = performance.now();

@@ -7,6 +7,8 @@ import type { DataDirIdentity } from '../facts.js';
 import type { AclChange } from '../acls.js';
 import type { FeatureLevels } from '../observed.js';
 import type { ListenerCertificate, ListenerCertificateFiles, ListenerEndpoint } from '../pki.js';
+import type { MirrorStep } from '../mirror.js';
+import type { TopicChange } from '../topic-change.js';
 import type { Reassignment, UncleanElection } from './replicas.js';
 import type { Risk } from './risk.js';
 
@@ -77,6 +79,8 @@ export type Action = ActionHead &
       }
     /** Deletes the connector, its ACLs, its secrets and its certificate. Its offsets stay. */
     | { readonly kind: 'connector-remove'; readonly name: string }
+    /** `onPeer`: the step changes the other cluster of the pair. */
+    | { readonly kind: 'mirror'; readonly step: MirrorStep; readonly onPeer: boolean }
     | {
         readonly kind: 'reassign';
         readonly move: Reassignment;
@@ -131,12 +135,7 @@ export interface DirectoryRemoval {
     | { readonly of: 'base'; readonly names: string };
 }
 
-export interface TopicChange {
-  /** The new, larger partition count; null leaves it unchanged. */
-  readonly partitions: number | null;
-  readonly set: Readonly<Record<string, string>>;
-  readonly unset: readonly string[];
-}
+export type { TopicChange };
 
 export type ActionKind = Action['kind'];
 export type ActionOfKind<K extends ActionKind> = Extract<Action, { kind: K }>;

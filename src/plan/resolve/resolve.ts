@@ -2,6 +2,7 @@
 import { baseDirOf } from '../../service/paths.js';
 import { componentSpecsFor } from '../../components/specs.js';
 import { placedInstancesOf } from '../../cluster/instances.js';
+import { mirrorRecordPath, recordedMirrorOf } from '../../connect/index.js';
 import { AppError } from '../../errors/app-error.js';
 import type { Cluster, Host, HostName } from '../../model/cluster.js';
 import type { SoftwareArchiveIdentity, ComponentSpec, Instance, Layout, ResolvedInstances } from '../../model/component.js';
@@ -110,7 +111,8 @@ function placeInstances(
     const layout = layouts[i] ?? spec.layout(instance, instances);
     return { instance, layout, ...deployedConfigsOf(facts.get(instance.host.name), spec, layout) };
   });
-  return Object.freeze({ ...instances, specs, components: ordered.map((spec) => spec.name), placed });
+  const mirror = cluster.connect && recordedMirrorOf(cluster, facts);
+  return Object.freeze({ ...instances, specs, components: ordered.map((spec) => spec.name), placed, ...(mirror && { mirror }) });
 }
 
 const layoutCache = new WeakMap<Cluster, Map<string, readonly Layout[]>>();
@@ -191,6 +193,7 @@ export function buildHostFactsRequest(
         ...(layout.config === null ? [] : [layout.config.started, ...configCopyPaths(layout)]),
       ]),
       famsOpsVersionPath(assumed.cluster, host),
+      ...(assumed.cluster.connect === undefined ? [] : [mirrorRecordPath(assumed.cluster, host)]),
     ],
     dirs: all((layout) => layout.dirs.map((dir) => dir.path)),
     dataDirs: [...all((layout) => layout.dataDirs.map((dir) => dir.path)), ...deployed],

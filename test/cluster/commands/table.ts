@@ -3,7 +3,7 @@
 import { IS_FULL_RUN } from '../../support/full-run.js';
 import type { Generation } from './generations.js';
 import { BACKUP_ROWS } from './backup-rows.js';
-import { CONNECTOR_ROWS } from './connector-rows.js';
+import { CONNECTOR_ROWS, FAILOVER_ROW } from './connector-rows.js';
 import { GROUP_ROWS } from './group-rows.js';
 import { HOST_ROWS, TEARDOWN_ROWS } from './host-rows.js';
 import { INSPECTION_ROWS } from './inspection-rows.js';
@@ -19,6 +19,7 @@ const ROWS = [
   ...BACKUP_ROWS,
   ...GROUP_ROWS,
   ...CONNECTOR_ROWS,
+  FAILOVER_ROW,
   ...CHANGE_ROWS,
   ...SERVICE_ROWS,
   ...INSPECTION_ROWS,

@@ -14,6 +14,7 @@ const PARTS: readonly (readonly [string, string])[] = [
   ['controller', 'KRaft controllers'],
   ['zookeeper', 'ZooKeeper'],
   ['connect', 'Kafka Connect'],
+  ['mirror', 'Standby cluster'],
   ['spark', 'Spark'],
   ['producer', 'Producer'],
   ['calculator', 'Calculator'],

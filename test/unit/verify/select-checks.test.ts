@@ -24,6 +24,7 @@ describe('all checks', () => {
       'controller',
       'kafka',
       'connect',
+      'mirror',
       'spark',
       'producer',
       'calculator',

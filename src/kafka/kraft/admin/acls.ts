@@ -236,3 +236,18 @@ export async function deleteUserAcls(broker: BrokerClient, user: string): Promis
   const { filterResults } = await broker.send(deleteCall, { filters });
   for (const result of filterResults) throwOnErrorCode(broker, `Could not delete the ACLs of user ${user}`, result);
 }
+
+export async function deleteNamedAcls(broker: BrokerClient, acls: readonly Acl[]): Promise<void> {
+  const filters = acls.map((one) => ({
+    resourceTypeFilter: codeOf(CODE_NAMES.resourceType, one.resourceType),
+    resourceNameFilter: one.resourceName,
+    patternTypeFilter: codeOf(CODE_NAMES.patternType, one.patternType),
+    principalFilter: one.principal,
+    hostFilter: one.host,
+    operation: codeOf(CODE_NAMES.operation, one.operation),
+    permissionType: codeOf(CODE_NAMES.permission, one.permission),
+  }));
+  const { filterResults } = await broker.send(deleteCall, { filters });
+  for (const [i, result] of filterResults.entries())
+    throwOnErrorCode(broker, `Could not delete an ACL of ${acls[i]?.principal ?? ''}`, result);
+}

@@ -29,6 +29,7 @@ import { throttleAdmin } from './throttle.js';
 import { alterTopics, createTopics, deleteTopics } from './topics.js';
 import { transactionAdmin } from './transactions.js';
 import { userAdmin } from './user-admin.js';
+import { writeBlockAdmin } from './write-block.js';
 
 const REQUEST_TIMEOUT_MS = 6000;
 
@@ -79,5 +80,6 @@ export const kraftAdminFactory =
       throttle: throttleAdmin(context),
       users: userAdmin(context),
       transactions: transactionAdmin(leaders, context),
+      writeBlock: writeBlockAdmin(leaders, context),
     };
   };

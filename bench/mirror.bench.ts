@@ -1,0 +1,100 @@
+// The mirror against MirrorMaker 2 with its defaults and against kcat, and a failover against a broker restart. FAMS_OPS_BENCH_GB sets the volume.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, beforeAll, describe, it } from 'vitest';
+import { RECORDS_CONNECTOR } from '../src/connect/mirror/names.js';
+import { bedAvailable, Bed } from '../test/support/bed.js';
+import { installLibrdkafka, Site } from '../test/support/mirror-pair.js';
+import { waitUntil } from '../test/support/wait-until.js';
+import { printFigures, runInterleaved } from './figures.js';
+
+const ROUNDS = Number(process.env['FAMS_OPS_BENCH_ROUNDS'] ?? 3);
+const RECORDS = Number(process.env['FAMS_OPS_BENCH_GB'] ?? 0.5) * 1e6;
+const PARTITIONS = 6;
+/** What fams-ops tunes. The guarantees, read_committed and exactly-once, are in other keys. */
+const TUNING = /^(source\.consumer\.(?!isolation\.)|producer\.override\.(?!ssl\.))/;
+const available = bedAvailable();
+if (!available.ok) console.log(`skipped: ${available.reason}`);
+
+describe.skipIf(!available.ok)('a standby cluster', () => {
+  const bed = new Bed({ hosts: 2, rootfs: 'java', jvm: 'untuned' });
+  const heaps = { kafka: { heap: '512m' } };
+  const topics = (...names: readonly string[]) => names.map((name) => ({ name, partitions: PARTITIONS }));
+  const east = new Site(bed, 'east', 1, heaps, { topics: topics('orders') });
+  const west = new Site(bed, 'west', 2, heaps, { topics: topics('local'), mirror: { from: 'east.yaml', topics: ['orders'] } });
+
+  async function shell(script: string, ...args: readonly string[]): Promise<string> {
+    const { code, stdout, stderr } = await bed.operator(['sh', '-c', script, 'sh', ...args], {
+      cwd: bed.home,
+      env: { LD_LIBRARY_PATH: bed.home },
+    });
+    if (code !== 0) throw new Error(`${script}: ${stderr}${stdout}`);
+    return stdout;
+  }
+  const rest = (method: string, path: string, body?: object): Promise<string> =>
+    shell(
+      'curl -sS --fail-with-body --cert rest.pem --cacert rest.pem -H "Content-Type: application/json" "$@"',
+      ...['-X', method, `https://${bed.address(west.host)}:8083/connectors/${RECORDS_CONNECTOR}/${path}`],
+      ...(body === undefined ? [] : ['-d', JSON.stringify(body)]),
+    );
+  const copied = async (): Promise<number> =>
+    [...(await rest('GET', 'offsets')).matchAll(/"offset":(\d+)/g)].reduce((sum, [, offset]) => sum + Number(offset) + 1, 0);
+
+  /** From the first copied record, so that the start of the task does not count. */
+  async function timeCopy(config: object): Promise<number> {
+    await rest('PUT', 'stop');
+    await waitUntil('the offsets to be reset', 120_000, () => rest('DELETE', 'offsets').then(() => true));
+    await rest('PUT', 'config', config);
+    await rest('PUT', 'resume');
+    let first = 0;
+    while ((first = await copied()) === 0) await sleep(200);
+    const began = performance.now();
+    while ((await copied()) < RECORDS) await sleep(500);
+    return ((performance.now() - began) * RECORDS) / (RECORDS - first);
+  }
+
+  beforeAll(async () => {
+    await bed.start();
+    await Promise.all([installLibrdkafka(bed), east.fams.writeInventory(), west.fams.writeInventory()]);
+    await east.downloadSoftware();
+    for (const site of [east, west]) {
+      await site.fams.succeed('provision');
+      await site.issuePassword();
+    }
+    const { stdout } = await bed.exec(west.host, ['cat', '/home/fams/.fams-ops/west/run/connect-rest.pem']);
+    await writeFile(join(bed.home, 'rest.pem'), stdout, { mode: 0o600 });
+  }, 3_600_000);
+  afterAll(() => bed.stop());
+
+  it('blocks writes', async () => {
+    let [primary, standby] = [east, west];
+    const failOver = async (): Promise<number> => {
+      const { result } = await standby.fams.succeed('failover', '--yes');
+      [primary, standby] = [standby, primary];
+      return result.blockedMs ?? NaN;
+    };
+    const contenders = [
+      { name: 'failover: writes blocked', run: failOver },
+      {
+        name: 'restart of one broker',
+        run: () => primary.fams.succeed('restart', 'kafka', '--allow', 'downtime', '--allow', 'min-isr').then(() => undefined),
+      },
+    ];
+    // An even number of failovers leaves east as the primary.
+    printFigures('Time without writes', await runInterleaved(contenders, 2 * Math.ceil(ROUNDS / 2)));
+  });
+
+  it('copies', async () => {
+    await shell('head -c "$1" /dev/urandom | base64 -w 1000 | kcat -F east.kcat -P -t orders', String(RECORDS * 750));
+    const ours = JSON.parse(await rest('GET', 'config')) as Record<string, string>;
+    const defaults = Object.fromEntries(Object.entries(ours).filter(([key]) => !TUNING.test(key)));
+    const pipe = 'kcat -F east.kcat -C -t orders -o beginning -e -q | kcat -F west.kcat -P -t local';
+    const contenders = [
+      { name: 'fams-ops mirror', run: () => timeCopy(ours) },
+      { name: 'MirrorMaker 2 defaults', run: () => timeCopy(defaults) },
+      { name: 'kcat -C | kcat -P', run: () => shell(pipe).then(() => undefined) },
+    ];
+    printFigures(`${RECORDS} records of 1 kB in ${PARTITIONS} partitions`, await runInterleaved(contenders, ROUNDS));
+  });
+});

@@ -1,0 +1,59 @@
+// What code outside src/connect/mirror must know of a mirror: its principals, and the topics whose writes are blocked.
+import { AppError } from '../errors/app-error.js';
+import type { Acl, CredentialsAndAcls } from '../model/acls.js';
+import type { MirrorRecord } from '../model/mirror.js';
+import type { ResolvedCluster } from '../model/resolved.js';
+
+export const MIRROR_NAME = 'fams-ops-mirror';
+
+/** The SCRAM user with which the peer's workers read this cluster. */
+export const MIRROR_READER = `User:${MIRROR_NAME}`;
+/** The certificate with which this cluster's workers write the copies. */
+export const MIRROR_WRITER = `User:CN=connector-${MIRROR_NAME}`;
+
+type Recorded = Pick<ResolvedCluster, 'mirror'>;
+
+/** Null unless the cluster is a primary or a standby. */
+export function mirrorRecordOf({ mirror }: Recorded): MirrorRecord | null {
+  const record = mirror?.record ?? null;
+  return record?.role === 'none' ? null : record;
+}
+
+export const isWriteDenial = (acl: Acl): boolean =>
+  acl.permission === 'Deny' &&
+  acl.operation === 'Write' &&
+  acl.resourceType === 'Topic' &&
+  acl.patternType === 'Literal' &&
+  acl.host === '*';
+
+export const isMirrorAcl = ({ principal }: Acl): boolean => principal === MIRROR_READER || principal === MIRROR_WRITER;
+
+/** Such an ACL means nothing in another cluster, or at another time. */
+export function belongsToMirror(acl: Acl, record: MirrorRecord | null): boolean {
+  if (record === null) return false;
+  const isRecorded = record.denied.some(({ topic, principals }) => topic === acl.resourceName && principals.includes(acl.principal));
+  return isMirrorAcl(acl) || (isRecorded && isWriteDenial(acl));
+}
+
+export function withoutMirrorAccess(state: CredentialsAndAcls, resolved: Recorded): CredentialsAndAcls {
+  const record = mirrorRecordOf(resolved);
+  if (record === null) return state;
+  const isOther = ({ user }: { readonly user: string }): boolean => ![MIRROR_READER, MIRROR_WRITER].includes(`User:${user}`);
+  const { credentials, acls, otherAcls } = state;
+  return {
+    ...state,
+    credentials: credentials.filter(isOther),
+    acls: acls.filter(isOther),
+    otherAcls: otherAcls.filter((acl) => !belongsToMirror(acl, record)),
+  };
+}
+
+/** fams-ops is a super user, so no ACL keeps it from writing. @throws AppError DATA_REFUSED */
+export function requireWritesAllowed(topic: string, resolved: Recorded): void {
+  const record = mirrorRecordOf(resolved);
+  if (record === null || (record.role === 'primary' && record.phase === null) || !record.topics.some(({ name }) => name === topic)) return;
+  const reason = record.phase === null ? 'this cluster is the standby' : 'a failover is unfinished';
+  throw new AppError('DATA_REFUSED', `${topic} is mirrored and ${reason}, so nothing was written.`, {
+    todo: [record.phase === null ? 'Write to the primary instead.' : 'Run "fams-ops verify --only mirror" to see how to finish it.'],
+  });
+}

@@ -1,0 +1,61 @@
+// conf/mirror.json. A record counts once a majority of the controller hosts has it, and the highest revision wins.
+import { z } from 'zod';
+import { mirrorRecordOf } from '../../cluster/mirror.js';
+import type { Cluster } from '../../model/cluster.js';
+import type { FactsByHost } from '../../model/facts.js';
+import type { MirrorRecord, RecordedMirror } from '../../model/mirror.js';
+import type { ClusterMetadata } from '../../model/observed.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
+import { MIRROR_TOPICS, mirrorRecordPath } from './names.js';
+
+const FORMAT = 1;
+
+const count = z.int().min(0);
+const link = { id: z.string(), peerId: z.string() };
+const partition = z.object({ copied: count, end: count, digest: z.number().nullable() });
+
+const recordSchema: z.ZodType<MirrorRecord> = z.object({
+  role: z.enum(['primary', 'standby', 'none']),
+  epoch: count,
+  phase: z.enum(['handover', 'takeover', 'opening']).nullable(),
+  peer: z.object({ name: z.string(), clusterId: z.string(), inventory: z.string() }),
+  topics: z.array(z.object({ name: z.string(), link: z.object(link).nullable() })),
+  denied: z.array(z.object({ topic: z.string(), principals: z.array(z.string()) })),
+  takeover: z.array(z.object({ name: z.string(), ...link, lastTime: z.number().nullable(), partitions: z.array(partition) })),
+});
+
+const headSchema = z.looseObject({ format: count, revision: count });
+
+export const formatMirrorRecord = (record: MirrorRecord, revision: number): string =>
+  `${JSON.stringify({ format: FORMAT, revision, ...record })}\n`;
+
+/** A file of a later release has a revision but no record, so that it is not taken for a damaged one and replaced. */
+export function parseMirrorRecord(text: string): Pick<RecordedMirror, 'record' | 'revision'> {
+  try {
+    const head = headSchema.parse(JSON.parse(text));
+    return { revision: head.revision, record: head.format === FORMAT ? recordSchema.parse(head) : null };
+  } catch {
+    return { revision: 0, record: null };
+  }
+}
+
+/** Undefined if no host has the file. */
+export function recordedMirrorOf(cluster: Cluster, facts: FactsByHost): RecordedMirror | undefined {
+  const copies = cluster.hosts.flatMap((host) => {
+    const file = facts.get(host.name)?.files[mirrorRecordPath(cluster, host)];
+    if (file === undefined) return [];
+    return [{ host: host.name, exists: file.kind !== 'absent', ...parseMirrorRecord(file.kind === 'file' ? (file.text ?? '') : '') }];
+  });
+  const [latest] = copies.filter(({ exists }) => exists).toSorted((a, b) => b.revision - a.revision);
+  if (latest === undefined) return undefined;
+  const { record, revision } = latest;
+  return { record, revision, outdated: copies.filter((copy) => copy.revision !== revision).map(({ host }) => host) };
+}
+
+/** These belong to the mirror, although the inventory need not declare them. */
+export function withoutMirrorTopics(metadata: ClusterMetadata, resolved: Pick<ResolvedCluster, 'mirror'>): ClusterMetadata {
+  const record = mirrorRecordOf(resolved);
+  if (record === null) return metadata;
+  const own = new Set([...MIRROR_TOPICS, ...record.topics.map(({ name }) => name)]);
+  return { ...metadata, topics: metadata.topics.filter(({ name }) => !own.has(name)) };
+}

@@ -1,0 +1,79 @@
+// Decides from the records of both clusters which one is the primary. Only `failover` ever raises an epoch of an existing pair.
+import { dirname, relative, resolve } from 'node:path';
+import { AppError } from '../../errors/app-error.js';
+import type { MirrorRecord } from '../../model/mirror.js';
+import { activeRecordOf, type MirrorSide } from './side.js';
+
+type Member = Pick<MirrorSide, 'name' | 'cluster' | 'clusterId' | 'record'>;
+
+const peerEntry = (side: Member, peer: Member): MirrorRecord['peer'] => ({
+  name: peer.cluster.name,
+  clusterId: peer.clusterId,
+  inventory: relative(dirname(resolve(side.cluster.file)), resolve(peer.cluster.file)),
+});
+
+const refuse = (problem: string, todo: string): AppError => new AppError('IDENTITY_REFUSED', problem, { todo: [todo] });
+
+/** Why these two clusters cannot be a pair; null if they can. */
+export function pairingError(a: Member, b: Member): AppError | null {
+  if (a.clusterId === b.clusterId) return refuse(`${a.name} would mirror itself.`, 'Set mirror.from to the inventory of another cluster.');
+  if (a.cluster.mirror !== undefined && b.cluster.mirror !== undefined)
+    return refuse(
+      `Both ${a.cluster.file} and ${b.cluster.file} have the mirror key, which would form a loop or a chain.`,
+      'Keep it in one inventory only. "fams-ops failover" reverses the direction without an edit.',
+    );
+  return otherPeerError(a, b) ?? otherPeerError(b, a);
+}
+
+function otherPeerError(side: Member, peer: Member): AppError | null {
+  const [record, theirs] = [activeRecordOf(side), activeRecordOf(peer)];
+  if (record === null || record.peer.clusterId === peer.clusterId) return null;
+  const { name, inventory } = peerEntry(side, peer);
+  if (record.peer.name !== name || record.peer.inventory !== inventory)
+    return refuse(
+      `${side.name} is already the ${record.role} in a pair with ${record.peer.name} (${record.peer.inventory}).`,
+      'A cluster can be in one pair only. End that one first: remove its mirror key, and run "fams-ops provision".',
+    );
+  // A standby that was built again takes the place of the old one.
+  if (record.role === 'primary' && theirs?.role !== 'primary') return null;
+  return refuse(
+    `${peer.name} was built again, so it is not the cluster that ${side.name} has mirrored.`,
+    `Make ${side.name} the primary with "fams-ops failover -i ${side.cluster.file} --source-lost", then run the same command again.`,
+  );
+}
+
+/** The record that `side` should have, given the peer's. */
+export function wantedRecord(side: Member, peer: Member): MirrorRecord {
+  const [own, theirs] = [activeRecordOf(side), activeRecordOf(peer)];
+  const entry = peerEntry(side, peer);
+  if (own === null) {
+    const isStandby = theirs === null ? side.cluster.mirror !== undefined : theirs.role === 'primary';
+    const epoch = theirs?.epoch ?? Math.max(side.record()?.epoch ?? 0, peer.record()?.epoch ?? 0) + 1;
+    return { role: isStandby ? 'standby' : 'primary', epoch, phase: null, peer: entry, topics: [], denied: [], takeover: [] };
+  }
+  const record = { ...own, peer: entry };
+  if (theirs?.role !== 'primary' || theirs.epoch < own.epoch) return record;
+  if (theirs.epoch > own.epoch) {
+    const names = [...new Set([...own.topics, ...theirs.topics].map(({ name }) => name))].toSorted();
+    return {
+      ...record,
+      role: 'standby',
+      epoch: theirs.epoch,
+      phase: null,
+      topics: names.map((name) => ({ name, link: null })),
+      takeover: [],
+    };
+  }
+  // The primary has aborted the failover while this cluster was unreachable, or never heard of it.
+  return own.role === 'standby' && theirs.phase === null ? { ...record, phase: null } : record;
+}
+
+/**
+ * The cluster that an unfinished failover is making the primary; null if there is none. Two standbys mean that the old primary has given
+ * up its role, with the next epoch, and the new one has not taken it yet.
+ */
+export function failoverTargetOf<S>([a, ofA]: readonly [S, MirrorRecord], [b, ofB]: readonly [S, MirrorRecord]): S | null {
+  if (ofA.role === 'standby' && ofB.role === 'standby') return ofA.epoch < ofB.epoch ? a : b;
+  const [primary, standby, { phase }] = ofA.role === 'primary' ? [a, b, ofA] : [b, a, ofB];
+  return phase === null ? null : phase === 'handover' ? standby : primary;
+}

@@ -1,0 +1,176 @@
+// One cluster of a pair. The planner and the failover use nothing else, so a simulation can run them unchanged.
+import type { Acl } from '../../model/acls.js';
+import type { Cluster, Topic } from '../../model/cluster.js';
+import type { ConnectAdmin, DeployedConnector } from '../../model/connect.js';
+import type { TopicAlteration } from '../../model/kafka-admin.js';
+import type { GatePollResult } from '../../model/live.js';
+import type { MirrorRecord } from '../../model/mirror.js';
+import type { GroupWithOffsets, OffsetToCommit } from '../../model/observed.js';
+import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
+
+/** Every method throws unless it gets a complete answer, and returns only once its change has taken effect. */
+export interface MirrorSide {
+  /** The cluster's name, or its inventory file if both clusters have the same name. */
+  readonly name: string;
+  readonly cluster: Pick<Cluster, 'name' | 'file' | 'mirror' | 'topics'>;
+  readonly clusterId: string;
+  /** The record that was last read or saved; null if there has never been one. */
+  record(): MirrorRecord | null;
+  /** False if a reachable host lacks that record. */
+  isRecordComplete(): boolean;
+  save(record: MirrorRecord): Promise<void>;
+  /** @param isSelected the topics to describe */
+  observe(isSelected: (topic: string) => boolean): Promise<SideState>;
+  acls(): Promise<readonly Acl[]>;
+  /** Confirms the change on every broker. */
+  changeAcls(create: readonly Acl[], remove: readonly Acl[]): Promise<void>;
+  /** Deletes first. Topics that are already gone, or already exist, are no error. */
+  changeTopics(remove: readonly string[], create: readonly Topic[], alter: readonly TopicAlteration[]): Promise<void>;
+  /** By partition name. `end` is the leader's log end offset, which includes records that are not replicated yet. */
+  offsets(partitions: readonly PartitionId[], at: 'first' | 'stable' | 'end'): Promise<Offsets>;
+  /** The first offset with this timestamp or a later one, or the end offset. */
+  offsetForTime(partition: PartitionId, time: number): Promise<number>;
+  /** Some committed records from this offset on. `next` exceeds `from` unless that is the last stable offset. */
+  fetch(
+    partition: PartitionId,
+    from: number,
+    size: 'small' | 'large',
+  ): Promise<{ readonly records: readonly RecordDigest[]; readonly next: number }>;
+  /** The pairs of offsets that MirrorMaker 2 has noted for some of the records that it has copied to this cluster, oldest first. */
+  offsetSyncs(): Promise<readonly OffsetSync[]>;
+  groups(): Promise<readonly GroupWithOffsets[]>;
+  commit(group: Pick<GroupWithOffsets, 'name' | 'type'>, offsets: readonly OffsetToCommit[]): Promise<void>;
+  readonly connect: Pick<
+    ConnectAdmin,
+    'connectors' | 'config' | 'create' | 'update' | 'setState' | 'restart' | 'delete' | 'offsets' | 'alterOffsets'
+  >;
+  /** The peer's password on this cluster's workers. `isComplete`: each has it, and a valid certificate. */
+  credentials(): Promise<{ readonly password: string | null; readonly isComplete: boolean }>;
+  installCredentials(password: string): Promise<void>;
+  acceptsPassword(password: string): Promise<boolean>;
+  setPassword(password: string): Promise<void>;
+  /** Removes the credentials from the workers, and the peer's user with its password. */
+  removeCredentials(): Promise<void>;
+}
+
+export type Offsets = ReadonlyMap<string, number>;
+
+export interface OffsetSync extends PartitionId {
+  readonly upstream: number;
+  readonly downstream: number;
+}
+
+export interface RecordDigest {
+  readonly offset: number;
+  /** Of the key and the value. */
+  readonly digest: number;
+  readonly time: number | null;
+}
+
+export interface SideState {
+  readonly topics: ReadonlyMap<string, MirrorTopic>;
+  readonly hasMirrorTopics: boolean;
+  readonly acls: readonly Acl[];
+  /** The ACLs that the inventory asks for, whether or not they exist yet. */
+  readonly declaredAcls: readonly Acl[];
+  /** The principals that have a SCRAM credential. */
+  readonly passwords: readonly string[];
+  /** Ways to write that no ACL can block, each as a clause. */
+  readonly bypasses: readonly string[];
+  /** Why the cluster is unfit to become the primary, each as a clause. */
+  readonly problems: readonly string[];
+  /** Null if no worker responds. */
+  readonly connectors: readonly DeployedConnector[] | null;
+  readonly brokers: number;
+  readonly workers: number;
+  readonly clientListener: Listener;
+  readonly internalListener: Listener;
+}
+
+export interface Listener {
+  readonly bootstrapServers: string;
+  /** PEM. */
+  readonly ca: string;
+}
+
+export interface MirrorTopic {
+  readonly name: string;
+  readonly id: string;
+  readonly partitions: number;
+  /** The topic's own configs. */
+  readonly config: Topic['config'];
+  /** Its own configs, and the brokers' defaults for the rest. */
+  readonly effective: Topic['config'];
+}
+
+export interface ObservedSide extends SideState {
+  readonly side: MirrorSide;
+}
+
+/** Polls until `poll` is done. @throws AppError GATE_TIMEOUT if `left` stops falling */
+export type Wait = (waitsFor: string, poll: () => Promise<GatePollResult>) => Promise<void>;
+
+export const partitionsOf = (topics: readonly Pick<MirrorTopic, 'name' | 'partitions'>[]): readonly PartitionId[] =>
+  topics.flatMap(({ name, partitions }) => Array.from({ length: partitions }, (_, partition) => ({ topic: name, partition })));
+
+export function offsetOf(offsets: Offsets, partition: PartitionId): number {
+  const offset = offsets.get(partitionName(partition));
+  if (offset === undefined) throw new Error(`no offset was read for ${partitionName(partition)}`);
+  return offset;
+}
+
+/** Null unless the cluster is a primary or a standby. */
+export function activeRecordOf(side: Pick<MirrorSide, 'record'>): MirrorRecord | null {
+  const record = side.record();
+  return record?.role === 'none' ? null : record;
+}
+
+/** Changes some fields of an existing record. */
+export function amendRecord(side: MirrorSide, change: Partial<MirrorRecord>): Promise<void> {
+  const record = side.record();
+  if (record === null) throw new Error(`${side.name} has no mirror record`);
+  return side.save({ ...record, ...change });
+}
+
+export const observeSide = async (side: MirrorSide, isSelected: (topic: string) => boolean): Promise<ObservedSide> => ({
+  ...(await side.observe(isSelected)),
+  side,
+});
+
+/** The committed records in `[from, until)`, a fetch at a time. `until` must not exceed the last stable offset. */
+export async function* recordsIn(
+  side: MirrorSide,
+  partition: PartitionId,
+  [from, until]: readonly [number, number],
+  size: 'small' | 'large' = 'large',
+): AsyncGenerator<readonly RecordDigest[]> {
+  for (let at = from; at < until;) {
+    const { records, next } = await side.fetch(partition, at, size);
+    if (next <= at) throw new Error(`${partitionName(partition)} on ${side.name} ends at offset ${at} instead of ${until}`);
+    yield records.filter(({ offset }) => offset < until);
+    at = next;
+  }
+}
+
+export async function firstRecordIn(
+  side: MirrorSide,
+  partition: PartitionId,
+  range: readonly [number, number],
+): Promise<RecordDigest | null> {
+  for await (const [first] of recordsIn(side, partition, range, 'small')) if (first !== undefined) return first;
+  return null;
+}
+
+/** Markers and aborted records also take offsets, so the search goes back in growing steps. */
+export async function lastRecordIn(
+  side: MirrorSide,
+  partition: PartitionId,
+  [first, end]: readonly [number, number],
+): Promise<RecordDigest | null> {
+  for (let [until, step] = [end, 4]; until > first; until -= step, step *= 4) {
+    let last: RecordDigest | undefined;
+    for await (const records of recordsIn(side, partition, [Math.max(first, until - step), until], 'small')) last = records.at(-1) ?? last;
+    if (last !== undefined) return last;
+  }
+  return null;
+}

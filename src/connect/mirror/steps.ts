@@ -1,0 +1,171 @@
+// The changes that provision and failover make to one cluster. Each compares first, so it can be killed and repeated.
+import { randomBytes } from 'node:crypto';
+import { isMirrorAcl } from '../../cluster/mirror.js';
+import { AppError } from '../../errors/app-error.js';
+import { formatList } from '../../errors/format.js';
+import type { ConnectorConfig } from '../../model/connect.js';
+import type { MirrorStep, TopicStart } from '../../model/mirror.js';
+import type { TopicPartitionOffset } from '../../model/observed.js';
+import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
+import { changedKeys } from '../connector-config.js';
+import { aclsWithout, copyingAcls, copyingAclsIn, denialsOf, planWriteBlock } from './acls.js';
+import { connectorOffsetFor, copiedOffsets, mirrorInternalTopics } from './connectors.js';
+import { CHECKPOINTS_CONNECTOR, MIRROR_CONNECTORS, MIRROR_TOPICS, RECORDS_CONNECTOR } from './names.js';
+import { amendRecord, offsetOf, partitionsOf, type MirrorSide, type ObservedSide, type Offsets, type Wait } from './side.js';
+
+/** @param peer null if it is unreachable; no step that needs it is planned then */
+export async function applyMirrorStep(step: MirrorStep, side: MirrorSide, peer: MirrorSide | null, wait: Wait): Promise<void> {
+  switch (step.kind) {
+    case 'record':
+      return side.save(step.record);
+    case 'acls':
+      return side.changeAcls(step.create, step.remove);
+    case 'topics':
+      return side.changeTopics([], step.create, step.alter);
+    case 'credentials':
+      if (peer === null) throw new Error('the credentials of the mirror need both clusters');
+      return installCredentials(side, peer);
+    case 'link':
+      return linkTopics(side, step.topics, step.configs, wait);
+    case 'run':
+      await startMirror(side, step.configs);
+      return waitForMirror(side, wait);
+    case 'stop':
+      return stopMirror(side);
+    case 'commit':
+      return side.commit({ name: step.group }, step.offsets);
+    case 'clean':
+      await side.changeAcls([], (await side.acls()).filter(isMirrorAcl));
+      await side.changeTopics(MIRROR_TOPICS, [], []);
+      return side.removeCredentials();
+  }
+}
+
+export async function hasCredentials(side: MirrorSide, peer: MirrorSide): Promise<boolean> {
+  const { password, isComplete } = await side.credentials();
+  return isComplete && password !== null && peer.acceptsPassword(password);
+}
+
+async function installCredentials(side: MirrorSide, peer: MirrorSide): Promise<void> {
+  const password = (await side.credentials()).password ?? randomBytes(24).toString('base64url');
+  await side.installCredentials(password);
+  await peer.setPassword(password);
+  // A task reads its credentials only when it starts.
+  for (const { name, state } of await side.connect.connectors())
+    if (MIRROR_CONNECTORS.includes(name) && state !== 'STOPPED') await side.connect.restart(name);
+}
+
+export async function blockWrites(observed: ObservedSide, topics: readonly string[]): Promise<void> {
+  const { side, declaredAcls } = observed;
+  const { denied } = planWriteBlock({ acls: await side.acls(), declaredAcls }, side.record()?.denied ?? [], topics);
+  await amendRecord(side, { denied });
+  // An earlier run may have been killed before it confirmed the ACLs that it created.
+  await side.changeAcls(denialsOf(denied), []);
+}
+
+/** Ends a failover on the cluster that is the primary afterwards. */
+export async function allowWrites(side: MirrorSide): Promise<void> {
+  await side.changeAcls([], denialsOf(side.record()?.denied ?? []));
+  await amendRecord(side, { denied: [], phase: null });
+}
+
+/** From here on, not even a task that has missed its stop can write a record or commit a group's offset. */
+export const fenceMirror = async (side: MirrorSide): Promise<void> => side.changeAcls([], copyingAclsIn(await side.acls()));
+
+export async function deleteConnectors(side: MirrorSide): Promise<void> {
+  for (const name of MIRROR_CONNECTORS) await side.connect.delete(name);
+}
+
+/** The connectors' offsets stay. */
+export async function stopMirror(side: MirrorSide): Promise<void> {
+  await fenceMirror(side);
+  await deleteConnectors(side);
+}
+
+async function putConnectors(side: MirrorSide, configs: readonly ConnectorConfig[]): Promise<void> {
+  for (const config of configs) {
+    const name = config['name'] ?? '';
+    const current = await side.connect.config(name);
+    if (current === null) await side.connect.create(name, config);
+    else if (changedKeys(current, config).length > 0) await side.connect.update(name, config);
+  }
+}
+
+/** Leaves stopped connectors whose offsets can be set. Offset syncs may describe a topic that was since created again, so they go. */
+export async function prepareMirror(side: MirrorSide, brokers: number, configs: readonly ConnectorConfig[], wait: Wait): Promise<void> {
+  await stopMirror(side);
+  await side.changeTopics(MIRROR_TOPICS, mirrorInternalTopics(brokers), []);
+  await putConnectors(side, configs);
+  await wait(`the connectors on ${side.name} to be created`, async () => {
+    const found = (await side.connect.connectors()).find(({ name }) => name === RECORDS_CONNECTOR);
+    return { done: found?.state === 'STOPPED' && found.tasks.length === 0, detail: found?.state.toLowerCase() ?? 'no status yet' };
+  });
+}
+
+/** @param offsets the primary's next offsets to copy */
+export async function setMirrorOffsets(side: MirrorSide, offsets: readonly TopicPartitionOffset[]): Promise<void> {
+  const stored = await copiedOffsets(side);
+  const changed = offsets.filter((one) => (stored.get(partitionName(one)) ?? 0) !== one.offset);
+  if (changed.length > 0)
+    await side.connect.alterOffsets(
+      RECORDS_CONNECTOR,
+      changed.map((one) => connectorOffsetFor(one, one.offset)),
+    );
+}
+
+/** Lets the connectors write the linked topics of their config, and starts them. */
+export async function startMirror(side: MirrorSide, configs: readonly ConnectorConfig[]): Promise<void> {
+  const topics = (configs[0]?.['topics'] ?? '').replaceAll('[.]', '.').split(',');
+  const [wanted, actual] = [copyingAcls(topics), copyingAclsIn(await side.acls())];
+  await side.changeAcls(aclsWithout(wanted, actual), []);
+  await putConnectors(side, configs);
+  await side.changeAcls([], aclsWithout(actual, wanted));
+  for (const name of MIRROR_CONNECTORS) await side.connect.setState(name, 'running');
+}
+
+/** A failed task also ends the wait: the checks judge whether the mirror works. The checkpoint connector has no task without a group. */
+export const waitForMirror = (side: MirrorSide, wait: Wait): Promise<void> =>
+  wait(`the mirror on ${side.name} to start`, async () => {
+    const all = await side.connect.connectors();
+    const pending = MIRROR_CONNECTORS.filter((name) => {
+      const { state = '', tasks = [] } = all.find((one) => one.name === name) ?? {};
+      const hasStarted =
+        (name === CHECKPOINTS_CONNECTOR || tasks.length > 0) && tasks.every((task) => ['RUNNING', 'FAILED'].includes(task.state));
+      return state !== 'FAILED' && !(state === 'RUNNING' && hasStarted);
+    });
+    return { done: pending.length === 0, detail: pending.length === 0 ? 'started' : `waiting for ${formatList(pending)}` };
+  });
+
+/** Waits until no transaction is open and every record is replicated. @returns the end offsets */
+export async function waitUntilStable(side: MirrorSide, partitions: readonly PartitionId[], wait: Wait): Promise<Offsets> {
+  let ends: Offsets = new Map();
+  await wait(`the open transactions on ${side.name} to end`, async () => {
+    const stable = await side.offsets(partitions, 'stable');
+    ends = await side.offsets(partitions, 'end');
+    const open = partitions.filter((one) => offsetOf(stable, one) !== offsetOf(ends, one)).map(partitionName);
+    return { done: open.length === 0, left: open.length, detail: open.length === 0 ? 'none is open' : `open in ${formatList(open)}` };
+  });
+  return ends;
+}
+
+async function linkTopics(side: MirrorSide, starts: readonly TopicStart[], configs: readonly ConnectorConfig[], wait: Wait): Promise<void> {
+  const { topics, brokers } = await side.observe((name) => starts.some((start) => start.name === name));
+  await prepareMirror(side, brokers, configs, wait);
+  const links = starts.flatMap((start) => {
+    const topic = topics.get(start.name);
+    return topic === undefined ? [] : [{ ...topic, ...start }];
+  });
+  const fresh = partitionsOf(links.filter(({ from }) => from === null));
+  const [first, end] = await Promise.all([side.offsets(fresh, 'first'), side.offsets(fresh, 'end')]);
+  const written = fresh.filter((one) => offsetOf(first, one) !== offsetOf(end, one));
+  if (written.length > 0 || links.length < starts.length)
+    throw new AppError('NOT_READY', `The topics to mirror have changed on ${side.name} since they were planned.`, {
+      todo: ['Run the same command again.'],
+    });
+  await setMirrorOffsets(
+    side,
+    links.flatMap((link) => partitionsOf([link]).map((one) => ({ ...one, offset: link.from?.[one.partition] ?? 0 }))),
+  );
+  const linked = new Map(links.map(({ name, id, peerId }) => [name, { id, peerId }]));
+  await amendRecord(side, { topics: (side.record()?.topics ?? []).map(({ name, link }) => ({ name, link: linked.get(name) ?? link })) });
+}

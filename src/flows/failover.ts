@@ -1,0 +1,139 @@
+// failover: makes the cluster of this inventory the primary. The steps and their invariants are in src/connect/mirror/failover.ts.
+import { interruptedRunError } from '../apply/wait.js';
+import {
+  decideFailover,
+  type FailoverContext,
+  type FailoverDecision,
+  type FailoverMode,
+  type FailoverReport,
+  type MirrorSide,
+} from '../connect/index.js';
+import { AppError, toAppError } from '../errors/app-error.js';
+import { medianHostTime } from '../evidence/cluster-clock.js';
+import type { Cluster } from '../model/cluster.js';
+import type { RiskName } from '../model/plan/risk.js';
+import type { SideContext } from './mirror/host-state.js';
+import { connectToPeer, isInMirror, readPeer, sideContextOf, sideNameOf, type Peer } from './mirror/peer.js';
+import { createMirrorSide, waitOf } from './mirror/side.js';
+import { applyAndRecordChange } from './reconcile/recorded-change.js';
+import { requireConfirmation } from './run/confirm.js';
+import type { FlowOptions, Outcome } from './run/options.js';
+import { withProgressMessage } from './run/phase.js';
+import { withCommandRun, type Run } from './run/run.js';
+
+export interface FailoverOptions extends FlowOptions {
+  readonly mode: FailoverMode;
+  readonly allow: readonly RiskName[];
+  readonly planOnly: boolean;
+  readonly showPlan: (plan: FailoverResult) => void;
+}
+
+export interface FailoverResult extends FailoverReport {
+  /** `planned`: only the plan was requested. `unchanged`: there was nothing to do. */
+  readonly outcome: 'planned' | 'unchanged' | 'changed';
+}
+
+const notInMirror = ({ file }: Cluster): AppError =>
+  new AppError('USAGE', 'This cluster is neither a primary nor a standby.', {
+    where: { file },
+    todo: ['Add the mirror key to the inventory of the standby, and run "fams-ops provision".'],
+  });
+
+export async function failover(options: FailoverOptions): Promise<Outcome<FailoverResult>> {
+  const { mode, limit } = options;
+  if (limit.length > 0) throw new AppError('USAGE', 'A failover applies to whole clusters.', { todo: ['Omit --limit.'] });
+  const validate = (cluster: Cluster): void => {
+    if (cluster.connect === undefined) throw notInMirror(cluster);
+  };
+  const spec = {
+    command: 'failover',
+    subject: mode === 'planned' ? [] : [`--${mode}`],
+    installs: null,
+    validate,
+    hostPolicy: { skippable: 'any', skipHint: () => null },
+  } as const;
+  return withCommandRun(spec, options, async (run) => {
+    const context = await withProgressMessage(options.sink, 'Inspecting hosts', () => sideContextOf(run, options));
+    if (!isInMirror(context.resolved)) throw notInMirror(run.cluster);
+    const peer = await connectToPeer(context.resolved, run.command, options);
+    try {
+      const result = await failOver(run, context, peer, options);
+      const exitCode = result.problems.length === 0 || result.outcome === 'planned' ? 0 : 3;
+      return { cluster: run.cluster.name, ok: exitCode === 0, exitCode, result };
+    } finally {
+      peer.run?.connections.close();
+    }
+  }).catch((error: unknown) => {
+    const isDown = mode === 'abort' && error instanceof AppError && error.where.host !== undefined && error.exitCode === 4;
+    throw isDown ? error.withTodo('If this cluster is lost, run --abort with the inventory of the old primary.') : error;
+  });
+}
+
+async function failOver(run: Run, first: SideContext, peer: Peer, options: FailoverOptions): Promise<FailoverResult> {
+  const { mode, allow } = options;
+  const decide = async (own: SideContext | null, current: FlowOptions): Promise<FailoverDecision & { readonly side: MirrorSide }> => {
+    const [context, other] = await Promise.all([own ?? sideContextOf(run, current), readPeer(peer, run.cluster, current)]);
+    const side = createMirrorSide(sideNameOf(run.cluster, peer.cluster), context);
+    return { ...(await decideFailover(side, other.side, mode, allow)), side };
+  };
+  const planned = await withProgressMessage(options.sink, 'Checking both clusters', () => decide(first, options));
+  const { plan } = planned;
+  if (planned.run === null) return { ...plan, outcome: 'unchanged' };
+  if (options.planOnly) return { ...plan, outcome: 'planned' };
+  options.showPlan({ ...plan, outcome: 'planned' });
+  if (mode === 'source-lost' && planned.side.record()?.role === 'standby' && !allow.includes('data-loss'))
+    throw new AppError(
+      'RISK_REFUSED',
+      `Records that were not copied stay on ${plan.standby}, and consumers read some records again. Nothing was changed.`,
+      {
+        todo: [`Make sure that no producer can reach ${plan.standby}, and accept the risk with --allow data-loss.`],
+      },
+    );
+  await requireConfirmation(
+    options,
+    'failover',
+    mode === 'abort' ? `Keep ${plan.primary} as the primary?` : `Make ${plan.primary} the primary?`,
+  );
+  const record = {
+    changes: [{ of: 'mirror', what: 'primary', to: `${plan.primary}, epoch ${plan.epoch}`, hosts: [] }],
+    clockOffsetMs: medianHostTime(first.facts) - Date.now(),
+  };
+  const apply = async (locked: FlowOptions): Promise<FailoverResult> => {
+    locked.sink({ kind: 'run-begins', command: run.command, cluster: run.cluster.name, hosts: [], stages: [] });
+    // Another run may have changed either cluster before the locks were acquired.
+    const decision = await decide(null, locked);
+    if (decision.run === null) return { ...decision.plan, outcome: 'unchanged' };
+    if (decision.plan.epoch !== plan.epoch || decision.changesPeer !== planned.changesPeer)
+      throw new AppError('LOCK_HELD', 'The mirror has changed since the plan was shown. Nothing was changed.', {
+        todo: ['Run the same command again.'],
+      });
+    const report = await decision.run(contextOf(run, locked, allow)).catch((error: unknown) => {
+      throw toAppError(error).withTodo(...stateAfterFailure(decision.side, plan));
+    });
+    return { ...report, outcome: 'changed' };
+  };
+  return applyAndRecordChange(run, record, ({ options: locked }) =>
+    peer.run === null || !planned.changesPeer
+      ? apply(locked)
+      : applyAndRecordChange({ ...peer.run, subject: run.subject, options: { ...locked, sink: () => undefined } }, record, (both) =>
+          apply({ ...locked, signal: both.options.signal }),
+        ),
+  );
+}
+
+const contextOf = ({ dependencies }: Run, options: FlowOptions, allow: readonly RiskName[]): FailoverContext => ({
+  allow,
+  wait: waitOf({ options, dependencies }),
+  now: () => dependencies.clock.now(),
+  step: (title, work) => {
+    if (options.signal.aborted) throw interruptedRunError(`before the step "${title}"`);
+    return withProgressMessage(options.sink, title, work);
+  },
+});
+
+function stateAfterFailure(side: MirrorSide, { mode, standby }: FailoverReport): readonly string[] {
+  if (mode !== 'planned' || side.record()?.role !== 'standby') return ['The failover is unfinished until the same command succeeds.'];
+  return [
+    `Writes may be blocked on both clusters now. The same command finishes the failover; with --abort, ${standby} stays the primary.`,
+  ];
+}

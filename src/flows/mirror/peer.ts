@@ -1,0 +1,96 @@
+// Finds the other cluster of a pair, through the inventory's `mirror` key or through the record on the hosts, and connects to it.
+import { basename, dirname, join } from 'node:path';
+import { mirrorRecordOf } from '../../cluster/mirror.js';
+import type { MirrorSide } from '../../connect/index.js';
+import { AppError } from '../../errors/app-error.js';
+import { errorMessageOf } from '../../errors/reason.js';
+import { loadInventory } from '../../inventory/load.js';
+import { deployedPki } from '../../kafka/index.js';
+import type { Cluster } from '../../model/cluster.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
+import { connectToCluster } from '../run/connections.js';
+import { observeCluster, observeHosts } from '../run/observe.js';
+import type { FlowOptions } from '../run/options.js';
+import { REAL_DEPENDENCIES, type Run } from '../run/run.js';
+import { requireReachableHosts, SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
+import type { SideContext } from './host-state.js';
+import { createMirrorSide } from './side.js';
+
+export const isInMirror = (resolved: ResolvedCluster): boolean =>
+  resolved.cluster.mirror !== undefined || mirrorRecordOf(resolved) !== null;
+
+/** `reason` says why the peer's hosts cannot be read. `cluster` is null if its inventory cannot be read either. */
+export type Peer =
+  { readonly cluster: Cluster; readonly run: Run } | { readonly cluster: Cluster | null; readonly run: null; readonly reason: string };
+
+/** The caller closes `run.connections`. @throws AppError if a new `mirror.from` names an inventory that cannot be used */
+export async function connectToPeer(resolved: ResolvedCluster, command: string, own: FlowOptions): Promise<Peer> {
+  const { file, mirror } = resolved.cluster;
+  const inventory = mirror?.from ?? join(dirname(file), mirrorRecordOf(resolved)?.peer.inventory ?? '');
+  // An existing pair must work without the other inventory, above all for --source-lost.
+  const isNew = mirrorRecordOf(resolved) === null;
+  const { questions, offline, acceptNewHostKeys, sink, signal, env } = own;
+  const options = { inventory, limit: [], questions, offline, acceptNewHostKeys, sink, signal, env };
+  const loaded = await loadInventory(inventory).catch((error: unknown) => {
+    if (isNew) throw error;
+    return `${inventory}: ${errorMessageOf(error)}`;
+  });
+  if (typeof loaded === 'string') return { cluster: null, run: null, reason: loaded };
+  const { cluster } = loaded;
+  if (cluster.connect === undefined || cluster.access !== 'closed') {
+    const reason = `${inventory} needs Kafka 4, access: closed and a host with the connect role`;
+    if (!isNew) return { cluster, run: null, reason };
+    throw new AppError('RISK_REFUSED', `Cannot mirror ${cluster.name}: ${reason}.`, {
+      where: { file: inventory },
+      todo: [`Change it, and run "fams-ops provision -i ${inventory}" first.`],
+    });
+  }
+  const connections = await connectToCluster(cluster, options);
+  try {
+    requireReachableHosts(connections, [], SKIP_UNREACHABLE);
+  } catch (error) {
+    return { cluster, run: null, reason: errorMessageOf([...connections.failures.values()][0] ?? error).replace(/\.$/, '') };
+  }
+  const observe: Run['observe'] = (current) => observeCluster(cluster, connections, null, current);
+  const skippedHosts = new Set(connections.failures.keys());
+  return {
+    cluster,
+    run: {
+      command,
+      subject: [],
+      cluster,
+      warnings: [],
+      options,
+      connections,
+      skippedHosts,
+      bundles: {},
+      dependencies: REAL_DEPENDENCIES,
+      observe,
+    },
+  };
+}
+
+/** Reads the hosts again. */
+export async function sideContextOf({ cluster, connections, dependencies }: Run, options: FlowOptions): Promise<SideContext> {
+  const { resolved, facts } = await observeHosts(cluster, connections, { ...options, caRotation: 'kept' });
+  return { resolved, facts, live: { ...connections.live, signal: options.signal }, options, dependencies };
+}
+
+export const sideNameOf = (cluster: Cluster, other: Cluster | null): string =>
+  cluster.name !== other?.name ? cluster.name : basename(cluster.file) === basename(other.file) ? cluster.file : basename(cluster.file);
+
+export type PeerSide = { readonly side: MirrorSide; readonly context: SideContext } | { readonly side: string; readonly context: null };
+
+/** `side` is the reason if the peer cannot be read. */
+export async function readPeer(peer: Peer, own: Cluster, options: FlowOptions): Promise<PeerSide> {
+  if (peer.run === null) return { side: peer.reason, context: null };
+  try {
+    const context = await sideContextOf(peer.run, options);
+    if (deployedPki(context.resolved, context.facts).clusterId === null)
+      return { side: `${peer.cluster.file} has not been provisioned`, context: null };
+    return { side: createMirrorSide(sideNameOf(peer.cluster, own), context), context };
+  } catch (error) {
+    options.signal.throwIfAborted();
+    return { side: errorMessageOf(error).replace(/\.$/, ''), context: null };
+  }
+}

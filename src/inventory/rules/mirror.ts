@@ -1,0 +1,33 @@
+// Rules for `mirror`, as far as they can be checked without the other cluster.
+import { resolve } from 'node:path';
+import { MIRROR_NAME } from '../../cluster/mirror.js';
+import { isSelectedTopic } from '../../connect/index.js';
+import type { InventoryRuleContext } from './context.js';
+
+export function checkMirror({ cluster, problems, hostsValid }: InventoryRuleContext): void {
+  const { mirror, connect, access, users, file } = cluster;
+  if (mirror === undefined) return;
+  if (connect === undefined && hostsValid)
+    problems.keyError(
+      ['mirror'],
+      'needs Kafka 4 and a host with the connect role',
+      'Add connect to the roles of one or more hosts, in both clusters.',
+    );
+  else if (access !== 'closed')
+    problems.error(
+      ['access'],
+      'must be closed with mirror',
+      'Set access: closed. No ACL can block the writes of an unauthenticated client.',
+    );
+  if (resolve(mirror.from) === resolve(file))
+    problems.error(['mirror', 'from'], 'is this inventory', 'Name the inventory of the cluster to copy.');
+  for (const [i, topic] of mirror.topics.entries())
+    if (!isSelectedTopic(topic.replace(/\*$/, 'x'), [topic]))
+      problems.error(['mirror', 'topics', i], 'selects only internal topics, which are never mirrored', 'Remove this entry.');
+  for (const [i, { name }] of users.entries())
+    if (name === MIRROR_NAME)
+      problems.error(['users', i, 'name'], 'is the name of the user that the mirror creates', 'Choose another name.');
+  for (const [i, { name }] of (connect?.connectors ?? []).entries())
+    if (name.startsWith(MIRROR_NAME))
+      problems.error(['connect', 'connectors', i, 'name'], 'is reserved for the mirror', 'Choose another name.');
+}

@@ -1,0 +1,139 @@
+// Runs the commands of docs/failover.md on two clusters: mirror, killed failover, abort, failback, and a primary that is lost and returns.
+// @module-tag mvn
+import { join } from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { expectDocumented } from '../cli/documented.js';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { fromManual } from '../support/manual-page.js';
+import { installLibrdkafka, Site } from '../support/mirror-pair.js';
+import { KAFKA_4 } from '../support/streaming-generations.js';
+import { waitUntil } from '../support/wait-until.js';
+
+const PAGE = 'failover.md';
+const MIRROR = { from: 'east.yaml', topics: ['orders*'] };
+const GROUPS = { 'shop-all': 0, 'shop-half': 150, 'shop-few': 7 };
+
+/** The fixture adds -i. */
+function manual<Command extends string>(command: Command): ReturnType<typeof fromManual<Command>> {
+  const [name, ...args] = fromManual(PAGE, command);
+  return [name, ...args.filter((arg, i) => arg !== '-i' && args[i - 1] !== '-i')];
+}
+
+describeCluster('a standby cluster', { hosts: 2, generation: KAFKA_4, deploy: 'nothing', timeout: 900_000 }, ({ bed }) => {
+  const small = { connect: { heap: '300m' } };
+  const east = new Site(bed, 'east', 1, small, { topics: [{ name: 'orders', partitions: 3, config: { 'retention.ms': 86_400_000 } }] });
+  const west = new Site(bed, 'west', 2, small, { topics: [{ name: 'local' }], mirror: MIRROR });
+  const acknowledged: string[] = [];
+  const read = new Map<string, readonly string[]>();
+
+  async function produce(site: Site, count: number, ...flags: readonly string[]): Promise<void> {
+    const values = Array.from({ length: count }, (_, i) => `${site.name}-${acknowledged.length + i}`);
+    await site.kcat(['-P', '-t', 'orders', '-K', ':', '-H', 'trace=1', ...flags], values.map((value) => `${value}:${value}\n`).join(''));
+    acknowledged.push(...values);
+  }
+  /** @param count 0 reads to the end */
+  async function consume(site: Site, group: string, count: number): Promise<void> {
+    const limit = count === 0 ? ['-e'] : ['-c', String(count)];
+    const values = await site.kcat(['-G', group, '-X', 'auto.offset.reset=earliest', '-q', ...limit, 'orders']);
+    read.set(group, [...(read.get(group) ?? []), ...values]);
+  }
+  const isBlocked = async (site: Site): Promise<boolean> =>
+    /authorization failed/i.test((await site.tryKcat(['-P', '-t', 'orders'], 'refused\n')).stderr);
+  const expectEqualLogs = (): Promise<void> =>
+    waitUntil('equal logs', 180_000, async () => {
+      const [a, b] = await Promise.all([east.dump('orders'), west.dump('orders')]);
+      return (
+        (a.length === acknowledged.length && a.join('\n') === b.join('\n')) ||
+        `${a.length} and ${b.length} of ${acknowledged.length} records`
+      );
+    });
+  const findings = async (site: Site): Promise<string> =>
+    (await site.fams.run('verify', '--only', 'mirror')).result.checks
+      .map(({ id, status, message }) => `${id} ${status} ${message}`)
+      .join('\n');
+
+  beforeAll(async () => {
+    await Promise.all([installLibrdkafka(bed), east.fams.writeInventory(), west.fams.writeInventory()]);
+    await east.downloadSoftware();
+    await east.fams.succeed('provision');
+    await east.issuePassword();
+  }, 900_000);
+
+  it('copies the committed records, and blocks only the mirrored topics', async () => {
+    await produce(east, 200);
+    await produce(east, 200, '-X', 'transactional.id=shop-1');
+    await west.fams.succeed(...manual('provision -i west.yaml'));
+    expect((await west.fams.fail(5, 'RISK_REFUSED', 'failover', '--yes')).what).toMatch(/User:shop lacks a password on west/);
+    await west.fams.succeed(
+      ...manual('client-config -i west.yaml --user shop --format kcat --output west.kcat').slice(0, -1),
+      west.clientConfig,
+    );
+    await expectEqualLogs();
+    expect(await isBlocked(west)).toBe(true);
+    await west.kcat(['-P', '-t', 'local'], 'allowed\n');
+    await west.fams.succeed(...manual('verify -i west.yaml --only mirror'));
+    for (const { fams } of [east, west]) expect((await fams.succeed('provision')).result.changes).toBe(0);
+  });
+
+  it('returns to the old primary with --abort', async () => {
+    for (const [group, count] of Object.entries(GROUPS)) await consume(east, group, count);
+    await west.fams.killAt(/Stopping the mirror/, 'failover', '--yes');
+    expect([await isBlocked(east), await isBlocked(west)]).toEqual([true, true]);
+    await west.fams.succeed(...manual('failover -i west.yaml --abort'), '--yes');
+    await produce(east, 50);
+    await expectEqualLogs();
+  });
+
+  it('finishes a failover that was killed', async () => {
+    expect((await west.fams.succeed(...manual('failover -i west.yaml --plan'))).result.outcome).toBe('planned');
+    await west.fams.killAt(/Starting the mirror/, 'failover', '--yes');
+    const { result } = await west.fams.succeed(...manual('failover -i west.yaml'), '--yes');
+    expectDocumented('failover', result);
+    expect(result).toMatchObject({ primary: 'west', epoch: 2, groups: Object.keys(GROUPS).map(() => ({ reread: 0, missing: 0 })) });
+    expect(await isBlocked(east)).toBe(true);
+    await produce(west, 100, '-X', 'transactional.id=shop-1');
+    await consume(west, 'shop-half', 100);
+    await expectEqualLogs();
+    expect((await west.fams.succeed('provision')).result.changes).toBe(0);
+  });
+
+  it('fails back, and every group has read each record once', async () => {
+    await east.fams.succeed(...manual('failover -i east.yaml'), '--yes');
+    await produce(east, 30);
+    await expectEqualLogs();
+    for (const group of Object.keys(GROUPS)) {
+      await consume(east, group, 0);
+      expect(read.get(group)?.toSorted(), group).toEqual(acknowledged.toSorted());
+    }
+  });
+
+  it('takes over from a lost primary, and keeps the records that only the old one has', async () => {
+    await bed.kill(east.host);
+    await west.fams.fail(5, 'RISK_REFUSED', 'failover', '--source-lost', '--yes');
+    const { result } = await west.fams.succeed(...manual('failover -i west.yaml --source-lost --allow data-loss'), '--yes');
+    expect(result.topics).toEqual([{ name: 'orders', lastCopied: expect.stringMatching(/^\d{4}-/) as string }]);
+    await produce(west, 20);
+    await bed.boot(east.host);
+    await east.fams.run('start');
+    await east.kcat(['-P', '-t', 'orders', '-p', '0'], 'only on east\n');
+    expect(await findings(west)).toMatch(/mirror.roles crit both clusters accept writes/);
+    await west.fams.exitWith(1, 'provision');
+    expect(await isBlocked(east)).toBe(true);
+    expect(await findings(west)).toMatch(/mirror.topics crit .*only east has the records of orders\/0 at offsets/);
+    expect((await east.dump('orders')).join()).toContain('only on east');
+
+    const [backup, dir = '', ...flags] = manual('backup east-only -i east.yaml --topics orders');
+    await east.fams.succeed(backup, join(bed.home, dir), ...flags);
+    await east.fams.succeed(...manual('topics delete orders -i east.yaml --confirm orders'));
+    await east.fams.succeed(...manual('provision -i east.yaml'));
+    await expectEqualLogs();
+  });
+
+  it('lifts the write block only with the risk accepted', async () => {
+    await west.fams.writeInventory({ mirror: undefined });
+    await west.fams.fail(5, 'RISK_REFUSED', 'provision');
+    await west.fams.succeed(...manual('provision -i west.yaml --allow unblock-writes'));
+    expect(await isBlocked(east)).toBe(false);
+    expect((await east.fams.succeed('provision')).result).toMatchObject({ changes: 0, notes: [] });
+  });
+});

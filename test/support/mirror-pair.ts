@@ -1,0 +1,66 @@
+// Two one-host clusters on one test bed, and kcat as the user `shop` of each.
+import { execFile } from 'node:child_process';
+import { readdir, symlink } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import type { Bed, Exit } from './bed.js';
+import { Fams } from './fams.js';
+import type { TestInventory } from './inventory.js';
+import { KAFKA_4 } from './streaming-generations.js';
+
+const run = promisify(execFile);
+
+/** Debian 12's librdkafka fails SCRAM authentication on Kafka 4, so kcat uses the one from the Python client. */
+export async function installLibrdkafka(bed: Bed): Promise<void> {
+  const target = join(bed.home, 'python');
+  await run('python3', ['-m', 'pip', 'install', '--quiet', '--target', target, 'confluent-kafka==2.16.2']);
+  const libraries = join(target, 'confluent_kafka.libs');
+  const library = (await readdir(libraries)).find((name) => name.startsWith('librdkafka')) ?? '';
+  await symlink(join(libraries, library), join(bed.home, 'librdkafka.so.1'));
+}
+
+export class Site {
+  readonly fams: Fams;
+  readonly name: string;
+  readonly host: number;
+  private readonly bed: Bed;
+
+  constructor(bed: Bed, name: string, host: number, ...inventory: readonly TestInventory[]) {
+    [this.bed, this.name, this.host, this.fams] = [bed, name, host, new Fams(bed, name)];
+    const users = [{ name: 'shop', read: ['orders*'], write: ['orders*', 'local'], transactions: ['shop-*'] }];
+    const hosts = [{ address: host, roles: ['controller', 'kafka', 'connect'] }];
+    this.fams.baseInventory = [KAFKA_4.settings, { cluster: name, hosts, access: 'closed', streaming: false, users }, ...inventory];
+  }
+
+  get clientConfig(): string {
+    return join(this.bed.home, `${this.name}.kcat`);
+  }
+
+  /** The bed has no route to a Maven repository, so the downloads run outside it. */
+  async downloadSoftware(): Promise<void> {
+    const [node = '', ...args] = this.fams.argv('bundle');
+    await run(node, args);
+  }
+
+  async issuePassword(): Promise<void> {
+    await this.fams.succeed('client-config', '--user', 'shop', '--format', 'kcat', '--output', this.clientConfig);
+  }
+
+  tryKcat(args: readonly string[], input = ''): Promise<Exit> {
+    const options = { input, timeoutMs: 120_000, env: { LD_LIBRARY_PATH: this.bed.home } };
+    return this.bed.operator(['kcat', '-F', this.clientConfig, '-X', 'message.timeout.ms=20000', ...args], options);
+  }
+
+  /** @returns the lines of its output */
+  async kcat(args: readonly string[], input = ''): Promise<readonly string[]> {
+    const { code, stdout, stderr } = await this.tryKcat(args, input);
+    if (code !== 0) throw new Error(`kcat ${args.join(' ')} on ${this.name}: exit ${code}: ${stderr}`);
+    return stdout.split('\n').filter((line) => line !== '');
+  }
+
+  /** The committed records without their offsets, in order within each partition. */
+  async dump(topic: string): Promise<readonly string[]> {
+    const lines = await this.kcat(['-C', '-t', topic, '-o', 'beginning', '-e', '-q', '-f', '%p %T %K:%k %S:%s [%h]\n']);
+    return lines.toSorted((a, b) => parseInt(a) - parseInt(b));
+  }
+}

@@ -1,0 +1,155 @@
+// Tests what provision and failover refuse, and what they leave alone, on the clusters of test/mirror-model.
+import { describe, expect, it } from 'vitest';
+import { planMirrorRemoval } from '../../../../src/connect/mirror/plan-steps.js';
+import { formatMirrorRecord, parseMirrorRecord } from '../../../../src/connect/mirror/record.js';
+import { applyMirrorStep } from '../../../../src/connect/mirror/steps.js';
+import { AppError } from '../../../../src/errors/app-error.js';
+import { APPLICATION, grant } from '../../../mirror-model/cluster.js';
+import { mirroredWorld, succeed, World } from '../../../mirror-model/world.js';
+
+type Case = readonly [title: string, change: (world: World) => unknown, message: RegExp];
+
+const ORDERS = { topic: 'orders', partition: 0 };
+const RECORD = { id: 0, digest: 0, time: 0, state: 'committed' } as const;
+
+async function expectRefusal(world: World, command: () => Promise<unknown>, message: RegExp): Promise<void> {
+  const state = (): string =>
+    JSON.stringify(
+      [world.east, world.west].map(({ stored, acls, connectors, topics }) => [stored, acls, [...connectors], [...topics.keys()]]),
+    );
+  const before = state();
+  const error = await command();
+  expect(error instanceof AppError ? JSON.stringify(error.toDocument()) : error).toMatch(message);
+  expect([error, state()]).toMatchObject([{ exitCode: 5 }, before]);
+}
+
+describe('a new mirror', () => {
+  it.each<Case>([
+    ['a wildcard writer', ({ east }) => east.acls.push(grant('User:*', 'Write', 'ord')), /on east: an ACL lets User:\* write to orders/],
+    ['a loop', ({ east }) => (east.mirror = { from: 'west.yaml', topics: ['*'] }), /loop/],
+    [
+      'LogAppendTime',
+      ({ east }) => east.createTopic('orders', 1, { 'message.timestamp.type': 'LogAppendTime' }),
+      /cannot keep its timestamps/,
+    ],
+    ['a topic that would be renamed', ({ east }) => east.createTopic('orders-heartbeats', 1), /renames/],
+    ['more partitions on the standby', ({ west }) => west.createTopic('orders', 3), /3 partitions instead of 2 on west/],
+    [
+      'records on the standby',
+      ({ west }) => {
+        west.createTopic('orders', 2);
+        west.log(ORDERS).push({ ...RECORD });
+      },
+      /that the mirror has not written/,
+    ],
+  ])('is refused with %s', async (_title, change, message) => {
+    const world = new World(1);
+    world.isProducing = false;
+    world.hasDeclaredLoss = true;
+    change(world);
+    await expectRefusal(world, () => world.provision(world.west), message);
+  });
+
+  it('leaves out internal topics', async () => {
+    const world = new World(1);
+    world.west.mirror = { from: 'east.yaml', topics: ['*'] };
+    for (const name of ['__consumer_offsets', 'fams-ops-probe', 'mm2-offset-syncs.a.internal', 'a.checkpoints.internal'])
+      world.east.createTopic(name, 1);
+    await succeed(world.provision(world.west));
+    expect(world.west.stored?.topics.map(({ name }) => name)).toEqual(['orders']);
+  });
+});
+
+describe('a planned failover', () => {
+  it.each<Case>([
+    ['members on the primary', ({ east }) => east.activeGroups.add('slow'), /active members on east: slow/],
+    [
+      'members on the standby',
+      ({ west }) => {
+        west.commit('fast', ORDERS, 0);
+        west.activeGroups.add('fast');
+      },
+      /active members on west: fast/,
+    ],
+    [
+      'a user that the standby lacks',
+      ({ east }) => east.acls.push(grant('User:audit', 'Read')),
+      /User:audit lacks Read on topic orders on west/,
+    ],
+    ['a new topic', ({ east }) => east.createTopic('orders-eu', 1), /west lacks topics, partitions or configs: orders-eu/],
+    ['a wildcard writer', ({ east }) => east.acls.push(grant('User:*', 'Write')), /cannot be blocked on east/],
+    ['a stopped mirror', ({ west }) => west.connectors.clear(), /run the mirror from east/],
+    ['a topic that was created again', ({ east }) => east.createTopic('orders', 2), /deleted and created again on east/],
+    ['a truncated topic', ({ east }) => east.log(ORDERS).splice(0), /orders\/0 was truncated on east/],
+  ])('is refused with %s', async (_title, change, message) => {
+    const world = await mirroredWorld(1);
+    world.isProducing = false;
+    world.advance(200);
+    change(world);
+    await expectRefusal(world, () => world.failover(world.west), message);
+  });
+
+  it('stops before the roles change if the standby lacks unread records, and can then be aborted', async () => {
+    const world = await mirroredWorld(1);
+    world.advance(200);
+    for (const entry of world.west.log(ORDERS)) entry.state = 'gone';
+    expect(await world.failover(world.west)).toMatchObject({ code: 'DATA_REFUSED' });
+    await succeed(world.failover(world.west, 'abort'));
+    expect([world.isWritable(world.east), world.isWritable(world.west)]).toEqual([true, false]);
+  });
+
+  it('keeps a DENY that someone else has created', async () => {
+    const world = new World(1);
+    const denial = { ...grant('User:audit', 'Write'), permission: 'Deny', patternType: 'Literal' };
+    world.west.acls.push(grant('User:audit', 'Write'), denial);
+    await succeed(world.provision(world.west));
+    await succeed(world.failover(world.west));
+    expect(world.west.acls.filter(({ permission }) => permission === 'Deny')).toEqual([denial]);
+  });
+
+  it('is the only way while the primary responds', async () => {
+    const world = await mirroredWorld(1);
+    await expectRefusal(world, () => world.failover(world.west, 'source-lost'), /east responds/);
+  });
+});
+
+describe('provision of a pair', () => {
+  it('keeps the role and blocks a new writer while the peer is down', async () => {
+    const world = await mirroredWorld(1);
+    world.east.isUp = false;
+    world.west.acls.push(grant('User:new', 'Write'));
+    await succeed(world.provision(world.west));
+    expect([world.west.stored?.role, world.west.may('User:new', 'Write', 'orders')]).toEqual(['standby', false]);
+  });
+
+  it('marks the step that lifts the block of a topic that has left mirror.topics', async () => {
+    const world = await mirroredWorld(1);
+    world.west.mirror = { from: 'east.yaml', topics: ['payments'] };
+    expect((await succeed(world.plan(world.west))).rest.flatMap(({ unblocks = [] }) => unblocks)).toEqual(['orders']);
+  });
+
+  it('leaves only the records when the mirror is removed', async () => {
+    const { east, west } = await mirroredWorld(1);
+    for (const { step, side } of planMirrorRemoval([east, west].map((one) => one.side(() => undefined))))
+      await applyMirrorStep(step, side, null, () => Promise.resolve());
+    for (const { acls, connectors, topics, stored } of [east, west])
+      expect([acls.map(({ principal }) => principal), connectors.size, [...topics.keys()], stored?.role]).toEqual([
+        [APPLICATION, APPLICATION],
+        0,
+        ['orders'],
+        'none',
+      ]);
+  });
+});
+
+describe('the mirror record', () => {
+  it('is read back, and a later format is not taken for a damaged file', async () => {
+    const { stored } = (await mirroredWorld(1)).west;
+    const text = stored === null ? '' : formatMirrorRecord(stored, 7);
+    expect([text, text.replace('"format":1', '"format":2'), text.slice(0, -9)].map(parseMirrorRecord)).toEqual([
+      { record: stored, revision: 7 },
+      { record: null, revision: 7 },
+      { record: null, revision: 0 },
+    ]);
+  });
+});
