@@ -10,7 +10,7 @@ import type { ConnectState, DeployedConnector, ReportedState, TaskActivity } fro
 import type { ConsumerGroup } from '../model/observed.js';
 import { CHECKPOINTS_CONNECTOR } from './mirror/names.js';
 import { CONNECT, sinkGroupOf } from './names.js';
-import { rootCauseOf } from './root-cause.js';
+import { isFencingStuck, rootCauseOf } from './root-cause.js';
 
 export const HEALTH_LIMITS = { stalledSeconds: 60, waitSeconds: 15, steadySeconds: 60, growingLagRecords: 1000 };
 
@@ -123,7 +123,9 @@ function judgeUnit({ id, state, trace, host, isWorkerUp, activity }: Unit, conne
   if (connector.state === 'STOPPED') return null;
   const who = id === -1 ? 'the connector' : `task ${id}`;
   const logs = host === null || !isWorkerUp ? ops.logs(CONNECT) : ops.logs(CONNECT, host);
-  const fixCause = remedy`Fix the cause; the worker keeps restarting it. ${logs} has the stack trace.`;
+  const fixCause = isFencingStuck(trace ?? activity?.failure ?? '')
+    ? remedy`Run ${ops.restart(CONNECT)}: the leader of the workers does not recover from this.`
+    : remedy`Fix the cause; the worker keeps restarting it. ${logs} has the stack trace.`;
   if (state === 'FAILED')
     return { status: 'crit', message: `${who} has failed: ${rootCauseOf(trace ?? 'no error was recorded')}`, fix: fixCause };
   const wait = remedy`Check again in a minute: tasks move after a rebalance. If it persists, check ${ops.status} and ${logs}.`;

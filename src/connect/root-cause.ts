@@ -7,3 +7,6 @@ export function rootCauseOf(trace: string): string {
   const cause = innermost.replace(/^(Caused by: )?([a-z]\w*\.)*/, '').trim();
   return cause.length > MAX_LENGTH ? `${cause.slice(0, MAX_LENGTH)}...` : cause;
 }
+
+/** If the leader cannot start a round of zombie fencing, it fails every later one for that connector until it restarts (Connect 4.3). */
+export const isFencingStuck = (error: string): boolean => error.includes('before adding callbacks for this zombie fencing');

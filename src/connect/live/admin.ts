@@ -12,6 +12,7 @@ import type { LiveCluster } from '../../model/live.js';
 import type { ReadResult } from '../../model/read-result.js';
 import type { HttpRequest, HttpResponse } from '../../wire/http-json.js';
 import { CONNECT } from '../names.js';
+import { isFencingStuck } from '../root-cause.js';
 import { connectorFileAccess } from './files.js';
 import {
   activitySchema,
@@ -30,7 +31,9 @@ export const READ_MS = 8000;
 /** Longer than the 90 s after which a worker gives up, so that its own error arrives. */
 const CHANGE_MS = 100_000;
 const REBALANCE_MS = 60_000;
-const RETRY_MS = 1000;
+const RETRY_MS = 250;
+/** A connector whose system is unreachable can take minutes to stop, but its tasks end within 5 s. */
+const STOP_MS = 8000;
 
 const STATE_PATHS = { running: 'resume', paused: 'pause', stopped: 'stop' } as const;
 
@@ -39,10 +42,10 @@ type Request = Pick<HttpRequest, 'method' | 'path' | 'body'>;
 export const workerClients = (resolved: ResolvedInstances, live: LiveCluster): readonly WorkerClient[] =>
   instancesOf(resolved, CONNECT).map((instance) => new WorkerClient(instance, resolved.cluster, live));
 
-const requestError = (problem: string): AppError =>
-  new AppError('WIRE_FAILED', problem, {
-    todo: [`Check ${ops.status.fix} and ${ops.logs(CONNECT).fix}, then run the same command again.`],
-  });
+function requestError(problem: string): AppError {
+  const first = isFencingStuck(problem) ? `Run ${ops.restart(CONNECT).fix}` : `Check ${ops.status.fix} and ${ops.logs(CONNECT).fix}`;
+  return new AppError('WIRE_FAILED', problem, { todo: [`${first}, then run the same command again.`] });
+}
 
 function parsed<T>(schema: z.ZodType<T>, { status, text }: HttpResponse, what: string): T {
   const value = status === 200 ? parseResponse(schema, text) : null;
@@ -99,14 +102,20 @@ export function createConnectAdmin(resolved: ResolvedInstances, live: LiveCluste
   }
   const resetOffsets = (name: string): Promise<void> =>
     change(`reset the offsets of connector ${name}`, { method: 'DELETE', path: pathOf(name, '/offsets') });
+  const connectors: ConnectAdmin['connectors'] = async () =>
+    parsed(connectorsSchema, await send({ method: 'GET', path: '/connectors?expand=status&expand=info' }, READ_MS), 'list the connectors');
+  /** Deleting a source while one of its tasks starts leaves the zombie fencing for that name stuck, so it is stopped first. */
+  async function remove(name: string): Promise<void> {
+    await change(`stop connector ${name}`, { method: 'PUT', path: pathOf(name, '/stop') }, [404]);
+    const isStopping = async (): Promise<boolean> =>
+      (await connectors()).some((one) => one.name === name && (one.state !== 'STOPPED' || one.tasks.length > 0));
+    for (const deadline = performance.now() + STOP_MS; performance.now() < deadline && (await isStopping());)
+      await sleep(RETRY_MS, undefined, { signal: live.signal });
+    await change(`delete connector ${name}`, { method: 'DELETE', path: pathOf(name) }, [404]);
+  }
 
   return {
-    connectors: async () =>
-      parsed(
-        connectorsSchema,
-        await send({ method: 'GET', path: '/connectors?expand=status&expand=info' }, READ_MS),
-        'list the connectors',
-      ),
+    connectors,
     async config(name) {
       const response = await send({ method: 'GET', path: pathOf(name, '/config') });
       return response.status === 404 ? null : parsed(configSchema, response, `read the config of connector ${name}`);
@@ -123,7 +132,7 @@ export function createConnectAdmin(resolved: ResolvedInstances, live: LiveCluste
     setState: (name, state) =>
       change(`${STATE_PATHS[state]} connector ${name}`, { method: 'PUT', path: pathOf(name, `/${STATE_PATHS[state]}`) }),
     restart: (name) => change(`restart connector ${name}`, { method: 'POST', path: pathOf(name, '/restart?includeTasks=true') }),
-    delete: (name) => change(`delete connector ${name}`, { method: 'DELETE', path: pathOf(name) }, [404]),
+    delete: remove,
     offsets: async (name) =>
       parsed(offsetsSchema, await send({ method: 'GET', path: pathOf(name, '/offsets') }), `read the offsets of connector ${name}`),
     async exportOffsets(name) {

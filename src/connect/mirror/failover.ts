@@ -70,10 +70,17 @@ export async function handOver(
   const partitions = partitionsOf(topics);
   const copies = topics.flatMap(({ name }) => standby.topics.get(name) ?? []);
   const reverse = mirrorConfigs(standby, primary, copies);
+  const startReverseAt = (offsets: Offsets): Promise<void> =>
+    setMirrorOffsets(
+      source,
+      partitions.map((one) => ({ ...one, offset: offsetOf(offsets, one) })),
+    );
   await step(`Preparing the mirror from ${target.name} to ${source.name}`, async () => {
     await amendRecord(target, { phase: 'handover' });
     await amendRecord(source, { role: 'primary', epoch, phase: 'handover' });
     await prepareMirror(source, primary.brokers, reverse, wait);
+    // The offsets are set again below. A worker that cannot set them must fail before writes are blocked.
+    await startReverseAt(await target.offsets(partitions, 'stable'));
     await startMirror(target, mirrorConfigs(primary, standby, topics));
   });
   const blockedAt = context.now();
@@ -90,10 +97,7 @@ export async function handOver(
   });
   const groups = await step('Translating the group offsets', () => moveGroups(handover, context));
   await step(`Starting the mirror on ${source.name}`, async () => {
-    await setMirrorOffsets(
-      source,
-      partitions.map((one) => ({ ...one, offset: offsetOf(starts, one) })),
-    );
+    await startReverseAt(starts);
     await requireUnchanged(handover, ends, groups);
     const links = topics.map(({ name, id }) => ({ name, link: { id, peerId: standby.topics.get(name)?.id ?? '' } }));
     await amendRecord(source, { role: 'standby', epoch: epoch + 1, phase: null, topics: links, takeover: [] });

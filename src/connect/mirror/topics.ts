@@ -42,11 +42,11 @@ export async function planTopics(
   const { primary, standby } = pair;
   const ends = await primary.side.offsets(partitionsOf(topics), 'end');
   const plan = {
-    mirrored: [] as MirrorTopic[],
-    create: [] as Topic[],
-    alter: [] as TopicAlteration[],
-    starts: [] as TopicStart[],
-    held: [] as HeldTopic[],
+    mirrored: new Array<MirrorTopic>(),
+    create: new Array<Topic>(),
+    alter: new Array<TopicAlteration>(),
+    starts: new Array<TopicStart>(),
+    held: new Array<HeldTopic>(),
   };
   for (const source of topics) {
     const { name } = source;

@@ -110,7 +110,14 @@ export async function translateGroups(
     return (one) => new Tail(side, one, offsetOf(first, one), offsetOf(end, one));
   };
   const [sourceTail, targetTail] = await Promise.all([tailsOf(source), tailsOf(target)]);
-  const results = groups.map((group) => ({ group, name: group.name, offsets: [] as OffsetToCommit[], unread: 0, reread: 0, missing: 0 }));
+  const results = groups.map((group) => ({
+    group,
+    name: group.name,
+    offsets: new Array<OffsetToCommit>(),
+    unread: 0,
+    reread: 0,
+    missing: 0,
+  }));
   const committed = groups.map((group) => new Map(group.partitions.map((one) => [partitionName(one), one])));
   const queue = [...partitions];
   const work = async (): Promise<void> => {

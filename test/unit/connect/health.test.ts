@@ -71,3 +71,10 @@ describe('a connector that Connect reports as running', () => {
 it('shortens a root cause to one line', () => {
   expect(rootCauseOf(`java.lang.Error: ${'x'.repeat(9000)}\n\tat A.b(A.java:1)`)).toMatch(/^Error: x{200,300}\.\.\.$/);
 });
+
+it('advises a restart of the workers if the zombie fencing is stuck, because no restart of the task helps', () => {
+  const trace = 'java.lang.IllegalStateException: The start() method must be invoked before adding callbacks for this zombie fencing';
+  const connectors = [{ name: 'db', type: 'source', config: {}, ...RUNNING, tasks: [{ id: 0, ...RUNNING, state: 'FAILED', trace }] }];
+  const [summary] = summarizeConnectors({ connectors, activity: new Map([['a.test', { ok: true, value: [] }]]) }, [], resolvedWith([]));
+  expect(summary?.fix).toMatch(/^Run "fams-ops restart connect"/);
+});
