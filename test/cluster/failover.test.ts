@@ -33,8 +33,7 @@ describeCluster('a standby cluster', { hosts: 2, generation: KAFKA_4, deploy: 'n
   }
   /** @param count 0 reads to the end */
   async function consume(site: Site, group: string, count: number): Promise<void> {
-    const limit = count === 0 ? ['-e'] : ['-c', String(count)];
-    const values = await site.kcat(['-G', group, '-X', 'auto.offset.reset=earliest', '-q', ...limit, 'orders']);
+    const values = await site.consume(group, 'orders', count);
     read.set(group, [...(read.get(group) ?? []), ...values]);
   }
   const isBlocked = async (site: Site): Promise<boolean> =>

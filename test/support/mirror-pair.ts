@@ -19,6 +19,27 @@ export async function installLibrdkafka(bed: Bed): Promise<void> {
   await symlink(join(libraries, library), join(bed.home, 'librdkafka.so.1'));
 }
 
+/** kcat with -c commits records that it has fetched but not printed. Arguments: config file, group, topic, count (0 reads to the end). */
+const CONSUME = `
+import sys
+from confluent_kafka import Consumer, KafkaError
+file, group, topic, count = sys.argv[1:]
+config = dict(line.strip().split('=', 1) for line in open(file) if '=' in line and not line.startswith('#'))
+consumer = Consumer({**config, 'group.id': group, 'auto.offset.reset': 'earliest', 'enable.auto.commit': False, 'enable.partition.eof': True})
+consumer.subscribe([topic])
+read, ended = 0, set()
+while (count == '0' or read < int(count)) and not (ended and len(ended) == len(consumer.assignment())):
+    record = consumer.poll(1)
+    if record is None: continue
+    if record.error() is None:
+        print(record.value().decode())
+        read += 1
+    elif record.error().code() == KafkaError._PARTITION_EOF: ended.add(record.partition())
+    else: sys.exit(str(record.error()))
+if read > 0: consumer.commit(asynchronous=False)
+consumer.close()
+`;
+
 export class Site {
   readonly fams: Fams;
   readonly name: string;
@@ -55,6 +76,17 @@ export class Site {
   async kcat(args: readonly string[], input = ''): Promise<readonly string[]> {
     const { code, stdout, stderr } = await this.tryKcat(args, input);
     if (code !== 0) throw new Error(`kcat ${args.join(' ')} on ${this.name}: exit ${code}: ${stderr}`);
+    return stdout.split('\n').filter((line) => line !== '');
+  }
+
+  /** Reads as a member of the group, and commits exactly what it returns. */
+  async consume(group: string, topic: string, count: number): Promise<readonly string[]> {
+    const options = { timeoutMs: 120_000, env: { PYTHONPATH: join(this.bed.home, 'python') } };
+    const { code, stdout, stderr } = await this.bed.operator(
+      ['python3', '-c', CONSUME, this.clientConfig, group, topic, String(count)],
+      options,
+    );
+    if (code !== 0) throw new Error(`group ${group} on ${this.name}: exit ${code}: ${stderr}`);
     return stdout.split('\n').filter((line) => line !== '');
   }
 
