@@ -54,6 +54,8 @@ interface Unit extends ReportedState {
   readonly id: number;
   readonly host: HostName | null;
   readonly isWorkerUp: boolean;
+  /** False for a worker that is not in the inventory. */
+  readonly isWorkerKnown: boolean;
   readonly activity: TaskActivity | undefined;
 }
 
@@ -72,7 +74,7 @@ export function summarizeConnectors(
       const host = hosts.get(reported.worker ?? '') ?? reported.worker;
       const read = activity.get(host ?? '');
       const own = read?.ok === true ? read.value.find((one) => one.connector === connector.name && one.task === id) : undefined;
-      return { ...reported, id, host, isWorkerUp: read?.ok === true, activity: own };
+      return { ...reported, id, host, isWorkerUp: read?.ok === true, isWorkerKnown: host === null || read !== undefined, activity: own };
     };
     const instance = unitOf(connector, -1);
     const tasks = connector.tasks.map((task) => unitOf(task, task.id));
@@ -119,7 +121,11 @@ const describeHealthy = ({ state }: DeployedConnector, tasks: readonly Unit[]): 
 const SEPARATE_FAILURES_MS = 120_000;
 const RECENT_FAILURES_MS = 1_800_000;
 
-function judgeUnit({ id, state, trace, host, isWorkerUp, activity }: Unit, connector: DeployedConnector, limits: Limits): Problem | null {
+function judgeUnit(
+  { id, state, trace, host, isWorkerUp, isWorkerKnown, activity }: Unit,
+  connector: DeployedConnector,
+  limits: Limits,
+): Problem | null {
   if (connector.state === 'STOPPED') return null;
   const who = id === -1 ? 'the connector' : `task ${id}`;
   const logs = host === null || !isWorkerUp ? ops.logs(CONNECT) : ops.logs(CONNECT, host);
@@ -130,6 +136,12 @@ function judgeUnit({ id, state, trace, host, isWorkerUp, activity }: Unit, conne
     return { status: 'crit', message: `${who} has failed: ${rootCauseOf(trace ?? 'no error was recorded')}`, fix: fixCause };
   const wait = remedy`Check again in a minute: tasks move after a rebalance. If it persists, check ${ops.status} and ${logs}.`;
   if (state === 'UNASSIGNED' || state === 'RESTARTING') return { status: 'warn', message: `${who} is ${state.toLowerCase()}`, fix: wait };
+  if (!isWorkerKnown)
+    return {
+      status: 'crit',
+      message: `${who} is assigned to ${host ?? ''}, a worker that is not in the inventory`,
+      fix: remedy`Add its host to the inventory again, and run ${conditional(restarts('fams-ops stop connect --limit HOST'))} before you take it out.`,
+    };
   if (!isWorkerUp) return { status: 'crit', message: `${who} is assigned to ${host ?? 'no worker'}, which does not respond`, fix: wait };
   if (id !== -1 && (activity?.records ?? null) === null)
     return { status: 'warn', message: `${who} has not started on ${host ?? ''} yet`, fix: wait };

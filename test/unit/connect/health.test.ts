@@ -54,6 +54,7 @@ describe('a connector that Connect reports as running', () => {
     ['is a sink with nothing to read', { lag: 0 }, /^ok/],
     ['has a failed task', { task: { state: 'FAILED', trace: TRACE } }, /^crit: task 0 has failed: ConnectException: Connection refused$/],
     ['has a task on a dead worker', { task: { worker: 'b.test:8083' } }, /^crit: .*b\.test, which does not respond/],
+    ['has a task on a removed worker', { task: { worker: 'c.test:8083' } }, /^crit: .*c\.test:8083, a worker that is not in the inventory/],
     ['is between two failures', { activity: { failureAgesMs: [20_000, 8000], failure: TRACE } }, /^warn: .*restarted 2 times.*refused/],
     ['has copied records since its failures', { activity: { failureAgesMs: [20_000, 8000], failure: TRACE, records: 1 } }, /^ok/],
     ['fails every few minutes', { activity: { failureAgesMs: [9e5, 6e5, 3e5], failure: TRACE, records: 1 } }, /^warn: .*restarted 3 times/],
