@@ -74,7 +74,8 @@ async function failOver(run: Run, first: SideContext, peer: Peer, options: Failo
   const decide = async (own: SideContext | null, current: FlowOptions): Promise<FailoverDecision & { readonly side: MirrorSide }> => {
     const [context, other] = await Promise.all([own ?? sideContextOf(run, current), readPeer(peer, run.cluster, current)]);
     const side = createMirrorSide(sideNameOf(run.cluster, peer.cluster), context);
-    return { ...(await decideFailover(side, other.side, mode, allow)), side };
+    const pause = (): Promise<void> => run.dependencies.clock.sleep(1000, current.signal);
+    return { ...(await decideFailover(side, other.side, mode, allow, pause)), side };
   };
   const planned = await withProgressMessage(options.sink, 'Checking both clusters', () => decide(first, options));
   const { plan } = planned;

@@ -43,6 +43,8 @@ export class SimulatedCluster {
   readonly name: string;
   mirror: MirrorSide['cluster']['mirror'];
   isUp = true;
+  /** Whether its workers cannot reach the peer, although fams-ops reaches both. */
+  isCutOff = false;
   stored: MirrorRecord | null = null;
   acls: Acl[] = [grant(APPLICATION, 'Write'), grant(APPLICATION, 'Read')];
   readonly topics = new Map<string, { readonly id: string; config: Readonly<Record<string, string>>; readonly logs: Entry[][] }>();
@@ -109,7 +111,7 @@ export class SimulatedCluster {
   runMirror(source: SimulatedCluster, pick: (below: number) => number): void {
     if (!this.may(MIRROR_WRITER, 'Read', 'any', 'Group') && pick(3) === 0) this.zombies.clear();
     if (this.connectors.size + this.zombies.size === 0) return;
-    if (!this.isUp || !source.isUp || this.peerPassword === null || this.peerPassword !== source.password) return;
+    if (!this.isUp || !source.isUp || this.isCutOff || this.peerPassword === null || this.peerPassword !== source.password) return;
     const partitionsOf = (name: string): readonly PartitionId[] => {
       const connector = this.connectors.get(name);
       const config = connector?.state === 'RUNNING' ? connector.config : this.zombies.get(name);

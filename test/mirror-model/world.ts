@@ -160,7 +160,7 @@ export class World {
 
   failover(cluster: SimulatedCluster, mode: FailoverMode = 'planned', fault: Fault | null = null): Promise<FailoverReport | Error> {
     return this.command(cluster, fault, async (sides) => {
-      const { plan, run } = await decideFailover(...sides(), mode, []);
+      const { plan, run } = await decideFailover(...sides(), mode, [], () => Promise.resolve(this.advance(20)));
       this.hasDeclaredLoss ||= mode === 'source-lost' && run !== null;
       return run === null ? plan : run({ allow: [], wait: this.wait, now: () => 0, step: (_title, work) => work() });
     });

@@ -9,7 +9,7 @@ import { abortHandover, describeTakeover, finishOpening, handOver, takeOver, typ
 import { isSelectedTopic, RECORDS_CONNECTOR } from './names.js';
 import { heldTopicError, observePair, planMirror, type ObservedPair } from './plan.js';
 import type { PlannedStep } from './plan-steps.js';
-import { checkReadiness } from './readiness.js';
+import { checkReadiness, type Pause } from './readiness.js';
 import { failoverTargetOf, pairingError, wantedRecord } from './roles.js';
 import { activeRecordOf, partitionsOf, type MirrorSide, type ObservedSide } from './side.js';
 import { applyMirrorStep, hasCredentials, waitForMirror } from './steps.js';
@@ -57,6 +57,7 @@ export async function decideFailover(
   peer: MirrorSide | string,
   mode: FailoverMode,
   allow: readonly RiskName[],
+  pause: Pause,
 ): Promise<FailoverDecision> {
   const record = activeRecordOf(side);
   if (record === null)
@@ -89,7 +90,7 @@ export async function decideFailover(
   const isOutdated = theirs !== null && theirs.role === 'primary' && theirs.epoch > record.epoch;
   if (record.role === 'primary' && !isOutdated) return decideOnPrimary(pair, record, plan);
   return mode === 'planned'
-    ? decideHandover(pair, record, plan, allow)
+    ? decideHandover(pair, record, plan, allow, pause)
     : decideTakeover(pair, record, plan, Math.max(record.epoch, theirs?.epoch ?? 0) + 1);
 }
 
@@ -141,6 +142,7 @@ async function decideHandover(
   record: MirrorRecord,
   base: FailoverReport,
   allow: readonly RiskName[],
+  pause: Pause,
 ): Promise<FailoverDecision> {
   const { own: standby, observed: primary } = pair;
   const { side } = standby;
@@ -160,10 +162,8 @@ async function decideHandover(
   const hasConnector = standby.connectors?.some(({ name }) => name === RECORDS_CONNECTOR) === true;
   const copied = hasConnector ? await copiedOffsets(side) : null;
   const isResumed = hasReleased || theirs.phase === 'handover';
-  const [incomplete, readiness] = await Promise.all([
-    mirrorErrors(standby, primary, record, { topics, copied, isResumed }),
-    checkReadiness({ primary, standby }, topics, copied, allow),
-  ]);
+  const incomplete = await mirrorErrors(standby, primary, record, { topics, copied, isResumed });
+  const readiness = await checkReadiness({ primary, standby }, topics, copied, allow, isResumed || incomplete.length > 0 ? null : pause);
   throwIfRefused([...incomplete, ...readiness.refusals]);
   const plan: FailoverReport = {
     ...base,

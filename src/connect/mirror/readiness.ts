@@ -6,6 +6,7 @@ import type { GroupWithOffsets } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import type { RiskName } from '../../model/plan/risk.js';
 import { missingAccess, unblockableWriters } from './acls.js';
+import { copiedOffsets } from './connectors.js';
 import { firstRecordIn, offsetOf, partitionsOf, type MirrorSide, type MirrorTopic, type Offsets } from './side.js';
 import type { Pair } from './topics.js';
 import { groupsOn } from './translate.js';
@@ -42,6 +43,20 @@ export async function measureLag(
 }
 
 export const sumOf = <T>(items: readonly T[], value: (item: T) => number): number => items.reduce((sum, item) => sum + value(item), 0);
+
+const STALL_POLLS = 10;
+
+/** Lets the mirror work for a moment. */
+export type Pause = () => Promise<void>;
+
+/** Whether the mirror has nothing to copy, or copies something within a few pauses. @param readLag up to fixed end offsets */
+export async function isCopying(lag: number, readLag: () => Promise<number>, pause: Pause): Promise<boolean> {
+  for (let poll = 0; lag > 0 && poll < STALL_POLLS; poll += 1) {
+    await pause();
+    if ((await readLag()) < lag) return true;
+  }
+  return lag === 0;
+}
 
 /** A member with a pattern subscription shows its topics only by its assignment. */
 export function activeGroupErrors(
@@ -81,12 +96,16 @@ export interface Readiness {
   readonly refusals: readonly AppError[];
 }
 
-/** @param copied null if an interrupted failover has deleted the connectors, which it does only once they have caught up */
+/**
+ * @param copied null if an interrupted failover has deleted the connectors, which it does only once they have caught up
+ * @param pause null unless the mirror is expected to be copying
+ */
 export async function checkReadiness(
   { primary, standby }: Pair,
   topics: readonly MirrorTopic[],
   copied: Offsets | null,
   allow: readonly RiskName[],
+  pause: Pause | null,
 ): Promise<Readiness> {
   const [names, partitions] = [topics.map(({ name }) => name), partitionsOf(topics)];
   const [first, ends, sourceGroups, targetGroups] = await Promise.all([
@@ -95,7 +114,10 @@ export async function checkReadiness(
     primary.side.groups(),
     standby.side.groups(),
   ]);
-  const lag = copied === null ? 0 : sumOf(await measureLag(primary.side, partitions, ends, copied), ({ records }) => records);
+  const lagAt = async (offsets: Offsets): Promise<number> =>
+    sumOf(await measureLag(primary.side, partitions, ends, offsets), ({ records }) => records);
+  const lag = copied === null ? 0 : await lagAt(copied);
+  const isStalled = pause !== null && !(await isCopying(lag, async () => lagAt(await copiedOffsets(standby.side)), pause));
   const groups = groupsOn(sourceGroups, topics).map(({ name, partitions: offsets }) => ({
     name,
     unread: sumOf(offsets, (one) => Math.max(0, offsetOf(ends, one) - Math.max(offsetOf(first, one), one.committed ?? 0))),
@@ -113,6 +135,14 @@ export async function checkReadiness(
     ...standby.problems.map((problem) =>
       refuse(`${standby.side.name} is unhealthy: ${problem}`, `Fix what "fams-ops verify -i ${file}" reports.`),
     ),
+    ...(isStalled
+      ? [
+          refuse(
+            `The mirror is stalled: ${standby.side.name} is ${pluralize(lag, 'record')} behind and copies nothing`,
+            `Check "fams-ops connectors -i ${file}", and that its workers can reach the brokers of ${primary.side.name}.`,
+          ),
+        ]
+      : []),
     ...[primary, standby].flatMap((one) =>
       unblockableWriters(one, names).map((problem) =>
         refuse(`Writes cannot be blocked on ${one.side.name}: ${problem}`, 'Remove that access.'),

@@ -8,7 +8,7 @@ import { copiedOffsets } from './connectors.js';
 import { skippedOffsets } from './gaps.js';
 import { isThrowawayGroup, RECORDS_CONNECTOR } from './names.js';
 import { observePair, planMirror, type MirrorPlan } from './plan.js';
-import { measureLag, sumOf, type PartitionLag } from './readiness.js';
+import { isCopying, measureLag, sumOf, type PartitionLag, type Pause } from './readiness.js';
 import { failoverTargetOf, wantedRecord } from './roles.js';
 import {
   activeRecordOf,
@@ -75,13 +75,7 @@ function sideStatusOf(observed: ObservedSide): SideStatus {
   return { name: side.name, file: side.cluster.file, record, writable: writableTopics(observed, mirrored) };
 }
 
-/** @param pause lets the mirror work for a moment */
-export async function readMirrorStatus(
-  side: MirrorSide,
-  peer: MirrorSide | string,
-  at: number,
-  pause: () => Promise<void>,
-): Promise<MirrorStatus> {
+export async function readMirrorStatus(side: MirrorSide, peer: MirrorSide | string, at: number, pause: Pause): Promise<MirrorStatus> {
   const pair = await observePair(side, peer);
   const { own, observed, reason } = pair;
   const isRemoved = pair.peer !== null && (side.cluster.mirror ?? pair.peer.cluster.mirror) === undefined;
@@ -101,9 +95,7 @@ export async function readMirrorStatus(
   };
 }
 
-const STALL_POLLS = 10;
-
-async function readFlow(pair: NonNullable<MirrorPlan['pair']>, pause: () => Promise<void>): Promise<MirrorStatus['flow']> {
+async function readFlow(pair: NonNullable<MirrorPlan['pair']>, pause: Pause): Promise<MirrorStatus['flow']> {
   const { primary, standby, topics } = pair;
   const { mirrored, starts, held } = topics;
   const partitions = partitionsOf(mirrored);
@@ -123,11 +115,9 @@ async function readFlow(pair: NonNullable<MirrorPlan['pair']>, pause: () => Prom
     sumOf(all, ({ topic, partition, records }) =>
       isNew(topic) || partition >= (standby.topics.get(topic)?.partitions ?? 0) ? 0 : records,
     );
-  let isMoving = lags !== null && left(lags) === 0;
-  for (let poll = 0; lags !== null && connector?.state === 'RUNNING' && !isMoving && poll < STALL_POLLS; poll += 1) {
-    await pause();
-    isMoving = left(await readLags(ends)) < left(lags);
-  }
+  const isMoving =
+    lags !== null &&
+    (connector?.state === 'RUNNING' ? await isCopying(left(lags), async () => left(await readLags(ends)), pause) : left(lags) === 0);
   const linked = mirrored.filter(({ name, partitions: count }) => !isNew(name) && standby.topics.get(name)?.partitions === count);
   const groups = groupsOn(source, linked).filter(({ name, type }) => type !== 'share' && !isThrowawayGroup(name));
   const access = missingAccess(

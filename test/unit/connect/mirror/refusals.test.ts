@@ -79,6 +79,14 @@ describe('a planned failover', () => {
     ['a new topic', ({ east }) => east.createTopic('orders-eu', 1), /west lacks topics, partitions or configs: orders-eu/],
     ['a wildcard writer', ({ east }) => east.acls.push(grant('User:*', 'Write')), /cannot be blocked on east/],
     ['a stopped mirror', ({ west }) => west.connectors.clear(), /run the mirror from east/],
+    [
+      'a stalled mirror',
+      ({ east, west }) => {
+        west.isCutOff = true;
+        east.log(ORDERS).push({ ...RECORD });
+      },
+      /stalled: west is 1 record behind/,
+    ],
     ['a topic that was created again', ({ east }) => east.createTopic('orders', 2), /deleted and created again on east/],
     ['a truncated topic', ({ east }) => east.log(ORDERS).splice(0), /orders\/0 was truncated on east/],
   ])('is refused with %s', async (_title, change, message) => {
