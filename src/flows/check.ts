@@ -3,7 +3,7 @@ import { sshLoginTimeSource } from '../evidence/sources.js';
 import { AppError } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
 import { RENAMED_PREFLIGHT_CHECKS } from '../inventory/deprecated.js';
-import { loadInventory } from '../inventory/load.js';
+import { formatWarning, loadInventory } from '../inventory/load.js';
 import type { Check, CheckReport, HealthVerdict } from '../model/check.js';
 import type { Cluster } from '../model/cluster.js';
 import { resolveClusterOffline } from '../plan/resolve/resolve.js';
@@ -28,7 +28,7 @@ export type CheckCommandResult = HealthVerdict & { readonly sentence: string };
 export async function check(options: FlowOptions): Promise<Outcome<CheckCommandResult>> {
   const { cluster, warnings } = await loadInventory(options.inventory, { limits: thresholdNamesByCheck(allChecks) });
   requireHostsInInventory(cluster, options.limit);
-  for (const { message } of warnings) options.sink({ kind: 'note', text: message });
+  for (const warning of warnings) options.sink({ kind: 'note', text: formatWarning(warning) });
   const connections = await connectToCluster(cluster, options);
   try {
     return await withProgressMessage(options.sink, 'Checking hosts', () => checkHosts(cluster, connections, options));

@@ -9,7 +9,7 @@ import { systemClock } from '../../apply/system-clock.js';
 import { createAdmin } from '../../kafka/live.js';
 import { runtimeOf } from '../../components/live.js';
 import { createConnectAdmin } from '../../connect/live.js';
-import { loadInventory } from '../../inventory/load.js';
+import { formatWarning, loadInventory } from '../../inventory/load.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
 import type { DeploymentTier } from '../../model/component.js';
 import { packageVersion } from '../../package/version.js';
@@ -88,7 +88,7 @@ export async function withCommandRun<R>(
       command,
       subject,
       cluster,
-      warnings: warnings.map(({ message }) => message),
+      warnings: warnings.map(formatWarning),
       options,
       connections,
       skippedHosts: new Set(connections.failures.keys()),

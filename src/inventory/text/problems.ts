@@ -11,6 +11,7 @@ type Hint = string | undefined | (() => string | undefined);
 
 export class InventoryProblemCollector {
   private readonly found: InventoryProblem[] = [];
+  private readonly counts = { error: 0, warning: 0 };
   private omittedErrors = 0;
   private readonly source: YamlSource;
   private readonly file: string;
@@ -47,7 +48,8 @@ export class InventoryProblemCollector {
   }
 
   private add(position: () => TextPosition, path: KeyPath, message: string, hint: Hint, severity: InventoryProblem['severity']): void {
-    if (this.found.length >= MAX_PROBLEMS) {
+    // Counted by severity, so that warnings cannot displace an error.
+    if (this.counts[severity] >= MAX_PROBLEMS) {
       if (severity === 'error') this.omittedErrors++;
       return;
     }
@@ -56,6 +58,8 @@ export class InventoryProblemCollector {
     // Several hosts may inherit the same invalid line.
     const isDuplicate = (other: InventoryProblem): boolean =>
       other.line === problem.line && other.column === problem.column && other.path === problem.path && other.message === message;
-    if (!this.found.some(isDuplicate)) this.found.push({ ...problem, ...(hintText !== undefined && { hint: hintText }) });
+    if (this.found.some(isDuplicate)) return;
+    this.found.push({ ...problem, ...(hintText !== undefined && { hint: hintText }) });
+    this.counts[severity]++;
   }
 }
