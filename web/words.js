@@ -21,7 +21,7 @@ const english = {
   state: {
     ok: 'The cluster is healthy.',
     warn: 'The cluster is degraded.',
-    crit: 'The cluster is unavailable to some clients, or one failure away from an outage or data loss.',
+    crit: 'The cluster is partly unavailable, or one failure away from an outage or data loss.',
     unknown: 'The health of the cluster is unknown.',
   },
   first: 'Checking the cluster…',

@@ -4,12 +4,13 @@ import { instanceEndpoint, instancesOf } from '../cluster/instances.js';
 import { pluralize } from '../errors/format.js';
 import { changes, conditional, NO_REMEDY, ops, reads, remedy, restarts } from '../evidence/remedy.js';
 import type { Finding, Remedy } from '../model/check.js';
-import type { HostName } from '../model/cluster.js';
+import type { Cluster, HostName } from '../model/cluster.js';
 import type { ResolvedInstances } from '../model/component.js';
 import type { ConnectState, DeployedConnector, ReportedState, TaskActivity } from '../model/connect.js';
 import type { ConsumerGroup } from '../model/observed.js';
 import { CHECKPOINTS_CONNECTOR } from './mirror/names.js';
 import { CONNECT, sinkGroupOf } from './names.js';
+import { reportedTargetState } from './plan.js';
 import { isFencingStuck, rootCauseOf } from './root-cause.js';
 
 export const HEALTH_LIMITS = { stalledSeconds: 60, waitSeconds: 15, steadySeconds: 60, growingLagRecords: 1000 };
@@ -87,8 +88,19 @@ export function summarizeConnectors(
     const [worst] = problems.toSorted((a, b) => SEVERITY.indexOf(a.status) - SEVERITY.indexOf(b.status));
     const { status, message, fix } = worst ?? { status: 'ok', message: describeHealthy(connector, tasks), fix: NO_REMEDY };
     const { name, type, state } = connector;
-    return { name, type, state: state.toLowerCase(), worker: instance.host, status, message, ...fix, lag, tasks: tasks.map(summarizeTask) };
+    // Until its tasks have joined their group, a new or reset sink has no partitions, which says nothing about its lag.
+    const knownLag = (group?.partitions.length ?? 0) === 0 ? null : lag;
+    const summary = { name, type, state: state.toLowerCase(), worker: instance.host, status, message };
+    return { ...summary, ...fix, lag: knownLag, tasks: tasks.map(summarizeTask) };
   });
+}
+
+/** For `connectors`, because an interrupted reset leaves a connector stopped. `verify` reports that in connect.connectors. */
+export function withDeclaredState(summary: ConnectorSummary, deployed: DeployedConnector, { connect }: Cluster): ConnectorSummary {
+  const state = reportedTargetState(deployed);
+  const declared = connect?.connectors.find(({ name }) => name === deployed.name)?.state ?? state;
+  if (summary.status !== 'ok' || declared === state) return summary;
+  return { ...summary, status: 'warn', message: `is ${state}, but the inventory specifies ${declared}`, ...remedy`Run ${ops.provision}.` };
 }
 
 function lagOfGroup(group: ConsumerGroup | undefined): number | null {

@@ -15,7 +15,7 @@ export { isSink, principalOf, userAclsOf } from './principals.js';
 export { rootCauseOf } from './root-cause.js';
 export { secretFilesOf } from './secret-files.js';
 export { connectSpecsFor } from './spec.js';
-export { summarizeConnectors, type ConnectorSummary } from './health.js';
+export { summarizeConnectors, withDeclaredState, type ConnectorSummary } from './health.js';
 export { aclsWithout } from './mirror/acls.js';
 export { decideFailover, type FailoverDecision, type FailoverMode, type FailoverReport } from './mirror/decide.js';
 export type { FailoverContext } from './mirror/failover.js';

@@ -1,8 +1,9 @@
 // Compares the connectors in the inventory with those on the workers.
+import { isDeepStrictEqual } from 'node:util';
 import { AppError } from '../errors/app-error.js';
 import { formatList } from '../errors/format.js';
 import type { Cluster, HostName } from '../model/cluster.js';
-import type { Connector, ConnectorTargetState, DeployedConnector } from '../model/connect.js';
+import type { Connector, ConnectorConfig, ConnectorTargetState, DeployedConnector } from '../model/connect.js';
 import type { Action, ActionOfKind } from '../model/plan/action.js';
 import type { Stage } from '../model/plan/stage.js';
 import { changedKeys, formatConfigDiff, isManagedConnector, renderConnectorConfig } from './connector-config.js';
@@ -146,7 +147,12 @@ function planRemovals({
       name,
     })),
     notes: [
-      ...undeclared.filter(({ name }) => removed.includes(name)).map(leftBehindNote),
+      ...undeclared.flatMap((one) => {
+        const slot = replicationSlotOf(one.config);
+        const heir = cluster.connect?.connectors.find(({ config }) => slot !== null && isDeepStrictEqual(replicationSlotOf(config), slot));
+        if (removed.includes(one.name)) return [leftBehindNote(one, heir === undefined ? (slot?.name ?? null) : null)];
+        return heir === undefined ? [] : [`connector ${heir.name} copies nothing while connector ${one.name} holds their replication slot`];
+      }),
       ...departed
         .filter((name) => !removed.includes(name))
         .map(
@@ -159,10 +165,16 @@ function planRemovals({
   };
 }
 
-function leftBehindNote(connector: DeployedConnector): string {
-  const { name, config } = connector;
+/** Null unless it is Debezium's PostgreSQL connector. */
+function replicationSlotOf(config: ConnectorConfig): { readonly server: string; readonly name: string } | null {
+  if (!/debezium.*Postgres/.test(config['connector.class'] ?? '')) return null;
+  return { server: `${config['database.hostname'] ?? ''}:${config['database.port'] ?? '5432'}`, name: config['slot.name'] ?? 'debezium' };
+}
+
+/** @param slot null if it has none, or a connector of the inventory uses it */
+function leftBehindNote(connector: DeployedConnector, slot: string | null): string {
+  const { name } = connector;
   const offsets = isSink(connector) ? `its consumer group ${sinkGroupOf(connector)}` : 'its topics and its offsets';
-  const slot = /debezium.*Postgres/.test(config['connector.class'] ?? '') ? (config['slot.name'] ?? 'debezium') : null;
   const slotNote = `. So does its replication slot, which makes PostgreSQL keep WAL until the disk is full. Drop it with SELECT pg_drop_replication_slot('${slot ?? ''}')`;
   return `Removing connector ${name} leaves ${offsets}, so a new connector of that name continues where it stopped${slot === null ? '' : slotNote}`;
 }

@@ -5,6 +5,7 @@ import {
   isSink,
   reportedTargetState,
   summarizeConnectors,
+  withDeclaredState,
   withSecretsHidden,
   type ConnectorSummary,
 } from '../connect/index.js';
@@ -82,7 +83,9 @@ function withWorkers<R>(
       if (!state.ok) throw toAppError(state.cause ?? new Error(state.reason));
       const summaries = summarizeConnectors(state.value, state.value.groups, resolved);
       return state.value.connectors.flatMap((deployed) =>
-        summaries.filter(({ name }) => name === deployed.name).map((summary) => ({ deployed, summary })),
+        summaries
+          .filter(({ name }) => name === deployed.name)
+          .map((summary) => ({ deployed, summary: withDeclaredState(summary, deployed, run.cluster) })),
       );
     };
     return work({
@@ -140,10 +143,19 @@ export const showConnector = (options: ConnectorOptions): Promise<Outcome<Connec
     return outcomeOf(context, { ...summary, config: withSecretsHidden(deployed.config), ...offsets }, isComplete ? 0 : 3);
   });
 
-/** The exit code says whether a task has failed since. */
+/** A task that has just started needs a moment to copy a record, or to fail. */
+const SETTLE_MS = 20_000;
+
+/** Exits as `verify` would for this connector. */
 async function outcomeAfterChange(name: string, context: Context): Promise<Outcome<ConnectorSummary>> {
-  const { summary } = await readOne(name, context);
-  return outcomeOf(context, summary, summary.status === 'crit' ? 1 : 0);
+  const { dependencies, options } = context.run;
+  const deadline = dependencies.clock.now() + SETTLE_MS;
+  for (;;) {
+    await dependencies.clock.sleep(2000, options.signal);
+    const { summary } = await readOne(name, context);
+    if (summary.status === 'ok' || summary.status === 'crit') return outcomeOf(context, summary, summary.status === 'ok' ? 0 : 1);
+    if (dependencies.clock.now() >= deadline) return outcomeOf(context, summary, 3);
+  }
 }
 
 export const restartConnector = (options: ConnectorOptions): Promise<Outcome<ConnectorSummary>> =>

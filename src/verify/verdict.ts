@@ -38,7 +38,7 @@ export function verdictSummary({ status, checks }: HealthVerdict): string {
     case 'warn':
       return `The cluster is degraded: ${rest}.`;
     case 'crit':
-      return `The cluster is unavailable to some clients, or one failure away from an outage or data loss: ${crits}${rest === '' ? '' : `, ${rest}`}.`;
+      return `The cluster is partly unavailable, or one failure away from an outage or data loss: ${crits}${rest === '' ? '' : `, ${rest}`}.`;
     case 'unknown':
       return `The health of the cluster is unknown: ${rest === '' ? 'nothing was checked' : rest}.`;
   }

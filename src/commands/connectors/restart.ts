@@ -7,7 +7,7 @@ import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
 export default class ConnectorsRestart extends BaseCommand<typeof ConnectorsRestart, ConnectorSummary> {
   static override summary = 'Restart a connector and its tasks';
   static override description =
-    'The tasks continue from their offsets. The workers restart failed tasks by themselves, so this is for a task that hangs. Exits with 1 if a task fails at once.';
+    'The tasks continue from their offsets. The workers restart failed tasks by themselves, so this is for a task that hangs. Exits with 1 if a task fails at once, and with 3 if the connector is not healthy after 20 seconds.';
   static override examples = [{ command: '<%= config.bin %> <%= command.id %> orders-db', description: 'Restart one connector' }];
   static override args = { name: Args.string({ required: true, description: 'Connector name, as listed by "fams-ops connectors".' }) };
 

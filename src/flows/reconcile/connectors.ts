@@ -17,13 +17,20 @@ interface ConnectorRequest {
   readonly toRemove: readonly string[];
 }
 
+const LAST_WORKER_NOTE =
+  'Without a Connect worker, all connectors stop. Their configs, offsets and secrets stay, and a PostgreSQL replication slot keeps WAL ' +
+  'until the disk is full. To remove a connector, keep a worker and run "fams-ops provision --remove-connector NAME" first';
+
 export async function addConnectors(
   decision: ReconcileDecision,
   { resolved, facts }: ClusterObservation,
   { cluster, connections, options, dependencies, bundles }: Run,
   { validates, toRemove }: ConnectorRequest,
 ): Promise<ReconcileDecision> {
-  if (cluster.connect === undefined) return decision;
+  if (cluster.connect === undefined) {
+    const hasWorker = [...facts.values()].some(({ services }) => services[CONNECT]?.state === 'running');
+    return hasWorker ? { ...decision, notes: [...decision.notes, LAST_WORKER_NOTE] } : decision;
+  }
   const reachable = placedInstancesOf(resolved, CONNECT).flatMap(({ instance, layout }) => {
     const host = facts.get(instance.host.name);
     return host === undefined

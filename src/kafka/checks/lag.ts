@@ -94,8 +94,8 @@ function judgeTopic(
   const lagging = partitions.filter((partition) => (lagExcludingMarkers(partition) ?? 0) > 0);
   if (total > 0 && lagging.length === 0)
     return ok(target, total, `caught up: the lag of ${total} consists of transaction markers and aborted records`);
-  // Clients that commit without joining the group have no assigned partitions.
-  const unassigned = hasMembers(group) || active === false ? lagging.filter(({ owner }) => owner === null) : [];
+  // Clients that commit without joining the group have no assigned partitions. The tasks of a connector have their own check.
+  const unassigned = !isOwned && (hasMembers(group) || active === false) ? lagging.filter(({ owner }) => owner === null) : [];
   if (unassigned.length > 0) {
     const problem = active === true ? 'no consumer is assigned to' : 'no active consumer for';
     const message = `${problem} ${pluralize(unassigned.length, 'partition')} (${formatPartitions(unassigned)}); the lag is ${pluralize(total, 'record')}`;

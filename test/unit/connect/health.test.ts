@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { rootCauseOf, summarizeConnectors } from '../../../src/connect/index.js';
+import { rootCauseOf, summarizeConnectors, withDeclaredState } from '../../../src/connect/index.js';
 import type { ConnectState, DeployedConnector, TaskActivity } from '../../../src/model/connect.js';
 import type { ConsumerGroup } from '../../../src/model/observed.js';
-import { resolvedWith } from '../../support/connect-model.js';
+import { connectorNamed, resolvedWith } from '../../support/connect-model.js';
 
 const TRACE = [
   'org.apache.kafka.connect.errors.ConnectException: Exiting the task',
@@ -67,6 +67,22 @@ describe('a connector that Connect reports as running', () => {
   ])('%s', (_title, situation, expected) => {
     expect(judge(situation)).toMatch(expected);
   });
+});
+
+it('does not report a lag of 0 for a sink that has not joined its group', () => {
+  const connectors = [{ name: 'db', type: 'sink', config: {}, ...RUNNING, tasks: [{ id: 0, ...RUNNING }] }];
+  const activity = new Map([['a.test', { ok: true, value: [IDLE] } as const]]);
+  expect(summarizeConnectors({ connectors, activity }, [], resolvedWith([]))).toMatchObject([{ status: 'ok', lag: null }]);
+});
+
+it('warns of a connector that is stopped against the inventory', () => {
+  const deployed = { name: 'db', type: 'source', config: {}, ...RUNNING, state: 'STOPPED', tasks: [] };
+  const statusIf = (state: 'running' | 'stopped'): readonly string[] => {
+    const resolved = resolvedWith([connectorNamed('db', { state })]);
+    const summaries = summarizeConnectors({ connectors: [deployed], activity: new Map() }, [], resolved);
+    return summaries.map((summary) => withDeclaredState(summary, deployed, resolved.cluster).status);
+  };
+  expect([statusIf('running'), statusIf('stopped')]).toEqual([['warn'], ['ok']]);
 });
 
 it('shortens a root cause to one line', () => {

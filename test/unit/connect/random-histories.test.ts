@@ -2,7 +2,8 @@
 // that secret has been accepted by the database. Nothing is removed without a request, and a run that succeeds leaves nothing to do.
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
-import { ConnectModel, connectorNamed } from '../../support/connect-model.js';
+import { ConnectModel, connectorNamed, resolvedWith } from '../../support/connect-model.js';
+import { renderConnectorConfig } from '../../../src/connect/connector-config.js';
 
 /** One name is a prefix of another. */
 const NAMES = ['db', 'db-2', 'db.x'];
@@ -64,3 +65,17 @@ it('keeps every connector usable, and converges', async () => {
   await fc.assert(history, { seed: 51, numRuns: 150 });
   expect(succeeded).toBeGreaterThan(150);
 }, 120_000);
+
+it('does not advise dropping the replication slot that a renamed connector uses', async () => {
+  const config = { 'connector.class': 'io.debezium.connector.postgresql.PostgresConnector', 'database.hostname': 'db.test' };
+  const model = new ConnectModel();
+  model.connectors.set('old', {
+    config: renderConnectorConfig(connectorNamed('old', { config }), new Map(), resolvedWith([]).cluster),
+    state: 'running',
+  });
+  const notesOf = async (hostname: string, toRemove: readonly string[]): Promise<string> =>
+    (await model.plan([connectorNamed('new', { config: { ...config, 'database.hostname': hostname } })], toRemove)).notes.join();
+  expect(await notesOf('db.test', [])).toContain('connector new copies nothing while connector old holds their replication slot');
+  expect(await notesOf('db.test', ['old'])).not.toContain('pg_drop_replication_slot');
+  expect(await notesOf('other.test', ['old'])).toContain("pg_drop_replication_slot('debezium')");
+});

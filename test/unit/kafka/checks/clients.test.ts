@@ -25,6 +25,7 @@ import {
   withPartition,
 } from '../../../support/evidence.js';
 import { consumer, group, probe } from '../../../support/evidence-parts.js';
+import { connectorNamed, resolvedWith } from '../../../support/connect-model.js';
 
 const resolved = resolvedCluster();
 const clusterMetadata = metadata(resolved);
@@ -104,6 +105,12 @@ describe('kafka.lag', () => {
     expect(brief(one({ latest: 100_100 }))).toEqual(['warn readers/t']);
     const lenient = resolvedCluster({ thresholds: { 'kafka.lag': { warnRecords: 200_000 } } });
     expect(brief(judge([group(clusterMetadata, { partitions: [{ ...partition, latest: 100_100 }] })], lenient))).toEqual(['ok readers/t']);
+  });
+
+  it("leaves it to connect.tasks to say that a sink's tasks do not run", () => {
+    const inventory = resolvedWith([connectorNamed('copy', { config: { 'connector.class': 'example.SinkConnector', topics: 't' } })]);
+    const idle = group(clusterMetadata, { name: 'connect-copy', members: [], partitions: [{ ...partition, owner: null }] });
+    expect(brief(judge([idle], inventory))).toEqual(['ok connect-copy/t']);
   });
 
   it('warns of a partition without a consumer only if it has lag', () => {
