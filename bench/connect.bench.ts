@@ -19,7 +19,8 @@ import { KAFKA_4 } from '../test/support/streaming-generations.js';
 import { waitUntil } from '../test/support/wait-until.js';
 import { printFigures, runInterleaved, type Contender } from './figures.js';
 
-const ROUNDS = Number(process.env['FAMS_OPS_BENCH_ROUNDS'] ?? 3);
+/** One is enough: both times are set by timers, and the baseline's is five minutes. */
+const ROUNDS = 1;
 const DEADLINE_MS = 600_000;
 
 const available = [bedAvailable(), postgresAvailable()].find(({ ok }) => !ok) ?? { ok: true };
