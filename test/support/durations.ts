@@ -27,7 +27,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/drain-and-rebalance': 80,
   'cluster/exec-rolling': 600,
   'cluster/expired-certificates': 170,
-  'cluster/failover': 480,
+  'cluster/failover': 280,
   'cluster/firewall': 40,
   'cluster/foreign-source': 60,
   'cluster/foreign-source-zookeeper': 10,

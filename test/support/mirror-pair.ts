@@ -48,7 +48,7 @@ export class Site {
 
   constructor(bed: Bed, name: string, host: number, ...inventory: readonly TestInventory[]) {
     [this.bed, this.name, this.host, this.fams] = [bed, name, host, new Fams(bed, name)];
-    const users = [{ name: 'shop', read: ['orders*'], write: ['orders*', 'local'], transactions: ['shop-*'] }];
+    const users = [{ name: 'shop', read: ['orders*'], write: ['orders*', 'local*'], transactions: ['shop-*'] }];
     const hosts = [{ address: host, roles: ['controller', 'kafka', 'connect'] }];
     this.fams.baseInventory = [KAFKA_4.settings, { cluster: name, hosts, access: 'closed', streaming: false, users }, ...inventory];
   }

@@ -1,6 +1,6 @@
 // Rules for roles, sections, ports and authentication settings that only some Kafka releases support.
 import { isManagedByUser } from '../../cluster/acls.js';
-import { CONNECT } from '../../connect/index.js';
+import { CONNECT, isSelectedTopic } from '../../connect/index.js';
 import { kafkaGenerationOf, kafkaReleaseOf } from '../../kafka/index.js';
 import { sparkGenerationOf } from '../../streaming/index.js';
 import { componentSpecs as allSpecs } from '../../components/specs.js';
@@ -59,7 +59,9 @@ function checkMasters({ cluster, problems }: InventoryRuleContext): void {
 }
 
 function checkUsers({ cluster, problems }: InventoryRuleContext): void {
-  const { users, topics, access } = cluster;
+  const { users, topics, access, mirror } = cluster;
+  const isKnown = (topic: string): boolean =>
+    topics.some(({ name }) => name === topic) || isManagedByUser(topic, users) || isSelectedTopic(topic, mirror?.topics ?? []);
   if (users.length > 0 && access === 'open') {
     const hint = 'Set access: closed or access: both, or remove the users.';
     problems.error(['users'], 'cannot be used with access: open, which disables client authentication', hint);
@@ -72,7 +74,7 @@ function checkUsers({ cluster, problems }: InventoryRuleContext): void {
     if (first < i) problems.error(['users', i, 'name'], `duplicates the name of users[${first}]`, 'Merge the two entries into one.');
     for (const [key, names] of [['read', read] as const, ['write', write] as const])
       for (const [j, topic] of names.entries())
-        if (!topic.endsWith('*') && !topics.some((declared) => declared.name === topic) && !isManagedByUser(topic, users))
+        if (!topic.endsWith('*') && !isKnown(topic))
           problems.warning(['users', i, key, j], 'refers to a topic that is not declared', 'Add the topic to topics, or correct the name.');
   }
 }

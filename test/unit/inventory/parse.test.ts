@@ -277,6 +277,12 @@ describe('the file format', () => {
     expect(problemsOf(withUndeclared(120, '  - { name: a }\n')).join()).toContain('duplicates the name');
   });
 
+  it('counts a mirrored topic as declared', () => {
+    const hosts = 'hosts: [{ address: a, roles: [controller, kafka, connect] }]';
+    const standby = withUndeclared(2, 'mirror: { from: east.yaml, topics: [t0] }').replace(/hosts: .*/, hosts);
+    expect(parse(standby).warnings.map(({ path }) => path)).toEqual(['users[0].read[1]']);
+  });
+
   it('names the key of a warning', () => {
     expect(parse(withUndeclared(1)).warnings.map(formatWarning)).toContain(
       'users[0].read[0] (line 5): refers to a topic that is not declared',
