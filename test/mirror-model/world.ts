@@ -113,6 +113,11 @@ export class World {
     throw new AppError('GATE_TIMEOUT', `Timed out waiting for ${waitsFor}`, { todo: [] });
   };
 
+  private readonly pause = (): Promise<void> => {
+    this.advance(20);
+    return Promise.resolve();
+  };
+
   /** @returns the error if the command fails or is killed */
   private async command<T>(
     cluster: SimulatedCluster,
@@ -160,7 +165,7 @@ export class World {
 
   failover(cluster: SimulatedCluster, mode: FailoverMode = 'planned', fault: Fault | null = null): Promise<FailoverReport | Error> {
     return this.command(cluster, fault, async (sides) => {
-      const { plan, run } = await decideFailover(...sides(), mode, [], () => Promise.resolve(this.advance(20)));
+      const { plan, run } = await decideFailover(...sides(), mode, [], this.pause);
       this.hasDeclaredLoss ||= mode === 'source-lost' && run !== null;
       return run === null ? plan : run({ allow: [], wait: this.wait, now: () => 0, step: (_title, work) => work() });
     });

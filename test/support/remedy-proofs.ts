@@ -1,4 +1,5 @@
 // Maps each remedy that a check prints to the fault that tests it, or to the reason why none does.
+import { CONNECT_REMEDIES } from './connect-remedies.js';
 import { STREAMING_REMEDIES } from './streaming-remedies.js';
 
 const INFORMATIONAL = 'only points to more information';
@@ -23,42 +24,12 @@ const tried = (name: string): Proof => ({ tried: name });
 const because = (reason: string, ...texts: readonly string[]): Readonly<Record<string, Proof>> =>
   Object.fromEntries(texts.map((text) => [text, { because: reason }]));
 
-const MIRROR_REMEDIES = {
-  ...because(
-    'needs two clusters; failover.test.ts or test/mirror-model runs the remedy',
-    'Review the changes with "fams-ops plan", then run "fams-ops provision".',
-    'Run "fams-ops provision", which blocks writes on the one with the lower epoch.',
-    '…, or add --abort to keep the old primary.',
-    'Add it back, or run "fams-ops provision --allow unblock-writes".',
-    'They follow within a minute. If not, run "fams-ops provision".',
-    `Add the user to the standby's inventory, provision it, and run "fams-ops client-config --user NAME" with it.`,
-  ),
-  ...because(
-    INFORMATIONAL,
-    'Run "fams-ops verify" with both inventories, and fix the other problems first.',
-    'Bring it back. If it is gone for good, see "Standby cluster and failover" in the manual.',
-    'See the mirror.roles check.',
-    `Check "fams-ops connectors -i …" and "fams-ops logs connect -i …". The standby's workers must reach the primary's brokers.`,
-    `Check "fams-ops connectors" with the standby's inventory, and that the group has no members there.`,
-  ),
-  ...because(INVENTORY, "Raise the topic's retention. …", "Raise the topic's retention above the longest outage of the mirror."),
-};
-
 export const REMEDY_PROOFS: Readonly<Record<string, Proof>> = {
-  ...MIRROR_REMEDIES,
-  ...because(
-    'only Kafka Connect has this fault; connect.test.ts runs the remedy',
-    'Review the differences with "fams-ops plan", then run "fams-ops provision" to fix them.',
-    'Remove it with …, or add it back to the inventory.',
-    'Run "fams-ops provision" to restore its config.',
-  ),
-  ...because(
-    INFORMATIONAL,
-    'To manage it, add it to connect.connectors.',
-    'See the connect.workers check, and "fams-ops logs …".',
-    'The group belongs to a connector: see "fams-ops connectors".',
-  ),
-  ...because(ENVIRONMENT, "Check that the cluster's user can read conf/connect-secrets on …."),
+  ...because('needs two clusters; failover.test.ts or test/mirror-model runs the remedy', ...CONNECT_REMEDIES.mirror),
+  ...because('only Kafka Connect has this fault; connect.test.ts runs the remedy', ...CONNECT_REMEDIES.connectors),
+  ...because(INFORMATIONAL, ...CONNECT_REMEDIES.informational),
+  ...because(INVENTORY, ...CONNECT_REMEDIES.inventory),
+  ...because(ENVIRONMENT, ...CONNECT_REMEDIES.environment),
   ...because(
     'backup.test.ts and migration.test.ts finish a restore this way',
     'Finish the restore: run the same "fams-ops restore" command without --staging.',

@@ -89,6 +89,14 @@ export function activeGroupErrors(
 const MAX_LAG_RECORDS = 100_000;
 const MAX_UNREAD_RECORDS = 1_000_000;
 
+const refuse = (problem: string, ...todo: readonly string[]): AppError => new AppError('RISK_REFUSED', `${problem}.`, { todo });
+
+const stalledError = ({ primary, standby: { side } }: Pair, lag: number): AppError =>
+  refuse(
+    `The mirror is stalled: ${side.name} is ${pluralize(lag, 'record')} behind and copies nothing`,
+    `Check "fams-ops connectors -i ${side.cluster.file}", and that its workers can reach the brokers of ${primary.side.name}.`,
+  );
+
 export interface Readiness {
   readonly lag: number;
   /** The offsets that each group has not read, which include transaction markers. */
@@ -123,7 +131,6 @@ export async function checkReadiness(
     unread: sumOf(offsets, (one) => Math.max(0, offsetOf(ends, one) - Math.max(offsetOf(first, one), one.committed ?? 0))),
   }));
   const moved = groups.map(({ name }) => name);
-  const refuse = (problem: string, ...todo: readonly string[]): AppError => new AppError('RISK_REFUSED', `${problem}.`, { todo });
   const slow = [
     ...(lag > MAX_LAG_RECORDS ? [`${standby.side.name} is ${pluralize(lag, 'record')} behind`] : []),
     ...groups
@@ -135,14 +142,7 @@ export async function checkReadiness(
     ...standby.problems.map((problem) =>
       refuse(`${standby.side.name} is unhealthy: ${problem}`, `Fix what "fams-ops verify -i ${file}" reports.`),
     ),
-    ...(isStalled
-      ? [
-          refuse(
-            `The mirror is stalled: ${standby.side.name} is ${pluralize(lag, 'record')} behind and copies nothing`,
-            `Check "fams-ops connectors -i ${file}", and that its workers can reach the brokers of ${primary.side.name}.`,
-          ),
-        ]
-      : []),
+    ...(isStalled ? [stalledError({ primary, standby }, lag)] : []),
     ...[primary, standby].flatMap((one) =>
       unblockableWriters(one, names).map((problem) =>
         refuse(`Writes cannot be blocked on ${one.side.name}: ${problem}`, 'Remove that access.'),
