@@ -1,4 +1,4 @@
-// Generates the README's pictures: a terminal session and the hot list in the dashboard.
+// Generates the README's pictures: a terminal session, and the dashboard's cluster view and hot list.
 import { chmod, copyFile, mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -45,7 +45,7 @@ it('records a session from three empty hosts to a hot list', async () => {
   await writeFile(join(PICTURES, 'session.svg'), animation('From three hosts to a ranking of pages', recording.frames));
 });
 
-it('takes a screenshot of the hot list in the dashboard', async () => {
+it('takes screenshots of the dashboard', async () => {
   const chromium = findInPath('chromium');
   expect(chromium, 'chromium must be on PATH').toBeDefined();
   const fonts = await execa('fc-list', [':lang=zh']);
@@ -55,16 +55,19 @@ it('takes a screenshot of the hot list in the dashboard', async () => {
   await writeFile(wrapper, `#!/bin/sh\nBED='${bed.dir}' exec '${join(ROOT, 'test', 'testbed', 'bed')}' op '${chromium ?? ''}' "$@"\n`, {
     mode: 0o755,
   });
-  const serving = bed.spawnOperator([process.execPath, PROGRAM, 'hot', '--web'], { cwd: bed.home });
+  const serving = bed.spawnOperator([process.execPath, PROGRAM, 'web'], { cwd: bed.home });
   try {
     await waitUntil('the dashboard', 60_000, async () => (await bed.operator(['curl', '-sf', PAGE])).code === 0 || 'no response');
-    const browsing = await browse(PAGE, wrapper);
+    const browsing = await browse(`${PAGE}#hot`, wrapper);
     const { page } = browsing;
     await page.locator('#hot-rows tr:nth-child(5) th.name').waitFor({ timeout: 120_000 });
     // Tall enough to include the chart, which appears after the first minute of hot lists.
     await page.setViewportSize({ width: 1280, height: 950 });
     await page.waitForTimeout(180_000);
     await page.screenshot({ path: join(PICTURES, 'hot-list.png') });
+    await page.locator('#cluster').click();
+    await page.locator('#topics-title').waitFor();
+    await page.screenshot({ path: join(PICTURES, 'cluster.png') });
     await browsing.close();
   } finally {
     serving.kill('SIGTERM');
