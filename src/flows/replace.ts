@@ -6,7 +6,7 @@ import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
 import { changeHostAddress } from '../inventory/text/change-address.js';
 import type { Cluster, HostName } from '../model/cluster.js';
-import { replaceFile } from '../terminal/replace-file.js';
+import { rewriteFile } from '../terminal/replace-file.js';
 import { decideHostReplacement } from './replace/decision.js';
 import { decideQuorumRestore, needsQuorumRestore } from './replace/restore-quorum.js';
 import { verifyDeployedTier, type DeployResult } from './reconcile/provision-result.js';
@@ -80,7 +80,7 @@ async function updateAddress(address: string, options: ReplaceOptions): Promise<
     throw new AppError('USAGE', '--plan does not edit the inventory, so the new address must already be in it.', {
       todo: [`Set address: ${address} for ${host}, then run "fams-ops replace ${address} --plan".`],
     });
-  await replaceFile(inventory, text);
+  await rewriteFile(inventory, text);
   options.sink({ kind: 'note', text: `${inventory}: changed the address of ${host} to ${address}` });
   // Unlike KRaft controllers, ZooKeeper cannot block the old machine's address, so warn the user to wipe that machine.
   if (!kafkaGenerationOf(cluster.software.kafka.version).supports.blockingHosts)

@@ -1,8 +1,19 @@
-import { mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, readSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { replaceFile } from '../../../src/terminal/replace-file.js';
+import { replaceFile, rewriteFile } from '../../../src/terminal/replace-file.js';
 
 let dir: string;
 beforeEach(() => {
@@ -22,6 +33,14 @@ it('replaces a file atomically, so that an open reader still gets the old conten
   expect(readFileSync(path, 'utf8')).toBe('new');
   expect(statSync(path).mode & 0o777).toBe(0o644);
   expect(readdirSync(dir)).toEqual(['fams.prom']);
+});
+
+it("keeps the mode of a user's file, and the link to it", async () => {
+  const [path, link] = [join(dir, 'production.yaml'), join(dir, 'fams.yaml')];
+  writeFileSync(path, 'old', { mode: 0o600 });
+  symlinkSync(path, link);
+  await rewriteFile(link, 'new');
+  expect([readFileSync(path, 'utf8'), statSync(link).mode & 0o777]).toEqual(['new', 0o600]);
 });
 
 it('leaves no temporary file after a failure', async () => {
