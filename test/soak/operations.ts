@@ -115,7 +115,9 @@ const addOrDrainBroker: Operation = (state) => {
     lines: 10,
     prepare: (cluster) => cluster.saveLogs(EXTRA_HOST),
   };
-  return { title: 'drain and remove a broker', commands: [drain, destroy], finalState: next };
+  // The workers' config lists the brokers.
+  const workers = state.hasConnect ? [provision(next, 8)] : [];
+  return { title: 'drain and remove a broker', commands: [drain, destroy, ...workers], finalState: next };
 };
 
 /** Draining a broker that stays in the inventory leaves `rebalance` work to do. */
