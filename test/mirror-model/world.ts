@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { decideFailover, type FailoverMode, type FailoverReport } from '../../src/connect/mirror/decide.js';
 import { observePair, planMirror, type MirrorPlan } from '../../src/connect/mirror/plan.js';
 import type { MirrorSide, Wait } from '../../src/connect/mirror/side.js';
+import { readMirrorStatus, type MirrorStatus } from '../../src/connect/mirror/status.js';
 import { applyMirrorStep } from '../../src/connect/mirror/steps.js';
 import { AppError } from '../../src/errors/app-error.js';
 import { throwIfRefused } from '../../src/errors/refusal.js';
@@ -144,6 +145,10 @@ export class World {
 
   plan(cluster: SimulatedCluster): Promise<MirrorPlan | Error> {
     return this.command(cluster, null, async (sides) => planMirror(await observePair(...sides())));
+  }
+
+  status(cluster: SimulatedCluster): Promise<MirrorStatus | Error> {
+    return this.command(cluster, null, (sides) => readMirrorStatus(...sides(), 0, this.pause));
   }
 
   /** As in the flow, the second stage is planned after the first. @returns the number of steps */

@@ -2,6 +2,7 @@
 
 export const CONNECT_REMEDIES = {
   mirror: [
+    'If you no longer need that copy, run "fams-ops topics delete … -i …".',
     'Review the changes with "fams-ops plan", then run "fams-ops provision".',
     'Run "fams-ops provision", which blocks writes on the one with the lower epoch.',
     '…, or add --abort to keep the old primary.',

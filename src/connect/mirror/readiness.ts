@@ -151,7 +151,7 @@ export async function checkReadiness(
     ...missingAccess(primary, standby, names, moved).map(({ principal, lacks }) =>
       refuse(
         `${escapeInvisibleChars(principal)} lacks ${formatList(lacks)} on ${standby.side.name}`,
-        `Add the user to ${file}, then run "fams-ops provision" and "fams-ops client-config --user" with that inventory.`,
+        `Add the user to ${file}, then run "fams-ops provision" and "fams-ops client-config --user NAME" with that inventory.`,
       ),
     ),
     ...activeGroupErrors(primary.side, sourceGroups, topics),

@@ -57,6 +57,8 @@ export interface MirrorStatus {
   /** Null unless both clusters were read and agree on their roles. */
   readonly flow: {
     readonly held: readonly HeldTopic[];
+    /** Mirrored topics that were deleted on the primary. */
+    readonly orphans: readonly string[];
     /** Null if the mirror's offsets cannot be read. */
     readonly lags: readonly PartitionLag[] | null;
     /** Whether the connector runs, and has copied a record during the observation or had nothing to copy. */
@@ -91,7 +93,7 @@ export async function readMirrorStatus(side: MirrorSide, peer: MirrorSide | stri
     unfinished: target?.cluster.file ?? null,
     refusals: plan?.refusals ?? [],
     pending: steps.map((one) => `on ${one.side.name}, ${one.summary}`),
-    flow: plan?.pair === undefined ? null : await readFlow(plan.pair, pause),
+    flow: plan?.pair === undefined || plan.pair.standby.side.record()?.role === 'primary' ? null : await readFlow(plan.pair, pause),
   };
 }
 
@@ -129,7 +131,10 @@ async function readFlow(pair: NonNullable<MirrorPlan['pair']>, pause: Pause): Pr
   const first = await primary.side.offsets(partitionsOf(linked.filter(({ effective }) => !isCompacted(effective))), 'first');
   const hasDeleted = standby.hasMirrorTopics && [...first.values()].some((offset) => offset > 0);
   const skipped = skippedOffsets(hasDeleted ? await standby.side.offsetSyncs() : [], first);
-  return { held, lags, isMoving, skipped, groups: await readGroups(pair, linked, ends, groups, target), access };
+  const orphans = (standby.side.record()?.topics ?? [])
+    .map(({ name }) => name)
+    .filter((name) => standby.topics.has(name) && !primary.topics.has(name));
+  return { held, orphans, lags, isMoving, skipped, groups: await readGroups(pair, linked, ends, groups, target), access };
 }
 
 async function readGroups(

@@ -7,6 +7,7 @@ import {
   CLUSTER_FINDING_TARGET as CLUSTER,
   conditional,
   crit,
+  destroys,
   ok,
   ops,
   reads,
@@ -109,6 +110,9 @@ function judgeFlow(
   return findings.length > 0 ? findings : [ok(CLUSTER, 0, healthy)];
 }
 
+const standbyFileOf = ({ own, peer }: MirrorStatus): string =>
+  (own.record?.role === 'standby' || typeof peer === 'string' ? own : peer).file;
+
 const mirrorRoles = check({
   ...COMMON,
   id: 'mirror.roles',
@@ -129,13 +133,19 @@ const mirrorTopics = check({
   explain:
     'A topic that the mirror cannot continue is critical: it was created again or truncated on the primary, the standby has records of ' +
     'its own, or the settings differ. After --source-lost, the offsets of the records that only the old primary has are listed. A new ' +
-    'topic or partition, and anything else that "fams-ops provision" would change in the mirror, is a warning.',
+    'topic or partition, a topic that was deleted only on the primary, and anything else that "fams-ops provision" would change in the mirror, is a warning.',
   judge: ({ status }) =>
     judgeFlow(
       status,
-      ({ held }, { pending }) => [
+      ({ held, orphans }, all) => [
         ...held.map(({ name, reason, fix }) => crit(`topic ${name}`, null, `is not mirrored: ${reason}`, fix)),
-        ...(pending.length === 0 ? [] : [warn(CLUSTER, pending.length, `the mirror needs changes: ${pending.join('; ')}`, PROVISION)]),
+        ...orphans.map((name) => {
+          const fix = remedy`If you no longer need that copy, run ${conditional(destroys('fams-ops topics delete', name, '-i', standbyFileOf(all)))}.`;
+          return warn(`topic ${name}`, null, 'was deleted on the primary, and is still on the standby', fix);
+        }),
+        ...(all.pending.length === 0
+          ? []
+          : [warn(CLUSTER, all.pending.length, `the mirror needs changes: ${all.pending.join('; ')}`, PROVISION)]),
       ],
       'the mirror has every selected topic and partition',
     ),
@@ -143,8 +153,8 @@ const mirrorTopics = check({
 
 const LAG_LIMITS = { warnRecords: 100_000, warnSeconds: 60 };
 
-function judgeLag({ lags, isMoving, skipped }: Flow, { at, own, peer }: MirrorStatus, limits: typeof LAG_LIMITS): readonly Finding[] {
-  const { file } = own.record?.role === 'standby' || typeof peer === 'string' ? own : peer;
+function judgeLag({ lags, isMoving, skipped }: Flow, status: MirrorStatus, limits: typeof LAG_LIMITS): readonly Finding[] {
+  const [{ at }, file] = [status, standbyFileOf(status)];
   const fix = remedy`Check ${reads('fams-ops connectors -i', file)} and ${reads('fams-ops logs connect -i', file)}. The standby's workers must reach the primary's brokers.`;
   if (lags === null) return [crit(CLUSTER, null, 'the mirror is not running, so its lag is unknown', fix)];
   return [...groupBy(lags, ({ topic }) => topic)].map(([topic, partitions]) => {

@@ -150,6 +150,27 @@ describe('provision of a pair', () => {
   });
 });
 
+describe('the status of a pair', () => {
+  it('names a topic that was deleted only on the primary, until it is deleted on the standby too', async () => {
+    const world = await mirroredWorld(1);
+    world.isProducing = false;
+    world.advance(200);
+    world.east.topics.delete('orders');
+    await succeed(world.provision(world.west));
+    expect((await succeed(world.status(world.east))).flow?.orphans).toEqual(['orders']);
+    world.west.topics.delete('orders');
+    expect((await succeed(world.status(world.east))).flow?.orphans).toEqual([]);
+  });
+
+  it('has no lag while both clusters are primaries', async () => {
+    const world = await mirroredWorld(1);
+    world.east.isUp = false;
+    await succeed(world.failover(world.west, 'source-lost'));
+    world.east.isUp = true;
+    expect((await succeed(world.status(world.east))).flow).toBeNull();
+  });
+});
+
 describe('the mirror record', () => {
   it('is read back, and a later format is not taken for a damaged file', async () => {
     const { stored } = (await mirroredWorld(1)).west;
