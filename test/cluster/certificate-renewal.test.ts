@@ -56,7 +56,8 @@ describeCluster('certificate renewal', options, ({ bed, fams, faults }) => {
     pki.issue('rsa', 'x1', names, { key: rsaKey(2048) });
     pki.issue('new', 'x2', names);
     pki.use(['old'], ROOTS);
-    await fams.succeed('provision');
+    // The cluster has one controller.
+    await fams.succeedDespite(['host.spare'], 'provision');
     expect(await presented()).toBe('old,old,old');
     const client = bed.spawnOperator([process.execPath, '-e', CLIENT, join(pki.dir, 'x1.crt'), ...addresses]);
     client.stdout.on('data', (chunk: Buffer) => (failedAt += chunk.toString()));
