@@ -1,4 +1,4 @@
-// What code outside src/connect/mirror must know of a mirror: its principals, and the topics whose writes are blocked.
+// The mirror's principals and write-blocked topics, for code outside src/connect/mirror.
 import { AppError } from '../errors/app-error.js';
 import type { Acl, CredentialsAndAcls } from '../model/acls.js';
 import type { MirrorRecord } from '../model/mirror.js';

@@ -22,7 +22,7 @@ const allow = (principal: string, operations: readonly string[], resourceType: s
     })),
   );
 
-/** What either cluster grants in both roles. None of it changes a mirrored topic or a group. */
+/** The ACLs of both the primary and the standby. None allows a change to a mirrored topic or a group. */
 export const standingAcls = (topics: readonly string[]): readonly Acl[] => [
   ...allow(MIRROR_READER, ['Read', 'DescribeConfigs'], 'Topic', topics),
   ...allow(MIRROR_READER, ['Describe'], 'Group', ['*']),
@@ -33,7 +33,7 @@ export const standingAcls = (topics: readonly string[]): readonly Acl[] => [
   })),
 ];
 
-/** What only the standby grants. Committing a group's offsets takes Read on the group and on the topic. */
+/** The ACLs of the standby only. Committing a group's offsets requires Read on the group and on the topic. */
 export const copyingAcls = (topics: readonly string[]): readonly Acl[] =>
   topics.length === 0
     ? []
@@ -123,7 +123,7 @@ export function planWriteBlock(
 
 type Access = Pick<SideState, 'acls' | 'passwords'> & { readonly side: { record(): MirrorRecord | null } };
 
-/** What the applications of the mirrored topics may do on the primary but could not do on the standby after a failover, by principal. */
+/** By principal, the access to the mirrored topics that applications have on the primary and would lack on the standby. */
 export function missingAccess(
   primary: Access,
   standby: Access,

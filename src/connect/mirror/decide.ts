@@ -31,7 +31,7 @@ export interface FailoverReport {
   readonly groups: readonly TranslatedGroup[];
   /** For how long this run kept both clusters blocked; null if it blocked none. */
   readonly blockedMs: number | null;
-  /** What is left to do. The exit code is 3 if there is any. */
+  /** Problems that remain after the command. Any of them makes the exit code 3. */
   readonly problems: readonly string[];
 }
 
@@ -185,7 +185,7 @@ interface Mirrored {
   readonly isResumed: boolean;
 }
 
-/** What the mirror lacks in either direction. */
+/** Errors for missing workers, topics, credentials or connectors, in either direction. */
 async function mirrorErrors(
   standby: ObservedSide,
   primary: ObservedSide,
@@ -229,7 +229,7 @@ async function mirrorErrors(
   ];
 }
 
-/** What `provision` would do and the failover does not do itself. */
+/** The pending ACL and connector steps of `provision`, which a failover does not apply. */
 async function pendingSteps(own: ObservedSide, observed: ObservedSide): Promise<readonly PlannedStep[]> {
   const { block, rest } = await planMirror({ own, peer: observed.side, observed, reason: '' });
   return [...block, ...rest].filter(({ step }) => step.kind === 'acls' || step.kind === 'run');

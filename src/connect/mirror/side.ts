@@ -62,7 +62,7 @@ export interface OffsetSync extends PartitionId {
 
 export interface RecordDigest {
   readonly offset: number;
-  /** Of the key and the value. */
+  /** A checksum of the key and the value. */
   readonly digest: number;
   readonly time: number | null;
 }

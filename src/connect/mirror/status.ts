@@ -52,7 +52,7 @@ export interface MirrorStatus {
   /** The inventory with which to finish a failover; null if none is unfinished. */
   readonly unfinished: string | null;
   readonly refusals: MirrorPlan['refusals'];
-  /** What provision would do, except for the first offsets of groups. */
+  /** Summaries of the pending steps of `provision`, except for the initial group offsets. */
   readonly pending: readonly string[];
   /** Null unless both clusters were read and agree on their roles. */
   readonly flow: {

@@ -1,4 +1,4 @@
-// What blocking the writes to a topic needs: ACL changes that every broker has confirmed, and the true end of each log.
+// Admin operations for blocking writes to a topic: ACL changes that every broker has confirmed, and log end offsets.
 import type { WriteBlockAdmin } from '../../../model/kafka-admin.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 import { deleteNamedAcls, listAcls } from './acls.js';
