@@ -9,6 +9,14 @@ const table = (rows: readonly (readonly string[])[]): readonly string[] => (rows
 const lastCopiedLines = ({ topics }: FailoverResult): readonly string[] =>
   table([['TOPIC', 'LAST COPIED RECORD'], ...topics.map(({ name, lastCopied }) => [name, lastCopied ?? 'none'])]);
 
+function keptGroupLines({ keptGroups, primary, standby }: FailoverResult): readonly string[] {
+  if (keptGroups.length === 0) return [];
+  return [
+    `These groups have offsets on ${primary} that ${standby} lacks, and continue from them: ${formatList(keptGroups.map(escapeInvisibleChars), 20)}.`,
+    `If you deleted one on ${standby}, run "fams-ops groups delete GROUP" on ${primary} too.`,
+  ];
+}
+
 function planLines(result: FailoverResult): readonly string[] {
   const { mode, primary, standby, epoch, topics, lag, groups } = result;
   if (mode === 'abort') return [`Abort the failover: allow writes on ${primary} again, and mirror it to ${standby}.`];
@@ -24,6 +32,7 @@ function planLines(result: FailoverResult): readonly string[] {
     `  4. Start the mirror from ${primary} to ${standby}.`,
     `  5. Allow writes on ${primary}.`,
     ...table([['GROUP', 'LAG'], ...groups.map(({ name, unread }) => [escapeInvisibleChars(name), String(unread)])]),
+    ...keptGroupLines(result),
   ];
 }
 
@@ -49,6 +58,7 @@ function doneLines(result: FailoverResult): readonly string[] {
   ]);
   return [
     ...table([['GROUP', 'UNREAD', 'OFFSETS'], ...rows]),
+    ...keptGroupLines(result),
     `${head} ${standby} is its standby.${blockedMs === null ? '' : ` This run blocked writes for ${(blockedMs / 1000).toFixed(1)} s.`}`,
     `Start the producers and consumers with their client configs for ${primary}.`,
   ];

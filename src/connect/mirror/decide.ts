@@ -29,6 +29,8 @@ export interface FailoverReport {
   /** The records left to copy when the failover was planned; null if unknown. */
   readonly lag: number | null;
   readonly groups: readonly TranslatedGroup[];
+  /** The groups with offsets that the new primary has and the old one lacks. */
+  readonly keptGroups: readonly string[];
   /** For how long this run kept both clusters blocked; null if it blocked none. */
   readonly blockedMs: number | null;
   /** Problems that remain after the command. Any of them makes the exit code 3. */
@@ -77,6 +79,7 @@ export async function decideFailover(
     topics: record.takeover.length > 0 ? topicsOf(record.takeover) : record.topics.map(({ name }) => ({ name, lastCopied: null })),
     lag: null,
     groups: [],
+    keptGroups: [],
     blockedMs: null,
     problems: [],
   };
@@ -171,6 +174,7 @@ async function decideHandover(
     topics: topics.map(({ name }) => ({ name, lastCopied: null })),
     lag: readiness.lag,
     groups: readiness.groups.map((group) => ({ ...group, reread: 0, missing: 0 })),
+    keptGroups: readiness.keptGroups,
   };
   const run = async (context: FailoverContext): Promise<FailoverReport> => {
     const result = await handOver({ primary, standby, topics, epoch: record.epoch }, context);

@@ -7,6 +7,7 @@ import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import type { RiskName } from '../../model/plan/risk.js';
 import { missingAccess, unblockableWriters } from './acls.js';
 import { copiedOffsets } from './connectors.js';
+import { isThrowawayGroup } from './names.js';
 import { firstRecordIn, offsetOf, partitionsOf, type MirrorSide, type MirrorTopic, type Offsets } from './side.js';
 import type { Pair } from './topics.js';
 import { groupsOn } from './translate.js';
@@ -97,10 +98,18 @@ const stalledError = ({ primary, standby: { side } }: Pair, lag: number): AppErr
     `Check "fams-ops connectors -i ${side.cluster.file}", and that its workers can reach the brokers of ${primary.side.name}.`,
   );
 
+/** The groups with an offset that only the standby has. They may be its own consumers, so a failover deletes nothing. */
+function keptGroupsOf(source: readonly GroupWithOffsets[], target: readonly GroupWithOffsets[]): readonly string[] {
+  const known = new Map(source.map(({ name, partitions }) => [name, new Set(partitions.map(partitionName))]));
+  const kept = target.filter(({ name, partitions }) => partitions.some((one) => known.get(name)?.has(partitionName(one)) !== true));
+  return kept.map(({ name }) => name).filter((name) => !isThrowawayGroup(name));
+}
+
 export interface Readiness {
   readonly lag: number;
   /** The offsets that each group has not read, which include transaction markers. */
   readonly groups: readonly { readonly name: string; readonly unread: number }[];
+  readonly keptGroups: readonly string[];
   readonly refusals: readonly AppError[];
 }
 
@@ -160,5 +169,5 @@ export async function checkReadiness(
       refuse(`${problem}, so writes would be blocked for long`, 'Let it catch up, or accept the risk with --allow downtime.'),
     ),
   ];
-  return { lag, groups, refusals };
+  return { lag, groups, keptGroups: keptGroupsOf(groupsOn(sourceGroups, topics), groupsOn(targetGroups, topics)), refusals };
 }

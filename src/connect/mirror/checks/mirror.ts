@@ -66,13 +66,13 @@ function judgeRoles({ own, peer, unfinished, isRemoved, refusals }: MirrorStatus
   if (unfinished !== null || (typeof peer === 'string' && (own.record?.phase ?? null) !== null)) {
     const finish =
       unfinished === null
-        ? 'Run the interrupted command again'
-        : remedy`Finish it with ${conditional(changes('fams-ops failover -i', unfinished))}`;
+        ? 'If it is not running, run the same command again'
+        : remedy`If it is not running, finish it with ${conditional(changes('fams-ops failover -i', unfinished))}`;
     findings.push(
       crit(
         CLUSTER,
         epoch,
-        'a failover is unfinished, so both clusters may refuse writes',
+        'a failover is running or was interrupted, so both clusters may refuse writes',
         remedy`${finish}, or add --abort to keep the old primary.`,
       ),
     );

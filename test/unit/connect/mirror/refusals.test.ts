@@ -4,6 +4,7 @@ import { planMirrorRemoval } from '../../../../src/connect/mirror/plan-steps.js'
 import { formatMirrorRecord, parseMirrorRecord } from '../../../../src/connect/mirror/record.js';
 import { applyMirrorStep } from '../../../../src/connect/mirror/steps.js';
 import { AppError } from '../../../../src/errors/app-error.js';
+import { failoverLines } from '../../../../src/views/failover.js';
 import { APPLICATION, grant } from '../../../mirror-model/cluster.js';
 import { mirroredWorld, succeed, World } from '../../../mirror-model/world.js';
 
@@ -104,6 +105,20 @@ describe('a planned failover', () => {
     expect(await world.failover(world.west)).toMatchObject({ code: 'DATA_REFUSED' });
     await succeed(world.failover(world.west, 'abort'));
     expect([world.isWritable(world.east), world.isWritable(world.west)]).toEqual([true, false]);
+  });
+
+  it('names the groups with offsets that only the standby has, and keeps those offsets', async () => {
+    const world = await mirroredWorld(1);
+    world.advance(200);
+    world.consume('slow', 2);
+    world.advance(200);
+    const offsets = new Map(world.west.groups.get('fast'));
+    expect(offsets.size).toBeGreaterThan(0);
+    world.east.groups.delete('fast');
+    world.west.commit('console-consumer-1', ORDERS, 0);
+    const report = await succeed(world.failover(world.west));
+    expect(failoverLines({ ...report, outcome: 'changed' }).join()).toContain('on west that east lacks, and continue from them: fast.');
+    expect(world.west.groups.get('fast')).toEqual(offsets);
   });
 
   it('keeps a DENY that someone else has created', async () => {
