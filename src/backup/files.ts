@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { link, mkdir, open, readdir, readFile, rm, type FileHandle } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { AppError } from '../errors/app-error.js';
-import { errorMessageOf, hasErrorCode } from '../errors/reason.js';
+import { errorMessageOf, errorReasonOf, hasErrorCode } from '../errors/reason.js';
 import { PartialFile } from '../files/atomic-write.js';
 
 export const sha256Of = (chunks: readonly Buffer[]): string =>
@@ -37,15 +37,15 @@ export class UnreadableFileError extends Error {}
 
 export const backupReadError = (file: string, cause: unknown, todo?: string[]): AppError =>
   hasErrorCode(cause, ...DAMAGE_CODES)
-    ? damagedBackupError(file, `a file cannot be read (${errorMessageOf(cause)})`, cause, todo)
-    : new AppError('BACKUP_INVALID', `Cannot read the backup: ${errorMessageOf(cause)}.`, {
+    ? damagedBackupError(file, `a file cannot be read (${errorReasonOf(cause)})`, cause, todo)
+    : new AppError('BACKUP_INVALID', `Cannot read the backup: ${errorReasonOf(cause)}.`, {
         where: { file },
         todo: ['Check the path and its permissions.'],
         cause: new UnreadableFileError(errorMessageOf(cause), { cause }),
       });
 
 export const backupWriteError = (file: string, cause: unknown): AppError =>
-  new AppError('OUTPUT_FAILED', `Could not write the backup: ${errorMessageOf(cause)}.`, {
+  new AppError('OUTPUT_FAILED', `Could not write the backup: ${errorReasonOf(cause)}.`, {
     where: { file },
     todo: [
       'Free up disk space or fix the permissions, then run the same command again. It continues where it stopped.',

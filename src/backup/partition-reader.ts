@@ -1,5 +1,5 @@
 // Reads the backup of one partition as a fixed sequence of records. An index counts records from the first one that the backup still holds.
-import { errorMessageOf } from '../errors/reason.js';
+import { errorReasonOf } from '../errors/reason.js';
 import { batchHeaderOf, rawRecordsOf, type BatchHeader, type RawRecord } from '../wire/kafka-4/raw-batch.js';
 import { damagedBackupError } from './files.js';
 import { batchesIn, readFirstBatch, readSegment, type Segment } from './segments.js';
@@ -22,7 +22,7 @@ export function decodeSlice<T>(slice: BatchSlice, decode: (slice: BatchSlice) =>
   try {
     return decode(slice);
   } catch (error) {
-    throw damagedBackupError(slice.path, `a record batch cannot be decoded (${errorMessageOf(error)})`, error);
+    throw damagedBackupError(slice.path, `a record batch cannot be decoded (${errorReasonOf(error)})`, error);
   }
 }
 

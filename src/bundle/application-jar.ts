@@ -3,7 +3,7 @@ import { open, type FileHandle } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { AppError } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { errorReasonOf } from '../errors/reason.js';
 import { parseJavaClassFile, type ClassFile } from './archive/class-file.js';
 import { findNewerScalaSymbol } from './archive/scala-release.js';
 import { hashFile } from './file-hash.js';
@@ -63,7 +63,7 @@ async function openJar(path: string): Promise<FileHandle> {
     await file.close();
     throw new Error('not a regular file');
   } catch (error) {
-    throw invalidJarError(`Could not read the jar: ${errorMessageOf(error)}.`, path, 'Specify the jar of your Spark application.');
+    throw invalidJarError(`Could not read the jar: ${errorReasonOf(error)}.`, path, 'Specify the jar of your Spark application.');
   }
 }
 

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { Duplex, PassThrough } from 'node:stream';
 import { connect, TLSSocket } from 'node:tls';
-import { errorMessageOf } from '../errors/reason.js';
+import { errorReasonOf } from '../errors/reason.js';
 import type { CertificateDefect } from '../model/pki.js';
 
 const DEADLINE_MS = 30_000;
@@ -21,7 +21,7 @@ export async function trialHandshake(keystore: string, root: string, name: strin
     return null;
   } catch (error) {
     return {
-      reason: `a TLS client rejects its chain (${errorMessageOf(error)})`,
+      reason: `a TLS client rejects its chain (${errorReasonOf(error)})`,
       remedy: 'Ask your CA for a corrected certificate. "openssl verify -purpose sslserver" shows which certificate is at fault.',
     };
   } finally {

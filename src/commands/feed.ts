@@ -4,7 +4,7 @@ import type { Readable } from 'node:stream';
 import * as Args from '@oclif/core/args';
 import * as Flags from '@oclif/core/flags';
 import { AppError } from '../errors/app-error.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { errorReasonOf } from '../errors/reason.js';
 import type { FeedResult } from '../flows/feed.js';
 import type { FlowOptions, Outcome } from '../flows/run/options.js';
 import type { ScriptOutputChunk } from '../model/session.js';
@@ -52,7 +52,7 @@ async function openSource(file: string): Promise<Readable> {
     if ((await stat(file)).isDirectory()) throw new Error('it is a directory');
   } catch (error) {
     const todo = ['Pass a readable file, or - for standard input.'];
-    throw new AppError('USAGE', `Cannot read the events file: ${errorMessageOf(error)}.`, { where: { file }, todo });
+    throw new AppError('USAGE', `Cannot read the events file: ${errorReasonOf(error)}.`, { where: { file }, todo });
   }
   return createReadStream(file, { highWaterMark: 1 << 18 });
 }

@@ -6,7 +6,7 @@ import { describeDamage } from '../backup/partition-files.js';
 import { BackupPartition, firstRecordsOf, timeRangeOf, type TimeRange } from '../backup/partition-reader.js';
 import { AppError } from '../errors/app-error.js';
 import { pluralize } from '../errors/format.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { errorReasonOf } from '../errors/reason.js';
 import { writeFileAtomically } from '../files/atomic-write.js';
 import { HOUR_MS, parseDurationMs } from '../model/units.js';
 import { withDirectoryLock } from './backup/directory-lock.js';
@@ -95,7 +95,7 @@ async function writeMetrics(file: string, cluster: string): Promise<void> {
   try {
     await writeFileAtomically(file, lines.join('\n'));
   } catch (cause) {
-    throw new AppError('OUTPUT_FAILED', `The backup is complete, but the metrics file could not be written: ${errorMessageOf(cause)}.`, {
+    throw new AppError('OUTPUT_FAILED', `The backup is complete, but the metrics file could not be written: ${errorReasonOf(cause)}.`, {
       where: { file },
       todo: ['Make its directory writable, or choose another path with --metrics-file.'],
       cause,

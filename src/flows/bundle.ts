@@ -9,7 +9,7 @@ import { findLockFile } from '../bundle/project-lock.js';
 import { renderSbom } from '../bundle/sbom.js';
 import { JMX_EXPORTER } from '../cluster/metrics.js';
 import { AppError } from '../errors/app-error.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { errorReasonOf } from '../errors/reason.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster } from '../model/cluster.js';
 import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
@@ -56,7 +56,7 @@ async function writeSbom(file: string, { name, software, connect, file: inventor
   };
   const lockedBundles = Object.values(bundles).map((bundle) => ({ ...bundle, lock: locks[bundle.name] }));
   await writeFile(file, renderSbom(name, lockedBundles)).catch((cause: unknown) => {
-    throw new AppError('USAGE', `Cannot write the SBOM: ${errorMessageOf(cause)}.`, {
+    throw new AppError('USAGE', `Cannot write the SBOM: ${errorReasonOf(cause)}.`, {
       where: { file },
       todo: ['Choose another file with --sbom.'],
       cause,

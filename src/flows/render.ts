@@ -6,7 +6,7 @@ import { groupBy } from '../model/collections.js';
 import { sha256 } from '../service/files/sha256.js';
 import { componentSpecOf } from '../components/specs.js';
 import { AppError } from '../errors/app-error.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { errorReasonOf } from '../errors/reason.js';
 import { loadInventory } from '../inventory/load.js';
 import type { HostName } from '../model/cluster.js';
 import type { PlannedFile } from '../model/component.js';
@@ -64,7 +64,7 @@ function writeOrThrow(file: string, write: (file: string) => void): void {
   try {
     write(file);
   } catch (cause) {
-    throw new AppError('USAGE', `Cannot write the rendered files: ${errorMessageOf(cause)}.`, {
+    throw new AppError('USAGE', `Cannot write the rendered files: ${errorReasonOf(cause)}.`, {
       where: { file },
       todo: ['Choose another directory with --output.'],
       cause,

@@ -1,7 +1,7 @@
 // Caches what is read from a cluster, so that commands and checks that share the cache query each data source at most once.
 import { AppError } from '../errors/app-error.js';
 import { placedInstancesOf } from '../cluster/instances.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { errorReasonOf } from '../errors/reason.js';
 import { facts, sshLoginTimeSource } from '../evidence/sources.js';
 import { isInconclusiveError } from '../hosts/session/inconclusive.js';
 import type { HostName } from '../model/cluster.js';
@@ -166,7 +166,7 @@ async function readWithDeadline<T>(deadlineMs: number, read: () => Promise<T>): 
       return { ok: true, value: await read() };
     } catch (cause) {
       const isInconclusive = cause instanceof SourceUnavailableError ? cause.inconclusive : isInconclusiveError(cause);
-      return { ok: false, reason: errorMessageOf(cause), cause, ...(isInconclusive && { inconclusive: true }) };
+      return { ok: false, reason: errorReasonOf(cause), cause, ...(isInconclusive && { inconclusive: true }) };
     }
   };
   try {

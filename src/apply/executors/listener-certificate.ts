@@ -6,7 +6,7 @@ import { keystoreOf } from '../../certificates/listener.js';
 import { certificatesIn, privateKeyIn } from '../../certificates/parse.js';
 import { loadListenerKey } from '../../certificates/tls-files.js';
 import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf, errorReasonOf } from '../../errors/reason.js';
 import { readSecretFiles } from '../../hosts/session/read-secret.js';
 import { listenerCaFileText } from '../../kafka/index.js';
 import type { UserAdmin } from '../../model/kafka-admin.js';
@@ -102,7 +102,7 @@ async function rollBack(
   context: ClusterExecutorContext,
 ): Promise<AppError> {
   const failure = (outcome: string, todo: string): AppError =>
-    new AppError('COMMAND_FAILED', `The broker on ${host} could not load the certificate in tls: ${reasonOf(cause)}. ${outcome}`, {
+    new AppError('COMMAND_FAILED', `The broker on ${host} could not load the certificate in tls: ${errorReasonOf(cause)}. ${outcome}`, {
       where: { host },
       todo: [`"fams-ops logs kafka --limit ${host}" may show the cause.`, todo],
       cause,
@@ -115,13 +115,11 @@ async function rollBack(
     await users.reloadListenerCertificate(reload, { chain: chainIn(previous), ca: '' });
     await write(context, [keystoreFile(files.previousPath, '')]);
   } catch (error) {
-    return failure(`Going back to the previous certificate failed too: ${reasonOf(error)}.`, repair);
+    return failure(`Going back to the previous certificate failed too: ${errorReasonOf(error)}.`, repair);
   }
   const outcome = 'It presents its previous certificate again, and the remaining brokers were not changed.';
   return failure(outcome, 'If the cause is the certificate, correct the files of tls. Then run the same command again.');
 }
-
-const reasonOf = (error: unknown): string => errorMessageOf(error).replace(/\.$/, '');
 
 /** Takes the key from the local file, or else from a broker that has it. */
 async function findKey({ host, chain }: InstallAction, { resolved, live }: ClusterActionContext): Promise<KeyObject> {

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
 import { instancesOf } from '../../cluster/instances.js';
 import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf, errorReasonOf } from '../../errors/reason.js';
 import { ops } from '../../evidence/remedy.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ResolvedInstances } from '../../model/component.js';
@@ -160,7 +160,7 @@ export async function readConnectState(resolved: ResolvedInstances, live: LiveCl
       const response = await worker.send({ method: 'GET', path: '/fams-ops/tasks' }, READ_MS);
       return [host, { ok: true, value: parsed(activitySchema, response, 'read the progress of the tasks') }];
     } catch (error) {
-      return [host, { ok: false, reason: errorMessageOf(error) }];
+      return [host, { ok: false, reason: errorReasonOf(error) }];
     }
   };
   const [connectors, activity] = await Promise.all([

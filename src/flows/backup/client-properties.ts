@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join } from 'node:path';
 import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorReasonOf } from '../../errors/reason.js';
 import { readProperties } from '../../service/files/properties-parser.js';
 import type { ConnectionSecurity } from '../../wire/kafka-4/broker.js';
 import { SASL_MECHANISMS, type SaslLogin } from '../../wire/kafka-4/sasl.js';
@@ -16,7 +16,7 @@ type Fail = (problem: string, todo: string) => AppError;
 export async function readClientSecurity(file: string): Promise<ConnectionSecurity> {
   const fail: Fail = (problem, todo) => new AppError('USAGE', problem, { where: { file }, todo: [todo] });
   const text = await readFile(file, 'utf8').catch((error: unknown) => {
-    throw fail(`Cannot read the client config: ${errorMessageOf(error)}.`, 'Check the path after --command-config.');
+    throw fail(`Cannot read the client config: ${errorReasonOf(error)}.`, 'Check the path after --command-config.');
   });
   const properties = readProperties(text.replace(/^\uFEFF/, ''));
   const get = (key: string): string | undefined => properties.get(key)?.trim();
@@ -36,7 +36,7 @@ async function tlsOf(get: Getter, dir: string, fail: Fail): Promise<NonNullable<
     const path = get(`ssl.${store}.location`);
     if (path === undefined) return inline.flatMap((key) => get(`ssl.${store}.${key}`) ?? []).join('\n') || undefined;
     const text = await readFile(isAbsolute(path) || existsSync(path) ? path : join(dir, path), 'latin1').catch((error: unknown) => {
-      throw fail(`Cannot read the ${store}: ${errorMessageOf(error)}.`, `Correct ssl.${store}.location.`);
+      throw fail(`Cannot read the ${store}: ${errorReasonOf(error)}.`, `Correct ssl.${store}.location.`);
     });
     if (text.includes('-----BEGIN')) return text;
     const conversion =

@@ -3,7 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import { mirrorRecordOf } from '../../cluster/mirror.js';
 import type { MirrorSide } from '../../connect/index.js';
 import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf, errorReasonOf } from '../../errors/reason.js';
 import { loadInventory } from '../../inventory/load.js';
 import { deployedPki } from '../../kafka/index.js';
 import type { Cluster } from '../../model/cluster.js';
@@ -49,7 +49,7 @@ export async function connectToPeer(resolved: ResolvedCluster, command: string, 
   try {
     requireReachableHosts(connections, [], SKIP_UNREACHABLE);
   } catch (error) {
-    return { cluster, run: null, reason: errorMessageOf([...connections.failures.values()][0] ?? error).replace(/\.$/, '') };
+    return { cluster, run: null, reason: errorReasonOf([...connections.failures.values()][0] ?? error) };
   }
   const observe: Run['observe'] = (current) => observeCluster(cluster, connections, null, current);
   const skippedHosts = new Set(connections.failures.keys());
@@ -91,6 +91,6 @@ export async function readPeer(peer: Peer, own: Cluster, options: FlowOptions): 
     return { side: createMirrorSide(sideNameOf(peer.cluster, own), context), context };
   } catch (error) {
     options.signal.throwIfAborted();
-    return { side: errorMessageOf(error).replace(/\.$/, ''), context: null };
+    return { side: errorReasonOf(error), context: null };
   }
 }

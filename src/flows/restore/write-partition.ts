@@ -2,7 +2,7 @@
 import { halved, producibleBatches, type BatchLimits } from '../../backup/rebatch.js';
 import { isUnderReplicated } from '../../cluster/topics.js';
 import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorReasonOf } from '../../errors/reason.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { BatchRejectedError, BatchTooLargeError } from '../../model/record-log.js';
 import { batchHeaderOf, rawRecordsOf, setProducer } from '../../wire/kafka-4/raw-batch.js';
@@ -103,7 +103,7 @@ const foreignWriteError = ({ topic, partition }: PartitionId, offset: number): A
   foreignDataError(topic, `another producer has written to partition ${partition}, near offset ${offset}`);
 
 export const writeError = (partition: PartitionId, cause: unknown): AppError =>
-  new AppError('TOPIC_FAILED', `Could not restore ${partitionName(partition)}: ${errorMessageOf(cause).replace(/\.$/, '')}.`, {
+  new AppError('TOPIC_FAILED', `Could not restore ${partitionName(partition)}: ${errorReasonOf(cause)}.`, {
     todo: [
       cause instanceof BatchTooLargeError
         ? `Raise max.message.bytes of ${partition.topic}: in the inventory, followed by "fams-ops provision". Then run the same command again.`

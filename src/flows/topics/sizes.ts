@@ -2,7 +2,7 @@
 import { KAFKA_COMPONENT, runningBrokerId } from '../../cluster/brokers.js';
 import { readReplicaBytesByLogDir, type ReplicaBytesByLogDir } from '../../kafka/live.js';
 import { placedInstancesOf } from '../../cluster/instances.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorReasonOf } from '../../errors/reason.js';
 import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
@@ -30,7 +30,7 @@ export const readReplicaSizes = (resolved: ResolvedCluster, live: LiveCluster): 
         const dirs = await readReplicaBytesByLogDir(placed, live);
         return { broker, host, dirs, bytes: { ok: true, value: new Map([...dirs.values()].flatMap((replicas) => [...replicas])) } };
       } catch (error) {
-        return { broker, host, dirs: new Map(), bytes: { ok: false, reason: errorMessageOf(error) } };
+        return { broker, host, dirs: new Map(), bytes: { ok: false, reason: errorReasonOf(error) } };
       }
     }),
   );

@@ -1,6 +1,6 @@
 // Reads the newest records from the hot list topic, without writing anything or joining a consumer group.
 import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf, errorReasonOf } from '../../errors/reason.js';
 import type { FetchedRecord, KafkaAdmin } from '../../model/kafka-admin.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { BrokerMetadata, ClusterMetadata } from '../../model/observed.js';
@@ -48,7 +48,7 @@ export async function fetchHotListRecords(
     if (records.length === 0 && corrupt !== undefined) throw new Error(`${name} offset ${corrupt.offset}: ${corrupt.reason}`);
     return { records, next, hasOlder: from > begin };
   } catch (error) {
-    throw new AppError('WIRE_FAILED', `Could not read the hot list: ${errorMessageOf(error).replace(/\.$/, '')}.`, {
+    throw new AppError('WIRE_FAILED', `Could not read the hot list: ${errorReasonOf(error)}.`, {
       todo: ['Run "fams-ops verify". To start the jobs, run "fams-ops launch".'],
     });
   }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { AppError } from '../../../errors/app-error.js';
 import { formatList, pluralize } from '../../../errors/format.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { errorMessageOf, errorReasonOf } from '../../../errors/reason.js';
 import { TopicDeletedError } from './audit.js';
 import { formatRanges, mergeRanges, type LineRanges } from './line-ranges.js';
 import type { ProduceReport } from './lines.js';
@@ -60,12 +60,10 @@ function describeCause(topic: string, cause: unknown, diverged: readonly string[
       remedy: `Compare the input with "fams-ops topics tail ${topic} --from earliest" and send any missing lines with --lines`,
     };
   if (cause instanceof UnusableLineError)
-    return { code: cause.code, problem: `Cannot use line ${cause.line}: ${withoutPeriod(cause)}`, remedy: cause.remedy };
+    return { code: cause.code, problem: `Cannot use line ${cause.line}: ${errorReasonOf(cause)}`, remedy: cause.remedy };
   if (isInterrupted) return { code: 'INTERRUPTED', problem: `Interrupted while writing to ${topic}`, remedy: 'Keep the input unchanged' };
-  return { code: 'TOPIC_FAILED', problem: `Could not finish writing to ${topic}: ${withoutPeriod(cause)}`, remedy: FIND_CAUSE };
+  return { code: 'TOPIC_FAILED', problem: `Could not finish writing to ${topic}: ${errorReasonOf(cause)}`, remedy: FIND_CAUSE };
 }
-
-const withoutPeriod = (error: unknown): string => errorMessageOf(error).replace(/\.$/, '');
 
 /** The first line of the ranges, if they are simply the rest of the input. */
 const startOfRest = ([range]: LineRanges): number | null => (range?.[1] === Infinity ? range[0] : null);

@@ -1,7 +1,7 @@
 // Parses the input of `topics produce`: one record per line, as plain text or as the JSON of `topics tail --json`.
 import { isUtf8 } from 'node:buffer';
 import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { errorReasonOf } from '../../../errors/reason.js';
 import type { RecordHeader } from '../../../model/kafka-admin.js';
 import type { RecordContent } from '../../../wire/kafka-4/raw-batch.js';
 import { requirePlainLines } from './encoding.js';
@@ -70,7 +70,7 @@ function parseJson(text: string): unknown {
     return JSON.parse(text);
   } catch (cause) {
     const hint = text.trimStart().startsWith('[') ? "; convert an array with jq -c '.[]'" : '';
-    throw new Error(`it is not a complete JSON object (${errorMessageOf(cause)})${hint}`, { cause });
+    throw new Error(`it is not a complete JSON object (${errorReasonOf(cause)})${hint}`, { cause });
   }
 }
 

@@ -1,5 +1,5 @@
 // Writes the records of `topics produce` to one partition, in order, with one batch in flight. Other producers may write to it too.
-import { errorMessageOf } from '../../../errors/reason.js';
+import { errorReasonOf } from '../../../errors/reason.js';
 import type { PartitionId } from '../../../model/plan/replicas.js';
 import {
   BatchNotWrittenError,
@@ -140,7 +140,7 @@ export class PartitionWriter {
       else if (clock.now() - (movedAt ??= clock.now()) >= ABSENT_MS) return null;
       await clock.sleep(POLL_MS, signal);
     }
-    throw new Error(`${errorMessageOf(error)}; the log did not show the outcome within ${OUTCOME_MS / 1000} s`, { cause: error });
+    throw new Error(`${errorReasonOf(error)}; the log did not show the outcome within ${OUTCOME_MS / 1000} s`, { cause: error });
   }
 
   private async hasLeaderMoved(error: unknown): Promise<boolean> {

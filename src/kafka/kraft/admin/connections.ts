@@ -1,7 +1,7 @@
 // Routes admin requests to a specific Kafka 4 node, or to any broker that can reach the active controller.
 import type { Duplex } from 'node:stream';
 import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { errorReasonOf } from '../../../errors/reason.js';
 import { combineAbortSignals } from '../../../errors/signals.js';
 import type { HostName } from '../../../model/cluster.js';
 import type { LiveCluster } from '../../../model/live.js';
@@ -144,7 +144,7 @@ export async function withAnyBroker<T>(context: AdminContext, talk: (broker: Bro
         (result) => settle(() => resolve(result)),
         (error: unknown) => {
           pending -= 1;
-          failures.push(`${endpoint.host}: ${errorMessageOf(error)}`);
+          failures.push(`${endpoint.host}: ${errorReasonOf(error)}`);
           const isInterrupted = error instanceof AppError && error.code === 'INTERRUPTED' && context.live.signal.aborted;
           if (chosen === endpoint || isInterrupted) settle(() => reject(error instanceof Error ? error : new Error(String(error))));
           else if (chosen === undefined) tryNext();

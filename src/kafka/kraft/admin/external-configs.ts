@@ -1,5 +1,5 @@
 // The topic configs of a cluster that fams-ops does not manage. Read does not imply DescribeConfigs, so each topic can fail on its own.
-import { errorMessageOf } from '../../../errors/reason.js';
+import { errorReasonOf } from '../../../errors/reason.js';
 import type { TopicConfigs } from '../../../model/kafka-admin.js';
 import type { TopicState } from '../../../model/observed.js';
 import type { ReadResult } from '../../../model/read-result.js';
@@ -24,7 +24,7 @@ export async function readExternalTopicConfigs(
       for (const name of names) results.set(name, described.get(name) ?? { ok: false, reason: 'the broker returned no result' });
     } catch (error) {
       if (signal.aborted) throw error;
-      for (const name of names) results.set(name, { ok: false, reason: errorMessageOf(error).replace(/\.$/, '') });
+      for (const name of names) results.set(name, { ok: false, reason: errorReasonOf(error) });
     }
   }
   return results;

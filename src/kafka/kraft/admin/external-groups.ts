@@ -1,7 +1,7 @@
 // The group offsets of a cluster that fams-ops does not manage. ListGroups omits groups without an error, so this also reports when it may.
 import { OFFSETS_TOPIC } from '../../../cluster/internal-topics.js';
 import { registeredBrokerIds } from '../../../cluster/topics.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { errorMessageOf, errorReasonOf } from '../../../errors/reason.js';
 import type { BrokerMetadata, ConsumerGroupList, RegisteredBroker } from '../../../model/observed.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
@@ -78,7 +78,7 @@ async function readBrokerGroups(id: number, withBroker: WithConnection): Promise
   try {
     listed = await withBroker(listBrokerGroups);
   } catch (error) {
-    return { groups: [], missing: [`Could not list the groups of broker ${id}: ${errorMessageOf(error)}.`] };
+    return { groups: [], missing: [`Could not list the groups of broker ${id}: ${errorReasonOf(error)}.`] };
   }
   const others = await readOffsets(
     withBroker,

@@ -1,7 +1,7 @@
 // Groups of all types, with their members and offsets. Each broker coordinates some of them.
 import { OFFSETS_TOPIC } from '../../../cluster/internal-topics.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { errorMessageOf, errorReasonOf } from '../../../errors/reason.js';
 import { pluralize, formatList } from '../../../errors/format.js';
 import type { ConsumerGroupType } from '../../../model/groups.js';
 import type {
@@ -73,7 +73,7 @@ async function readBrokerGroups(context: AdminContext, id: number, existing: Rea
   try {
     listed = await withBroker(context, id, listBrokerGroups);
   } catch (error) {
-    return { groups: [], missing: [`Could not list the groups of broker ${id}: ${errorMessageOf(error)}.`] };
+    return { groups: [], missing: [`Could not list the groups of broker ${id}: ${errorReasonOf(error)}.`] };
   }
   const unknownTypes = listed.filter(({ groupType }) => !TYPES.some((type) => type === groupType.toLowerCase()));
   const lists = await Promise.all(

@@ -1,5 +1,5 @@
 import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { errorReasonOf } from '../../../errors/reason.js';
 import type { FetchedRecords, OffsetBounds } from '../../../model/kafka-admin.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import type { ReadResult } from '../../../model/source.js';
@@ -124,7 +124,7 @@ export async function fetchMessageSet<T extends MessageSetSummary>(
     return new Map([[name, leaderMoved ? { ok: false, reason } : { ok: true, value: complete }]]);
   };
   const answers = await leaders.request([partition], (...request) =>
-    fetchFromLeader(...request).catch((cause: unknown) => new Map([[name, { ok: false, reason: errorMessageOf(cause), cause } as const]])),
+    fetchFromLeader(...request).catch((cause: unknown) => new Map([[name, { ok: false, reason: errorReasonOf(cause), cause } as const]])),
   );
   const answer = answers.get(name);
   if (answer?.ok === false && answer.cause instanceof MalformedDataError) throw answer.cause;

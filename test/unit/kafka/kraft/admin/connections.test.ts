@@ -3,6 +3,7 @@
 import { TLSSocket } from 'node:tls';
 import { expect, it } from 'vitest';
 import { issueCertificate, createCa } from '../../../../../src/certificates/issue.js';
+import { AppError } from '../../../../../src/errors/app-error.js';
 import { withNodeConnection, withAnyBroker, type AdminContext } from '../../../../../src/kafka/kraft/admin/connections.js';
 import { clusterFor } from '../../../../support/facts.js';
 import { startFakeServer } from '../../../../support/fake-server.js';
@@ -36,6 +37,17 @@ it('requests for the active controller do not share a connection with those that
   } finally {
     await server.stop();
   }
+});
+
+it('lists the failure of each broker in one sentence', async () => {
+  const dial = (): Promise<never> => Promise.reject(new AppError('HOST_UNREACHABLE', 'connection refused.', { todo: [] }));
+  const context: AdminContext = {
+    resolved: clusterFor({ kafka: '4.4.0', hosts: ['127.0.0.1', '127.0.0.2'] }),
+    deadlineMs: 10_000,
+    access: () => Promise.resolve(PLAINTEXT),
+    live: { signal: new AbortController().signal, isReachable: () => true, session: () => expect.fail('no session is needed'), dial },
+  };
+  await expect(withAnyBroker(context, () => Promise.resolve())).rejects.toThrow(/connection refused; 127\.0\.0\.2: .*connection refused$/);
 });
 
 it('reports an interruption as such, and not as unreachable brokers', async () => {
