@@ -138,8 +138,10 @@ bed_clock() {
   need_host "$h"
   library=$(nsenter -t "$host" -m -- /bin/sh -c 'ls /usr/lib/*/faketime/libfaketimeMT.so.1' 2>/dev/null) || die "host $h has no libfaketime"
   nsenter -t "$host" -m -- /bin/sed -i /^SetEnv/d /etc/ssh/sshd_config
+  # With libfaketime's "monotonic fix", every timed wait of a JVM returns at once, and its threads spin.
+  local monotonic='FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0'
   [ "$offset" = 0 ] ||
-    nsenter -t "$host" -m -- /bin/sed -i "1i SetEnv LD_PRELOAD=$library FAKETIME=$offset FAKETIME_DONT_FAKE_MONOTONIC=1" /etc/ssh/sshd_config
+    nsenter -t "$host" -m -- /bin/sed -i "1i SetEnv LD_PRELOAD=$library FAKETIME=$offset $monotonic" /etc/ssh/sshd_config
   reload_sshd
 }
 
