@@ -100,7 +100,7 @@ describe('the command lines in the docs and the help are valid', () => {
     expectAccepted(await cli.run(...stdout.split('\0').slice(1, -1)));
   });
 
-  it.concurrent.each(lines.filter((line) => NEEDS_OWN_PROCESS.test(line)))('%s', { timeout: 120_000 }, async (line) => {
+  it.concurrent.each(lines.filter((line) => NEEDS_OWN_PROCESS.test(line)))('%s', async (line) => {
     // Interrupt commands that run until Ctrl-C, such as `hot`. A usage error would have been printed by then.
     const program = 'fams-ops() { timeout -s INT 6 "$node" "$run" "$@"; }; node=$1 run=$2';
     expectAccepted(await sandbox.shell(`${program}; ${confined(line)} </dev/null`));

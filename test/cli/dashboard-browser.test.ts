@@ -43,7 +43,7 @@ describe.skipIf(chromium === undefined)(`the dashboard in a browser${chromium ==
     const about = { cluster: 'fams', zone: 'UTC', verdictStaleMs: 90_000, hotStaleMs: Date.now() - BEGIN + 600_000 };
     dashboard = await openDashboard(about, { host: '127.0.0.1', port: 0, usagePrefix: 'fams-ops web' }, { inventory: null, home: null });
     browsing = await browse(dashboard.url, chromium ?? '');
-  }, 60_000);
+  });
   afterAll(async () => {
     await browsing.close();
     await dashboard.close();

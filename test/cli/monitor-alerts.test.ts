@@ -159,7 +159,7 @@ beforeAll(async () => {
     sandbox.write('fams.yaml', `cluster: fams\nkafka: { version: ${version} }\nmetrics: true\nhosts: [${host}]\n${mirror}`);
     expect(await sandbox.run('monitor', '-o', version, '-i', 'fams.yaml', '--backup', 'backups')).toMatchObject({ code: 0 });
   }
-}, 120_000);
+});
 afterAll(() => {
   sandbox.remove();
 });

@@ -24,7 +24,7 @@ describe.each([
   beforeAll(async () => {
     sandbox.write('fams.yaml', `cluster: fams\nkafka: { version: ${version} }\nmetrics: { brokerPort: 9500 }\nhosts: [127.0.0.1]\n`);
     expect(await sandbox.run('monitor', '-o', version, '-i', 'fams.yaml')).toMatchObject({ code: 0 });
-  }, 60_000);
+  });
 
   it('lists each exporter as a scrape target', () => {
     const target = (port: number, component: string) => ({
@@ -59,7 +59,7 @@ describe('monitor --backup', () => {
     sandbox.write('plain.yaml', 'cluster: fams\nhosts: [127.0.0.1]\n');
     const args = ['-o', 'kit', '-i', 'plain.yaml', '--metrics', '/var/lib/node_exporter/fams.prom', '--backup', NAME];
     expect(await sandbox.run('monitor', ...args)).toMatchObject({ code: 0 });
-  }, 60_000);
+  });
 
   it('quotes the directory for systemd', () => {
     const quoted = String.raw`"${sandbox.dir}/my 'backups' \"100%%\" $$HOME {{ .x }} \\\\%%n"`;

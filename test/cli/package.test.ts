@@ -40,7 +40,7 @@ beforeAll(() => {
     mkdirSync(join(folder, 'package/node_modules', name, '..'), { recursive: true });
     symlinkSync(join(ROOT, 'node_modules', name), join(folder, 'package/node_modules', name));
   }
-}, 60_000);
+});
 afterAll(() => {
   sandbox.remove();
   rmSync(folder, { recursive: true, force: true });

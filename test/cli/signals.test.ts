@@ -24,7 +24,7 @@ beforeAll(() => {
 // Deleting the thousands of rendered files can exceed the default hook timeout on a busy machine.
 afterAll(() => {
   sandbox.remove();
-}, 60_000);
+});
 
 describe('Ctrl-C', () => {
   let silent: Server;

@@ -142,7 +142,7 @@ describe.each<readonly [string, () => LockHost]>([
   ['the model', simulated],
   ...SHELLS.slice(0, 1).map((shell) => ['the script', () => real(shell)] as const),
 ])('%s', (_name, make) => {
-  it.each(Object.entries(TABLE))('%s', { timeout: 60_000 }, (_case, rows) => {
+  it.each(Object.entries(TABLE))('%s', (_case, rows) => {
     const lockHost = make();
     try {
       for (const row of rows) {

@@ -60,7 +60,7 @@ const FAULTS: Readonly<Record<string, (operator: Operator) => void>> = {
 };
 
 describe('drain', () => {
-  it.each(Object.keys(FAULTS))('reaches the same result after a fault: %s', { timeout: 120_000 }, async (fault) => {
+  it.each(Object.keys(FAULTS))('reaches the same result after a fault: %s', async (fault) => {
     const request = requested('drain', { replaced: ['b'] });
     const baseline = await slowCluster();
     const before = replicaCounts(baseline, 'b');
@@ -80,7 +80,7 @@ describe('drain', () => {
 });
 
 describe('replace', () => {
-  it('keeps the broker id and ends with all replicas in sync, even after being killed', { timeout: 120_000 }, async () => {
+  it('keeps the broker id and ends with all replicas in sync, even after being killed', async () => {
     for (const at of [40, 90, 140, 190]) {
       const sim = await slowCluster();
       const id = brokerOn(sim, 'b');

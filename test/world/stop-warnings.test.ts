@@ -26,7 +26,7 @@ interface StopCase {
 describe.each([
   ['three', 'zookeeper'],
   ['kraft', 'controller'],
-] as const)('stop on the cluster "%s"', { timeout: 120_000 }, (shape, quorumRole) => {
+] as const)('stop on the cluster "%s"', (shape, quorumRole) => {
   async function stop({ off = [], limit = [], components = [], answer, allow = [] }: StopCase) {
     await generatePki();
     const sim = new Simulation(shape, 1);

@@ -57,14 +57,14 @@ async function killEverywhere(
 
 const NONE = (): ExecutorContext['bundles'] => ({});
 
-test('directories', { timeout: 60_000 }, async () => {
+test('directories', async () => {
   const kills = await killEverywhere(NONE, (context, home) =>
     hostActionExecutors.dir.run([dir(join(home, 'a', 'b'), 0o700), dir(join(home, 'c'))], context),
   );
   expect(kills).toBeGreaterThanOrEqual(3);
 });
 
-test('files', { timeout: 120_000 }, async () => {
+test('files', async () => {
   const before = ({ host }: KillPoints): ExecutorContext['bundles'] => {
     writeFileSync(join(host.home, 'old'), 'old');
     return {};
@@ -75,7 +75,7 @@ test('files', { timeout: 120_000 }, async () => {
   expect(kills).toBeGreaterThanOrEqual(12);
 });
 
-test('identities', { timeout: 60_000 }, async () => {
+test('identities', async () => {
   const kills = await killEverywhere(NONE, (context, home) =>
     hostActionExecutors.identity.run([identity(join(home, 'fams-ops.json'), record(1))], context),
   );
@@ -90,7 +90,7 @@ const neverForeign =
     expect(existsSync(installDir) && !existsSync(recordFile)).toBe(false);
   };
 
-test('a first bundle installation', { timeout: 180_000 }, async () => {
+test('a first bundle installation', async () => {
   const kills = await killEverywhere(
     ({ host }) => testBundle(host, 'one').bundles,
     (context, home) => hostActionExecutors.bundle.run([bundle(testUse(home, 'one'))], context),
@@ -116,7 +116,7 @@ test('a bundle that replaces a different build', { timeout: 300_000 }, async () 
   expect(kills).toBeGreaterThanOrEqual(25);
 });
 
-test('removals', { timeout: 60_000 }, async () => {
+test('removals', async () => {
   const before = ({ host }: KillPoints): ExecutorContext['bundles'] => {
     mkdirSync(join(host.home, 'data', 'a'), { recursive: true });
     writeFileSync(join(host.home, 'data', 'fams-ops.json'), JSON.stringify(record(1)));

@@ -48,7 +48,7 @@ describe('an application jar', { tags: ['javac'] }, () => {
     execFileSync('javac', ['--release', '8', '-Xlint:-options', '-d', 'classes', ...Object.keys(SOURCES)], { cwd: dir });
     execFileSync('jar', ['cf', 'program.jar', '-C', 'classes', 'a'], { cwd: dir });
     jar = join(dir, 'program.jar');
-  }, 60_000);
+  });
   afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
   const inspect = (path: string, mainClass: string, scala = '2.10') =>

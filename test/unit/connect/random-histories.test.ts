@@ -64,7 +64,7 @@ it('keeps every connector usable, and converges', async () => {
   });
   await fc.assert(history, { seed: 51, numRuns: 150 });
   expect(succeeded).toBeGreaterThan(150);
-}, 120_000);
+});
 
 it('does not advise dropping the replication slot that a renamed connector uses', async () => {
   const config = { 'connector.class': 'io.debezium.connector.postgresql.PostgresConnector', 'database.hostname': 'db.test' };

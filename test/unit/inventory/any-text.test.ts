@@ -197,4 +197,4 @@ it('handles arbitrary text and arbitrary edits to a valid inventory', () => {
     }),
     { numRuns: 170 * EFFORT },
   );
-}, 60_000);
+});

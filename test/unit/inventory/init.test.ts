@@ -146,7 +146,7 @@ describe('initInventory', () => {
       }),
       { numRuns: 200 },
     );
-  }, 60_000);
+  });
 });
 
 describe('localInventory', () => {

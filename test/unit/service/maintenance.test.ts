@@ -8,7 +8,7 @@ import { signal, terminate, TestService } from '../../support/test-service.js';
 import { SHELLS } from '../../support/test-shells.js';
 import { waitUntil } from '../../support/wait-until.js';
 
-describe.each(SHELLS)('%s', { timeout: 180_000 }, (shell) => {
+describe.each(SHELLS)('%s', (shell) => {
   let service: TestService;
   const file = (name: string): string => join(service.base, 'run', 'maintenance', name);
 

@@ -139,7 +139,7 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(await it.call('stop', '20')).toMatchObject({ code: 0, stdout: 'state stopped\nchanged yes\n' });
   });
 
-  test('a stop at any point during a start leaves no process behind', { timeout: 60_000 }, async () => {
+  test('a stop at any point during a start leaves no process behind', async () => {
     const it = service(FOREVER);
     for (let round = 0; round < 15; round++) {
       const start = it.call('start');

@@ -124,7 +124,7 @@ describe('gatherEvidence', () => {
     expect(brief(evaluateChecks([kafkaRegistered], { evidence, ms: {} }, resolved))).toEqual(['unknown cluster']);
   });
 
-  it('times out on an unresponsive host and keeps the other results', { timeout: 30_000 }, async () => {
+  it('times out on an unresponsive host and keeps the other results', async () => {
     const { evidence } = await gather([zookeeperRuok], await network(['n3']));
     expect(evidence.hosts(SOURCES.member).get('n3')).toMatchObject({ ok: false });
     expect(evidence.hosts(SOURCES.member).get('n1')?.ok).toBe(true);

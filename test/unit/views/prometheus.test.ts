@@ -93,7 +93,7 @@ describe('the text format', () => {
       }),
       { numRuns: 50 },
     );
-  }, 20_000);
+  });
 
   it('omits a family without samples', () => {
     expect(formatMetricFamilies([{ name: 'a', type: 'gauge', help: '', samples: [] }])).toBe('');

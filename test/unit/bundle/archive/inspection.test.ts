@@ -273,7 +273,7 @@ describe('rejects corrupt archives:', () => {
     const bomb = Buffer.concat([intact, ...Array.from({ length: 40 }, () => zeros)]);
     expect(bomb.length).toBeLessThan(4 << 20);
     expect(await refusalOf(archiveOf(bomb))).toContain('it extracts to more than 2 GiB');
-  }, 60_000);
+  });
 });
 
 it('can be interrupted', async () => {

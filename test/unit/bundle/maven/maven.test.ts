@@ -137,4 +137,4 @@ it('real Maven caches nothing from a mirror that answers every request with an H
   const { message } = await failure(fetchJars(locked(), scratch(), options()));
   expect(message).toContain('Received an HTML page instead of maven-dependency-plugin-3.6.1.pom');
   expect(await findHtmlArtifact(join(home, '.m2/repository'))).toBeNull();
-}, 120_000);
+});

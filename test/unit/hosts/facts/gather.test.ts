@@ -219,7 +219,7 @@ describe.each(SHELLS)('%s', (shell) => {
     await expect(gather(at, { dataDirs: [at.home] })).rejects.toMatchObject({ code: 'COMMAND_FAILED' });
   });
 
-  test('reports a service as absent, running, orphaned, frozen, failed or stopped', { timeout: 60_000 }, async () => {
+  test('reports a service as absent, running, orphaned, frozen, failed or stopped', async () => {
     const it = new TestService(shell);
     cleanups.push(() => it.remove());
     const service = async (): Promise<unknown> => (await gather(it.host, { services: ['kafka'] })).services.kafka;
@@ -273,7 +273,7 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(await service()).toMatchObject({ state: 'failed', failure: 'gave up\nbecause' });
   });
 
-  test('reports the Java that a service runs on, and whether it was replaced', { timeout: 60_000 }, async () => {
+  test('reports the Java that a service runs on, and whether it was replaced', async () => {
     const it = new TestService(shell);
     cleanups.push(() => it.remove());
     const jdk = join(it.host.home, 'a jdk');

@@ -30,7 +30,7 @@ describe('generated files are up to date ("npm run schema" writes them)', () => 
     });
     expect(Object.keys(pages)).toEqual(['docs/inventory.md', 'docs/kafka-configs.md']);
     for (const [path, text] of Object.entries(pages)) expect(readFileSync(root(path), 'utf8')).toBe(text);
-  }, 30_000);
+  });
 });
 
 it('inventory/kafka-4.yaml is valid and has no warnings', () => {

@@ -55,7 +55,7 @@ describe('the result of a tool', () => {
   });
 });
 
-describe.each(SHELLS)('in %s', { timeout: 60_000 }, (shell) => {
+describe.each(SHELLS)('in %s', (shell) => {
   let host: TestHost;
 
   beforeEach(() => {

@@ -52,7 +52,7 @@ describe.skipIf(!hasJdk)('against java.util.Properties', () => {
     java.stdin.end();
   });
 
-  it('reads every key and value back', { timeout: 60_000 }, async () => {
+  it('reads every key and value back', async () => {
     const entries = fc.uniqueArray(fc.tuple(text, text), { selector: ([key]) => key, maxLength: 5 });
     await fc.assert(
       fc.asyncProperty(entries, async (written) => {
@@ -62,7 +62,7 @@ describe.skipIf(!hasJdk)('against java.util.Properties', () => {
     );
   });
 
-  it('lets no placeholder or inventory value inject another key', { timeout: 60_000 }, async () => {
+  it('lets no placeholder or inventory value inject another key', async () => {
     const template = '# hole\na=${a}\nb=2\n';
     const config = fc.dictionary(
       fc.oneof(text, fc.constant('b')).filter((key) => key !== 'a'),

@@ -249,7 +249,7 @@ describe('the event stream', () => {
       while (lists() < sent) await setImmediate();
     }
     expect(reader.closed).toBe(false);
-  }, 60_000);
+  });
 
   it('ends when the dashboard closes, which frees the port immediately', async () => {
     const dashboard = await openDashboard(ABOUT, loopback(), PATHS, LIMITS);
