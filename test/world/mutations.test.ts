@@ -1,38 +1,19 @@
 // Tests the simulation itself: each guard of the product is broken once, and the matching violation must be reported.
-import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
 import { describe, expect, it } from 'vitest';
 import { IS_FULL_RUN } from '../support/full-run.js';
-import { CONTROLLERS } from './mutants/controllers.js';
-import { DECISIONS } from './mutants/decisions.js';
-import { LOCKING } from './mutants/lock.js';
-import { ORDER } from './mutants/order.js';
-import { STOPS } from './mutants/stops.js';
+import { MUTANTS, mutatedSource } from './mutants/all.js';
 import type { Shape } from './clusters.js';
 import type { Mutant } from './mutants/mutant.js';
 import type * as Trials from './trial.js';
 
-const MUTANTS = [...STOPS, ...ORDER, ...DECISIONS, ...LOCKING, ...CONTROLLERS];
 /** More than any mutant needs. Override with `WORLD_SEEDS`. */
 const MAX_SEEDS = Number(process.env['WORLD_SEEDS'] ?? 3000);
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const require = createRequire(import.meta.url);
-
-/** Returns the mutated source file. Functions are matched by name only, so refactoring their bodies breaks no mutant. */
-function mutatedSource({ name, file, functions }: Mutant): string {
-  return Object.entries(functions).reduce(
-    (text, [guard, replacement]) => {
-      const declaration = new RegExp(`^(export |)((?:async )?function|const) ${guard}\\b`, 'gm');
-      if (text.match(declaration)?.length !== 1) throw new Error(`"${name}" breaks ${guard}, which src/${file} does not declare`);
-      const wrapper = `function ${guard}(...args) { const original = original_${guard}; return (${replacement})(...args); }`;
-      return text.replace(declaration, (_all, exported: string, kind: string) => `${exported}${wrapper}\n${kind} original_${guard}`);
-    },
-    readFileSync(`${root}src/${file}`, 'utf8'),
-  );
-}
 
 /** Bundles the simulation with the mutated product and loads it as a separate module. */
 async function loadMutant(mutant: Mutant, index: number): Promise<typeof Trials> {

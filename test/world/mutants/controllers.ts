@@ -1,7 +1,7 @@
 // Mutants of the guards that bootstrap and preserve a single KRaft cluster.
 import type { Mutant } from './mutant.js';
 
-const FORMAT = 'kafka/kraft/format.ts';
+const FORMAT = 'kafka/kraft/plan/format.ts';
 
 export const CONTROLLERS: readonly Mutant[] = [
   {

@@ -4,7 +4,7 @@ import type { Mutant } from './mutant.js';
 const RECONCILE = 'flows/reconcile/reconcile.ts';
 const OBSERVE = 'flows/run/observe.ts';
 const SCOPE = 'flows/run/scope.ts';
-const RESTART = 'plan/restart.ts';
+const RESTART = 'service/restart.ts';
 const IDS = 'plan/resolve/ids.ts';
 const DELETION = 'apply/executors/topic-delete.ts';
 
