@@ -274,7 +274,7 @@ export const RESULTS = {
       '`mode` is `planned`, `source-lost` or `abort`. `outcome` is `changed`, `unchanged`, or `planned` with `--plan`. `primary`, `standby` and `epoch` are the state afterwards.',
       '`lastCopied` is set with `--source-lost`: the timestamp of the last copied record. `lag` counts the records that were not copied when the plan was made.',
       '`unread` counts the records that a group had not read; in a plan, it includes transaction markers. `reread` is the most that it gets beyond those, and `missing` those that the new primary lacks.',
-      '`keptGroups` have offsets on the new primary that the old one lacks, such as a group that was deleted only there. A planned failover leaves those offsets unchanged.',
+      '`keptGroups` have offsets on the new primary that the old one lacks, such as a group that was deleted only on the old primary. A planned failover leaves those offsets unchanged. It is null if the run did not compare the groups, as with `--source-lost`.',
       '`problems` lists what is left to do, and makes the exit code 3.',
     ],
   },

@@ -10,7 +10,7 @@ const lastCopiedLines = ({ topics }: FailoverResult): readonly string[] =>
   table([['TOPIC', 'LAST COPIED RECORD'], ...topics.map(({ name, lastCopied }) => [name, lastCopied ?? 'none'])]);
 
 function keptGroupLines({ keptGroups, primary, standby }: FailoverResult): readonly string[] {
-  if (keptGroups.length === 0) return [];
+  if (keptGroups === null || keptGroups.length === 0) return [];
   return [
     `These groups have offsets on ${primary} that ${standby} lacks, and continue from them: ${formatList(keptGroups.map(escapeInvisibleChars), 20)}.`,
     `If you deleted one on ${standby}, run "fams-ops groups delete GROUP" on ${primary} too.`,

@@ -29,8 +29,8 @@ export interface FailoverReport {
   /** The records left to copy when the failover was planned; null if unknown. */
   readonly lag: number | null;
   readonly groups: readonly TranslatedGroup[];
-  /** The groups with offsets that the new primary has and the old one lacks. */
-  readonly keptGroups: readonly string[];
+  /** The groups with offsets that the new primary has and the old one lacks; null if they were not compared. */
+  readonly keptGroups: readonly string[] | null;
   /** For how long this run kept both clusters blocked; null if it blocked none. */
   readonly blockedMs: number | null;
   /** Problems that remain after the command. Any of them makes the exit code 3. */
@@ -79,7 +79,7 @@ export async function decideFailover(
     topics: record.takeover.length > 0 ? topicsOf(record.takeover) : record.topics.map(({ name }) => ({ name, lastCopied: null })),
     lag: null,
     groups: [],
-    keptGroups: [],
+    keptGroups: null,
     blockedMs: null,
     problems: [],
   };

@@ -119,6 +119,8 @@ describe('a planned failover', () => {
     const report = await succeed(world.failover(world.west));
     expect(failoverLines({ ...report, outcome: 'changed' }).join()).toContain('on west that east lacks, and continue from them: fast.');
     expect(world.west.groups.get('fast')).toEqual(offsets);
+    world.west.isUp = false;
+    expect((await succeed(world.failover(world.east, 'source-lost'))).keptGroups).toBeNull();
   });
 
   it('keeps a DENY that someone else has created', async () => {
