@@ -3,7 +3,6 @@ import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
 import { describe, expect, it } from 'vitest';
-import { IS_FULL_RUN } from '../support/full-run.js';
 import { MUTANTS, mutatedSource } from './mutants/all.js';
 import type { Shape } from './clusters.js';
 import type { Mutant } from './mutants/mutant.js';
@@ -34,18 +33,14 @@ async function loadMutant(mutant: Mutant, index: number): Promise<typeof Trials>
 }
 
 describe('the simulation detects that', () => {
-  it.each(MUTANTS.map((mutant, index) => ({ ...mutant, index })).filter(({ rare }) => IS_FULL_RUN || rare !== true))(
-    '$name',
-    { timeout: 600_000 },
-    async ({ index, ...mutant }) => {
-      const { shapeOf, runTrial } = await loadMutant(mutant, index);
-      // Kafka 4 mutants set their own shape; all others run on Kafka 0.8.
-      const zooKeeperShape = (of: number): Shape => (shapeOf(of) === 'kraft' ? 'three' : shapeOf(of));
-      let failure: string | null = null;
-      let seed = 0;
-      for (; seed < MAX_SEEDS && failure === null; seed++) ({ failure } = await runTrial(seed, { shape: zooKeeperShape(seed), ...mutant }));
-      if (process.env['WORLD_SEEDS'] !== undefined) console.log(`${mutant.name}: seed ${seed - 1}: ${failure ?? 'nothing'}`);
-      expect(failure).toMatch(mutant.reported);
-    },
-  );
+  it.each(MUTANTS.map((mutant, index) => ({ ...mutant, index })))('$name', { timeout: 600_000 }, async ({ index, ...mutant }) => {
+    const { shapeOf, runTrial } = await loadMutant(mutant, index);
+    // Kafka 4 mutants set their own shape; all others run on Kafka 0.8.
+    const zooKeeperShape = (of: number): Shape => (shapeOf(of) === 'kraft' ? 'three' : shapeOf(of));
+    let failure: string | null = null;
+    let seed = 0;
+    for (; seed < MAX_SEEDS && failure === null; seed++) ({ failure } = await runTrial(seed, { shape: zooKeeperShape(seed), ...mutant }));
+    if (process.env['WORLD_SEEDS'] !== undefined) console.log(`${mutant.name}: seed ${seed - 1}: ${failure ?? 'nothing'}`);
+    expect(failure).toMatch(mutant.reported);
+  });
 });

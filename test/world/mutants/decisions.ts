@@ -23,7 +23,6 @@ export const DECISIONS: readonly Mutant[] = [
   },
   {
     name: 'the cluster is observed again under the lock, but the earlier plan is applied',
-    rare: true,
     file: RECONCILE,
     functions: {
       decide: `async (observation, run, reconciler, probing) => {
@@ -154,7 +153,6 @@ export const DECISIONS: readonly Mutant[] = [
     functions: { withDataLossRisks: '(...args) => original(...args).map(({ late, before, ...stage }) => stage)' },
     reported: /was the last in-sync replica/,
     chapters: ['destroy --data'],
-    rare: true,
   },
   // Topic deletion.
   {

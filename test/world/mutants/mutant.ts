@@ -9,6 +9,4 @@ export interface Mutant extends TrialFilter {
   /** JavaScript replacements for functions of that file, by name. They can call the unmodified function as `original`. */
   readonly functions: Readonly<Record<string, string>>;
   readonly reported: RegExp;
-  /** Needs a rare combination of events and therefore many seeds, so only `npm run test:full` runs it. */
-  readonly rare?: true;
 }

@@ -97,7 +97,6 @@ export const ORDER: readonly Mutant[] = [
     },
     reported: /acknowledged records were lost/,
     chapters: ['grow'],
-    rare: true,
   },
   {
     name: 'the existing quorum member gets its new config before the new members run',
@@ -105,6 +104,5 @@ export const ORDER: readonly Mutant[] = [
     functions: { deferGrowthFiles: '(stages) => stages' },
     reported: /acknowledged records were lost|did not converge/,
     chapters: ['grow'],
-    rare: true,
   },
 ];

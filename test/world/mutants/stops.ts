@@ -146,7 +146,6 @@ export const STOPS: readonly Mutant[] = [
   },
   {
     name: 'another unavailable quorum member is not a risk',
-    rare: true,
     file: QUORUM,
     functions: { addsSecondOutage: '() => false' },
     reported: /the member on .* was stopped while the member on .* is unavailable|without checking the member on/,
