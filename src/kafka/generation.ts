@@ -33,6 +33,8 @@ export interface KafkaGeneration {
 
 /** Shared code asks for the capability that it needs, and never takes one as a sign of the generation. */
 interface KafkaCapabilities {
+  /** The controller records the log directory of each replica, and elects only replicas whose directory it knows (KIP-858). */
+  readonly directoryIds: boolean;
   /** SASL/SCRAM users, with their ACLs and quotas. */
   readonly acls: boolean;
   /** A cluster CA, and client listeners with their own certificate and advertised address. */

@@ -1,6 +1,7 @@
 // Tests the Kafka 4 protocol client against three real nodes. Order matters: the tests share the cluster state.
 // @module-tag mvn
 // @module-tag openssl
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { kraftAdminFactory } from '../../src/kafka/kraft/admin/admin.js';
@@ -10,13 +11,14 @@ import { readQuorum, removeVoter } from '../../src/kafka/kraft/admin/quorum.js';
 import { readReplicaStates } from '../../src/kafka/kraft/admin/replicas.js';
 import { createAcls, readAcls, deleteAcls } from '../../src/kafka/kraft/admin/acls.js';
 import { readScramCredentials, deleteScramCredential, upsertScramCredential } from '../../src/kafka/kraft/admin/scram.js';
+import { createBrokerRuntime } from '../../src/kafka/live.js';
 import { PROBE_TOPIC } from '../../src/cluster/probe-topic.js';
 import type { KafkaAdmin } from '../../src/model/kafka-admin.js';
 import type { ManagedAcl } from '../../src/model/acls.js';
 import type { PartitionId } from '../../src/model/plan/replicas.js';
 import { produceRecord } from '../../src/wire/kafka-4/produce.js';
 import { verifyCredentials } from '../../src/wire/kafka-4/verify-credentials.js';
-import type { ConnectionSecurity } from '../../src/wire/kafka-4/broker.js';
+import type { BrokerClient, ConnectionSecurity } from '../../src/wire/kafka-4/broker.js';
 import { ADMIN_CONTRACT } from '../support/admin-contract.js';
 import { topic } from '../support/evidence.js';
 import { runJava } from '../support/jvm.js';
@@ -53,6 +55,20 @@ async function write(name: string): Promise<void> {
     expect(await withBroker(context, leader, (broker) => produceRecord(broker, name, partition, 'v'))).toMatchObject({ ok: true });
 }
 
+/** Brokers apply a committed change asynchronously, so a read right after it may still show the previous state. */
+const eventually = <T>(read: (broker: BrokerClient) => Promise<T>, assert: (state: T) => void): Promise<void> =>
+  until(async () => {
+    assert(await withAnyBroker(context, read));
+    return true;
+  });
+
+async function runJavaSource(name: string, ...args: readonly (string | number)[]): Promise<void> {
+  const source = fileURLToPath(new URL(`../support/java/${name}.java`, import.meta.url));
+  const classPath = `${await softwareJars(KAFKA_4_SOFTWARE)}/*`;
+  const { code, output } = await runJava(['-XX:TieredStopAtLevel=1', '-cp', classPath, source, ...args.map(String)]);
+  expect(code, output).toBe(0);
+}
+
 describe('the admin client', () => {
   it.each(ADMIN_CONTRACT)('$name', async ({ ask }) => {
     await ask({ admin, broker: { host: 'n1', port: cluster.nodes[0]?.ports.broker ?? 0 }, write, until });
@@ -65,12 +81,8 @@ describe('the admin client', () => {
 });
 
 describe('the record log', () => {
-  async function runClient({ topic: name, partition }: PartitionId, ...args: readonly string[]): Promise<void> {
-    const source = fileURLToPath(new URL('../support/java/LogContractClient.java', import.meta.url));
-    const java = ['-XX:TieredStopAtLevel=1', '-cp', `${await softwareJars(KAFKA_4_SOFTWARE)}/*`, source];
-    const { code, output } = await runJava([...java, `127.0.0.1:${cluster.nodes[0]?.ports.broker ?? 0}`, name, String(partition), ...args]);
-    expect(code, output).toBe(0);
-  }
+  const runClient = ({ topic: name, partition }: PartitionId, ...args: readonly string[]): Promise<void> =>
+    runJavaSource('LogContractClient', `127.0.0.1:${cluster.nodes[0]?.ports.broker ?? 0}`, name, partition, ...args);
 
   it.each([...RECORD_LOG_CONTRACT, ...KAFKA_4_LOG_CONTRACT])('$name', ({ ask }) =>
     ask({
@@ -115,11 +127,34 @@ describe('before a restart', () => {
   });
 });
 
+describe('the readiness gate of a broker', () => {
+  it('elects a replica whose log directory the controller learned after it had unfenced the broker', async () => {
+    const name = 'late-directory';
+    expect(await admin.createTopics([{ ...topic(name, 1, 1), config: {} }], await admin.metadata())).toEqual([null]);
+    const state = async () => (await admin.metadata()).topics.find((one) => one.name === name)?.partitions[0];
+    await until(async () => ((await state())?.leader ?? -1) >= 0);
+    const id = (await state())?.leader ?? -1;
+    const node = cluster.nodes[id];
+    const controller = cluster.nodes[(await withAnyBroker(context, readQuorum)).leader];
+    if (node === undefined || controller === undefined) throw new Error('no such node');
+    const epoch = /registered broker \d+ with broker epoch (\d+)/.exec(readFileSync(node.jvm.log, 'utf8'))?.[1] ?? '';
+    const bootstrap = `${node.address}:${node.ports.broker}`;
+    await runJavaSource('MisplaceReplica', bootstrap, controller.address, controller.ports.controller, name, id, epoch);
+    await until(async () => (await state())?.leader === -1);
+
+    const { resolved, live } = context;
+    const software = { ...resolved.cluster.software, kafka: { ...resolved.cluster.software.kafka, version: '4.4.0' } };
+    const runtime = createBrokerRuntime(kraftAdminFactory(access));
+    const gate = runtime.ready({ ...resolved, cluster: { ...resolved.cluster, software } }, [`n${id + 1}`]);
+    await waitUntil('a leader', 60_000, async () => (await state())?.leader === id || (await gate.poll(live, 0)).detail);
+  });
+});
+
 describe('the cluster', () => {
   it('creates and deletes SCRAM credentials, and authenticates clients by password or certificate', async () => {
     const credentials = { user: 'shop', password: 'p=a,s$s' };
     await withAnyBroker(context, (broker) => upsertScramCredential(broker, credentials));
-    expect(await withAnyBroker(context, readScramCredentials)).toEqual([{ user: 'shop', mechanism: 'SCRAM-SHA-512', iterations: 8192 }]);
+    await eventually(readScramCredentials, (all) => expect(all).toEqual([{ user: 'shop', mechanism: 'SCRAM-SHA-512', iterations: 8192 }]));
     const ports = cluster.nodes[0]?.ports;
     const { ca, ...own } = cluster.certificates;
     const brokerCountVia = async (port = 0, security: ConnectionSecurity = PLAINTEXT): Promise<number> =>
@@ -141,7 +176,8 @@ describe('the cluster', () => {
       await deleteScramCredential(broker, 'shop'),
       await deleteScramCredential(broker, 'shop'),
     ]);
-    expect([removed, await withAnyBroker(context, readScramCredentials)]).toEqual([[true, false], []]);
+    expect(removed).toEqual([true, false]);
+    await eventually(readScramCredentials, (all) => expect(all).toEqual([]));
   });
 
   it('creates ACLs and deletes exactly the requested ones', async () => {
@@ -154,9 +190,9 @@ describe('the cluster', () => {
     });
     const [one, all] = [acl('orders', 'exactly'), acl('orders', 'prefix')];
     await withAnyBroker(context, (broker) => createAcls(broker, [one, all, one]));
-    expect((await withAnyBroker(context, readAcls)).acls).toEqual(expect.arrayContaining([one, all]));
+    await eventually(readAcls, ({ acls }) => expect(acls).toEqual(expect.arrayContaining([one, all])));
     await withAnyBroker(context, (broker) => deleteAcls(broker, [one, one]));
-    expect((await withAnyBroker(context, readAcls)).acls).toEqual([all]);
+    await eventually(readAcls, ({ acls }) => expect(acls).toEqual([all]));
   });
 
   it('removes a lost node from the quorum and then unregisters it', async () => {
@@ -168,15 +204,19 @@ describe('the cluster', () => {
     await until(async () =>
       (await withAnyBroker(context, readRegisteredBrokers)).brokers.some((broker) => broker.id === id && broker.fenced),
     );
-    await withAnyBroker(context, async (broker) => {
-      await removeVoter(broker, id, directoryId);
-      await removeVoter(broker, id, directoryId);
-      await unregisterBroker(broker, id);
-      await unregisterBroker(broker, id);
-      await unregisterController(broker, id);
-      await unregisterController(broker, id);
-    });
-    expect((await withAnyBroker(context, readRegisteredBrokers)).brokers.map((broker) => broker.id)).not.toContain(id);
-    expect((await withAnyBroker(context, readQuorum)).voters).toHaveLength(2);
+    // The quorum rejects a change of voters until the previous one, or the epoch of a new leader, is committed.
+    await until(() =>
+      withAnyBroker(context, async (broker) => {
+        await removeVoter(broker, id, directoryId);
+        await removeVoter(broker, id, directoryId);
+        await unregisterBroker(broker, id);
+        await unregisterBroker(broker, id);
+        await unregisterController(broker, id);
+        await unregisterController(broker, id);
+        return true;
+      }),
+    );
+    await eventually(readRegisteredBrokers, ({ brokers }) => expect(brokers.map((broker) => broker.id)).not.toContain(id));
+    await eventually(readQuorum, (quorum) => expect(quorum.voters).toHaveLength(2));
   });
 });

@@ -33,7 +33,15 @@ export const kafka4: KafkaGeneration = {
   versions: SHIPPED_VERSIONS,
   supported: `any 4.x.y from 4.${OLDEST_MINOR}.0 on`,
   releaseOf: (version) => (minorOf(version) >= OLDEST_MINOR ? releaseOf(version) : undefined),
-  supports: { acls: true, tls: true, featureLevels: true, headersAndTimestamps: true, blockingHosts: true, chroot: false },
+  supports: {
+    acls: true,
+    tls: true,
+    featureLevels: true,
+    headersAndTimestamps: true,
+    blockingHosts: true,
+    chroot: false,
+    directoryIds: true,
+  },
   config: kraftConfigRules,
   checks: [
     'controller.replaced',

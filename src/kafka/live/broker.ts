@@ -26,8 +26,9 @@ import { kafkaMetadata } from '../checks/metadata.js';
 import { kafkaRegistered } from '../checks/registered.js';
 import { kafkaTopics } from '../checks/topics.js';
 import { kafkaVersion } from '../checks/version.js';
+import { kafkaGenerationOf } from '../generations.js';
 import { assessBrokerStopRisks } from './stop-risks.js';
-import { assessBrokerReadiness, type BrokerMetadataReply } from './readiness.js';
+import { assessBrokerReadiness, leaderlessPartitions, type BrokerMetadataReply } from './readiness.js';
 import {
   KAFKA_COMPONENT,
   desiredBrokerRegistration,
@@ -93,6 +94,7 @@ const brokersOf = ({ placed }: ResolvedCluster): readonly PlacedBroker[] =>
 
 function readinessGate(createAdmin: KafkaAdminFactory, resolved: ResolvedCluster, hosts: readonly string[]): ReadinessGate {
   const awaited = brokersOf(resolved).filter(({ instance }) => hosts.includes(instance.host.name));
+  const { directoryIds } = kafkaGenerationOf(resolved.cluster.software.kafka.version).supports;
   let availableSince: number | null = null;
   return {
     waitsFor: 'the brokers to register, discover each other and catch up',
@@ -103,11 +105,23 @@ function readinessGate(createAdmin: KafkaAdminFactory, resolved: ResolvedCluster
       if (typeof metadata === 'string') return { done: false, detail: `could not read the cluster metadata (${metadata})` };
       const replies = await Promise.all(awaited.map((broker) => queryBroker(admin, broker, metadata)));
       const { available, inSync, left, detail } = assessBrokerReadiness(replies, metadata);
+      if (available && directoryIds) await electMissingLeaders(admin, replies, metadata);
       availableSince = available ? (availableSince ?? elapsedMs) : null;
       const graceExpired = availableSince !== null && elapsedMs - availableSince > ISR_GRACE_MS;
       return { done: available && inSync, giveUp: graceExpired, left, detail };
     },
   };
+}
+
+/**
+ * A broker whose log directory has a new id may report its replicas there only after it is unfenced. The controller has passed them over
+ * by then, and would not try again for 300 s. A preferred election chooses from the same replicas as the one that was missed.
+ */
+async function electMissingLeaders(admin: KafkaAdmin, replies: readonly BrokerMetadataReply[], metadata: ClusterMetadata): Promise<void> {
+  const ids = replies.map(({ place }) => place.id);
+  const leaderless = leaderlessPartitions(ids, metadata);
+  // After a failure, the gate keeps reporting these partitions, and its next poll tries again.
+  if (leaderless.length > 0) await admin.electPreferred(leaderless).catch(() => false);
 }
 
 /** A broker with a pending restart is queried at its current address. */

@@ -1,5 +1,6 @@
 // Broker readiness: registered at the inventory address, aware of the other brokers, and back in every ISR.
 import type { BrokerMetadata, RegisteredBroker, ClusterMetadata } from '../../model/observed.js';
+import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { pluralize, formatList } from '../../errors/format.js';
 import { brokerAddress, sameBrokerRegistration } from '../../cluster/brokers.js';
 import { brokersWithReplicas, registeredBrokerIds, activeTopics } from '../../cluster/topics.js';
@@ -33,7 +34,7 @@ export function assessBrokerReadiness(replies: readonly BrokerMetadataReply[], m
     return { available: false, inSync: false, left: unready.length, detail: `all registered; ${formatList(unready)}` };
   const ids = replies.map(({ place }) => place.id);
   const outOfSync = outOfSyncReplicas(ids, metadata);
-  const leaderless = leaderlessPartitions(ids, metadata);
+  const leaderless = leaderlessPartitions(ids, metadata).map(partitionName);
   const pending = [
     ...(leaderless.length === 0 ? [] : [`${pluralize(leaderless.length, 'partition')} without a leader (${formatList(leaderless, 3)})`]),
     ...(outOfSync.length === 0 ? [] : [`${pluralize(outOfSync.length, 'replica')} still catching up (${formatList(outOfSync, 3)})`]),
@@ -77,12 +78,12 @@ export function outOfSyncReplicas(ids: readonly number[], metadata: ClusterMetad
   );
 }
 
-/** The partitions, as `topic/partition`, that have a replica on one of these brokers but no registered leader. */
-function leaderlessPartitions(ids: readonly number[], metadata: ClusterMetadata): readonly string[] {
+/** The partitions that have a replica on one of these brokers but no registered leader. */
+export function leaderlessPartitions(ids: readonly number[], metadata: ClusterMetadata): readonly PartitionId[] {
   const [brokerIds, registered] = [new Set(ids), registeredBrokerIds(metadata)];
   return activeTopics(metadata).flatMap(({ name, partitions }) =>
     partitions
       .filter(({ leader, replicas }) => !registered.has(leader) && replicas.some((id) => brokerIds.has(id)))
-      .map(({ partition }) => `${name}/${partition}`),
+      .map(({ partition }) => ({ topic: name, partition })),
   );
 }

@@ -26,7 +26,15 @@ export const kafka08: KafkaGeneration = {
           isTested: true,
         }
       : undefined,
-  supports: { acls: false, tls: false, featureLevels: false, headersAndTimestamps: false, blockingHosts: false, chroot: true },
+  supports: {
+    acls: false,
+    tls: false,
+    featureLevels: false,
+    headersAndTimestamps: false,
+    blockingHosts: false,
+    chroot: true,
+    directoryIds: false,
+  },
   config: kafka08ConfigRules,
   // Only on 0.8 is the controller a broker, can one bad record stop the log cleaner, and must consumers resolve their own host name.
   checks: ['kafka.controller', 'kafka.cleaner', 'host.own-name'],
