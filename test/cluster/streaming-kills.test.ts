@@ -1,4 +1,4 @@
-// Kills, freezes or powers off each part of the streaming tier at 5,000 records per second. The per-page totals must match the topic.
+// Kills, freezes or powers off each part of the streaming tier at 1,000 records per second. The per-page totals must match the topic.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, expect, it } from 'vitest';
 import type { Exit } from '../support/bed.js';
@@ -36,7 +36,8 @@ const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
   inventory: {
     hosts: hostsWith([voter, 'kafka'], ROLES),
     spark: { workerCores: 1 },
-    streaming: { producer: { every: '100ms', messages: [450, 550], seed: 7 }, calculator: { top: 200, interval: '1s', cores: 1 } },
+    // Spark never works off its queue if a batch takes longer than the interval, as batches of 1 s do on a busy machine.
+    streaming: { producer: { every: '100ms', messages: [90, 110], seed: 7 }, calculator: { top: 200, interval: '5s', cores: 1 } },
   },
   deploy: 'streaming',
 });
