@@ -1,6 +1,6 @@
 // @module-tag openssl
 // Fuzzes the readers of PEM files, with damage to the text and to the DER bytes inside it.
-import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,9 +16,12 @@ import { fuzzTextParser } from '../../support/fuzz-text.js';
 const NAME = 'kafka.test';
 
 let ca: CompanyCa;
+/** Parsed once: after Node.js has read a damaged extension, a leftover OpenSSL error fails its next createPrivateKey. */
+let serverKey: KeyObject;
 beforeAll(() => {
   ca = new CompanyCa(mkdtempSync(join(tmpdir(), 'fams-ops-pem-')));
   ca.issue('server', `DNS:${NAME}`);
+  serverKey = createPrivateKey(ca.read('server.key'));
 });
 afterAll(() => rmSync(ca.dir, { recursive: true }));
 
@@ -30,7 +33,7 @@ const chainOf = (certificate: string, root: string): ReturnType<typeof buildChai
   buildChain({
     certificateFile: file(certificate),
     caFile: file(root),
-    key: createPrivateKey(ca.read('server.key')),
+    key: serverKey,
     name: NAME,
     deployedCa: root,
     now: Date.now(),
@@ -48,7 +51,7 @@ function allowClearError(work: () => unknown): void {
 /** Reads the text as the files that `tls` names. */
 function readAsListenerFiles(certificate: string, root: string): void {
   const chain = chainOf(certificate, root);
-  requireUsableCertificate(chain.chain, NAME, createPrivateKey(ca.read('server.key')));
+  requireUsableCertificate(chain.chain, NAME, serverKey);
 }
 
 /** Reads the text as a file on a host. Only the check of the name may throw. */
@@ -75,10 +78,9 @@ describe('corrupt input yields a value or one clear error:', { timeout: FUZZ_TIM
     ));
 
   it('the text of a key', () => {
-    const key = createPrivateKey(ca.read('server.key'));
     const forms = (['pkcs8', 'sec1'] as const).flatMap((type) => [
-      key.export({ type, format: 'pem' }),
-      key.export({ type, format: 'pem', cipher: 'aes-128-cbc', passphrase: 'secret' }),
+      serverKey.export({ type, format: 'pem' }),
+      serverKey.export({ type, format: 'pem', cipher: 'aes-128-cbc', passphrase: 'secret' }),
     ]);
     return fuzzTextParser(forms.map(String), (text) => [readPrivateKey(file(text), undefined), readPrivateKey(file(text), 'secret')], {
       isClear,
@@ -96,7 +98,7 @@ describe('corrupt input yields a value or one clear error:', { timeout: FUZZ_TIM
   });
 
   it('the DER bytes of a key', () => {
-    const der = createPrivateKey(ca.read('server.key')).export({ type: 'pkcs8', format: 'der' });
+    const der = serverKey.export({ type: 'pkcs8', format: 'der' });
     const chain = ca.read('server.crt');
     const read = (bytes: Buffer): void =>
       allowClearError(() => requireUsableCertificate(chain, NAME, readPrivateKey(file(pemOf('PRIVATE KEY', bytes)), undefined)));
