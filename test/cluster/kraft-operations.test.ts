@@ -11,7 +11,8 @@ import { waitUntil } from '../support/wait-until.js';
 const CONF = '/home/fams/.fams-ops/fams/conf';
 const inventory: TestInventory = {
   access: 'closed',
-  kafka: { config: { 'log.dirs': '/home/fams/d1,/home/fams/d2' } },
+  // A throttle lets one fetch through in each quota window. With the default of 11 s, a reassignment would finish before it is inspected.
+  kafka: { config: { 'log.dirs': '/home/fams/d1,/home/fams/d2', 'replication.quota.window.size.seconds': 30 } },
   topics: [{ name: 'old', partitions: 6 }],
 };
 const DEADLINE_MS = 240_000;
@@ -86,13 +87,13 @@ describeCluster('operations on Kafka 4', { hosts: 3, generation: KAFKA_4, invent
     expect(await dynamicConfigs('topics')).not.toContain('throttled');
 
     const rebalance = ['rebalance', '--pause-above', '60000'];
-    await fams.killAt(/0 of \d+ done/, ...rebalance, '--throttle', '10kB');
-    expect(await dynamicConfigs('brokers')).toContain('follower.replication.throttled.rate=10000 ');
-    expect(await findings('kafka.throttle')).toMatchObject([{ status: 'ok', value: 10_000 }]);
+    await fams.killAt(/0 of \d+ done/, ...rebalance, '--throttle', '1kB');
+    expect(await dynamicConfigs('brokers')).toContain('follower.replication.throttled.rate=1000 ');
+    expect(await findings('kafka.throttle')).toMatchObject([{ status: 'ok', value: 1000 }]);
     expect((await fams.succeed('plan')).result.actions).toEqual([]);
 
-    await fams.killAt(/running reassignments to finish/, ...rebalance, '--throttle', '20kB');
-    expect(await findings('kafka.throttle')).toMatchObject([{ value: 20_000 }]);
+    await fams.killAt(/running reassignments to finish/, ...rebalance, '--throttle', '2kB');
+    expect(await findings('kafka.throttle')).toMatchObject([{ value: 2000 }]);
 
     // The operator raises the rate manually, so the reassignment finishes without fams-ops, which must not remove those rates.
     const lifted = 'leader.replication.throttled.rate=900000000,follower.replication.throttled.rate=900000000';
