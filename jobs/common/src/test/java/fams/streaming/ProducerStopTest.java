@@ -8,6 +8,7 @@ import java.io.File;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.clients.producer.MockProducer;
+import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -38,6 +39,13 @@ public class ProducerStopTest {
     producer.errorNext(new IllegalStateException("rejected"));
     sender.close(50);
     assertEquals(Arrays.asList(3, 1, 2), finalSentAcknowledgedFailed());
+  }
+
+  @Test
+  public void aLineIsNotSentAgainIfNothingWasAcknowledgedMeanwhile() {
+    sender.send(LINE);
+    producer.errorNext(new NotEnoughReplicasException("rejected"));
+    assertEquals("sent 1, acknowledged 0, failed 1", sender.counts());
   }
 
   private List<Integer> finalSentAcknowledgedFailed() throws Exception {
