@@ -19,7 +19,12 @@ const succeeds = (script, ...args) =>
 if (process.argv.length === 2) spawn('sh', ['-c', 'test/testbed/bed probe && test/testbed/rootfs.sh java'], { cwd: root, stdio: 'ignore' });
 
 const { shard = '1/1' } = parseArgs({ options: { shard: { type: 'string' } }, strict: false }).values;
-if (parseInt(shard) === 1 && !succeeds('scripts/lint.mjs')) {
+const [index, count] = (/^(\d+)\/(\d+)$/.exec(String(shard)) ?? []).slice(1).map(Number);
+if (!(index >= 1 && index <= count)) {
+  process.stderr.write('--shard takes K/N with K from 1 to N, such as --shard 2/12\n');
+  process.exit(2);
+}
+if (index === 1 && !succeeds('scripts/lint.mjs')) {
   process.stdout.write(formatTestSummary([], 1));
   process.exit(1);
 }

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../support/bed.js';
+import { bedAvailable, removeBedOnClose, startBed, type Bed } from '../support/bed.js';
 
 const available = bedAvailable();
 const title = available.ok ? 'the test bed' : `the test bed (${available.reason})`;
@@ -224,8 +224,9 @@ describe.skipIf(!available.ok)(`${title}: teardown`, () => {
     expectNothingLeft(dir);
   });
 
-  test('the bed shuts down when its owner dies', async () => {
+  test('the bed shuts down and is removed when its owner dies', async () => {
     const dir = mkdtempSync(join(tmpdir(), 'fams-bed-'));
+    const removal = removeBedOnClose(dir);
     const up = spawn(script, ['up', '1'], {
       env: { ...process.env, BED: dir, LIFELINE: '3' },
       stdio: ['ignore', 'ignore', 'inherit', 'pipe'],
@@ -236,7 +237,9 @@ describe.skipIf(!available.ok)(`${title}: teardown`, () => {
     await vi.waitFor(() => {
       expect(pidsInNetwork(network)).toEqual([]);
     }, deadline);
-    await execa(script, ['down'], { env: { BED: dir } });
-    expectNothingLeft(dir);
+    removal.destroy();
+    await vi.waitFor(() => {
+      expectNothingLeft(dir);
+    }, deadline);
   });
 });

@@ -115,6 +115,7 @@ async function main(): Promise<number> {
   }
   if (options.list) {
     const { steps } = scheduleOf(options);
+    print(`seed ${options.seed}`);
     for (let number = 1; number <= (options.steps ?? 20); number++) print(`step ${number}: ${describeStep(steps.next().value)}`);
     return 0;
   }

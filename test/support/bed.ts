@@ -108,6 +108,18 @@ function waitForExit(child: ChildProcess): Promise<{ code: number | null; stderr
   });
 }
 
+/** Runs `bed down` once the returned pipe closes, at the latest when this process ends. It is detached, so that Ctrl-C does not reach it. */
+export function removeBedOnClose(dir: string): Socket {
+  const child = spawn('sh', ['-c', 'read -r _; exec "$0" down', bedScript], {
+    env: { ...process.env, BED: dir },
+    stdio: ['pipe', 'ignore', 'ignore'],
+    detached: true,
+  });
+  child.unref();
+  if (!(child.stdin instanceof Socket)) throw new Error('no pipe to the process that removes the bed');
+  return child.stdin.unref();
+}
+
 /** Hosts are numbered from 1. The caller must set a timeout for commands on a paused, disconnected or dead host. */
 export class Bed {
   readonly dir = join(tmpdir(), `fams-bed-${randomBytes(4).toString('hex')}`);
@@ -120,6 +132,7 @@ export class Bed {
   readonly #options: BedOptions;
   readonly #spawned = new Set<ChildProcess>();
   #lifeline: Socket | undefined;
+  #removal: Socket | undefined;
 
   constructor(options: BedOptions) {
     this.#options = options;
@@ -129,6 +142,7 @@ export class Bed {
   async start(): Promise<void> {
     const env = { ...this.#options.env, ...(await settings(this.#options)), PASSWORD: this.password, BED: this.dir, LIFELINE: '3' };
     await mkdir(this.dir, { mode: 0o700 });
+    this.#removal = removeBedOnClose(this.dir);
     const up = spawn(bedScript, ['up', String(this.#options.hosts)], {
       env: { ...process.env, ...env },
       stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
@@ -218,6 +232,7 @@ export class Bed {
     for (const child of this.#spawned) child.kill('SIGKILL');
     await this.#checked(['down']);
     this.#lifeline?.destroy();
+    this.#removal?.destroy();
   }
 
   async #do(verb: string, ...args: readonly (string | number)[]): Promise<void> {
