@@ -48,6 +48,22 @@ public class ProducerStopTest {
     assertEquals("sent 1, acknowledged 0, failed 1", sender.counts());
   }
 
+  @Test(timeout = 120_000)
+  public void sendBlocksAtTheLimitOfPendingRecordsUntilOneIsAnswered() throws Exception {
+    int limit = 100_000;
+    for (int i = 0; i < limit; i++) sender.send(LINE);
+    // Both outcomes must free a place, or the producer would block for good after enough of them.
+    for (RuntimeException outcome : Arrays.asList(null, new IllegalStateException("rejected"))) {
+      Thread next = new Thread(() -> sender.send(LINE));
+      next.start();
+      while (next.isAlive() && next.getState() != Thread.State.WAITING) Thread.yield();
+      assertEquals(limit, sender.unanswered());
+      producer.errorNext(outcome);
+      next.join();
+    }
+    assertEquals("sent 100002, acknowledged 1, failed 1, unanswered 100000", sender.counts());
+  }
+
   private List<Integer> finalSentAcknowledgedFailed() throws Exception {
     File file = folder.newFile();
     new ProducerStatus(new StateFile(file.getPath(), "h1"), "views", sender).writeFinal("stopped", null);
