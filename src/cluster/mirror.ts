@@ -3,6 +3,7 @@ import { AppError } from '../errors/app-error.js';
 import type { Acl, CredentialsAndAcls } from '../model/acls.js';
 import type { MirrorRecord } from '../model/mirror.js';
 import type { ResolvedCluster } from '../model/resolved.js';
+import { hasOurScramSettings } from './credentials.js';
 
 export const MIRROR_NAME = 'fams-ops-mirror';
 
@@ -42,7 +43,7 @@ export function withoutMirrorAccess(state: CredentialsAndAcls, resolved: Recorde
   const { credentials, acls, otherAcls } = state;
   return {
     ...state,
-    credentials: credentials.filter(isOther),
+    credentials: credentials.filter((one) => one.user !== MIRROR_NAME || !hasOurScramSettings(one)),
     acls: acls.filter(isOther),
     otherAcls: otherAcls.filter((acl) => !belongsToMirror(acl, record)),
   };

@@ -3,10 +3,10 @@ import { formatList } from '../errors/format.js';
 import { groupBy } from '../model/collections.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import type { Acl, ManagedAcl, AclResourceType, ScramCredential, CredentialsAndAcls } from '../model/acls.js';
-import { SCRAM_SETTINGS } from './credentials.js';
-import { isComponentUser, componentUsers } from './component-users.js';
+import { hasOurScramSettings } from './credentials.js';
+import { isComponentUser, componentUsers, SUBJECT_PREFIX } from './component-users.js';
 import { requiredAclsOf, subtractAcls } from './acls.js';
-import { withoutMirrorAccess } from './mirror.js';
+import { MIRROR_WRITER, withoutMirrorAccess } from './mirror.js';
 
 /** ACLs that differ only in their operation. One kafka-acls.sh command removes exactly these. */
 export interface AclWithOperations extends Omit<Acl, 'operation'> {
@@ -42,11 +42,8 @@ export function findUnmanagedPrincipals(
     state.acls.filter(({ user }) => !managedUsers.has(user)),
     declared.flatMap(requiredAclsOf),
   );
-  const isManaged = ({ user, mechanism, iterations }: ScramCredential): boolean =>
-    managed.has(user) &&
-    !isComponentUser(user, target.specs) &&
-    mechanism === SCRAM_SETTINGS.mechanism &&
-    iterations === SCRAM_SETTINGS.iterations;
+  const isManaged = (credential: ScramCredential): boolean =>
+    managed.has(credential.user) && !credential.user.startsWith(SUBJECT_PREFIX) && hasOurScramSettings(credential);
   const acls = groupBy([...state.otherAcls, ...manualAcls.map(namedAclOf)], ({ principal }) => principal);
   const credentials = groupBy(
     state.credentials.filter((credential) => superUsers.includes(credential.user) || !isManaged(credential)),
@@ -77,13 +74,16 @@ interface RiskContext extends Pick<ResolvedCluster, 'cluster' | 'specs'> {
   readonly special: ReadonlySet<string>;
 }
 
+const isOurCertificate = (name: string, { specs, managed }: RiskContext): boolean =>
+  isComponentUser(name, specs) || (name.startsWith(SUBJECT_PREFIX) && managed.has(name)) || `${USER}${name}` === MIRROR_WRITER;
+
 function riskOf({ principal, credentials, acls }: Omit<UnmanagedPrincipal, 'risk'>, context: RiskContext): UnmanagedPrincipal['risk'] {
   const name = principal.startsWith(USER) ? principal.slice(USER.length) : '';
   // A SCRAM user named like a certificate's subject gets the same Kafka principal, and so the same permissions.
   if (credentials.length > 0 && context.superUsers.includes(name))
     return { status: 'crit', reason: 'this is the name of a super user, so its password bypasses all ACLs' };
-  if (credentials.length > 0 && isComponentUser(name, context.specs))
-    return { status: 'warn', reason: `authenticating with it grants the permissions of the ${name.replace('CN=', '')}` };
+  if (credentials.length > 0 && isOurCertificate(name, context))
+    return { status: 'warn', reason: "this is the name of a certificate, so its password has that certificate's permissions" };
   // With only a plaintext listener, every client is already a super user, so an Allow ACL grants nothing extra.
   if (context.cluster.access === 'open' && acls.every(({ permission }) => permission === 'Allow')) return null;
   if (principal === WILDCARD && acls.length > 0) return { status: 'warn', reason: 'a wildcard ACL applies to every user' };

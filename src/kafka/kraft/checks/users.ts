@@ -28,7 +28,7 @@ export const kafkaUsers = check({
     'A user that was removed from the inventory but can still authenticate is also a ' +
     'warning. ACLs and SCRAM credentials that fams-ops did not create are reported by principal, with the command that removes them; ' +
     'fams-ops never deletes them itself. A credential with the name of a super user is critical. An ACL for User:*, a deny or ' +
-    'per-host ACL for a user in the inventory, and a credential with the name of the producer or the calculator are warnings. ' +
+    'per-host ACL for a user in the inventory, and a credential with the certificate name of a streaming job, a Connect worker or a connector are warnings. ' +
     'Anything else, such as a user that you manage manually, is a note and does not affect the exit code.',
   judge: ({ users: state }, resolved) => {
     const { cluster } = resolved;

@@ -1,12 +1,13 @@
 // kafka.users: missing and extra ACLs, removed users, and unmanaged ACLs and credentials.
 import { describe, expect, it } from 'vitest';
 import { SCRAM_SETTINGS } from '../../../../../src/cluster/credentials.js';
-import { superUsersOf } from '../../../../../src/cluster/unmanaged-access.js';
+import { findUnmanagedPrincipals, superUsersOf } from '../../../../../src/cluster/unmanaged-access.js';
 import { EMPTY_SECURITY_STATE, requiredAclsOf } from '../../../../../src/cluster/acls.js';
 import { kafkaUsers } from '../../../../../src/kafka/kraft/checks/users.js';
 import { usersAndAclsSource as usersSource } from '../../../../../src/kafka/live/sources.js';
 import { clusterEvidenceEntry, buildCheckEvidence } from '../../../../../src/evidence/evidence.js';
 import type { ClientAccessMode, KafkaUser } from '../../../../../src/model/cluster.js';
+import type { MirrorRecord } from '../../../../../src/model/mirror.js';
 import type { ReadResult } from '../../../../../src/model/read-result.js';
 import type { Acl, ClientQuota, ManagedAcl, ScramCredential, CredentialsAndAcls } from '../../../../../src/model/acls.js';
 import { evaluateChecks } from '../../../../../src/verify/judge.js';
@@ -138,6 +139,25 @@ describe('kafka.users with unmanaged ACLs and credentials', () => {
     expect(heads(withCredential('ANONYMOUS'), 'both')).toEqual(['crit User:ANONYMOUS']);
     expect(heads(withCredential('ANONYMOUS'))).toEqual(['ok User:ANONYMOUS']);
     expect(heads({ ...withCredential('CN=producer'), managedUsers: ['shop', 'CN=producer'] })).toEqual(['warn User:CN=producer']);
+  });
+
+  it.each([SCRAM_SETTINGS.iterations, 4096])('warns of a credential with the name of a connector and %d iterations', (iterations) => {
+    const name = 'CN=connector-orders-db';
+    expect(unmanaged({ ...withCredential(name, { iterations }), managedUsers: ['shop', name] })).toEqual([
+      [`warn User:${name}`, expect.stringContaining("has that certificate's permissions"), expect.stringContaining('--delete-config')],
+    ]);
+  });
+
+  it("reports every credential with a name of the mirror, except the mirror's own password", () => {
+    const peer = { name: 'east', clusterId: 'id', inventory: 'east.yaml' };
+    const record: MirrorRecord = { role: 'standby', epoch: 1, phase: null, peer, topics: [], denied: [], takeover: [] };
+    const found = (...given: Parameters<typeof credential>) =>
+      findUnmanagedPrincipals({ ...base, mirror: { record, revision: 1, outdated: [] } }, { ...HEALTHY, ...withCredential(...given) }).map(
+        ({ principal, risk }) => [principal, risk?.status],
+      );
+    expect(found('fams-ops-mirror')).toEqual([]);
+    expect(found('fams-ops-mirror', { mechanism: 'SCRAM-SHA-256' })).toEqual([['User:fams-ops-mirror', undefined]]);
+    expect(found('CN=connector-fams-ops-mirror')).toEqual([['User:CN=connector-fams-ops-mirror', 'warn']]);
   });
 
   it.each(['closed', 'both', 'open'] as const)('uses the same super users as server.properties with access: %s', (access) => {
