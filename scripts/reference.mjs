@@ -35,6 +35,9 @@ These are the keys that the [inventory](inventory.md) accepts under \`config:\`.
 - Values are written as typed, except that booleans become lowercase and lists are joined with commas.
 - fams-ops overrides some upstream defaults: see [configuration.md](configuration.md). \`fams-ops render\` shows the resulting files.`;
 
+const CONNECT_NOTE =
+  'Set these under `connect.config`. Keys that start with `producer.`, `consumer.`, `admin.`, `key.converter.`, `value.converter.` or `header.converter.` are accepted too, except for TLS and SASL settings.';
+
 /** Returns the text of each page by its path in the repository. */
 export async function referencePages({ schema, generations, specsFor }) {
   const newestFirst = generations.toReversed().map(({ name, versions, supported, releaseOf }) => {
@@ -164,7 +167,7 @@ function range(...bounds) {
 function configsPage(generations) {
   const sections = generations.flatMap((generation) => {
     const { title, release, topicKeys } = generation;
-    const [broker, controller, zookeeper, spark] = ['kafka', 'controller', 'zookeeper', 'spark'].map(
+    const [broker, controller, zookeeper, connect, spark] = ['kafka', 'controller', 'zookeeper', 'connect', 'spark'].map(
       (name) => specsIn(name, generation)[0]?.keys,
     );
     // Only KRaft releases come with ConfigDef entries.
@@ -175,6 +178,7 @@ function configsPage(generations) {
         : configSection(`${title} broker and controller configs`, kraftNote(broker, controller), broker, defs.server),
       configSection(`${title} topic configs`, 'Set these under `config` in an entry of `topics`.', topicKeys, defs.topic),
       ...(zookeeper === undefined ? [] : [configSection('ZooKeeper configs', 'Set these under `zookeeper.config`.', zookeeper)]),
+      ...(connect === undefined ? [] : [configSection('Kafka Connect worker configs', CONNECT_NOTE, connect)]),
       configSection(
         `Spark ${release.sparkVersion} configs`,
         `For the masters and workers of a ${title} cluster. Set these under \`spark.config\`.`,
