@@ -74,6 +74,18 @@ describeCluster('a standby cluster', { hosts: 2, generation: KAFKA_4, deploy: 'n
     for (const { fams } of [east, west]) expect((await fams.succeed('provision')).result.changes).toBe(0);
   });
 
+  it("replaces the mirror's password, and goes on copying", async () => {
+    const removal = manual('exec -i west.yaml -- rm -f .fams-ops/west/conf/connect-secrets/fams-ops-mirror@password@1');
+    const password = async (): Promise<string> => (await bed.user(west.host, ['cat', removal.at(-1) ?? ''])).stdout;
+    const old = await password();
+    await west.fams.succeed(...removal);
+    await west.fams.succeed('provision');
+    expect([old, await password()]).toEqual([expect.stringMatching(/^\S{32}$/), expect.not.stringContaining(old)]);
+    await produce(east, 20);
+    await expectEqualLogs();
+    await west.fams.succeed('verify', '--only', 'mirror,kafka.users');
+  });
+
   it('returns to the old primary with --abort', async () => {
     for (const [group, count] of Object.entries(GROUPS)) await consume(east, group, count);
     await west.fams.killAt(/Stopping the mirror/, 'failover', '--yes');
