@@ -21,6 +21,8 @@ const MOVED_ROLES = [['spark-worker'], ['spark-worker'], ['spark-master', 'spark
 /** With these roles, no executor runs on the driver's host. */
 const SEPARATE_DRIVER_ROLES = [['spark-worker'], ['spark-worker'], ['spark-master', 'producer', 'calculator']];
 const FROZEN_MS = 20_000;
+/** How long a broker is frozen before its host loses power: several intervals of the producer. */
+const UNANSWERED_MS = 1000;
 const RECOVERY_MS = 120_000;
 /** The producer generates stays of at most 10 minutes. Fed records have longer stays, so the two can be told apart. */
 const FED = 20_000;
@@ -54,8 +56,8 @@ describeGenerations('kills under load', options, ({ bed, generation, fams, fault
 
   afterEach(async ({ task }) => {
     if (task.result?.state !== 'fail') return;
-    const { stdout } = await bed.operator(fams.textArgv('logs', 'calculator', '--lines', '80'), { timeoutMs: 120_000 });
-    stream.told.push(stdout);
+    for (const job of ['calculator', 'producer'])
+      stream.told.push((await bed.operator(fams.textArgv('logs', job, '--lines', '80'), { timeoutMs: 120_000 })).stdout);
   });
 
   const kill = (host: number, component: Parameters<Faults['signal']>[1]) => () => faults.signal(host, component, 'KILL');
@@ -147,7 +149,12 @@ describeGenerations('kills under load', options, ({ bed, generation, fams, fault
 
   it("fails over when the driver's host loses power, and that host returns as a standby", async () => {
     const owner = await stream.owner();
-    await stream.disturbed(`power off of the driver's host (host ${owner})`, () => bed.kill(owner));
+    await stream.disturbed(`power off of the driver's host (host ${owner})`, async () => {
+      // The host then receives requests that it never answers, and no TCP retransmission tells the producer that it has rebooted.
+      await faults.signal(owner, 'kafka', 'STOP');
+      await sleep(UNANSWERED_MS);
+      await bed.kill(owner);
+    });
     await bed.boot(owner);
     await fams.succeed('start');
     await waitUntil(

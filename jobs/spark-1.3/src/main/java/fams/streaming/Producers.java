@@ -24,6 +24,9 @@ final class Producers {
     properties.put("key.serializer", ByteArraySerializer.class.getName());
     properties.put("value.serializer", ByteArraySerializer.class.getName());
     properties.putAll(overrides);
-    return new KafkaProducer<>(properties);
+    Object requestTimeoutMs = properties.remove("request.timeout.ms");
+    KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(properties);
+    if (requestTimeoutMs != null) RequestTimeout.install(producer, Long.parseLong(requestTimeoutMs.toString()));
+    return producer;
   }
 }

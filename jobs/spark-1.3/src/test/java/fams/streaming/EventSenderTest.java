@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.Node;
@@ -31,6 +32,7 @@ public class EventSenderTest {
   /** More than the producer's retries. */
   private static final int REJECTIONS = 150;
   private final AtomicInteger rejected = new AtomicInteger();
+  private final AtomicInteger toIgnore = new AtomicInteger();
 
   @Test(timeout = 120_000)
   public void trafficOnAnotherPartitionDoesNotUseUpTheRetries() throws Exception {
@@ -40,6 +42,22 @@ public class EventSenderTest {
       while (rejected.get() < REJECTIONS) sender.send(new byte[1000]);
       sender.close(60_000);
       assertEquals("sent " + sender.sent() + ", acknowledged " + sender.sent() + ", failed 0", sender.counts());
+    }
+  }
+
+  /** The connection stays open, as it does for the client when the broker's host loses power. */
+  @Test(timeout = 120_000)
+  public void aRequestWithoutAResponseIsSentAgainOnANewConnection() throws Exception {
+    rejected.set(REJECTIONS);
+    toIgnore.set(2);
+    try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      BrokerList.THREADS.execute(() -> serve(server));
+      Properties overrides = new Properties();
+      overrides.put("request.timeout.ms", "1000");
+      EventSender sender = new EventSender(Producers.create("127.0.0.1:" + server.getLocalPort(), overrides), TOPIC);
+      for (int i = 0; i < 100; i++) sender.send(new byte[1000]);
+      sender.close(30_000);
+      assertEquals("sent 100, acknowledged 100, failed 0", sender.counts());
     }
   }
 
@@ -61,6 +79,7 @@ public class EventSenderTest {
         ByteBuffer request = ByteBuffer.allocate(in.readInt());
         in.readFully(request.array());
         RequestHeader header = RequestHeader.parse(request);
+        if (header.apiKey() == ApiKeys.PRODUCE.id && toIgnore.getAndDecrement() > 0) continue;
         AbstractRequestResponse body = header.apiKey() == ApiKeys.METADATA.id ? metadata(client.getLocalPort()) : produce(request);
         ByteBuffer response = ByteBuffer.allocate(8 + body.sizeOf()).putInt(4 + body.sizeOf()).putInt(header.correlationId());
         body.writeTo(response);
