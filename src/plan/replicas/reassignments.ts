@@ -1,4 +1,5 @@
 // Plans and batches the partition reassignments for drain, rebalance and replication factor changes.
+import { PROBE_TOPIC } from '../../cluster/probe-topic.js';
 import { maxReplicasPerRack, NO_RACKS, replicasInRackOf, type BrokerRacks } from '../../cluster/racks.js';
 import { AppError } from '../../errors/app-error.js';
 import { pluralize, formatList } from '../../errors/format.js';
@@ -28,7 +29,9 @@ export function planReassignments(
   balance: boolean,
   racks: BrokerRacks = NO_RACKS,
 ): ReassignmentPlan {
-  const placement = new ReplicaPlacement(partitions, brokers, racks);
+  // A run writes to the probe topic before each batch. If that size counted, a second run on a nearly empty cluster would move replicas.
+  const weighted = partitions.map((partition) => (partition.topic === PROBE_TOPIC ? { ...partition, bytes: 0 } : partition));
+  const placement = new ReplicaPlacement(weighted, brokers, racks);
   const stuck = evacuateBrokers(placement);
   const [first] = stuck;
   if (first !== undefined)
@@ -45,7 +48,7 @@ export function planReassignments(
     balanceWithinRackSpread(placement);
   } else if (balance) balanceWithoutRacks(placement);
   balanceLeaders(placement);
-  if (balance) minBytes = Math.max(minBytes, minBytesToBalance(partitions, placement));
+  if (balance) minBytes = Math.max(minBytes, minBytesToBalance(weighted, placement));
   return { moves: diffAssignments(partitions, placement.partitions), minBytes };
 }
 

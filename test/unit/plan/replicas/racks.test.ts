@@ -1,7 +1,8 @@
 // Rack-aware reassignment plans and replica assignment on Kafka 0.8, judged by a brute-force definition of the best spread.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { BrokerRacks } from '../../../../src/cluster/racks.js';
+import { PROBE_TOPIC } from '../../../../src/cluster/probe-topic.js';
+import { NO_RACKS, type BrokerRacks } from '../../../../src/cluster/racks.js';
 import { assignReplicas, partitionRange } from '../../../../src/kafka/zk/admin/replica-assignment.js';
 import type { Reassignment, ReplicaAssignment } from '../../../../src/model/plan/replicas.js';
 import { planReassignments, planReplicationFactor } from '../../../../src/plan/replicas/reassignments.js';
@@ -66,6 +67,24 @@ describe('rebalance with racks', () => {
         for (const [i, { replicas }] of after.entries()) expectBestSpread(replicas, before[i]?.replicas.length ?? 0, racks);
         expect(copied(moves)).toBeGreaterThanOrEqual(minBytes);
         expect(rebalance(after, racks).moves).toEqual([]);
+      }),
+      RUNS,
+    );
+  });
+
+  it('moves nothing in a second run on a nearly empty cluster, although the first wrote to the probe topic', () => {
+    const withProbe = (partitions: readonly ReplicaAssignment[], bytes: number): readonly ReplicaAssignment[] =>
+      partitions.map((one) => (one.partition < 3 ? { ...one, topic: PROBE_TOPIC, bytes } : one));
+    fc.assert(
+      fc.property(clusters, fc.boolean(), fc.nat(500), ({ racks, before }, withRacks, written) => {
+        const plan = (partitions: readonly ReplicaAssignment[]) =>
+          planReassignments(partitions, [...racks.keys()], true, withRacks ? racks : NO_RACKS);
+        const small = before.map((one) => ({ ...one, bytes: one.bytes / MB }));
+        const { moves, minBytes } = plan(withProbe(small, 76));
+        for (const { from, to, bytes } of moves.filter(({ topic }) => topic === PROBE_TOPIC))
+          expect(bytes).toBe(76 * to.filter((id) => !from.includes(id)).length);
+        expect(copied(moves)).toBeGreaterThanOrEqual(minBytes);
+        expect(plan(withProbe(apply(small, moves), 76 + written)).moves).toEqual([]);
       }),
       RUNS,
     );
