@@ -10,8 +10,12 @@ import { waitUntil } from '../support/wait-until.js';
 /** The article's producer sends 0 to 50 records every 5 s, or 17,280 times a day. At 7 ms, a day takes two minutes. */
 const EVERY = '7ms';
 const DAY_RECORDS = 17_280 * 25;
+/** Applies once the topic holds a day: each attempt recounts the topic, and at the full rate a busy machine falls ever further behind. */
+const SLOW_EVERY = '100ms';
 /** Seconds between the launch and midnight in the chosen time zone. Longer values are tried if midnight comes too soon. */
 const LEADS_S = [75, 150, 300];
+/** Leaves room for all three attempts. */
+const TEST_OPTIONS = { timeout: 1_200_000 };
 
 const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
   hosts: 1,
@@ -32,6 +36,8 @@ describeGenerations('midnight', options, ({ bed, generation, fams, faults, strea
   const documents = async (): Promise<readonly RankingDocument[]> =>
     (await stream.kcat.consume(LIST)).map((line) => JSON.parse(line) as RankingDocument);
 
+  const recordCount = async (): Promise<number> => (await stream.ends()).reduce((sum, one) => sum + one, 0);
+
   /** Makes the calculator recount the whole topic, because earlier counts used the days of other time zones. */
   async function resetCounts(): Promise<void> {
     await fams.succeed('launch', '--stop', 'calculator');
@@ -42,8 +48,9 @@ describeGenerations('midnight', options, ({ bed, generation, fams, faults, strea
   async function launchBeforeMidnight(): Promise<{ readonly at: number; readonly day: string; readonly epoch: number }> {
     for (const lead of LEADS_S) {
       await resetCounts();
+      const every = (await recordCount()) < DAY_RECORDS ? EVERY : SLOW_EVERY;
       const { zone, at } = midnightIn(lead);
-      await fams.writeInventory({ streaming: { calculator: { zone } } });
+      await fams.writeInventory({ streaming: { producer: { every }, calculator: { zone } } });
       await stream.relaunch();
       const { day, epoch } = await stream.caughtUp();
       if (Date.now() < at - 10_000) return { at, day, epoch };
@@ -72,11 +79,11 @@ describeGenerations('midnight', options, ({ bed, generation, fams, faults, strea
     );
   }
 
-  it('rolls over to the next day after a full day of load', async () => {
+  it('rolls over to the next day after a full day of load', TEST_OPTIONS, async () => {
     const { day, epoch } = await launchBeforeMidnight();
     stream.told.push(`no faults, from ${day}:`);
     await waitUntil('a full day of load', 300_000, async () => {
-      const sent = (await stream.ends()).reduce((sum, one) => sum + one, 0);
+      const sent = await recordCount();
       return sent >= DAY_RECORDS || `${sent} of ${DAY_RECORDS} records`;
     });
     await stream.listOf(
@@ -86,7 +93,7 @@ describeGenerations('midnight', options, ({ bed, generation, fams, faults, strea
     expectContiguous(await days(epoch));
   });
 
-  it('counts the backlog for the new day if the driver was down at midnight', async () => {
+  it('counts the backlog for the new day if the driver was down at midnight', TEST_OPTIONS, async () => {
     const { at, day, epoch } = await launchBeforeMidnight();
     stream.told.push(`driver down at midnight, from ${day}:`);
     await waitUntil('the moment before midnight', 400_000, () => Promise.resolve(Date.now() > at - 4000 || `${at - Date.now()} ms to go`));
