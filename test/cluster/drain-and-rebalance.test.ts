@@ -4,6 +4,7 @@ import { beforeAll, expect, it } from 'vitest';
 import type { ReassignResult } from '../../src/flows/reconcile/reassignment.js';
 import { describeCluster } from '../support/cluster-fixture.js';
 import { describeRun, type CliRun } from '../support/fams.js';
+import { inSyncReplicas } from '../support/in-sync-replicas.js';
 import type { TestInventory } from '../support/inventory.js';
 import type { KcatTopic } from '../support/kcat.js';
 
@@ -33,7 +34,7 @@ const withHosts = (...hosts: readonly number[]): TestInventory => ({
 });
 const inventory = { ...withHosts(1, 2, 3, 4), topics: [{ name: TOPIC, partitions: PARTITIONS, replicationFactor: 3 }] };
 
-describeCluster('partition reassignment', { hosts: 5, inventory }, ({ bed, fams, kcat, kcatOn }) => {
+describeCluster('partition reassignment', { hosts: 5, inventory }, ({ bed, fams, faults, kcat, kcatOn }) => {
   /** Includes all topics, because the small internal ones take part in the balancing. */
   const partitions = async (): Promise<readonly Partition[]> => (await kcatOn(1, 2).metadata()).topics.flatMap((topic) => topic.partitions);
 
@@ -100,7 +101,8 @@ describeCluster('partition reassignment', { hosts: 5, inventory }, ({ bed, fams,
       await fams.succeed(...drain);
     });
     const now = await partitions();
-    expect(now.every(({ replicas, isrs }) => replicas.length === 3 && isrs.length === 3)).toBe(true);
+    expect(now.filter(({ replicas }) => replicas.length !== 3)).toEqual([]);
+    expect((await inSyncReplicas(faults, 1)).map(({ isr }) => isr.length)).toEqual(now.map(() => 3));
     expect(now.flatMap(({ replicas }) => replicas.map(({ id }) => id))).not.toContain(ID_OF_4);
     const { replicas, leaders } = distribution(now);
     expect(leaders).toEqual(expected.leaders);

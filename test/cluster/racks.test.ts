@@ -2,6 +2,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import type { InventoryTopicEntry } from '../../src/inventory/schema/schema.js';
 import { describeGenerations } from '../support/cluster-fixture.js';
+import { inSyncReplicas } from '../support/in-sync-replicas.js';
 import { waitUntil } from '../support/wait-until.js';
 
 const HOSTS = [1, 2, 3, 4];
@@ -10,7 +11,7 @@ const rackOf = (host: number): string => 'abca'.charAt(host - 1);
 const ORDERS = { name: 'orders', partitions: 12, replicationFactor: 3 };
 const records = (prefix: string): readonly string[] => Array.from({ length: 240 }, (_, i) => `${prefix}-${i}`);
 
-describeGenerations('racks', { hosts: HOSTS.length, deploy: 'nothing' }, ({ bed, generation, fams, kcatOn }) => {
+describeGenerations('racks', { hosts: HOSTS.length, deploy: 'nothing' }, ({ bed, generation, fams, faults, kcatOn }) => {
   /** Bootstraps from racks b and c, which stay up. */
   const kcat = kcatOn(2, 3);
 
@@ -96,8 +97,9 @@ describeGenerations('racks', { hosts: HOSTS.length, deploy: 'nothing' }, ({ bed,
       const { brokers, topics } = await kcat.metadata();
       const partitions = topics.find(({ topic }) => topic === 'orders')?.partitions ?? [];
       const isUp = (id: number): boolean => brokers.some((broker) => broker.id === id);
-      const settled = partitions.filter(({ leader, isrs }) => isUp(leader) && isrs.filter(({ id }) => isUp(id)).length === 2);
-      return (brokers.length === 2 && settled.length === 16) || JSON.stringify({ brokers, partitions });
+      if (brokers.length !== 2 || !partitions.every(({ leader }) => isUp(leader))) return JSON.stringify({ brokers, partitions });
+      const isrs = (await inSyncReplicas(faults, 2)).filter(({ topic }) => topic === 'orders').map(({ isr }) => isr);
+      return isrs.filter((isr) => isr.filter(isUp).length === 2).length === 16 || JSON.stringify({ brokers, isrs });
     });
     // On Kafka 0.8, writes block until the followers' connections to the lost leaders have timed out.
     await waitUntil('an acknowledged write', 180_000, () => kcat.produce('orders', records('after')).then(() => true));

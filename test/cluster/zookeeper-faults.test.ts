@@ -5,6 +5,7 @@ import type { WatchResult } from '../../src/flows/watch.js';
 import { describeCluster } from '../support/cluster-fixture.js';
 import type { CliRun } from '../support/fams.js';
 import { waitForVerdict } from '../support/fault-table.js';
+import { inSyncReplicas } from '../support/in-sync-replicas.js';
 import { VerifyWatch } from '../support/verify-watch.js';
 import { ZOOKEEPER_FAULTS, PROBE, TOPIC } from '../support/zookeeper-faults.js';
 import { violations, type Schema } from '../unit/views/json-schema.js';
@@ -42,7 +43,7 @@ describeCluster('verify on Kafka 0.8', { hosts: 3, disk: '900m', inventory }, ({
     expect(await faults.zookeeper(1, 'ls', '/consumers')).toMatch(/^\[\]$/m);
   });
 
-  it('reports the same brokers, leaders, ISRs and offsets as kcat', async () => {
+  it('reports the same brokers, leaders, ISRs and offsets as kcat and kafka-topics.sh', async () => {
     await kcat.produce(
       TOPIC,
       Array.from({ length: 100 }, (_, i) => `page${i}|1|0.5|1`),
@@ -66,7 +67,8 @@ describeCluster('verify on Kafka 0.8', { hosts: 3, disk: '900m', inventory }, ({
         topics.flatMap(({ topic, partitions }) => partitions.map((one) => `${topic} ${one.partition} ${valueOf(one)}`)).toSorted();
       expect(read('kafka_broker_info')).toEqual(brokers.map(({ id, name }) => `${id} ${name} 1`).toSorted());
       expect(read('kafka_topic_partition_leader')).toEqual(each(({ leader }) => leader));
-      expect(read('kafka_topic_partition_in_sync_replica')).toEqual(each(({ isrs }) => isrs.length));
+      const isrSizes = (await inSyncReplicas(faults, 1)).map(({ topic, partition, isr }) => `${topic} ${partition} ${isr.length}`);
+      expect(read('kafka_topic_partition_in_sync_replica')).toEqual(isrSizes.toSorted());
       expect(read('kafka_topic_partition_replicas')).toEqual(each(({ replicas }) => replicas.length));
       expect(read('kafka_topic_partition_current_offset')).toEqual(newest.map((end, i) => `${TOPIC} ${i} ${end}`));
       expect(total(newest)).toBeGreaterThan(0);
