@@ -4,23 +4,16 @@ import { formatList } from '../errors/format.js';
 import { nearestName } from '../errors/nearest.js';
 import type { Cluster, InventoryProblem } from '../model/cluster.js';
 import type { ConfigValidation, Connector, ConnectorConfig, DeployedConnector } from '../model/connect.js';
-
-const MIRROR_CONNECTORS = ['Source', 'Checkpoint', 'Heartbeat'].map((kind) => `org.apache.kafka.connect.mirror.Mirror${kind}Connector`);
+import { BUILT_IN_CONNECTORS, isNameOf } from './plugins/registry.js';
 
 /** The keys whose values are plugin classes. */
 const CLASS_KEY = /^(connector\.class|(key|value|header)\.converter|(transforms|predicates)\.[^.]+\.type)$/;
-
-const simpleNameOf = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
-
-/** Connect also accepts the name without its package, and then without `Connector`. */
-const isNameOf = (typed: string, name: string): boolean =>
-  [name, simpleNameOf(name), simpleNameOf(name).replace(/Connector$/, '')].includes(typed);
 
 /** The keys that name a class of which it is certain that neither Connect nor a plugin has it. */
 const keysWithUnknownClass = (config: ConnectorConfig, classes: readonly string[]): readonly string[] =>
   Object.entries(config).flatMap(([key, value]) => {
     const mayBeBuiltIn = key !== 'connector.class' && (!value.includes('.') || value.startsWith('org.apache.kafka.'));
-    const isKnown = [...MIRROR_CONNECTORS, ...classes].some((name) => isNameOf(value.trim(), name));
+    const isKnown = [...BUILT_IN_CONNECTORS, ...classes].some((name) => isNameOf(value, name));
     return CLASS_KEY.test(key) && !mayBeBuiltIn && !isKnown ? [key] : [];
   });
 

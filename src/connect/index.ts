@@ -11,6 +11,7 @@ export {
   sinkGroupOf,
 } from './names.js';
 export { planConnectors, reportedTargetState } from './plan.js';
+export { packagingOf } from './plugins/registry.js';
 export { isSink, principalOf, userAclsOf } from './principals.js';
 export { rootCauseOf } from './root-cause.js';
 export { secretFilesOf } from './secret-files.js';

@@ -1,11 +1,11 @@
 // Compares the connectors in the inventory with those on the workers.
-import { isDeepStrictEqual } from 'node:util';
 import { AppError } from '../errors/app-error.js';
 import { formatList } from '../errors/format.js';
 import type { Cluster, HostName } from '../model/cluster.js';
-import type { Connector, ConnectorConfig, ConnectorTargetState, DeployedConnector } from '../model/connect.js';
+import type { Connector, ConnectorTargetState, DeployedConnector } from '../model/connect.js';
 import type { Action, ActionOfKind } from '../model/plan/action.js';
 import type { Stage } from '../model/plan/stage.js';
+import { abandonedResourceNotes, claimsOf, hasClaimOn } from './claims.js';
 import { changedKeys, formatConfigDiff, isManagedConnector, renderConnectorConfig } from './connector-config.js';
 import { isMirrorConnector } from './mirror/names.js';
 import { CONNECT, sinkGroupOf } from './names.js';
@@ -148,9 +148,9 @@ function planRemovals({
     })),
     notes: [
       ...undeclared.flatMap((one) => {
-        const slot = replicationSlotOf(one.config);
-        const heir = cluster.connect?.connectors.find(({ config }) => slot !== null && isDeepStrictEqual(replicationSlotOf(config), slot));
-        if (removed.includes(one.name)) return [leftBehindNote(one, heir === undefined ? (slot?.name ?? null) : null)];
+        const heirs = cluster.connect?.connectors ?? [];
+        if (removed.includes(one.name)) return [leftBehindNote(one), ...abandonedResourceNotes(one, heirs)];
+        const heir = heirs.find((other) => claimsOf(one).some((claim) => hasClaimOn(other, claim)));
         return heir === undefined ? [] : [`connector ${heir.name} copies nothing while connector ${one.name} holds their replication slot`];
       }),
       ...departed
@@ -165,16 +165,7 @@ function planRemovals({
   };
 }
 
-/** Null unless it is Debezium's PostgreSQL connector. */
-function replicationSlotOf(config: ConnectorConfig): { readonly server: string; readonly name: string } | null {
-  if (!/debezium.*Postgres/.test(config['connector.class'] ?? '')) return null;
-  return { server: `${config['database.hostname'] ?? ''}:${config['database.port'] ?? '5432'}`, name: config['slot.name'] ?? 'debezium' };
-}
-
-/** @param slot null if it has none, or a connector of the inventory uses it */
-function leftBehindNote(connector: DeployedConnector, slot: string | null): string {
-  const { name } = connector;
+function leftBehindNote(connector: DeployedConnector): string {
   const offsets = isSink(connector) ? `its consumer group ${sinkGroupOf(connector)}` : 'its topics and its offsets';
-  const slotNote = `. So does its replication slot, which makes PostgreSQL keep WAL until the disk is full. Drop it with SELECT pg_drop_replication_slot('${slot ?? ''}')`;
-  return `Removing connector ${name} leaves ${offsets}, so a new connector of that name continues where it stopped${slot === null ? '' : slotNote}`;
+  return `Removing connector ${connector.name} leaves ${offsets}, so a new connector of that name continues where it stopped`;
 }

@@ -3,6 +3,7 @@ import { SUBJECT_PREFIX } from '../cluster/component-users.js';
 import type { Cluster, KafkaUser } from '../model/cluster.js';
 import type { Connector } from '../model/connect.js';
 import { certificateNameOf, CONNECT_TOPICS, sinkGroupOf, WORKER_GROUP } from './names.js';
+import { profileOf } from './plugins/registry.js';
 
 type Acls = Omit<KafkaUser, 'name'>;
 
@@ -14,8 +15,11 @@ export const workerAcls = (): Acls => ({
 });
 
 /** ACLs are planned before a worker can be asked. Connect requires one of these keys of a sink, and few sources have them. */
-export const isSink = ({ config }: Pick<Connector, 'config'>): boolean =>
-  (config['topics'] ?? config['topics.regex']) !== undefined && !/Source\w*$/.test(config['connector.class'] ?? '');
+export function isSink({ config }: Pick<Connector, 'config'>): boolean {
+  const type = profileOf(config)?.type;
+  if (type !== undefined) return type === 'sink';
+  return (config['topics'] ?? config['topics.regex']) !== undefined && !/Source\w*$/.test(config['connector.class'] ?? '');
+}
 
 export const principalOf = (connector: string): string => `${SUBJECT_PREFIX}${certificateNameOf(connector)}`;
 

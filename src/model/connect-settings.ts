@@ -20,6 +20,13 @@ export interface PluginSource {
   /** `GROUP:ARTIFACT:VERSION[:TYPE[:CLASSIFIER]]`, a URL, or a path on the local machine. */
   readonly location: string;
   readonly sha256: string | null;
+  /** Applies to Maven coordinates that name no type. */
+  readonly packaging?: MavenPackaging;
+}
+
+export interface MavenPackaging {
+  readonly type: string;
+  readonly classifier: string;
 }
 
 export type ConnectorTargetState = 'running' | 'paused' | 'stopped';

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { AppError } from '../../errors/app-error.js';
 import { errorMessageOf } from '../../errors/reason.js';
+import type { PluginSource } from '../../model/connect.js';
 import { withTempDirectory } from '../cache.js';
 import { bundleMissingError } from '../errors.js';
 import type { BundleLockFile } from '../lock.js';
@@ -15,12 +16,10 @@ import { readProjectLock, writeProjectLock } from '../project-lock.js';
 /** The worker provides these. A second copy in a plugin breaks class loading. */
 const PROVIDED = ['kafka-clients', 'connect-api', 'connect-runtime'].map((name) => `org.apache.kafka:${name}`).concat('org.slf4j:*');
 
-/** Debezium publishes each connector as an archive with its drivers, which its POM leaves out. */
-function parseCoordinates(text: string): MavenCoordinates {
-  const [group = '', artifact = '', version = '', type, classifier] = text.split(':');
-  if (type === undefined && group === 'io.debezium' && artifact.startsWith('debezium-connector-'))
-    return { group, artifact, version, type: 'tar.gz', classifier: 'plugin' };
-  return { group, artifact, version, ...(type !== undefined && { type }), ...(classifier !== undefined && { classifier }) };
+function parseCoordinates({ location, packaging }: PluginSource): MavenCoordinates {
+  const [group = '', artifact = '', version = '', type, classifier] = location.split(':');
+  if (type === undefined) return { group, artifact, version, ...packaging };
+  return { group, artifact, version, type, ...(classifier !== undefined && { classifier }) };
 }
 
 const mavenOptions = (coordinates: string, options: ObtainBundleOptions): MavenOptions => ({
@@ -30,8 +29,8 @@ const mavenOptions = (coordinates: string, options: ObtainBundleOptions): MavenO
 });
 
 /** Null if there is no lock file yet and `offline` is set. @throws AppError BUNDLE_MISSING, or BUNDLE_REFUSED for an invalid lock file */
-export async function lockPlugin(text: string, lockDir: string, options: ObtainBundleOptions): Promise<BundleLockFile | null> {
-  const coordinates = parseCoordinates(text);
+export async function lockPlugin(source: PluginSource, lockDir: string, options: ObtainBundleOptions): Promise<BundleLockFile | null> {
+  const [text, coordinates] = [source.location, parseCoordinates(source)];
   const { version, type = 'jar' } = coordinates;
   const file = join(lockDir, `${text.replaceAll(':', '-')}.lock.json`);
   const existing = await readProjectLock(file, version);

@@ -83,7 +83,8 @@ async function readCached(archive: string): Promise<z.output<typeof cachedSchema
   }
 }
 
-async function pin({ kind, location, sha256 }: PluginSource, lockDir: string, options: ObtainBundleOptions): Promise<PinnedSource> {
+async function pin(source: PluginSource, lockDir: string, options: ObtainBundleOptions): Promise<PinnedSource> {
+  const { kind, location, sha256 } = source;
   const verified = async (path: string, name: string) => {
     const actual =
       sha256 === null ? null : (await hashFile(path, { todo: [`Correct the path in ${KEY}.`], signal: options.signal })).sha256;
@@ -105,7 +106,7 @@ async function pin({ kind, location, sha256 }: PluginSource, lockDir: string, op
     return { identity: JSON.stringify([stamps, sha256]), files: () => Promise.all(paths.map((path) => verified(path, path))) };
   }
   const { fetchPlugin, lockPlugin } = await import('./maven.js');
-  const lock = await lockPlugin(location, lockDir, options);
+  const lock = await lockPlugin(source, lockDir, options);
   if (lock === null) throw offlineError(location);
   return {
     identity: JSON.stringify(lock.jars.map((jar) => [jar.file, jar.sha256])),

@@ -1,6 +1,6 @@
 // Applies the defaults of `connect.plugins` and `connect.connectors`.
 import { basename } from 'node:path';
-import { DEFAULT_CONNECT_VERSION } from '../../connect/index.js';
+import { DEFAULT_CONNECT_VERSION, packagingOf } from '../../connect/index.js';
 import type { TextPosition } from '../../model/cluster.js';
 import type { Connector, ConnectSettings, PluginSource } from '../../model/connect.js';
 import type { ConnectSection } from '../schema/connect.js';
@@ -17,7 +17,10 @@ export function buildConnect(section: ConnectSection, yaml: YamlSource, resolveP
   const sourceOf = (entry: SourceEntry): PluginSource => {
     const { source, sha256 } = typeof entry === 'string' ? { source: entry, sha256: undefined } : entry;
     const kind = /^https?:/i.test(source) ? 'url' : MAVEN_COORDINATES.test(source) ? 'maven' : 'path';
-    return { kind, location: kind === 'path' ? resolvePath(source) : source, sha256: sha256?.toLowerCase() ?? null };
+    const [group = '', artifact = ''] = source.split(':');
+    const packaging = kind === 'maven' ? packagingOf(group, artifact) : undefined;
+    const location = kind === 'path' ? resolvePath(source) : source;
+    return { kind, location, sha256: sha256?.toLowerCase() ?? null, ...(packaging && { packaging }) };
   };
   return {
     version: section.version ?? DEFAULT_CONNECT_VERSION,

@@ -66,8 +66,10 @@ it('keeps every connector usable, and converges', async () => {
   expect(succeeded).toBeGreaterThan(150);
 });
 
-it('does not advise dropping the replication slot that a renamed connector uses', async () => {
-  const config = { 'connector.class': 'io.debezium.connector.postgresql.PostgresConnector', 'database.hostname': 'db.test' };
+const CLASS_NAMES = ['io.debezium.connector.postgresql.PostgresConnector', 'PostgresConnector', 'Postgres'];
+
+it.each(CLASS_NAMES)('advises dropping the replication slot of a removed %s, unless a renamed connector uses it', async (name) => {
+  const config = { 'connector.class': name, 'database.hostname': 'db.test' };
   const model = new ConnectModel();
   model.connectors.set('old', {
     config: renderConnectorConfig(connectorNamed('old', { config }), new Map(), resolvedWith([]).cluster),
