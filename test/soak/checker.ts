@@ -1,4 +1,4 @@
-// Compares what the clients observed with the log, and the log with its restored copy.
+// Compares what the clients observed with the log, and the log with its restored or mirrored copy.
 
 export interface NumberedRecord {
   readonly partition: number;
@@ -7,20 +7,22 @@ export interface NumberedRecord {
   readonly number: number;
 }
 
-/** For `committed`, `offset` is the next offset that the group will read. */
+/** For `committed`, `offset` is the next offset that the group will read. `blocked`: a failover refused the send, or only its retry. */
 export interface ClientEvent extends NumberedRecord {
-  readonly kind: 'acknowledged' | 'failed' | 'consumed' | 'committed';
+  readonly kind: 'acknowledged' | 'failed' | 'blocked' | 'consumed' | 'committed';
 }
 
 export const ANOMALIES = {
-  lost: 'acknowledged, but not at that offset of the log',
+  lost: 'acknowledged, but not at that place in the log',
   duplicated: 'in the log more than once',
   reordered: 'in the log after a record that was sent later',
   unexpected: 'in the log, but never sent',
   failed: 'rejected, or not acknowledged in time',
-  vanished: 'consumed, but not at that offset of the log',
+  vanished: 'consumed, but not at that place in the log',
   skipped: 'in the log, but never consumed',
   replayed: 'consumed again after the group had committed a later offset',
+  repeated: 'consumed again, although the group had committed it before the clients moved',
+  unmirrored: 'in this log, but not in that of the other cluster',
   unrestored: 'in the log, but not at that position of the restored topic',
   invented: 'in the restored topic, but not at that position of the log',
 } as const;
@@ -30,22 +32,57 @@ export interface Anomaly {
   readonly records: readonly NumberedRecord[];
 }
 
+/** What makes two records the same. Offsets differ between the clusters of a pair. */
+type KeyOf = (record: NumberedRecord) => string;
+const withOffset: KeyOf = ({ partition, offset, number }) => `${partition} ${offset} ${number}`;
+const withoutOffset: KeyOf = ({ partition, number }) => `${partition} ${number}`;
+
 /** @param events in the order in which they happened. @param log each partition in offset order */
-export function checkHistory(events: readonly ClientEvent[], log: readonly NumberedRecord[]): readonly Anomaly[] {
+export const checkHistory = (events: readonly ClientEvent[], log: readonly NumberedRecord[]): readonly Anomaly[] =>
+  nonEmpty([...compareWithLog(events, log, withOffset), { kind: 'replayed', records: consumedBelowCommit(events) }]);
+
+/** Checks one log of a pair. @param sessions the events of each start of the clients, on either cluster */
+export const checkMirroredLog = (
+  sessions: readonly (readonly ClientEvent[])[],
+  log: readonly NumberedRecord[],
+  otherLog: readonly NumberedRecord[],
+): readonly Anomaly[] =>
+  nonEmpty([
+    ...compareWithLog(sessions.flat(), log, withoutOffset),
+    { kind: 'unmirrored', records: without(log, otherLog, withoutOffset) },
+  ]);
+
+/** Checks that the group of a pair has read no record again after its commit, in the same session or in a later one. */
+export function checkMovedGroup(sessions: readonly (readonly ClientEvent[])[]): readonly Anomaly[] {
+  const committed = new Set<number>();
+  const repeated = sessions.flatMap((events) => {
+    const again = events.filter(({ kind, number }) => kind === 'consumed' && committed.has(number));
+    const ends = new Map(events.filter(({ kind }) => kind === 'committed').map(({ partition, offset }) => [partition, offset]));
+    for (const { kind, partition, offset, number } of events) {
+      if (kind === 'consumed' && offset < (ends.get(partition) ?? 0)) committed.add(number);
+    }
+    return again;
+  });
+  return nonEmpty([
+    { kind: 'replayed', records: sessions.flatMap(consumedBelowCommit) },
+    { kind: 'repeated', records: repeated },
+  ]);
+}
+
+function compareWithLog(events: readonly ClientEvent[], log: readonly NumberedRecord[], keyOf: KeyOf): readonly Anomaly[] {
   const ofKind = (kind: ClientEvent['kind']): readonly ClientEvent[] => events.filter((event) => event.kind === kind);
-  const sent = new Set([...ofKind('acknowledged'), ...ofKind('failed')].map(({ number }) => number));
+  const sent = new Set([...ofKind('acknowledged'), ...ofKind('failed'), ...ofKind('blocked')].map(({ number }) => number));
   const firstWithNumber = new Map(log.toReversed().map((record) => [record.number, record]));
   const firstCopies = log.filter((record) => firstWithNumber.get(record.number) === record);
-  return nonEmpty([
-    { kind: 'lost', records: without(ofKind('acknowledged'), log) },
+  return [
+    { kind: 'lost', records: without(ofKind('acknowledged'), log, keyOf) },
     { kind: 'duplicated', records: without(log, firstCopies) },
     { kind: 'reordered', records: outOfOrder(firstCopies) },
     { kind: 'unexpected', records: log.filter(({ number }) => !sent.has(number)) },
     { kind: 'failed', records: ofKind('failed') },
-    { kind: 'vanished', records: without(ofKind('consumed'), log) },
-    { kind: 'skipped', records: without(log, ofKind('consumed')) },
-    { kind: 'replayed', records: consumedBelowCommit(events) },
-  ]);
+    { kind: 'vanished', records: without(ofKind('consumed'), log, keyOf) },
+    { kind: 'skipped', records: without(log, ofKind('consumed'), keyOf) },
+  ];
 }
 
 /** A restore keeps the order of each partition, but not its offsets. */
@@ -64,8 +101,7 @@ export function describeAnomaly({ kind, records }: Anomaly): string {
 
 const nonEmpty = (anomalies: readonly Anomaly[]): readonly Anomaly[] => anomalies.filter(({ records }) => records.length > 0);
 
-function without(records: readonly NumberedRecord[], others: readonly NumberedRecord[]): readonly NumberedRecord[] {
-  const keyOf = ({ partition, offset, number }: NumberedRecord): string => `${partition} ${offset} ${number}`;
+function without(records: readonly NumberedRecord[], others: readonly NumberedRecord[], keyOf = withOffset): readonly NumberedRecord[] {
   const keys = new Set(others.map(keyOf));
   return records.filter((record) => !keys.has(keyOf(record)));
 }

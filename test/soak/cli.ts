@@ -1,6 +1,7 @@
 // Runs fams-ops against the soak's cluster, and keeps a transcript of all its output.
 import { once } from 'node:events';
 import { appendFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { createInterface } from 'node:readline';
 import { z } from 'zod';
 import type { RemedyCommand } from '../../src/model/check.js';
@@ -71,7 +72,7 @@ export class Cli {
   /** `ended` rejects if the command hangs, reports an internal error or prints no JSON, which no fault excuses. */
   start(args: readonly string[]): RunningCommand {
     const name = `fams-ops ${args.join(' ')}`;
-    this.record(`$ ${name}`);
+    this.record(`$ ${name} -i ${basename(this.fams.inventory)}`);
     const child = this.fams.spawn(...args);
     child.stdin.end();
     const lines: string[] = [];

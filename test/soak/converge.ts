@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { describeResult, hasSucceeded } from './cli.js';
-import type { SoakCluster } from './cluster.js';
 import { remediesOf, runRemedy } from './remedies.js';
+import type { Site } from './site.js';
 
 /** How long a command may keep failing while the cluster recovers. */
 const RECOVERY_MS = 300_000;
@@ -17,10 +17,10 @@ export type Log = (line: string) => void;
 
 export class Convergence {
   readonly remediesRun: string[] = [];
-  private readonly cluster: SoakCluster;
+  private readonly cluster: Site;
   private readonly log: Log;
 
-  constructor(cluster: SoakCluster, log: Log) {
+  constructor(cluster: Site, log: Log) {
     this.cluster = cluster;
     this.log = log;
   }

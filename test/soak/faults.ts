@@ -1,8 +1,7 @@
 // The faults of the soak. Each is planned from the seed alone.
 import type { Random } from '../world/random.js';
 import type { RunningCommand } from './cli.js';
-import type { SoakCluster } from './cluster.js';
-import { ALL_HOSTS, EXTRA_HOST } from './inventory.js';
+import type { Site } from './site.js';
 
 type Heal = () => Promise<unknown>;
 
@@ -11,10 +10,27 @@ export interface PlannedFault {
   /** How long the fault lasts. Kafka fences a broker after 9 s, and the cluster lock expires after 30 s. */
   readonly seconds: number;
   /** @returns what ends the fault, or null if its target does not exist at this moment */
-  readonly inject: (cluster: SoakCluster, command: RunningCommand) => Promise<Heal | null>;
+  readonly inject: (cluster: Site, command: RunningCommand) => Promise<Heal | null>;
 }
 
-type Fault = (host: number, random: Random) => PlannedFault;
+const SERVICE_PATTERNS = {
+  broker: '/*java * kafka.Kafka */server.properties*',
+  controller: '/*java * kafka.Kafka */controller.properties*',
+  worker: '/*java * fams.connect.Worker *',
+} as const;
+
+type Service = keyof typeof SERVICE_PATTERNS;
+
+export interface FaultTarget {
+  readonly host: number;
+  /** Those of the host. The earlier ones are hit more often. */
+  readonly services: readonly [Service, ...Service[]];
+  /** The hosts of its cluster, and those of the other cluster of a pair. */
+  readonly clusterHosts: readonly number[];
+  readonly peerHosts: readonly number[];
+}
+
+type Fault = (target: FaultTarget, random: Random) => PlannedFault;
 
 const NOTHING_TO_HEAL: Heal = () => Promise.resolve();
 
@@ -22,16 +38,15 @@ const NOTHING_TO_HEAL: Heal = () => Promise.resolve();
 const SIGNAL_MATCHING =
   'for p in /proc/[0-9]*; do [ "$p" = /proc/$$ ] || case $(tr "\\0" " " <"$p/cmdline" 2>/dev/null) in $2) kill -"$1" "${p#/proc/}" && echo "${p#/proc/}" ;; esac; done; true';
 
-async function signal({ hosts }: SoakCluster, host: number, name: 'KILL' | 'STOP' | 'CONT', pattern: string): Promise<boolean> {
+async function signal({ hosts }: Site, host: number, name: 'KILL' | 'STOP' | 'CONT', pattern: string): Promise<boolean> {
   return (await hosts.root(host, ['sh', '-c', SIGNAL_MATCHING, 'sh', name, pattern])) !== '';
 }
 
-function pickService(host: number, random: Random): { readonly name: string; readonly pattern: string } {
-  const isBroker = host === EXTRA_HOST || random.chance(0.6);
-  return { name: isBroker ? 'broker' : 'controller', pattern: `/*java * kafka.Kafka */${isBroker ? 'server' : 'controller'}.properties*` };
+function pickService([name, next, ...rest]: FaultTarget['services'], random: Random): { readonly name: Service; readonly pattern: string } {
+  return next === undefined || random.chance(0.6) ? { name, pattern: SERVICE_PATTERNS[name] } : pickService([next, ...rest], random);
 }
 
-const killOperator: Fault = (_host, random) => ({
+const killOperator: Fault = (_target, random) => ({
   title: 'kill -9 of fams-ops',
   seconds: random.pick([0, 0, 10]),
   inject: (_cluster, command) => {
@@ -41,14 +56,14 @@ const killOperator: Fault = (_host, random) => ({
   },
 });
 
-const cutSsh: Fault = (host) => ({
+const cutSsh: Fault = ({ host }) => ({
   title: `cut the SSH connection to host ${host}`,
   seconds: 0,
   inject: async (cluster) => ((await signal(cluster, host, 'KILL', 'sshd*: fams*')) ? NOTHING_TO_HEAL : null),
 });
 
-const killService: Fault = (host, random) => {
-  const { name, pattern } = pickService(host, random);
+const killService: Fault = ({ host, services }, random) => {
+  const { name, pattern } = pickService(services, random);
   return {
     title: `kill the ${name} on host ${host}`,
     seconds: 0,
@@ -56,8 +71,8 @@ const killService: Fault = (host, random) => {
   };
 };
 
-const freezeService: Fault = (host, random) => {
-  const { name, pattern } = pickService(host, random);
+const freezeService: Fault = ({ host, services }, random) => {
+  const { name, pattern } = pickService(services, random);
   return {
     title: `freeze the ${name} on host ${host}`,
     seconds: random.between(5, 40),
@@ -65,7 +80,7 @@ const freezeService: Fault = (host, random) => {
   };
 };
 
-const powerOff: Fault = (host, random) => ({
+const powerOff: Fault = ({ host }, random) => ({
   title: `power off host ${host}`,
   seconds: random.between(1, 40),
   inject: async ({ bed }) => {
@@ -74,9 +89,9 @@ const powerOff: Fault = (host, random) => ({
   },
 });
 
-/** Half of the time, all hosts lose power together. */
-const lateAddress: Fault = (host, random) => {
-  const affected = random.chance(0.5) ? ALL_HOSTS : [host];
+/** Half of the time, all hosts of the cluster lose power together. */
+const lateAddress: Fault = ({ host, clusterHosts }, random) => {
+  const affected = random.chance(0.5) ? clusterHosts : [host];
   return {
     title: `power cut of host ${affected.join(', ')} with a late address`,
     seconds: random.between(40, 70),
@@ -93,10 +108,10 @@ const lateAddress: Fault = (host, random) => {
   };
 };
 
-const partition: Fault = (host, random) => {
+const partition: Fault = ({ host, clusterHosts, peerHosts }, random) => {
   const seconds = random.between(5, 40);
-  const others = ALL_HOSTS.filter((other) => other !== host);
-  const peers = random.pick([null, others, others.slice(0, 1)]);
+  const others = clusterHosts.filter((other) => other !== host);
+  const peers = random.pick([null, others, others.slice(0, 1), ...(peerHosts.length === 0 ? [] : [peerHosts, peerHosts])]);
   if (peers === null) {
     const inject: PlannedFault['inject'] = async ({ bed }) => {
       await bed.cut(host);
@@ -113,7 +128,7 @@ const partition: Fault = (host, random) => {
   return { title: `partition host ${host} from ${peers.join(', ')}`, seconds, inject };
 };
 
-const fillDisk: Fault = (host, random) => ({
+const fillDisk: Fault = ({ host }, random) => ({
   title: `fill the disk of host ${host}`,
   seconds: random.between(5, 30),
   inject: async ({ bed }) => {

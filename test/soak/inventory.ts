@@ -41,6 +41,12 @@ export const initialState = (release: DesiredState['release'], hasExtraBroker: b
 
 export const hostsOf = (state: DesiredState): readonly [number, ...number[]] => (state.hasExtraBroker ? ALL_HOSTS : CONTROLLER_HOSTS);
 
+/** The faults are crashes, which host.service would report for 15 minutes. On a busy machine, clocks cannot be compared precisely. */
+export const VERIFY_LIMITS = {
+  'host.service': { warnRestarts: 1000, steadySeconds: 5 },
+  'host.clock': { warnMs: 5000, unknownMs: 60_000 },
+};
+
 const CONNECT = {
   heap: '160m',
   plugins: ['org.apache.kafka:connect-file:4.3.1'],
@@ -84,8 +90,7 @@ export function inventoryText(state: DesiredState, address: (host: number) => st
       { name: USER, write: [TOPIC], read: [`${TOPIC}*`] },
       { name: state.spareUser, read: [state.spareTopic], quota: { consume: '1MB' } },
     ],
-    // The faults are crashes, which host.service would report for 15 minutes. On a busy machine, clocks cannot be compared precisely.
-    verify: { 'host.service': { warnRestarts: 1000, steadySeconds: 5 }, 'host.clock': { warnMs: 5000, unknownMs: 60_000 } },
+    verify: VERIFY_LIMITS,
   };
   return stringify(inventory, { aliasDuplicateObjects: false });
 }

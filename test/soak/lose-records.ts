@@ -1,6 +1,7 @@
 // Destroys acknowledged records, to show that the checker notices.
 import { waitUntil } from '../support/wait-until.js';
 import { checkHistory, type Anomaly } from './checker.js';
+import { readLog } from './clients.js';
 import type { SoakCluster } from './cluster.js';
 import { hostsOf, TOPIC } from './inventory.js';
 import type { Soak } from './soak.js';
@@ -11,7 +12,7 @@ const TRUNCATE = 'for log in "$1"/*.log; do [ ! -e "$log" ] || truncate -s "$(($
 export async function checkAfterLoss(soak: Soak): Promise<readonly Anomaly[]> {
   soak.log('truncate partition 0 on all its replicas, and check again');
   await loseRecords(soak.cluster, hostsOf(soak.state));
-  return checkHistory(soak.clients.events, await soak.clients.readLog(TOPIC));
+  return checkHistory(soak.clients.events, await readLog(soak.cluster, TOPIC));
 }
 
 /** Cuts off the segments of partition 0 on all replicas and crashes their brokers, as a power cut does to data that is not yet on disk. */

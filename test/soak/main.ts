@@ -6,14 +6,18 @@ import { z } from 'zod';
 import { bedAvailable } from '../support/bed.js';
 import { describeAnomaly } from './checker.js';
 import { checkAfterLoss } from './lose-records.js';
+import { describeStep, type SoakRun } from './run.js';
 import { FAULT_NAMES, OPERATION_NAMES, scheduleOf } from './schedule.js';
-import { describeStep, Soak } from './soak.js';
+import { Soak } from './soak.js';
+import { PAIR_OPERATION_NAMES, pairStepsOf } from './standby/schedule.js';
+import { PairSoak } from './standby/soak.js';
 
 const HELP = `npm run soak -- [--seed N] [--minutes M]   runs random operations and faults on a Kafka 4 cluster (default: a random seed, 10 minutes)
   --steps N               stops after N steps
   --operations NAME,...   only these of: ${OPERATION_NAMES.join(', ')}
   --faults NAME,...       only these of: ${FAULT_NAMES.join(', ')}
   --connect               also runs two Kafka Connect workers with a sink
+  --standby               runs a primary and its standby instead, with these operations: ${PAIR_OPERATION_NAMES.join(', ')}
   --lose-records          then destroys records, to show that the checker fails
   --list                  prints the steps without running them`;
 
@@ -22,18 +26,22 @@ const print = (line: string): void => void process.stdout.write(`${line}\n`);
 const namesFrom = <T extends string>(names: readonly T[]): z.ZodType<readonly T[]> =>
   z.preprocess((list) => (typeof list === 'string' ? list.split(',') : names), z.array(z.enum(names)));
 
-const optionsSchema = z.object({
+const commonSchema = z.object({
   seed: z.coerce.number().int().nonnegative().default(randomInt(1_000_000)),
   minutes: z.coerce.number().positive().default(10),
   steps: z.coerce.number().int().nonnegative().optional(),
-  operations: namesFrom(OPERATION_NAMES),
   faults: namesFrom(FAULT_NAMES),
-  'lose-records': z.boolean().default(false),
-  connect: z.boolean().default(false),
   list: z.boolean().default(false),
   help: z.boolean().default(false),
 });
-type Options = z.infer<typeof optionsSchema>;
+const clusterSchema = commonSchema.extend({
+  standby: z.undefined().optional(),
+  operations: namesFrom(OPERATION_NAMES),
+  'lose-records': z.boolean().default(false),
+  connect: z.boolean().default(false),
+});
+const pairSchema = commonSchema.extend({ standby: z.literal(true), operations: namesFrom(PAIR_OPERATION_NAMES) }).strict();
+type Options = z.infer<typeof clusterSchema> | z.infer<typeof pairSchema>;
 
 function parseOptions(): Options | string {
   const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
@@ -46,12 +54,13 @@ function parseOptions(): Options | string {
         operations: text,
         faults: text,
         connect: flag,
+        standby: flag,
         'lose-records': flag,
         list: flag,
         help: flag,
       },
     });
-    return optionsSchema.parse({ operations: undefined, faults: undefined, ...values });
+    return (values.standby === true ? pairSchema : clusterSchema).parse({ operations: undefined, faults: undefined, ...values });
   } catch (error) {
     return error instanceof z.ZodError ? z.prettifyError(error) : String(error);
   }
@@ -65,7 +74,9 @@ function tally(names: readonly string[]): string {
 /** @returns whether the run passed */
 async function soakOnce(options: Options): Promise<boolean> {
   const reportDir = fileURLToPath(new URL(`../../reports/soak/seed-${options.seed}`, import.meta.url));
-  const soak = await Soak.boot({ ...options, reportDir, print });
+  const soak: SoakRun = await (options.standby
+    ? PairSoak.boot({ ...options, reportDir, print })
+    : Soak.boot({ ...options, reportDir, print }));
   const problems: string[] = [];
   const attempt = async (part: () => Promise<unknown>): Promise<void> => {
     try {
@@ -80,22 +91,23 @@ async function soakOnce(options: Options): Promise<boolean> {
   });
   // Also after a step has failed, because it may have lost records too.
   await attempt(async () => problems.push(...(await soak.check())));
-  if (options['lose-records']) await attempt(async () => problems.push(...(await checkAfterLoss(soak)).map(describeAnomaly)));
-  if (problems.length > 0) await attempt(() => soak.cluster.saveAllLogs());
+  if (soak instanceof Soak && 'lose-records' in options && options['lose-records'])
+    await attempt(async () => problems.push(...(await checkAfterLoss(soak)).map(describeAnomaly)));
+  if (problems.length > 0) await attempt(() => soak.saveAllLogs());
   await soak.stop();
 
   soak.log(`operations: ${tally(soak.history.map(({ step }) => step.operation.name))}`);
   soak.log(`faults: ${tally(soak.history.filter(({ isInjected }) => isInjected).map(({ step }) => step.fault.name))}`);
-  soak.log(`remedies: ${tally(soak.convergence.remediesRun)}`);
+  soak.log(`remedies: ${tally(soak.remediesRun)}`);
   for (const problem of problems) soak.log(`FAILED: ${problem}`);
   if (problems.length === 0) soak.log('passed');
   else {
     const only = (flag: string, chosen: readonly string[], all: readonly string[]): string =>
       chosen.join() === all.join() ? '' : ` --${flag} ${chosen.join()}`;
     const filters =
-      only('operations', options.operations, OPERATION_NAMES) +
+      only('operations', options.operations, options.standby ? PAIR_OPERATION_NAMES : OPERATION_NAMES) +
       only('faults', options.faults, FAULT_NAMES) +
-      (options.connect ? ' --connect' : '');
+      (options.standby ? ' --standby' : options.connect ? ' --connect' : '');
     print(
       `Logs: ${reportDir}\nRepeat: npm run soak -- --seed ${options.seed} --minutes ${2 * options.minutes} --steps ${soak.history.length}${filters}`,
     );
@@ -114,7 +126,7 @@ async function main(): Promise<number> {
     return 0;
   }
   if (options.list) {
-    const { steps } = scheduleOf(options);
+    const steps = options.standby ? pairStepsOf(options) : scheduleOf(options).steps;
     print(`seed ${options.seed}`);
     for (let number = 1; number <= (options.steps ?? 20); number++) print(`step ${number}: ${describeStep(steps.next().value)}`);
     return 0;

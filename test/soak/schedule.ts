@@ -1,7 +1,7 @@
 // The endless sequence of steps for a seed. It does not depend on anything that happens during the run.
 import { Random } from '../world/random.js';
-import { FAULTS, type PlannedFault } from './faults.js';
-import { hostsOf, initialState, RELEASES, type DesiredState } from './inventory.js';
+import { FAULTS, type FaultTarget, type PlannedFault } from './faults.js';
+import { ALL_HOSTS, EXTRA_HOST, hostsOf, initialState, RELEASES, type DesiredState } from './inventory.js';
 import { OPERATIONS, type PlannedOperation } from './operations.js';
 
 const MAX_DELAY_MS = 2000;
@@ -9,7 +9,7 @@ const MAX_DELAY_MS = 2000;
 export type OperationName = keyof typeof OPERATIONS;
 export type FaultName = keyof typeof FAULTS;
 
-const namesOf = <T extends object>(table: T): readonly (keyof T & string)[] =>
+export const namesOf = <T extends object>(table: T): readonly (keyof T & string)[] =>
   Object.keys(table).filter((name): name is keyof T & string => name in table);
 
 export const OPERATION_NAMES = namesOf(OPERATIONS);
@@ -60,23 +60,38 @@ function* stepsFrom(initial: DesiredState, random: Random, options: ScheduleOpti
   for (let number = 1; ; number++) {
     const [operationName, faultName] = [operationNames.next().value, faultNames.next().value];
     const operation = OPERATIONS[operationName](state, random, number);
-    const [first, ...rest] = operation.commands.flatMap((command) =>
-      Array.from({ length: command.lines }, (_, line) => ({ command, line })),
-    );
-    const { command, line } = random.pick([first ?? { command: operation.commands[0], line: 0 }, ...rest]);
-    const fault = FAULTS[faultName](random.pick(hostsOf(command.state)), random);
-    const moment = {
-      command: operation.commands.indexOf(command),
-      line,
-      delayMs: random.between(0, MAX_DELAY_MS),
-    };
+    const { command, line } = pickLine(operation.commands, random);
+    const fault = FAULTS[faultName](faultTarget(random.pick(hostsOf(command.state))), random);
+    const moment = momentAt(operation.commands.indexOf(command), line, random);
     state = operation.finalState ?? operation.commands.at(-1)?.state ?? state;
     yield { number, operation: { ...operation, name: operationName }, fault: { ...fault, name: faultName }, moment, state };
   }
 }
 
+const faultTarget = (host: number): FaultTarget => ({
+  host,
+  services: host === EXTRA_HOST ? ['broker'] : ['broker', 'controller'],
+  clusterHosts: ALL_HOSTS,
+  peerHosts: [],
+});
+
+/** Each progress line of the commands is equally likely. */
+export function pickLine<C extends { readonly lines: number }>(
+  commands: readonly [C, ...C[]],
+  random: Random,
+): { readonly command: C; readonly line: number } {
+  const [first, ...rest] = commands.flatMap((command) => Array.from({ length: command.lines }, (_, line) => ({ command, line })));
+  return random.pick([first ?? { command: commands[0], line: 0 }, ...rest]);
+}
+
+export const momentAt = (command: number, line: number, random: Random): Moment => ({
+  command,
+  line,
+  delayMs: random.between(0, MAX_DELAY_MS),
+});
+
 /** Yields every choice once before it repeats any, so that a short run has variety. */
-function* shuffledRounds<T>(choices: readonly T[], random: Random): Generator<T, never> {
+export function* shuffledRounds<T>(choices: readonly T[], random: Random): Generator<T, never> {
   for (;;) {
     const left = [...choices];
     while (left.length > 0) yield* left.splice(random.between(0, left.length - 1), 1);

@@ -1,31 +1,23 @@
-// A soak run: provisions the cluster, starts the clients, runs steps, and checks the outcome.
+// The soak of one cluster: provisions the cluster, starts the clients, runs steps, and checks the outcome.
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { checkHistory, checkRestore, describeAnomaly } from './checker.js';
-import { describeResult, hasSucceeded, type CommandResult } from './cli.js';
-import { Clients } from './clients.js';
+import { hasSucceeded } from './cli.js';
+import { Clients, readLog } from './clients.js';
 import { SoakCluster } from './cluster.js';
-import { Convergence, type Log } from './converge.js';
+import { Convergence } from './converge.js';
 import { hostsOf, TOPIC, USER, type DesiredState } from './inventory.js';
 import { issuePassword, type Command } from './operations.js';
+import { SoakRun, type RunOptions } from './run.js';
 import { scheduleOf, type Schedule, type ScheduleOptions, type Step } from './schedule.js';
 
 const RESTORED_TOPIC = `${TOPIC}-restored`;
-const RETRY_MS = 300;
 
-export interface SoakOptions extends ScheduleOptions {
-  readonly reportDir: string;
-  readonly print: Log;
-}
+type SoakOptions = ScheduleOptions & RunOptions;
 
-export class Soak {
+export class Soak extends SoakRun<Step> {
   readonly cluster: SoakCluster;
-  /** The steps that were begun, and whether their fault found its target. */
-  readonly history: { readonly step: Step; isInjected: boolean }[] = [];
-  readonly convergence: Convergence;
-  private readonly options: SoakOptions;
+  private readonly convergence: Convergence;
   private readonly schedule: Schedule;
-  private readonly began = performance.now();
   private startedClients: Clients | null = null;
 
   /** The caller must call `stop`. */
@@ -34,10 +26,15 @@ export class Soak {
   }
 
   private constructor(cluster: SoakCluster, options: SoakOptions) {
+    const schedule = scheduleOf(options);
+    super(options, [cluster], schedule.steps);
     this.cluster = cluster;
-    this.options = options;
-    this.schedule = scheduleOf(options);
+    this.schedule = schedule;
     this.convergence = new Convergence(cluster, (line) => this.log(`  ${line}`));
+  }
+
+  get remediesRun(): readonly string[] {
+    return this.convergence.remediesRun;
   }
 
   get clients(): Clients {
@@ -59,37 +56,31 @@ export class Soak {
     await this.convergence.repeat(['provision']);
     await this.runCommand(issuePassword(state, USER), null);
     await cluster.learnKeys(hostsOf(state));
-    this.startedClients = await Clients.start(cluster.bed, cluster.clientProperties(USER), cluster.reportDir);
+    this.startedClients = await Clients.start(cluster);
     await this.clients.expectProgress(state.partitions);
     // Every later backup must then continue this one, across all operations in between.
     await cluster.cli.succeed('backup', cluster.backupDir);
   }
 
-  /** Begins steps until the time is up, and completes the last one. @throws at the first step that does not converge */
-  async run(minutes: number, maxSteps = Infinity): Promise<void> {
-    const end = performance.now() + minutes * 60_000;
-    while (performance.now() < end && this.history.length < maxSteps) {
-      const step = this.schedule.steps.next().value;
-      this.history.push({ step, isInjected: false });
-      this.log(describeStep(step));
-      for (const [index, command] of step.operation.commands.entries()) {
-        await this.runCommand(command, index === step.moment.command ? step : null);
-      }
-      await this.cluster.writeInventory(step.state);
-      await this.expectHealthy(step.state);
+  protected async runStep(step: Step): Promise<void> {
+    for (const [index, command] of step.operation.commands.entries()) {
+      await this.runCommand(command, index === step.moment.command ? step : null);
     }
-    // The steps leave out its slow round trip with the console tools.
-    await this.convergence.repeat(['verify']);
+    await this.cluster.writeInventory(step.state);
+    await this.expectHealthy(step.state);
   }
 
-  /** Stops the clients. @returns the problems that the checker found */
+  protected verifyFully(): Promise<void> {
+    return this.convergence.repeat(['verify']);
+  }
+
   async check(): Promise<readonly string[]> {
     const { cli, backupDir, canaries, reportDir } = this.cluster;
     await this.clients.stop();
-    const log = await this.clients.readLog(TOPIC);
+    const log = await readLog(this.cluster, TOPIC);
     await cli.succeed('backup', backupDir);
     await cli.succeed('restore', backupDir, '--topics', TOPIC, '--as', RESTORED_TOPIC, '--yes');
-    const restored = await this.clients.readLog(RESTORED_TOPIC);
+    const restored = await readLog(this.cluster, RESTORED_TOPIC);
     await cli.succeed('diag', '--output', join(reportDir, 'diag.tar.gz'));
     await this.cluster.saveAllLogs();
     const { files, leaks } = canaries.search(reportDir);
@@ -99,51 +90,15 @@ export class Soak {
     return [...anomalies.map(describeAnomaly), ...leaks];
   }
 
-  stop(): Promise<void> {
-    return this.cluster.bed.stop();
-  }
-
-  log(line: string): void {
-    const seconds = Math.round((performance.now() - this.began) / 1000);
-    const clock = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
-    const text = `seed ${this.options.seed} step ${this.history.length} [${clock}] ${line}`;
-    this.cluster.cli.record(`# ${text}`);
-    this.options.print(text);
-  }
-
   /** @param step the step whose fault strikes this command, if any */
   private async runCommand(command: Command, step: Step | null): Promise<void> {
     await this.cluster.writeInventory(command.state);
     await command.prepare?.(this.cluster);
     const args = command.args(this.cluster);
     const isDone = command.isDone ?? hasSucceeded;
-    const first = step === null ? null : await this.runWithFault(args, step);
+    const first = step === null ? null : await this.runWithFault(this.cluster, args, step);
     if (first === null || !isDone(first)) await this.convergence.repeat(args, isDone);
     await command.confirm?.(this.cluster);
-  }
-
-  private async runWithFault(args: readonly string[], { fault, moment }: Step): Promise<CommandResult> {
-    const running = this.cluster.cli.start(args);
-    const disturb = async (): Promise<void> => {
-      await running.progress(moment.line);
-      await sleep(moment.delayMs);
-      let heal = await fault.inject(this.cluster, running);
-      // The target may not exist yet: an SSH session that is being opened, or a service that is restarting.
-      while (heal === null && running.position() !== null) {
-        await sleep(RETRY_MS);
-        heal = await fault.inject(this.cluster, running);
-      }
-      const position = running.position() ?? 'the end of the command';
-      this.log(heal === null ? `  fault found no target at: ${position}` : `  fault injected at: ${position}`);
-      if (heal === null) return;
-      for (const entry of this.history.slice(-1)) entry.isInjected = true;
-      await sleep(fault.seconds * 1000);
-      await heal();
-      if (fault.seconds > 0) this.log('  fault healed');
-    };
-    const [run] = await Promise.all([running.ended, disturb()]);
-    this.log(`  ${args[0] ?? ''} with the fault: ${describeResult(run)}`);
-    return run;
   }
 
   private async expectHealthy(state: DesiredState): Promise<void> {
@@ -153,9 +108,4 @@ export class Soak {
     await this.clients.expectProgress(state.partitions);
     await this.cluster.learnKeys(hostsOf(state));
   }
-}
-
-export function describeStep({ operation, fault, moment }: Step): string {
-  const duration = fault.seconds > 0 ? ` (${fault.seconds} s)` : '';
-  return `${operation.title}; ${fault.title}${duration}, ${moment.delayMs} ms after line ${moment.line} of command ${moment.command + 1}`;
 }

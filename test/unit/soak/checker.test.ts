@@ -6,9 +6,18 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Canaries } from '../../soak/canaries.js';
-import { checkHistory, checkRestore, type Anomaly, type ClientEvent, type NumberedRecord } from '../../soak/checker.js';
+import {
+  checkHistory,
+  checkMirroredLog,
+  checkMovedGroup,
+  checkRestore,
+  type Anomaly,
+  type ClientEvent,
+  type NumberedRecord,
+} from '../../soak/checker.js';
+import { describeStep } from '../../soak/run.js';
 import { FAULT_NAMES, OPERATION_NAMES, scheduleOf, type Step } from '../../soak/schedule.js';
-import { describeStep } from '../../soak/soak.js';
+import { PAIR_OPERATION_NAMES, pairStepsOf } from '../../soak/standby/schedule.js';
 
 /** A log with these record numbers in each partition. */
 const logOf = (...partitions: readonly (readonly number[])[]): readonly NumberedRecord[] =>
@@ -60,6 +69,48 @@ describe('the checker of the client history', () => {
     const commit: ClientEvent = { kind: 'committed', partition: 0, offset: 1, number: -1 };
     const history = [...acknowledgedAndConsumed(LOG), commit, ...events('consumed', LOG)];
     expect(numbersByKind(checkHistory(history, LOG))).toEqual({ replayed: [0] });
+  });
+});
+
+describe('the checker of a pair', () => {
+  const withMarkers = (log: readonly NumberedRecord[]): readonly NumberedRecord[] =>
+    log.map((record) => ({ ...record, offset: 2 * record.offset + 1 }));
+  const commit = (offset: number): ClientEvent => ({ kind: 'committed', partition: 0, offset, number: -1 });
+
+  it('accepts other offsets in the copy', () => {
+    expect(checkMirroredLog([acknowledgedAndConsumed(LOG)], withMarkers(LOG), LOG)).toEqual([]);
+  });
+
+  it.each([
+    ['a gap', logOf([0, 4], [1, 3, 5]), { lost: [2], vanished: [2] }],
+    ['a duplicate', logOf([0, 2, 4, 2], [1, 3, 5]), { duplicated: [2] }],
+    ['a different order', logOf([0, 4, 2], [1, 3, 5]), { reordered: [2] }],
+    ['another partition', logOf([0, 2], [1, 3, 4, 5]), { lost: [4], vanished: [4], skipped: [4], unmirrored: [4] }],
+  ])('reports %s in the copy', (_name, copy, expected) => {
+    expect(numbersByKind(checkMirroredLog([acknowledgedAndConsumed(LOG)], withMarkers(copy), LOG))).toEqual(expected);
+  });
+
+  it('accepts a blocked send in both logs or in neither, but not in one', () => {
+    const shorter = LOG.slice(0, -1);
+    const blocked = [...acknowledgedAndConsumed(shorter), ...events('blocked', LOG.slice(-1))];
+    const sessions = [blocked, events('consumed', LOG.slice(-1))];
+    expect([checkMirroredLog([blocked], shorter, shorter), checkMirroredLog(sessions, LOG, LOG)]).toEqual([[], []]);
+    expect(numbersByKind(checkMirroredLog(sessions, LOG, shorter))).toEqual({ unmirrored: [5] });
+  });
+
+  it('reports a record that the group reads again after a failover, unless it had not committed it', () => {
+    const log = logOf([0, 1, 2, 3]);
+    const before = [...events('consumed', log.slice(0, 3)), commit(2)];
+    const after = (from: number): readonly ClientEvent[] => events('consumed', withMarkers(log).slice(from));
+    expect(checkMovedGroup([before, after(2)])).toEqual([]);
+    expect(numbersByKind(checkMovedGroup([before, after(1)]))).toEqual({ repeated: [1] });
+  });
+
+  it('does not compare an offset with one that was committed on the other cluster', () => {
+    const log = logOf([0, 1, 2]);
+    expect(checkMovedGroup([[...events('consumed', withMarkers(log).slice(0, 2)), commit(4)], events('consumed', log.slice(2))])).toEqual(
+      [],
+    );
   });
 });
 
@@ -120,6 +171,15 @@ describe('the schedule', () => {
   it('depends only on the seed', () => {
     expect(firstSteps(1).map(describeStep)).toEqual(firstSteps(1).map(describeStep));
     expect(firstSteps(1).map(describeStep)).not.toEqual(firstSteps(2).map(describeStep));
+  });
+
+  it('has failovers in both directions, and every other operation on each cluster, in the first ten steps of a pair', () => {
+    const steps = pairStepsOf({ seed: 1, operations: PAIR_OPERATION_NAMES, faults: FAULT_NAMES });
+    const operations = Array.from({ length: 10 }, () => steps.next().value.operation);
+    const sidesOf = (...names: readonly string[]): readonly string[] =>
+      operations.filter(({ name }) => names.includes(name)).map(({ commands }) => commands[0].side);
+    expect(sidesOf('failover', 'killed-failover')).toEqual(['west', 'east', 'west', 'east']);
+    for (const name of ['release', 'ca-rotation', 'replace']) expect(sidesOf(name).toSorted(), name).toEqual(['east', 'west']);
   });
 
   it('has every operation and every fault before it repeats an operation', () => {

@@ -1,0 +1,140 @@
+// The operations of the soak with --standby. Each is planned from the seed alone, as the commands that the manual gives for it.
+import type { Random } from '../../world/random.js';
+import { RELEASES, USER } from '../inventory.js';
+import type { Site } from '../site.js';
+import { HOSTS, otherSide, WEST, type PairState, type Side } from './inventory.js';
+
+export interface PairCommand {
+  /** Whose inventory the command gets. */
+  readonly side: Side;
+  readonly args: (site: Site) => readonly string[];
+  /** About how many progress lines the command prints; a fault strikes after a random number of them. */
+  readonly lines: number;
+  /** The command is killed after this many progress lines, and not repeated. */
+  readonly killAfter?: number;
+  /** `failover`: the consumer stops first, and the producer goes on. `restart`: both stop, because their config changes. */
+  readonly clients?: 'failover' | 'restart';
+  readonly prepare?: (site: Site) => Promise<void>;
+  /** Observes the effect once the command has succeeded. @throws if it is missing */
+  readonly confirm?: (site: Site) => Promise<void> | void;
+}
+
+export interface PairOperation {
+  readonly title: string;
+  /** The inventories during the commands, and the primary after them. */
+  readonly state: PairState;
+  readonly commands: readonly [PairCommand, ...PairCommand[]];
+}
+
+/** @param side the cluster to work on, if the operation has a choice */
+type Operation = (state: PairState, side: Side, random: Random) => PairOperation;
+
+const FAILOVER_LINES = 28;
+/** A kill during the plan has no effect. */
+const PLAN_LINES = 8;
+const RESTART_LINES = { east: 36, west: 18 } as const;
+
+const brokerHostsOf = (side: Side): readonly number[] => HOSTS[side].filter((host) => host !== WEST.workerHost);
+
+const describeSide = ({ primary }: PairState, side: Side): string => `the ${side === primary ? 'primary' : 'standby'} ${side}`;
+
+/** West has one broker, so it cannot restart without downtime. */
+const restartingProvision = (side: Side, restarts: number, ...flags: readonly string[]): PairCommand => ({
+  side,
+  args: () => ['provision', ...flags, ...(side === 'west' ? ['--allow', 'downtime'] : [])],
+  lines: restarts * RESTART_LINES[side],
+});
+
+export const issuePassword = (side: Side): PairCommand => ({
+  side,
+  args: (site) => ['client-config', '--user', USER, '--new-password', '--output', site.clientProperties(USER)],
+  lines: 0,
+  confirm: (site) => site.learnPassword(USER),
+});
+
+const failOver: Operation = (state) => {
+  const side = otherSide(state.primary);
+  const command: PairCommand = { side, args: () => ['failover', '--yes'], lines: FAILOVER_LINES, clients: 'failover' };
+  return { title: `fail over to ${side}`, state: { ...state, primary: side }, commands: [command] };
+};
+
+const killFailover: Operation = (state, side, random) => {
+  const planned = failOver(state, side, random);
+  const [command] = planned.commands;
+  const killAfter = random.between(PLAN_LINES + 1, FAILOVER_LINES);
+  return {
+    ...planned,
+    title: `${planned.title}, killed after line ${killAfter} and repeated`,
+    commands: [{ ...command, lines: 0, killAfter }, command],
+  };
+};
+
+const changeRelease: Operation = (state, side) => {
+  const [older, newer] = RELEASES;
+  const release = state.releases[side] === older ? newer : older;
+  const confirm = async ({ hosts }: Site): Promise<void> => {
+    for (const host of brokerHostsOf(side)) {
+      const jvms = (await hosts.commands(host)).filter((line) => line.includes(' kafka.Kafka '));
+      const current = jvms.filter((line) => line.includes(`kafka_2.13-${release}/`));
+      if (jvms.length !== 2 || current.length !== 2)
+        throw new Error(`host ${host} runs ${jvms.length} JVMs, ${current.length} of them with Kafka ${release}`);
+    }
+  };
+  return {
+    title: `${release === newer ? 'upgrade' : 'roll back'} ${describeSide(state, side)} to ${release}`,
+    state: { ...state, releases: { ...state.releases, [side]: release } },
+    commands: [{ ...restartingProvision(side, 1), confirm }],
+  };
+};
+
+const rotateCa: Operation = (state, side) => {
+  let oldCa = '';
+  const trusted = ({ hosts, base }: Site, host: number): Promise<string> => hosts.run(host, ['cat', `${base}/conf/ca.crt`]);
+  const prepare = async (site: Site): Promise<void> => {
+    oldCa = (await trusted(site, HOSTS[side][0])).trim();
+  };
+  const confirm = async (site: Site): Promise<void> => {
+    for (const host of brokerHostsOf(side)) {
+      if ((await trusted(site, host)).includes(oldCa)) throw new Error(`host ${host} still trusts the old CA`);
+    }
+  };
+  const rotation = { ...restartingProvision(side, 2, '--new-certificates'), prepare, confirm };
+  const afterwards: readonly PairCommand[] =
+    side === state.primary
+      ? [
+          { side: otherSide(side), args: () => ['provision'], lines: 3 },
+          { ...issuePassword(side), clients: 'restart' },
+        ]
+      : [issuePassword(side)];
+  return { title: `rotate the CA of ${describeSide(state, side)}`, state, commands: [rotation, ...afterwards] };
+};
+
+/** The loss of west's only broker is the loss of that cluster, which a pair survives in full only if it is the standby. */
+const replaceHost: Operation = (state, side, random) => {
+  const host = side === 'west' && side === state.primary ? WEST.workerHost : random.pick<number>(HOSTS[side]);
+  if (host !== WEST.brokerHost) {
+    const command: PairCommand = {
+      side,
+      args: ({ bed }) => ['replace', bed.address(host)],
+      lines: 14,
+      prepare: (site) => site.loseHost(host),
+    };
+    return { title: `replace host ${host} of ${describeSide(state, side)}`, state, commands: [command] };
+  }
+  const prepare = async (site: Site): Promise<void> => {
+    for (const lost of HOSTS.west) await site.loseHost(lost);
+  };
+  return {
+    title: 'lose the standby west, and build it again',
+    state,
+    commands: [{ side, args: () => ['provision'], lines: 60, prepare }, issuePassword(side)],
+  };
+};
+
+export const PAIR_OPERATIONS = {
+  failover: failOver,
+  'killed-failover': killFailover,
+  release: changeRelease,
+  'ca-rotation': rotateCa,
+  replace: replaceHost,
+} as const satisfies Record<string, Operation>;
