@@ -28,6 +28,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/exec-rolling': 600,
   'cluster/expired-certificates': 170,
   'cluster/failover': 280,
+  'cluster/mirror-scale': 300,
   'cluster/firewall': 40,
   'cluster/foreign-source': 60,
   'cluster/foreign-source-zookeeper': 10,

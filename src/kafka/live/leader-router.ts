@@ -1,31 +1,45 @@
-// Routes requests to partition leaders: one request per broker, with one retry for partitions whose leader has changed.
+// Routes requests to partition leaders, one request per broker. Retries the partitions whose leader has changed or is not ready yet.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { errorMessageOf } from '../../errors/reason.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import type { ReadResult } from '../../model/read-result.js';
+
+/** `retriable`: the broker has responded with an error that passes, as it does while it becomes the leader. */
+export type LeaderResult<T> = ReadResult<T> & { readonly retriable?: true };
 
 /** Queries one broker. Results are keyed by partition name; a missing key means that the broker returned no result. */
 export type PartitionLeaderRequest<T> = (
   broker: number,
   partitions: readonly PartitionId[],
   metadata: ClusterMetadata,
-) => Promise<ReadonlyMap<string, ReadResult<T>>>;
+) => Promise<ReadonlyMap<string, LeaderResult<T>>>;
 
 /** A failed request does not trigger a refresh of metadata that is newer than this. */
 const MIN_REFRESH_INTERVAL_MS = 1000;
+const RETRY_PAUSE_MS = { first: 50, max: 1000 };
+
+export interface LeaderRetry {
+  /** Retriable errors are final once no partition has succeeded for this long. A broker opens new partitions one after the other. */
+  readonly stallMs: number;
+  readonly signal?: AbortSignal;
+}
 
 export class LeaderRouter {
   private readonly readMetadata: () => Promise<ClusterMetadata>;
+  private readonly retry: LeaderRetry;
   private cached: { readonly metadata: ClusterMetadata; readonly at: number } | undefined;
+  private sharedRefresh: Promise<ClusterMetadata> | undefined;
 
   /** @param initial recently read metadata, to seed the cache */
-  constructor(read: () => Promise<ClusterMetadata>, initial?: ClusterMetadata) {
+  constructor(read: () => Promise<ClusterMetadata>, initial?: ClusterMetadata, retry: LeaderRetry = { stallMs: 0 }) {
     this.readMetadata = read;
+    this.retry = retry;
     if (initial !== undefined) this.cached = { metadata: initial, at: performance.now() };
   }
 
-  async metadata(): Promise<ClusterMetadata> {
-    return this.cached?.metadata ?? (await this.refresh());
+  metadata(): Promise<ClusterMetadata> {
+    return this.metadataNewerThan(Infinity);
   }
 
   async refresh(): Promise<ClusterMetadata> {
@@ -44,13 +58,33 @@ export class LeaderRouter {
 
   /** @throws AppError if the metadata cannot be read. A broker that does not respond yields a failed result for each of its partitions. */
   async request<T>(partitions: readonly PartitionId[], send: PartitionLeaderRequest<T>): Promise<ReadonlyMap<string, ReadResult<T>>> {
-    const before = await this.metadata();
-    const results = await requestFromLeaders(partitions, before, send);
-    const failed = partitions.filter((partition) => results.get(partitionName(partition))?.ok !== true);
-    if (failed.length === 0 || performance.now() - (this.cached?.at ?? 0) < MIN_REFRESH_INTERVAL_MS) return results;
-    const [old, now] = [leadersIn(before), await this.refresh()];
-    const moved = failed.filter((partition) => leadersIn(now).get(partitionName(partition)) !== old.get(partitionName(partition)));
-    return new Map([...results, ...(await requestFromLeaders(moved, now, send))]);
+    const { stallMs, signal } = this.retry;
+    let used = await this.metadata();
+    const results = new Map(await requestFromLeaders(partitions, used, send));
+    const hasFailed = (partition: PartitionId): boolean => results.get(partitionName(partition))?.ok !== true;
+    let failed = partitions.filter(hasFailed);
+    for (let [pauseMs, progressAt, isFirst] = [RETRY_PAUSE_MS.first, performance.now(), true]; failed.length > 0; isFirst = false) {
+      const isRetriable = (partition: PartitionId): boolean => results.get(partitionName(partition))?.retriable === true;
+      const waits = performance.now() - progressAt < stallMs && failed.some(isRetriable);
+      if (!waits && !isFirst) break;
+      // After Ctrl-C, the next request reports the interruption.
+      if (waits) await sleep(pauseMs, undefined, { signal }).catch(() => undefined);
+      const [old, now] = [leadersIn(used), await this.metadataNewerThan(MIN_REFRESH_INTERVAL_MS)];
+      const hasMoved = (partition: PartitionId): boolean =>
+        leadersIn(now).get(partitionName(partition)) !== old.get(partitionName(partition));
+      const again = failed.filter((partition) => (waits && isRetriable(partition)) || hasMoved(partition));
+      for (const [name, result] of await requestFromLeaders(again, now, send)) results.set(name, result);
+      if (!again.every(hasFailed)) progressAt = performance.now();
+      [used, failed, pauseMs] = [now, failed.filter(hasFailed), Math.min(2 * pauseMs, RETRY_PAUSE_MS.max)];
+    }
+    return results;
+  }
+
+  /** Concurrent requests share one refresh, because its cost grows with the number of partitions, and so can their number. */
+  private async metadataNewerThan(maxAgeMs: number): Promise<ClusterMetadata> {
+    if (this.cached !== undefined && performance.now() - this.cached.at < maxAgeMs) return this.cached.metadata;
+    this.sharedRefresh ??= this.refresh().finally(() => (this.sharedRefresh = undefined));
+    return this.sharedRefresh;
   }
 }
 
@@ -58,7 +92,7 @@ async function requestFromLeaders<T>(
   partitions: readonly PartitionId[],
   metadata: ClusterMetadata,
   send: PartitionLeaderRequest<T>,
-): Promise<ReadonlyMap<string, ReadResult<T>>> {
+): Promise<ReadonlyMap<string, LeaderResult<T>>> {
   const leaders = leadersIn(metadata);
   const byBroker = new Map<number | undefined, PartitionId[]>();
   for (const partition of partitions) {

@@ -21,6 +21,7 @@ import {
 } from './reassignments.js';
 import { kraftRecordLog } from './record-log.js';
 import { unregisterNode, readRegisteredNodes } from './registered-nodes.js';
+import { leaderRetryOf } from './leader-errors.js';
 import { readLogDirs } from './log-dirs.js';
 import { nodeConfigOf, staticNodeConfig, kraftTopicDeletionSetting } from '../config/node-config.js';
 import { fetchRecords, readOffsets, readOffsetsAtTimestamp } from './records.js';
@@ -40,7 +41,11 @@ export const kraftAdminFactory =
   (resolved, live, deadlineMs = REQUEST_TIMEOUT_MS, cachedMetadata) => {
     let access: Promise<ConnectionSecurity> | undefined;
     const context: AdminContext = { resolved, live, deadlineMs, access: () => (access ??= loadCredentials(resolved, live)) };
-    const leaders = new LeaderRouter(() => withAnyBroker(context, readClusterMetadata), cachedMetadata);
+    const leaders = new LeaderRouter(
+      () => withAnyBroker(context, readClusterMetadata),
+      cachedMetadata,
+      leaderRetryOf(deadlineMs, live.signal),
+    );
     return {
       metadata: () => leaders.refresh(),
       brokerMetadata: (host, port) => withNodeConnection(context, host, port, readBrokerMetadata),

@@ -2,12 +2,13 @@
 import { metadataOf } from '../../../cluster/topics.js';
 import type { ReadOnlyCluster } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';
-import type { RegisteredBroker } from '../../../model/observed.js';
+import type { ClusterMetadata, RegisteredBroker } from '../../../model/observed.js';
 import { BrokerConnectionPool, type BrokerClient, type ConnectionSecurity } from '../../../wire/kafka-4/broker.js';
 import { LeaderRouter } from '../../live/leader-router.js';
 import { listAcls } from './acls.js';
 import { readExternalTopicConfigs } from './external-configs.js';
 import { readExternalGroups } from './external-groups.js';
+import { leaderRetryOf } from './leader-errors.js';
 import { readBrokerMetadata } from './metadata.js';
 import { readClientQuotas } from './quotas.js';
 import { fetchCommittedBatches, readClusterIds, readCurrentLeaderEpochs } from './record-log.js';
@@ -35,13 +36,14 @@ export function externalCluster(
       (earlier, endpoint) => earlier.catch(() => connect(endpoint, talk)),
       Promise.reject(new Error('no bootstrap server')),
     );
-  const leaders = new LeaderRouter(async () => {
+  const readMetadata = async (): Promise<ClusterMetadata> => {
     const { brokers, topics } = await withBootstrap(readBrokerMetadata);
     return metadataOf(
       brokers,
       topics.map(({ name, partitions }) => ({ name, partitions, config: {} })),
     );
-  });
+  };
+  const leaders = new LeaderRouter(readMetadata, undefined, leaderRetryOf(deadlineMs, live.signal));
   const withNode = async <T>(id: number, talk: (broker: BrokerClient) => Promise<T>): Promise<T> => {
     const endpoint = (await leaders.metadata()).brokers.find((broker) => broker.id === id);
     if (endpoint === undefined) throw new Error(`broker ${id} is not running`);

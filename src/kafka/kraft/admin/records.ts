@@ -17,6 +17,7 @@ import {
 import { bytesField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 import { withBroker, type AdminContext } from './connections.js';
+import { isRetriableLeaderError, leaderFailure } from './leader-errors.js';
 
 /** Special ListOffsets timestamps for the earliest and latest offsets. */
 export const SPECIAL_TIMESTAMPS = { first: -2, end: -1, stable: -1 } as const;
@@ -100,7 +101,7 @@ export async function listOffsetsAt(
         const partition = partitionName({ topic: name, partition: one.partitionIndex });
         if (error === null) return [partition, { ok: true, value: one.offset }];
         const responder = replicaId === CONSUMER_REPLICA_ID ? 'its leader' : 'the broker';
-        return [partition, { ok: false, reason: `${responder} returned ${error.message}` }];
+        return [partition, leaderFailure(one.errorCode, `${responder} returned ${error.message}`)];
       }),
     ),
   );
@@ -221,9 +222,7 @@ export function findTransactionMarkers(
       responses.flatMap(({ topic, partitions }) =>
         partitions.map(({ partitionIndex, errorCode, records }): [string, ReadResult<boolean>] => [
           partitionName({ topic, partition: partitionIndex }),
-          errorCode === 0
-            ? { ok: true, value: records !== null && startsWithTransactionMarker(records) }
-            : { ok: false, reason: `its leader returned ${protocolErrorName(errorCode)}` },
+          errorCode === 0 ? { ok: true, value: records !== null && startsWithTransactionMarker(records) } : leaderFailure(errorCode),
         ]),
       ),
     );
@@ -244,10 +243,7 @@ export async function fetchRecords(
     const fetched = await withBroker(context, id, (broker) =>
       fetchFrom(broker, partition, from, maxBytes, isolation === 'read_committed' ? READ_COMMITTED : READ_UNCOMMITTED),
     );
-    const error = protocolErrorName(fetched.errorCode);
-    // These errors are retried because leadership may have moved. All others are final.
-    const leaderMoved = error === 'NOT_LEADER_OR_FOLLOWER' || error === 'UNKNOWN_TOPIC_OR_PARTITION';
-    return new Map([[name, leaderMoved ? { ok: false, reason: `its leader returned ${error}` } : { ok: true, value: fetched }]]);
+    return new Map([[name, isRetriableLeaderError(fetched.errorCode) ? leaderFailure(fetched.errorCode) : { ok: true, value: fetched }]]);
   });
   const response = responses.get(name);
   if (response?.ok !== true)

@@ -5,11 +5,11 @@ import type { ReadResult } from '../../../model/read-result.js';
 import type { OpenTransaction, OpenTransactions, TransactionAdmin } from '../../../model/transactions.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { protocolErrorName } from '../../../wire/kafka-4/errors.js';
 import { arrayField, numberField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 import { throwOnErrorCode } from './throw-on-error.js';
 import { withBroker, type AdminContext } from './connections.js';
+import { leaderFailure } from './leader-errors.js';
 import { findTransactionMarkers, readOffsets } from './records.js';
 
 const TRANSACTIONS_TOPIC = '__transaction_state';
@@ -137,8 +137,7 @@ async function startsAt(
           const starts = activeProducers
             .filter(({ currentTxnStartOffset }) => currentTxnStartOffset >= 0)
             .map(({ producerId, currentTxnStartOffset: offset }) => ({ topic, partition, offset, producerId }));
-          const reason = `its leader returned ${protocolErrorName(errorCode)}`;
-          return [partitionName({ topic, partition }), errorCode === 0 ? { ok: true, value: starts } : { ok: false, reason }];
+          return [partitionName({ topic, partition }), errorCode === 0 ? { ok: true, value: starts } : leaderFailure(errorCode)];
         },
       ),
     ),
