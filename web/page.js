@@ -9,6 +9,7 @@ import { Hosts } from './hosts.js';
 import { Hot } from './hot.js';
 import { Lines } from './lines.js';
 import { applyMergePatch } from './merge.js';
+import { showMirror } from './mirror.js';
 import { isCurrent, State } from './state.js';
 import { Stream } from './stream.js';
 import { Timeline } from './timeline.js';
@@ -56,17 +57,17 @@ function show() {
   document.body.dataset['away'] = String(!connected);
   const clock = { connected, at: now, staleMs: about.stateStaleMs };
   state.show(shown.state ?? {}, clock);
+  showMirror(shown.mirror ?? {}, clock, words, format);
   const current = isCurrent(shown.state?.at, clock) && shown.state?.failure === undefined;
   const failures = new Set([shown.state?.failure]);
   const maxRows = (/** @type {string} */ part) => (section === part ? Infinity : OVERVIEW_ROWS);
   part('hosts', shown.hosts?.seen === undefined ? {} : { seen: shown.hosts.seen }, failures, (seen) =>
     hiddenRows(hosts.show(seen, maxRows('hosts'), current), current),
   );
-  part('topics', shown.topics, failures, ({ rows }, read) => hiddenRows(topics.show(rows, maxRows('topics')), current && read));
+  part('topics', shown.topics, failures, ({ rows }, read) => showFolded('topics', topics, rows, current && read));
   showWriteRates(shown.topicLines ?? {}, section);
-  part('groups', shown.groups, failures, ({ rows }, read) => hiddenRows(groups.show(rows, maxRows('groups')), current && read));
+  part('groups', shown.groups, failures, ({ rows }, read) => showFolded('groups', groups, rows, current && read));
   const noGroups = shown.groups?.seen !== undefined && Object.keys(shown.groups.seen.rows).length === 0;
-  byId('groups-table').hidden = noGroups;
   if (noGroups) setText(byId('groups-more'), words.noGroups);
   part('connectors', shown.connectors, failures, ({ rows }, read) =>
     hiddenRows(connectors.show(rows, maxRows('connectors')), current && read),
@@ -109,6 +110,25 @@ function part(id, { seen, failure } = {}, failures, fill) {
   if (['', id].includes(currentRoute().section)) failures.add(failure);
   byId(id).dataset['old'] = String(failure !== undefined);
   setText(byId(`${id}-more`), seen === undefined ? '' : fill(seen, failure === undefined));
+}
+
+/**
+ * The overview leaves out the internal topics or groups, unless they have a problem. Their own section lists them all.
+ * @template {{ readonly status: DisplayStatus, readonly internal?: true }} T
+ * @param {'topics' | 'groups'} id
+ * @param {{ show(rows: Readonly<Record<string, T>>, maxRows: number): readonly T[] }} table
+ * @param {Readonly<Record<string, T>>} rows
+ * @param {boolean} current false if their status is stale
+ * @returns {string} the note about hidden rows
+ */
+function showFolded(id, table, rows, current) {
+  const isOpen = currentRoute().section === id;
+  const all = Object.entries(rows);
+  const listed = all.filter(([, { internal, status }]) => isOpen || internal !== true || status === 'warn' || status === 'crit');
+  byId(`${id}-table`).hidden = listed.length === 0;
+  const more = hiddenRows(table.show(Object.fromEntries(listed), isOpen ? Infinity : OVERVIEW_ROWS), current);
+  const folded = listed.length === all.length ? '' : words.internal[id](all.length - listed.length);
+  return [more, folded].filter((note) => note !== '').join(' · ');
 }
 
 /**

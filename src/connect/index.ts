@@ -33,5 +33,6 @@ export { planMirrorRemoval, type PlannedStep } from './mirror/plan-steps.js';
 export { formatMirrorRecord, parseMirrorRecord, recordedMirrorOf, withoutMirrorTopics } from './mirror/record.js';
 export type { MirrorSide, OffsetSync, SideState, Wait } from './mirror/side.js';
 export { readMirrorStatus, type MirrorStatus } from './mirror/status.js';
+export { readStandbyLag, type StandbyLag } from './mirror/standby-lag.js';
 export { applyMirrorStep } from './mirror/steps.js';
 export { parseOffsetSync } from './mirror/gaps.js';

@@ -8,6 +8,7 @@ import type { HostName } from '../model/cluster.js';
 import type { ServiceFacts } from '../model/facts.js';
 import type { StreamingJobState } from '../model/streaming.js';
 import { orphanedServices, type OrphanedService } from '../plan/orphans.js';
+import { readMirrorSummary, type MirrorSummary } from './mirror/summary.js';
 import { connectToCluster } from './run/connections.js';
 import { withProgressMessage } from './run/phase.js';
 import { observeCluster, type ClusterObservation } from './run/observe.js';
@@ -36,6 +37,8 @@ export interface ServiceStatus {
 export type StreamingJobStatus = StreamingJobState & { readonly host: HostName; readonly ageMs: number };
 
 export interface StatusResult {
+  /** Null unless the cluster is a primary or a standby. */
+  readonly mirror: MirrorSummary | null;
   readonly services: readonly ServiceStatus[];
   /** The active calculator, or else an inactive one; null if none was launched. */
   readonly job: StreamingJobStatus | null;
@@ -44,6 +47,9 @@ export interface StatusResult {
   readonly spark: SparkStatus | null;
   readonly consoles: readonly WebUi[];
 }
+
+/** `status` must stay quick while the peer is unreachable. */
+const LAG_DEADLINE_MS = 5000;
 
 export async function status(options: FlowOptions): Promise<Outcome<StatusResult>> {
   const { cluster } = await loadInventory(options.inventory);
@@ -66,11 +72,15 @@ export async function status(options: FlowOptions): Promise<Outcome<StatusResult
     const orphans = orphanedServices(resolved, facts).map((orphan) => orphanStatus(orphan, facts));
     const job = jobOf(HOT_LIST_JOB, observed);
     const producer = jobOf(PRODUCER_JOB, observed);
-    const spark = await readSparkStatus(resolved, facts, { ...connections.live, signal: options.signal });
+    const live = { ...connections.live, signal: options.signal };
+    const [spark, mirror] = await Promise.all([
+      readSparkStatus(resolved, facts, live),
+      readMirrorSummary({ resolved, facts, live }, options, LAG_DEADLINE_MS),
+    ]);
     const consoles = webUisOf(resolved, facts);
     const complete = services.every((service) => service.state !== 'unknown');
     const reached = facts.size > 0;
-    const result = { services: [...services, ...orphans], job, producer, spark, consoles };
+    const result = { mirror, services: [...services, ...orphans], job, producer, spark, consoles };
     return { cluster: cluster.name, ok: complete, exitCode: complete ? 0 : reached ? 3 : 4, result };
   } finally {
     connections.close();

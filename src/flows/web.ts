@@ -4,6 +4,7 @@ import { toAppError } from '../errors/app-error.js';
 import type { Cluster } from '../model/cluster.js';
 import { readHistory } from './history.js';
 import { connectToAnyHost, HotListReader, hotListPollIntervalMs, requireCalculatorHost, hotListStaleAfterMs } from './hot/reader.js';
+import { readMirrorSummary } from './mirror/summary.js';
 import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
 import { SshConnectionPool } from './run/connection-pool.js';
 import { loadClusterForChecks } from './verify.js';
@@ -47,6 +48,7 @@ export interface WebResult {
 const HEALTH_POLL_MS = 10_000;
 const OFFSETS_POLL_MS = 30_000;
 const HISTORY_POLL_MS = 60_000;
+const LAG_DEADLINE_MS = 15_000;
 /** Retry interval for a section that has no data yet. */
 const NO_DATA_RETRY_MS = 500;
 /** Age at which the health status is stale: three poll intervals, plus the longest that a poll can take when a host hangs. */
@@ -72,10 +74,14 @@ export async function web(options: WebOptions): Promise<Outcome<WebResult>> {
   const groups = new ConsumerGroupPoller();
   const pollTopics = afterFirstPoll(health, (state) => topics.poll(state, pool.connections.live));
   const pollGroups = afterFirstPoll(health, (state) => groups.poll(state, pool.connections.live));
+  const pollMirror = afterFirstPoll(health, async (state) => ({
+    summary: await readMirrorSummary({ ...state, live: pool.connections.live }, options, LAG_DEADLINE_MS),
+  }));
   try {
     await connectToAnyHost(pool);
     await Promise.all([
       poller.poll('look', HEALTH_POLL_MS, () => health.poll()),
+      poller.poll('mirror', OFFSETS_POLL_MS, pollMirror),
       poller.poll('topics', OFFSETS_POLL_MS, pollTopics),
       poller.poll('groups', OFFSETS_POLL_MS, pollGroups),
       poller.poll('history', HISTORY_POLL_MS, () => readHistory(cluster, pool.connections, options.signal)),
@@ -112,6 +118,7 @@ class OverviewPoller {
   private readonly signal: AbortSignal;
   private overview: DashboardOverview = {
     look: EMPTY_DASHBOARD_SECTION,
+    mirror: EMPTY_DASHBOARD_SECTION,
     topics: EMPTY_DASHBOARD_SECTION,
     groups: EMPTY_DASHBOARD_SECTION,
     history: EMPTY_DASHBOARD_SECTION,

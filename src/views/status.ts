@@ -1,6 +1,7 @@
-// Output of `status`: a table of services that fits 80 columns, then Spark, the jobs and the web UIs.
+// Output of `status`: the role in a pair, a table of services that fits 80 columns, then Spark, the jobs and the web UIs.
 import { pluralize } from '../errors/format.js';
 import type { SparkStatus } from '../streaming/live.js';
+import type { MirrorSummary } from '../flows/mirror/summary.js';
 import type { StreamingJobStatus, ServiceStatus, StatusResult } from '../flows/status.js';
 import { formatTable, displayWidth } from '../terminal/table.js';
 import { toSingleLine } from '../terminal/sanitize.js';
@@ -9,7 +10,10 @@ import { wrapWithHangingIndent } from '../terminal/wrap.js';
 import { webUiLines } from './web-uis.js';
 
 /** @param columns terminal width; 0 disables wrapping */
-export function formatClusterStatus({ services, consoles, ...streaming }: StatusResult, columns = terminalWidthOf('stdout')): string {
+export function formatClusterStatus(
+  { mirror, services, consoles, ...streaming }: StatusResult,
+  columns = terminalWidthOf('stdout'),
+): string {
   const head = ['HOST', 'COMPONENT', 'ID', 'STATE', 'VERSION', 'PID', 'SINCE (UTC)', 'BOOT'];
   const rows = services.map((service) => [
     service.host,
@@ -24,7 +28,15 @@ export function formatClusterStatus({ services, consoles, ...streaming }: Status
   const [title = '', ...lines] = formatTable([head, ...rows]).split('\n');
   const serviceLines = lines.map((line, i) => withNote(line, noteOf(services[i]), columns));
   const webUis = webUiLines(consoles);
-  return [title, ...serviceLines, ...formatStreamingStatus(streaming), ...(webUis.length === 0 ? [] : ['', ...webUis])].join('\n');
+  const role = mirror === null ? [] : [wrapWithHangingIndent('', mirrorText(mirror), columns), ''];
+  return [...role, title, ...serviceLines, ...formatStreamingStatus(streaming), ...(webUis.length === 0 ? [] : ['', ...webUis])].join('\n');
+}
+
+function mirrorText({ role, peer, epoch, lag, reason }: MirrorSummary): string {
+  const roles = role === 'primary' ? `Primary (epoch ${epoch}). Its standby ${peer}` : `Standby of ${peer} (epoch ${epoch}). It`;
+  if (lag === null) return toSingleLine(`${roles} has an unknown lag: ${reason ?? ''}.`);
+  const behind = `is ${pluralize(lag.records, 'record')} and ${lag.seconds < 10 ? `${lag.seconds} s` : durationText(lag.seconds * 1000)} behind`;
+  return toSingleLine(`${roles} ${lag.records === 0 ? 'has no lag' : behind}.`);
 }
 
 /** A service's restart count and the reason for its state. Most services have neither, so they get no table column. */

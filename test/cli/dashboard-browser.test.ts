@@ -1,13 +1,14 @@
 // The dashboard in a real browser at phone and desktop widths: layout, contrast, escaping and keyboard access.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { changes, ops, remedy } from '../../src/evidence/remedy.js';
+import type { MirrorSummary } from '../../src/flows/mirror/summary.js';
 import { HotListHistory } from '../../src/flows/web/hot-trend.js';
 import { EMPTY_DASHBOARD_SECTION, type DashboardOverview } from '../../src/flows/web/overview.js';
 import { openDashboard, type RunningDashboard } from '../../src/views/web/dashboard.js';
 import { browse, findInPath, type Browsing } from '../support/browser.js';
 import { report } from '../unit/views/verify-outcomes.js';
 import { BEGIN, listAt } from '../unit/views/web/hot-lists.js';
-import { healthOverview, topicNamed } from '../unit/views/web/overviews.js';
+import { groupNamed, healthOverview, topicNamed } from '../unit/views/web/overviews.js';
 
 const chromium = findInPath('chromium');
 const MARKUP = '<img src=x onerror=alert(1)><b>page</b>';
@@ -61,11 +62,17 @@ describe.skipIf(chromium === undefined)(`the dashboard in a browser${chromium ==
     failure: null,
   };
   const overviewWith = (reports: Parameters<typeof healthOverview>[0]): DashboardOverview => ({
+    mirror: EMPTY_DASHBOARD_SECTION,
     topics,
     groups: EMPTY_DASHBOARD_SECTION,
     history: EMPTY_DASHBOARD_SECTION,
     hot,
     look: { seen: healthOverview(reports, new Map([['host.service n2/kafka', Date.now() - 60_000]])), at: Date.now(), failure: null },
+  });
+  const mirrorSection = (change: Partial<MirrorSummary>, at = Date.now()): DashboardOverview['mirror'] => ({
+    seen: { summary: { role: 'standby', peer: 'east', epoch: 1, lag: { records: 1200, seconds: 3 }, reason: null, ...change } },
+    at,
+    failure: null,
   });
   const ok = report('ok', 'host.ssh', 'n1', 'reached');
   const stopped = report('warn', 'host.service', 'n2/kafka', 'is stopped', START);
@@ -86,7 +93,8 @@ describe.skipIf(chromium === undefined)(`the dashboard in a browser${chromium ==
 
   it.each([390, 1440])('is readable at %i px in three languages, in light and dark mode', async (width) => {
     const { page: tab, problems } = browsing;
-    dashboard.publish(overviewWith([ok, stopped, long]));
+    const mirror = mirrorSection({ lag: null, reason: `${MARKUP} ${'x'.repeat(90)}` });
+    dashboard.publish({ ...overviewWith([ok, stopped, long]), mirror });
     await tab.setViewportSize({ width, height: 844 });
     for (const address of ['', '?lang=de', '?lang=zh#hosts/n2', '#topics', '#hot']) {
       await tab.goto(dashboard.url + address);
@@ -121,14 +129,42 @@ describe.skipIf(chromium === undefined)(`the dashboard in a browser${chromium ==
     await tab.screenshot({ path: 'reports/page-topics-390.png', fullPage: true });
   });
 
-  it("lists the user's topics before internal ones, and says whether the hidden ones have findings", async () => {
+  it("shows the role in a pair and the standby's lag, unless that is stale", async () => {
+    const { page: tab } = browsing;
+    await tab.goto(`${dashboard.url}?lang=en#all`);
+    for (const [mirror, hasText] of [
+      [mirrorSection({}), 'Standby of east. Standby lag: 1,200 records, 3 sec'],
+      [mirrorSection({}, Date.now() - 600_000), 'Standby of east. Standby lag: unknown'],
+      [mirrorSection({ role: 'primary', lag: null, reason: 'no route' }), 'Primary, with the standby east. Standby lag: unknown no route'],
+    ] as const) {
+      dashboard.publish({ ...overviewWith([ok]), mirror });
+      await tab.locator('#mirror', { hasText }).waitFor();
+    }
+    dashboard.publish({ ...overviewWith([ok]), mirror: { seen: { summary: null }, at: Date.now(), failure: null } });
+    await tab.locator('#mirror').waitFor({ state: 'hidden' });
+    expect(await tab.locator('#state').innerText()).not.toContain('east');
+  });
+
+  it('folds away the groups of fams-ops in the overview, and lists them in their section', async () => {
+    const { page: tab } = browsing;
+    const groups = { seen: [groupNamed('fams-ops-connect'), groupNamed('shop')], at: Date.now(), failure: null };
+    dashboard.publish({ ...overviewWith([ok]), groups });
+    await tab.goto(`${dashboard.url}?lang=en#all`);
+    await tab.locator('#groups-more', { hasText: '1 internal group not shown' }).waitFor();
+    expect(await tab.locator('#groups-table tbody bdi').allInnerTexts()).toEqual(['shop']);
+    await tab.locator('#groups-title').click();
+    await tab.locator('#groups-table tbody bdi', { hasText: 'fams-ops-connect' }).waitFor();
+  });
+
+  it("folds away internal topics without findings, and lists the user's topics before the others", async () => {
     const { page: tab } = browsing;
     const internal = Array.from({ length: 6 }, (_, i) => topicNamed(`__own${i}`, { internal: true, perSecond: 100 }));
     const many = { ...topics, seen: { ...topics.seen, topics: [...internal, topic] } };
     dashboard.publish({ ...overviewWith([ok]), topics: many });
     await tab.goto(`${dashboard.url}?lang=en#all`);
     await tab.reload();
-    await tab.locator('#topics-more', { hasText: 'and 2 more, all healthy' }).waitFor();
+    await tab.locator('#topics-more', { hasText: /^6 internal topics not shown$/ }).waitFor();
+    expect(await tab.locator('#topics-table tbody bdi').allInnerTexts()).toEqual(['orders']);
     dashboard.publish({
       ...overviewWith(internal.map(({ name }) => report('warn', 'kafka.isr', `${name}/0`, 'one replica is missing'))),
       topics: many,

@@ -7,6 +7,7 @@ import type { ClusterHistory } from '../../model/history.js';
 import type { HealthVerdict } from '../../model/check.js';
 import type { TopicsOverview } from './topics.js';
 import type { GroupSummary } from '../groups/summary.js';
+import type { MirrorSummary } from '../mirror/summary.js';
 import type { HotListTrend } from './hot-trend.js';
 
 /** Frozen. A section that does not apply to this cluster keeps its initial value. */
@@ -14,6 +15,8 @@ export type DashboardOverview = { readonly [K in keyof DashboardSections]: Dashb
 
 export interface DashboardSections {
   readonly look: HealthOverview;
+  /** `summary` is null outside a pair. */
+  readonly mirror: { readonly summary: MirrorSummary | null };
   readonly topics: TopicsOverview;
   readonly groups: readonly GroupSummary[];
   readonly history: ClusterHistory;

@@ -1,6 +1,7 @@
 // Polls topics for the dashboard: end offsets often, disk usage rarely. Produce rates come from the difference between two polls.
 import { KAFKA_INTERNAL_TOPICS } from '../../cluster/internal-topics.js';
-import { PROBE_TOPIC } from '../../cluster/probe-topic.js';
+import { isOwnName } from '../../cluster/own-names.js';
+import { MIRROR_TOPICS } from '../../connect/index.js';
 import { createAdmin, readOffsetSamples } from '../../kafka/live.js';
 import { withTopicDefaults, type BrokerConfigs } from '../../cluster/topic-settings.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
@@ -79,23 +80,25 @@ export class TopicPoller {
     const second = Date.now() / 1000;
     this.storage = storage;
     this.before = { at, end };
-    const internalNames = internalTopics(resolved.cluster);
+    const isInternal = internalTopicFilter(resolved.cluster);
     const topics = summarizeTopics({ metadata: withTopicDefaults(metadata.value, storage.configs), ...storage, end }).map((topic) => ({
       ...topic,
       perSecond:
         before === null ? recentProduceRate(storage.sampledRates.get(topic.name), second) : produceRateOf(topic, before, { at, end }),
       growth: storage.growth.get(topic.name) ?? null,
-      internal: internalNames.has(topic.name),
+      internal: isInternal(topic.name),
     }));
     const userTopics = topics.filter(({ internal }) => !internal);
     this.points = appendProduceRatePoint(this.points, userTopics, second);
-    const sampledRates = new Map([...storage.sampledRates].filter(([name]) => !internalNames.has(name)));
+    const sampledRates = new Map([...storage.sampledRates].filter(([name]) => !isInternal(name)));
     return { topics, fullAt: storage.fullAt, lines: produceRateSeries(this.points, sampledRates) };
   }
 }
 
-const internalTopics = ({ topics }: Cluster): ReadonlySet<string> =>
-  new Set([...KAFKA_INTERNAL_TOPICS.keys(), PROBE_TOPIC, ...topics.flatMap(({ name, internal }) => (internal ? [name] : []))]);
+export function internalTopicFilter({ topics }: Pick<Cluster, 'topics'>): (topic: string) => boolean {
+  const declared = new Map(topics.map(({ name, internal }) => [name, internal]));
+  return (name) => KAFKA_INTERNAL_TOPICS.has(name) || MIRROR_TOPICS.includes(name) || (declared.get(name) ?? isOwnName(name));
+}
 
 const partitionsOf = ({ topics }: ClusterMetadata): readonly PartitionId[] =>
   topics.flatMap(({ name, partitions }) => partitions.map(({ partition }) => ({ topic: name, partition })));

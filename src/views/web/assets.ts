@@ -7,8 +7,23 @@ const CSS = 'text/css; charset=utf-8';
 const JAVASCRIPT = 'text/javascript; charset=utf-8';
 const STYLES = ['theme', 'page', 'state', 'parts'];
 const SCRIPTS = [
-  ...['address', 'clock', 'command', 'connectors', 'elements', 'format', 'groups', 'hosts', 'hot', 'lines', 'merge', 'page', 'palette'],
-  ...['points', 'state', 'stream', 'table', 'timeline', 'topics', 'words'],
+  ...[
+    'address',
+    'clock',
+    'command',
+    'connectors',
+    'elements',
+    'format',
+    'groups',
+    'hosts',
+    'hot',
+    'lines',
+    'merge',
+    'mirror',
+    'page',
+    'palette',
+  ],
+  ...['points', 'state', 'stream', 'table', 'timeline', 'topics', 'words', 'words-zh'],
 ];
 
 const FILES: Readonly<Record<string, string>> = {

@@ -61,6 +61,14 @@ export interface HealthView {
   readonly notes: readonly FindingGroupView[];
 }
 
+export interface MirrorView {
+  readonly role: 'primary' | 'standby';
+  readonly peer: string;
+  /** The standby's lag; omitted if it is unknown, and `reason` says why. */
+  readonly lag?: { readonly records: number; readonly seconds: number };
+  readonly reason?: string;
+}
+
 export interface ServiceView {
   /** The Kafka or Spark version that the process runs. */
   readonly version?: string;
@@ -118,6 +126,8 @@ export interface TopicsView {
 export interface GroupView {
   readonly status: DisplayStatus;
   readonly message: string;
+  /** Set for a group of fams-ops itself. */
+  readonly internal?: true;
   /** Number of active consumers; omitted if the consumers do not register. */
   readonly members?: number;
   /** Consumer lag in records. */
@@ -195,6 +205,8 @@ export type TimeSeriesByName = RowsByName<RowsByName<number>>;
 export interface DashboardState {
   readonly about: DashboardMeta;
   readonly state?: DashboardSectionData<HealthView>;
+  /** Has no value outside a pair. */
+  readonly mirror?: DashboardSectionData<MirrorView>;
   readonly hosts?: DashboardSectionData<HostsView>;
   readonly topics?: DashboardSectionData<TopicsView>;
   readonly groups?: DashboardSectionData<GroupsView>;

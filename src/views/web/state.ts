@@ -1,5 +1,6 @@
 // Converts a cluster overview to the dashboard state, with limits on list and text lengths.
 import type { DashboardInfo } from '../../flows/web.js';
+import type { MirrorSummary } from '../../flows/mirror/summary.js';
 import { findingKey } from '../../flows/web/health-poller.js';
 import type { GroupSummary } from '../../flows/groups/summary.js';
 import type { TopicsOverview } from '../../flows/web/topics.js';
@@ -21,6 +22,7 @@ import type {
   TimeSeriesByName,
   HotListEntryView,
   HealthView,
+  MirrorView,
   DisplayStatus,
 } from './events.js';
 import { groupFindingsByRemedy, type FindingGroup } from './faults.js';
@@ -53,6 +55,7 @@ export function createDashboardStateMapper({
   const hosts = memoizeLast((part: DashboardSectionState<HealthOverview>, { seen }: DashboardSectionState<TopicsOverview>) =>
     toSection(part, (health) => toHostsView(health, seen?.fullAt ?? new Map())),
   );
+  const mirror = memoizeLast((part: DashboardOverview['mirror']) => toSection({ ...part, seen: part.seen?.summary ?? null }, toMirrorView));
   const topicLines = memoizeLast(({ seen }: DashboardSectionState<TopicsOverview>) => (seen === null ? {} : toSeries(seen.lines)));
   const groups = memoizeLast((part: DashboardSectionState<readonly GroupSummary[]>, { seen }: DashboardSectionState<HealthOverview>) =>
     toSection(part, (polled) => toGroupsView(polled, seen)),
@@ -70,6 +73,7 @@ export function createDashboardStateMapper({
   );
   return (overview) => ({
     state: state(overview.look),
+    mirror: mirror(overview.mirror),
     hosts: hosts(overview.look, overview.topics),
     topics: topics(overview.topics, overview.look),
     topicLines: topicLines(overview.topics),
@@ -92,6 +96,13 @@ function memoizeLast<A extends readonly unknown[], B>(compute: (...args: A) => B
 const toSection = <T, S>({ seen, at, failure }: DashboardSectionState<T>, convert: (seen: T) => S): DashboardSectionData<S> => ({
   ...(seen !== null && { seen: convert(seen), at }),
   ...(failure !== null && { failure: sanitizeDisplayText(failure) }),
+});
+
+const toMirrorView = ({ role, peer, lag, reason }: MirrorSummary): MirrorView => ({
+  role,
+  peer: sanitizeDisplayName(peer),
+  ...(lag !== null && { lag }),
+  ...(reason !== null && { reason: sanitizeDisplayText(reason) }),
 });
 
 export function toHealthView({ verdict, since, hosts }: HealthOverview, inventory: string | null): HealthView {

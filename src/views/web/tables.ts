@@ -1,4 +1,5 @@
 // Dashboard tables of hosts, topics, consumer groups and connectors. Rows take their status from the findings, so that both agree.
+import { isOwnName } from '../../cluster/own-names.js';
 import type { ConnectorSummary } from '../../connect/index.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { CLUSTER_FINDING_TARGET } from '../../evidence/findings.js';
@@ -121,7 +122,8 @@ export function toGroupsView(groups: readonly GroupSummary[], health: HealthOver
   const rows = new Map(groups.map((group) => [escapeInvisibleChars(group.name), polledGroup(group)]));
   for (const [name, reports] of reportsByRow('groups', health))
     if (worstStatus(reports, 'ok') !== 'ok') rows.set(name, checkedGroup(reports, health?.consumers.get(name), rows.get(name)));
-  return { rows: Object.fromEntries([...rows].map(([name, row]) => [sanitizeDisplayName(name), row])) };
+  const marked = (name: string, row: GroupView): GroupView => (isOwnName(name) ? { ...row, internal: true } : row);
+  return { rows: Object.fromEntries([...rows].map(([name, row]) => [sanitizeDisplayName(name), marked(name, row)])) };
 }
 
 function polledGroup(group: GroupSummary): GroupView {

@@ -31,6 +31,17 @@ const JOB = {
 };
 const PRODUCER = { host: 'n3', state: 'producing', pid: 2, at: JOB.at, ageMs: 200, sent: 10, acknowledged: 9, failed: 1, perSecond: 2.5 };
 
+it.each([
+  ['standby', { records: 0, seconds: 0 }, null, 'Standby of east (epoch 2). It has no lag.'],
+  ['standby', { records: 1, seconds: 0 }, null, 'Standby of east (epoch 2). It is 1 record and 0 s behind.'],
+  ['primary', { records: 120, seconds: 600 }, null, 'Primary (epoch 2). Its standby east is 120 records and 10 min behind.'],
+  ['primary', null, 'no route', 'Primary (epoch 2). Its standby east has an unknown lag: no route.'],
+] as const)('starts with the role of a %s, and the lag %o', (role, lag, reason, expected) => {
+  const mirror = { role, peer: 'east', epoch: 2, lag, reason };
+  const text = formatClusterStatus({ mirror, services: [], consoles: [], job: null, producer: null, spark: null }, 80);
+  expect(text.split('\n')).toEqual([expected, '', expect.stringMatching(/^HOST/)]);
+});
+
 it('fits each service in 80 columns, and wraps a long note below it', () => {
   const kafka: ServiceStatus = {
     host: '192.168.1.1',
@@ -48,7 +59,7 @@ it('fits each service in 80 columns, and wraps a long note below it', () => {
   const reason = 'waiting for ZooKeeper to respond; the service will start as soon as it does';
   const worker = { ...kafka, component: 'spark-worker', id: null, pid: null, startedAt: null, restarts: 2, reason, bootedBy: null };
   const nothing = { job: null, producer: null, spark: null, consoles: [] };
-  const text = formatClusterStatus({ services: [kafka, worker], ...nothing }, 80);
+  const text = formatClusterStatus({ mirror: null, services: [kafka, worker], ...nothing }, 80);
   expect(text.split('\n')).toEqual([
     'HOST         COMPONENT     ID  STATE    VERSION  PID      SINCE (UTC)       BOOT',
     '192.168.1.1  kafka         0   running  4.4.0    1234567  2026-12-23 22:17  systemd',

@@ -1,6 +1,7 @@
-// The produce rate of a topic, from two polls of its log end offsets.
+// The produce rate of a topic, from two polls of its log end offsets, and which topics are internal.
 import { describe, expect, it } from 'vitest';
-import { produceRateOf } from '../../../../src/flows/web/topics.js';
+import { CONNECT_TOPICS, MIRROR_TOPICS } from '../../../../src/connect/index.js';
+import { internalTopicFilter, produceRateOf } from '../../../../src/flows/web/topics.js';
 import type { ReadResult } from '../../../../src/model/source.js';
 
 const at = (seconds: number, ...ends: readonly (number | null)[]) => ({
@@ -23,4 +24,10 @@ describe('the produce rate', () => {
   ])('is %s', (_, before, now, rate) => {
     expect(produceRateOf({ name: 't', partitions: 2 }, before, now)).toBe(rate);
   });
+});
+
+it('takes the topics of Kafka, Connect and the mirror for internal, but none that the user has declared', () => {
+  const declared = { name: 'fams-ops-audit', partitions: 1, replicationFactor: 1, config: {}, internal: false };
+  const internal = ['__consumer_offsets', 'fams-ops-probe', ...Object.values(CONNECT_TOPICS), ...MIRROR_TOPICS];
+  expect([...internal, 'orders', declared.name].filter(internalTopicFilter({ topics: [declared] }))).toEqual(internal);
 });
