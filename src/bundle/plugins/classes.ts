@@ -2,6 +2,7 @@
 import { open } from 'node:fs/promises';
 import { errorMessageOf } from '../../errors/reason.js';
 import { ZipReader } from '../archive/zip-reader.js';
+import { parseClassHeader, type ClassHeader } from './class-file.js';
 
 const MANIFEST_PREFIX = 'META-INF/services/org.apache.kafka.connect.';
 const CONNECTOR_MANIFEST = /^META-INF\/services\/org\.apache\.kafka\.connect\.(source|sink)\./;
@@ -21,8 +22,19 @@ async function fromEach<T>(jars: ReadonlyMap<string, string>, read: (zip: ZipRea
   return found;
 }
 
-/** Empty if the jars have no plugin. @param jars paths by name @throws Error for a jar that is not a zip file */
-export async function pluginClassesIn(jars: ReadonlyMap<string, string>): Promise<readonly string[]> {
+export interface PluginClasses {
+  /** Empty if the jars have no plugin. */
+  readonly classes: readonly string[];
+  /** Those in a jar without a manifest, beside a connector with one. A worker finds them only by scanning. */
+  readonly unlisted: readonly string[];
+}
+
+/**
+ * @param jars paths by name
+ * @param areListed whether the manifests are known to be complete, which saves reading every class
+ * @throws Error for a jar that is not a zip file
+ */
+export async function pluginClassesIn(jars: ReadonlyMap<string, string>, areListed = false): Promise<PluginClasses> {
   const manifests = await fromEach(jars, (zip) =>
     Promise.all(
       [...zip.entries.keys()]
@@ -31,10 +43,38 @@ export async function pluginClassesIn(jars: ReadonlyMap<string, string>): Promis
     ),
   );
   const listed = manifests.flatMap(({ text }) => text.replace(/#.*/g, '').match(/\S+/g) ?? []);
-  const classes = manifests.some(({ name }) => CONNECTOR_MANIFEST.test(name))
-    ? listed
-    : [...listed, ...(await fromEach(jars, candidatesIn))];
-  return [...new Set(classes)].toSorted();
+  const hasConnectorManifest = manifests.some(({ name }) => CONNECTOR_MANIFEST.test(name));
+  const unlisted = hasConnectorManifest && !areListed ? implementationsIn(await fromEach(jars, headersWithoutManifest), listed) : [];
+  const candidates = hasConnectorManifest ? unlisted : await fromEach(jars, candidatesIn);
+  return { classes: [...new Set([...listed, ...candidates])].toSorted(), unlisted };
+}
+
+const PLUGIN_TYPES = [
+  ...['transforms.Transformation', 'transforms.predicates.Predicate', 'storage.Converter', 'storage.HeaderConverter'],
+  ...['source.SourceConnector', 'sink.SinkConnector'],
+].map((name) => `org.apache.kafka.connect.${name}`);
+
+/** The worker loads Kafka's own classes from its class path, even if a plugin has a copy. */
+async function headersWithoutManifest(zip: ZipReader): Promise<readonly ClassHeader[]> {
+  const names = [...zip.entries.keys()];
+  if (names.some((name) => name.startsWith(MANIFEST_PREFIX))) return [];
+  const headers: ClassHeader[] = [];
+  for (const name of names.filter((one) => one.endsWith('.class') && !one.startsWith('org/apache/kafka/'))) {
+    const header = parseClassHeader((await zip.read(name)) ?? Buffer.alloc(0));
+    if (header !== null) headers.push(header);
+  }
+  return headers;
+}
+
+function implementationsIn(headers: readonly ClassHeader[], listed: readonly string[]): readonly string[] {
+  const known = new Set([...PLUGIN_TYPES, ...listed]);
+  const found: ClassHeader[] = [];
+  for (;;) {
+    const children = headers.filter(({ name, parents }) => !known.has(name) && parents.some((parent) => known.has(parent)));
+    if (children.length === 0) return found.flatMap(({ name, isInstantiable }) => (isInstantiable ? [name] : []));
+    for (const { name } of children) known.add(name);
+    found.push(...children);
+  }
 }
 
 /** Older plugins have no manifest. Any class that refers to Connect's API may be a plugin, and so may a subclass of one. */

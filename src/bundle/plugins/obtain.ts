@@ -17,6 +17,8 @@ import type { Jar } from './jars.js';
 
 const KEY = 'connect.plugins';
 const MODE = 0o644;
+/** Makes the worker scan for plugins; see Worker.java. */
+const UNLISTED_FILE = 'unlisted-classes';
 
 /** Stored next to the cached archive. `stamp` shows that the archive is still the one that was described. */
 const cachedSchema = z.object({
@@ -25,6 +27,8 @@ const cachedSchema = z.object({
   sha256: z.string(),
   bytes: z.number(),
   classes: z.array(z.string()),
+  /** Absent if fams-ops 0.6.0 packed the archive, which did not look for them. */
+  unlisted: z.array(z.string()).optional(),
 });
 
 interface PinnedSource {
@@ -47,10 +51,14 @@ export async function obtainPlugin(
   const [{ kind, location } = { kind: 'path', location: '' }] = plugin.sources;
   const source = kind === 'url' ? redactUrl(new URL(location)) : location;
   let cached = await readCached(archive);
-  if (cached === null && options.offline && plugin.sources.some((one) => one.kind !== 'path')) throw offlineError(source);
+  const canPack = !options.offline || plugin.sources.every((one) => one.kind === 'path');
+  if (cached === null && !canPack) throw offlineError(source);
+  // The archives of a known plugin family list all their classes.
+  const areListed = plugin.sources.every(({ packaging }) => packaging !== undefined);
+  if (canPack && !areListed && cached?.unlisted === undefined) cached = null;
   cached ??= await withTempDirectory(options.cacheDir, async (dir) => {
     options.progress(`Packing the plugin ${plugin.name}`);
-    const packed = await pack(sources, release.directory, dir, (reason) => {
+    const packed = await pack(sources, { top: release.directory, areListed }, dir, (reason) => {
       const todo = ['Use the archive, jar or directory that its authors publish for Kafka Connect. List other jars under extra.'];
       return new AppError('BUNDLE_REFUSED', `The plugin ${source} was rejected: ${reason}.`, {
         where: { file: inventory, ...plugin.position },
@@ -117,7 +125,7 @@ async function pin(source: PluginSource, lockDir: string, options: ObtainBundleO
 /** Writes archive.tgz to `dir`. */
 async function pack(
   sources: readonly PinnedSource[],
-  top: string,
+  { top, areListed }: { readonly top: string; readonly areListed: boolean },
   dir: string,
   rejected: (reason: string) => AppError,
 ): Promise<Omit<z.output<typeof cachedSchema>, 'stamp'>> {
@@ -144,18 +152,22 @@ async function pack(
     return { hash, content, mode: MODE, path: `lib/${isUnique ? name : `${hash.slice(0, 8)}-${name}`}` };
   });
   await Promise.all(files.map(({ hash, content }) => writeFile(join(dir, hash), content)));
-  const classes = await pluginClassesIn(new Map(files.map(({ hash, path }) => [basename(path), join(dir, hash)]))).catch(
-    (error: unknown) => {
-      throw rejected(errorMessageOf(error));
-    },
-  );
+  const { classes, unlisted } = await pluginClassesIn(
+    new Map(files.map(({ hash, path }) => [basename(path), join(dir, hash)])),
+    areListed,
+  ).catch((error: unknown) => {
+    throw rejected(errorMessageOf(error));
+  });
   if (classes.length === 0) throw rejected(files.length === 0 ? 'it has no jars' : 'it has no connector, converter or transformation');
+  const list = Buffer.from(unlisted.join('\n'));
+  if (unlisted.length > 0) files.push({ hash: hashOf(list), content: list, mode: MODE, path: UNLISTED_FILE });
   await writeTarball(join(dir, 'archive.tgz'), top, files);
   const { sha256, bytes } = await hashFile(join(dir, 'archive.tgz'), { todo: [] });
   return {
     sha256,
     bytes,
     classes: [...classes],
+    unlisted: [...unlisted],
     digest: bundleDigestOf(files.map(({ path, mode, hash }) => ({ path, mode, content: hash }))),
   };
 }

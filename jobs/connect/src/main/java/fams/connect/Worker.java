@@ -40,6 +40,8 @@ public final class Worker {
   }
 
   private static boolean hasManifest(Path plugin) throws IOException {
+    // fams-ops lists here the classes of jars without a manifest that it has packed beside a connector with one.
+    if (Files.exists(plugin.resolve("unlisted-classes"))) return false;
     List<Path> jars;
     try (Stream<Path> files = Files.walk(plugin)) {
       jars = files.filter(file -> file.toString().endsWith(".jar")).toList();
