@@ -75,3 +75,6 @@ const CREATION_MS_PER_PARTITION = 200;
 /** Extra timeout for topic creation. After electing the leaders, Kafka 0.8 reads each replica's state, with no visible progress. */
 export const topicCreationMs = (partitionCounts: readonly number[]): number =>
   CREATION_MS_PER_PARTITION * partitionCounts.reduce((most, count) => Math.max(most, count), 0);
+
+/** Kafka replaces "." with "_" in metric names, and so treats the two as the same character. */
+export const collisionKey = (name: string): string => name.replaceAll('.', '_');

@@ -44,6 +44,8 @@ interface KafkaCapabilities {
   readonly headersAndTimestamps: boolean;
   /** Whether the quorum can reject the address of a replaced host. */
   readonly blockingHosts: boolean;
+  /** Whether Kafka rejects a topic whose name differs from another only in "." and "_". */
+  readonly collidingTopicNames: boolean;
   /** A ZooKeeper path prefix. */
   readonly chroot: boolean;
 }

@@ -4,7 +4,9 @@ import type { SavedConnector } from '../../backup/manifest.js';
 import { firstRecordsOf, timeRangeOf, type TimeRange } from '../../backup/partition-reader.js';
 import { KAFKA_INTERNAL_TOPICS } from '../../cluster/internal-topics.js';
 import { requireWritesAllowed } from '../../cluster/mirror.js';
+import { collisionKey } from '../../cluster/topics.js';
 import { AppError } from '../../errors/app-error.js';
+import { kafkaGenerationOf } from '../../kafka/index.js';
 import { unlistedFileNotes } from '../backup/gaps.js';
 import { inspectCopies } from '../backup/repair.js';
 import { chooseCopy, otherCopyNotes, restoredStateNotes, selectTopics } from './choose.js';
@@ -32,6 +34,7 @@ export async function planRestore(backup: Backup, request: RestoreRequest, targe
   const topics: RestorePlan['topics'][number][] = [];
   for (const copies of selected.topics) {
     requireOrdinaryTopic(request.as ?? copies[0].topic, target);
+    requireDistinctName(request.as ?? copies[0].topic, topics, target);
     const { copy, other } = await chooseCopy(backup, copies, request);
     const topic = await planTopicRestore(copies, copy, { backup, request, target });
     await requireRecordsFit(topic, isLegacy, target);
@@ -70,6 +73,22 @@ function requireOrdinaryTopic(name: string, { resolved }: RestoreTarget): void {
     throw new AppError('DATA_REFUSED', `Cannot restore into ${name}, which the cluster uses itself.`, {
       todo: ['Leave it out with --exclude, or choose another name with --as.'],
     });
+}
+
+/** @param planned the other topics of this restore */
+function requireDistinctName(name: string, planned: readonly TopicRestore[], { resolved: { cluster }, metadata }: RestoreTarget): void {
+  const { supports } = kafkaGenerationOf(cluster.software.kafka.version);
+  if (!supports.collidingTopicNames || metadata.topics.some((topic) => topic.name === name)) return;
+  const taken = [...[...metadata.topics, ...cluster.topics, ...planned].map((topic) => topic.name), ...KAFKA_INTERNAL_TOPICS.keys()];
+  const other = taken.find((one) => one !== name && collisionKey(one) === collisionKey(name));
+  if (other !== undefined)
+    throw new AppError(
+      'DATA_REFUSED',
+      `Cannot restore into ${name}: Kafka rejects a name that differs from ${other} only in "." and "_".`,
+      {
+        todo: ['Restore it under another name with --topics TOPIC --as NAME.'],
+      },
+    );
 }
 
 /** A run that has nothing to restore but records can only be meant to undo what producers have written since. */

@@ -39,6 +39,7 @@ export const kafka4: KafkaGeneration = {
     featureLevels: true,
     headersAndTimestamps: true,
     blockingHosts: true,
+    collidingTopicNames: true,
     chroot: false,
     directoryIds: true,
   },

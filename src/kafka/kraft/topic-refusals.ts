@@ -3,7 +3,7 @@
 import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
 import { placedInstancesOf } from '../../cluster/instances.js';
 import { KAFKA_INTERNAL_TOPICS } from '../../cluster/internal-topics.js';
-import { indexByName, isCompacted } from '../../cluster/topics.js';
+import { collisionKey, indexByName, isCompacted } from '../../cluster/topics.js';
 import type { AppError } from '../../errors/app-error.js';
 import { refusal } from '../../errors/refusal.js';
 import type { Cluster, Topic } from '../../model/cluster.js';
@@ -40,9 +40,6 @@ export function topicRefusals(resolved: ResolvedCluster, metadata: ReadResult<Cl
     );
   });
 }
-
-/** Kafka replaces "." with "_" in metric names, and so treats the two as the same character. */
-const collisionKey = (name: string): string => name.replaceAll('.', '_');
 
 /** @param owner the topic that has this name, apart from "." and "_" */
 function nameProblems({ name }: Topic, owner: string, existing: ReadonlyMap<string, TopicState>): readonly Problem[] {

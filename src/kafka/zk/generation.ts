@@ -32,6 +32,7 @@ export const kafka08: KafkaGeneration = {
     featureLevels: false,
     headersAndTimestamps: false,
     blockingHosts: false,
+    collidingTopicNames: false,
     chroot: true,
     directoryIds: false,
   },
