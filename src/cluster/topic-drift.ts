@@ -10,11 +10,15 @@ export const isReassigning = ({ partitions }: TopicState): boolean => partitions
 export function driftedTopicConfigKeys(topic: Topic, state: TopicState): readonly string[] {
   const belongsToReassignment = (key: string): boolean =>
     THROTTLED_REPLICAS_KEYS.includes(key) && (!(key in topic.config) || isReassigning(state));
+  const isLeftToOwner = (key: string): boolean =>
+    topic.derived === true &&
+    (!(key in topic.config) || (key === 'max.message.bytes' && Number(state.config[key]) > Number(topic.config[key])));
   return [...new Set([...Object.keys(topic.config), ...Object.keys(state.config)])]
     .filter(
       (key) =>
         topic.config[key] !== state.config[key] &&
         !belongsToReassignment(key) &&
+        !isLeftToOwner(key) &&
         !(isStaging(state) && Object.hasOwn(STAGING_CONFIGS, key)),
     )
     .sort();
@@ -22,7 +26,7 @@ export function driftedTopicConfigKeys(topic: Topic, state: TopicState): readonl
 
 /** Whether a topic has more partitions than declared. Exempts the `verify` topic, which keeps the partitions of removed brokers. */
 export const hasExtraPartitions = (topic: Topic, { partitions }: TopicState): boolean =>
-  partitions.length > topic.partitions && topic.name !== PROBE_TOPIC;
+  partitions.length > topic.partitions && topic.name !== PROBE_TOPIC && topic.derived !== true;
 
 /** Describes each difference between an existing topic and its declaration; empty if they match. */
 export function describeTopicDrift(topic: Topic, state: TopicState): readonly string[] {

@@ -1,8 +1,15 @@
-// The resources outside Kafka that only one connector can use, such as a replication slot.
+// The resources that only one connector can use, such as a replication slot.
+import { knownClientsOf } from './plugin-clients.js';
 import type { Claim, NamedConfig } from './plugins/family.js';
 import { profileOf } from './plugins/registry.js';
 
-export const claimsOf = (connector: NamedConfig): readonly Claim[] => profileOf(connector.config)?.claims?.(connector) ?? [];
+export const claimsOf = (connector: NamedConfig): readonly Claim[] => [
+  ...(profileOf(connector.config)?.claims?.(connector) ?? []),
+  ...knownClientsOf(connector)
+    .flatMap(({ topics }) => topics)
+    .filter(({ use }) => use === 'state')
+    .map(({ name, key }) => ({ resource: `topic ${name}`, key, ifShared: 'each takes the records of the other for its own state' })),
+];
 
 export const hasClaimOn = (connector: NamedConfig, { resource }: Claim): boolean =>
   claimsOf(connector).some((claim) => claim.resource === resource);

@@ -4,6 +4,7 @@ import { formatList } from '../errors/format.js';
 import { nearestName } from '../errors/nearest.js';
 import type { Cluster, InventoryProblem } from '../model/cluster.js';
 import type { ConfigValidation, Connector, ConnectorConfig, DeployedConnector } from '../model/connect.js';
+import { hideSecretsOf } from './plain-secrets.js';
 import { BUILT_IN_CONNECTORS, isNameOf } from './plugins/registry.js';
 
 /** The keys whose values are plugin classes. */
@@ -59,10 +60,20 @@ export function unknownClassErrors(
 }
 
 /** Null if the worker has accepted the config. */
-export function validationError({ name, position, positions }: Connector, { errors }: ConfigValidation, file: string): AppError | null {
+export function validationError(
+  { name, config, position, positions }: Connector,
+  { errors }: ConfigValidation,
+  file: string,
+): AppError | null {
   const problems = errors.map(({ key, message }): InventoryProblem => {
     const path = `connector ${name}${key === null ? '' : `: ${key}`}`;
-    return { file, ...((key === null ? undefined : positions[key]) ?? position), path, message, severity: 'error' };
+    return {
+      file,
+      ...((key === null ? undefined : positions[key]) ?? position),
+      path,
+      message: hideSecretsOf(config, message),
+      severity: 'error',
+    };
   });
   const [first] = problems;
   if (first === undefined) return null;

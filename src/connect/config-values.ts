@@ -1,5 +1,5 @@
 // Reads the values of a connector's config as Connect does.
-import type { ConnectorConfig } from '../model/connect.js';
+import type { Connector, ConnectorConfig } from '../model/connect.js';
 
 export const listIn = (value = ''): readonly string[] =>
   value
@@ -10,3 +10,12 @@ export const listIn = (value = ''): readonly string[] =>
 /** The keys that start with `prefix`, without it. */
 export const withPrefix = (config: ConnectorConfig, prefix: string): ConnectorConfig =>
   Object.fromEntries(Object.entries(config).flatMap(([key, value]) => (key.startsWith(prefix) ? [[key.slice(prefix.length), value]] : [])));
+
+/** The config as a plugin family sees it: a secret key is set, to a value that only tells equal secrets from different ones. */
+export const withSecretKeys = ({ name, config, secretsEnv, secretFiles }: Connector): Pick<Connector, 'name' | 'config'> => ({
+  name,
+  config: {
+    ...config,
+    ...Object.fromEntries(Object.entries({ ...secretsEnv, ...secretFiles }).map(([key, source]) => [key, `\${secret:${source}}`])),
+  },
+});

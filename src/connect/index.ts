@@ -1,6 +1,8 @@
 // Exports the Kafka Connect code that does no I/O. See live.ts for the code that connects to the workers.
 export { misspelledKeyNotes, unknownClassErrors, validationError } from './config-errors.js';
-export { changedKeys, isPlainSecret, reasonKeyIsManaged, withSecretsHidden } from './connector-config.js';
+export { abandonedResourceNotes } from './claims.js';
+export { changedKeys, reasonKeyIsManaged } from './connector-config.js';
+export { companionTopicsOf, derivedTopicsOf, isReservedTopic, isTopicName, requestedTopicsOf } from './connector-topics.js';
 export {
   CONNECT,
   CONNECT_EXTENSION,
@@ -11,9 +13,13 @@ export {
   sinkGroupOf,
 } from './names.js';
 export { planConnectors, reportedTargetState } from './plan.js';
+export { hideSecretProperties, isPlainSecret, looksLikeSecret, plainSecretsIn, withSecretsHidden } from './plain-secrets.js';
+export { connectionSettings, withoutOwnConnections } from './plugin-clients.js';
+export type { PluginTopic } from './plugins/family.js';
 export { packagingOf } from './plugins/registry.js';
-export { isSink, principalOf, userAclsOf } from './principals.js';
+export { covers, isSink, principalOf, userAclsOf } from './principals.js';
 export { rootCauseOf } from './root-cause.js';
+export { reviewConnectors } from './rules/review.js';
 export { secretFilesOf } from './secret-files.js';
 export { connectSpecsFor } from './spec.js';
 export { summarizeConnectors, withDeclaredState, type ConnectorSummary } from './health.js';

@@ -2,10 +2,10 @@
 import { AppError } from '../errors/app-error.js';
 import { formatList } from '../errors/format.js';
 import type { Cluster, HostName } from '../model/cluster.js';
-import type { Connector, ConnectorTargetState, DeployedConnector } from '../model/connect.js';
+import type { Connector, ConnectorFiles, ConnectorTargetState, DeployedConnector } from '../model/connect.js';
 import type { Action, ActionOfKind } from '../model/plan/action.js';
 import type { Stage } from '../model/plan/stage.js';
-import { abandonedResourceNotes, claimsOf, hasClaimOn } from './claims.js';
+import { abandonedResourceNotes } from './claims.js';
 import { changedKeys, formatConfigDiff, isManagedConnector, renderConnectorConfig } from './connector-config.js';
 import { isMirrorConnector } from './mirror/names.js';
 import { CONNECT, sinkGroupOf } from './names.js';
@@ -18,9 +18,13 @@ export interface ConnectorPlanInputs {
   readonly deployed: readonly DeployedConnector[] | null;
   /** Has every reachable worker. */
   readonly workers: FilesByWorker;
+  /** The reachable hosts that have lost the role. They may have the only copy of a secret. */
+  readonly formerWorkers?: FilesByWorker;
   /** The worker that the actions on connectors are attributed to. */
   readonly host: HostName;
   readonly env: Readonly<Record<string, string | undefined>>;
+  /** The SHA-256 of each file under `secretFiles` that exists, by path. */
+  readonly localFiles?: ReadonlyMap<string, string>;
   /** The names given with --remove-connector. */
   readonly toRemove: readonly string[];
 }
@@ -29,15 +33,22 @@ export interface ConnectorPlan {
   /** Runs before a worker starts, because tasks move to it at once. */
   readonly secrets: Stage;
   readonly connectors: Stage;
+  /** Runs last, when the workers have every secret. */
+  readonly cleanup: Stage;
   readonly notes: readonly string[];
   readonly blockers: readonly AppError[];
 }
 
 export function planConnectors(inputs: ConnectorPlanInputs): ConnectorPlan {
-  const { cluster, deployed, workers, env } = inputs;
+  const { cluster, deployed, workers, env, localFiles, formerWorkers = new Map<HostName, ConnectorFiles>() } = inputs;
   const declared = (cluster.connect?.connectors ?? []).map((connector) => {
     const current = deployed?.find(({ name }) => name === connector.name);
-    return { connector, current, secrets: planSecretFiles(connector, current?.config ?? {}, workers, env) };
+    const secrets = planSecretFiles(connector, current?.config ?? {}, new Map([...workers, ...formerWorkers]), env, localFiles);
+    return {
+      connector,
+      current,
+      secrets: secrets.map((one) => ({ ...one, missingOn: one.missingOn.filter((host) => workers.has(host)) })),
+    };
   });
   const removal = planRemovals(inputs);
   const actions = declared.flatMap(({ connector, current, secrets }) => connectorActions(connector, current, secrets, inputs));
@@ -57,9 +68,16 @@ export function planConnectors(inputs: ConnectorPlanInputs): ConnectorPlan {
       before: [{ component: CONNECT, hosts: [...workers.keys()] }],
       after: [],
     },
-    notes: removal.notes,
+    cleanup: {
+      id: 'connector-cleanup',
+      title: 'Remove the secrets from former workers',
+      actions: [...formerWorkers].flatMap(([host, files]) => cleanupActions(host, files, inputs)),
+      width: 'all',
+      after: [],
+    },
+    notes: [...declared.flatMap(({ connector, secrets }) => keptFileNotes(connector, secrets)), ...removal.notes],
     blockers: declared.flatMap(({ connector, secrets }) =>
-      secrets.flatMap(({ key, source }) => (source === null ? missingVariableError(connector, key, cluster) : [])),
+      secrets.flatMap(({ key, source }) => (source === null ? missingSecretError(connector, key, cluster) : [])),
     ),
   };
 }
@@ -69,25 +87,48 @@ const secretActions = ({ name }: Connector, { key, file, source, missingOn }: Se
     ? []
     : missingOn.map((host) => ({
         ...actionHead(host, 'connector-secret', file),
-        summary: `connector ${name}: ${'host' in source ? `copy the secret ${key} from ${source.host}` : `write the secret ${key} from ${source.variable}`}`,
+        summary: `connector ${name}: ${'host' in source ? `copy the secret ${key} from ${source.host}` : `write the secret ${key} from ${'path' in source ? source.path : source.variable}`}`,
         file,
         source,
       }));
 
+/** The secrets of a connector that runs outside the inventory are not copied to new workers, so they stay. */
+function cleanupActions(host: HostName, files: ConnectorFiles, { cluster, deployed, toRemove }: ConnectorPlanInputs): readonly Action[] {
+  const isDeclared = (name: string): boolean => cluster.connect?.connectors.some((one) => one.name === name) === true;
+  const isGone = (name: string): boolean => toRemove.includes(name) || deployed?.every((one) => one.name !== name) === true;
+  return files.certificates
+    .filter((name) => isDeclared(name) || isGone(name))
+    .map((name) => ({
+      ...actionHead(host, 'connector-files-remove', name),
+      summary: `remove the secrets and the certificate of connector ${name}: the host is no longer a worker`,
+      name,
+      secrets: secretFilesOf(name, new Map([[host, files]])),
+    }));
+}
+
 const actionHead = <K extends Action['kind']>(host: HostName, kind: K, subject: string) =>
   ({ id: `${host}/${CONNECT}/${kind}/${subject}`, host, component: CONNECT, kind, risks: [] }) as const;
 
-function missingVariableError({ name, secretsEnv, position, positions }: Connector, key: string, { file }: Cluster): AppError {
-  const variable = secretsEnv[key] ?? '';
-  return new AppError(
-    'USAGE',
-    `The environment variable ${variable} is not set, and no reachable worker has the ${key} of connector ${name}.`,
-    {
-      where: { file, ...(positions[key] ?? position) },
-      todo: [`Set ${variable}, then run the same command again. Later runs do not need it.`],
-    },
-  );
+function missingSecretError({ name, secretsEnv, secretFiles, position, positions }: Connector, key: string, { file }: Cluster): AppError {
+  const [variable, path = ''] = [secretsEnv[key], secretFiles[key]];
+  const [problem, remedy] =
+    variable === undefined
+      ? [`The file ${path} does not exist`, 'Create the file or correct its path']
+      : [`The environment variable ${variable} is not set`, `Set ${variable}`];
+  return new AppError('USAGE', `${problem}, and no reachable worker has the ${key} of connector ${name}.`, {
+    where: { file, ...(positions[key] ?? position) },
+    todo: [`${remedy}, then run the same command again. Later runs do not need it.`],
+  });
 }
+
+/** Without this note, a misspelled path of a new file would look like a successful change. */
+const keptFileNotes = ({ name, secretFiles }: Connector, secrets: readonly SecretFile[]): readonly string[] =>
+  secrets.flatMap(({ key, source }) => {
+    const path = secretFiles[key];
+    return path !== undefined && source !== null && 'host' in source
+      ? [`connector ${name} keeps its deployed ${key}, because ${path} does not exist`]
+      : [];
+  });
 
 /** Connect does not report the target state. A failed or unassigned connector may have any; `setState` is idempotent. */
 export const reportedTargetState = ({ state }: Pick<DeployedConnector, 'state'>): ConnectorTargetState =>
@@ -147,12 +188,9 @@ function planRemovals({
       name,
     })),
     notes: [
-      ...undeclared.flatMap((one) => {
-        const heirs = cluster.connect?.connectors ?? [];
-        if (removed.includes(one.name)) return [leftBehindNote(one), ...abandonedResourceNotes(one, heirs)];
-        const heir = heirs.find((other) => claimsOf(one).some((claim) => hasClaimOn(other, claim)));
-        return heir === undefined ? [] : [`connector ${heir.name} copies nothing while connector ${one.name} holds their replication slot`];
-      }),
+      ...undeclared
+        .filter(({ name }) => removed.includes(name))
+        .flatMap((one) => [leftBehindNote(one), ...abandonedResourceNotes(one, cluster.connect?.connectors ?? [])]),
       ...departed
         .filter((name) => !removed.includes(name))
         .map(

@@ -2,8 +2,12 @@
 import { SUBJECT_PREFIX } from '../cluster/component-users.js';
 import type { Cluster, KafkaUser } from '../model/cluster.js';
 import type { Connector } from '../model/connect.js';
+import { ownTopicsOf } from './connector-topics.js';
+import { isSink } from './connector-type.js';
 import { certificateNameOf, CONNECT_TOPICS, sinkGroupOf, WORKER_GROUP } from './names.js';
-import { profileOf } from './plugins/registry.js';
+import { connectedClientsOf } from './plugin-clients.js';
+
+export { isSink };
 
 type Acls = Omit<KafkaUser, 'name'>;
 
@@ -14,13 +18,6 @@ export const workerAcls = (): Acls => ({
   transactions: [`connect-cluster-${WORKER_GROUP}`],
 });
 
-/** ACLs are planned before a worker can be asked. Connect requires one of these keys of a sink, and few sources have them. */
-export function isSink({ config }: Pick<Connector, 'config'>): boolean {
-  const type = profileOf(config)?.type;
-  if (type !== undefined) return type === 'sink';
-  return (config['topics'] ?? config['topics.regex']) !== undefined && !/Source\w*$/.test(config['connector.class'] ?? '');
-}
-
 export const principalOf = (connector: string): string => `${SUBJECT_PREFIX}${certificateNameOf(connector)}`;
 
 /** With `access: open`, every client may use every topic. */
@@ -29,10 +26,31 @@ const OPEN_ACCESS: Acls = { read: [], write: [], manage: ['*'], groups: [], tran
 export const userAclsOf = ({ user }: Connector, { users }: Pick<Cluster, 'users'>): Acls =>
   user === null ? OPEN_ACCESS : (users.find(({ name }) => name === user) ?? { ...OPEN_ACCESS, manage: [] });
 
+/** @param patterns topic names, or prefixes that end with `*` */
+export const covers = (patterns: readonly string[], topic: string): boolean =>
+  patterns.some((pattern) => (pattern.endsWith('*') ? topic.startsWith(pattern.slice(0, -1)) : pattern === topic));
+
+/** The ACLs of the connector's user, and those for the connector's own topics and clients. */
+function topicAclsOf(connector: Connector, cluster: Cluster): Acls {
+  const { read, write, manage = [], groups, transactions } = userAclsOf(connector, cluster);
+  const ownTopics = (use: 'read' | 'write', granted: readonly string[]): readonly string[] =>
+    ownTopicsOf(connector).flatMap((topic) =>
+      [use, 'state'].includes(topic.use) && !covers([...granted, ...manage], topic.name) ? [topic.name] : [],
+    );
+  const ownGroups = connectedClientsOf(connector).flatMap((client) => client.groups.filter((group) => /^[^*$]+$/.test(group)));
+  return {
+    read: [...read, ...ownTopics('read', read)],
+    write: [...write, ...ownTopics('write', write)],
+    manage,
+    groups: [...groups, ...ownGroups],
+    transactions,
+  };
+}
+
 export const connectorPrincipals = (cluster: Cluster): readonly KafkaUser[] =>
   (cluster.connect?.connectors ?? []).map((connector) => {
-    const { read, write, manage = [], groups, transactions } = userAclsOf(connector, cluster);
-    const inherited = { name: principalOf(connector.name), read, write, manage, groups, transactions };
+    const inherited = { name: principalOf(connector.name), ...topicAclsOf(connector, cluster) };
+    const { read, write, transactions } = inherited;
     if (isSink(connector)) return { ...inherited, ownedGroups: [sinkGroupOf(connector)] };
     // Each task has its own transactional id. The one without a task number is used to change offsets.
     const id = `${WORKER_GROUP}-${connector.name}`;

@@ -1,5 +1,7 @@
 // Decides which file holds each secret of a connector. A changed secret gets a new file, CONNECTOR@KEY@VERSION, so the running config keeps
-// its secret until the new one has been validated, and the config change that follows restarts the tasks.
+// its secret until the new one has been validated, and the config change that follows restarts the tasks. The copy of a local
+// file also has an extension, by which some plugins tell its format.
+import { extname } from 'node:path';
 import type { HostName } from '../model/cluster.js';
 import { mostFrequent } from '../model/collections.js';
 import type { Connector, ConnectorConfig, ConnectorFiles } from '../model/connect.js';
@@ -11,8 +13,8 @@ export type FilesByWorker = ReadonlyMap<HostName, ConnectorFiles>;
 export interface SecretFile {
   readonly key: string;
   readonly file: string;
-  /** Where the value is; null if it is neither in the environment nor on a worker. */
-  readonly source: { readonly variable: string } | { readonly host: HostName } | null;
+  /** Where the value is; null if it is neither on the local machine nor on a worker. */
+  readonly source: { readonly variable: string } | { readonly path: string } | { readonly host: HostName } | null;
   /** The workers that lack the file, or have other content in it. */
   readonly missingOn: readonly HostName[];
 }
@@ -20,30 +22,48 @@ export interface SecretFile {
 export const secretFilesOf = (connector: string, workers: FilesByWorker): readonly string[] =>
   [...new Set([...workers.values()].flatMap(({ secrets }) => [...secrets.keys()]))].filter((file) => file.startsWith(`${connector}@`));
 
-const versionOf = (file: string): number => Number(/@(\d{1,9})$/.exec(file)?.[1] ?? 0);
+const versionOf = (file: string): number => Number(/@(\d{1,9})(\.\w+)?$/.exec(file)?.[1] ?? 0);
 
-/** A variable that is not set keeps the deployed secret. @param deployed empty if the connector is new or cannot be read */
+const extensionOf = (path: string): string => (/^\.\w{1,10}$/.test(extname(path)) ? extname(path) : '.file');
+
+/**
+ * A variable that is not set, or a file that does not exist, keeps the deployed secret.
+ * @param deployed empty if the connector is new or cannot be read
+ * @param localFiles the SHA-256 of each local file, by path
+ */
 export function planSecretFiles(
-  { name, secretsEnv }: Connector,
+  { name, secretsEnv, secretFiles }: Connector,
   deployed: ConnectorConfig,
   workers: FilesByWorker,
   env: Readonly<Record<string, string | undefined>>,
+  localFiles: ReadonlyMap<string, string> = new Map(),
 ): readonly SecretFile[] {
   const hashesOf = (file: string): readonly string[] => [...workers.values()].flatMap(({ secrets }) => secrets.get(file) ?? []);
   const hostsWhere = (matches: (hash: string | undefined) => boolean, file: string): readonly HostName[] =>
     [...workers].filter(([, { secrets }]) => matches(secrets.get(file))).map(([host]) => host);
-  return Object.entries(secretsEnv).map(([key, variable]): SecretFile => {
+  const locals = [
+    ...Object.entries(secretsEnv).map(([key, variable]) => {
+      const value = env[variable] ?? '';
+      return { key, source: { variable }, extension: '', wanted: value === '' ? undefined : sha256(value) };
+    }),
+    ...Object.entries(secretFiles).map(([key, path]) => ({
+      key,
+      source: { path },
+      extension: extensionOf(path),
+      wanted: localFiles.get(path),
+    })),
+  ];
+  return locals.map(({ key, source, extension, wanted }): SecretFile => {
     const prefix = `${name}@${key}@`;
-    const candidates = [
+    const versions = [
       referencedSecret(deployed[key]) ?? '',
       ...secretFilesOf(name, workers).toSorted((a, b) => versionOf(b) - versionOf(a)),
     ].filter((file) => file.startsWith(prefix));
-    const next = `${prefix}${Math.max(0, ...candidates.map(versionOf)) + 1}`;
-    const value = env[variable] ?? '';
-    if (value !== '') {
-      const wanted = sha256(value);
+    const candidates = versions.filter((file) => file === `${prefix}${versionOf(file)}${extension}`);
+    const next = `${prefix}${Math.max(0, ...versions.map(versionOf)) + 1}${extension}`;
+    if (wanted !== undefined) {
       const file = candidates.find((one) => hashesOf(one).includes(wanted)) ?? next;
-      return { key, file, source: { variable }, missingOn: hostsWhere((hash) => hash !== wanted, file) };
+      return { key, file, source, missingOn: hostsWhere((hash) => hash !== wanted, file) };
     }
     // An older or newer file is no substitute for the one in use, which may be on a worker that is down.
     const [file = next] = candidates;

@@ -1,7 +1,8 @@
 // destroy: removes what fams-ops installed and nothing else. Data is kept unless --data is given.
 import { AppError } from '../errors/app-error.js';
 import { KAFKA_COMPONENT, runningBrokerId } from '../cluster/brokers.js';
-import { placedInstancesOf } from '../cluster/instances.js';
+import { instancesOf, placedInstancesOf } from '../cluster/instances.js';
+import { abandonedResourceNotes, CONNECT } from '../connect/index.js';
 import type { ActionReport } from '../model/plan/action.js';
 import type { Cluster } from '../model/cluster.js';
 import type { ClusterMetadata } from '../model/observed.js';
@@ -27,7 +28,7 @@ import { withCommandRun, type Run } from './run/run.js';
 export interface DestroyResult {
   readonly changes: number;
   readonly actions: readonly ActionReport[];
-  /** Paths that look managed by fams-ops but were kept, each with the reason. */
+  /** Paths that look managed by fams-ops but were kept, each with the reason, and what connectors leave in their databases. */
   readonly notes: readonly string[];
   readonly dataKept: boolean;
 }
@@ -68,7 +69,23 @@ async function decide(options: DestroyOptions, observation: ClusterObservation, 
   const decision = decideDestroy(options)(observation);
   if (decision.refusals.length > 0) return decision;
   const actions = decision.stages.flatMap((stage) => stage.actions);
-  return { ...decision, refusals: await checkPathsRemovable(actions, run) };
+  const notes = [...decision.notes, ...(await abandonedByConnectors(options, observation, run))];
+  return { ...decision, notes, refusals: await checkPathsRemovable(actions, run) };
+}
+
+/** What the connectors leave in their databases once no worker is left. The inventory stands in for workers that do not respond. */
+async function abandonedByConnectors(
+  { limit }: DestroyOptions,
+  { resolved, facts }: ClusterObservation,
+  run: Run,
+): Promise<readonly string[]> {
+  const { cluster, dependencies, connections, options } = run;
+  const workers = instancesOf(resolved, CONNECT).map(({ host }) => host.name);
+  if (cluster.connect === undefined || (limit.length > 0 && workers.some((host) => !limit.includes(host)))) return [];
+  const admin = dependencies.createConnectAdmin(resolved, { ...connections.live, signal: options.signal });
+  const isRunning = workers.some((host) => facts.get(host)?.services[CONNECT]?.state === 'running');
+  const deployed = isRunning ? await admin.connectors().catch(() => null) : null;
+  return (deployed ?? cluster.connect.connectors).flatMap((connector) => abandonedResourceNotes(connector, []));
 }
 
 export const decideDestroy =

@@ -23,7 +23,7 @@ import { observeWithoutMetadata } from './run/observe.js';
 import type { FlowOptions, Outcome } from './run/options.js';
 import { createReadCache } from './run/reads.js';
 import { requireHostsInInventory } from './run/scope.js';
-import { envSecretsOf } from './run/secrets.js';
+import { secretValuesOf } from './run/secrets.js';
 import { resolveClusterFromInventory } from './run/assumed.js';
 import { checkClusterWithCache } from './verify.js';
 
@@ -54,7 +54,7 @@ export async function diag(options: DiagOptions): Promise<Outcome<DiagResult>> {
   const typedSecrets: string[] = [];
   const connections = await connectToCluster(cluster, recordingSecrets(options, typedSecrets));
   try {
-    const collection = new DiagArchiveBuilder(createRedactor([...typedSecrets, ...envSecretsOf(cluster, options.env)]));
+    const collection = new DiagArchiveBuilder(createRedactor([...typedSecrets, ...secretValuesOf(cluster, options.env)]));
     const sentence = await withProgressMessage(options.sink, 'Collecting state and logs', () =>
       collect(collection, cluster, connections, options),
     );

@@ -228,6 +228,8 @@ export interface Topic {
   readonly config: Readonly<Record<string, string>>;
   /** Created by fams-ops for its own use, such as the probe topic, rather than declared in the inventory. */
   readonly internal: boolean;
+  /** Set if a connector needs the topic and the inventory does not declare it. It may have further partitions and configs. */
+  readonly derived?: true;
 }
 
 export interface InventoryProblem extends TextPosition {

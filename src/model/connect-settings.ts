@@ -40,8 +40,14 @@ export interface Connector {
   readonly state: ConnectorTargetState;
   /** The name of an environment variable by config key, never the secret itself. */
   readonly secretsEnv: Readonly<Record<string, string>>;
+  /** A path on the local machine by config key. The plugin gets the path of the worker's copy. */
+  readonly secretFiles: Readonly<Record<string, string>>;
+  /** The prefixes of the config keys that the plugin passes to a Kafka client of its own. */
+  readonly kafkaClients: readonly string[];
   readonly config: ConnectorConfig;
+  /** The keys of the inventory that are left out above, because fams-ops connects that Kafka client itself. */
+  readonly replacedKeys: readonly string[];
   readonly position: TextPosition;
-  /** By key of `config` and `secretsEnv`. */
+  /** By key of `config`, `secretsEnv` and `secretFiles`. */
   readonly positions: Readonly<Record<string, TextPosition>>;
 }

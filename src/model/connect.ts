@@ -101,7 +101,7 @@ export interface ConnectAdmin {
   /** The connector must be stopped. Its other offsets stay. */
   alterOffsets(name: string, offsets: readonly ConnectorOffset[]): Promise<void>;
   files(host: HostName): Promise<ConnectorFiles>;
-  readSecret(host: HostName, file: string): Promise<string>;
+  readSecret(host: HostName, file: string): Promise<Buffer>;
   /** Removes secrets by file name, then the certificate of `connector` if one is given. */
   removeFiles(host: HostName, secrets: readonly string[], connector: string | null): Promise<void>;
 }

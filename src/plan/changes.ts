@@ -74,6 +74,7 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
   ],
   'connector-secret': ({ file, host }) => simpleChange(`connector ${file.split('@')[0] ?? ''}`, 'secret written', host),
   connector: ({ name, state, diff }) => simpleChange(`connector ${name}`, diff === undefined ? state : `config changed, ${state}`),
+  'connector-files-remove': ({ name, host }) => simpleChange(`connector ${name}`, 'secrets removed', host),
   'connector-remove': ({ name }) => simpleChange(`connector ${name}`, 'removed'),
   mirror: ({ summary }) => simpleChange('mirror', summary.replace(/^mirror, /, '')),
   'user-rights': ({ change: { user, toCreate, toDelete } }) => [

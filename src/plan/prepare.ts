@@ -1,4 +1,5 @@
 import { createTwoFilesPatch } from 'diff/lib/patch/create.js';
+import { hideSecretProperties } from '../connect/index.js';
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
 import { placedInstancesOf } from '../cluster/instances.js';
 import type { Action } from '../model/plan/action.js';
@@ -131,7 +132,17 @@ function fileActions(placed: PlacedInstance, file: PlannedFile, facts: HostFacts
   const same = current.kind === 'file' && current.text === text;
   const summary = same ? `set the mode of ${path} to ${mode.toString(8)}` : current.kind === 'absent' ? `write ${path}` : `update ${path}`;
   const diff = current.kind === 'file' && current.text !== null && !same ? unifiedDiff(path, current.text, text) : null;
-  return [{ ...actionBase(placed, 'file', path), kind: 'file', summary, path, text, mode, ...(diff !== null && { diff }) }];
+  return [
+    {
+      ...actionBase(placed, 'file', path),
+      kind: 'file',
+      summary,
+      path,
+      text,
+      mode,
+      ...(diff !== null && { diff: hideSecretProperties(diff) }),
+    },
+  ];
 }
 
 function fingerprintRecordActions(placed: PlacedInstance, facts: HostFacts): readonly Action[] {

@@ -38,6 +38,7 @@ const SUMMARY_LABELS: Readonly<Record<ActionKind, string | null>> = {
   'connector-secret': 'secrets of connectors to write',
   connector: null,
   'connector-remove': null,
+  'connector-files-remove': null,
   mirror: null,
   reassign: null,
   unthrottle: null,

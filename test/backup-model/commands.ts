@@ -59,6 +59,8 @@ function withUnreadableGroup({ groups, missing }: ConsumerGroupList): ConsumerGr
 export class Commands {
   /** How far its clock is ahead of the cluster's. */
   clockAheadMs = 0;
+  /** What the inventory says about connectors. */
+  connectors: Pick<BackupSource, 'companions'> = {};
   readonly directory: InterceptedDirectory;
   readonly isForeign: boolean;
   private readonly cluster: MemoryCluster;
@@ -147,6 +149,7 @@ export class Commands {
       name: 'fams',
       isLegacy: cluster.isLegacy,
       internalTopics: [],
+      ...this.connectors,
       // A foreign cluster's metadata has no configs.
       metadata: async () => {
         const metadata = await admin.metadata();

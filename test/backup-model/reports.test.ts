@@ -66,6 +66,23 @@ describe('the plan of a restore', () => {
     expect(await notesOf()).toMatch(/lacks the first 2 records of orders, which --keep.*Group billing will skip up to 1 record /s);
   });
 
+  it('lacks no record of a schema history, whatever --keep says', async () => {
+    world.commands.connectors = { companions: new Map([['db', [{ name: topic, key: '', use: 'state' }]]]) };
+    await backUp();
+    happen({ do: 'wait', hours: 50 }, { do: 'produce', topic, keys: 'a' });
+    await backUp({ keepMs: 24 * HOUR });
+    expect((await world.probe(topic)).result?.topics).toMatchObject([{ records: 3 }]);
+  });
+
+  it('refuses a name that Kafka would take for that of another topic', async () => {
+    world.cluster.createTopic('orders.old', 1, {});
+    await backUp();
+    const restoreAs = (as: string): ReturnType<typeof restoreInPlace> => world.commands.restore(world.cluster, { topics: [topic], as });
+    const { status, message } = await restoreAs('orders_old');
+    expect([status, message]).toEqual(['DATA_REFUSED', expect.stringContaining('differs from orders.old only in "." and "_"')]);
+    expect((await restoreAs('orders-old')).status).toBe(0);
+  });
+
   it('counts the older records that --until leaves out', async () => {
     happen({ do: 'produce', topic, keys: 'a b c', oddity: 'future' });
     await backUp();

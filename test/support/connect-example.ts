@@ -20,7 +20,9 @@ const exampleSchema = z.object({
   connect: z.object(CONNECT_FIELDS).required({ plugins: true, connectors: true }),
 });
 
-export const CONNECT_EXAMPLE = exampleSchema.parse(parse(manualBlocks(CONNECT_PAGE, 'yaml')[0] ?? ''));
+export const exampleIn = (yaml: string): z.output<typeof exampleSchema> => exampleSchema.parse(parse(yaml));
+
+export const CONNECT_EXAMPLE = exampleIn(manualBlocks(CONNECT_PAGE, 'yaml')[0] ?? '');
 
 export const CONNECT_INVENTORY: TestInventory = {
   ...CONNECT_EXAMPLE,

@@ -26,6 +26,9 @@ export const connectorNamed = (name: string, more: Partial<Connector> = {}): Con
   user: null,
   state: 'running',
   secretsEnv: {},
+  secretFiles: {},
+  kafkaClients: [],
+  replacedKeys: [],
   config: { 'connector.class': 'example.SourceConnector' },
   position: { line: 1, column: 1 },
   positions: {},
@@ -117,7 +120,7 @@ export class ConnectModel {
         secrets: new Map([...(this.secrets.get(host) ?? [])].map(([file, text]) => [file, sha256(text)])),
         certificates: [...(this.certificates.get(host) ?? [])],
       }),
-    readSecret: (host, file) => Promise.resolve(this.secrets.get(host)?.get(file) ?? unused()),
+    readSecret: (host, file) => Promise.resolve(Buffer.from(this.secrets.get(host)?.get(file) ?? unused())),
     removeFiles: (host, files, connector) =>
       this.change(() => {
         for (const file of files) this.secrets.get(host)?.delete(file);

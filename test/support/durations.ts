@@ -20,6 +20,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/bundle-spark': 20,
   'cluster/check': 40,
   'cluster/connect': 600,
+  'cluster/connect-plugins': 600,
   'cluster/commands-kraft': 700,
   'cluster/commands-zookeeper': 450,
   'cluster/demo': 90,

@@ -74,8 +74,8 @@ export class Kcat {
   }
 
   /** Produces one record with the content of a file on the operator side. */
-  async produceFile(topic: string, key: string, file: string): Promise<void> {
-    await this.run(['-P', '-t', topic, '-k', key, '-X', 'topic.request.required.acks=-1', file]);
+  async produceFile(topic: string, key: string, file: string, ...flags: readonly string[]): Promise<void> {
+    await this.run(['-P', '-t', topic, '-k', key, '-X', 'topic.request.required.acks=-1', ...flags, file]);
   }
 
   async consume(topic: string): Promise<readonly string[]> {

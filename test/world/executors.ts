@@ -108,6 +108,7 @@ export function simulatedExecutors(operator: Operator): ExecutorsByKind {
     finalize: allExecutors.finalize,
     'connector-secret': allExecutors['connector-secret'],
     connector: allExecutors.connector,
+    'connector-files-remove': allExecutors['connector-files-remove'],
     'connector-remove': allExecutors['connector-remove'],
     mirror: allExecutors.mirror,
     exec: allExecutors.exec,

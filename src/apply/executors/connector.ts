@@ -1,4 +1,5 @@
 // Applies connectors through the workers' REST API. Every step compares first, so an interrupted action can be repeated.
+import { readFile } from 'node:fs/promises';
 import { instanceOnHost, instancesOf } from '../../cluster/instances.js';
 import {
   changedKeys,
@@ -26,7 +27,7 @@ import {
 } from './executor.js';
 import { writeFiles } from './script-results.js';
 
-type Kind = 'connector-secret' | 'connector' | 'connector-remove';
+type Kind = 'connector-secret' | 'connector' | 'connector-remove' | 'connector-files-remove';
 
 export function connectorExecutors(createAdmin: ConnectAdminFactory): Pick<ExecutorsByKind, Kind> {
   const executorOf = <K extends Kind>(
@@ -40,6 +41,10 @@ export function connectorExecutors(createAdmin: ConnectAdminFactory): Pick<Execu
   return {
     'connector-secret': executorOf<'connector-secret'>(writeSecret),
     connector: executorOf<'connector'>((action, admin, { cluster }) => applyConnector(action, admin, cluster)),
+    'connector-files-remove': executorOf<'connector-files-remove'>(async ({ host, name, secrets }, admin) => {
+      await admin.removeFiles(host, secrets, name);
+      return { result: 'changed' };
+    }),
     'connector-remove': executorOf<'connector-remove'>(({ name }, admin, { cluster }) => removeConnector(name, admin, cluster)),
   };
 }
@@ -53,7 +58,12 @@ async function writeSecret(
   context: ClusterExecutorContext,
 ): Promise<ExecutorResult> {
   const { resolved } = context.cluster;
-  const text = 'host' in source ? await admin.readSecret(source.host, file) : (process.env[source.variable] ?? '');
+  const text =
+    'host' in source
+      ? await admin.readSecret(source.host, file)
+      : 'path' in source
+        ? await readFile(source.path)
+        : (process.env[source.variable] ?? '');
   const dir = secretsDirOf(resolved.cluster, instanceOnHost(host, CONNECT, resolved).host);
   return writeFiles(context, [{ path: `${dir}/${file}`, mode: '600', text }]);
 }

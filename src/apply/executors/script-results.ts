@@ -36,11 +36,13 @@ export interface FileToWrite {
   readonly text: string;
 }
 
+type AnyFile = Omit<FileToWrite, 'text'> & { readonly text: string | Buffer };
+
 const WRITE_MS = 60_000;
 
 /** Writes the files in order, as a single action. */
-export async function writeFiles(context: ExecutorContext, files: readonly FileToWrite[]): Promise<ExecutorResult> {
-  const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
+export async function writeFiles(context: ExecutorContext, files: readonly AnyFile[]): Promise<ExecutorResult> {
+  const sha256 = (text: string | Buffer): string => createHash('sha256').update(text).digest('hex');
   const results = await runBatchScript(context, {
     scripts: ['placing', 'file'],
     args: files.flatMap(({ path, mode, text }) => [path, mode, sha256(text), Buffer.from(text).toString('base64')]),

@@ -1,5 +1,4 @@
 // The secrets and certificates of connectors on the workers' hosts.
-import { instanceOnHost } from '../../cluster/instances.js';
 import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
 import { loadRemoteScript } from '../../hosts/session/scripts.js';
 import type { HostName } from '../../model/cluster.js';
@@ -7,7 +6,7 @@ import type { ResolvedInstances } from '../../model/component.js';
 import type { ConnectAdmin, ConnectorFiles } from '../../model/connect.js';
 import type { LiveCluster } from '../../model/live.js';
 import { hostDirsOf } from '../../service/paths.js';
-import { certificateNameOf, CONNECT, secretsDirOf } from '../names.js';
+import { certificateNameOf, secretsDirOf } from '../names.js';
 
 const SCRIPT_MS = 20_000;
 
@@ -18,10 +17,13 @@ export function connectorFileAccess(
   const { cluster } = resolved;
   async function runScript(host: HostName, script: string, args: readonly string[], what: string): Promise<string> {
     const session = live.session(host);
-    return requireScriptSuccess(session, await session.run(loadRemoteScript(script), args, { deadlineMs: SCRIPT_MS }), what).stdout;
+    // A secret can be binary, and latin1 keeps every byte.
+    const options = { deadlineMs: SCRIPT_MS, encoding: 'latin1' } as const;
+    return requireScriptSuccess(session, await session.run(loadRemoteScript(script), args, options), what).stdout;
   }
   const dirsOf = (name: HostName) => {
-    const { host } = instanceOnHost(name, CONNECT, resolved);
+    const host = cluster.hosts.find((one) => one.name === name);
+    if (host === undefined) throw new Error(`host ${name} is not in the inventory`);
     return { conf: hostDirsOf(cluster, host).conf, secrets: secretsDirOf(cluster, host) };
   };
   return {
@@ -29,7 +31,8 @@ export function connectorFileAccess(
       const { conf, secrets } = dirsOf(host);
       return parseFiles(await runScript(host, 'connector-files', [conf, secrets], 'list the files of the connectors'));
     },
-    readSecret: (host, file) => runScript(host, 'secret', [`${dirsOf(host).secrets}/${file}`], `read the secret ${file}`),
+    readSecret: async (host, file) =>
+      Buffer.from(await runScript(host, 'secret', [`${dirsOf(host).secrets}/${file}`], `read the secret ${file}`), 'latin1'),
     async removeFiles(host, files, connector) {
       const { conf, secrets } = dirsOf(host);
       const certificate = connector === null ? [] : ['crt', 'pem'].map((type) => `${conf}/${certificateNameOf(connector)}.${type}`);
@@ -44,6 +47,8 @@ export function connectorFileAccess(
 }
 
 const parseFiles = (text: string): ConnectorFiles => ({
-  secrets: new Map([...text.matchAll(/^([0-9a-f]{64}) [ *]([\w.-]+@[\w.-]+@\d+)$/gm)].map(([, hash = '', file = '']) => [file, hash])),
+  secrets: new Map(
+    [...text.matchAll(/^([0-9a-f]{64}) [ *]([\w.-]+@[\w.-]+@\d+(?:\.\w+)?)$/gm)].map(([, hash = '', file = '']) => [file, hash]),
+  ),
   certificates: [...text.matchAll(/^certificate connector-([\w.-]+)\.pem$/gm)].map(([, name = '']) => name),
 });

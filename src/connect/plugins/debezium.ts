@@ -112,6 +112,7 @@ function postgresClaims({ config }: NamedConfig): readonly Claim[] {
   const slotClaim = {
     resource: `replication slot ${slot} on ${server}`,
     key: 'slot.name',
+    isExclusive: true,
     ifShared: 'the one that holds the slot discards the changes of the other',
     ifAbandoned: `makes PostgreSQL keep WAL until the disk is full. Drop it with SELECT pg_drop_replication_slot('${slot}')`,
   };
@@ -135,7 +136,9 @@ const binlogSource: ConnectorProfile = {
   claims: ({ config }) => {
     const id = config[SERVER_ID];
     const ifShared = 'the database disconnects each when the other connects';
-    return id === undefined ? [] : [{ resource: `server id ${id} on ${serverOf(config, '3306')}`, key: SERVER_ID, ifShared }];
+    return id === undefined
+      ? []
+      : [{ resource: `server id ${id} on ${serverOf(config, '3306')}`, key: SERVER_ID, isExclusive: true, ifShared }];
   },
 };
 

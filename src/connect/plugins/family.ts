@@ -67,6 +67,8 @@ export interface Claim {
   readonly key: string;
   /** What happens if two connectors use it. */
   readonly ifShared: string;
+  /** Set if two connectors that run at the same time never work. Otherwise it depends on what they capture. */
+  readonly isExclusive?: boolean;
   /** Set if it outlives the connector and does harm: the harm, and how to remove it. */
   readonly ifAbandoned?: string;
 }

@@ -15,6 +15,7 @@ import { errorMessageOf } from '../../errors/reason.js';
 import type { FlowOptions } from '../run/options.js';
 import { withProgressMessage } from '../run/phase.js';
 import { couldNotRead, readGroups, readSourceState, restoreInto, type SourceState, type SourceTopic } from './cluster-state.js';
+import { stateTopicsOf, withCompanions, withStateTopics } from './companions.js';
 import { mergeConnectors, readConnectorOffsets, topicsOfRun } from './connectors.js';
 import { reviewGaps } from './gaps.js';
 import type { LogAccess } from './partition-log.js';
@@ -63,7 +64,7 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   const readRestores = await restoreReader(source, dir);
   const offsets = await readConnectorOffsets(source, now, flow.signal);
   const state = await withProgressMessage(flow.sink, 'Reading topics and groups', () =>
-    readSourceState(source, ids, request, previous, readRestores),
+    readSourceState(source, ids, withCompanions(request, offsets.connectors, source, ids.topics), previous, readRestores),
   );
   const { copies: before, hasLostDetails = false } =
     previous === null ? await rebuildCopies(dir, state.existing, now) : { copies: previous.copies };
@@ -82,7 +83,8 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   report.notes.push(...deletionNotes(before, pruned.copies, state));
   const gaps = await reviewGaps(pruned.copies, request);
   const isReported = ({ topic, closedAt }: TopicCopy): boolean => closedAt === null && !matchesAnyPattern(topic, request.exclude);
-  const merged = mergeConnectors(previous?.connectors ?? [], offsets.connectors, topicsOfRun(state, gaps.copies, source, now));
+  const sources = withStateTopics(offsets.connectors, source);
+  const merged = mergeConnectors(previous?.connectors ?? [], sources, topicsOfRun(state, gaps.copies, source, now));
   const manifest: Manifest = {
     at: now,
     identity,
@@ -267,7 +269,7 @@ function prune(
   copies: readonly TopicCopy[],
   state: SourceState,
   request: BackupRequest,
-  { dir, cutoff, backupId }: RunContext,
+  { dir, cutoff, backupId, source }: RunContext,
   report: Report,
 ): Promise<PrunedBackup> {
   const unknown = state.topics.filter(({ configs }) => configs === null || compactionOf(configs) === null).map(({ topic }) => topic);
@@ -277,6 +279,6 @@ function prune(
   if (isPruning && unknown.length > 0) report.notes.push(`--keep does not prune ${formatList(unknown)}, whose cleanup.policy is unknown.`);
   if (isPruning && restoring.length > 0)
     report.notes.push(`--keep does not prune ${formatList(restoring)} until its restore has finished.`);
-  const kept = new Set([...unknown, ...state.staged, ...restoring]);
+  const kept = new Set([...unknown, ...state.staged, ...restoring, ...stateTopicsOf(source)]);
   return planPruning(dir, copies, cutoff, ({ topic }) => isPruning && isSelected(topic, request) && !kept.has(topic));
 }

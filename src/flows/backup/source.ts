@@ -6,7 +6,7 @@ import { belongsToMirror, mirrorRecordOf } from '../../cluster/mirror.js';
 import { currentSeriesOf } from '../../cluster/offset-samples/rate.js';
 import { HOT_LIST_SNAPSHOT_TOPIC } from '../../cluster/snapshot-topic.js';
 import { withTopicDefaults } from '../../cluster/topic-settings.js';
-import { MIRROR_TOPICS } from '../../connect/index.js';
+import { companionTopicsOf, MIRROR_TOPICS, type PluginTopic } from '../../connect/index.js';
 import { createConnectAdmin } from '../../connect/live.js';
 import { medianHostTime } from '../../evidence/cluster-clock.js';
 import { kafkaGenerationOf } from '../../kafka/index.js';
@@ -41,6 +41,8 @@ export interface BackupSource extends ReadOnlyCluster {
   readonly samples: (since: number) => Promise<OffsetSamples | null>;
   /** Absent if the cluster has no Connect worker. */
   readonly connect?: ConnectAdmin;
+  /** The topics that each connector of the inventory has besides its data, by its name. */
+  readonly companions?: ReadonlyMap<string, readonly PluginTopic[]>;
   readonly hotList: () => Promise<{ readonly topic: string; readonly snapshot: Buffer } | null>;
 }
 
@@ -64,6 +66,7 @@ export function inventorySource({ cluster, connections, resolved, live, facts, m
       return new Map(topics.map((topic) => [topic.name, { ok: true, value: topic }]));
     },
     ...(cluster.connect !== undefined && { connect: createConnectAdmin(resolved, live) }),
+    companions: new Map(cluster.connect?.connectors.map((one) => [one.name, companionTopicsOf(one)])),
     clock: systemClock,
     clockOffsetMs: medianHostTime(facts) - Date.now(),
     brokerStarts: [...facts]

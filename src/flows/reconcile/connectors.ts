@@ -1,7 +1,9 @@
 // Adds the connectors and their secrets to the plan of provision.
 import { placedInstancesOf } from '../../cluster/instances.js';
-import { CONNECT, misspelledKeyNotes, planConnectors, unknownClassErrors, validationError } from '../../connect/index.js';
+import { activeTopics } from '../../cluster/topics.js';
+import { CONNECT, misspelledKeyNotes, planConnectors, reviewConnectors, unknownClassErrors, validationError } from '../../connect/index.js';
 import type { AppError } from '../../errors/app-error.js';
+import type { Host } from '../../model/cluster.js';
 import type { ConnectAdmin, DeployedConnector } from '../../model/connect.js';
 import type { Action } from '../../model/plan/action.js';
 import type { Stage } from '../../model/plan/stage.js';
@@ -9,6 +11,7 @@ import { runsPlannedFiles } from '../../service/fingerprint.js';
 import type { ClusterObservation } from '../run/observe.js';
 import type { Run } from '../run/run.js';
 import type { ReconcileDecision } from './reconcile.js';
+import { readSecretFileChecksums } from './secret-files.js';
 
 interface ConnectorRequest {
   /** Whether to let a worker validate the changed configs now. They are validated again when they are applied. */
@@ -18,12 +21,12 @@ interface ConnectorRequest {
 }
 
 const LAST_WORKER_NOTE =
-  'Without a Connect worker, all connectors stop. Their configs, offsets and secrets stay, and a PostgreSQL replication slot keeps WAL ' +
-  'until the disk is full. To remove a connector, keep a worker and run "fams-ops provision --remove-connector NAME" first';
+  'Without a Connect worker, all connectors stop. Their configs, offsets and secrets stay, and a replication slot keeps the log of its ' +
+  'database until the disk is full. To remove a connector, keep a worker and run "fams-ops provision --remove-connector NAME" first';
 
 export async function addConnectors(
   decision: ReconcileDecision,
-  { resolved, facts }: ClusterObservation,
+  { resolved, facts, metadata }: ClusterObservation,
   { cluster, connections, options, dependencies, bundles }: Run,
   { validates, toRemove }: ConnectorRequest,
 ): Promise<ReconcileDecision> {
@@ -44,25 +47,46 @@ export async function addConnectors(
   const admin = dependencies.createConnectAdmin(resolved, { ...connections.live, signal: options.signal });
   const [deployed, files] = await Promise.all([
     reachable.some(({ isRunning }) => isRunning) ? admin.connectors().catch(() => null) : null,
-    Promise.all(reachable.map(async ({ name }) => [name, await admin.files(name)] as const)),
+    readConnectorFiles(cluster, facts, admin),
   ]);
-  const plan = planConnectors({ cluster, deployed, workers: new Map(files), host, env: options.env, toRemove });
+  const plan = planConnectors({ cluster, deployed, ...files, host, env: options.env, toRemove });
+  const review = reviewConnectors({
+    cluster,
+    deployed,
+    toRemove,
+    installed: [...files.workers.values(), ...files.formerWorkers.values()].flatMap(({ certificates }) => certificates),
+    topics: metadata.ok ? activeTopics(metadata.value).map(({ name }) => name) : null,
+  });
   const classes = Object.values(bundles).flatMap((bundle) => bundle.classes ?? []);
   const unknown = unknownClassErrors(cluster, deployed ?? [], classes);
   // A worker with other plugins, or without a new secret, could reject a valid config.
   const canValidate =
     reachable.every(({ isRunning, isCurrent }) => isCurrent || !isRunning) &&
-    plan.secrets.actions.length + plan.blockers.length + unknown.length === 0;
+    plan.secrets.actions.length + plan.blockers.length + unknown.length + review.refusals.length === 0;
   const validated = validates && canValidate && deployed !== null ? await validate(plan.connectors.actions, deployed, admin, cluster) : [];
   return {
     ...decision,
-    stages: [...withSecrets(decision.stages, plan.secrets), plan.connectors].filter(
+    stages: [...withSecrets(decision.stages, plan.secrets), plan.connectors, ...(options.limit.length === 0 ? [plan.cleanup] : [])].filter(
       ({ actions, late }) => actions.length > 0 || late !== undefined,
     ),
-    notes: [...decision.notes, ...plan.notes, ...validated.flatMap(({ notes }) => notes)],
-    refusals: [...decision.refusals, ...unknown, ...validated.flatMap(({ error }) => error ?? [])],
+    notes: [...decision.notes, ...review.notes, ...plan.notes, ...validated.flatMap(({ notes }) => notes)],
+    refusals: [...decision.refusals, ...unknown, ...review.refusals, ...validated.flatMap(({ error }) => error ?? [])],
     blockers: [...(decision.blockers ?? []), ...plan.blockers],
   };
+}
+
+/** The secrets and certificates on the reachable hosts that are or were workers, and the secret files on the local machine. */
+async function readConnectorFiles(cluster: Run['cluster'], facts: ClusterObservation['facts'], admin: ConnectAdmin) {
+  const filesOn = async (hosts: readonly Host[]) =>
+    new Map(await Promise.all(hosts.map(async ({ name }) => [name, await admin.files(name)] as const)));
+  const isWorker = ({ roles }: Host): boolean => roles.includes(CONNECT);
+  const hasRunWorker = ({ name }: Host): boolean => (facts.get(name)?.services[CONNECT]?.state ?? 'absent') !== 'absent';
+  const [workers, formerWorkers, localFiles] = await Promise.all([
+    filesOn(cluster.hosts.filter((host) => isWorker(host) && facts.has(host.name))),
+    filesOn(cluster.hosts.filter((host) => !isWorker(host) && hasRunWorker(host))),
+    readSecretFileChecksums(cluster),
+  ]);
+  return { workers, formerWorkers, localFiles };
 }
 
 /** After the stage that creates their directory, and before a worker starts. */

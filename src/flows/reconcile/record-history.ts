@@ -11,7 +11,7 @@ import type { ClusterObservation } from '../run/observe.js';
 import type { Outcome } from '../run/options.js';
 import { commandLineOf } from './next-command.js';
 import type { Run } from '../run/run.js';
-import { envSecretsOf } from '../run/secrets.js';
+import { secretValuesOf } from '../run/secrets.js';
 import { lockHostsOf } from './locked-run.js';
 
 interface PlannedRun {
@@ -35,7 +35,7 @@ export async function recordInHistory<R extends object>(
   const { command, cluster, connections, options, dependencies } = run;
   const { stages, observation } = planned;
   const { places } = lockHostsOf(cluster, connections);
-  const redact = createRedactor(envSecretsOf(cluster, options.env));
+  const redact = createRedactor(secretValuesOf(cluster, options.env));
   const clockOffsetMs = medianHostTime(observation.facts) - Date.now();
   const now = (): string => new Date(Date.now() + clockOffsetMs).toISOString();
   const toChanges = (actions: readonly Action[]): readonly ClusterChange[] =>

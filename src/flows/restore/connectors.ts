@@ -51,7 +51,7 @@ export async function planConnectorRestore(
       connectors.push(connector);
       notes.push(
         `Connector ${shown} continues from its offsets of ${new Date(at).toISOString()}, so it may copy records again. ` +
-          'Its source may no longer be able to replay from there, as with a PostgreSQL replication slot that has moved on. ' +
+          'Its source may no longer be able to replay from there, as with a replication slot that has moved on. ' +
           `In that case, take a new snapshot with "fams-ops connectors reset ${shown}".`,
       );
     }

@@ -30,7 +30,7 @@ const asLimit = (value: string | undefined): number => (Number(value) < 0 ? Infi
 export function finalConfigOf(topic: RestoredTopicName, earlier: Topic['config'] | undefined, target: RestoreTarget): Topic['config'] {
   const { name, copy, state } = topic;
   const { topics, software } = target.resolved.cluster;
-  const declared = topics.find((one) => one.name === name)?.config;
+  const declared = topics.find((one) => one.name === name);
   const own = state === undefined || isStaging(state) ? earlier : state.config;
   const { known } = kafkaReleaseOf(software.kafka.version).topicKeys;
   const higherLimits = Object.entries(effectiveConfigOf(copy)).filter(
@@ -43,7 +43,8 @@ export function finalConfigOf(topic: RestoredTopicName, earlier: Topic['config']
     return isPortable && definition !== undefined && validateConfigValue(value, definition) === undefined;
   });
   const minIsr = defaultMinIsr(layoutOf(topic, target).replicationFactor);
-  return declared ?? own ?? { ...Object.fromEntries(portable), [MIN_ISR_KEY]: String(minIsr) };
+  const saved = { ...Object.fromEntries(portable), [MIN_ISR_KEY]: String(minIsr) };
+  return declared?.derived === true ? { ...saved, ...own, ...declared.config } : (declared?.config ?? own ?? saved);
 }
 
 /** A restored topic is at least as safe as a declared one would be by default. */

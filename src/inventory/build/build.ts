@@ -69,7 +69,7 @@ export function clusterFromInventory(
       visitors: spark.ui?.allow ?? INVENTORY_DEFAULTS.spark.allow,
     },
     ...(hosts.some((host) => host.roles.includes(CONNECT)) && {
-      connect: buildConnect(connectSectionOf(inventory), source, (path) => resolveLocalPath(path, file, options.home)),
+      connect: buildConnect(connectSectionOf(inventory), source, hosts, (path) => resolveLocalPath(path, file, options.home)),
     }),
     ...(inventory.mirror && { mirror: { ...inventory.mirror, from: resolveLocalPath(inventory.mirror.from, file, options.home) } }),
     streaming,

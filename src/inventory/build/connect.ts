@@ -1,7 +1,7 @@
 // Applies the defaults of `connect.plugins` and `connect.connectors`.
 import { basename } from 'node:path';
-import { DEFAULT_CONNECT_VERSION, packagingOf } from '../../connect/index.js';
-import type { TextPosition } from '../../model/cluster.js';
+import { DEFAULT_CONNECT_VERSION, packagingOf, withoutOwnConnections } from '../../connect/index.js';
+import type { Host, TextPosition } from '../../model/cluster.js';
 import type { Connector, ConnectSettings, PluginSource } from '../../model/connect.js';
 import type { ConnectSection } from '../schema/connect.js';
 import { formatConfigValues } from '../text/accessors.js';
@@ -12,7 +12,12 @@ type SourceEntry = string | { readonly source: string; readonly sha256?: string 
 
 const MAVEN_COORDINATES = /^\w[\w.-]*(:\w[\w.-]*){2,4}$/;
 
-export function buildConnect(section: ConnectSection, yaml: YamlSource, resolvePath: (path: string) => string): ConnectSettings {
+export function buildConnect(
+  section: ConnectSection,
+  yaml: YamlSource,
+  hosts: readonly Host[],
+  resolvePath: (path: string) => string,
+): ConnectSettings {
   const positionOf = (...path: KeyPath): TextPosition => yaml.position(yaml.offsetOf(['connect', ...path]));
   const sourceOf = (entry: SourceEntry): PluginSource => {
     const { source, sha256 } = typeof entry === 'string' ? { source: entry, sha256: undefined } : entry;
@@ -28,17 +33,26 @@ export function buildConnect(section: ConnectSection, yaml: YamlSource, resolveP
       const { name, extra = [] } = typeof entry === 'string' ? {} : entry;
       return { name: name ?? pluginNameOf(sourceOf(entry)), sources: [entry, ...extra].map(sourceOf), position: positionOf('plugins', i) };
     }),
-    connectors: (section.connectors ?? []).map(({ name, user = null, state = 'running', secretsEnv = {}, config }, i): Connector => {
+    connectors: (section.connectors ?? []).map((entry, i) => {
+      const { name, user = null, state = 'running', secretsEnv = {}, secretFiles = {}, kafkaClients = [], config } = entry;
       const keysOf = (field: string, of: object) => Object.keys(of).map((key) => [key, positionOf('connectors', i, field, key)] as const);
-      return {
+      const connector: Connector = {
         name,
         user,
         state,
         secretsEnv,
+        secretFiles: Object.fromEntries(Object.entries(secretFiles).map(([key, path]) => [key, resolvePath(path)])),
+        kafkaClients,
+        replacedKeys: [],
         config: formatConfigValues(config, ['connect', 'connectors', i, 'config'], yaml),
         position: positionOf('connectors', i),
-        positions: Object.fromEntries([...keysOf('config', config), ...keysOf('secretsEnv', secretsEnv)]),
+        positions: Object.fromEntries([
+          ...keysOf('config', config),
+          ...keysOf('secretsEnv', secretsEnv),
+          ...keysOf('secretFiles', secretFiles),
+        ]),
       };
+      return withoutOwnConnections(connector, hosts);
     }),
   };
 }

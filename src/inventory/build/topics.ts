@@ -2,6 +2,7 @@ import { assignedSpecs } from '../../cluster/instances.js';
 import { isCompacted } from '../../cluster/topics.js';
 import { MIN_ISR_KEY, defaultMinIsr } from '../../cluster/min-insync-replicas.js';
 import { PROBE_TOPIC } from '../../cluster/probe-topic.js';
+import { derivedTopicsOf } from '../../connect/index.js';
 import type { KafkaConfigRules, KafkaGeneration } from '../../kafka/index.js';
 import type { Host, Topic, Cluster } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
@@ -58,7 +59,19 @@ export function buildTopicList(
   const ofComponents = assignedSpecs({ cluster, specs })
     .flatMap(({ topics }) => topics?.({ ...cluster, topics: declared }) ?? [])
     .filter(({ name }) => !declared.some((topic) => topic.name === name));
-  return [...declared, ...probe, ...ofComponents.map(({ name, partitions, config }) => internal(name, partitions, config))];
+  const needed = brokers === 0 ? [] : derivedTopicsOf({ ...cluster, topics: declared });
+  const completed = declared.map((topic) => ({
+    ...topic,
+    config: { ...needed.find(({ name }) => name === topic.name)?.config, ...topic.config },
+  }));
+  const derived = needed
+    .filter(({ name }) => ![...declared, ...ofComponents].some((topic) => topic.name === name))
+    .map(({ name, config, replicationFactor: wanted }): Topic => {
+      const replicationFactor = Math.min(wanted ?? defaultFactor, brokers);
+      const minIsr = minIsrConfig(replicationFactor, inherited);
+      return { name, partitions: 1, replicationFactor, config: { ...minIsr, ...config }, internal: false, derived: true };
+    });
+  return [...completed, ...derived, ...probe, ...ofComponents.map(({ name, partitions, config }) => internal(name, partitions, config))];
 }
 
 /** Per-topic min.insync.replicas, as some releases ignore the broker config (KAFKA-2114). `shared` is the value in `kafka.config`. */

@@ -1,5 +1,18 @@
 // Rules for plugins and connectors, as far as they can be checked without a worker.
-import { CONNECT, CONNECT_TOPICS, isPlainSecret, isSink, reasonKeyIsManaged, userAclsOf } from '../../connect/index.js';
+import {
+  CONNECT,
+  CONNECT_TOPICS,
+  connectionSettings,
+  covers,
+  isPlainSecret,
+  isReservedTopic,
+  isSink,
+  isTopicName,
+  looksLikeSecret,
+  reasonKeyIsManaged,
+  requestedTopicsOf,
+  userAclsOf,
+} from '../../connect/index.js';
 import { nearestName } from '../../errors/nearest.js';
 import type { Connector, ConnectPlugin } from '../../model/connect.js';
 import type { KeyPath } from '../text/path.js';
@@ -19,9 +32,12 @@ export function checkConnect(context: InventoryRuleContext): void {
     const first = connectors.findIndex(({ name }) => name === connector.name);
     if (first < i) problems.error([...path, 'name'], `duplicates the name of connectors[${first}]`, 'Give each connector a unique name.');
     checkConfig(connector, path, context);
+    checkKafkaClients(connector, path, context);
+    checkOwnTopics(connector, path, context);
     if (hasValidUser(connector, path, context)) checkTopicAccess(connector, path, context);
   }
   checkConfigTopicIsClosed(context);
+  checkWorkerSecrets(context);
 }
 
 function checkPlugin(plugin: ConnectPlugin, path: KeyPath, { cluster, problems }: InventoryRuleContext): void {
@@ -41,10 +57,10 @@ function checkPlugin(plugin: ConnectPlugin, path: KeyPath, { cluster, problems }
 /** It is part of a file name. */
 const SECRET_KEY = /^\w[\w.-]{0,149}$/;
 
-function checkConfig({ config, secretsEnv }: Connector, path: KeyPath, { problems }: InventoryRuleContext): void {
+function checkConfig({ config, secretsEnv, secretFiles }: Connector, path: KeyPath, { problems }: InventoryRuleContext): void {
   if ((config['connector.class'] ?? '').trim() === '')
     problems.error([...path, 'config'], 'has no connector.class', "Add the class name from the plugin's documentation.");
-  for (const [field, keys] of Object.entries({ config, secretsEnv }))
+  for (const [field, keys] of Object.entries({ config, secretsEnv, secretFiles }))
     for (const key of Object.keys(keys)) {
       const reason = reasonKeyIsManaged(key);
       if (reason !== null) problems.keyError([...path, field, key], 'cannot be set in the inventory', `Remove this line: ${reason}.`);
@@ -56,11 +72,48 @@ function checkConfig({ config, secretsEnv }: Connector, path: KeyPath, { problem
         'has a secret, which Connect would store in a topic',
         `Move it to secretsEnv: { ${key}: VARIABLE }.`,
       );
-  for (const key of Object.keys(secretsEnv)) {
-    const at = [...path, 'secretsEnv', key];
-    if (!SECRET_KEY.test(key)) problems.keyError(at, 'is not a valid key for a secret', 'Use up to 150 letters, digits and . _ -.');
-    else if (Object.hasOwn(config, key)) problems.keyError(at, 'is also set under config', 'Remove one of the two.');
+  for (const [field, secrets] of Object.entries({ secretsEnv, secretFiles }))
+    for (const key of Object.keys(secrets)) {
+      const at = [...path, field, key];
+      const other = Object.hasOwn(config, key) ? 'config' : secrets === secretFiles && Object.hasOwn(secretsEnv, key) ? 'secretsEnv' : null;
+      if (!SECRET_KEY.test(key)) problems.keyError(at, 'is not a valid key for a secret', 'Use up to 150 letters, digits and . _ -.');
+      else if (other !== null) problems.keyError(at, `is also set under ${other}`, 'Remove one of the two.');
+    }
+}
+
+function checkKafkaClients(connector: Connector, path: KeyPath, { problems }: InventoryRuleContext): void {
+  const { name, kafkaClients, config, secretsEnv, secretFiles } = connector;
+  for (const [i, prefix] of kafkaClients.entries()) {
+    const keys = Object.keys(connectionSettings(name, prefix));
+    if (keys.some((key) => reasonKeyIsManaged(key) !== null))
+      problems.error([...path, 'kafkaClients', i], 'is a client of Connect, not of the plugin', 'Remove it: fams-ops connects it anyway.');
+    for (const [field, values] of Object.entries({ config, secretsEnv, secretFiles }))
+      for (const key of keys.filter((one) => Object.hasOwn(values, one)))
+        problems.keyError([...path, field, key], 'is set by kafkaClients', 'Remove this line.');
   }
+}
+
+/** fams-ops neither creates such a topic nor grants its ACLs. */
+function checkOwnTopics(connector: Connector, path: KeyPath, { cluster, problems }: InventoryRuleContext): void {
+  const { write, manage = [] } = userAclsOf(connector, cluster);
+  for (const { name, key } of requestedTopicsOf(connector)) {
+    const at = [...path, 'config', key];
+    if (isReservedTopic(name) && !covers([...write, ...manage], name))
+      problems.error(at, `topic ${name} is reserved for the cluster itself`, 'Choose another name.');
+    else if (!isTopicName(name) && !name.includes('${'))
+      problems.warning(at, 'does not give a valid topic name', 'Use up to 249 letters, digits and . _ -.');
+  }
+}
+
+/** The workers' config file is not kept secret. */
+function checkWorkerSecrets({ cluster, problems, source }: InventoryRuleContext): void {
+  for (const [i, { settings }] of cluster.hosts.entries())
+    for (const [key, value] of Object.entries(settings[CONNECT]?.config ?? {})) {
+      const ofHost = ['hosts', i, CONNECT, 'config', key];
+      const hint = 'Set it under secretsEnv of each connector that needs it.';
+      if (looksLikeSecret(key, value))
+        problems.warning(source.has(ofHost) ? ofHost : [CONNECT, 'config', key], 'looks like a secret', hint);
+    }
 }
 
 function hasValidUser({ user }: Connector, path: KeyPath, { cluster, problems }: InventoryRuleContext): boolean {
@@ -76,9 +129,6 @@ function hasValidUser({ user }: Connector, path: KeyPath, { cluster, problems }:
     );
   return false;
 }
-
-const covers = (patterns: readonly string[], topic: string): boolean =>
-  patterns.some((pattern) => (pattern.endsWith('*') ? topic.startsWith(pattern.slice(0, -1)) : pattern === topic));
 
 /** Connect has no standard key for the topics of a source, and a transformation can route records elsewhere. */
 function checkTopicAccess(connector: Connector, path: KeyPath, { cluster, problems }: InventoryRuleContext): void {
@@ -107,7 +157,6 @@ function checkTopicAccess(connector: Connector, path: KeyPath, { cluster, proble
     );
   } else if (isSink(connector)) {
     requireAccess('topics', 'read');
-    requireAccess('errors.deadletterqueue.topic.name', 'write');
   } else if (config['transforms'] === undefined) {
     for (const key of ['topic', 'kafka.topic']) requireAccess(key, 'write');
     if (prefix !== undefined && !covers(writable, prefix) && !writable.some((pattern) => pattern.startsWith(prefix)))

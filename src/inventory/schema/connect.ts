@@ -7,6 +7,7 @@ import { validatedStringSchema } from './shared.js';
 /** The name is part of a certificate's common name, which has at most 64 characters. */
 const NAME = '^[A-Za-z0-9][A-Za-z0-9._-]{0,53}$';
 const PLUGIN_NAME = '^[a-z0-9][a-z0-9-]{0,63}$';
+const CLIENT_PREFIX = String.raw`^([A-Za-z0-9._-]{0,100}[._])?$`;
 const VERSION = String.raw`^4\.([2-9]|[1-9][0-9]+)\.[0-9]+$`;
 
 const location = validatedStringSchema(
@@ -36,6 +37,8 @@ const plugin = z
   })
   .meta({ description: 'A plugin with a checksum, a name or further jars.' });
 
+const validateSecretPath = patternValidator(String.raw`^[^\x00-\x1f]{1,1024}$`, 'is not a path', 'Name the file that has the secret.');
+
 const scalar = z.union([z.string(), z.number(), z.boolean()]);
 
 const connector = z
@@ -59,6 +62,26 @@ const connector = z
         validatedStringSchema(validateEnvVarName, 'Name of an environment variable.', { pattern: FIELD_PATTERNS.variable }),
       )
       .meta({ description: 'Config keys whose values are secret, each with the environment variable that has the value.' })
+      .optional(),
+    secretFiles: z
+      .record(z.string(), validatedStringSchema(validateSecretPath, 'Path of a file, relative to the inventory.'))
+      .meta({ description: 'Config keys whose values are paths of secret files, such as a keystore, each with the local file.' })
+      .optional(),
+    kafkaClients: z
+      .array(
+        validatedStringSchema(
+          patternValidator(
+            CLIENT_PREFIX,
+            'is not a valid prefix',
+            'Use the start of the keys with its final dot, such as reporter.producer.',
+          ),
+          'A prefix of config keys, with its final dot.',
+          { pattern: CLIENT_PREFIX },
+        ),
+      )
+      .meta({
+        description: 'Prefixes of the keys that the plugin passes to Kafka clients of its own. fams-ops connects them to this cluster.',
+      })
       .optional(),
     config: z.record(z.string(), z.union([scalar, z.array(scalar)])).meta({ description: "The connector's config, with connector.class." }),
   })

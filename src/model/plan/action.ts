@@ -63,11 +63,11 @@ export type Action = ActionHead &
     | { readonly kind: 'user-quota'; readonly user: string; readonly quota: UserQuota | null }
     /** Deletes the user's credentials and ACLs. */
     | { readonly kind: 'user-remove'; readonly user: string }
-    /** Writes a file to the worker's secrets. The plan has only the source of its content: a variable, or another worker. */
+    /** Writes a file to the worker's secrets. The plan has only the source of its content: a variable, a local file or another worker. */
     | {
         readonly kind: 'connector-secret';
         readonly file: string;
-        readonly source: { readonly variable: string } | { readonly host: HostName };
+        readonly source: { readonly variable: string } | { readonly path: string } | { readonly host: HostName };
       }
     /** Validates and applies the config if it differs, sets the state, and then removes `unusedSecrets` from all workers. */
     | {
@@ -79,6 +79,8 @@ export type Action = ActionHead &
       }
     /** Deletes the connector, its ACLs, its secrets and its certificate. Its offsets stay. */
     | { readonly kind: 'connector-remove'; readonly name: string }
+    /** Deletes the secrets and the certificate of a connector from a host that is no longer a worker. */
+    | { readonly kind: 'connector-files-remove'; readonly name: string; readonly secrets: readonly string[] }
     /** `onPeer`: the step changes the other cluster of the pair. */
     | { readonly kind: 'mirror'; readonly step: MirrorStep; readonly onPeer: boolean }
     | {

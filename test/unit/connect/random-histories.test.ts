@@ -77,7 +77,6 @@ it.each(CLASS_NAMES)('advises dropping the replication slot of a removed %s, unl
   });
   const notesOf = async (hostname: string, toRemove: readonly string[]): Promise<string> =>
     (await model.plan([connectorNamed('new', { config: { ...config, 'database.hostname': hostname } })], toRemove)).notes.join();
-  expect(await notesOf('db.test', [])).toContain('connector new copies nothing while connector old holds their replication slot');
   expect(await notesOf('db.test', ['old'])).not.toContain('pg_drop_replication_slot');
   expect(await notesOf('other.test', ['old'])).toContain("pg_drop_replication_slot('debezium')");
 });

@@ -31,7 +31,7 @@ public final class SecretProvider implements ConfigProvider {
     Map<String, String> values = new HashMap<>();
     for (String name : names) {
       try {
-        if (name.matches("\\w[\\w.@-]*")) values.put(name, Secrets.read(directory.resolve(name)));
+        if (Secrets.isFileName(name)) values.put(name, Secrets.read(directory.resolve(name)));
       } catch (IOException e) {
         // The worker also resolves configs while it reads the config topic, where an exception would affect every connector.
         LOG.error("Cannot read the secret {}; run \"fams-ops provision\"", name);

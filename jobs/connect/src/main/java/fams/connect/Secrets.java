@@ -2,6 +2,7 @@ package fams.connect;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -26,8 +27,13 @@ final class Secrets {
     directory = secrets;
   }
 
+  static boolean isFileName(String name) {
+    return name.matches("\\w[\\w.@-]*");
+  }
+
   static String read(Path file) throws IOException {
-    String value = Files.readString(file);
+    // Files.readString would throw for a binary file, such as a keystore.
+    String value = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     if (value.length() >= MIN_LENGTH) VALUES.add(value);
     return value;
   }
