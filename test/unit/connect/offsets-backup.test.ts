@@ -2,7 +2,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Manifest, SavedConnector, TopicCopy } from '../../../src/backup/manifest.js';
-import { mergeConnectors } from '../../../src/flows/backup/connectors.js';
+import { EMPTY_PARTITION } from '../../../src/backup/copies.js';
+import { mergeConnectors, savedTopicsOf } from '../../../src/flows/backup/connectors.js';
 import { planConnectorRestore } from '../../../src/flows/restore/connectors.js';
 import type { ConnectorWriter } from '../../../src/flows/restore/target.js';
 
@@ -41,6 +42,15 @@ function plan(connectors: readonly SavedConnector[], copies: readonly TopicCopy[
   const topics = restored.map((copy) => ({ name: copy.topic, copy, isFinished }));
   return planConnectorRestore(manifest, topics, { until, staging: false }, { connect, declared: ['db'] });
 }
+
+it('keeps the earlier offsets if an open transaction holds back records of the topic', () => {
+  const [earlier, read] = [1, 2].map((at) => [{ name: 'db', at, offsets: String(at), topics: ['a'] }]);
+  const copies = [{ ...copyOf('a', 2), partitions: [{ ...EMPTY_PARTITION, heldBack: 5 }] }];
+  expect(mergeConnectors(earlier ?? [], read ?? [], { existing: ['a'], ...savedTopicsOf(copies, 2) })).toEqual({
+    connectors: earlier,
+    notes: ['The offsets of connector db were not saved, because this run did not save a completely.'],
+  });
+});
 
 it('never restores offsets that are ahead of a topic', async () => {
   let restoredOffsets = 0;
