@@ -59,11 +59,14 @@ const CONNECTOR = {
   type: 'sink',
   state: 'running',
   worker: '192.168.1.1',
+  version: '3.6.0.Final',
   status: 'ok',
   message: '1 task running',
   fix: '',
   commands: [],
   lag: 12,
+  dropped: 0,
+  deadLettered: 2,
   tasks: [{ id: 0, state: 'running', worker: '192.168.1.2', records: 5000, idleMs: 240, restarts: 0, lastError: null }],
 };
 const CONNECTOR_CHANGE = { example: CONNECTOR, notesOnly: true, notes: 'The connector after the change, as one entry of `connectors`.' };
@@ -317,7 +320,8 @@ export const RESULTS = {
   connectors: {
     example: { connectors: [CONNECTOR], missing: [] },
     notes: [
-      '`state` is what Connect reports. `status`, `message`, `fix` and `commands` are those of the `connect.tasks` check.',
+      '`state` is what Connect reports. `status`, `message`, `fix` and `commands` are those of the checks `connect.tasks` and `connect.records`.',
+      '`version` is that of the plugin. `dropped` counts the skipped records that no dead letter topic holds. It and `deadLettered` are null while a worker still runs fams-ops 0.6.0.',
       "`lag` is a sink's consumer lag in records, and null for a source. `records` counts from the start of the task.",
       '`missing` names the connectors of the inventory that do not exist yet.',
     ],

@@ -21,13 +21,13 @@ export function connectorsTable(container, words, format, rerender) {
   /** @type {Table<ConnectorView>} */
   const table = new Table(body, {
     make: (name) => {
-      const row = labelCells(rowOf(name, '', ['number', 'number', 'number', 'wide', 'wide']), head);
-      cellOf(row, 5).lang = 'en';
+      const row = labelCells(rowOf(name, '', ['number', 'number', 'number', 'number', 'number', 'wide', 'wide']), head);
+      cellOf(row, 7).lang = 'en';
       return row;
     },
-    fill: (row, { status, running, tasks, records, lag, workers, message }) => {
+    fill: (row, { status, running, tasks, records, lag, dropped, deadLettered, workers, message }) => {
       markRow(row, status, words.word[status]);
-      const texts = [`${running}/${tasks}`, count(records), count(lag), workers.join(', '), message];
+      const texts = [`${running}/${tasks}`, count(records), count(lag), count(dropped), count(deadLettered), workers.join(', '), message];
       for (const [i, text] of texts.entries()) setText(cellOf(row, i + 1), text);
     },
     weight: byStatus,
@@ -39,6 +39,8 @@ export function connectorsTable(container, words, format, rerender) {
       { title: words.tasks, className: 'number', by: (_, { running }) => running },
       { title: words.recordsHeld, className: 'number', by: (_, { records = -1 }) => records },
       { title: words.waiting, className: 'number', by: (_, { lag = -1 }) => lag },
+      { title: words.skipped, className: 'number', by: (_, { dropped = -1 }) => dropped },
+      { title: words.deadLettered, className: 'number', by: (_, { deadLettered = -1 }) => deadLettered },
       { title: words.workers, className: 'wide', by: (_, { workers }) => workers.join() },
       { title: words.finding, className: 'wide', by: (_, { message }) => message },
     ],

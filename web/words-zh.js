@@ -50,6 +50,8 @@ export const chinese = {
   connector: '连接器',
   tasks: '任务',
   workers: '工作节点',
+  skipped: '已跳过',
+  deadLettered: '死信',
   groups: '消费者组',
   group: '消费者组',
   noGroups: '暂无消费者组提交过偏移量。',

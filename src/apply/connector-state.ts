@@ -24,25 +24,34 @@ export async function setConnectorState(
   return before === undefined || reportedTargetState(before) !== state;
 }
 
+/** Does not wait for the connector instance, which can take minutes to stop if its system is unreachable, but copies no records. */
+export async function stopConnectorTasks(name: string, admin: ConnectAdmin, context: WaitContext): Promise<void> {
+  await admin.setState(name, 'stopped');
+  await waitFor(name, `the tasks of connector ${name} to stop`, admin, context, (connector) => ({
+    ...progressOf(connector, 'stopped'),
+    done: connector?.tasks.length === 0,
+  }));
+}
+
 /** A failed task also ends the wait: it is the checks that judge whether a connector works. */
-export async function waitForConnector(
+export const waitForConnector = (name: string, state: ConnectorTargetState, admin: ConnectAdmin, context: WaitContext): Promise<void> =>
+  waitFor(name, `connector ${name} to be ${state}`, admin, context, (connector) => progressOf(connector, state));
+
+async function waitFor(
   name: string,
-  state: ConnectorTargetState,
+  waitsFor: string,
   admin: ConnectAdmin,
   context: WaitContext,
+  judge: (connector: DeployedConnector | undefined) => GatePollResult,
 ): Promise<void> {
   await waitUntil({
     ...context,
-    waitsFor: `connector ${name} to be ${state}`,
+    waitsFor,
     deadlineMs: DEADLINE_MS,
     todo: [`Check ${reads('fams-ops connectors show', name).fix}, then run the same command again.`],
     poll: () =>
       admin.connectors().then(
-        (all) =>
-          progressOf(
-            all.find((one) => one.name === name),
-            state,
-          ),
+        (all) => judge(all.find((one) => one.name === name)),
         (error: unknown) => ({ done: false, detail: errorMessageOf(error) }),
       ),
   });

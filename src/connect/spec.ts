@@ -10,6 +10,7 @@ import { buildJvmService } from '../service/jvm-service.js';
 import { baseDirLayout, hostDirsOf, planBundleInstall } from '../service/paths.js';
 import { WORKER_KEYS } from './keys.js';
 import { certificateNameOf, CONNECT, CONNECT_EXTENSION, CONNECT_TOPICS, pluginBundleName, secretsDirOf, WORKER_GROUP } from './names.js';
+import { UNFINISHED_OFFSET_PATTERN } from './plugins/registry.js';
 import { connectorPrincipals, workerAcls } from './principals.js';
 
 /** A worker reads these topics from their start, and a segment is compacted only once it is closed. */
@@ -113,6 +114,7 @@ function workerConfig(instance: Instance, resolved: ResolvedInstances, plugins: 
         secrets: secretsDirOf(cluster, host),
         conf: dirs.conf,
         run: dirs.run,
+        unfinishedOffset: UNFINISHED_OFFSET_PATTERN,
       },
     }),
   };

@@ -1,10 +1,12 @@
 // connectors: lists the Kafka Connect connectors, and shows, restarts or resets one.
 import { setConnectorState, waitForConnector } from '../apply/connector-state.js';
 import {
+  hasUnreadableOffsets,
   isMirrorConnector,
   isSink,
   reportedTargetState,
   summarizeConnectors,
+  UNREADABLE_OFFSETS,
   withDeclaredState,
   withSecretsHidden,
   type ConnectorSummary,
@@ -136,7 +138,7 @@ export const showConnector = (options: ConnectorOptions): Promise<Outcome<Connec
   withWorkers('connectors show', [options.name], options, async (context) => {
     const { deployed, summary } = await readOne(options.name, context);
     const offsets = await context.admin.offsets(options.name).then(
-      (read) => ({ offsets: read, offsetsError: null }),
+      (read) => (hasUnreadableOffsets(read) ? { offsets: null, offsetsError: UNREADABLE_OFFSETS } : { offsets: read, offsetsError: null }),
       (error: unknown) => ({ offsets: null, offsetsError: errorMessageOf(error) }),
     );
     const isComplete = offsets.offsets !== null && summary.status !== 'unknown';
@@ -183,6 +185,10 @@ export const resetConnector = (options: ConnectorOptions): Promise<Outcome<Conne
     if (isMirrorConnector(deployed))
       throw new AppError('DATA_REFUSED', `Connector ${name} belongs to the mirror, which would copy every record a second time.`, {
         todo: ['To copy a topic anew, delete it on the standby, then run "fams-ops provision".'],
+      });
+    if (hasUnreadableOffsets(await admin.offsets(name)))
+      throw new AppError('DATA_REFUSED', `The offsets of connector ${escapeInvisibleChars(name)} cannot be reset: ${UNREADABLE_OFFSETS}.`, {
+        todo: ['To start again, rename the connector in the inventory, and run "fams-ops provision --remove-connector OLD_NAME".'],
       });
     const state = run.cluster.connect?.connectors.find((one) => one.name === name)?.state ?? reportedTargetState(deployed);
     const effect = isSink(deployed)

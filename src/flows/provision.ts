@@ -21,6 +21,7 @@ import { upgradeNotes } from '../plan/upgrade.js';
 import { planUsers, componentUsersIn } from '../plan/users.js';
 import { MirrorProvisioner } from './mirror/provision.js';
 import { probeClientListeners, protectClients } from './reconcile/client-listeners.js';
+import { protectWorkers } from './reconcile/connect-workers.js';
 import { addConnectors } from './reconcile/connectors.js';
 import { addFinalization } from './reconcile/finalize.js';
 import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from './reconcile/provision-result.js';
@@ -125,7 +126,8 @@ export async function planKafkaWithPreflight(
   const [security, probed] = await Promise.all([readSecurityState(observed), probeClientListeners(observed)]);
   const plan = planUsers(observed.resolved, security, removed.users);
   const kafka = await addUnregisterNodesStage(decideProvision(probed, run, replaced, plan), observed);
-  const decision = await addConnectors(kafka, observed, run, { validates: probing, toRemove: removed.connectors });
+  const connectors = await addConnectors(kafka, observed, run, { validates: probing, toRemove: removed.connectors });
+  const decision = protectWorkers(connectors, observed);
   return addPreflightResults(protectClients(decision, probed, run.options, 'all'), kafkaTierOf(observed), observed, probing);
 }
 

@@ -14,6 +14,8 @@ export interface ReportedState {
   /** `ADDRESS:PORT` */
   readonly worker: string | null;
   readonly trace: string | null;
+  /** Of its plugin; absent until it has started. */
+  readonly version?: string;
 }
 
 export interface DeployedConnector extends ReportedState {
@@ -44,11 +46,48 @@ export interface TaskActivity {
   readonly sending: { readonly topic: string; readonly waitedMs: number } | null;
   /** A sink task's lowest consumer lag in each of the last minutes, oldest first. */
   readonly lagByMinute: readonly number[];
+  /** Records committed since the task started. Null from a worker of fams-ops 0.6.0, for which the fields below are empty. */
+  readonly committed: number | null;
+  /** Time since the task started. */
+  readonly runningMs: number | null;
+  /** Whether the plugin has not yet returned from its start. */
+  readonly starting: boolean;
+  /** The last warning that the task has logged since it started. */
+  readonly warning: string | null;
+  /** Time since a sink task last read a record, or started. */
+  readonly readAgeMs: number | null;
+  /** Time since a source task last changed an offset; null if it has written none. */
+  readonly offsetAgeMs: number | null;
+  /** The partitions in which a sink task has read beyond its last commit. */
+  readonly uncommitted: readonly UncommittedRecords[];
+  /** How many failed runs in a row have written the same records as the run before them. */
+  readonly repeats: number;
+  /** Why the worker does not restart it: it repeats records, it has crashed the worker, or it may have and waits for its turn. */
+  readonly heldBack: 'repeats' | 'crashes' | 'suspect' | null;
+  /** The records that the task has skipped since it last delivered one. */
+  readonly rejectedInARow: number;
+  /** The stack trace of the last skipped record, with errors.log.enable. */
+  readonly rejection: string | null;
+  /** For the connector instance: what all its tasks have ever skipped on this worker. */
+  readonly rejected: { readonly dropped: number; readonly deadLettered: number; readonly droppedAgeMs: number } | null;
+}
+
+export interface UncommittedRecords {
+  readonly topic: string;
+  readonly partition: number;
+  /** The first of them. */
+  readonly offset: number;
+  /** Time since the task read it, or last committed in this partition. */
+  readonly ageMs: number;
+  /** How often the consumer has gone back to records that it had already delivered. */
+  readonly rereads: number;
 }
 
 export interface ConnectState {
   readonly connectors: readonly DeployedConnector[];
   readonly activity: ReadonlyMap<HostName, ReadResult<readonly TaskActivity[]>>;
+  /** The topics of the cluster; absent if they were not read. */
+  readonly topics?: readonly string[];
 }
 
 /** Both objects are the plugin's own. A null offset deletes it. */
@@ -81,7 +120,7 @@ export interface ConnectAdmin {
   validate(config: ConnectorConfig): Promise<ConfigValidation>;
   /** Creates the connector in the stopped state. */
   create(name: string, config: ConnectorConfig): Promise<void>;
-  /** Restarts the connector and its tasks with the new config. */
+  /** The tasks of a running connector restart soon after. Those of a paused one keep the old config until after it has resumed. */
   update(name: string, config: ConnectorConfig): Promise<void>;
   /** Returns before the state is reached. */
   setState(name: string, state: ConnectorTargetState): Promise<void>;
@@ -90,7 +129,7 @@ export interface ConnectAdmin {
   /** Succeeds if the connector does not exist. Its offsets stay. */
   delete(name: string): Promise<void>;
   offsets(name: string): Promise<readonly ConnectorOffset[]>;
-  /** The offsets as JSON text, in which large numbers stay exact. Null if there are none. */
+  /** The offsets as JSON text, in which large numbers stay exact. Null if there are none. Throws if Connect cannot read them all. */
   exportOffsets(name: string): Promise<string | null>;
   /** Replaces all offsets with those of `exportOffsets`. The connector must be stopped. */
   importOffsets(name: string, offsets: string): Promise<void>;

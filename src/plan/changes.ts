@@ -76,6 +76,7 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
   connector: ({ name, state, diff }) => simpleChange(`connector ${name}`, diff === undefined ? state : `config changed, ${state}`),
   'connector-files-remove': ({ name, host }) => simpleChange(`connector ${name}`, 'secrets removed', host),
   'connector-remove': ({ name }) => simpleChange(`connector ${name}`, 'removed'),
+  'connector-halt': ({ name }) => simpleChange(`connector ${name}`, 'paused'),
   mirror: ({ summary }) => simpleChange('mirror', summary.replace(/^mirror, /, '')),
   'user-rights': ({ change: { user, toCreate, toDelete } }) => [
     ...describeAcls(toCreate).flatMap((acl) => simpleChange(`user ${user}`, `may ${acl}`)),

@@ -19,7 +19,7 @@ const healthLines = ({ name, message, fix }: ConnectorSummary): readonly string[
 ];
 
 function rowOf(connector: ConnectorSummary): readonly string[] {
-  const { name, type, state, tasks, lag } = connector;
+  const { name, type, state, tasks, lag, dropped, deadLettered } = connector;
   const counts = tasks.flatMap(({ records }) => records ?? []);
   return [
     escapeInvisibleChars(name),
@@ -29,12 +29,17 @@ function rowOf(connector: ConnectorSummary): readonly string[] {
     `${tasks.filter((task) => task.state === 'running').length}/${tasks.length}`,
     countText(counts.length === 0 ? null : counts.reduce((sum, count) => sum + count)),
     countText(lag),
+    countText(dropped),
+    countText(deadLettered),
     formatList([...new Set(tasks.flatMap(({ worker }) => worker ?? []))], 3) || '-',
   ];
 }
 
 export function formatConnectors({ connectors, missing }: ConnectorsResult): string {
-  const table = formatTable([['CONNECTOR', 'TYPE', 'STATE', 'HEALTH', 'TASKS', 'RECORDS', 'LAG', 'WORKERS'], ...connectors.map(rowOf)]);
+  const table = formatTable([
+    ['CONNECTOR', 'TYPE', 'STATE', 'HEALTH', 'TASKS', 'RECORDS', 'LAG', 'SKIPPED', 'DEAD-LETTERED', 'WORKERS'],
+    ...connectors.map(rowOf),
+  ]);
   const notes = [
     ...connectors.filter(({ status }) => status !== 'ok').flatMap(healthLines),
     ...(missing.length === 0 ? [] : [`Not created yet: ${formatList(missing)}. Run "fams-ops provision".`]),
@@ -43,7 +48,7 @@ export function formatConnectors({ connectors, missing }: ConnectorsResult): str
 }
 
 export function formatConnectorDetails(connector: ConnectorDetails): string {
-  const { name, type, state, lag, tasks, offsets, offsetsError, config, message, fix } = connector;
+  const { name, type, state, version, lag, dropped, deadLettered, tasks, offsets, offsetsError, config, message, fix } = connector;
   const rows = tasks.map(({ id, state: taskState, worker, records, idleMs, restarts, lastError }) => [
     String(id),
     taskState,
@@ -60,6 +65,8 @@ export function formatConnectorDetails(connector: ConnectorDetails): string {
   return [
     [
       `Connector ${escapeInvisibleChars(name)}: ${type}, ${state}${lag === null ? '' : `, consumer lag ${lag}`}`,
+      `Plugin: ${config['connector.class'] ?? '-'}${version === null ? '' : `, version ${version}`}`,
+      ...((dropped ?? 0) + (deadLettered ?? 0) === 0 ? [] : [`Records skipped: ${dropped ?? 0}; dead-lettered: ${deadLettered ?? 0}`]),
       `${statusText(connector)}: ${message}`,
       ...(fix === '' ? [] : [`  ${fix}`]),
     ].join('\n'),

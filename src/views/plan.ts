@@ -39,6 +39,7 @@ const SUMMARY_LABELS: Readonly<Record<ActionKind, string | null>> = {
   connector: null,
   'connector-remove': null,
   'connector-files-remove': null,
+  'connector-halt': null,
   mirror: null,
   reassign: null,
   unthrottle: null,

@@ -3,6 +3,7 @@ import { sshLoginTimeSource } from '../evidence/sources.js';
 import type { CheckReport, CheckStatus, HealthVerdict } from '../model/check.js';
 import type { VerifyOutcome } from '../flows/verify.js';
 import { formatMetricFamilies, type MetricFamily, type MetricLabels } from './exposition.js';
+import { connectMetricFamilies } from './prometheus-connect.js';
 import { kafkaMetricFamilies } from './prometheus-kafka.js';
 import { zookeeperMetricFamilies } from './prometheus-zookeeper.js';
 
@@ -14,7 +15,13 @@ const EXIT_UNREACHABLE = 4;
 export function prometheusText(outcome: VerifyOutcome, version: string): string {
   const labels = { cluster: outcome.cluster ?? '' };
   const famsOpsFamilies = [...runFamilies(outcome), ...hostFamilies(outcome), statusFamily(outcome.result)];
-  const families = [buildInfo(version), ...famsOpsFamilies, ...zookeeperMetricFamilies(outcome), ...kafkaMetricFamilies(outcome)];
+  const families = [
+    buildInfo(version),
+    ...famsOpsFamilies,
+    ...zookeeperMetricFamilies(outcome),
+    ...kafkaMetricFamilies(outcome),
+    ...connectMetricFamilies(outcome),
+  ];
   return formatMetricFamilies(families.map((family) => labelled(family, labels)));
 }
 

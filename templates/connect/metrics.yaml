@@ -4,6 +4,7 @@ includeObjectNames:
   - 'kafka.connect:type=connect-worker-metrics,*'
   - 'kafka.connect:type=source-task-metrics,*'
   - 'kafka.connect:type=sink-task-metrics,*'
+  - 'kafka.connect:type=task-error-metrics,*'
 rules:
   - pattern: 'kafka.connect<type=connect-worker-metrics><>task-count:'
     name: kafka_connect_tasks
@@ -24,3 +25,13 @@ rules:
     labels: { connector: $1, task: $2 }
     type: COUNTER
     help: Records that the task has copied since it started.
+  - pattern: 'kafka.connect<type=task-error-metrics, connector="?([^",]+)"?, task=(\d+)><>total-records-skipped:'
+    name: kafka_connect_skipped_records_total
+    labels: { connector: $1, task: $2 }
+    type: COUNTER
+    help: Records that a converter or transformation has rejected since the task started, including dead-lettered ones.
+  - pattern: 'kafka.connect<type=task-error-metrics, connector="?([^",]+)"?, task=(\d+)><>deadletterqueue-produce-requests:'
+    name: kafka_connect_dead_letters_total
+    labels: { connector: $1, task: $2 }
+    type: COUNTER
+    help: Records that the task has sent to its dead letter topic since it started.

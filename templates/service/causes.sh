@@ -77,7 +77,9 @@ root_cause() {
 # last_error: prints, on one line, the exception that ended the last process, or else its last output. Kafka 4 writes most startup errors
 # only to its log.
 last_error() {
-  error=$(written_since "$out" "$out_from" | root_cause)
+  # A JVM that is out of memory prints one line without a stack trace, so any exception before it is unrelated.
+  error=$(written_since "$out" "$out_from" | sed -n 's/^Terminating due to //p' | tail -n 1)
+  [ -n "$error" ] || error=$(written_since "$out" "$out_from" | root_cause)
   [ -n "$error" ] || error=$(written_since "$log" "$log_from" | root_cause)
   [ -n "$error" ] || error=$(written_since "$out" "$out_from" | without_stack_frames | tail -n 3 | tr '\n' ' ')
   printf '%s\n' "${error% }" | cut -c 1-500

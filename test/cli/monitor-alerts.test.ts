@@ -54,6 +54,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ConnectorNotProgressing: fromVerify({
     [`fams_ops_check_status{${VERIFY},check="connect.tasks",target="connector orders"}`]: [0, (minute) => (minute % 8 < 4 ? 1 : 2)],
   }),
+  ConnectorSkipsRecords: fromVerify({ [`fams_ops_check_status{${VERIFY},check="connect.records",target="connector orders"}`]: [0, 1] }),
   MirrorRolesWrong: fromVerify({ [`fams_ops_check_status{${VERIFY},check="mirror.roles",target="cluster"}`]: [0, 2] }),
   MirrorBehind: fromVerify({
     [`fams_ops_check_status{${VERIFY},check="mirror.lag",target="topic orders"}`]: [0, (minute) => (minute % 8 < 4 ? 1 : 2)],

@@ -8,6 +8,7 @@ const runs: readonly (readonly [name: string, folders: readonly string[], run: J
   // The tests of the shared code run with this module.
   ['Spark 1.3', ['common', 'spark-1.3'], await runJavaTests('spark-1.3')],
   ['Spark 4', ['spark-4'], await runJavaTests('spark-4')],
+  ['Kafka Connect', ['connect'], await runJavaTests('connect')],
 ];
 
 describe.each(runs)('the Java jobs for %s', (_module, folders, { started, code, tests, said }) => {

@@ -21,6 +21,10 @@ const unused = (): never => {
   throw new Error('not modelled');
 };
 
+const refuse = (message: string): never => {
+  throw new Error(message);
+};
+
 export const connectorNamed = (name: string, more: Partial<Connector> = {}): Connector => ({
   name,
   user: null,
@@ -48,8 +52,17 @@ export const resolvedWith = (connectors: readonly Connector[]): ResolvedCluster 
   cluster: { ...BASE.cluster, connect: { version: '4.3.2', plugins: [], connectors } },
 });
 
+interface ModelledConnector {
+  config: ConnectorConfig;
+  state: ConnectorTargetState;
+  /** Absent without tasks. */
+  taskConfig?: ConnectorConfig | undefined;
+}
+
 export class ConnectModel {
-  readonly connectors = new Map<string, { config: ConnectorConfig; state: ConnectorTargetState }>();
+  readonly connectors = new Map<string, ModelledConnector>();
+  /** The connectors whose tasks have run with a config that had already been replaced. */
+  readonly ranOutdated: string[] = [];
   /** The content of each secret file, by worker. */
   readonly secrets = new Map<string, Map<string, string>>(WORKERS.map((host) => [host, new Map()]));
   readonly certificates = new Map<string, Set<string>>(WORKERS.map((host) => [host, new Set()]));
@@ -91,18 +104,28 @@ export class ConnectModel {
   }
 
   private change(apply: () => unknown): Promise<void> {
-    if (this.changesLeft-- <= 0) return Promise.reject(new Error('killed'));
-    apply();
-    this.onChange();
-    return Promise.resolve();
+    return new Promise((resolve) => {
+      if (this.changesLeft-- <= 0) refuse('killed');
+      apply();
+      this.onChange();
+      resolve();
+    });
   }
 
-  private readonly admin: ConnectAdmin = {
+  /** Connect creates task configs only while a connector runs, and the existing tasks work until they are replaced. */
+  private reconfigure(name: string, change: Partial<ModelledConnector>): void {
+    const connector: ModelledConnector = Object.assign(this.connectors.get(name) ?? refuse(`Unknown connector ${name}`), change);
+    const { state, config, taskConfig = config } = connector;
+    if (state === 'running' && taskConfig !== config) this.ranOutdated.push(name);
+    if (state !== 'paused') connector.taskConfig = state === 'running' ? config : undefined;
+  }
+
+  readonly admin: ConnectAdmin = {
     connectors: () =>
       Promise.resolve(
-        [...this.connectors].map(([name, { config, state }]) => {
+        [...this.connectors].map(([name, { config, state, taskConfig }]) => {
           const reported = { state: state.toUpperCase(), worker: null, trace: null };
-          return { name, type: 'source', config, ...reported, tasks: state === 'stopped' ? [] : [{ id: 0, ...reported }] };
+          return { name, type: 'source', config, ...reported, tasks: taskConfig === undefined ? [] : [{ id: 0, ...reported }] };
         }),
       ),
     config: (name) => Promise.resolve(this.connectors.get(name)?.config ?? null),
@@ -110,9 +133,12 @@ export class ConnectModel {
       const errors = this.passwordsOf(config)[0] === this.password ? [] : [{ key: 'password', message: 'authentication failed' }];
       return Promise.resolve({ errors, knownKeys: [] });
     },
-    create: (name, config) => this.change(() => this.connectors.set(name, { config, state: 'stopped' })),
-    update: (name, config) => this.change(() => Object.assign(this.connectors.get(name) ?? unused(), { config })),
-    setState: (name, state) => this.change(() => Object.assign(this.connectors.get(name) ?? unused(), { state })),
+    create: (name, config) =>
+      this.change(() =>
+        this.connectors.has(name) ? refuse(`${name} already exists`) : this.connectors.set(name, { config, state: 'stopped' }),
+      ),
+    update: (name, config) => this.change(() => this.reconfigure(name, { config })),
+    setState: (name, state) => this.change(() => this.reconfigure(name, { state })),
     delete: (name) => this.change(() => this.connectors.delete(name)),
     offsets: () => Promise.resolve([]),
     files: (host) =>

@@ -14,6 +14,7 @@ export const CONNECT_REMEDIES = {
     'Review the differences with "fams-ops plan", then run "fams-ops provision" to fix them.',
     'Remove it with …, or add it back to the inventory.',
     'Run "fams-ops provision" to restore its config.',
+    'Run "fams-ops provision" to update the workers.',
   ],
   informational: [
     'Run "fams-ops verify" with both inventories, and fix the other problems first.',

@@ -21,6 +21,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/check': 40,
   'cluster/connect': 600,
   'cluster/connect-plugins': 600,
+  'cluster/connect-health': 900,
   'cluster/commands-kraft': 700,
   'cluster/commands-zookeeper': 450,
   'cluster/demo': 90,

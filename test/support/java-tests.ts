@@ -27,7 +27,7 @@ export interface JavaRun {
 }
 
 /** Runs in a temporary copy, because the jar may be built concurrently. */
-export async function runJavaTests(module: SparkJobsModule): Promise<JavaRun> {
+export async function runJavaTests(module: SparkJobsModule | 'connect'): Promise<JavaRun> {
   const dir = await mkdtemp(join(tmpdir(), 'fams-jobs-'));
   try {
     for (const part of ['common/src', `${module}/pom.xml`, `${module}/src`])

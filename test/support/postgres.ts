@@ -15,10 +15,12 @@ export const postgresAvailable = (): Availability =>
 
 export class Postgres {
   private readonly bed: Bed;
+  private readonly port: string;
   private dir = '';
 
-  constructor(bed: Bed) {
+  constructor(bed: Bed, port = 5432) {
     this.bed = bed;
+    this.port = String(port);
   }
 
   async create(database: string): Promise<void> {
@@ -31,7 +33,7 @@ export class Postgres {
   }
 
   async start(): Promise<void> {
-    const settings = `-c listen_addresses=${ADDRESS} -c unix_socket_directories=${this.dir} -c wal_level=logical -c wal_sender_timeout=15s`;
+    const settings = `-p ${this.port} -c fsync=off -c listen_addresses=${ADDRESS} -c unix_socket_directories=${this.dir} -c wal_level=logical -c wal_sender_timeout=15s`;
     await this.run('pg_ctl', ['-D', 'data', '-l', 'log', '-o', settings, 'start']);
   }
 
@@ -44,9 +46,22 @@ export class Postgres {
     await this.bed.operator(['rm', '-rf', this.dir]);
   }
 
+  /** Stops the server processes of the sessions that match, which leaves their connections open. @returns what continues them */
+  async freezeSessions(condition: string): Promise<() => Promise<unknown>> {
+    const pids = await this.sql('postgres', `SELECT pid FROM pg_stat_activity WHERE ${condition}`);
+    const signal = (name: string): Promise<unknown> => this.bed.operator(['sh', '-c', `kill -${name} "$@"`, 'sh', ...pids]);
+    if (pids.length === 0) throw new Error(`no session has ${condition}`);
+    await signal('STOP');
+    return () => signal('CONT');
+  }
+
   /** @returns one line per row */
   async sql(database: string, statements: string): Promise<readonly string[]> {
-    const output = await this.run('psql', ['-h', this.dir, '-U', 'postgres', '-d', database, '-qAt', '-v', 'ON_ERROR_STOP=1'], statements);
+    const output = await this.run(
+      'psql',
+      ['-h', this.dir, '-p', this.port, '-U', 'postgres', '-d', database, '-qAt', '-v', 'ON_ERROR_STOP=1'],
+      statements,
+    );
     return output.split('\n').filter((line) => line !== '');
   }
 

@@ -110,6 +110,7 @@ export function simulatedExecutors(operator: Operator): ExecutorsByKind {
     connector: allExecutors.connector,
     'connector-files-remove': allExecutors['connector-files-remove'],
     'connector-remove': allExecutors['connector-remove'],
+    'connector-halt': allExecutors['connector-halt'],
     mirror: allExecutors.mirror,
     exec: allExecutors.exec,
     'listener-certificate': allExecutors['listener-certificate'],

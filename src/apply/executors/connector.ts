@@ -6,16 +6,18 @@ import {
   CONNECT,
   misspelledKeyNotes,
   principalOf,
+  reportedTargetState,
   secretFilesOf,
   secretsDirOf,
   validationError,
 } from '../../connect/index.js';
+import { pauseWithoutWorker } from '../../connect/live.js';
 import { AppError } from '../../errors/app-error.js';
 import { destroys } from '../../evidence/remedy.js';
 import type { HostName } from '../../model/cluster.js';
-import type { ConnectAdmin, ConnectAdminFactory } from '../../model/connect.js';
+import type { ConnectAdmin, ConnectAdminFactory, ConnectorConfig } from '../../model/connect.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
-import { setConnectorState } from '../connector-state.js';
+import { setConnectorState, stopConnectorTasks } from '../connector-state.js';
 import {
   catchAsFailedResult,
   runUntilFirstFailure,
@@ -27,7 +29,7 @@ import {
 } from './executor.js';
 import { writeFiles } from './script-results.js';
 
-type Kind = 'connector-secret' | 'connector' | 'connector-remove' | 'connector-files-remove';
+type Kind = 'connector-secret' | 'connector' | 'connector-remove' | 'connector-files-remove' | 'connector-halt';
 
 export function connectorExecutors(createAdmin: ConnectAdminFactory): Pick<ExecutorsByKind, Kind> {
   const executorOf = <K extends Kind>(
@@ -46,6 +48,10 @@ export function connectorExecutors(createAdmin: ConnectAdminFactory): Pick<Execu
       return { result: 'changed' };
     }),
     'connector-remove': executorOf<'connector-remove'>(({ name }, admin, { cluster }) => removeConnector(name, admin, cluster)),
+    'connector-halt': executorOf<'connector-halt'>(async ({ name }, _admin, { cluster }) => {
+      await pauseWithoutWorker(name, cluster.admin.log);
+      return { result: 'changed' };
+    }),
   };
 }
 
@@ -77,10 +83,8 @@ async function applyConnector(
   const current = await admin.config(name);
   const differs = current === null || changedKeys(current, config).length > 0;
   if (differs) await requireValid(action, admin, context);
-  // A connector that is to stop must not start with its new config first.
-  if (current !== null && differs && state !== 'running') await admin.setState(name, state);
   if (current === null) await admin.create(name, config);
-  else if (differs) await admin.update(name, config);
+  else if (differs) await replaceConfig(name, config, admin, context);
   if (current === null && (await admin.offsets(name)).length > 0) {
     const text = `Connector ${name} continues from the offsets of an earlier connector of that name. To start again, run ${destroys('fams-ops connectors reset', name).fix}.`;
     context.sink({ kind: 'note', text });
@@ -88,6 +92,19 @@ async function applyConnector(
   const hasMoved = await setConnectorState(name, state, admin, context);
   if (unusedSecrets.length > 0) await Promise.all(reachableWorkers(context).map((host) => admin.removeFiles(host, unusedSecrets, null)));
   return { result: differs || hasMoved || unusedSecrets.length > 0 ? 'changed' : 'ok' };
+}
+
+/** Stops the connector first. Otherwise its tasks would go on with the old config until after the next rebalance, also when they resume. */
+async function replaceConfig(name: string, config: ConnectorConfig, admin: ConnectAdmin, context: ClusterActionContext): Promise<void> {
+  const before = (await admin.connectors()).find((one) => one.name === name);
+  try {
+    await stopConnectorTasks(name, admin, context);
+    await admin.update(name, config);
+  } catch (error) {
+    // The error that matters is the first one. If this fails too, verify reports the stopped connector.
+    if (before !== undefined) await admin.setState(name, reportedTargetState(before)).catch(() => undefined);
+    throw error;
+  }
 }
 
 async function requireValid(
@@ -107,7 +124,7 @@ async function requireValid(
 /** The certificate goes last: it is what names the connector to a later run. */
 async function removeConnector(name: string, admin: ConnectAdmin, context: ClusterActionContext): Promise<ExecutorResult> {
   // A task needs its ACLs to commit its last offsets.
-  if ((await admin.config(name)) !== null) await setConnectorState(name, 'stopped', admin, context);
+  if ((await admin.config(name)) !== null) await stopConnectorTasks(name, admin, context);
   await admin.delete(name);
   await context.admin.users?.remove(principalOf(name));
   for (const host of reachableWorkers(context))

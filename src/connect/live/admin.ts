@@ -12,6 +12,7 @@ import type { LiveCluster } from '../../model/live.js';
 import type { ReadResult } from '../../model/read-result.js';
 import type { HttpRequest, HttpResponse } from '../../wire/http-json.js';
 import { CONNECT } from '../names.js';
+import { hasUnreadableOffsets, UNREADABLE_OFFSETS } from '../offsets.js';
 import { isFencingStuck } from '../root-cause.js';
 import { connectorFileAccess } from './files.js';
 import {
@@ -39,6 +40,11 @@ const STATE_PATHS = { running: 'resume', paused: 'pause', stopped: 'stop' } as c
 
 type Request = Pick<HttpRequest, 'method' | 'path' | 'body'>;
 
+interface Sender {
+  readonly host: HostName;
+  send(request: Request, deadlineMs: number): Promise<HttpResponse>;
+}
+
 export const workerClients = (resolved: ResolvedInstances, live: LiveCluster): readonly WorkerClient[] =>
   instancesOf(resolved, CONNECT).map((instance) => new WorkerClient(instance, resolved.cluster, live));
 
@@ -54,11 +60,11 @@ function parsed<T>(schema: z.ZodType<T>, { status, text }: HttpResponse, what: s
 }
 
 /** Asks all workers at once, so that a dead one does not delay the result. */
-async function fromFirstWorker<T>(workers: readonly WorkerClient[], read: (worker: WorkerClient) => Promise<T>): Promise<T> {
+async function fromFirstWorker<T>(workers: readonly Sender[], read: (worker: Sender) => Promise<T>): Promise<T> {
   const reasons: string[] = [];
   const reads = workers.map((worker) =>
     read(worker).catch((error: unknown) => {
-      reasons.push(`${worker.instance.host.name}: ${errorMessageOf(error)}`);
+      reasons.push(`${worker.host}: ${errorMessageOf(error)}`);
       throw error;
     }),
   );
@@ -66,7 +72,7 @@ async function fromFirstWorker<T>(workers: readonly WorkerClient[], read: (worke
 }
 
 /** A worker that is not in the group would answer from an outdated copy of the connectors. */
-export async function requireHealthy(worker: WorkerClient): Promise<WorkerClient> {
+export async function requireHealthy(worker: Sender): Promise<Sender> {
   const { status, text } = await worker.send({ method: 'GET', path: '/health' }, READ_MS + 4000);
   // The listener opens before the worker has registered its resources.
   if (status !== 200) throw requestError(status === 404 ? 'the worker is starting' : errorMessageIn(text));
@@ -75,33 +81,92 @@ export async function requireHealthy(worker: WorkerClient): Promise<WorkerClient
 
 const pathOf = (name: string, rest = ''): string => `/connectors/${encodeURIComponent(name)}${rest}`;
 
-/** Sends to one healthy worker until it fails. Connect responds with 409 while it rebalances. */
-function senderFor(
-  workers: readonly WorkerClient[],
-  signal: AbortSignal,
-): (request: Request, deadlineMs?: number) => Promise<HttpResponse> {
-  let chosen: WorkerClient | null = null;
+/**
+ * Connect responds with 409 while it rebalances. Until the group has noticed that its leader is dead, a worker that forwards a request
+ * responds with 500, which only the message tells from other errors. So does the 409 for a connector that exists.
+ */
+const isTransient = ({ status, text }: HttpResponse): boolean =>
+  status === 409 ? !text.includes('already exists') : status === 500 && text.includes('IO Error trying to forward REST request');
+
+/** Sends to one healthy worker until it fails, and repeats a request during a rebalance. */
+function senderFor(workers: readonly Sender[], signal: AbortSignal): (request: Request, deadlineMs?: number) => Promise<HttpResponse> {
+  let chosen: Sender | null = null;
+  async function sendOnce(request: Request, deadlineMs: number): Promise<HttpResponse> {
+    const earlier = chosen;
+    const worker = earlier ?? (await fromFirstWorker(workers, requireHealthy));
+    chosen = null;
+    try {
+      const response = await worker.send(request, deadlineMs);
+      chosen = worker;
+      return response;
+    } catch (error) {
+      // The worker has died since it was chosen. A POST is not idempotent, and it may have arrived.
+      if (earlier === null || request.method === 'POST' || signal.aborted) throw error;
+      return sendOnce(request, deadlineMs);
+    }
+  }
   return async (request, deadlineMs = CHANGE_MS) => {
     const deadline = performance.now() + REBALANCE_MS;
     for (;;) {
-      const worker = chosen ?? (await fromFirstWorker(workers, requireHealthy));
-      chosen = null;
-      const response = await worker.send(request, deadlineMs);
-      chosen = worker;
-      if (response.status !== 409 || performance.now() > deadline) return response;
+      const response = await sendOnce(request, deadlineMs);
+      if (!isTransient(response) || performance.now() > deadline) return response;
       await sleep(RETRY_MS, undefined, { signal });
     }
   };
 }
 
-export function createConnectAdmin(resolved: ResolvedInstances, live: LiveCluster): ConnectAdmin {
-  const send = senderFor(workerClients(resolved, live), live.signal);
-  async function change(what: string, request: Request, accepted: readonly number[] = []): Promise<void> {
+type Send = ReturnType<typeof senderFor>;
+
+const changerFor =
+  (send: Send) =>
+  async (what: string, request: Request, accepted: readonly number[] = []): Promise<void> => {
     const { status, text } = await send(request);
     if (status >= 300 && !accepted.includes(status)) throw requestError(`Could not ${what}: ${errorMessageIn(text)}`);
-  }
+  };
+
+function offsetsApi(
+  send: Send,
+): Pick<ConnectAdmin, 'offsets' | 'exportOffsets' | 'importOffsets' | 'topics' | 'resetOffsets' | 'alterOffsets'> {
+  const change = changerFor(send);
   const resetOffsets = (name: string): Promise<void> =>
     change(`reset the offsets of connector ${name}`, { method: 'DELETE', path: pathOf(name, '/offsets') });
+  return {
+    offsets: async (name) =>
+      parsed(offsetsSchema, await send({ method: 'GET', path: pathOf(name, '/offsets') }), `read the offsets of connector ${name}`),
+    async exportOffsets(name) {
+      const response = await send({ method: 'GET', path: pathOf(name, '/offsets') });
+      const offsets = parsed(offsetsSchema, response, `read the offsets of connector ${name}`);
+      if (hasUnreadableOffsets(offsets)) throw new Error(UNREADABLE_OFFSETS);
+      return offsets.length === 0 ? null : response.text;
+    },
+    async importOffsets(name, offsets) {
+      await resetOffsets(name);
+      await change(`set the offsets of connector ${name}`, { method: 'PATCH', path: pathOf(name, '/offsets'), body: offsets });
+    },
+    topics: async (name) =>
+      parsed(topicsSchema, await send({ method: 'GET', path: pathOf(name, '/topics') }), `list the topics of connector ${name}`),
+    resetOffsets,
+    alterOffsets: (name, offsets) =>
+      change(`set the offsets of connector ${name}`, { method: 'PATCH', path: pathOf(name, '/offsets'), body: { offsets } }),
+  };
+}
+
+export const createConnectAdmin = (resolved: ResolvedInstances, live: LiveCluster): ConnectAdmin => ({
+  ...connectRestApi(workerClients(resolved, live), live.signal),
+  ...connectorFileAccess(resolved, live),
+});
+
+export function connectRestApi(
+  workers: readonly Sender[],
+  signal: AbortSignal,
+): Omit<ConnectAdmin, keyof ReturnType<typeof connectorFileAccess>> {
+  const send = senderFor(workers, signal);
+  /** Lets a connector start again that has crashed a worker. A worker that does not respond, or runs fams-ops 0.6.0, holds none back. */
+  const release = (name: string): Promise<unknown> =>
+    Promise.allSettled(
+      workers.map((worker) => worker.send({ method: 'POST', path: `/fams-ops/tasks/${encodeURIComponent(name)}/release` }, READ_MS)),
+    );
+  const change = changerFor(send);
   const connectors: ConnectAdmin['connectors'] = async () =>
     parsed(connectorsSchema, await send({ method: 'GET', path: '/connectors?expand=status&expand=info' }, READ_MS), 'list the connectors');
   /** Deleting a source while one of its tasks starts leaves the zombie fencing for that name stuck, so it is stopped first. */
@@ -110,7 +175,7 @@ export function createConnectAdmin(resolved: ResolvedInstances, live: LiveCluste
     const isStopping = async (): Promise<boolean> =>
       (await connectors()).some((one) => one.name === name && (one.state !== 'STOPPED' || one.tasks.length > 0));
     for (const deadline = performance.now() + STOP_MS; performance.now() < deadline && (await isStopping());)
-      await sleep(RETRY_MS, undefined, { signal: live.signal });
+      await sleep(RETRY_MS, undefined, { signal });
     await change(`delete connector ${name}`, { method: 'DELETE', path: pathOf(name) }, [404]);
   }
 
@@ -128,34 +193,25 @@ export function createConnectAdmin(resolved: ResolvedInstances, live: LiveCluste
     },
     create: (name, config) =>
       change(`create connector ${name}`, { method: 'POST', path: '/connectors', body: { name, config, initial_state: 'STOPPED' } }),
-    update: (name, config) => change(`update connector ${name}`, { method: 'PUT', path: pathOf(name, '/config'), body: config }),
+    async update(name, config) {
+      await release(name);
+      await change(`update connector ${name}`, { method: 'PUT', path: pathOf(name, '/config'), body: config });
+    },
     setState: (name, state) =>
       change(`${STATE_PATHS[state]} connector ${name}`, { method: 'PUT', path: pathOf(name, `/${STATE_PATHS[state]}`) }),
-    restart: (name) => change(`restart connector ${name}`, { method: 'POST', path: pathOf(name, '/restart?includeTasks=true') }),
+    async restart(name) {
+      await release(name);
+      await change(`restart connector ${name}`, { method: 'POST', path: pathOf(name, '/restart?includeTasks=true') });
+    },
     delete: remove,
-    offsets: async (name) =>
-      parsed(offsetsSchema, await send({ method: 'GET', path: pathOf(name, '/offsets') }), `read the offsets of connector ${name}`),
-    async exportOffsets(name) {
-      const response = await send({ method: 'GET', path: pathOf(name, '/offsets') });
-      return parsed(offsetsSchema, response, `read the offsets of connector ${name}`).length === 0 ? null : response.text;
-    },
-    async importOffsets(name, offsets) {
-      await resetOffsets(name);
-      await change(`set the offsets of connector ${name}`, { method: 'PATCH', path: pathOf(name, '/offsets'), body: offsets });
-    },
-    topics: async (name) =>
-      parsed(topicsSchema, await send({ method: 'GET', path: pathOf(name, '/topics') }), `list the topics of connector ${name}`),
-    resetOffsets,
-    alterOffsets: (name, offsets) =>
-      change(`set the offsets of connector ${name}`, { method: 'PATCH', path: pathOf(name, '/offsets'), body: { offsets } }),
-    ...connectorFileAccess(resolved, live),
+    ...offsetsApi(send),
   };
 }
 
 /** @throws AppError WIRE_FAILED if no worker responds */
 export async function readConnectState(resolved: ResolvedInstances, live: LiveCluster): Promise<ConnectState> {
   const activityOf = async (worker: WorkerClient): Promise<readonly [HostName, ReadResult<readonly TaskActivity[]>]> => {
-    const host = worker.instance.host.name;
+    const { host } = worker;
     try {
       const response = await worker.send({ method: 'GET', path: '/fams-ops/tasks' }, READ_MS);
       return [host, { ok: true, value: parsed(activitySchema, response, 'read the progress of the tasks') }];

@@ -8,6 +8,7 @@ import type {
   ReportedState,
   TaskActivity,
 } from '../../model/connect.js';
+import { shortenError } from '../root-cause.js';
 
 /** Connect accepts null as a value. */
 export const configSchema: z.ZodType<ConnectorConfig> = z.record(
@@ -18,12 +19,18 @@ export const configSchema: z.ZodType<ConnectorConfig> = z.record(
     .transform((value) => value ?? ''),
 );
 
-const reported = z.object({ state: z.string(), worker_id: z.string().nullish(), trace: z.string().nullish() });
+const reported = z.object({
+  state: z.string(),
+  worker_id: z.string().nullish(),
+  trace: z.string().nullish(),
+  version: z.string().nullish(),
+});
 
-const reportedState = ({ state, worker_id: worker, trace }: z.output<typeof reported>): ReportedState => ({
+const reportedState = ({ state, worker_id: worker, trace, version }: z.output<typeof reported>): ReportedState => ({
   state,
   worker: worker ?? null,
   trace: trace ?? null,
+  ...(typeof version === 'string' && { version }),
 });
 
 const connector = z.object({
@@ -72,6 +79,21 @@ export const activitySchema: z.ZodType<readonly TaskActivity[]> = z.array(
     retrying: z.object({ errors: z.number(), ageMs: z.number(), trace: z.string() }).nullable(),
     sending: z.object({ topic: z.string(), waitedMs: z.number() }).nullable(),
     lagByMinute: z.array(z.number()),
+    // A worker of fams-ops 0.6.0 reports none of these.
+    committed: z.number().nullable().default(null),
+    runningMs: z.number().nullable().default(null),
+    starting: z.boolean().default(false),
+    warning: z.string().nullable().default(null),
+    readAgeMs: z.number().nullable().default(null),
+    offsetAgeMs: z.number().nullable().default(null),
+    uncommitted: z
+      .array(z.object({ topic: z.string(), partition: z.number(), offset: z.number(), ageMs: z.number(), rereads: z.number() }))
+      .default([]),
+    repeats: z.number().default(0),
+    heldBack: z.enum(['repeats', 'crashes', 'suspect']).nullable().default(null),
+    rejectedInARow: z.number().default(0),
+    rejection: z.string().nullable().default(null),
+    rejected: z.object({ dropped: z.number(), deadLettered: z.number(), droppedAgeMs: z.number() }).nullable().default(null),
   }),
 );
 
@@ -86,6 +108,4 @@ export function parseResponse<T>(schema: z.ZodType<T>, text: string): T | null {
 
 /** The message of an error response, in one line. The web server's own errors are HTML pages. */
 export const errorMessageIn = (text: string): string =>
-  (parseResponse(z.object({ message: z.string() }), text)?.message ?? /<title>(.*)<\/title>/.exec(text)?.[1] ?? text)
-    .replace(/\s+/g, ' ')
-    .slice(0, 1000);
+  shortenError(parseResponse(z.object({ message: z.string() }), text)?.message ?? /<title>(.*)<\/title>/.exec(text)?.[1] ?? text);

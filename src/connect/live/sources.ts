@@ -1,9 +1,10 @@
 // The evidence for the Connect checks.
 import { instanceOnHost, instancesOf } from '../../cluster/instances.js';
+import { activeTopics } from '../../cluster/topics.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import { ops, remedy, restartRemedy } from '../../evidence/findings.js';
 import { defineClusterDataSource, defineHostDataSource } from '../../evidence/sources.js';
-import { consumerGroupsSource } from '../../kafka/live.js';
+import { consumerGroupsSource, metadata } from '../../kafka/live.js';
 import type { ConnectorFiles, ConnectState } from '../../model/connect.js';
 import type { ConsumerGroup } from '../../model/observed.js';
 import { hostDirsOf } from '../../service/paths.js';
@@ -84,6 +85,12 @@ export const connectorsSource = defineClusterDataSource<ConnectorsEvidence>({
     // The lag is read first, so that a record that arrives in between does not make an idle sink look stalled.
     const groups = resolved.cluster.connect?.connectors.some(isSink) === true ? await readGroups() : undefined;
     const state = await readConnectState(resolved, live);
-    return { ...state, groups: groups === undefined && state.connectors.some(isSink) ? await readGroups() : (groups ?? null) };
+    if (!state.connectors.some(isSink)) return { ...state, groups: groups ?? null };
+    // The groups cannot be read without the metadata, so a sink is `unknown` if this fails.
+    const topics = await context.once(metadata).then(
+      (read) => activeTopics(read).map(({ name }) => name),
+      () => [],
+    );
+    return { ...state, topics, groups: groups === undefined ? await readGroups() : groups };
   },
 });

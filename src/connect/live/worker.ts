@@ -4,7 +4,7 @@ import { instanceEndpoint, portOf } from '../../cluster/instances.js';
 import { AppError } from '../../errors/app-error.js';
 import { ops } from '../../evidence/remedy.js';
 import { readSecretFiles } from '../../hosts/session/read-secret.js';
-import type { Cluster } from '../../model/cluster.js';
+import type { Cluster, HostName } from '../../model/cluster.js';
 import type { Instance } from '../../model/component.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { HostSession } from '../../model/session.js';
@@ -24,11 +24,13 @@ export interface Credentials {
 const cache = new WeakMap<HostSession, { readonly at: number; readonly credentials: Credentials }>();
 
 export class WorkerClient {
-  readonly instance: Instance;
+  readonly host: HostName;
+  private readonly instance: Instance;
   private readonly cluster: Cluster;
   private readonly live: LiveCluster;
 
   constructor(instance: Instance, cluster: Cluster, live: LiveCluster) {
+    this.host = instance.host.name;
     this.instance = instance;
     this.cluster = cluster;
     this.live = live;

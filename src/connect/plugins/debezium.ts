@@ -2,7 +2,7 @@
 import { crc32 } from 'node:zlib';
 import type { ConnectorConfig } from '../../model/connect.js';
 import { listIn } from '../config-values.js';
-import type { Claim, ConnectorProfile, NamedConfig, PluginClient, PluginFamily, PluginTopic, SourceOutput } from './family.js';
+import type { Claim, ConnectorProfile, Heartbeats, NamedConfig, PluginClient, PluginFamily, PluginTopic, SourceOutput } from './family.js';
 
 const HISTORY = 'schema.history.internal';
 const HISTORY_TOPIC = `${HISTORY}.kafka.topic`;
@@ -80,6 +80,25 @@ const outputBy =
       : { key: 'topic.prefix', topics: [joinName(config, prefixOf(config), '*')] };
   };
 
+/** Debezium writes heartbeats also while its replication session is frozen. Only the change that the query makes proves that it reads. */
+function heartbeatsOf(config: ConnectorConfig): Heartbeats | null {
+  const intervalMs = Number(config['heartbeat.interval.ms']);
+  const hasQuery = (config['heartbeat.action.query'] ?? '').trim() !== '';
+  const advance = 'Either its replication session is frozen, or heartbeat.action.query changes no table that the database publishes.';
+  return intervalMs > 0 ? { intervalMs, advance: hasQuery ? advance : null } : null;
+}
+
+const NO_LONGER_AVAILABLE = /but this is no longer available on the server/;
+
+const lostSlot = {
+  error: new RegExp(
+    `${NO_LONGER_AVAILABLE.source}|Cannot obtain valid replication slot|slot has been invalidated|can no longer (get changes from|access) replication slot`,
+  ),
+  advice: (config: ConnectorConfig): string =>
+    'A restart does not help if PostgreSQL has given up the replication slot. If pg_replication_slots has wal_status "lost" for it, ' +
+    `drop it with SELECT pg_drop_replication_slot('${config['slot.name'] ?? 'debezium'}').`,
+};
+
 const source = {
   type: 'source',
   defaults: (connector, { earlier }) => ({
@@ -90,6 +109,11 @@ const source = {
   clients: signalClients,
   topics: metadataTopics,
   output: outputBy(null),
+  heartbeats: heartbeatsOf,
+  lostPosition: {
+    error: NO_LONGER_AVAILABLE,
+    advice: () => 'The database has deleted the changes after its offsets. Keep its log for longer.',
+  },
 } satisfies Omit<ConnectorProfile, 'classes'>;
 
 /** The log of these databases has no column names, so the connector records every DDL statement. */
@@ -144,12 +168,20 @@ const binlogSource: ConnectorProfile = {
 
 export const debezium: PluginFamily = {
   connectors: [
-    { ...source, classes: [classOf('postgresql.Postgres')], output: outputBy('table.include.list'), claims: postgresClaims },
+    {
+      ...source,
+      classes: [classOf('postgresql.Postgres')],
+      output: outputBy('table.include.list'),
+      claims: postgresClaims,
+      lostPosition: lostSlot,
+    },
     { ...source, classes: [classOf('mongodb.MongoDb')], output: outputBy('collection.include.list') },
     binlogSource,
     { ...sourceWithHistory, classes: ['sqlserver.SqlServer', 'oracle.Oracle', 'db2.Db2', 'informix.Informix'].map(classOf) },
     { type: 'sink', classes: [classOf('jdbc.JdbcSink')] },
   ],
+  // A snapshot starts over after a restart, unless it is incremental.
+  unfinishedOffset: /"snapshot":(true|"(?!INCREMENTAL|false)\w+")(?!.*"snapshot_completed":true)/,
   // Each connector is published as an archive with its drivers, which its POM leaves out.
   packaging: (group, artifact) =>
     group === 'io.debezium' && artifact.startsWith('debezium-connector-') ? { type: 'tar.gz', classifier: 'plugin' } : undefined,

@@ -7,6 +7,8 @@ export interface PluginFamily {
   readonly packaging?: (group: string, artifact: string) => MavenPackaging | undefined;
   /** Whether a transformation of this family leaves the topic of each record unchanged. @param settings its keys, without their prefix */
   readonly keepsTopic?: (type: string, settings: ConnectorConfig) => boolean;
+  /** Is found in the JSON of a source offset from which a restarted task starts over, instead of continuing. Java must understand it too. */
+  readonly unfinishedOffset?: RegExp;
 }
 
 /** A connector of the inventory or of the workers. The value of a secret key is a reference. */
@@ -25,6 +27,17 @@ export interface ConnectorProfile {
   /** The topics of a source's data, before transformations; null if the config does not tell. */
   readonly output?: (config: ConnectorConfig) => SourceOutput | null;
   readonly claims?: (connector: NamedConfig) => readonly Claim[];
+  /** Null if this config turns them off. */
+  readonly heartbeats?: (config: ConnectorConfig) => Heartbeats | null;
+  /** The error of a source whose system no longer has the changes after its offsets, and what to do before a reset. */
+  readonly lostPosition?: { readonly error: RegExp; readonly advice: (config: ConnectorConfig) => string };
+}
+
+/** Records that a source writes also when it has no input. */
+export interface Heartbeats {
+  readonly intervalMs: number;
+  /** Set if each heartbeat also moves the source's offsets: what to check if they do not move. */
+  readonly advance: string | null;
 }
 
 export interface DefaultsContext {

@@ -10,6 +10,9 @@ const FAMILIES: readonly PluginFamily[] = [apacheKafka, debezium];
 /** The connectors that every worker has without a plugin. */
 export const BUILT_IN_CONNECTORS = apacheKafka.connectors.flatMap(({ classes }) => classes);
 
+/** For the workers, which do not know which family a task belongs to. */
+export const UNFINISHED_OFFSET_PATTERN = FAMILIES.flatMap(({ unfinishedOffset }) => unfinishedOffset?.source ?? []).join('|');
+
 const simpleNameOf = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
 
 /** Connect also accepts the name without its package, and then without `Connector`. */

@@ -1,7 +1,15 @@
 // Adds the connectors and their secrets to the plan of provision.
 import { placedInstancesOf } from '../../cluster/instances.js';
 import { activeTopics } from '../../cluster/topics.js';
-import { CONNECT, misspelledKeyNotes, planConnectors, reviewConnectors, unknownClassErrors, validationError } from '../../connect/index.js';
+import {
+  CONNECT,
+  misspelledKeyNotes,
+  planConnectors,
+  pluginVersionNotes,
+  reviewConnectors,
+  unknownClassErrors,
+  validationError,
+} from '../../connect/index.js';
 import type { AppError } from '../../errors/app-error.js';
 import type { Host } from '../../model/cluster.js';
 import type { ConnectAdmin, DeployedConnector } from '../../model/connect.js';
@@ -58,6 +66,7 @@ export async function addConnectors(
     topics: metadata.ok ? activeTopics(metadata.value).map(({ name }) => name) : null,
   });
   const classes = Object.values(bundles).flatMap((bundle) => bundle.classes ?? []);
+  const versionNotes = pluginVersionNotes(cluster, deployed ?? [], Object.values(bundles));
   const unknown = unknownClassErrors(cluster, deployed ?? [], classes);
   // A worker with other plugins, or without a new secret, could reject a valid config.
   const canValidate =
@@ -69,7 +78,7 @@ export async function addConnectors(
     stages: [...withSecrets(decision.stages, plan.secrets), plan.connectors, ...(options.limit.length === 0 ? [plan.cleanup] : [])].filter(
       ({ actions, late }) => actions.length > 0 || late !== undefined,
     ),
-    notes: [...decision.notes, ...review.notes, ...plan.notes, ...validated.flatMap(({ notes }) => notes)],
+    notes: [...decision.notes, ...review.notes, ...plan.notes, ...versionNotes, ...validated.flatMap(({ notes }) => notes)],
     refusals: [...decision.refusals, ...unknown, ...review.refusals, ...validated.flatMap(({ error }) => error ?? [])],
     blockers: [...(decision.blockers ?? []), ...plan.blockers],
   };

@@ -81,6 +81,8 @@ export type Action = ActionHead &
     | { readonly kind: 'connector-remove'; readonly name: string }
     /** Deletes the secrets and the certificate of a connector from a host that is no longer a worker. */
     | { readonly kind: 'connector-files-remove'; readonly name: string; readonly secrets: readonly string[] }
+    /** Pauses the connector through Connect's config topic, which needs no worker. */
+    | { readonly kind: 'connector-halt'; readonly name: string }
     /** `onPeer`: the step changes the other cluster of the pair. */
     | { readonly kind: 'mirror'; readonly step: MirrorStep; readonly onPeer: boolean }
     | {

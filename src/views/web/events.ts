@@ -153,6 +153,9 @@ export interface ConnectorView {
   readonly records?: number;
   /** A sink's consumer lag in records. */
   readonly lag?: number;
+  /** Records that reached neither their destination nor a dead letter topic. */
+  readonly dropped?: number;
+  readonly deadLettered?: number;
   readonly workers: readonly string[];
 }
 

@@ -157,7 +157,7 @@ function checkedGroup(reports: readonly CheckReport[], members: number | undefin
 }
 
 export function toConnectorsView(connectors: readonly ConnectorSummary[]): ConnectorsView {
-  const rows = connectors.map(({ name, status, message, tasks, lag }) => {
+  const rows = connectors.map(({ name, status, message, tasks, lag, dropped, deadLettered }) => {
     const counts = tasks.flatMap(({ records }) => records ?? []);
     const row = {
       status: worstStatus([{ status }], 'ok'),
@@ -166,6 +166,8 @@ export function toConnectorsView(connectors: readonly ConnectorSummary[]): Conne
       running: tasks.filter(({ state }) => state === 'running').length,
       ...(counts.length > 0 && { records: counts.reduce((sum, count) => sum + count) }),
       ...(lag !== null && { lag }),
+      ...(dropped !== null && { dropped }),
+      ...(deadLettered !== null && { deadLettered }),
       workers: [...new Set(tasks.flatMap(({ worker }) => worker ?? []))].map(sanitizeDisplayName),
     };
     return [sanitizeDisplayName(name), row] as const;

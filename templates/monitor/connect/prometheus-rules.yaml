@@ -15,3 +15,10 @@
       annotations:
         summary: 'The tasks of {{ $labels.target }} in cluster {{ $labels.cluster }} fail, wait or fall behind'
         remedy: 'Run "fams-ops connectors -i ${inventory}" to see the cause. The workers keep restarting failed tasks.'
+    - alert: ConnectorSkipsRecords
+      expr: fams_ops_check_status{check="connect.records"} == 1
+      for: 1m
+      labels: { severity: critical }
+      annotations:
+        summary: 'Records of {{ $labels.target }} in cluster {{ $labels.cluster }} have not reached their destination'
+        remedy: 'Run "fams-ops connectors -i ${inventory}" to see how many, and how to keep such records.'

@@ -1,6 +1,10 @@
+// How connectors are judged by what Connect, the workers' extension and the consumer groups report.
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rootCauseOf, summarizeConnectors, withDeclaredState } from '../../../src/connect/index.js';
-import type { ConnectState, DeployedConnector, TaskActivity } from '../../../src/model/connect.js';
+import { activitySchema } from '../../../src/connect/live/responses.js';
+import { UNFINISHED_OFFSET_PATTERN } from '../../../src/connect/plugins/registry.js';
+import type { ConnectorConfig, ConnectState, DeployedConnector, TaskActivity } from '../../../src/model/connect.js';
 import type { ConsumerGroup } from '../../../src/model/observed.js';
 import { connectorNamed, resolvedWith } from '../../support/connect-model.js';
 
@@ -12,7 +16,7 @@ const TRACE = [
 ].join('\n');
 
 const RUNNING = { state: 'RUNNING', worker: 'a.test:8083', trace: null };
-const IDLE: TaskActivity = {
+const REPORT_OF_0_6 = {
   connector: 'db',
   task: 0,
   records: 0,
@@ -24,27 +28,44 @@ const IDLE: TaskActivity = {
   lagByMinute: [],
 };
 
+const [OLD_WORKER] = activitySchema.parse([REPORT_OF_0_6]);
+if (OLD_WORKER === undefined) throw new Error('the report was not parsed');
+const IDLE: TaskActivity = { ...OLD_WORKER, committed: 0, runningMs: 3_600_000 };
+
+const POSTGRES = { 'connector.class': 'PostgresConnector', 'slot.name': 'orders' };
+const HEARTBEATS = { ...POSTGRES, 'heartbeat.interval.ms': '10000' };
+const WITH_QUERY = { ...HEARTBEATS, 'heartbeat.action.query': 'UPDATE heartbeat SET at = now()' };
+const DEAD_LETTERS = { 'errors.deadletterqueue.topic.name': 'dlq' };
+const BATCH = { topic: 't', partition: 0, offset: 0, ageMs: 90_000, rereads: 0 };
+const rejected = (dropped: number, deadLettered: number, droppedAgeMs: number) => ({ rejected: { dropped, deadLettered, droppedAgeMs } });
+
 interface Situation {
+  readonly config?: ConnectorConfig;
+  /** The offset that a sink's group has committed. */
+  readonly committed?: number;
   readonly task?: Partial<DeployedConnector['tasks'][number]>;
   readonly activity?: Partial<TaskActivity>;
   /** Makes the connector a sink. */
   readonly lag?: number | 'unknown';
 }
 
-function judge({ task, activity, lag }: Situation): string {
+function judge({ task, activity, lag, config = {}, committed = 0 }: Situation): string {
   const type = lag === undefined ? 'source' : 'sink';
   const state: ConnectState = {
-    connectors: [{ name: 'db', type, config: {}, ...RUNNING, tasks: [{ id: 0, ...RUNNING, ...task }] }],
+    connectors: [{ name: 'db', type, config, ...RUNNING, tasks: [{ id: 0, ...RUNNING, ...task }] }],
     activity: new Map([
       ['a.test', { ok: true, value: [{ ...IDLE, ...activity }] }],
       ['b.test', { ok: false, reason: 'connection refused' }],
     ]),
+    topics: ['t', 'tt', 'fams-ops-probe'],
   };
-  const offsets = { topic: 't', partition: 0, owner: null, committed: 0, committedAt: null, storage: 'kafka', reason: '' } as const;
+  const offsets = { topic: 't', partition: 0, owner: null, committed, committedAt: null, storage: 'kafka', reason: '' } as const;
   const groups: readonly ConsumerGroup[] | null =
-    lag === 'unknown' ? null : [{ name: 'connect-db', members: [], partitions: [{ ...offsets, earliest: 0, latest: lag ?? 0 }] }];
+    lag === 'unknown'
+      ? null
+      : [{ name: 'connect-db', members: [], partitions: [{ ...offsets, earliest: 0, latest: committed + (lag ?? 0) }] }];
   return summarizeConnectors(state, groups, resolvedWith([]))
-    .map(({ status, message }) => `${status}: ${message}`)
+    .map(({ status, message, fix }) => `${status}: ${message}\n${fix}`)
     .join();
 }
 
@@ -52,11 +73,57 @@ describe('a connector that Connect reports as running', () => {
   it.each<readonly [string, Situation, RegExp]>([
     ['is a source with nothing to read', {}, /^ok/],
     ['is a sink with nothing to read', { lag: 0 }, /^ok/],
-    ['has a failed task', { task: { state: 'FAILED', trace: TRACE } }, /^crit: task 0 has failed: ConnectException: Connection refused$/],
+    ['has a failed task', { task: { state: 'FAILED', trace: TRACE } }, /^crit: task 0 has failed: ConnectException: Connection refused$/m],
     ['has a task on a dead worker', { task: { worker: 'b.test:8083' } }, /^crit: .*b\.test, which does not respond/],
     ['has a task on a removed worker', { task: { worker: 'c.test:8083' } }, /^crit: .*c\.test:8083, a worker that is not in the inventory/],
     ['is between two failures', { activity: { failureAgesMs: [20_000, 8000], failure: TRACE } }, /^warn: .*restarted 2 times.*refused/],
-    ['has copied records since its failures', { activity: { failureAgesMs: [20_000, 8000], failure: TRACE, records: 1 } }, /^ok/],
+    ['has copied records since its failures', { activity: { failureAgesMs: [20_000, 8000], failure: TRACE, committed: 1 } }, /^ok/],
+    ['has only sent records since', { activity: { failureAgesMs: [20_000, 8000], failure: TRACE, records: 1 } }, /^warn: .*restarted 2/],
+    ['commits the same records after each failure', { activity: { failureAgesMs: [20_000, 8000], committed: 1, repeats: 1 } }, /^warn/],
+    [
+      'is left failed',
+      { task: { state: 'FAILED', trace: TRACE }, activity: { heldBack: 'repeats' } },
+      /^crit: .*left failed.*refused\n.*connectors restart db/,
+    ],
+    [
+      'hangs in its start',
+      { config: POSTGRES, activity: { starting: true, warning: "Cannot obtain valid replication slot 'orders'" } },
+      /^warn: .*starting for 3600 s: Cannot.*\n.*pg_drop_replication_slot\('orders'\).*connectors reset db/,
+    ],
+    ['runs on a worker of 0.6.0', { activity: { ...OLD_WORKER, failureAgesMs: [20_000, 8000], records: 1 } }, /^ok/],
+    ['has stopped its heartbeats', { config: HEARTBEATS, activity: { idleMs: 70_000 } }, /^warn: .*no record or heartbeat for 70 s/],
+    ['has heartbeats and an idle database', { config: HEARTBEATS, activity: { idleMs: 9000, offsetAgeMs: 9e6 } }, /^ok/],
+    [
+      'does not read its own heartbeat query',
+      { config: WITH_QUERY, activity: { idleMs: 9000, offsetAgeMs: 70_000 } },
+      /^warn: .*not advanced.*\n.*frozen/,
+    ],
+    [
+      'writes one batch for ever',
+      { lag: 1500, activity: { readAgeMs: 10, uncommitted: [{ ...BATCH, rereads: 3 }] } },
+      /^warn: .*again and again.*\n.*max.poll.records/,
+    ],
+    [
+      'reads without committing',
+      { lag: 1500, activity: { readAgeMs: 10, uncommitted: [BATCH] } },
+      /^warn: .*committed no offset of t\/0 for 90 s/,
+    ],
+    ['has lost a partition to a task that commits', { lag: 7, committed: 500, activity: { readAgeMs: 10, uncommitted: [BATCH] } }, /^ok/],
+    ['does not read a topic of its pattern', { lag: 0, config: { 'topics.regex': '.*' } }, /^warn: does not read tt, although/],
+    ['reads every topic of its pattern', { lag: 0, config: { 'topics.regex': 't' } }, /^ok/],
+    ['has skipped records', { lag: 0, activity: rejected(700, 0, 23 * 3_600_000) }, /^warn: has skipped 700 records/],
+    ['skipped records more than a day ago', { lag: 0, activity: rejected(700, 0, 25 * 3_600_000) }, /^ok/],
+    ['has dead-lettered some records', { lag: 0, config: DEAD_LETTERS, activity: rejected(0, 700, 9e12) }, /^ok/],
+    [
+      'dead-letters every record',
+      { lag: 0, config: DEAD_LETTERS, activity: { rejectedInARow: 700 } },
+      /^warn: .*last 700 records to the dead letter/,
+    ],
+    [
+      'has lost records that its dead letter topic refused',
+      { lag: 0, config: DEAD_LETTERS, activity: rejected(1, 5, 0) },
+      /^warn: .*\n.*topic dlq does not/,
+    ],
     ['fails every few minutes', { activity: { failureAgesMs: [9e5, 6e5, 3e5], failure: TRACE, records: 1 } }, /^warn: .*restarted 3 times/],
     ['retries by itself', { activity: { retrying: { errors: 3, ageMs: 5000, trace: TRACE } } }, /^warn: .*keeps retrying.*refused/],
     ['waits for a topic', { activity: { sending: { topic: 'db.orders', waitedMs: 40_000 } } }, /^warn: .*topic db\.orders for 40 s/],
@@ -85,8 +152,35 @@ it('warns of a connector that is stopped against the inventory', () => {
   expect([statusIf('running'), statusIf('stopped')]).toEqual([['warn'], ['ok']]);
 });
 
-it('shortens a root cause to one line', () => {
-  expect(rootCauseOf(`java.lang.Error: ${'x'.repeat(9000)}\n\tat A.b(A.java:1)`)).toMatch(/^Error: x{200,300}\.\.\.$/);
+describe('the root cause', () => {
+  it('keeps the start and the end of any message, in one line', () => {
+    const property = fc.property(fc.array(fc.lorem(), { maxLength: 300, size: 'max' }), (lines) => {
+      const cause = rootCauseOf(
+        `java.lang.Error: outer\n\tat A.b(A.java:1)\nCaused by: a.b.Failure: first\n${lines.join('\n')}\n  the reason\n\t... 3 more`,
+      );
+      expect(cause).toMatch(/^Failure: first .{0,2000}the reason$/);
+    });
+    fc.assert(property, { seed: 1 });
+  });
+
+  it('names the topic of a failed authorization', () => {
+    const trace = [
+      'org.apache.kafka.connect.errors.ConnectException: Could not initialize dead letter queue with topic=dlq',
+      'Caused by: java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.TopicAuthorizationException: Authorization failed.',
+      'Caused by: org.apache.kafka.common.errors.TopicAuthorizationException: Authorization failed.',
+    ].join('\n\tat A.b(A.java:1)\n');
+    expect(rootCauseOf(trace)).toMatch(/topic=dlq \(TopicAuthorizationException: Authorization failed\.\)$/);
+  });
+});
+
+it.each([
+  ['{"snapshot":"INITIAL","lsn":1,"snapshot_completed":false}', true],
+  ['{"snapshot":true,"lsn":1}', true],
+  ['{"snapshot":"INITIAL","lsn":1,"snapshot_completed":true}', false],
+  ['{"snapshot":"INCREMENTAL","lsn":1}', false],
+  ['{"lsn":1}', false],
+])('knows whether a source starts over from the offset %s', (offset, startsOver) => {
+  expect(new RegExp(UNFINISHED_OFFSET_PATTERN).test(offset)).toBe(startsOver);
 });
 
 it('advises a restart of the workers if the zombie fencing is stuck, because no restart of the task helps', () => {

@@ -1,5 +1,6 @@
 // Random edits, password changes and killed runs of provision. At every moment, each deployed connector has its secret on every worker, and
 // that secret has been accepted by the database. Nothing is removed without a request, and a run that succeeds leaves nothing to do.
+// No task runs with a config that has been replaced.
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { ConnectModel, connectorNamed, resolvedWith } from '../../support/connect-model.js';
@@ -48,7 +49,7 @@ it('keeps every connector usable, and converges', async () => {
         model.changesLeft = Infinity;
         expect((isDone = await model.provision(connectors, toRemove))).toBe(true);
       }
-      expect(violations).toEqual([]);
+      expect([violations, model.ranOutdated]).toEqual([[], []]);
       expect([...model.connectors.keys()]).toEqual(expect.arrayContaining(kept));
       if (!isDone) continue;
       succeeded += 1;

@@ -104,6 +104,11 @@ describe.each(SHELLS)('%s', (shell) => {
       `printf '%s\\n' '${TRACE}' 'ERROR Fatal error during broker shutdown.' 'java.lang.IllegalStateException: not started'`,
       BIND,
     ],
+    [
+      'a JVM that is out of memory',
+      `printf '%s\\n' '${TRACE}' 'Terminating due to java.lang.OutOfMemoryError: Java heap space'`,
+      'java.lang.OutOfMemoryError: Java heap space',
+    ],
     ['no stack trace', `echo "Unrecognized VM option 'X'"; echo; echo 'Error: no JVM'`, "Unrecognized VM option 'X' Error: no JVM"],
   ])('names the cause of this exit, not of an earlier one, from %s', { timeout: LONG }, async (_, script, cause) => {
     const it = service(`${script}; exit 1`);

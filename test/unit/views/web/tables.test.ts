@@ -62,7 +62,18 @@ describe('groups', () => {
 
 describe('connectors', () => {
   const task = { id: 0, state: 'running', worker: 'n1', records: 5, idleMs: 0, restarts: 0, lastError: null };
-  const connector = { name: 'orders', type: 'source', state: 'running', worker: 'n1', lag: null, fix: '', commands: [] };
+  const connector = {
+    name: 'orders',
+    type: 'source',
+    state: 'running',
+    worker: 'n1',
+    lag: null,
+    version: null,
+    dropped: null,
+    deadLettered: null,
+    fix: '',
+    commands: [],
+  };
 
   it('have the status of their finding although Connect reports them as running, and no count that was not read', () => {
     const tasks = [task, { ...task, id: 1, state: 'failed', worker: 'n2', records: null }];

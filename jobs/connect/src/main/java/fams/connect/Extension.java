@@ -1,7 +1,9 @@
 package fams.connect;
 
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.net.URI;
@@ -10,7 +12,6 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import javax.management.JMException;
 import org.apache.kafka.connect.rest.ConnectRestExtension;
 import org.apache.kafka.connect.rest.ConnectRestExtensionContext;
 import org.slf4j.Logger;
@@ -30,9 +31,24 @@ public final class Extension implements ConnectRestExtension {
   @Produces(MediaType.APPLICATION_JSON)
   public static final class Tasks {
     @GET
-    public List<Map<String, Object>> list() throws JMException {
+    public List<Map<String, Object>> list() {
       Progress.sample();
-      return TaskActivity.ALL.entrySet().stream().map(entry -> entry.getValue().report(entry.getKey())).toList();
+      Map<String, Rejections.Entry> rejections = Worker.rejections().all();
+      for (String connector : rejections.keySet()) TaskActivity.of(new TaskActivity.Id(connector, TaskActivity.CONNECTOR));
+      return TaskActivity.ALL.entrySet().stream().map(entry -> {
+        TaskActivity.Id id = entry.getKey();
+        Map<String, Object> report = entry.getValue().report(id);
+        report.put("heldBack", Restarter.reasonToHoldBack(id));
+        if (id.task() == TaskActivity.CONNECTOR && rejections.containsKey(id.connector())) report.put("rejected", rejections.get(id.connector()).report());
+        return report;
+      }).toList();
+    }
+
+    /** Lets the tasks of a connector start again that has crashed this worker. */
+    @POST
+    @Path("/{connector}/release")
+    public void release(@PathParam("connector") String connector) {
+      Worker.crashGuard().release(connector);
     }
   }
 
@@ -54,6 +70,7 @@ public final class Extension implements ConnectRestExtension {
       return thread;
     });
     repeat(Progress::sample);
+    repeat(Worker.crashGuard()::tick);
     repeat(new Restarter(context.clusterState(), self)::poll);
   }
 

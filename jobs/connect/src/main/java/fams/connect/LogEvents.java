@@ -2,12 +2,12 @@ package fams.connect;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.sql.SQLException;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.Level;
 import org.apache.logging.log4j.Marker;
-import org.apache.logging.log4j.ThreadContext;
 import org.apache.logging.log4j.core.LogEvent;
 import org.apache.logging.log4j.core.config.Property;
 import org.apache.logging.log4j.core.impl.Log4jLogEvent;
@@ -20,20 +20,35 @@ import org.apache.logging.log4j.message.SimpleMessage;
  * exceptions that a task logs: a task that retries by itself stays RUNNING, and they are the only sign of its failure.
  */
 public final class LogEvents implements LogEventFactory {
-  /** The value that Connect gives connector.context on a task's thread. */
-  private static final Pattern TASK = Pattern.compile("\\[(.+)\\|task-(\\d+)\\] ");
+  /** Logs the records that a task skips, if errors.log.enable is set. */
+  private static final String REJECTION_LOGGER = "org.apache.kafka.connect.runtime.errors.LogReporter";
+  /** A chain of causes can be circular. */
+  private static final int MAX_CAUSES = 50;
 
   @Override
   public LogEvent createEvent(String logger, Marker marker, String caller, Level level, Message message, List<Property> properties, Throwable thrown) {
     String text = Secrets.redact(String.valueOf(message.getFormattedMessage()));
+    TaskActivity.Id task = level.isMoreSpecificThan(Level.WARN) ? TaskActivity.Id.ofCurrentThread() : null;
+    if (task != null) TaskActivity.of(task).onWarning(text);
     if (thrown != null) {
       StringWriter trace = new StringWriter();
       thrown.printStackTrace(new PrintWriter(trace));
       String redacted = Secrets.redact(trace.toString()).stripTrailing();
-      Matcher task = TASK.matcher(String.valueOf(ThreadContext.get("connector.context")));
-      if (level.isMoreSpecificThan(Level.WARN) && task.matches()) TaskActivity.of(task.group(1), Integer.parseInt(task.group(2))).onError(redacted);
+      if (task != null) record(TaskActivity.of(task), logger, thrown, redacted);
       text += System.lineSeparator() + redacted;
     }
     return new Log4jLogEvent(logger, marker, caller, level, new SimpleMessage(text), properties, null);
+  }
+
+  private static void record(TaskActivity activity, String logger, Throwable thrown, String trace) {
+    if (REJECTION_LOGGER.equals(logger)) activity.onRejectionLogged(trace);
+    else activity.onError(trace);
+    if (Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).anyMatch(LogEvents::isAboutRecord))
+      activity.run().onBadRecord();
+  }
+
+  /** The SQL standard's classes 22 and 23: a data exception, and an integrity constraint violation. */
+  private static boolean isAboutRecord(Throwable error) {
+    return error instanceof SQLException sql && String.valueOf(sql.getSQLState()).matches("2[23]...");
   }
 }

@@ -1,48 +1,93 @@
 package fams.connect;
 
 import java.lang.management.ManagementFactory;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import javax.management.JMException;
 import javax.management.MBeanServer;
+import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 
-/** Copies the record count and the consumer lag of each task from the worker's metrics into its {@link TaskActivity}. */
+/** Copies the state, the record counts and the consumer lag of each task from the worker's metrics into its {@link TaskActivity}. */
 final class Progress {
   private static final MBeanServer METRICS = ManagementFactory.getPlatformMBeanServer();
 
   private Progress() {}
 
-  static synchronized void sample() throws JMException {
-    Map<TaskActivity.Id, Long> totals = new HashMap<>();
-    readTotals("source-task-metrics", "source-record-write-total", totals);
-    readTotals("sink-task-metrics", "sink-record-send-total", totals);
-    Map<String, Long> lags = readLags();
-    for (TaskActivity.Id id : totals.keySet()) TaskActivity.of(id.connector(), id.task());
-    TaskActivity.ALL.forEach((id, activity) -> activity.onSample(totals.get(id), lags.get("connector-consumer-" + id.connector() + "-" + id.task())));
+  /** Excludes a sample, which would add the counters of the previous run to the new one. */
+  static synchronized void onStart(TaskActivity.Id id, boolean isSink) {
+    TaskActivity.of(id).onStart(isSink);
   }
 
-  private static void readTotals(String type, String attribute, Map<TaskActivity.Id, Long> totals) throws JMException {
-    for (ObjectName name : METRICS.queryNames(new ObjectName("kafka.connect:type=" + type + ",*"), null)) {
-      Long total = read(name, attribute);
-      if (total != null) totals.put(new TaskActivity.Id(property(name, "connector"), Integer.parseInt(property(name, "task"))), total);
-    }
+  static synchronized void sample() {
+    Map<TaskActivity.Id, ObjectName> states = beansOf("connector-task-metrics");
+    Map<TaskActivity.Id, ObjectName> sources = beansOf("source-task-metrics");
+    Map<TaskActivity.Id, ObjectName> sinks = beansOf("sink-task-metrics");
+    Map<TaskActivity.Id, ObjectName> errors = beansOf("task-error-metrics");
+    Map<String, Long> lags = readLags();
+    TaskActivity.ALL.forEach((id, activity) -> {
+      Long total = sinks.containsKey(id) ? count(sinks.get(id), "sink-record-send-total") : count(sources.get(id), "source-record-write-total");
+      activity.onSample(read(states.get(id), "status"), total, lags.get("connector-consumer-" + id.connector() + "-" + id.task()));
+      if (total != null) countRejections(id, activity, errors.get(id));
+      if (activity.isStarting() && hasStarted(id)) activity.onStarted();
+    });
+  }
+
+  /** The metrics say "running" from the moment a task is created. */
+  private static boolean hasStarted(TaskActivity.Id id) {
+    return Thread.getAllStackTraces().entrySet().stream()
+        .filter(one -> one.getKey().getName().equals("task-thread-" + id.connector() + "-" + id.task()))
+        .anyMatch(one -> Arrays.stream(one.getValue()).noneMatch(frame -> frame.getMethodName().equals("doStart")));
+  }
+
+  /** A record that the plugin itself rejects is not among the errors or the skipped records. It is only logged or dead-lettered. */
+  private static void countRejections(TaskActivity.Id id, TaskActivity activity, ObjectName bean) {
+    // The counters are read in the reverse order of their increments, so that a record in progress is not counted twice.
+    Long failures = count(bean, "deadletterqueue-produce-failures");
+    Long requests = count(bean, "deadletterqueue-produce-requests");
+    Long logged = count(bean, "total-errors-logged");
+    Long errors = count(bean, "total-record-errors");
+    Long skipped = count(bean, "total-records-skipped");
+    if (failures == null || requests == null || logged == null || errors == null || skipped == null) return;
+    Rejections.Count more = activity.run().onRejected(skipped + Math.max(0, Math.max(requests, logged) - errors), failures);
+    activity.onRejected(more.dropped() + more.deadLettered());
+    Worker.rejections().add(id.connector(), more);
+  }
+
+  private static Map<TaskActivity.Id, ObjectName> beansOf(String type) {
+    Map<TaskActivity.Id, ObjectName> beans = new HashMap<>();
+    for (ObjectName name : query("kafka.connect:type=" + type + ",*"))
+      beans.put(new TaskActivity.Id(property(name, "connector"), Integer.parseInt(property(name, "task"))), name);
+    return beans;
   }
 
   /** By client id. */
-  private static Map<String, Long> readLags() throws JMException {
+  private static Map<String, Long> readLags() {
     Map<String, Long> lags = new HashMap<>();
-    for (ObjectName name : METRICS.queryNames(new ObjectName("kafka.consumer:type=consumer-fetch-manager-metrics,partition=*,*"), null)) {
-      Long lag = read(name, "records-lag");
+    for (ObjectName name : query("kafka.consumer:type=consumer-fetch-manager-metrics,partition=*,*")) {
+      Long lag = count(name, "records-lag");
       if (lag != null) lags.merge(property(name, "client-id"), lag, Long::sum);
     }
     return lags;
   }
 
-  /** Null if the metric has no value, or its task has just stopped. */
-  private static Long read(ObjectName name, String attribute) {
+  private static Iterable<ObjectName> query(String pattern) {
     try {
-      return METRICS.getAttribute(name, attribute) instanceof Number value && !Double.isNaN(value.doubleValue()) ? value.longValue() : null;
+      return METRICS.queryNames(new ObjectName(pattern), null);
+    } catch (MalformedObjectNameException e) {
+      throw new IllegalArgumentException(pattern, e);
+    }
+  }
+
+  private static Long count(ObjectName name, String attribute) {
+    return read(name, attribute) instanceof Number value && !Double.isNaN(value.doubleValue()) ? value.longValue() : null;
+  }
+
+  /** Null if the task does not run here, or has just stopped. */
+  private static Object read(ObjectName name, String attribute) {
+    try {
+      return name == null ? null : METRICS.getAttribute(name, attribute);
     } catch (JMException e) {
       return null;
     }

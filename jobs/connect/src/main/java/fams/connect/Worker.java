@@ -7,13 +7,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.apache.kafka.connect.cli.ConnectDistributed;
 
 /** Starts a Connect worker. Arguments: its config file, its REST certificate and key as PEM, and a private directory for derived files. */
 public final class Worker {
+  private static volatile CrashGuard crashGuard;
+  private static volatile Rejections rejections;
+
   private Worker() {}
+
+  static CrashGuard crashGuard() {
+    return crashGuard;
+  }
+
+  static Rejections rejections() {
+    return rejections;
+  }
 
   public static void main(String[] args) throws Exception {
     Properties config = new Properties();
@@ -21,6 +33,13 @@ public final class Worker {
       config.load(in);
     }
     Path run = Path.of(args[2]);
+    // The working directory is the log directory.
+    crashGuard = new CrashGuard(run.resolve("connect-starts.json"), ProcessExit.readLastCrash(Path.of("connect.out")), TaskActivity::now);
+    ProcessExit.onOrderlyStop(crashGuard::onStop);
+    rejections = new Rejections(run.resolve("connect-rejections.json"));
+    SendTracker.watch(config.getProperty("offset.storage.topic"), Pattern.compile(config.getProperty("fams.unfinished.offset.regex")));
+    config.merge("producer.interceptor.classes", SendTracker.class.getName(), Worker::joinClasses);
+    config.merge("consumer.interceptor.classes", CommitTracker.class.getName(), Worker::joinClasses);
     Secrets.watch(Path.of(config.getProperty("config.providers.secret.param.directory")));
     RestCertificate.install(Path.of(args[1]), run.resolve("connect-rest.pem"), config);
     config.putIfAbsent("plugin.discovery", haveManifests(config.getProperty("plugin.path", "")) ? "service_load" : "hybrid_warn");
@@ -29,6 +48,11 @@ public final class Worker {
       config.store(out, "The config that the running worker was started with");
     }
     ConnectDistributed.main(new String[] {effective.toString()});
+  }
+
+  /** The inventory may set interceptors of its own. */
+  private static Object joinClasses(Object configured, Object added) {
+    return configured.toString().isBlank() ? added : configured + "," + added;
   }
 
   /** Older plugins have no ServiceLoader manifest. Only a scan of all classes finds them, which delays each start by seconds. */

@@ -1,0 +1,169 @@
+package fams.connect;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+
+/** What a task has read, written and committed since one start. Times are in ms of {@link TaskActivity#now}. */
+final class TaskRun {
+  /**
+   * What a failed run has left in its destination.
+   *
+   * @param firstRecords identities of the first records that a source has committed
+   * @param records how far the run got
+   * @param willRepeat whether it is known without a comparison that the next run writes these records again
+   */
+  record Output(Set<Long> firstRecords, long records, boolean willRepeat) {}
+
+  /** Records of one partition that a sink has read but not committed. @param rereads how often the consumer went back to them */
+  private record Uncommitted(long from, long to, long since, int rereads) {}
+
+  private static final int SAMPLE_RECORDS = 100;
+
+  private final boolean isSink;
+  private final long startedAt = TaskActivity.now();
+  private volatile boolean isRefused;
+  private long records;
+  private long committed;
+
+  private final List<Long> firstRecords = new ArrayList<>();
+  private int pendingSends;
+  private String topic;
+  private long waitingSince;
+  private long recordsBeforeOffset;
+  private boolean isOffsetUnfinished;
+  private boolean isCommittedOffsetUnfinished;
+  /** The hash of the last source offset, by the hash of its source partition. */
+  private final Map<Integer, Integer> sourceOffsets = new HashMap<>();
+  private long offsetChangedAt = startedAt;
+
+  private final Map<TopicPartition, Uncommitted> uncommitted = new HashMap<>();
+  private long readAt = startedAt;
+  private boolean hasBadRecord;
+  private boolean hasDeadLetterTopic;
+  private Rejections.Count rejected = Rejections.Count.NONE;
+
+  TaskRun(boolean isSink) {
+    this.isSink = isSink;
+  }
+
+  boolean isSink() {
+    return isSink;
+  }
+
+  /** The {@link CrashGuard} did not let the task start. */
+  void onRefused() {
+    isRefused = true;
+  }
+
+  boolean isRefused() {
+    return isRefused;
+  }
+
+  synchronized void onSend(String to, byte[] key, byte[] value) {
+    if (pendingSends++ == 0) waitingSince = TaskActivity.now();
+    topic = to;
+    records++;
+    // The key identifies a row also if its value has the time at which it was read.
+    if (firstRecords.size() < SAMPLE_RECORDS) firstRecords.add((long) to.hashCode() << 32 ^ Arrays.hashCode(key == null ? value : key));
+  }
+
+  synchronized void onSendEnd(boolean isAcknowledged, boolean isTransactional) {
+    pendingSends = Math.max(0, pendingSends - 1);
+    if (!isAcknowledged) return;
+    waitingSince = TaskActivity.now();
+    if (!isTransactional) committed++;
+  }
+
+  /** @param isUnfinished whether the plugin starts over from this offset, instead of continuing */
+  synchronized void onOffsetSend(byte[] partition, byte[] offset, boolean isUnfinished) {
+    recordsBeforeOffset = records;
+    isOffsetUnfinished = isUnfinished;
+    Integer hash = Arrays.hashCode(offset);
+    boolean hasChanged = !hash.equals(sourceOffsets.put(Arrays.hashCode(partition), hash));
+    // All records of a snapshot may have the same offset.
+    if (hasChanged || isUnfinished) offsetChangedAt = TaskActivity.now();
+  }
+
+  /** The offsets are the last records of each transaction. */
+  synchronized void onOffsetAcknowledged() {
+    committed = recordsBeforeOffset;
+    isCommittedOffsetUnfinished = isOffsetUnfinished;
+  }
+
+  synchronized void onProducerClosed() {
+    pendingSends = 0;
+  }
+
+  synchronized void onConsume(TopicPartition partition, long first, long last, int count) {
+    records += count;
+    readAt = TaskActivity.now();
+    Uncommitted before = uncommitted.getOrDefault(partition, new Uncommitted(first, first, TaskActivity.now(), 0));
+    int rereads = before.rereads() + (first < before.to() ? 1 : 0);
+    uncommitted.put(partition, new Uncommitted(Math.min(first, before.from()), last + 1, before.since(), rereads));
+  }
+
+  synchronized void onCommit(TopicPartition partition, long offset) {
+    Uncommitted before = uncommitted.get(partition);
+    if (before == null || offset <= before.from()) return;
+    committed += offset - before.from();
+    if (offset >= before.to()) uncommitted.remove(partition);
+    else uncommitted.put(partition, new Uncommitted(offset, before.to(), TaskActivity.now(), 0));
+  }
+
+  /** A paused task is not expected to commit. */
+  synchronized void onPaused() {
+    offsetChangedAt = TaskActivity.now();
+    readAt = offsetChangedAt;
+    uncommitted.replaceAll((partition, one) -> new Uncommitted(one.from(), one.to(), offsetChangedAt, 0));
+  }
+
+  /** The destination is up, and has refused the content of a record. */
+  synchronized void onBadRecord() {
+    hasBadRecord = true;
+  }
+
+  synchronized void onDeadLetterProducer() {
+    hasDeadLetterTopic = true;
+  }
+
+  /**
+   * @param tolerated the records that the task has given up on since its start
+   * @param deadLetterFailures those among them that the dead letter topic did not accept
+   * @return what has been added since the last call
+   */
+  synchronized Rejections.Count onRejected(long tolerated, long deadLetterFailures) {
+    long dropped = hasDeadLetterTopic ? Math.min(tolerated, deadLetterFailures) : tolerated;
+    Rejections.Count before = rejected;
+    rejected = new Rejections.Count(dropped, tolerated - dropped);
+    return rejected.minus(before);
+  }
+
+  /** Null if the run has written nothing that a restart could write again. */
+  synchronized Output output() {
+    // A sink may have written the records of its batch that precede the refused one.
+    if (isSink) return hasBadRecord && committed == 0 && records > 1 ? new Output(Set.of(), 0, true) : null;
+    List<Long> sample = firstRecords.subList(0, (int) Math.min(committed, firstRecords.size()));
+    return committed == 0 ? null : new Output(new HashSet<>(sample), records, isCommittedOffsetUnfinished);
+  }
+
+  synchronized void addTo(Map<String, Object> report) {
+    long now = TaskActivity.now();
+    report.put("runningMs", now - startedAt);
+    report.put("readAgeMs", isSink ? now - readAt : null);
+    report.put("committed", committed);
+    report.put("sending", pendingSends == 0 ? null : Map.of("topic", topic, "waitedMs", now - waitingSince));
+    report.put("offsetAgeMs", sourceOffsets.isEmpty() ? null : now - offsetChangedAt);
+    report.put("uncommitted", uncommitted.entrySet().stream().map(entry -> Map.of(
+        "topic", entry.getKey().topic(),
+        "partition", entry.getKey().partition(),
+        "offset", entry.getValue().from(),
+        "ageMs", now - entry.getValue().since(),
+        "rereads", entry.getValue().rereads())).toList());
+  }
+}

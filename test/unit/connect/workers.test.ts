@@ -1,0 +1,86 @@
+// Requests to workers that are failing, and the parts of a plan that concern the workers as a whole.
+import { describe, expect, it } from 'vitest';
+import { planHalts, pluginVersionNotes } from '../../../src/connect/index.js';
+import { connectRestApi } from '../../../src/connect/live/admin.js';
+import type { DeployedConnector } from '../../../src/model/connect.js';
+import type { HttpResponse } from '../../../src/wire/http-json.js';
+import { ConnectModel, connectorNamed, resolvedWith } from '../../support/connect-model.js';
+
+const error = (status: number, message: string): HttpResponse => ({ status, text: JSON.stringify({ error_code: status, message }) });
+const ACCEPTED: HttpResponse = { status: 202, text: '' };
+
+/** A healthy worker that gives these responses to all other requests, in order. */
+function workerWith(...responses: readonly (HttpResponse | Error)[]): ReturnType<typeof connectRestApi> {
+  const left = [...responses];
+  const send = ({ path }: { readonly path: string }): Promise<HttpResponse> => {
+    const next = path === '/health' ? { status: 200, text: '{}' } : (left.shift() ?? new Error('one request too many'));
+    return next instanceof Error ? Promise.reject(next) : Promise.resolve(next);
+  };
+  return connectRestApi([{ host: 'a.test', send }], new AbortController().signal);
+}
+
+describe('a request', () => {
+  it('is repeated while the worker forwards it to a dead leader', async () => {
+    const dead = error(500, 'IO Error trying to forward REST request: java.net.ConnectException: Connection refused');
+    await expect(workerWith(dead, error(409, 'rebalance'), ACCEPTED).setState('db', 'stopped')).resolves.toBeUndefined();
+  });
+
+  it('is repeated if the chosen worker has died', async () => {
+    const admin = workerWith(ACCEPTED, new Error('connection refused'), ACCEPTED);
+    await admin.setState('db', 'paused');
+    await expect(admin.setState('db', 'running')).resolves.toBeUndefined();
+  });
+
+  it('is not repeated after any other error, whose reason is kept', async () => {
+    const failure = error(500, `Failed to run ${'x'.repeat(5000)}: permission denied`);
+    await expect(workerWith(failure).setState('db', 'stopped')).rejects.toThrow(/permission denied$/);
+    await expect(workerWith(error(409, 'Connector db already exists')).create('db', {})).rejects.toThrow('already exists');
+  });
+});
+
+it('does not export offsets that Connect could not look up', async () => {
+  const text = JSON.stringify({ offsets: [{ partition: { table: 't', protocol: '1' }, offset: null }] });
+  await expect(workerWith({ status: 200, text }).exportOffsets('db')).rejects.toThrow('cannot find the offsets');
+});
+
+it('pauses without a worker only the connectors that are not to run', async () => {
+  const connectors = [connectorNamed('on'), connectorNamed('off', { state: 'stopped' })];
+  const model = new ConnectModel();
+  for (const names of model.certificates.values()) names.add('gone');
+  const { actions } = planHalts((await model.plan(connectors, ['gone'])).connectors.actions);
+  expect(actions.map(({ summary }) => summary)).toEqual(['pause connector gone without a worker', 'pause connector off without a worker']);
+});
+
+describe('the plan of a plugin change', () => {
+  const config = { 'connector.class': 'SourceConnector' };
+  const deployed: DeployedConnector = {
+    name: 'db',
+    type: 'source',
+    config,
+    state: 'RUNNING',
+    worker: null,
+    trace: null,
+    tasks: [],
+    version: '3.9.0',
+  };
+  const notesFor = (versions: readonly string[], more = {}): string =>
+    pluginVersionNotes(
+      resolvedWith([connectorNamed('db', { config: { ...config, ...more } })]).cluster,
+      [deployed],
+      versions.map((version) => ({ version, classes: ['example.SourceConnector'] })),
+    ).join();
+
+  it('names the version to which a connector moves', () => {
+    expect(notesFor(['3.8.0'])).toContain('from version 3.9.0 of its plugin to 3.8.0');
+    expect(notesFor(['3.9.0', '3.10.0'])).toMatch(/to 3\.10\.0 .*set connector\.plugin\.version/);
+    expect(notesFor(['3.9.0', 'unversioned'])).toContain('it runs the newest');
+  });
+
+  it('says nothing if the version stays', () => {
+    expect([
+      notesFor(['3.9.0']),
+      notesFor(['3.9.0', '3.8.0']),
+      notesFor(['3.9.0', '3.10.0'], { 'connector.plugin.version': '3.9.0' }),
+    ]).toEqual(['', '', '']);
+  });
+});
