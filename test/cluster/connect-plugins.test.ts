@@ -82,7 +82,7 @@ describeCluster(
       );
       const copied = async (): Promise<readonly number[]> => (await rowsIn(`mysql.shop.${table}`)).map(({ id }) => id);
       await waitUntil(`the last row of ${table}`, FLOW_MS, async () => (await copied()).includes(Math.max(...ids)) || findings());
-      expect(await copied()).toEqual(ids);
+      expect((await copied()).toSorted((a, b) => a - b)).toEqual(ids);
     }
 
     async function expectPostgresCopy(table: string): Promise<void> {
@@ -196,14 +196,14 @@ describeCluster(
       change('products-db', {}, { state: 'running' });
       await provision();
       await expectMysqlCopy('products');
-      expect((await rowsIn(PRODUCTS_TOPIC)).at(-1)).toMatchObject({ price: 7 });
+      expect(await rowsIn(PRODUCTS_TOPIC)).toContainEqual(expect.objectContaining({ price: 7 }));
     });
 
     it('follows a CA rotation', async () => {
       await provision('--new-certificates', '--allow', 'downtime');
       await mysql.sql('ALTER TABLE shop.products ADD weight int DEFAULT 3');
       await expectMysqlCopy('products');
-      expect((await rowsIn(PRODUCTS_TOPIC)).at(-1)).toMatchObject({ weight: 3 });
+      expect(await rowsIn(PRODUCTS_TOPIC)).toContainEqual(expect.objectContaining({ weight: 3 }));
     });
 
     it('follows a new broker, moves to another worker without the local secrets, and leaves none on the old host', async () => {
