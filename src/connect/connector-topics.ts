@@ -1,9 +1,13 @@
 // The topics that a connector needs for itself. fams-ops creates them and grants their ACLs, so the inventory need not list them.
+import { KAFKA_INTERNAL_TOPICS } from '../cluster/internal-topics.js';
+import { PROBE_TOPIC } from '../cluster/probe-topic.js';
+import { HOT_LIST_SNAPSHOT_TOPIC } from '../cluster/snapshot-topic.js';
 import { maxBrokerMessageBytes } from '../kafka/index.js';
 import type { Cluster, Topic } from '../model/cluster.js';
 import type { Connector, ConnectorConfig } from '../model/connect.js';
 import { withSecretKeys } from './config-values.js';
 import { isSink, selectedTopics } from './connector-type.js';
+import { CONNECT_TOPICS } from './names.js';
 import { connectedClientsOf, knownClientsOf } from './plugin-clients.js';
 import type { NamedConfig, PluginTopic } from './plugins/family.js';
 import { profileOf } from './plugins/registry.js';
@@ -14,14 +18,14 @@ const MAX_BYTES_KEY = 'max.message.bytes';
 const MIB = 1 << 20;
 const MAX_INT = 2 ** 31 - 1;
 
-export const KEEP_EVERY_RECORD = { 'cleanup.policy': 'delete', 'retention.ms': '-1', 'retention.bytes': '-1' } as const;
+const KEEP_EVERY_RECORD = { 'cleanup.policy': 'delete', 'retention.ms': '-1', 'retention.bytes': '-1' } as const;
 
 /** False for a reference, whose value only the workers know. */
 export const isTopicName = (name: string): boolean => /^[\w.-]{1,249}$/.test(name) && !/^\.\.?$/.test(name);
 
 /** The cluster's own topics must not come within a connector's reach because its config names them. */
 export const isReservedTopic = (name: string): boolean =>
-  /^(fams-ops-|__(consumer_offsets|transaction_state|share_group_state|cluster_metadata)$)/.test(name);
+  KAFKA_INTERNAL_TOPICS.has(name) || [PROBE_TOPIC, HOT_LIST_SNAPSHOT_TOPIC, ...Object.values(CONNECT_TOPICS)].includes(name);
 
 function deadLetterTopicsOf(connector: NamedConfig): readonly PluginTopic[] {
   const name = connector.config[DEAD_LETTER_KEY]?.trim() ?? '';

@@ -58,6 +58,6 @@ async function readCaCertificates(cluster: Cluster, options: FlowOptions): Promi
 export const clientConfigOf = (cluster: Cluster): ClientConfigResult => ({
   ...bootstrapInfoOf(cluster),
   topics: cluster.topics
-    .filter((topic) => !topic.internal)
+    .filter((topic) => !topic.internal && topic.derived !== true)
     .map(({ name, partitions, replicationFactor }) => ({ name, partitions, replicationFactor })),
 });

@@ -57,7 +57,8 @@ export const sourceTopics: ConnectorRule = (connector, inputs) => {
   if (missing.length === 0) return [];
   const message = `topic ${formatList(missing)} does not exist, and user ${user} may not create it`;
   const hint = "Declare it under topics, or add it to the user's manage list.";
-  return [{ key, message, hint, severity: severityOfMissing(connector, severity) }];
+  const hasOtherCreator = missing.every((topic) => creatorOf(topic, inputs.cluster) !== null);
+  return [{ key, message, hint, severity: hasOtherCreator ? 'warning' : severityOfMissing(connector, severity) }];
 };
 
 /** Who may create a topic that is neither there nor declared. */

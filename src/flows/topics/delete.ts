@@ -120,13 +120,13 @@ async function describeImpact(
     recordCountText(topic.name, first, end),
     ...(readers === null ? [] : [consumersText(readers)]),
     producerActivityText(end, later),
-    ...(cluster.topics.some(({ name }) => name === topic.name)
-      ? [
-          'The topic is in the inventory, so the next "fams-ops provision" recreates it empty. To prevent that, remove it from topics: first.',
-        ]
-      : []),
+    ...cluster.topics.filter(({ name }) => name === topic.name).map(({ derived }) => (derived ? NEEDED_BY_CONNECTOR : IN_INVENTORY)),
   ];
 }
+
+const IN_INVENTORY =
+  'The topic is in the inventory, so the next "fams-ops provision" recreates it empty. To prevent that, remove it from topics: first.';
+const NEEDED_BY_CONNECTOR = 'A connector in the inventory needs the topic, so the next "fams-ops provision" recreates it empty.';
 
 type Offsets = ReadonlyMap<string, ReadResult<number>>;
 

@@ -1,8 +1,9 @@
-// Pure: identifies topics that Kafka, fams-ops or the streaming tier depends on.
+// Pure: identifies topics that Kafka, fams-ops, a connector or the streaming tier depends on.
 import { KAFKA_INTERNAL_TOPICS, OFFSETS_TOPIC } from '../../cluster/internal-topics.js';
 import { PROBE_TOPIC } from '../../cluster/probe-topic.js';
 import { HOT_LIST_JOB } from '../../cluster/jobs.js';
 import { PRODUCER_JOB } from '../../cluster/jobs.js';
+import { companionTopicsOf } from '../../connect/index.js';
 import type { Cluster } from '../../model/cluster.js';
 
 export interface TopicDeletionBlocker {
@@ -12,7 +13,7 @@ export interface TopicDeletionBlocker {
 }
 
 /** Null if the topic can be deleted. */
-export function findTopicDeletionBlocker(topic: string, { topics, hosts, streaming }: Cluster): TopicDeletionBlocker | null {
+export function findTopicDeletionBlocker(topic: string, { topics, hosts, streaming, connect }: Cluster): TopicDeletionBlocker | null {
   if (topic === OFFSETS_TOPIC)
     return { why: 'Kafka stores consumer group offsets in it', todo: 'To delete the offsets of a group, run "fams-ops groups delete".' };
   const contents = KAFKA_INTERNAL_TOPICS.get(topic)?.contents;
@@ -22,6 +23,14 @@ export function findTopicDeletionBlocker(topic: string, { topics, hosts, streami
     return {
       why: '"fams-ops verify" uses it for its produce and consume test',
       todo: 'No action is needed: its records expire after ten minutes.',
+    };
+  const owner = connect?.connectors.find(
+    (one) => one.state !== 'stopped' && companionTopicsOf(one).some(({ name, use }) => use === 'state' && name === topic),
+  );
+  if (owner !== undefined)
+    return {
+      why: `connector ${owner.name} cannot continue from its offsets without it`,
+      todo: 'First set "state: stopped" for the connector, or delete it from the inventory, and run "fams-ops provision".',
     };
   const hasRole = (role: string): boolean => hosts.some(({ roles }) => roles.some((name) => name === role));
   const { calculator, producer } = streaming;

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { describeTopicDrift } from '../../../src/cluster/topic-drift.js';
 import { connectorPrincipals, isSink } from '../../../src/connect/principals.js';
+import { findTopicDeletionBlocker } from '../../../src/flows/topics/dependents.js';
 import type { Cluster, Topic } from '../../../src/model/cluster.js';
 import type { ConnectorConfig } from '../../../src/model/connect.js';
 import {
@@ -52,6 +53,12 @@ describe('a Debezium source', () => {
       '-1',
       '-1',
     ]);
+  });
+
+  it('keeps "topics delete" from its schema history until it is stopped', () => {
+    const blockerIf = (state: 'running' | 'stopped'): string | undefined =>
+      findTopicDeletionBlocker('schema-history.a', clusterWith([mysqlSource('a', {}, { state })]))?.why;
+    expect([blockerIf('running'), blockerIf('stopped')]).toEqual([expect.stringContaining('connector a'), undefined]);
   });
 
   const ownConnection = (servers: string): Cluster => {

@@ -100,6 +100,16 @@ it.for<readonly [string, readonly ConnectorEntry[], Partial<RuleInputs>?]>([
 it.for<readonly [string, readonly ConnectorEntry[], TestInventory?]>([
   ['until an application creates it', [sink('a', { topics: 'db.app' })]],
   ['nothing in the inventory creates it', [sink('a', { topics: 'in.restored' }, { state: 'stopped' })]],
+  [
+    'may not create it',
+    [postgresSource('a', ORDERS)],
+    {
+      users: [
+        { name: 'cdc', write: ['db.*'] },
+        { name: 'app', manage: ['db.*'] },
+      ],
+    },
+  ],
   ['no config provider "date"', [otherSource('a', { name_format: 'out-${date:now:yyyy}' })]],
   ['Set errors.tolerance: all', [sink('a', { topics: 'in.orders', 'errors.deadletterqueue.topic.name': 'bad' })]],
   [
