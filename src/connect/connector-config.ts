@@ -3,10 +3,11 @@ import type { Cluster } from '../model/cluster.js';
 import type { Connector, ConnectorConfig } from '../model/connect.js';
 import { withSecretKeys } from './config-values.js';
 import { deadLetterDefaults } from './connector-topics.js';
+import { isSink } from './connector-type.js';
 import { withSecretsHidden } from './plain-secrets.js';
 import { clientSettingsOf, isConnectionKey, keystoreReference } from './plugin-clients.js';
 import { profileOf } from './plugins/registry.js';
-import { isSink, userAclsOf } from './principals.js';
+import { userAclsOf } from './principals.js';
 
 const OVERRIDES = ['producer', 'consumer', 'admin'].map((client) => `${client}.override.`);
 const KEYSTORE_KEYS = OVERRIDES.map((prefix) => `${prefix}ssl.keystore.location`);

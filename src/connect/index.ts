@@ -3,6 +3,7 @@ export { misspelledKeyNotes, unknownClassErrors, validationError } from './confi
 export { abandonedResourceNotes } from './claims.js';
 export { changedKeys, reasonKeyIsManaged } from './connector-config.js';
 export { companionTopicsOf, derivedTopicsOf, isReservedTopic, isTopicName, requestedTopicsOf } from './connector-topics.js';
+export { isSink } from './connector-type.js';
 export {
   CONNECT,
   CONNECT_EXTENSION,
@@ -17,7 +18,7 @@ export { hideSecretProperties, isPlainSecret, looksLikeSecret, plainSecretsIn, w
 export { connectionSettings, withoutOwnConnections } from './plugin-clients.js';
 export type { PluginTopic } from './plugins/family.js';
 export { packagingOf } from './plugins/registry.js';
-export { covers, isSink, principalOf, userAclsOf } from './principals.js';
+export { covers, principalOf, userAclsOf } from './principals.js';
 export { planHalts, pluginVersionNotes } from './worker-plan.js';
 export { rootCauseOf } from './root-cause.js';
 export { reviewConnectors } from './rules/review.js';

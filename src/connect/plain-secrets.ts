@@ -1,5 +1,5 @@
 // Recognises secrets that a config has in plain text, by the key or by the value.
-import type { ConnectorConfig } from '../model/connect.js';
+import type { ConnectorConfig, ConnectState, ReportedState, TaskActivity } from '../model/connect.js';
 
 const HIDDEN = '[hidden]';
 
@@ -44,6 +44,23 @@ export const withSecretsHidden = (config: ConnectorConfig): ConnectorConfig =>
 /** For a plugin's message, which may quote the config. */
 export const hideSecretsOf = (config: ConnectorConfig, text: string): string =>
   plainSecretsIn(config).reduce((hidden, secret) => hidden.replaceAll(secret, HIDDEN), text);
+
+/** The workers hide only the secrets that they have in files. */
+export function withoutSecretsInTraces({ connectors, activity }: ConnectState): ConnectState {
+  const hide = (name: string, text: string): string => hideSecretsOf(connectors.find((one) => one.name === name)?.config ?? {}, text);
+  const inState = <T extends ReportedState>(name: string, state: T): T => ({ ...state, trace: state.trace && hide(name, state.trace) });
+  const inActivity = (task: TaskActivity): TaskActivity => ({
+    ...task,
+    failure: task.failure && hide(task.connector, task.failure),
+    warning: task.warning && hide(task.connector, task.warning),
+    rejection: task.rejection && hide(task.connector, task.rejection),
+    retrying: task.retrying && { ...task.retrying, trace: hide(task.connector, task.retrying.trace) },
+  });
+  return {
+    connectors: connectors.map((one) => ({ ...inState(one.name, one), tasks: one.tasks.map((task) => inState(one.name, task)) })),
+    activity: new Map([...activity].map(([host, read]) => [host, read.ok ? { ...read, value: read.value.map(inActivity) } : read])),
+  };
+}
 
 /** For the diff of a properties file. */
 export const hideSecretProperties = (diff: string): string =>

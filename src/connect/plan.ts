@@ -7,9 +7,9 @@ import type { Action, ActionOfKind } from '../model/plan/action.js';
 import type { Stage } from '../model/plan/stage.js';
 import { abandonedResourceNotes } from './claims.js';
 import { changedKeys, formatConfigDiff, isManagedConnector, renderConnectorConfig } from './connector-config.js';
+import { isSink } from './connector-type.js';
 import { isMirrorConnector } from './mirror/names.js';
 import { CONNECT, sinkGroupOf } from './names.js';
-import { isSink } from './principals.js';
 import { planSecretFiles, secretFilesOf, type FilesByWorker, type SecretFile } from './secret-files.js';
 
 export interface ConnectorPlanInputs {

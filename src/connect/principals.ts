@@ -7,8 +7,6 @@ import { isSink } from './connector-type.js';
 import { certificateNameOf, CONNECT_TOPICS, sinkGroupOf, WORKER_GROUP } from './names.js';
 import { connectedClientsOf } from './plugin-clients.js';
 
-export { isSink };
-
 type Acls = Omit<KafkaUser, 'name'>;
 
 export const workerAcls = (): Acls => ({

@@ -13,6 +13,7 @@ import type { ReadResult } from '../../model/read-result.js';
 import type { HttpRequest, HttpResponse } from '../../wire/http-json.js';
 import { CONNECT } from '../names.js';
 import { hasUnreadableOffsets, UNREADABLE_OFFSETS } from '../offsets.js';
+import { withoutSecretsInTraces } from '../plain-secrets.js';
 import { isFencingStuck } from '../root-cause.js';
 import { connectorFileAccess } from './files.js';
 import {
@@ -223,5 +224,5 @@ export async function readConnectState(resolved: ResolvedInstances, live: LiveCl
     createConnectAdmin(resolved, live).connectors(),
     Promise.all(workerClients(resolved, live).map(activityOf)),
   ]);
-  return { connectors, activity: new Map(activity) };
+  return withoutSecretsInTraces({ connectors, activity: new Map(activity) });
 }

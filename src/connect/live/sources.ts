@@ -9,7 +9,7 @@ import type { ConnectorFiles, ConnectState } from '../../model/connect.js';
 import type { ConsumerGroup } from '../../model/observed.js';
 import { hostDirsOf } from '../../service/paths.js';
 import { CONNECT } from '../names.js';
-import { isSink } from '../principals.js';
+import { isSink } from '../connector-type.js';
 import { createConnectAdmin, READ_MS, readConnectState, requireHealthy } from './admin.js';
 import { WorkerClient, type Credentials } from './worker.js';
 

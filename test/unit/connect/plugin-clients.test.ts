@@ -1,7 +1,8 @@
 // The connections, topics and ACLs that fams-ops derives for a plugin's own Kafka clients and for dead letter topics.
 import { describe, expect, it } from 'vitest';
 import { describeTopicDrift } from '../../../src/cluster/topic-drift.js';
-import { connectorPrincipals, isSink } from '../../../src/connect/principals.js';
+import { isSink } from '../../../src/connect/connector-type.js';
+import { connectorPrincipals } from '../../../src/connect/principals.js';
 import { findTopicDeletionBlocker } from '../../../src/flows/topics/dependents.js';
 import type { Cluster, Topic } from '../../../src/model/cluster.js';
 import type { ConnectorConfig } from '../../../src/model/connect.js';

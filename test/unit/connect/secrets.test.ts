@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { formatConfigDiff } from '../../../src/connect/connector-config.js';
 import { hideSecretProperties, looksLikeSecret, planConnectors, validationError } from '../../../src/connect/index.js';
+import { withoutSecretsInTraces } from '../../../src/connect/plain-secrets.js';
 import { readSecretFileChecksums } from '../../../src/flows/reconcile/secret-files.js';
 import { secretValuesOf } from '../../../src/flows/run/secrets.js';
 import { clusterWith, otherSource, textWith } from '../../support/connect-inventory.js';
@@ -51,6 +52,13 @@ it('keeps a plain secret out of diffs, validation errors and diagnostic archives
   const ofWorkers = { connect: { config: { 'value.converter.basic.auth.user.info': 'amy:hunter3' } } };
   expect(secretValuesOf(clusterWith([otherSource('a', config)], ofWorkers), {})).toEqual(['bob:hunter2', 'amy:hunter3']);
   expect(warningsOf(textWith([], ofWorkers)).join()).toContain('looks like a secret');
+});
+
+it('keeps a plain secret out of the errors of tasks', () => {
+  const failed = { state: 'FAILED', worker: null, trace: 'Rejected bob:hunter2' };
+  const connector = { name: 'a', type: 'sink', config: { 'basic.auth.user.info': 'bob:hunter2' }, ...failed, tasks: [{ id: 0, ...failed }] };
+  const [hidden] = withoutSecretsInTraces({ connectors: [connector], activity: new Map() }).connectors;
+  expect([hidden?.trace, hidden?.tasks[0]?.trace]).toEqual(['Rejected [hidden]', 'Rejected [hidden]']);
 });
 
 describe('a secret file', () => {
