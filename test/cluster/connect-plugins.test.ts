@@ -210,7 +210,9 @@ describeCluster(
       await rm(truststore);
       fams.env = {};
       fams.baseInventory = [...fams.baseInventory, { hosts: hostsWith([], [['controller', 'kafka'], ['kafka'], ['connect']]) }];
-      await provision('--allow', 'downtime');
+      await write();
+      // The topics that the sources have created keep their one replica.
+      await fams.succeedDespite([...RECOVERING, 'kafka.replication'], 'provision', '--yes', '--allow', 'downtime');
       await mysql.sql('ALTER TABLE shop.products ADD height int');
       await expectMysqlCopy('products');
       expect((await bed.user(2, ['sh', '-c', 'ls -R ~/.fams-ops/fams/conf'])).stdout).not.toContain('products-db');

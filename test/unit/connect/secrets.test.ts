@@ -56,7 +56,13 @@ it('keeps a plain secret out of diffs, validation errors and diagnostic archives
 
 it('keeps a plain secret out of the errors of tasks', () => {
   const failed = { state: 'FAILED', worker: null, trace: 'Rejected bob:hunter2' };
-  const connector = { name: 'a', type: 'sink', config: { 'basic.auth.user.info': 'bob:hunter2' }, ...failed, tasks: [{ id: 0, ...failed }] };
+  const connector = {
+    name: 'a',
+    type: 'sink',
+    config: { 'basic.auth.user.info': 'bob:hunter2' },
+    ...failed,
+    tasks: [{ id: 0, ...failed }],
+  };
   const [hidden] = withoutSecretsInTraces({ connectors: [connector], activity: new Map() }).connectors;
   expect([hidden?.trace, hidden?.tasks[0]?.trace]).toEqual(['Rejected [hidden]', 'Rejected [hidden]']);
 });
