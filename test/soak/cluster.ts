@@ -2,11 +2,14 @@
 import { join } from 'node:path';
 import { ALL_HOSTS, inventoryText, KEY_PASSPHRASE_ENV, type DesiredState } from './inventory.js';
 import { ListenerCertificates } from './listener-certificates.js';
+import { Pipeline } from './pipeline/pipeline.js';
 import { bootSoakBed, Site, type SoakBed } from './site.js';
 
 export class SoakCluster extends Site {
   readonly certificates: ListenerCertificates;
   readonly backupDir: string;
+  /** Runs only with --connect. */
+  readonly pipeline = new Pipeline(this);
 
   /** Boots the hosts, with nothing installed. */
   static async boot(reportDir: string): Promise<SoakCluster> {

@@ -30,7 +30,7 @@ export interface FaultTarget {
   readonly peerHosts: readonly number[];
 }
 
-type Fault = (target: FaultTarget, random: Random) => PlannedFault;
+export type Fault = (target: FaultTarget, random: Random) => PlannedFault;
 
 const NOTHING_TO_HEAL: Heal = () => Promise.resolve();
 

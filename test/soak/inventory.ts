@@ -1,5 +1,6 @@
 // The part of the inventory that operations change, and the inventory file that results from it.
 import { stringify } from 'yaml';
+import { PIPELINE_TOPICS, PIPELINE_USERS, pipelineSection, SOURCE_RELEASES } from './pipeline/inventory.js';
 
 /** A cluster that is created with the older release is never finalized, so it can always roll back. */
 export const RELEASES = ['4.3.2', '4.4.0'] as const;
@@ -16,8 +17,9 @@ export const KEY_PASSPHRASE_ENV = 'SOAK_KEY_PASSPHRASE';
 export interface DesiredState {
   readonly release: (typeof RELEASES)[number];
   readonly hasExtraBroker: boolean;
-  /** Two workers with a sink of the clients' topic, so that `verify` must see it make progress after each step. */
+  /** Two workers that run the pipeline. */
   readonly hasConnect: boolean;
+  readonly sourceRelease: (typeof SOURCE_RELEASES)[number];
   readonly brokerIoThreads: number;
   readonly controllerHeapMb: number;
   readonly partitions: number;
@@ -31,6 +33,7 @@ export const initialState = (release: DesiredState['release'], hasExtraBroker: b
   release,
   hasExtraBroker,
   hasConnect,
+  sourceRelease: SOURCE_RELEASES[0],
   brokerIoThreads: 2,
   controllerHeapMb: 128,
   partitions: 4,
@@ -47,26 +50,10 @@ export const VERIFY_LIMITS = {
   'host.clock': { warnMs: 5000, unknownMs: 60_000 },
 };
 
-const CONNECT = {
-  heap: '160m',
-  plugins: ['org.apache.kafka:connect-file:4.3.1'],
-  connectors: [
-    {
-      name: 'sink',
-      user: USER,
-      config: {
-        'connector.class': 'org.apache.kafka.connect.file.FileStreamSinkConnector',
-        'key.converter': 'org.apache.kafka.connect.storage.StringConverter',
-        'value.converter': 'org.apache.kafka.connect.storage.StringConverter',
-        topics: TOPIC,
-        file: '/dev/null',
-      },
-    },
-  ],
-};
+export const WORKER_HOSTS: readonly number[] = [1, 2];
 
 const rolesOf = (host: number, { hasConnect }: DesiredState): readonly string[] =>
-  host === EXTRA_HOST ? ['kafka'] : ['controller', 'kafka', ...(hasConnect && host <= 2 ? ['connect'] : [])];
+  host === EXTRA_HOST ? ['kafka'] : ['controller', 'kafka', ...(hasConnect && WORKER_HOSTS.includes(host) ? ['connect'] : [])];
 
 export function inventoryText(state: DesiredState, address: (host: number) => string): string {
   const inventory = {
@@ -74,7 +61,7 @@ export function inventoryText(state: DesiredState, address: (host: number) => st
     streaming: false,
     ssh: { passwordEnv: SSH_PASSWORD_ENV },
     hosts: hostsOf(state).map((host) => ({ address: address(host), roles: rolesOf(host, state) })),
-    ...(state.hasConnect && { connect: CONNECT }),
+    ...(state.hasConnect && { connect: pipelineSection(state.sourceRelease) }),
     tls: { certificate: 'pki/kafka.crt', key: 'pki/kafka.key', ca: 'pki/root.crt', passphraseEnv: KEY_PASSPHRASE_ENV },
     kafka: {
       version: state.release,
@@ -85,10 +72,12 @@ export function inventoryText(state: DesiredState, address: (host: number) => st
     topics: [
       { name: TOPIC, partitions: state.partitions, config: { 'segment.bytes': state.segmentBytes } },
       { name: state.spareTopic, partitions: 1 },
+      ...(state.hasConnect ? PIPELINE_TOPICS : []),
     ],
     users: [
       { name: USER, write: [TOPIC], read: [`${TOPIC}*`] },
       { name: state.spareUser, read: [state.spareTopic], quota: { consume: '1MB' } },
+      ...(state.hasConnect ? PIPELINE_USERS : []),
     ],
     verify: VERIFY_LIMITS,
   };

@@ -7,7 +7,7 @@ import { bedAvailable } from '../support/bed.js';
 import { describeAnomaly } from './checker.js';
 import { checkAfterLoss } from './lose-records.js';
 import { describeStep, type SoakRun } from './run.js';
-import { FAULT_NAMES, OPERATION_NAMES, scheduleOf } from './schedule.js';
+import { FAULT_NAMES, OPERATION_NAMES, PIPELINE_FAULT_NAMES, PIPELINE_OPERATION_NAMES, scheduleOf } from './schedule.js';
 import { Soak } from './soak.js';
 import { PAIR_OPERATION_NAMES, pairStepsOf } from './standby/schedule.js';
 import { PairSoak } from './standby/soak.js';
@@ -16,7 +16,7 @@ const HELP = `npm run soak -- [--seed N] [--minutes M]   runs random operations 
   --steps N               stops after N steps
   --operations NAME,...   only these of: ${OPERATION_NAMES.join(', ')}
   --faults NAME,...       only these of: ${FAULT_NAMES.join(', ')}
-  --connect               also runs two Kafka Connect workers with a sink
+  --connect               also copies a PostgreSQL table with Kafka Connect, and adds the operations ${PIPELINE_OPERATION_NAMES.join(', ')} and the faults ${PIPELINE_FAULT_NAMES.join(', ')}
   --standby               runs a primary and its standby instead, with these operations: ${PAIR_OPERATION_NAMES.join(', ')}
   --lose-records          then destroys records, to show that the checker fails
   --list                  prints the steps without running them`;
@@ -40,8 +40,11 @@ const clusterSchema = commonSchema.extend({
   'lose-records': z.boolean().default(false),
   connect: z.boolean().default(false),
 });
+const CONNECT_OPERATION_NAMES = [...OPERATION_NAMES, ...PIPELINE_OPERATION_NAMES];
+const CONNECT_FAULT_NAMES = [...FAULT_NAMES, ...PIPELINE_FAULT_NAMES];
+const connectSchema = clusterSchema.extend({ operations: namesFrom(CONNECT_OPERATION_NAMES), faults: namesFrom(CONNECT_FAULT_NAMES) });
 const pairSchema = commonSchema.extend({ standby: z.literal(true), operations: namesFrom(PAIR_OPERATION_NAMES) }).strict();
-type Options = z.infer<typeof clusterSchema> | z.infer<typeof pairSchema>;
+type Options = z.infer<typeof connectSchema> | z.infer<typeof pairSchema>;
 
 function parseOptions(): Options | string {
   const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
@@ -60,7 +63,8 @@ function parseOptions(): Options | string {
         help: flag,
       },
     });
-    return (values.standby === true ? pairSchema : clusterSchema).parse({ operations: undefined, faults: undefined, ...values });
+    const schema = values.standby === true ? pairSchema : values.connect === true ? connectSchema : clusterSchema;
+    return schema.parse({ operations: undefined, faults: undefined, ...values });
   } catch (error) {
     return error instanceof z.ZodError ? z.prettifyError(error) : String(error);
   }
@@ -104,9 +108,14 @@ async function soakOnce(options: Options): Promise<boolean> {
   else {
     const only = (flag: string, chosen: readonly string[], all: readonly string[]): string =>
       chosen.join() === all.join() ? '' : ` --${flag} ${chosen.join()}`;
+    const hasConnect = !options.standby && options.connect;
     const filters =
-      only('operations', options.operations, options.standby ? PAIR_OPERATION_NAMES : OPERATION_NAMES) +
-      only('faults', options.faults, FAULT_NAMES) +
+      only(
+        'operations',
+        options.operations,
+        options.standby ? PAIR_OPERATION_NAMES : hasConnect ? CONNECT_OPERATION_NAMES : OPERATION_NAMES,
+      ) +
+      only('faults', options.faults, hasConnect ? CONNECT_FAULT_NAMES : FAULT_NAMES) +
       (options.standby ? ' --standby' : options.connect ? ' --connect' : '');
     print(
       `Logs: ${reportDir}\nRepeat: npm run soak -- --seed ${options.seed} --minutes ${2 * options.minutes} --steps ${soak.history.length}${filters}`,

@@ -29,7 +29,7 @@ export interface PlannedOperation {
 }
 
 /** @param step makes names unique */
-type Operation = (state: DesiredState, random: Random, step: number) => PlannedOperation;
+export type Operation = (state: DesiredState, random: Random, step: number) => PlannedOperation;
 
 const ROLLING_RESTART_LINES = 30;
 const REASSIGNMENT_LINES = 18;
@@ -37,7 +37,7 @@ const RENEWAL_LINES = 5;
 /** Several throttled batches, so that a fault can strike between and during them. */
 const SMALL_BATCHES = ['--batch', '4MB', '--throttle', '2MB', '--pause-above', '5000'];
 
-const provision = (state: DesiredState, lines: number, ...flags: readonly string[]): Command => ({
+export const provision = (state: DesiredState, lines: number, ...flags: readonly string[]): Command => ({
   args: () => ['provision', ...flags],
   state,
   lines,

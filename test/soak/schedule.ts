@@ -1,24 +1,31 @@
 // The endless sequence of steps for a seed. It does not depend on anything that happens during the run.
 import { Random } from '../world/random.js';
 import { FAULTS, type FaultTarget, type PlannedFault } from './faults.js';
-import { ALL_HOSTS, EXTRA_HOST, hostsOf, initialState, RELEASES, type DesiredState } from './inventory.js';
+import { ALL_HOSTS, EXTRA_HOST, hostsOf, initialState, RELEASES, WORKER_HOSTS, type DesiredState } from './inventory.js';
 import { OPERATIONS, type PlannedOperation } from './operations.js';
+import { PIPELINE_FAULTS, PIPELINE_OPERATIONS } from './pipeline/steps.js';
 
 const MAX_DELAY_MS = 2000;
 
-export type OperationName = keyof typeof OPERATIONS;
+const ALL_OPERATIONS = { ...OPERATIONS, ...PIPELINE_OPERATIONS };
+const ALL_FAULTS = { ...FAULTS, ...PIPELINE_FAULTS };
+
+export type OperationName = keyof typeof ALL_OPERATIONS;
 export type FaultName = keyof typeof FAULTS;
+type AnyFaultName = keyof typeof ALL_FAULTS;
 
 export const namesOf = <T extends object>(table: T): readonly (keyof T & string)[] =>
   Object.keys(table).filter((name): name is keyof T & string => name in table);
 
 export const OPERATION_NAMES = namesOf(OPERATIONS);
 export const FAULT_NAMES = namesOf(FAULTS);
+export const PIPELINE_OPERATION_NAMES = namesOf(PIPELINE_OPERATIONS);
+export const PIPELINE_FAULT_NAMES = namesOf(PIPELINE_FAULTS);
 
 export interface ScheduleOptions {
   readonly seed: number;
   readonly operations: readonly OperationName[];
-  readonly faults: readonly FaultName[];
+  readonly faults: readonly AnyFaultName[];
   readonly connect?: boolean;
 }
 
@@ -32,7 +39,7 @@ export interface Moment {
 export interface Step {
   readonly number: number;
   readonly operation: PlannedOperation & { readonly name: OperationName };
-  readonly fault: PlannedFault & { readonly name: FaultName };
+  readonly fault: PlannedFault & { readonly name: AnyFaultName };
   readonly moment: Moment;
   /** The inventory after the step. */
   readonly state: DesiredState;
@@ -59,18 +66,23 @@ function* stepsFrom(initial: DesiredState, random: Random, options: ScheduleOpti
   let state = initial;
   for (let number = 1; ; number++) {
     const [operationName, faultName] = [operationNames.next().value, faultNames.next().value];
-    const operation = OPERATIONS[operationName](state, random, number);
+    const operation = ALL_OPERATIONS[operationName](state, random, number);
     const { command, line } = pickLine(operation.commands, random);
-    const fault = FAULTS[faultName](faultTarget(random.pick(hostsOf(command.state))), random);
+    const fault = ALL_FAULTS[faultName](faultTarget(random.pick(hostsOf(command.state)), state), random);
     const moment = momentAt(operation.commands.indexOf(command), line, random);
     state = operation.finalState ?? operation.commands.at(-1)?.state ?? state;
     yield { number, operation: { ...operation, name: operationName }, fault: { ...fault, name: faultName }, moment, state };
   }
 }
 
-const faultTarget = (host: number): FaultTarget => ({
+const faultTarget = (host: number, { hasConnect }: DesiredState): FaultTarget => ({
   host,
-  services: host === EXTRA_HOST ? ['broker'] : ['broker', 'controller'],
+  services:
+    host === EXTRA_HOST
+      ? ['broker']
+      : hasConnect && WORKER_HOSTS.includes(host)
+        ? ['worker', 'broker', 'controller']
+        : ['broker', 'controller'],
   clusterHosts: ALL_HOSTS,
   peerHosts: [],
 });

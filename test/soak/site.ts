@@ -64,6 +64,11 @@ export class Site implements SoakBed {
     return this.fams.writeText(text);
   }
 
+  /** Sets a variable for all later commands. */
+  setSecret(variable: string, value: string): void {
+    this.fams.env = { ...this.fams.env, [variable]: value };
+  }
+
   /** For Connect and its plugin, which only the inventory names. */
   downloadSoftware(): Promise<void> {
     return downloadSoftware(this.fams);

@@ -52,12 +52,16 @@ export class Soak extends SoakRun<Step> {
     const state = this.schedule.initial;
     this.log(`provision Kafka ${state.release} on ${hostsOf(state).length} of 4 hosts`);
     await cluster.writeInventory(state);
-    if (state.hasConnect) await cluster.downloadSoftware();
+    if (state.hasConnect) {
+      await cluster.downloadSoftware();
+      await cluster.pipeline.createDatabases();
+    }
     await this.convergence.repeat(['provision']);
     await this.runCommand(issuePassword(state, USER), null);
     await cluster.learnKeys(hostsOf(state));
     this.startedClients = await Clients.start(cluster);
     await this.clients.expectProgress(state.partitions);
+    if (state.hasConnect) await cluster.pipeline.start((line) => this.log(`  ${line}`));
     // Every later backup must then continue this one, across all operations in between.
     await cluster.cli.succeed('backup', cluster.backupDir);
   }
@@ -76,6 +80,7 @@ export class Soak extends SoakRun<Step> {
 
   async check(): Promise<readonly string[]> {
     const { cli, backupDir, canaries, reportDir } = this.cluster;
+    const pipelineProblems = this.state.hasConnect ? await this.cluster.pipeline.check() : [];
     await this.clients.stop();
     const log = await readLog(this.cluster, TOPIC);
     await cli.succeed('backup', backupDir);
@@ -87,7 +92,12 @@ export class Soak extends SoakRun<Step> {
     const counts = `${this.clients.count('acknowledged')} acknowledged, ${this.clients.count('consumed')} consumed`;
     this.log(`records: ${counts}, ${log.length} in the log, ${restored.length} restored; searched ${files} files for secrets`);
     const anomalies = [...checkHistory(this.clients.events, log), ...checkRestore(log, restored)];
-    return [...anomalies.map(describeAnomaly), ...leaks];
+    return [...anomalies.map(describeAnomaly), ...pipelineProblems, ...leaks];
+  }
+
+  override async stop(): Promise<void> {
+    await this.cluster.pipeline.remove();
+    await super.stop();
   }
 
   /** @param step the step whose fault strikes this command, if any */
@@ -106,6 +116,7 @@ export class Soak extends SoakRun<Step> {
     await this.convergence.repeat(['verify', '--fast']);
     await this.cluster.certificates.expectServedBy(hostsOf(state));
     await this.clients.expectProgress(state.partitions);
+    if (state.hasConnect) await this.cluster.pipeline.expectProgress();
     await this.cluster.learnKeys(hostsOf(state));
   }
 }
