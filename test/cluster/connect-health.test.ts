@@ -26,6 +26,8 @@ const DEADLINE_MS = 300_000;
 const PASSWORD = 'change-me';
 const PLUGINS = ['io.debezium:debezium-connector-postgres:3.7.1.Final', 'io.debezium:debezium-connector-jdbc:3.6.0.Final'];
 
+const TOPICS = ['in.a', 'in.b', 'in.c', 'dlq'].map((name) => ({ name, partitions: 1 }));
+
 const INVENTORY: TestInventory = {
   hosts: [
     { address: 1, roles: ['controller', 'kafka', 'connect'] },
@@ -37,7 +39,7 @@ const INVENTORY: TestInventory = {
     { name: 'cdc', manage: ['db*', '__debezium-heartbeat.*'] },
     { name: 'loader', read: ['in.*'], write: ['dlq'] },
   ],
-  topics: ['in.a', 'in.b', 'in.c', 'other.a', 'dlq'].map((name) => ({ name, partitions: 1 })),
+  topics: TOPICS,
   connect: { heap: '300m', plugins: PLUGINS },
   verify: { 'host.service': { warnRestarts: 1000, steadySeconds: 5 }, 'connect.tasks': { stalledSeconds: 30 } },
 };
@@ -188,6 +190,8 @@ describeCluster('the health of connectors', { ...options, deploy: 'nothing' }, (
       sink('keeps', { 'topics.regex': 'in\\.b|other\\.a', 'consumer.override.group.protocol': 'consumer', ...keeping }),
     );
     await awaitCount('count(*) FROM keeps', 5);
+    await declare([], { topics: [...TOPICS, { name: 'other.a', partitions: 1 }] });
+    await fams.run('provision');
     const keeps = await awaitHealth('keeps', /^warn: does not read other\.a/);
     expect([keeps.dropped, keeps.deadLettered, keeps.version]).toEqual([0, (await kcat.consume('dlq')).length, '3.6.0.Final']);
     await awaitHealth('skips', /^warn: has skipped 700 records/);

@@ -2,9 +2,10 @@
 import { lagExcludingMarkers } from '../../cluster/consumer-lag.js';
 import { formatList, pluralize } from '../../errors/format.js';
 import { conditional, ops, remedy } from '../../evidence/remedy.js';
-import type { ConnectorConfig, DeployedConnector, TaskActivity } from '../../model/connect.js';
+import type { DeployedConnector, TaskActivity } from '../../model/connect.js';
 import type { GroupPartitionOffsets } from '../../model/observed.js';
-import { listIn } from '../config-values.js';
+import { isReservedTopic } from '../connector-topics.js';
+import { selectedTopics } from '../connector-type.js';
 import { checkAndRestart, secondsText, warning, type Limits, type Problem, type Unit } from './problem.js';
 
 type Partitions = readonly GroupPartitionOffsets[];
@@ -48,7 +49,7 @@ export function judgeSink(
       );
       return judgeCommits(name, activity, own, stalledMs) ?? judgeGrowth(activity, own, limits) ?? [];
     }),
-    ...(hasJoined ? judgeSubscription(selectedTopics(config, topics), partitions) : []),
+    ...(hasJoined ? judgeSubscription(selectedTopics({ config }, topics), partitions) : []),
   ];
 }
 
@@ -90,7 +91,7 @@ function judgeGrowth({ task, lagByMinute: lags }: TaskActivity, own: Partitions,
 function judgeSubscription(selected: readonly string[], partitions: Partitions): readonly Problem[] {
   // During a rebalance, no partition has an owner.
   const assigned = partitions.some(({ owner }) => owner !== null) ? partitions.filter(({ owner }) => owner !== null) : partitions;
-  const unread = selected.filter((topic) => !assigned.some((one) => one.topic === topic));
+  const unread = selected.filter((topic) => !isReservedTopic(topic) && !assigned.some((one) => one.topic === topic));
   if (unread.length === 0) return [];
   return [
     warning(
@@ -98,22 +99,4 @@ function judgeSubscription(selected: readonly string[], partitions: Partitions):
       remedy`Add the topics to the "read" list of its user, or leave them out of its config. Then run ${conditional(ops.provision)}.`,
     ),
   ];
-}
-
-const isInternal = (topic: string): boolean => /^(__(consumer_offsets|transaction_state|share_group_state)$|fams-ops-)/.test(topic);
-
-function selectedTopics(config: ConnectorConfig, topics: readonly string[]): readonly string[] {
-  const listed = listIn(config['topics']);
-  const pattern = listed.length > 0 ? null : javaPattern(config['topics.regex']?.trim() ?? '');
-  return topics.filter((topic) => listed.includes(topic) || (pattern?.test(topic) === true && !isInternal(topic)));
-}
-
-/** Null if the pattern has syntax that only Java knows. */
-function javaPattern(pattern: string): RegExp | null {
-  if (/\\[AEGPQZhpz]|&&/.test(pattern)) return null;
-  try {
-    return new RegExp(`^(?:${pattern})$`);
-  } catch {
-    return null;
-  }
 }
