@@ -1,0 +1,21 @@
+package fams.connect.mirror;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+/** @param tombstoneMs the topic's delete.retention.ms on the primary, or -1 if it is not compacted */
+record MirroredTopic(String name, int partitions, long tombstoneMs) {
+  /** The value of fams-ops.topics is a list of NAME:PARTITIONS:TOMBSTONE_MS. */
+  static Map<String, MirroredTopic> parseAll(Map<String, String> config) {
+    Map<String, MirroredTopic> topics = new TreeMap<>();
+    for (String entry : config.get("fams-ops.topics").split(",")) {
+      String[] fields = entry.split(":");
+      topics.put(fields[0], new MirroredTopic(fields[0], Integer.parseInt(fields[1]), Long.parseLong(fields[2])));
+    }
+    return topics;
+  }
+
+  boolean isCompacted() {
+    return tombstoneMs >= 0;
+  }
+}
