@@ -5,6 +5,7 @@ import type { RiskName } from '../model/plan/risk.js';
 
 const RISKS: readonly RiskName[] = ['downtime', 'min-isr', 'quorum', 'data-loss', 'programs', 'older-release'];
 const PROVISION_RISKS: readonly RiskName[] = [...RISKS, 'unblock-writes'];
+const ALL_RISKS: readonly RiskName[] = [...PROVISION_RISKS, 'split-brain'];
 
 export const commaSeparated = { delimiter: ',', multiple: true, multipleNonGreedy: true } as const;
 
@@ -43,8 +44,7 @@ export const DEFAULT_INVENTORY = 'inventory/fams.yaml';
 export const nonDefaultInventoryPath = (inventory: string): string | null => (inventory === DEFAULT_INVENTORY ? null : inventory);
 
 /** Narrows the type only: oclif has already validated the names. */
-export const toRiskNames = (names: readonly string[] | undefined): readonly RiskName[] =>
-  PROVISION_RISKS.filter((risk) => names?.includes(risk));
+export const toRiskNames = (names: readonly string[] | undefined): readonly RiskName[] => ALL_RISKS.filter((risk) => names?.includes(risk));
 
 export const rollingRestartFlags = {
   pause: Flags.boolean({ summary: 'Prompt before each restart. Answering "no" stops the run cleanly.' }),

@@ -1,9 +1,11 @@
 // The mirror's principals and write-blocked topics, for code outside src/connect/mirror.
 import { AppError } from '../errors/app-error.js';
 import type { Acl, CredentialsAndAcls } from '../model/acls.js';
+import type { Topic } from '../model/cluster.js';
 import type { MirrorRecord } from '../model/mirror.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { hasOurScramSettings } from './credentials.js';
+import { MIN_ISR_KEY } from './min-insync-replicas.js';
 
 export const MIRROR_NAME = 'fams-ops-mirror';
 
@@ -47,6 +49,31 @@ export function withoutMirrorAccess(state: CredentialsAndAcls, resolved: Recorde
     acls: acls.filter(isOther),
     otherAcls: otherAcls.filter((acl) => !belongsToMirror(acl, record)),
   };
+}
+
+/** The standby's limits that are raised while it is one, so that it accepts whatever the primary has accepted. */
+export const HEADROOM_KEYS: readonly string[] = ['max.message.bytes', 'message.timestamp.before.max.ms', 'message.timestamp.after.max.ms'];
+
+/** Whether a copy takes this config from the primary. The others depend on the cluster. */
+export const isPortableConfig = (key: string): boolean => key !== MIN_ISR_KEY && !/^(remote|local)\.|\.throttled\.replicas$/.test(key);
+
+/** A declared topic with the configs that the mirror has given it, which are no drift. @param actual the topic's own configs */
+export function withMirrorConfigs(topic: Topic, actual: Topic['config'], { mirror }: Recorded): Topic {
+  const record = mirror?.record ?? null;
+  if (record === null) return topic;
+  const copied = record.copiedConfigs?.find((one) => one.topic === topic.name);
+  // 0.6.0 did not record which configs a former standby had got from its peer.
+  const isUnrecorded = record.copiedConfigs === undefined && record.epoch > 1;
+  const keepsAll = record.topics.some(({ name }) => name === topic.name) && (record.role === 'standby' || isUnrecorded);
+  const kept = Object.entries(actual).filter(([key, value]) => (keepsAll && isPortableConfig(key)) || copied?.config[key] === value);
+  const raised = Object.entries(actual).filter(([key]) => copied?.hasHeadroom === true && HEADROOM_KEYS.includes(key));
+  return { ...topic, config: { ...Object.fromEntries(kept), ...topic.config, ...Object.fromEntries(raised) } };
+}
+
+/** Whether the cluster is or was a standby, so that its topics may have aborted transactions of the mirror. */
+export function hasMirroredRecords({ mirror }: Recorded): boolean {
+  const record = mirror?.record ?? null;
+  return record !== null && (record.epoch > 1 || (record.endedAs ?? record.role) === 'standby');
 }
 
 /** fams-ops is a super user, so no ACL keeps it from writing. @throws AppError DATA_REFUSED */

@@ -8,7 +8,7 @@ import { failoverLines } from '../views/failover.js';
 export default class Failover extends BaseCommand<typeof Failover, FailoverResult> {
   static override summary = 'Make this standby cluster the primary';
   static override description =
-    'Shows its plan and asks. Blocks writes on the primary, copies the last records, translates the group offsets, reverses the mirror and allows writes here. Stop the consumers first. Run it again to continue after an interruption, and with the other inventory to fail back.';
+    'Shows its plan and asks. Compares both logs, blocks writes on the primary, copies the last records, translates the group offsets, reverses the mirror and allows writes here. Stop the consumers first. Run it again to continue after an interruption, and with the other inventory to fail back.';
   static override examples = [
     { command: '<%= config.bin %> <%= command.id %> --plan', description: 'Check that a failover is possible' },
     {
@@ -23,9 +23,10 @@ export default class Failover extends BaseCommand<typeof Failover, FailoverResul
     allow: Flags.string({
       multiple: true,
       multipleNonGreedy: true,
-      options: ['data-loss', 'downtime'],
+      options: ['data-loss', 'downtime', 'split-brain'],
       helpValue: 'RISK',
-      summary: 'Accept a risk by name: data-loss, or downtime if the mirror or a group is far behind. Can be repeated.',
+      summary:
+        'Accept a risk by name: data-loss if the clusters differ, downtime if the mirror or a group is far behind or a transaction stays open, split-brain if a lost primary still runs. Can be repeated.',
     }),
   };
 

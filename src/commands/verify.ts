@@ -32,6 +32,7 @@ export default class Verify extends BaseCommand<typeof Verify, VerifyResult | He
     { command: '<%= config.bin %> <%= command.id %> --only kafka,host.disk', description: 'Run selected checks' },
     { command: '<%= config.bin %> <%= command.id %> --explain kafka.isr', description: 'Explain a check and how to skip it' },
     { command: '<%= config.bin %> <%= command.id %> --fast --format nagios', description: 'Run as a Nagios plugin' },
+    { command: '<%= config.bin %> <%= command.id %> --compare orders', description: 'Compare a whole topic with its copy on the standby' },
     { command: '<%= config.bin %> <%= command.id %> --watch 5', description: 'Repeat every five seconds' },
   ];
   static override flags = {
@@ -45,6 +46,12 @@ export default class Verify extends BaseCommand<typeof Verify, VerifyResult | He
     // Released, but it has no effect.
     deep: Flags.boolean({ exclusive: ['fast', 'watch'], hidden: true }),
     topic: Flags.string({ helpValue: 'NAME', summary: 'Use this topic for the console client round trip instead of the probe topic.' }),
+    compare: Flags.string({
+      helpValue: '[TOPIC,]',
+      ...commaSeparated,
+      exclusive: ['list', 'explain', 'watch', 'skip'],
+      summary: 'Compare mirrored topics record by record on the primary and the standby (default: all), and run the mirror checks.',
+    }),
     all: Flags.boolean({ summary: 'Also show findings that are ok.' }),
     list: Flags.boolean({ exclusive: otherModes('list'), summary: 'List the available checks. Needs no inventory or connection.' }),
     explain: Flags.string({ helpValue: 'ID', exclusive: otherModes('explain'), summary: 'Explain a check, or a group such as kafka.*.' }),
@@ -76,6 +83,7 @@ export default class Verify extends BaseCommand<typeof Verify, VerifyResult | He
 
   override run(): Promise<VerifyResult | HealthCheckCatalog> {
     this.argv = withDefaultFlagValue(this.argv, '--watch', String(WATCH_INTERVAL_S), /^[\d.-]+$/);
+    this.argv = withDefaultFlagValue(this.argv, '--compare', '*', /^[^-]/);
     return super.run();
   }
 
@@ -89,7 +97,8 @@ export default class Verify extends BaseCommand<typeof Verify, VerifyResult | He
     this.inventory = nonDefaultInventoryPath(flags.inventory);
     if (flags.list || flags.explain !== undefined) return listChecks(flags.explain ?? null);
     const { fast, topic = null } = flags;
-    const options = { ...flow, fast, topic, only: trimmed(flags.only), skip: trimmed(flags.skip) };
+    const compare = flags.compare && { compare: trimmed(flags.compare), only: [...trimmed(flags.only), 'mirror'] };
+    const options = { ...flow, fast, topic, only: trimmed(flags.only), skip: trimmed(flags.skip), ...compare };
     if (flags.watch !== undefined) return this.watch({ ...options, fast: true }, flags.watch, json);
     if (flags.format === 'prometheus') this.writeMetrics = (text) => writeOutput(text, flags.output);
     else if (flags.output !== undefined)

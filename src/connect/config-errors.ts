@@ -4,6 +4,7 @@ import { formatList } from '../errors/format.js';
 import { nearestName } from '../errors/nearest.js';
 import type { Cluster, InventoryProblem } from '../model/cluster.js';
 import type { ConfigValidation, Connector, ConnectorConfig, DeployedConnector } from '../model/connect.js';
+import { MIRROR_CONNECTOR_CLASS } from './mirror/names.js';
 import { hideSecretsOf } from './plain-secrets.js';
 import { BUILT_IN_CONNECTORS, isNameOf } from './plugins/registry.js';
 
@@ -14,7 +15,7 @@ const CLASS_KEY = /^(connector\.class|(key|value|header)\.converter|(transforms|
 const keysWithUnknownClass = (config: ConnectorConfig, classes: readonly string[]): readonly string[] =>
   Object.entries(config).flatMap(([key, value]) => {
     const mayBeBuiltIn = key !== 'connector.class' && (!value.includes('.') || value.startsWith('org.apache.kafka.'));
-    const isKnown = [...BUILT_IN_CONNECTORS, ...classes].some((name) => isNameOf(value, name));
+    const isKnown = [...BUILT_IN_CONNECTORS, MIRROR_CONNECTOR_CLASS, ...classes].some((name) => isNameOf(value, name));
     return CLASS_KEY.test(key) && !mayBeBuiltIn && !isKnown ? [key] : [];
   });
 

@@ -27,21 +27,29 @@ export { hasUnreadableOffsets, UNREADABLE_OFFSETS } from './offsets.js';
 export { connectSpecsFor } from './spec.js';
 export { summarizeConnectors, withDeclaredState, type ConnectorSummary } from './health/summary.js';
 export { aclsWithout } from './mirror/acls.js';
-export { decideFailover, type FailoverDecision, type FailoverMode, type FailoverReport } from './mirror/decide.js';
-export type { FailoverContext } from './mirror/failover.js';
+export { decideFailover } from './mirror/decide.js';
+export type { FailoverContext, FailoverDecision, FailoverMode, FailoverReport } from './mirror/decision.js';
+export { groupSteps } from './mirror/group-steps.js';
 export {
+  comparisonsPath,
   isMirrorConnector,
   isSelectedTopic,
+  MIRROR_CONNECTOR_CLASS,
   MIRROR_PASSWORD_FILE,
   MIRROR_TOPICS,
   mirrorRecordPath,
-  OFFSET_SYNCS_TOPIC,
 } from './mirror/names.js';
 export { NO_MIRROR_PLAN, observePair, planMirror, previewMirror, type MirrorPlan } from './mirror/plan.js';
 export { planMirrorRemoval, type PlannedStep } from './mirror/plan-steps.js';
-export { formatMirrorRecord, parseMirrorRecord, recordedMirrorOf, withoutMirrorTopics } from './mirror/record.js';
-export type { MirrorSide, OffsetSync, SideState, Wait } from './mirror/side.js';
-export { readMirrorStatus, type MirrorStatus } from './mirror/status.js';
 export { readStandbyLag, type StandbyLag } from './mirror/standby-lag.js';
+export {
+  formatComparisons,
+  formatMirrorRecord,
+  parseComparisons,
+  parseMirrorRecord,
+  recordedMirrorOf,
+  withoutMirrorTopics,
+} from './mirror/record.js';
+export type { Listener, MirrorSide, Pause, RecordDigest, SideState, Wait } from './mirror/side.js';
+export { readMirrorStatus, type MirrorStatus, type StatusRequest } from './mirror/status.js';
 export { applyMirrorStep } from './mirror/steps.js';
-export { parseOffsetSync } from './mirror/gaps.js';

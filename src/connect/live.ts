@@ -4,4 +4,4 @@ export { pauseWithoutWorker } from './live/config-topic.js';
 export { connectRuntime } from './live/runtime.js';
 export { connectSoftware } from './live/software.js';
 export { connectorsSource } from './live/sources.js';
-export { mirrorSource } from './mirror/checks/mirror.js';
+export { mirrorSource } from './mirror/checks/status.js';

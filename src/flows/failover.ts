@@ -14,7 +14,8 @@ import type { Cluster } from '../model/cluster.js';
 import type { RiskName } from '../model/plan/risk.js';
 import type { SideContext } from './mirror/host-state.js';
 import { connectToPeer, isInMirror, readPeer, sideContextOf, sideNameOf, type Peer } from './mirror/peer.js';
-import { createMirrorSide, waitOf } from './mirror/side.js';
+import { createMirrorSide, pauseOf, waitOf } from './mirror/side.js';
+import { comparisonProgress } from './mirror/status.js';
 import { applyAndRecordChange } from './reconcile/recorded-change.js';
 import { requireConfirmation } from './run/confirm.js';
 import type { FlowOptions, Outcome } from './run/options.js';
@@ -74,8 +75,8 @@ async function failOver(run: Run, first: SideContext, peer: Peer, options: Failo
   const decide = async (own: SideContext | null, current: FlowOptions): Promise<FailoverDecision & { readonly side: MirrorSide }> => {
     const [context, other] = await Promise.all([own ?? sideContextOf(run, current), readPeer(peer, run.cluster, current)]);
     const side = createMirrorSide(sideNameOf(run.cluster, peer.cluster), context);
-    const pause = (): Promise<void> => run.dependencies.clock.sleep(1000, current.signal);
-    return { ...(await decideFailover(side, other.side, mode, allow, pause)), side };
+    const request = { allow, pause: pauseOf(run.dependencies.clock, current.signal), onProgress: comparisonProgress(current.sink) };
+    return { ...(await decideFailover(side, other.side, mode, request)), side };
   };
   const planned = await withProgressMessage(options.sink, 'Checking both clusters', () => decide(first, options));
   const { plan } = planned;
@@ -125,6 +126,7 @@ async function failOver(run: Run, first: SideContext, peer: Peer, options: Failo
 const contextOf = ({ dependencies }: Run, options: FlowOptions, allow: readonly RiskName[]): FailoverContext => ({
   allow,
   wait: waitOf({ options, dependencies }),
+  pause: pauseOf(dependencies.clock, options.signal),
   now: () => dependencies.clock.now(),
   step: (title, work) => {
     if (options.signal.aborted) throw interruptedRunError(`before the step "${title}"`);
@@ -134,6 +136,7 @@ const contextOf = ({ dependencies }: Run, options: FlowOptions, allow: readonly 
 
 function stateAfterFailure(side: MirrorSide, { mode, standby }: FailoverReport): readonly string[] {
   if (mode !== 'planned' || side.record()?.role !== 'standby') return ['The failover is unfinished until the same command succeeds.'];
+  if (side.record()?.phase === null) return [`The failover was taken back: ${standby} is still the primary, and accepts writes.`];
   return [
     `Writes may be blocked on both clusters now. The same command finishes the failover; with --abort, ${standby} stays the primary.`,
   ];

@@ -19,7 +19,8 @@ import { orphanedServiceNotes } from '../plan/orphans.js';
 import { undeclaredTopicNotes } from '../plan/topics.js';
 import { upgradeNotes } from '../plan/upgrade.js';
 import { planUsers, componentUsersIn } from '../plan/users.js';
-import { MirrorProvisioner } from './mirror/provision.js';
+import type { PairReader } from './mirror/pair-reader.js';
+import { withMirror, type MirrorProvisioner } from './mirror/provision.js';
 import { probeClientListeners, protectClients } from './reconcile/client-listeners.js';
 import { protectWorkers } from './reconcile/connect-workers.js';
 import { addConnectors } from './reconcile/connectors.js';
@@ -57,12 +58,10 @@ export const provision = (options: ProvisionOptions): Promise<Outcome<DeployResu
       validate: (cluster) => requireSupportedFlags(cluster, options),
     },
     { ...options, caRotation: options.caRotation ?? 'renewed' },
-    (run) => {
-      const mirror = new MirrorProvisioner();
-      const dependencies = { ...run.dependencies, executors: { ...run.dependencies.executors, mirror: mirror.executor } };
-      const reconciler = { decide: deciderFor(options, mirror), finish: verifyDeployedTier('storage') };
-      return reconcile({ ...run, dependencies }, reconciler, options).finally(() => mirror.close());
-    },
+    (run) =>
+      withMirror(run, (current, mirror, pair) =>
+        reconcile(current, { decide: deciderFor(options, mirror, pair), finish: verifyDeployedTier('storage') }, options),
+      ),
   );
 
 /** @throws AppError USAGE for a flag that needs Kafka 4 */
@@ -87,13 +86,14 @@ const deciderFor =
   (
     { planOnly, removeUsers = [], removeConnectors = [], finalize }: ProvisionOptions,
     mirror: MirrorProvisioner,
+    pair: PairReader,
   ): Reconciler<DeployResult>['decide'] =>
   async (observed, run, probing) => {
     const decision = await (planOnly ? decidePlan : planKafkaWithPreflight)(observed, run, probing, [], {
       users: removeUsers,
       connectors: removeConnectors,
     });
-    const mirrored = await mirror.add(decision, observed, run);
+    const mirrored = await mirror.add(decision, observed, run, () => pair.read(observed, run));
     return finalize === true ? addFinalization(mirrored, observed, run) : mirrored;
   };
 

@@ -7,6 +7,7 @@ import { loadInventory } from '../inventory/load.js';
 import { changeHostAddress } from '../inventory/text/change-address.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import { rewriteFile } from '../terminal/replace-file.js';
+import { withMirror } from './mirror/provision.js';
 import { decideHostReplacement } from './replace/decision.js';
 import { decideQuorumRestore, needsQuorumRestore } from './replace/restore-quorum.js';
 import { verifyDeployedTier, type DeployResult } from './reconcile/provision-result.js';
@@ -38,21 +39,32 @@ export async function replace(options: ReplaceOptions): Promise<Outcome<DeployRe
       throw failure.withTodo(
         `Start the host, or a new one at the same address. For a different address, run "fams-ops replace ${host} --with ADDRESS".`,
       );
-    return runReplacement(run, host, options);
+    return withMirror(run, (current, mirror, pair) =>
+      runReplacement(current, host, options, async (observed, planning, probing) =>
+        mirror.addHostFiles(await decideHostReplacement(host)(observed, planning, probing), observed, planning, () =>
+          pair.read(observed, planning),
+        ),
+      ),
+    );
   });
 }
 
 /** If the metadata quorum is down, restores it first, because planning the new broker requires the replica assignments. */
-async function runReplacement(run: Run, host: HostName, options: ReplaceOptions): Promise<Outcome<DeployResult>> {
+async function runReplacement(
+  run: Run,
+  host: HostName,
+  options: ReplaceOptions,
+  replacement: Reconciler<DeployResult>['decide'],
+): Promise<Outcome<DeployResult>> {
   const finish = verifyDeployedTier('storage');
   if (needsQuorumRestore(host, await run.observe(run.options))) {
     const decide: Reconciler<DeployResult>['decide'] = (observation, { connections, options: { signal } }) =>
       decideQuorumRestore(host, observation, { ...connections.live, signal });
     if (options.planOnly) return reconcile(run, { decide, finish }, options);
     await reconcile(run, { decide, finish: () => successOutcome(run.cluster.name, {}) }, options);
-    return reconcile({ ...run, hasChanged: true }, { decide: decideHostReplacement(host), finish }, options);
+    return reconcile({ ...run, hasChanged: true }, { decide: replacement, finish }, options);
   }
-  return reconcile(run, { decide: decideHostReplacement(host), finish }, options);
+  return reconcile(run, { decide: replacement, finish }, options);
 }
 
 /** Writes the new address to the inventory and returns the host's name, which may have changed with it. */

@@ -12,7 +12,7 @@ import { evaluateChecks } from '../verify/judge.js';
 import type { ClusterReadCache } from '../verify/reads.js';
 import { verdictExitCode, verdictSummary, healthVerdictOf } from '../verify/verdict.js';
 import { isInMirror } from './mirror/peer.js';
-import { gatherMirrorStatus } from './mirror/status.js';
+import { compareMirroredTopics, gatherMirrorStatus } from './mirror/status.js';
 import { connectToCluster, type HostConnections } from './run/connections.js';
 import { withProgressMessage } from './run/phase.js';
 import { observeWithoutMetadata } from './run/observe.js';
@@ -23,6 +23,8 @@ import { requireHostsInInventory } from './run/scope.js';
 export interface VerifyOptions extends FlowOptions, CheckSelection {
   /** Topic for the console producer and consumer test; null uses the test topic `fams-ops-probe`. */
   readonly topic: string | null;
+  /** The mirrored topics to compare whole: names, or prefixes followed by `*`. */
+  readonly compare?: readonly string[];
 }
 
 export type VerifyResult = HealthVerdict & {
@@ -78,7 +80,12 @@ export function toVerifyOutcome(startTime: Date, { name }: Cluster, health: Clus
 
 /** Reads the cluster and runs the checks. Throws the abort reason if the signal fires. */
 export async function checkCluster(cluster: Cluster, connections: HostConnections, options: VerifyOptions): Promise<ClusterHealth> {
-  return checkClusterWithCache(await observeWithoutMetadata(createReadCache(cluster, connections, options), options), options);
+  const reads = await observeWithoutMetadata(createReadCache(cluster, connections, options), options);
+  if (options.compare !== undefined) {
+    const status = await compareMirroredTopics(reads, options, options.compare);
+    reads.supply(mirrorSource, () => Promise.resolve(status));
+  }
+  return checkClusterWithCache(reads, options);
 }
 
 /** Like `checkCluster`, but reuses the command's cached query results and fetches only what the checks still need. */

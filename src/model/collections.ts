@@ -14,3 +14,19 @@ export function mostFrequent<T>(values: readonly T[]): T | null {
   const count = (value: T): number => values.filter((other) => other === value).length;
   return values.toSorted((a, b) => count(b) - count(a))[0] ?? null;
 }
+
+/** Keeps the order. After a failure, no further item is started, and it rejects once the running ones have ended. */
+export async function mapInParallel<T, R>(items: readonly T[], width: number, work: (item: T) => Promise<R>): Promise<readonly R[]> {
+  const queue = [...items.entries()].reverse();
+  const results = new Array<R>(items.length);
+  const worker = async (): Promise<void> => {
+    try {
+      for (let next = queue.pop(); next !== undefined; next = queue.pop()) results[next[0]] = await work(next[1]);
+    } finally {
+      queue.length = 0;
+    }
+  };
+  for (const result of await Promise.allSettled(Array.from({ length: width }, worker)))
+    if (result.status === 'rejected') throw result.reason;
+  return results;
+}

@@ -118,6 +118,8 @@ export interface ConnectAdmin {
   config(name: string): Promise<ConnectorConfig | null>;
   /** Lets the plugin check the config. Many log in to their database for that. */
   validate(config: ConnectorConfig): Promise<ConfigValidation>;
+  /** Whether every worker that responds has this connector class. */
+  hasClass(connectorClass: string): Promise<boolean>;
   /** Creates the connector in the stopped state. */
   create(name: string, config: ConnectorConfig): Promise<void>;
   /** The tasks of a running connector restart soon after. Those of a paused one keep the old config until after it has resumed. */

@@ -102,6 +102,8 @@ export interface WriteBlockAdmin {
   aclsByBroker(): Promise<ReadonlyMap<number, readonly Acl[]>>;
   /** The leaders' log end offsets, which include records that are not replicated yet. Keyed by `partitionName`. */
   logEndOffsets(partitions: readonly PartitionId[]): Promise<ReadonlyMap<string, ReadResult<number>>>;
+  /** The size of the leaders' logs, which retention.bytes limits. Keyed by `partitionName`. */
+  logBytes(partitions: readonly PartitionId[]): Promise<ReadonlyMap<string, ReadResult<number>>>;
 }
 
 export interface FeatureAdmin {

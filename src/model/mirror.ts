@@ -2,6 +2,7 @@
 import type { Acl } from './acls.js';
 import type { HostName, Topic } from './cluster.js';
 import type { ConnectorConfig } from './connect-settings.js';
+import type { ConsumerGroupType } from './groups.js';
 import type { TopicPartitionOffset } from './observed.js';
 import type { TopicAlteration } from './topic-change.js';
 
@@ -19,11 +20,50 @@ export interface MirrorRecord {
   /** `inventory` is relative to the directory of this cluster's inventory. */
   readonly peer: { readonly name: string; readonly clusterId: string; readonly inventory: string };
   /** The mirrored topics. On the standby, a link says that the mirror's offsets are valid for these two topic ids. */
-  readonly topics: readonly { readonly name: string; readonly link: TopicLink | null }[];
+  readonly topics: readonly { readonly name: string; readonly link: MirrorLink | null }[];
   /** The DENY Write ACLs that fams-ops owns. Each is recorded before it is created, and until it is deleted. */
   readonly denied: readonly { readonly topic: string; readonly principals: readonly string[] }[];
   /** On a primary that took over with --source-lost: where the mirror had stopped. */
   readonly takeover: readonly TopicTakeover[];
+  /** Absent in a record of 0.6.0. The entries outlast a failover and the mirror, so that `provision` does not reset these configs. */
+  readonly copiedConfigs?: readonly CopiedConfig[];
+  /** The result of the planned failover that made this cluster the primary, for a run that repeats the command. */
+  readonly groups?: readonly TranslatedGroup[];
+  /** With role `none`: the last role. */
+  readonly endedAs?: 'primary' | 'standby';
+}
+
+export interface CopiedConfig {
+  readonly topic: string;
+  /** The topic's configs that came from the peer, and not from this cluster's inventory. */
+  readonly config: Topic['config'];
+  /** Whether the limits on a record's size and timestamp are raised for the mirror. Recorded before they are, and until they are reset. */
+  readonly hasHeadroom: boolean;
+}
+
+export interface TranslatedGroup {
+  readonly name: string;
+  /** The records that the group had not read on the old primary. */
+  readonly unread: number;
+  /** The records that it gets beyond those, at most. 0 if the translation is exact. */
+  readonly reread: number;
+  /** Unread records that the new primary lacks. */
+  readonly missing: number;
+}
+
+export interface MirrorLink extends TopicLink {
+  /** The log start offsets of a compacted topic when it was linked. Absent if the workers were those of 0.6.0, which note no incidents. */
+  readonly logStarts?: string;
+}
+
+/** The last comparison of a whole topic, in conf/mirror-comparisons.json on the standby. */
+export interface SavedComparison extends TopicLink {
+  /** Epoch ms. */
+  readonly at: number;
+  /** The keys of the doubts that it has settled. */
+  readonly settled: readonly string[];
+  /** As a clause; null if the topics were equal. */
+  readonly difference: string | null;
 }
 
 export interface TopicLink {
@@ -54,19 +94,31 @@ export type MirrorStep =
   | { readonly kind: 'record'; readonly record: MirrorRecord }
   | { readonly kind: 'acls'; readonly create: readonly Acl[]; readonly remove: readonly Acl[] }
   | { readonly kind: 'topics'; readonly create: readonly Topic[]; readonly alter: readonly TopicAlteration[] }
+  /** Resets the limits that were raised for the mirror. */
+  | { readonly kind: 'reset-headroom'; readonly topics: readonly string[] }
+  /** Stops the mirror and discards its checkpoints, which would move a group forward again. */
+  | { readonly kind: 'reset-checkpoints'; readonly brokers: number }
   /** Gives the workers their certificate, and a password for the peer. */
   | { readonly kind: 'credentials' }
   /** Sets the offsets from which the mirror copies these topics, and records their links. Leaves the connectors stopped. */
   | { readonly kind: 'link'; readonly topics: readonly TopicStart[]; readonly configs: readonly ConnectorConfig[] }
   | { readonly kind: 'run'; readonly configs: readonly ConnectorConfig[] }
   | { readonly kind: 'stop' }
-  | { readonly kind: 'commit'; readonly group: string; readonly offsets: readonly TopicPartitionOffset[] }
+  | {
+      readonly kind: 'commit';
+      readonly group: string;
+      readonly type?: ConsumerGroupType;
+      readonly offsets: readonly TopicPartitionOffset[];
+    }
   /** Removes the mirror's user, ACLs, credentials and internal topics. */
   | { readonly kind: 'clean' };
 
 export interface TopicStart {
   readonly name: string;
   readonly peerId: string;
-  /** The primary's offset by partition; null copies everything into an empty topic. */
-  readonly from: readonly number[] | null;
+  /** The primary's offset by partition. */
+  readonly from: readonly number[];
+  /** Whether the standby's topic must be empty. */
+  readonly isFresh: boolean;
+  readonly logStarts?: string;
 }

@@ -1,6 +1,7 @@
 // Compares declared and existing topics. Plans every change that Kafka supports, and reports the other differences as notes.
 import { isManagedByUser } from '../cluster/acls.js';
 import { KAFKA_COMPONENT } from '../cluster/brokers.js';
+import { withMirrorConfigs } from '../cluster/mirror.js';
 import { brokerRacksOf, canImproveRackSpread, keepsRackSpread } from '../cluster/racks.js';
 import { indexByName, activeTopics, afterReassignments } from '../cluster/topics.js';
 import { driftedTopicConfigKeys, hasExtraPartitions, isReassigning } from '../cluster/topic-drift.js';
@@ -52,7 +53,8 @@ export function planTopics(
     const current = existing.get(topic.name);
     if (deleting.has(topic.name)) return { actions: [], notes: [`Topic ${topic.name} is being deleted; provision again once it is gone.`] };
     if (current === undefined) return { actions: [createAction(host, topic)], notes: [] };
-    return diffTopic(host, postponed.has(topic.name) ? withoutHigherMinIsr(topic, current) : topic, current);
+    const wanted = withMirrorConfigs(topic, current.config, resolved);
+    return diffTopic(host, postponed.has(topic.name) ? withoutHigherMinIsr(wanted, current) : wanted, current);
   });
   return {
     actions: plans.flatMap(({ actions }) => actions),

@@ -9,6 +9,31 @@ const table = (rows: readonly (readonly string[])[]): readonly string[] => (rows
 const lastCopiedLines = ({ topics }: FailoverResult): readonly string[] =>
   table([['TOPIC', 'LAST COPIED RECORD'], ...topics.map(({ name, lastCopied }) => [name, lastCopied ?? 'none'])]);
 
+const differenceLines = ({ differences }: FailoverResult): readonly string[] =>
+  differences.map(({ topic, description }) => `Topic ${topic}: ${description}.`);
+
+function takeoverLines(result: FailoverResult): readonly string[] {
+  const rows = result.resumes.map(({ name, lag, from, withoutOffsets, isCheckpointed }) => [
+    escapeInvisibleChars(name),
+    from ?? 'the end',
+    String(lag),
+    [
+      ...(isCheckpointed ? [] : ['as of the last provision or failover']),
+      ...(withoutOffsets > 0 ? [`none for ${pluralize(withoutOffsets, 'partition')}`] : []),
+    ].join(', ') || 'translated by the mirror',
+  ]);
+  return [
+    ...lastCopiedLines(result),
+    ...differenceLines(result),
+    ...table([['GROUP', 'CONTINUES AT', 'LAG', 'OFFSETS'], ...rows]),
+    'A group without offsets starts where its auto.offset.reset or share.auto.offset.reset says. A recent reset to an earlier offset is lost.',
+  ];
+}
+
+/** A killed worker leaves an aborted transaction, and copies its records again. */
+const READ_COMMITTED =
+  'Consumers need isolation.level=read_committed, and share groups share.isolation.level=read_committed, or they may get copied records twice.';
+
 function keptGroupLines({ keptGroups, primary, standby }: FailoverResult): readonly string[] {
   if (keptGroups === null || keptGroups.length === 0) return [];
   return [
@@ -22,7 +47,7 @@ function planLines(result: FailoverResult): readonly string[] {
   if (mode === 'abort') return [`Abort the failover: allow writes on ${primary} again, and mirror it to ${standby}.`];
   const head = `Make ${primary} the primary of ${formatList(topics.map(({ name }) => name))}, with epoch ${epoch}:`;
   if (mode === 'source-lost')
-    return [head, `  1. Stop the mirror from ${standby} for good.`, `  2. Allow writes on ${primary}.`, ...lastCopiedLines(result)];
+    return [head, `  1. Stop the mirror from ${standby} for good.`, `  2. Allow writes on ${primary}.`, ...takeoverLines(result)];
   if (lag === null) return [head, `  Only the write block on ${primary} is left to remove.`];
   return [
     head,
@@ -33,6 +58,7 @@ function planLines(result: FailoverResult): readonly string[] {
     `  5. Allow writes on ${primary}.`,
     ...table([['GROUP', 'LAG'], ...groups.map(({ name, unread }) => [escapeInvisibleChars(name), String(unread)])]),
     ...keptGroupLines(result),
+    ...differenceLines(result),
   ];
 }
 
@@ -44,10 +70,14 @@ function doneLines(result: FailoverResult): readonly string[] {
   if (mode === 'source-lost')
     return [
       head,
-      ...(result.topics.some(({ lastCopied }) => lastCopied !== null) || !isUnchanged ? lastCopiedLines(result) : []),
+      ...(!isUnchanged
+        ? takeoverLines(result)
+        : result.topics.some(({ lastCopied }) => lastCopied !== null)
+          ? lastCopiedLines(result)
+          : []),
+      READ_COMMITTED,
       `If ${standby} returns, run "fams-ops provision" at once to block its writes.`,
     ];
-  if (isUnchanged) return [head];
   const rows = groups.map(({ name, unread, reread, missing }) => [
     escapeInvisibleChars(name),
     String(unread),
@@ -56,11 +86,15 @@ function doneLines(result: FailoverResult): readonly string[] {
       ...(missing > 0 ? [`misses ${pluralize(missing, 'record')}`] : []),
     ].join(', ') || 'exact',
   ]);
+  const groupLines = table([['GROUP', 'UNREAD', 'OFFSETS'], ...rows]);
+  if (isUnchanged) return [head, ...(rows.length === 0 ? [] : ['The last failover moved these groups:', ...groupLines])];
   return [
-    ...table([['GROUP', 'UNREAD', 'OFFSETS'], ...rows]),
+    ...groupLines,
     ...keptGroupLines(result),
+    ...differenceLines(result),
     `${head} ${standby} is its standby.${blockedMs === null ? '' : ` This run blocked writes for ${(blockedMs / 1000).toFixed(1)} s.`}`,
     `Start the producers and consumers with their client configs for ${primary}.`,
+    READ_COMMITTED,
   ];
 }
 

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { AppError } from '../../src/errors/app-error.js';
 import { IS_FULL_RUN } from '../support/full-run.js';
 import type { SimulatedCluster } from './cluster.js';
+import { Log } from './log.js';
 import { GROUPS, mirroredWorld, succeed, World, type Fault } from './world.js';
 
 const SEED = Number(process.env['MIRROR_MODEL_SEED'] ?? 1);
@@ -22,8 +23,8 @@ const heal = (world: World): void => void (world.east.isUp = world.west.isUp = t
 /** Follows the manual for the topics in which the old primary has records of its own. */
 async function rejoin(world: World, primary: SimulatedCluster): Promise<void> {
   await succeed(world.provision(primary));
-  const { pair } = await succeed(world.plan(primary));
-  for (const { name } of pair?.topics.held ?? []) world.peerOf(primary).deleteTopic(name);
+  const advice = (await succeed(world.verify(primary))).map(({ fix }) => fix).join();
+  for (const [, topic = ''] of advice.matchAll(/backup DIR --topics (\S+)/g)) world.peerOf(primary).deleteTopic(topic);
   await succeed(world.provision(primary));
 }
 
@@ -62,7 +63,7 @@ describe('--source-lost', () => {
       world.east.isUp = false;
       const wasHit = (await world.failover(world.west, 'source-lost', fault)) instanceof Error;
       await succeed(world.failover(world.west, 'source-lost'));
-      expect([world.isWritable(world.west), world.west.connectors.size]).toEqual([true, 0]);
+      expect([world.isWritable(world.west), world.west.workers.connectors.size]).toEqual([true, 0]);
       heal(world);
       await rejoin(world, world.west);
       world.assertNothingLost(world.west);
@@ -100,7 +101,7 @@ describe('--source-lost', () => {
   });
 });
 
-const fault = fc.option(fc.record({ kind: fc.constantFrom('kill', 'kill', 'own-down', 'peer-down'), after: fc.nat(220) }), { freq: 4 });
+const fault = fc.option(fc.record({ kind: fc.constantFrom('kill', 'kill', 'own-down', 'peer-down'), after: fc.nat(400) }), { freq: 4 });
 const side = fc.constantFrom('east', 'west');
 
 const stepOf = (modes: readonly ('planned' | 'abort' | 'source-lost' | 'provision')[]) =>
@@ -150,7 +151,7 @@ describe('random histories', () => {
 
 function grow(primary: SimulatedCluster | undefined, topic: string): void {
   if (primary?.stored?.phase !== null) return;
-  if (primary.topics.has(topic)) primary.topics.get(topic)?.logs.push([]);
+  if (primary.topics.has(topic)) primary.topics.get(topic)?.logs.push(new Log());
   else primary.createTopic(topic, 1);
 }
 

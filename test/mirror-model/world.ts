@@ -1,14 +1,14 @@
-// Two simulated clusters with producers and consumers, the real planner and failover, and the invariants.
+// Two simulated clusters with producers and consumers, the real provision, verify and failover, and the invariants.
 import assert from 'node:assert/strict';
-import { decideFailover, type FailoverMode, type FailoverReport } from '../../src/connect/mirror/decide.js';
-import { observePair, planMirror, type MirrorPlan } from '../../src/connect/mirror/plan.js';
-import type { MirrorSide, Wait } from '../../src/connect/mirror/side.js';
-import { readMirrorStatus, type MirrorStatus } from '../../src/connect/mirror/status.js';
-import { applyMirrorStep } from '../../src/connect/mirror/steps.js';
+import type { FailoverMode, FailoverReport } from '../../src/connect/mirror/decision.js';
+import type { Pause, Wait } from '../../src/connect/mirror/side.js';
 import { AppError } from '../../src/errors/app-error.js';
-import { throwIfRefused } from '../../src/errors/refusal.js';
+import type { ReconcileDecision } from '../../src/flows/reconcile/reconcile.js';
 import { partitionName, type PartitionId } from '../../src/model/plan/replicas.js';
-import { APPLICATION, marker, SimulatedCluster, type Entry } from './cluster.js';
+import type { RiskName } from '../../src/model/plan/risk.js';
+import { APPLICATION, SimulatedCluster } from './cluster.js';
+import * as flows from './flows.js';
+import { marker, type Entry, type Log } from './log.js';
 
 /** `after` counts the moments before and after each request. */
 export interface Fault {
@@ -16,17 +16,24 @@ export interface Fault {
   readonly after: number;
 }
 
-class Killed extends Error {}
-
+const MOMENT_MS = 50;
 const MAX_POLLS = 60;
 export const GROUPS = ['fast', 'slow'];
 
 export class World {
-  readonly east = new SimulatedCluster('east');
-  readonly west = new SimulatedCluster('west');
+  /** In ms. */
+  time = 1_000_000;
+  readonly east = new SimulatedCluster('east', () => this.time);
+  readonly west = new SimulatedCluster('west', () => this.time);
   /** Whether a user has run --source-lost, which gives up exactly-once and the single writable side. */
   hasDeclaredLoss = false;
   isProducing = true;
+  /** The only cluster that producers try; null for both. */
+  producesOn: SimulatedCluster | null = null;
+  /** With large records, `verify` and `failover` cannot read whole topics. */
+  recordBytes = 10;
+  /** The topics in which somebody has deleted or truncated records, which is a fair reason for doubt. */
+  readonly damagedTopics = new Set<string>();
   /** The moments in the last command. */
   ticks = 0;
   private seed: number;
@@ -34,7 +41,7 @@ export class World {
   /** Every record that a cluster has accepted, by partition name. It counts as acknowledged once it is committed. */
   private readonly produced = new Map<string, Entry[]>();
   private readonly consumed = new Map<string, number[]>();
-  private transactions: { readonly log: Entry[]; readonly entry: Entry }[] = [];
+  private transactions: { readonly log: Log; readonly entry: Entry }[] = [];
   /** Writes that were authorized and are not appended yet. */
   private inFlight: (() => void)[] = [];
   private violation: string | null = null;
@@ -43,6 +50,7 @@ export class World {
     this.seed = seed;
     this.west.mirror = { from: 'east.yaml', topics: ['orders*'] };
     this.east.createTopic('orders', 2);
+    [this.east.peer, this.west.peer] = [this.west, this.east];
   }
 
   readonly pick = (below: number): number => {
@@ -61,28 +69,40 @@ export class World {
   /** Producers try both clusters all the time. */
   advance(moments = 1): void {
     for (let i = 0; i < moments; i++) {
+      this.time += MOMENT_MS;
       for (const append of this.inFlight.splice(0)) append();
       this.transactions = this.transactions.filter(({ log, entry }) => {
         if (this.pick(6) > 0) return true;
         entry.state = this.pick(3) === 0 ? 'gone' : 'committed';
-        log.push(marker());
+        log.push(marker(this.time));
         return false;
       });
       for (const cluster of [this.east, this.west]) {
         const partitions = cluster.partitions();
         const one = partitions[this.pick(partitions.length)];
-        if (this.isProducing && cluster.isUp && one !== undefined && this.pick(5) === 0 && this.isWritable(cluster, one.topic))
+        const isTried = this.isProducing && (this.producesOn ?? cluster) === cluster;
+        if (isTried && cluster.isUp && one !== undefined && this.pick(5) === 0 && this.isWritable(cluster, one.topic))
           this.produce(cluster, one);
-        if (this.pick(3) === 0) cluster.runMirror(this.peerOf(cluster), this.pick);
+        if (this.pick(3) === 0) cluster.workers.run(this.peerOf(cluster), this.pick);
       }
       const split = this.east.partitions().find(({ topic }) => this.isWritable(this.east, topic) && this.isWritable(this.west, topic));
       if (split !== undefined && !this.hasDeclaredLoss) this.violation ??= `both clusters accept writes to ${split.topic}`;
     }
   }
 
+  /** A committed record with a timestamp that is slightly out of order. */
+  newRecord(cluster: SimulatedCluster, { topic }: PartitionId): Entry {
+    const keyed = cluster.effectiveConfigOf(topic)['cleanup.policy'] === 'compact' && {
+      key: this.pick(60),
+      isTombstone: this.pick(4) === 0,
+    };
+    const time = this.time - MOMENT_MS * this.pick(10);
+    return { id: (this.nextId += 1), value: this.pick(3), time, bytes: this.recordBytes, state: 'committed', ...keyed };
+  }
+
   private produce(cluster: SimulatedCluster, partition: PartitionId): void {
-    const [log, id] = [cluster.log(partition), (this.nextId += 1)];
-    const entry: Entry = { id, digest: this.pick(3), time: id + this.pick(20), state: this.pick(3) === 0 ? 'open' : 'committed' };
+    const log = cluster.log(partition);
+    const entry: Entry = { ...this.newRecord(cluster, partition), ...(this.pick(3) === 0 && { state: 'open' }) };
     this.inFlight.push(() => {
       log.push(entry);
       this.produced.set(partitionName(partition), [...(this.produced.get(partitionName(partition)) ?? []), entry]);
@@ -114,8 +134,8 @@ export class World {
     throw new AppError('GATE_TIMEOUT', `Timed out waiting for ${waitsFor}`, { todo: [] });
   };
 
-  private readonly pause = (): Promise<void> => {
-    this.advance(20);
+  private readonly pause: Pause = (seconds = 1) => {
+    this.advance(Math.ceil(20 * seconds));
     return Promise.resolve();
   };
 
@@ -123,19 +143,23 @@ export class World {
   private async command<T>(
     cluster: SimulatedCluster,
     fault: Fault | null,
-    work: (sides: () => readonly [MirrorSide, MirrorSide | string]) => Promise<T>,
+    allow: readonly RiskName[],
+    work: (command: flows.Command) => Promise<T>,
   ): Promise<T | Error> {
     const peer = this.peerOf(cluster);
     const run = { ticks: 0, isOver: false };
     const tick = (): void => {
       run.isOver ||= fault?.kind === 'kill' && run.ticks >= fault.after;
-      if (run.isOver) throw new Killed();
+      if (run.isOver) throw new AppError('INTERRUPTED', 'killed', { todo: [] });
       if (run.ticks === fault?.after) (fault.kind === 'own-down' ? cluster : peer).isUp = false;
       this.ticks = run.ticks += 1;
       this.advance();
     };
-    const result = await work(() => [cluster.side(tick), peer.isUp ? peer.side(tick) : 'it is down']).catch((error: unknown) => {
-      if (error instanceof AppError || error instanceof Killed) return error;
+    const sides: flows.Command['sides'] = () => [cluster.side(tick), peer.isUp && peer.hasSsh ? peer.side(tick) : 'it is down'];
+    // A wait that retries a killed command's requests ends at once.
+    const pause: Pause = (seconds) => this.pause(seconds).then(() => void (this.time += run.isOver ? 600_000 : 0));
+    const result = await work({ cluster, sides, allow, pause, wait: this.wait }).catch((error: unknown) => {
+      if (error instanceof AppError && error.code !== 'BUG') return error;
       throw error;
     });
     run.isOver = true;
@@ -143,46 +167,47 @@ export class World {
     return result;
   }
 
-  plan(cluster: SimulatedCluster): Promise<MirrorPlan | Error> {
-    return this.command(cluster, null, async (sides) => planMirror(await observePair(...sides())));
+  plan(cluster: SimulatedCluster): Promise<ReconcileDecision | Error> {
+    return this.command(cluster, null, [], flows.plan);
   }
 
-  status(cluster: SimulatedCluster): Promise<MirrorStatus | Error> {
-    return this.command(cluster, null, (sides) => readMirrorStatus(...sides(), 0, this.pause));
+  verify(cluster: SimulatedCluster, comparesWhole = false): Promise<readonly flows.Report[] | Error> {
+    return this.command(cluster, null, [], (command) => flows.verify(command, comparesWhole));
   }
 
-  /** As in the flow, the second stage is planned after the first. @returns the number of steps */
-  provision(cluster: SimulatedCluster, fault: Fault | null = null): Promise<number | Error> {
-    return this.command(cluster, fault, async (sides) => {
-      let count = 0;
-      for (const isLast of [false, true]) {
-        const [own, peer] = sides();
-        const { block, rest, refusals } = await planMirror(await observePair(own, peer));
-        throwIfRefused(refusals);
-        for (const { step, side } of [...block, ...(isLast ? rest : [])]) {
-          await applyMirrorStep(step, side, side !== own ? own : typeof peer === 'string' ? null : peer, this.wait);
-          count += 1;
-        }
-      }
-      return count;
-    });
+  /** @returns the number of changes */
+  provision(cluster: SimulatedCluster, fault: Fault | null = null, allow: readonly RiskName[] = []): Promise<number | Error> {
+    this.hasDeclaredLoss ||= allow.includes('unblock-writes');
+    return this.command(cluster, fault, allow, flows.provision);
   }
 
-  failover(cluster: SimulatedCluster, mode: FailoverMode = 'planned', fault: Fault | null = null): Promise<FailoverReport | Error> {
-    return this.command(cluster, fault, async (sides) => {
-      const { plan, run } = await decideFailover(...sides(), mode, [], this.pause);
-      this.hasDeclaredLoss ||= mode === 'source-lost' && run !== null;
-      return run === null ? plan : run({ allow: [], wait: this.wait, now: () => 0, step: (_title, work) => work() });
-    });
+  failover(
+    cluster: SimulatedCluster,
+    mode: FailoverMode = 'planned',
+    fault: Fault | null = null,
+    allow: readonly RiskName[] = [],
+  ): Promise<FailoverReport | Error> {
+    return this.command(cluster, fault, allow, (command) =>
+      flows.failover(command, mode, () => void (this.hasDeclaredLoss ||= mode === 'source-lost')),
+    );
+  }
+
+  /** Stops the producers, and lets the mirror copy what it can. */
+  drain(): void {
+    this.isProducing = false;
+    const state = (): string =>
+      JSON.stringify([this.east, this.west].map(({ workers }) => [...workers.offsets.values()].map(({ offset }) => offset)));
+    for (let [before, i] = ['', 0]; i < 200 && (before !== state() || this.transactions.length > 0); i++) {
+      before = state();
+      this.advance(60);
+    }
   }
 
   /** Stops the producers, lets the mirror and the groups catch up, and checks what was acknowledged against both logs and the groups. */
   assertNothingLost(primary: SimulatedCluster): void {
     const standby = this.peerOf(primary);
-    this.isProducing = false;
     const ids = (cluster: SimulatedCluster, one: PartitionId): readonly number[] => cluster.readable(one).map(({ id }) => id);
-    const isBehind = (): boolean => primary.partitions().some((one) => ids(standby, one).length < ids(primary, one).length);
-    for (let i = 0; i < 200 && (i < 3 || this.transactions.length > 0 || isBehind()); i++) this.advance(10);
+    this.drain();
     for (const group of GROUPS) this.consume(group, Infinity);
     for (const one of primary.partitions()) {
       const [name, log] = [partitionName(one), ids(primary, one)];

@@ -121,6 +121,7 @@ export class ConnectModel {
   }
 
   readonly admin: ConnectAdmin = {
+    hasClass: () => Promise.resolve(true),
     connectors: () =>
       Promise.resolve(
         [...this.connectors].map(([name, { config, state, taskConfig }]) => {

@@ -2,7 +2,17 @@
 
 export const CONNECT_REMEDIES = {
   mirror: [
-    'If you no longer need that copy, run "fams-ops topics delete … -i …".',
+    'If you no longer need that copy, run ….',
+    'Save them with "fams-ops backup DIR --topics … -i …", and restore them on the primary. Only then run ….',
+    'Let the group catch up on the primary.',
+    'MirrorMaker 2 does not copy the offsets of a … group. "fams-ops provision" sets them if they are missing or outdated.',
+    'Start it on the primary, or run "fams-ops groups delete … -i …".',
+    'Change that config on the primary if need be, and run "fams-ops provision".',
+    `Raise the topic's retention above the longest outage of the mirror. This warning ends after a day, or after "fams-ops verify --compare …".`,
+    'Let its producer commit, or stop it. The kafka.transactions check of the primary has the details.',
+    'Run "fams-ops provision -i …".',
+    'To keep the same records on both clusters, remove those keys and run "fams-ops provision".',
+    'Compare them whole with "fams-ops verify --compare …".',
     'Review the changes with "fams-ops plan", then run "fams-ops provision".',
     'Run "fams-ops provision", which blocks writes on the one with the lower epoch.',
     '…, or add --abort to keep the old primary.',
@@ -20,12 +30,13 @@ export const CONNECT_REMEDIES = {
     'Run "fams-ops verify" with both inventories, and fix the other problems first.',
     'Bring it back. If it is gone for good, see "Standby cluster and failover" in the manual.',
     'See the mirror.roles check.',
+    'See the mirror.lag check.',
     `Check "fams-ops connectors -i …" and "fams-ops logs connect -i …". The standby's workers must reach the primary's brokers.`,
     `Check "fams-ops connectors" with the standby's inventory, and that the group has no members there.`,
     'To manage it, add it to connect.connectors.',
     'See the connect.workers check, and "fams-ops logs …".',
     'The group belongs to a connector: see "fams-ops connectors".',
   ],
-  inventory: ["Raise the topic's retention. …", "Raise the topic's retention above the longest outage of the mirror."],
+  inventory: ["Raise the topic's retention. …"],
   environment: ["Check that the cluster's user can read conf/connect-secrets on …."],
 } as const;

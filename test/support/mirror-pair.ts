@@ -19,12 +19,15 @@ export async function installLibrdkafka(bed: Bed): Promise<void> {
   await symlink(join(libraries, library), join(bed.home, 'librdkafka.so.1'));
 }
 
-/** kcat with -c commits records that it has fetched but not printed. Arguments: config file, group, topic, count (0 reads to the end). */
-const CONSUME = `
+const CONFIG = `
 import sys
+config = dict(line.strip().split('=', 1) for line in open(sys.argv.pop(1)) if '=' in line and not line.startswith('#'))
+`;
+
+/** kcat with -c commits records that it has fetched but not printed. Arguments: group, topic, count (0 reads to the end). */
+const CONSUME = `
 from confluent_kafka import Consumer, KafkaError
-file, group, topic, count = sys.argv[1:]
-config = dict(line.strip().split('=', 1) for line in open(file) if '=' in line and not line.startswith('#'))
+group, topic, count = sys.argv[1:]
 consumer = Consumer({**config, 'group.id': group, 'auto.offset.reset': 'earliest', 'enable.auto.commit': False, 'enable.partition.eof': True})
 consumer.subscribe([topic])
 read, ended = 0, set()
@@ -81,13 +84,33 @@ export class Site {
 
   /** Reads as a member of the group, and commits exactly what it returns. */
   async consume(group: string, topic: string, count: number): Promise<readonly string[]> {
+    return (await this.python(CONSUME, group, topic, String(count))).split('\n').filter((line) => line !== '');
+  }
+
+  /** Runs one of Kafka's own tools on the host, as the cluster's administrator. @param name as in kafka-NAME.sh, or a class */
+  async tool(name: string, args: readonly string[], input = ''): Promise<string> {
+    const script = `. ~/.fams-ops/$1/conf/tools.env; cd ~/kafka_2.13-4.*/ && conf=~/.fams-ops/$1/conf/tools.properties server=$2 tool=$3 && shift 3 &&
+      exec bin/kafka-$tool --bootstrap-server $server --command-config $conf "$@"`;
+    const tool = name.includes('.') ? `run-class.sh ${name}` : `${name}.sh`;
+    const argv = ['bash', '-c', script, 'bash', this.name, `${this.bed.address(this.host)}:9094`, tool, ...args];
+    const { code, stdout, stderr } = await this.bed.user(this.host, argv, { input, timeoutMs: 180_000 });
+    if (code !== 0) throw new Error(`kafka-${tool} on ${this.name}: exit ${code}: ${stderr}${stdout}`);
+    return stdout;
+  }
+
+  /** Runs a script with confluent-kafka, in which `config` has the client config. @returns its output */
+  async python(script: string, ...args: readonly string[]): Promise<string> {
     const options = { timeoutMs: 120_000, env: { PYTHONPATH: join(this.bed.home, 'python') } };
-    const { code, stdout, stderr } = await this.bed.operator(
-      ['python3', '-c', CONSUME, this.clientConfig, group, topic, String(count)],
-      options,
-    );
-    if (code !== 0) throw new Error(`group ${group} on ${this.name}: exit ${code}: ${stderr}`);
-    return stdout.split('\n').filter((line) => line !== '');
+    const { code, stdout, stderr } = await this.bed.operator(['python3', '-c', CONFIG + script, this.clientConfig, ...args], options);
+    if (code !== 0) throw new Error(`python on ${this.name}: exit ${code}: ${stderr}`);
+    return stdout;
+  }
+
+  /** The findings of the mirror checks that are not ok, one per line. */
+  async problems(...flags: readonly string[]): Promise<string> {
+    const { checks } = (await this.fams.run('verify', '--only', 'mirror', ...flags)).result;
+    const found = checks.filter(({ status }) => status !== 'ok' && status !== 'skip');
+    return found.map(({ id, status, target, message }) => `${id} ${status} ${target}: ${message}`).join('\n');
   }
 
   /** The committed records without their offsets, in order within each partition. */

@@ -116,6 +116,14 @@ function senderFor(workers: readonly Sender[], signal: AbortSignal): (request: R
   };
 }
 
+async function allWorkersHave(connectorClass: string, workers: readonly Sender[]): Promise<boolean> {
+  const path = `/connector-plugins/${encodeURIComponent(connectorClass)}/config`;
+  const results = await Promise.allSettled(workers.map(async (one) => (await requireHealthy(one)).send({ method: 'GET', path }, READ_MS)));
+  const responses = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+  if (responses.length === 0) throw requestError('No Connect worker responds');
+  return responses.every(({ status }) => status === 200);
+}
+
 type Send = ReturnType<typeof senderFor>;
 
 const changerFor =
@@ -192,6 +200,7 @@ export function connectRestApi(
       if (response.status === 400) return { errors: [{ key: null, message: errorMessageIn(response.text) }], knownKeys: [] };
       return parsed(validationSchema, response, `validate the config of connector ${config['name'] ?? ''}`);
     },
+    hasClass: (connectorClass) => allWorkersHave(connectorClass, workers),
     create: (name, config) =>
       change(`create connector ${name}`, { method: 'POST', path: '/connectors', body: { name, config, initial_state: 'STOPPED' } }),
     async update(name, config) {

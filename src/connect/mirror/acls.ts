@@ -37,7 +37,7 @@ export const standingAcls = (topics: readonly string[]): readonly Acl[] => [
 export const copyingAcls = (topics: readonly string[]): readonly Acl[] =>
   topics.length === 0
     ? []
-    : [...allow(MIRROR_WRITER, ['Read', 'Write'], 'Topic', topics), ...allow(MIRROR_WRITER, ['Read'], 'Group', ['*'])];
+    : [...allow(MIRROR_WRITER, ['Read', 'Write', 'DescribeConfigs'], 'Topic', topics), ...allow(MIRROR_WRITER, ['Read'], 'Group', ['*'])];
 
 const aclKey = (acl: Acl): string =>
   JSON.stringify([acl.principal, acl.host, acl.permission, acl.operation, acl.resourceType, acl.resourceName, acl.patternType]);

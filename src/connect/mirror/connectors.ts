@@ -1,13 +1,13 @@
-// The configs of the two MirrorMaker 2 connectors, which run on the standby's workers, and the offsets of the one that copies records.
-import { z } from 'zod';
+// The configs of the two MirrorMaker 2 connectors, which run on the standby's workers.
 import { MIN_ISR_KEY, defaultMinIsr } from '../../cluster/min-insync-replicas.js';
 import { defaultReplicationFactor } from '../../cluster/internal-topics.js';
 import { MIRROR_NAME } from '../../cluster/mirror.js';
+import { isCompacted } from '../../cluster/topics.js';
 import type { Topic } from '../../model/cluster.js';
-import type { ConnectorConfig, ConnectorOffset } from '../../model/connect.js';
-import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
+import type { ConnectorConfig } from '../../model/connect.js';
 import {
   CHECKPOINTS_CONNECTOR,
+  MIRROR_CONNECTOR_CLASS,
   MIRROR_PASSWORD_FILE,
   MIRROR_TOPICS,
   RECORDS_CONNECTOR,
@@ -15,7 +15,7 @@ import {
   TARGET_ALIAS,
   THROWAWAY_GROUPS,
 } from './names.js';
-import type { MirrorSide, MirrorTopic, Offsets, SideState } from './side.js';
+import type { Listener, MirrorTopic, SideState } from './side.js';
 
 const MIB = 1 << 20;
 const MAX_INT = 2 ** 31 - 1;
@@ -56,25 +56,46 @@ export function mirrorConfigs(primary: SideState, standby: SideState, topics: re
   const checkpoints = {
     name: CHECKPOINTS_CONNECTOR,
     'connector.class': `${PACKAGE}.mirror.MirrorCheckpointConnector`,
-    'groups.exclude': THROWAWAY_GROUPS,
+    // A sink of the standby has its own position, also if the primary has one with the same name.
+    'groups.exclude': [THROWAWAY_GROUPS, ...standby.sinkGroups.map(literalPattern)].join(','),
     'refresh.groups.interval.seconds': '15',
     'emit.checkpoints.interval.seconds': '5',
     'sync.group.offsets.enabled': 'true',
     'sync.group.offsets.interval.seconds': '5',
   };
   return [
-    { ...recordsConfig(topics, standby.workers), ...common },
+    { ...recordsConfig(topics, standby), ...common },
     { ...checkpoints, ...common },
   ];
 }
 
-function recordsConfig(topics: readonly MirrorTopic[], workers: number): ConnectorConfig {
-  const limits = topics.map(({ effective }) => Number(effective['max.message.bytes'] ?? MIB));
-  // A broker limits the compressed size of a batch, but the producer limits the size of a record before compression.
-  const requestBytes = Math.min(MAX_INT, Math.max(16 * MIB, 2 * Math.max(...limits)));
+/** The topics that a connector of the mirror is configured for. */
+export const topicsIn = (config: ConnectorConfig | undefined): readonly string[] =>
+  config?.['topics']?.replaceAll('[.]', '.').split(',') ?? [];
+
+/** The primary's client listener, as a connector of the mirror is configured for it. */
+export const primaryListenerIn = (config: ConnectorConfig): Listener => ({
+  bootstrapServers: config['source.cluster.bootstrap.servers'] ?? '',
+  ca: config['source.cluster.ssl.truststore.certificates'] ?? '',
+});
+
+/** A Java regular expression without a comma, which separates the patterns. */
+const literalPattern = (text: string): string => text.replaceAll(/[^\w-]/gu, (char) => `\\x{${(char.codePointAt(0) ?? 0).toString(16)}}`);
+
+const maxMessageBytesOf = ({ effective }: MirrorTopic): number => Number(effective['max.message.bytes'] ?? MIB);
+
+/** The largest record that the mirror copies, before compression. The primary limits only the size of a compressed batch. */
+export const maxRecordBytesOf = (topic: MirrorTopic): number => Math.min(MAX_INT, Math.max(32 * MIB, 2 * maxMessageBytesOf(topic)));
+
+const topicEntry = ({ name, partitions, effective }: MirrorTopic): string =>
+  `${name}:${partitions}:${isCompacted(effective) ? (effective['delete.retention.ms'] ?? 0) : -1}`;
+
+function recordsConfig(topics: readonly MirrorTopic[], { workers, hasMirrorConnector }: SideState): ConnectorConfig {
+  const limits = topics.map(maxMessageBytesOf);
+  const requestBytes = Math.max(...topics.map(maxRecordBytesOf));
   return {
     name: RECORDS_CONNECTOR,
-    'connector.class': `${PACKAGE}.mirror.MirrorSourceConnector`,
+    'connector.class': hasMirrorConnector ? MIRROR_CONNECTOR_CLASS : `${PACKAGE}.mirror.MirrorSourceConnector`,
     'tasks.max': String(workers),
     'exactly.once.support': 'required',
     'source.consumer.isolation.level': 'read_committed',
@@ -86,13 +107,16 @@ function recordsConfig(topics: readonly MirrorTopic[], workers: number): Connect
     'producer.override.batch.size': String(Math.min(MIB / 4, Math.floor(Math.min(...limits) / 2))),
     'producer.override.linger.ms': '20',
     'producer.override.max.request.size': String(requestBytes),
-    'producer.override.buffer.memory': String(Math.max(32 * MIB, requestBytes + MIB)),
+    'producer.override.buffer.memory': String(requestBytes + MIB),
+    // By default, a write to a partition that has just gone blocks the task for ever.
+    'producer.override.max.block.ms': '45000',
+    'producer.override.delivery.timeout.ms': '45000',
     'heartbeats.replication.enabled': 'false',
     'sync.topic.configs.enabled': 'false',
     'sync.topic.acls.enabled': 'false',
-    // A new partition would stall its task until the standby has it. The next key restarts the connector once it does.
     'refresh.topics.enabled': 'false',
-    'fams-ops.partitions': String(topics.reduce((sum, { partitions }) => sum + partitions, 0)),
+    // A new partition restarts the tasks only once `provision` has added it to the standby and to this list.
+    'fams-ops.topics': topics.map(topicEntry).toSorted().join(','),
   };
 }
 
@@ -107,20 +131,3 @@ export function mirrorInternalTopics(brokers: number): readonly Topic[] {
   const config = { ...layout.config, 'cleanup.policy': 'compact', 'segment.bytes': String(4 * MIB) };
   return MIRROR_TOPICS.map((name) => ({ ...layout, name, partitions: 1, config }));
 }
-
-const offsetSchema = z.object({
-  partition: z.object({ cluster: z.literal(SOURCE_ALIAS), topic: z.string(), partition: z.int() }),
-  offset: z.object({ offset: z.int() }),
-});
-
-/** The primary's next offset to copy, for each partition of which a record has been copied. It is committed together with the records. */
-export async function copiedOffsets(standby: MirrorSide): Promise<Offsets> {
-  const stored = (await standby.connect.offsets(RECORDS_CONNECTOR)).flatMap((one) => offsetSchema.safeParse(one).data ?? []);
-  return new Map(stored.map(({ partition, offset }) => [partitionName(partition), offset.offset + 1]));
-}
-
-/** MirrorMaker 2 stores the last offset that it has copied, and starts at the first record if it has none. */
-export const connectorOffsetFor = ({ topic, partition }: PartitionId, next: number): ConnectorOffset => ({
-  partition: { cluster: SOURCE_ALIAS, partition, topic },
-  offset: next === 0 ? null : { offset: next - 1 },
-});

@@ -11,46 +11,41 @@ import { AppError } from '../../errors/app-error.js';
 import { formatList, pluralize } from '../../errors/format.js';
 import { throwIfRefused } from '../../errors/refusal.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
-import type { MirrorRecord, TopicTakeover } from '../../model/mirror.js';
+import type { TranslatedGroup } from '../../model/mirror.js';
 import { partitionName } from '../../model/plan/replicas.js';
-import type { RiskName } from '../../model/plan/risk.js';
-import { copiedOffsets, mirrorConfigs } from './connectors.js';
-import { RECORDS_CONNECTOR } from './names.js';
+import { logStartsOf } from './compare/doubts.js';
+import { alterationOf, configToCopy, currentCopiedConfig, headroomAlteration, withCopiedConfigs } from './configs.js';
+import { mirrorConfigs } from './connectors.js';
+import type { FailoverContext } from './decision.js';
+import { requireEqualLogs } from './equal-logs.js';
+import { groupsOn } from './groups.js';
+import { measureLag } from './lag.js';
 import { topicFilterOf } from './plan.js';
-import { activeGroupErrors, measureLag, sumOf } from './readiness.js';
+import { copiedOffsets } from './positions.js';
+import { activeGroupErrors } from './readiness.js';
 import {
   amendRecord,
-  lastRecordIn,
-  observeSide,
   offsetOf,
   partitionsOf,
+  recordOf,
+  sumOf,
   type MirrorSide,
   type MirrorTopic,
   type Offsets,
+  type Pair,
   type Wait,
 } from './side.js';
 import {
   allowWrites,
   blockWrites,
-  deleteConnectors,
-  fenceMirror,
   prepareMirror,
   setMirrorOffsets,
   startMirror,
   stopMirror,
+  waitForMirror,
   waitUntilStable,
 } from './steps.js';
-import type { Pair } from './topics.js';
-import { groupsOn, translateGroups, type TranslatedGroup, type Translation } from './translate.js';
-
-export interface FailoverContext {
-  readonly allow: readonly RiskName[];
-  readonly wait: Wait;
-  /** Reports the step, and throws instead of starting it after Ctrl-C or the loss of a lock. */
-  readonly step: <T>(title: string, work: () => Promise<T>) => Promise<T>;
-  /** Monotonic, in ms. */
-  readonly now: () => number;
-}
+import { translateGroups, type Translation } from './translate.js';
 
 export interface Handover extends Pair {
   /** As the old primary has them. */
@@ -81,7 +76,7 @@ export async function handOver(
     await prepareMirror(source, primary.brokers, reverse, wait);
     // The offsets are set again below. A worker that cannot set them must fail before writes are blocked.
     await startReverseAt(await target.offsets(partitions, 'stable'));
-    await startMirror(target, mirrorConfigs(primary, standby, topics));
+    await runForwardMirror(handover, wait);
   });
   const blockedAt = context.now();
   await step(`Blocking writes on ${source.name}`, () =>
@@ -91,32 +86,56 @@ export async function handOver(
     ),
   );
   const ends = await step('Copying the last records', () => catchUp(handover, wait));
+  if (!context.allow.includes('data-loss')) await step('Comparing the ends of both logs', () => requireEqualLogs(handover, context.pause));
   const starts = await step(`Stopping the mirror on ${target.name}`, async () => {
     await stopMirror(target);
     return waitUntilStable(target, partitions, wait);
   });
-  const groups = await step('Translating the group offsets', () => moveGroups(handover, context));
+  const moved = await step('Translating the group offsets', () => moveGroups(handover, context));
+  const groups = moved.map(({ name, unread, reread, missing }) => ({ name, unread, reread, missing }));
   await step(`Starting the mirror on ${source.name}`, async () => {
     await startReverseAt(starts);
-    await requireUnchanged(handover, ends, groups);
-    const links = topics.map(({ name, id }) => ({ name, link: { id, peerId: standby.topics.get(name)?.id ?? '' } }));
-    await amendRecord(source, { role: 'standby', epoch: epoch + 1, phase: null, topics: links, takeover: [] });
+    await requireUnchanged(handover, ends, moved);
+    await release(handover, copies);
     await startMirror(source, reverse);
   });
   await step(`Allowing writes on ${target.name}`, async () => {
-    await amendRecord(target, {
-      role: 'primary',
-      epoch: epoch + 1,
-      phase: 'opening',
-      topics: topics.map(({ name }) => ({ name, link: null })),
-      takeover: [],
-    });
+    const unlinked = topics.map(({ name }) => ({ name, link: null }));
+    await amendRecord(target, { role: 'primary', epoch: epoch + 1, phase: 'opening', topics: unlinked, takeover: [], groups });
     await allowWrites(target);
   });
-  return {
-    groups: groups.map(({ name, unread, reread, missing }) => ({ name, unread, reread, missing })),
-    blockedMs: Math.round(context.now() - blockedAt),
-  };
+  return { groups, blockedMs: Math.round(context.now() - blockedAt) };
+}
+
+/** It changes something only after an interrupted run, or in a pair that 0.6.0 has set up. */
+async function runForwardMirror({ primary, standby, topics }: Handover, wait: Wait): Promise<void> {
+  const { side } = standby;
+  const configs = topics.map((topic) => configToCopy(topic, standby));
+  const record = withCopiedConfigs(recordOf(side), configs);
+  if (!isDeepStrictEqual(record, side.record())) await side.save(record);
+  const alter = topics.flatMap((topic) => alterationOf(topic, standby.topics.get(topic.name) ?? topic, standby));
+  if (alter.length > 0) await side.changeTopics([], [], alter);
+  await startMirror(side, mirrorConfigs(primary, standby, topics));
+  await waitForMirror(side, wait);
+}
+
+/** The old primary records that it is the standby. Its configs stay, apart from the headroom. @param copies as the new primary has them */
+async function release({ primary, standby, topics, epoch }: Handover, copies: readonly MirrorTopic[]): Promise<void> {
+  const { side } = primary;
+  const partitions = partitionsOf(topics);
+  const [own, theirs] = await Promise.all([side.offsets(partitions, 'first'), standby.side.offsets(partitions, 'first')]);
+  const links = topics.map((topic) => {
+    const copy = standby.topics.get(topic.name) ?? topic;
+    const starts = partitionsOf([topic]).map((one) => [offsetOf(theirs, one), offsetOf(own, one)] as const);
+    const link = { id: topic.id, peerId: copy.id, ...(primary.hasMirrorConnector && { logStarts: logStartsOf(copy, starts) }) };
+    return { name: topic.name, link };
+  });
+  const record = withCopiedConfigs(
+    recordOf(side),
+    topics.map((topic) => currentCopiedConfig(topic, side, true)),
+  );
+  await side.save({ ...record, role: 'standby', epoch: epoch + 1, phase: null, topics: links, takeover: [], groups: [] });
+  await side.changeTopics([], [], copies.map(headroomAlteration));
 }
 
 /** @returns the primary's end offsets, up to which everything is copied */
@@ -141,7 +160,7 @@ async function catchUp({ primary, standby, topics }: Handover, wait: Wait): Prom
 }
 
 async function moveGroups({ primary, standby, topics }: Handover, { allow }: FailoverContext): Promise<readonly Translation[]> {
-  const groups = await translateGroups(primary.side, standby.side, topics, groupsOn(await primary.side.groups(), topics));
+  const groups = await translateGroups(primary.side, standby.side, topics, groupsOn(await primary.side.groups(), topics, standby));
   const lacking = groups
     .filter(({ missing }) => missing > 0)
     .map(({ name, missing }) => `${pluralize(missing, 'record')} of group ${escapeInvisibleChars(name)}`);
@@ -163,14 +182,21 @@ async function requireUnchanged({ primary, standby, topics }: Handover, ends: Of
     side.groups(),
     side.observe(topicFilterOf(side, standby.side)),
   ]);
-  throwIfRefused(activeGroupErrors(side, groups, topics), true);
+  throwIfRefused(
+    activeGroupErrors(
+      side,
+      groups.filter(({ name }) => !standby.sinkGroups.includes(name)),
+      topics,
+    ),
+    true,
+  );
   const positions = (all: typeof groups) =>
     all.map(({ name, partitions }) => [name, new Map(partitions.map((one) => [partitionName(one), one.committed]))]);
   const shape = ({ topics: all }: typeof state) => new Set([...all.values()].map(({ id, partitions }) => `${id} ${partitions}`));
   const changed = [
     ...(isDeepStrictEqual(now, ends) ? [] : ['records were written']),
     ...(isDeepStrictEqual(shape(state), shape(primary)) ? [] : ['topics have changed']),
-    ...(isDeepStrictEqual(positions(groupsOn(groups, topics)), positions(moved.map(({ group }) => group)))
+    ...(isDeepStrictEqual(positions(groupsOn(groups, topics, standby)), positions(moved.map(({ group }) => group)))
       ? []
       : ['a group has committed offsets']),
   ];
@@ -183,67 +209,3 @@ async function requireUnchanged({ primary, standby, topics }: Handover, ends: Of
 /** Ends a failover whose new primary has recorded its role. */
 export const finishOpening = (side: MirrorSide, { step }: FailoverContext): Promise<void> =>
   step(`Allowing writes on ${side.name}`, () => allowWrites(side));
-
-/** @param target null if it is unreachable, which the caller accepts only while `source` is still recorded as the primary */
-export async function abortHandover(
-  source: MirrorSide,
-  target: MirrorSide | null,
-  epoch: number,
-  { step }: FailoverContext,
-): Promise<void> {
-  await step(`Allowing writes on ${source.name}`, async () => {
-    // A killed run may have left the target's promotion on a host that is down now. This later revision replaces it.
-    if (target !== null) await amendRecord(target, { phase: 'handover' });
-    await amendRecord(source, { role: 'primary', epoch, phase: 'handover' });
-    await fenceMirror(source);
-    await allowWrites(source);
-  });
-}
-
-/** --source-lost. The role is recorded first, so that no `provision` starts the mirror again. */
-export async function takeOver(side: MirrorSide, record: MirrorRecord, epoch: number, context: FailoverContext): Promise<void> {
-  const { step, wait } = context;
-  if (record.phase !== 'opening')
-    await step(`Stopping the mirror on ${side.name}`, async () => {
-      await amendRecord(side, { role: 'primary', epoch, phase: 'takeover' });
-      await fenceMirror(side);
-      const { topics } = await observeSide(side, topicFilterOf(side));
-      const ends = await waitUntilStable(side, partitionsOf([...topics.values()]), wait);
-      // Deleting the connectors hides their offsets, so they are recorded first.
-      if (record.takeover.length === 0) await amendRecord(side, { takeover: await describeTakeover(side, record, topics, ends) });
-      await deleteConnectors(side);
-      await amendRecord(side, { phase: 'opening', topics: record.topics.map(({ name }) => ({ name, link: null })) });
-    });
-  await finishOpening(side, context);
-}
-
-/** Where the mirror has stopped. Without its offsets, the old primary's topics will count as diverged. */
-export async function describeTakeover(
-  side: MirrorSide,
-  record: MirrorRecord,
-  topics: ReadonlyMap<string, MirrorTopic>,
-  ends: Offsets,
-): Promise<readonly TopicTakeover[]> {
-  const copied = (await side.connect.config(RECORDS_CONNECTOR)) === null ? null : await copiedOffsets(side);
-  const result: TopicTakeover[] = [];
-  for (const { name, link } of record.topics) {
-    const topic = topics.get(name);
-    if (topic === undefined) continue;
-    const partitions = partitionsOf([topic]);
-    const first = await side.offsets(partitions, 'first');
-    const lasts = await Promise.all(partitions.map((one) => lastRecordIn(side, one, [offsetOf(first, one), offsetOf(ends, one)])));
-    const times = lasts.flatMap((last) => last?.time ?? []);
-    result.push({
-      name,
-      id: topic.id,
-      peerId: copied !== null && link?.id === topic.id ? link.peerId : '',
-      lastTime: times.length === 0 ? null : Math.max(...times),
-      partitions: partitions.map((one, i) => ({
-        copied: copied?.get(partitionName(one)) ?? 0,
-        end: offsetOf(ends, one),
-        digest: lasts[i]?.digest ?? null,
-      })),
-    });
-  }
-  return result;
-}

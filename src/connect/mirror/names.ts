@@ -13,12 +13,17 @@ export const isMirrorConnector = ({ name }: { readonly name: string }): boolean 
 export const SOURCE_ALIAS = 'fams-ops-primary';
 export const TARGET_ALIAS = 'fams-ops-standby';
 
-export const OFFSET_SYNCS_TOPIC = `mm2-offset-syncs.${SOURCE_ALIAS}.internal`;
-export const MIRROR_TOPICS: readonly string[] = [OFFSET_SYNCS_TOPIC, `${SOURCE_ALIAS}.checkpoints.internal`];
+export const CHECKPOINTS_TOPIC = `${SOURCE_ALIAS}.checkpoints.internal`;
+export const MIRROR_TOPICS: readonly string[] = [`mm2-offset-syncs.${SOURCE_ALIAS}.internal`, CHECKPOINTS_TOPIC];
+
+/** See jobs/connect. */
+export const MIRROR_CONNECTOR_CLASS = 'fams.connect.mirror.MirrorConnector';
 
 export const MIRROR_PASSWORD_FILE = `${MIRROR_NAME}@password@1`;
 
 export const mirrorRecordPath = (cluster: Cluster, host: Host): string => `${hostDirsOf(cluster, host).conf}/mirror.json`;
+
+export const comparisonsPath = (cluster: Cluster, host: Host): string => `${hostDirsOf(cluster, host).conf}/mirror-comparisons.json`;
 
 /** The topics of Kafka, fams-ops and MirrorMaker 2. */
 const INTERNAL_TOPIC = /^(__|\.|fams-ops-|mm2.*\.internal$)|\.checkpoints\.internal$/;

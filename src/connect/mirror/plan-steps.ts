@@ -5,15 +5,16 @@ import { formatList, pluralize } from '../../errors/format.js';
 import type { Acl } from '../../model/acls.js';
 import type { ConnectorConfig } from '../../model/connect.js';
 import type { MirrorRecord, MirrorStep } from '../../model/mirror.js';
-import { partitionName } from '../../model/plan/replicas.js';
+import type { TopicAlteration } from '../../model/topic-change.js';
 import { changedKeys } from '../connector-config.js';
 import { reportedTargetState } from '../plan.js';
 import { aclsWithout, copyingAcls, copyingAclsIn, denialsOf, planWriteBlock, standingAcls } from './acls.js';
+import { topicsWithHeadroom, withoutHeadroom } from './configs.js';
 import { mirrorConfigs, mirrorInternalTopics } from './connectors.js';
-import { isMirrorConnector, isThrowawayGroup } from './names.js';
-import { activeRecordOf, offsetOf, type MirrorSide, type MirrorTopic, type ObservedSide } from './side.js';
+import { isMirrorConnector } from './names.js';
+import { activeRecordOf, type MirrorSide, type ObservedSide, type Pair } from './side.js';
 import { hasCredentials } from './steps.js';
-import type { Pair, TopicsPlan } from './topics.js';
+import type { TopicsPlan } from './topics.js';
 
 export interface PlannedStep {
   readonly side: MirrorSide;
@@ -51,17 +52,26 @@ const resourcesIn = (acls: readonly Acl[]): readonly string[] => [...new Set(acl
 const aclSteps = (side: MirrorSide, create: readonly Acl[], remove: readonly Acl[], summary: string): readonly PlannedStep[] =>
   create.length + remove.length === 0 ? [] : [{ side, step: { kind: 'acls', create, remove }, summary }];
 
-/** Lifting the block of a topic that no longer exists takes no consent. */
+function headroomSteps(side: MirrorSide, record: MirrorRecord, names: readonly string[]): readonly PlannedStep[] {
+  const topics = topicsWithHeadroom(record).filter((name) => names.includes(name));
+  const summary = `reset the limits on the size and timestamp of records in ${formatList(topics)}`;
+  return topics.length === 0 ? [] : [{ side, step: { kind: 'reset-headroom', topics }, summary }];
+}
+
+/** Lifting the block of a topic that no longer exists is no risk. */
 export function dropSteps({ side, topics }: ObservedSide, record: MirrorRecord, dropped: readonly string[]): readonly PlannedStep[] {
   if (dropped.length === 0) return [];
   const remove = denialsOf(record.denied.filter(({ topic }) => dropped.includes(topic)));
+  const isGone = (name: string): boolean => dropped.includes(name) && !topics.has(name);
   const rest = {
     ...record,
+    copiedConfigs: (withoutHeadroom(record, dropped).copiedConfigs ?? []).filter(({ topic }) => !isGone(topic)),
     topics: record.topics.filter(({ name }) => !dropped.includes(name)),
     denied: record.denied.filter(({ topic }) => !dropped.includes(topic)),
   };
   return [
     { side, step: { kind: 'stop' }, summary: `stop mirroring ${formatList(dropped)}` },
+    ...headroomSteps(side, record, dropped),
     {
       side,
       step: { kind: 'acls', create: [], remove },
@@ -112,7 +122,7 @@ export async function copySteps(
       { kind: 'topics', create: [...create, ...internal], alter: [] },
       `create topic ${list([...create, ...internal])}`,
     ),
-    ...when(alter.length > 0, side, { kind: 'topics', create: [], alter }, `copy the partition count and configs of ${list(alter)}`),
+    ...when(alter.length > 0, side, { kind: 'topics', create: [], alter }, `alter topic ${formatList(alter.map(describeAlteration), 3)}`),
     ...when(starts.length > 0, side, { kind: 'link', topics: starts, configs }, `add ${list(starts)} to the mirror`),
     ...(names.length === 0
       ? when(isRunning(standby), side, { kind: 'stop' }, 'delete the mirror connectors, because no topic can be mirrored')
@@ -125,37 +135,20 @@ export async function copySteps(
   ];
 }
 
+function describeAlteration({ name, change: { partitions, set, unset } }: TopicAlteration): string {
+  const changes = [
+    ...(partitions === null ? [] : [pluralize(partitions, 'partition')]),
+    ...Object.entries(set).map(([key, value]) => `${key}=${value}`),
+    ...unset.map((key) => `${key}=(default)`),
+  ];
+  return `${name} (${changes.join(', ')})`;
+}
+
 function runsAsPlanned({ connectors, acls }: ObservedSide, configs: readonly ConnectorConfig[], topics: readonly string[]): boolean {
   const [wanted, actual] = [copyingAcls(topics), copyingAclsIn(acls)];
   const isDeployed = (config: ConnectorConfig): boolean =>
     connectors?.some((one) => changedKeys(one.config, config).length === 0 && reportedTargetState(one) === 'running') === true;
   return configs.every(isDeployed) && aclsWithout(wanted, actual).length + aclsWithout(actual, wanted).length === 0;
-}
-
-/**
- * MirrorMaker 2 cannot translate an offset that is older than its offset syncs, and after --source-lost a consumer without an offset may
- * start at the end. So such a group starts at the first record, and the checkpoint connector moves it on.
- */
-export async function groupSteps({ primary, standby }: Pair, topics: readonly MirrorTopic[]): Promise<readonly PlannedStep[]> {
-  const [source, target] = await Promise.all([primary.side.groups(), standby.side.groups()]);
-  const steps = source.map(async ({ name, type, partitions }): Promise<readonly PlannedStep[]> => {
-    const copy = target.find((one) => one.name === name);
-    if (type === 'share' || isThrowawayGroup(name) || (copy?.members ?? []).length > 0) return [];
-    const present = new Set(copy?.partitions.filter(({ committed }) => committed !== null).map(partitionName));
-    const missing = partitions.filter(
-      (one) => one.committed !== null && topics.some((topic) => topic.name === one.topic) && !present.has(partitionName(one)),
-    );
-    if (missing.length === 0) return [];
-    const exists = missing.filter(({ topic, partition }) => partition < (standby.topics.get(topic)?.partitions ?? 0));
-    const first = await standby.side.offsets(exists, 'first');
-    const offsets = missing.map((one) => ({
-      topic: one.topic,
-      partition: one.partition,
-      offset: exists.includes(one) ? offsetOf(first, one) : 0,
-    }));
-    return [{ side: standby.side, step: { kind: 'commit', group: name, offsets }, summary: `give group ${name} its first offsets` }];
-  });
-  return (await Promise.all(steps)).flat();
 }
 
 /** Ends the pair on these clusters. The record goes last, because it names what there is to remove. */
@@ -164,9 +157,19 @@ export const planMirrorRemoval = (sides: readonly MirrorSide[]): readonly Planne
     const record = activeRecordOf(side);
     if (record === null) return [];
     const unblocks = record.denied.map(({ topic }) => topic);
-    const ended: MirrorRecord = { ...record, role: 'none', phase: null, topics: [], denied: [], takeover: [] };
+    const raised = topicsWithHeadroom(record);
+    // The takeover stays, in case the old primary returns.
+    const ended: MirrorRecord = {
+      ...withoutHeadroom(record, raised),
+      role: 'none',
+      endedAs: record.role === 'primary' ? 'primary' : 'standby',
+      phase: null,
+      topics: [],
+      denied: [],
+    };
     return [
       { side, step: { kind: 'stop' }, summary: 'delete the mirror connectors' },
+      ...headroomSteps(side, record, raised),
       ...(unblocks.length === 0
         ? []
         : [

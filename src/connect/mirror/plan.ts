@@ -5,20 +5,24 @@ import { formatList } from '../../errors/format.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import type { MirrorRecord } from '../../model/mirror.js';
 import { unblockableWriters } from './acls.js';
-import { copiedOffsets } from './connectors.js';
+import { configToCopy, lowerSettingsOf, observeSide, withCopiedConfigs, withPrimaryConfigs } from './configs.js';
+import { topicsIn } from './connectors.js';
 import { isSelectedTopic, RECORDS_CONNECTOR } from './names.js';
-import { blockSteps, copySteps, dropSteps, groupSteps, namesIn, type PlannedStep } from './plan-steps.js';
-import { failoverTargetOf, pairingError, wantedRecord } from './roles.js';
-import { activeRecordOf, observeSide, type MirrorSide, type ObservedSide } from './side.js';
-import { planTopics, unsupportedSource, type HeldTopic, type Pair, type TopicsPlan } from './topics.js';
+import { blockSteps, copySteps, dropSteps, namesIn, type PlannedStep } from './plan-steps.js';
+import { copiedOffsets } from './positions.js';
+import { failoverTargetOf, isSuperseded, pairingError, wantedRecord } from './roles.js';
+import { activeRecordOf, type MirrorSide, type MirrorTopic, type ObservedSide, type Pair } from './side.js';
+import { planTopics, unsupportedSource, type HeldTopic, type TopicsPlan } from './topics.js';
 
 export interface MirrorPlan {
   readonly block: readonly PlannedStep[];
   readonly rest: readonly PlannedStep[];
   readonly notes: readonly string[];
+  /** The notes on topics that are not copied. */
+  readonly problems: readonly string[];
   readonly refusals: readonly AppError[];
   /** Set if both clusters were read and no failover is unfinished. */
-  readonly pair?: Pair & { readonly topics: TopicsPlan };
+  readonly pair?: Pair & { readonly topics: TopicsPlan; readonly hasOffsets: boolean };
 }
 
 /** `observed` is null if only the peer's hosts respond, or none of them. */
@@ -30,7 +34,16 @@ export interface ObservedPair {
   readonly reason: string;
 }
 
-export const NO_MIRROR_PLAN: MirrorPlan = { block: [], rest: [], notes: [], refusals: [] };
+export const NO_MIRROR_PLAN: MirrorPlan = { block: [], rest: [], notes: [], problems: [], refusals: [] };
+
+/** The mirrored topics that are linked already, with the partitions that both clusters have. */
+export function linkedTopicsOf({ standby, topics }: NonNullable<MirrorPlan['pair']>): readonly MirrorTopic[] {
+  const starting = new Set(topics.starts.map(({ name }) => name));
+  return topics.mirrored.flatMap((topic) => {
+    const partitions = Math.min(topic.partitions, standby.topics.get(topic.name)?.partitions ?? 0);
+    return starting.has(topic.name) || partitions === 0 ? [] : [{ ...topic, partitions }];
+  });
+}
 
 const patternsOf = (...sides: readonly (MirrorSide | null)[]): readonly string[] =>
   sides.flatMap((side) => side?.cluster.mirror?.topics ?? []);
@@ -61,7 +74,7 @@ export async function planMirror({ own, peer, observed, reason }: ObservedPair):
   const recorded = activeRecordOf(own.side);
   const unknown = `The state of the mirror's other cluster is unknown (${reason})`;
   if (recorded === null) return { ...NO_MIRROR_PLAN, notes: [`${unknown}, so the mirror is not set up yet.`] };
-  const record = peer === null ? recorded : wantedRecord(own.side, peer);
+  const record = peer === null ? recorded : wantedRecordOf(own, peer);
   return {
     ...NO_MIRROR_PLAN,
     block: blockSteps(own, record).steps,
@@ -69,6 +82,27 @@ export async function planMirror({ own, peer, observed, reason }: ObservedPair):
     refusals: unblockableErrors(own, namesIn(record)),
   };
 }
+
+const withTopics = (record: MirrorRecord, names: readonly string[]): MirrorRecord => {
+  const links = new Map(record.topics.map(({ name, link }) => [name, link]));
+  return { ...record, topics: [...new Set(names)].toSorted().map((name) => ({ name, link: links.get(name) ?? null })) };
+};
+
+/** An old primary may have selected topics that were created after the last `provision`. They are blocked and reported too. */
+function wantedRecordOf({ side, topics }: ObservedSide, peer: MirrorSide): MirrorRecord {
+  const record = wantedRecord(side, peer);
+  return isSuperseded(side, peer) ? withTopics(record, [...namesIn(record), ...topics.keys()]) : record;
+}
+
+export const atLeastOnceErrors = ({ side, isExactlyOnce }: ObservedSide): readonly AppError[] =>
+  isExactlyOnce
+    ? []
+    : [
+        new AppError('RISK_REFUSED', `The workers of ${side.name} would copy records twice without exactly.once.source.support=enabled.`, {
+          where: { file: side.cluster.file },
+          todo: ['Remove that key from connect.config, and provision the cluster.'],
+        }),
+      ];
 
 const unblockableErrors = (observed: ObservedSide, topics: readonly string[]): readonly AppError[] =>
   unblockableWriters(observed, topics).map(
@@ -83,7 +117,7 @@ export const heldTopicError = ({ name, reason, fix }: HeldTopic): AppError =>
   new AppError('DATA_REFUSED', `Cannot mirror topic ${name}: ${reason}.`, { todo: [fix.fix] });
 
 async function planPair(own: ObservedSide, peer: ObservedSide): Promise<MirrorPlan> {
-  const [ofOwn, ofPeer] = [wantedRecord(own.side, peer.side), wantedRecord(peer.side, own.side)];
+  const [ofOwn, ofPeer] = [wantedRecordOf(own, peer.side), wantedRecordOf(peer, own.side)];
   const target = failoverTargetOf([own, ofOwn], [peer, ofPeer]);
   if (target !== null) {
     const note = `A failover is unfinished, so the mirror is left as it is. Finish it with "fams-ops failover -i ${target.side.cluster.file}".`;
@@ -100,47 +134,82 @@ async function planPair(own: ObservedSide, peer: ObservedSide): Promise<MirrorPl
       ],
     };
   }
-  const [[primary, ofPrimary], [standby, ofStandby]] =
-    ofOwn.role === 'primary' ? [[own, ofOwn] as const, [peer, ofPeer] as const] : [[peer, ofPeer] as const, [own, ofOwn] as const];
-  const patterns = patternsOf(own.side, peer.side);
+  return ofOwn.role === 'primary'
+    ? planCopy({ primary: own, standby: peer }, ofOwn, ofPeer)
+    : planCopy({ primary: peer, standby: own }, ofPeer, ofOwn);
+}
+
+async function planCopy(pair: Pair, ofPrimary: MirrorRecord, ofStandby: MirrorRecord): Promise<MirrorPlan> {
+  const { primary, standby } = pair;
+  const patterns = patternsOf(primary.side, standby.side);
   const selected = [...primary.topics.values()].filter(({ name }) => isSelectedTopic(name, patterns));
   const names = [...new Set([...namesIn(ofStandby), ...selected.map(({ name }) => name)])].toSorted();
-  const withTopics = (record: MirrorRecord, kept: readonly string[]): MirrorRecord => ({
-    ...record,
-    topics: kept.map((name) => record.topics.find((one) => one.name === name) ?? { name, link: null }),
-  });
   const dropped = namesIn(ofStandby).filter(
     (name) => !isSelectedTopic(name, patterns) || !(primary.topics.has(name) || standby.topics.has(name)),
   );
   const kept = names.filter((name) => !dropped.includes(name));
-  const blocked = blockSteps(standby, withTopics(ofStandby, names));
-  const hasOffsets = standby.connectors?.some(({ name }) => name === RECORDS_CONNECTOR) === true;
-  const pair = { primary, standby };
-  const topics = await planTopics(pair, selected, ofStandby.topics, hasOffsets ? await copiedOffsets(standby.side) : new Map());
-  const isNew = activeRecordOf(standby.side) === null;
-  const down = [primary, standby].filter(({ connectors }) => connectors === null).map(({ side }) => side.name);
+  const hasConnector = standby.connectors?.some(({ name }) => name === RECORDS_CONNECTOR) === true;
+  // A worker without the mirror's certificate cannot read the offsets, and this plan gives it one.
+  const copied = hasConnector ? await copiedOffsets(standby.side).catch((error: unknown) => nullIfWorkerLacksFiles(error, standby)) : null;
+  const topics = await planTopics(pair, selected, ofStandby.topics, copied ?? new Map());
+  const configs = topics.mirrored.map((topic) => configToCopy(topic, standby));
+  const blocked = blockSteps(standby, withCopiedConfigs(withTopics(ofStandby, names), configs));
+  const isNew = activeRecordOf(standby.side) === null && !isSuperseded(standby.side, primary.side);
+  const problems = topics.held.map(({ name, reason, fix }) => `Topic ${name} is not mirrored: ${reason}. ${fix.fix}`);
   return {
-    block: [...blocked.steps, ...blockSteps(primary, withTopics(ofPrimary, kept)).steps],
+    block: [
+      ...blocked.steps,
+      ...blockSteps(primary, withPrimaryConfigs(withTopics(ofPrimary, kept), primary)).steps,
+      ...relinkSteps(standby, topics),
+    ],
     // Linking saves the record itself, so topics are dropped before it.
     rest:
       standby.connectors === null || standby.side.record()?.role === 'primary'
         ? []
-        : [...(await copySteps(pair, topics, dropSteps(standby, blocked.record, dropped))), ...(await groupSteps(pair, topics.mirrored))],
+        : await copySteps(pair, topics, dropSteps(standby, blocked.record, dropped)),
+    problems,
     notes: [
-      ...topics.held.map(({ name, reason, fix }) => `Topic ${name} is not mirrored: ${reason}. ${fix.fix}`),
+      ...problems,
+      ...shortfallsOf(topics.mirrored, standby).map(({ name, text }) => `Topic ${name} ${text}.`),
       ...patterns
         .filter((one) => !selected.some(({ name }) => isSelectedTopic(name, [one])))
         .map((one) => `No topic of ${primary.side.name} matches ${one} in mirror.topics.`),
-      ...down.map((name) => `No Connect worker of ${name} responds, so its part of the mirror is not compared.`),
+      ...[primary, standby]
+        .filter(({ connectors }) => connectors === null)
+        .map(({ side }) => `No Connect worker of ${side.name} responds, so its part of the mirror is not compared.`),
     ],
     refusals: [
       ...unblockableErrors(primary, names),
       ...unblockableErrors(standby, names),
+      ...atLeastOnceErrors(standby),
       ...(isNew ? topics.held.map(heldTopicError) : []),
     ],
-    pair: { ...pair, topics },
+    pair: { ...pair, topics, hasOffsets: copied !== null },
   };
 }
+
+async function nullIfWorkerLacksFiles(error: unknown, { side }: ObservedSide): Promise<null> {
+  if ((await side.credentials()).isComplete) throw error;
+  return null;
+}
+
+/** A running task would continue in the middle of a copy that is created again, by this plan or from the standby's inventory. */
+function relinkSteps({ side, connectors }: ObservedSide, { create }: TopicsPlan): readonly PlannedStep[] {
+  const running = topicsIn(connectors?.find(({ name }) => name === RECORDS_CONNECTOR)?.config);
+  const names = create.map(({ name }) => name).filter((name) => running.includes(name));
+  return names.length === 0 ? [] : [{ side, step: { kind: 'stop' }, summary: `stop the mirror, to copy ${formatList(names)} anew` }];
+}
+
+/** The topics of which the standby's inventory deliberately keeps or accepts less than the primary. */
+export const shortfallsOf = (
+  topics: readonly MirrorTopic[],
+  { side }: ObservedSide,
+): readonly { readonly name: string; readonly text: string }[] =>
+  topics.flatMap((topic) => {
+    const lower = lowerSettingsOf(topic, side);
+    const text = `keeps less on ${side.name} than on the primary: ${side.cluster.file} sets ${formatList(lower)}`;
+    return lower.length === 0 ? [] : [{ name: topic.name, text }];
+  });
 
 /** For a cluster whose brokers are not running yet: what the peer alone shows. */
 export async function previewMirror({ mirror }: MirrorSide['cluster'], peer: MirrorSide | string): Promise<MirrorPlan> {

@@ -1,63 +1,15 @@
-// Measures how far the standby is behind, and finds the reasons not to start a planned failover.
+// Finds the reasons not to start a planned failover.
 import { AppError } from '../../errors/app-error.js';
 import { formatList, pluralize } from '../../errors/format.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { GroupWithOffsets } from '../../model/observed.js';
-import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
+import { partitionName } from '../../model/plan/replicas.js';
 import type { RiskName } from '../../model/plan/risk.js';
 import { missingAccess, unblockableWriters } from './acls.js';
-import { copiedOffsets } from './connectors.js';
+import { groupsOn } from './groups.js';
+import { longTransactions, measureLag, stalledPartitions, type PartitionLag } from './lag.js';
 import { isThrowawayGroup } from './names.js';
-import { firstRecordIn, offsetOf, partitionsOf, type MirrorSide, type MirrorTopic, type Offsets } from './side.js';
-import type { Pair } from './topics.js';
-import { groupsOn } from './translate.js';
-
-export interface PartitionLag extends PartitionId {
-  /** Offsets from the first record that is not copied, so at least the number of such records. */
-  readonly records: number;
-  /** The timestamp of that record; null if everything is copied. */
-  readonly time: number | null;
-  /** Offsets that the primary has deleted although they were not copied. */
-  readonly deleted: number;
-}
-
-/** The mirror's offset stays before trailing markers and aborted records, so only a fetch proves that nothing is left. */
-export async function measureLag(
-  primary: MirrorSide,
-  partitions: readonly PartitionId[],
-  ends: Offsets,
-  copied: Offsets,
-): Promise<readonly PartitionLag[]> {
-  const first = await primary.offsets(partitions, 'first');
-  const lags: PartitionLag[] = [];
-  for (const one of partitions) {
-    const [start, end, position] = [offsetOf(first, one), offsetOf(ends, one), copied.get(partitionName(one))];
-    const next = await firstRecordIn(primary, one, [Math.max(start, position ?? 0), end]);
-    lags.push({
-      ...one,
-      records: end - (next?.offset ?? end),
-      time: next?.time ?? null,
-      deleted: Math.max(0, start - (position ?? start)),
-    });
-  }
-  return lags;
-}
-
-export const sumOf = <T>(items: readonly T[], value: (item: T) => number): number => items.reduce((sum, item) => sum + value(item), 0);
-
-const STALL_POLLS = 10;
-
-/** Lets the mirror work for a moment. */
-export type Pause = () => Promise<void>;
-
-/** Whether the mirror has nothing to copy, or copies something within a few pauses. @param readLag up to fixed end offsets */
-export async function isCopying(lag: number, readLag: () => Promise<number>, pause: Pause): Promise<boolean> {
-  for (let poll = 0; lag > 0 && poll < STALL_POLLS; poll += 1) {
-    await pause();
-    if ((await readLag()) < lag) return true;
-  }
-  return lag === 0;
-}
+import { offsetOf, partitionsOf, sumOf, type MirrorSide, type MirrorTopic, type Offsets, type Pair, type Pause } from './side.js';
 
 /** A member with a pattern subscription shows its topics only by its assignment. */
 export function activeGroupErrors(
@@ -92,11 +44,28 @@ const MAX_UNREAD_RECORDS = 1_000_000;
 
 const refuse = (problem: string, ...todo: readonly string[]): AppError => new AppError('RISK_REFUSED', `${problem}.`, { todo });
 
-const stalledError = ({ primary, standby: { side } }: Pair, lag: number): AppError =>
+const stalledError = ({ side }: Pair['standby'], stalled: readonly PartitionLag[]): AppError =>
   refuse(
-    `The mirror is stalled: ${side.name} is ${pluralize(lag, 'record')} behind and copies nothing`,
-    `Check "fams-ops connectors -i ${side.cluster.file}", and that its workers can reach the brokers of ${primary.side.name}.`,
+    `The mirror is stalled: ${side.name} is ${pluralize(
+      sumOf(stalled, ({ records }) => records),
+      'record',
+    )} behind in ${formatList(stalled.map(partitionName))} and copies nothing there`,
+    `Run "fams-ops verify --only mirror -i ${side.cluster.file}" to find the cause.`,
   );
+
+async function transactionErrors(side: MirrorSide, topics: readonly MirrorTopic[], pause: Pause): Promise<readonly AppError[]> {
+  const partitions = await longTransactions(side, partitionsOf(topics), pause);
+  if (partitions.length === 0) return [];
+  const ids = (await side.openTransactions(partitions)).map(({ transactionalId, producerId }) =>
+    transactionalId === null ? `producer ${producerId}` : escapeInvisibleChars(transactionalId),
+  );
+  return [
+    refuse(
+      `A transaction stays open in ${formatList(partitions.map(partitionName))} on ${side.name}${ids.length === 0 ? '' : ` (${formatList(ids)})`}, and writes would be blocked until it ends`,
+      'Let its producer commit or stop it, or accept the risk with --allow downtime.',
+    ),
+  ];
+}
 
 /** The groups with an offset that only the standby has. They may be its own consumers, so a failover deletes nothing. */
 function keptGroupsOf(source: readonly GroupWithOffsets[], target: readonly GroupWithOffsets[]): readonly string[] {
@@ -104,6 +73,20 @@ function keptGroupsOf(source: readonly GroupWithOffsets[], target: readonly Grou
   const kept = target.filter(({ name, partitions }) => partitions.some((one) => known.get(name)?.has(partitionName(one)) !== true));
   return kept.map(({ name }) => name).filter((name) => !isThrowawayGroup(name));
 }
+
+const accessErrors = ({ primary, standby }: Pair, names: readonly string[], moved: readonly string[]): readonly AppError[] => [
+  ...[primary, standby].flatMap((one) =>
+    unblockableWriters(one, names).map((problem) =>
+      refuse(`Writes cannot be blocked on ${one.side.name}: ${problem}`, 'Remove that access.'),
+    ),
+  ),
+  ...missingAccess(primary, standby, names, moved).map(({ principal, lacks }) =>
+    refuse(
+      `${escapeInvisibleChars(principal)} lacks ${formatList(lacks)} on ${standby.side.name}`,
+      `Add the user to ${standby.side.cluster.file}, then run "fams-ops provision" and "fams-ops client-config --user NAME" with that inventory.`,
+    ),
+  ),
+];
 
 export interface Readiness {
   readonly lag: number;
@@ -115,7 +98,7 @@ export interface Readiness {
 
 /**
  * @param copied null if an interrupted failover has deleted the connectors, which it does only once they have caught up
- * @param pause null unless the mirror is expected to be copying
+ * @param pause null unless the mirror is expected to be copying, and writes are not blocked yet
  */
 export async function checkReadiness(
   { primary, standby }: Pair,
@@ -125,17 +108,20 @@ export async function checkReadiness(
   pause: Pause | null,
 ): Promise<Readiness> {
   const [names, partitions] = [topics.map(({ name }) => name), partitionsOf(topics)];
-  const [first, ends, sourceGroups, targetGroups] = await Promise.all([
+  const [first, ends, ...all] = await Promise.all([
     primary.side.offsets(partitions, 'first'),
-    primary.side.offsets(partitions, 'stable'),
+    primary.side.offsets(partitions, 'end'),
     primary.side.groups(),
     standby.side.groups(),
   ]);
-  const lagAt = async (offsets: Offsets): Promise<number> =>
-    sumOf(await measureLag(primary.side, partitions, ends, offsets), ({ records }) => records);
-  const lag = copied === null ? 0 : await lagAt(copied);
-  const isStalled = pause !== null && !(await isCopying(lag, async () => lagAt(await copiedOffsets(standby.side)), pause));
-  const groups = groupsOn(sourceGroups, topics).map(({ name, partitions: offsets }) => ({
+  const [sourceGroups = [], targetGroups = []] = all.map((groups) => groups.filter(({ name }) => !standby.sinkGroups.includes(name)));
+  const lags = copied === null ? [] : await measureLag(primary.side, partitions, ends, copied);
+  const lag = sumOf(lags, ({ records }) => records);
+  const [stalled, transactions] = await Promise.all([
+    pause === null ? [] : stalledPartitions(standby.side, lags, pause),
+    pause === null || allow.includes('downtime') ? [] : transactionErrors(primary.side, topics, pause),
+  ]);
+  const groups = groupsOn(sourceGroups, topics, standby).map(({ name, partitions: offsets }) => ({
     name,
     unread: sumOf(offsets, (one) => Math.max(0, offsetOf(ends, one) - Math.max(offsetOf(first, one), one.committed ?? 0))),
   }));
@@ -151,23 +137,19 @@ export async function checkReadiness(
     ...standby.problems.map((problem) =>
       refuse(`${standby.side.name} is unhealthy: ${problem}`, `Fix what "fams-ops verify -i ${file}" reports.`),
     ),
-    ...(isStalled ? [stalledError({ primary, standby }, lag)] : []),
-    ...[primary, standby].flatMap((one) =>
-      unblockableWriters(one, names).map((problem) =>
-        refuse(`Writes cannot be blocked on ${one.side.name}: ${problem}`, 'Remove that access.'),
-      ),
-    ),
-    ...missingAccess(primary, standby, names, moved).map(({ principal, lacks }) =>
-      refuse(
-        `${escapeInvisibleChars(principal)} lacks ${formatList(lacks)} on ${standby.side.name}`,
-        `Add the user to ${file}, then run "fams-ops provision" and "fams-ops client-config --user NAME" with that inventory.`,
-      ),
-    ),
+    ...(stalled.length > 0 ? [stalledError(standby, stalled)] : []),
+    ...transactions,
+    ...accessErrors({ primary, standby }, names, moved),
     ...activeGroupErrors(primary.side, sourceGroups, topics),
     ...activeGroupErrors(standby.side, targetGroups, topics, moved),
     ...(allow.includes('downtime') ? [] : slow).map((problem) =>
       refuse(`${problem}, so writes would be blocked for long`, 'Let it catch up, or accept the risk with --allow downtime.'),
     ),
   ];
-  return { lag, groups, keptGroups: keptGroupsOf(groupsOn(sourceGroups, topics), groupsOn(targetGroups, topics)), refusals };
+  return {
+    lag,
+    groups,
+    keptGroups: keptGroupsOf(groupsOn(sourceGroups, topics, standby), groupsOn(targetGroups, topics, standby)),
+    refusals,
+  };
 }

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { mirrorRecordOf } from '../../cluster/mirror.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { FactsByHost } from '../../model/facts.js';
-import type { MirrorRecord, RecordedMirror } from '../../model/mirror.js';
+import type { MirrorRecord, RecordedMirror, SavedComparison } from '../../model/mirror.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { MIRROR_TOPICS, mirrorRecordPath } from './names.js';
@@ -19,9 +19,14 @@ const recordSchema: z.ZodType<MirrorRecord> = z.object({
   epoch: count,
   phase: z.enum(['handover', 'takeover', 'opening']).nullable(),
   peer: z.object({ name: z.string(), clusterId: z.string(), inventory: z.string() }),
-  topics: z.array(z.object({ name: z.string(), link: z.object(link).nullable() })),
+  topics: z.array(z.object({ name: z.string(), link: z.object({ ...link, logStarts: z.string().exactOptional() }).nullable() })),
   denied: z.array(z.object({ topic: z.string(), principals: z.array(z.string()) })),
   takeover: z.array(z.object({ name: z.string(), ...link, lastTime: z.number().nullable(), partitions: z.array(partition) })),
+  copiedConfigs: z
+    .array(z.object({ topic: z.string(), config: z.record(z.string(), z.string()), hasHeadroom: z.boolean() }))
+    .exactOptional(),
+  groups: z.array(z.object({ name: z.string(), unread: count, reread: count, missing: count })).exactOptional(),
+  endedAs: z.enum(['primary', 'standby']).exactOptional(),
 });
 
 const headSchema = z.looseObject({ format: count, revision: count });
@@ -37,6 +42,25 @@ export function parseMirrorRecord(text: string): Pick<RecordedMirror, 'record' |
   } catch {
     return { revision: 0, record: null };
   }
+}
+
+const comparisonsSchema = z.object({
+  format: z.literal(FORMAT),
+  topics: z.array(z.object({ ...link, at: z.number(), settled: z.array(z.string()), difference: z.string().nullable() })),
+});
+
+export const formatComparisons = (topics: readonly SavedComparison[]): string => `${JSON.stringify({ format: FORMAT, topics })}\n`;
+
+/** The latest of each topic on any host. A file that cannot be read only causes another comparison. */
+export function parseComparisons(texts: readonly string[]): readonly SavedComparison[] {
+  const all = texts.flatMap((text) => {
+    try {
+      return comparisonsSchema.parse(JSON.parse(text)).topics;
+    } catch {
+      return [];
+    }
+  });
+  return [...new Map(all.toSorted((a, b) => a.at - b.at).map((one) => [one.id, one])).values()];
 }
 
 /** Undefined if no host has the file. */

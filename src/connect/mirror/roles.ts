@@ -42,14 +42,40 @@ function otherPeerError(side: Member, peer: Member): AppError | null {
   );
 }
 
+/** A cluster that has taken over stays the primary for a peer that missed it, even if the mirror was removed meanwhile. */
+export function currentRecordOf(side: Member, peer: Member): MirrorRecord | null {
+  const [stored, theirs] = [side.record(), activeRecordOf(peer)];
+  if (stored?.role !== 'none') return stored;
+  const { endedAs, ...record } = stored;
+  const hasTakenOver = theirs !== null && record.peer.clusterId === peer.clusterId && record.epoch > theirs.epoch && endedAs !== 'standby';
+  return hasTakenOver ? { ...record, role: 'primary' } : null;
+}
+
+/** Whether `side` was the primary, and has not recorded yet that the peer has taken over. */
+export function isSuperseded(side: Member, peer: Member): boolean {
+  const [own, theirs] = [side.record(), currentRecordOf(peer, side)];
+  if (own?.peer.clusterId !== peer.clusterId || (own.endedAs ?? own.role) === 'standby') return false;
+  return theirs?.role === 'primary' && theirs.epoch > own.epoch;
+}
+
 /** The record that `side` should have, given the peer's. */
 export function wantedRecord(side: Member, peer: Member): MirrorRecord {
-  const [own, theirs] = [activeRecordOf(side), activeRecordOf(peer)];
+  const [own, theirs] = [currentRecordOf(side, peer), currentRecordOf(peer, side)];
   const entry = peerEntry(side, peer);
   if (own === null) {
     const isStandby = theirs === null ? side.cluster.mirror !== undefined : theirs.role === 'primary';
     const epoch = theirs?.epoch ?? Math.max(side.record()?.epoch ?? 0, peer.record()?.epoch ?? 0) + 1;
-    return { role: isStandby ? 'standby' : 'primary', epoch, phase: null, peer: entry, topics: [], denied: [], takeover: [] };
+    const copiedConfigs = side.record()?.copiedConfigs ?? [];
+    return {
+      role: isStandby ? 'standby' : 'primary',
+      epoch,
+      phase: null,
+      peer: entry,
+      topics: [],
+      denied: [],
+      takeover: [],
+      copiedConfigs,
+    };
   }
   const record = { ...own, peer: entry };
   if (theirs?.role !== 'primary' || theirs.epoch < own.epoch) return record;
@@ -62,6 +88,7 @@ export function wantedRecord(side: Member, peer: Member): MirrorRecord {
       phase: null,
       topics: names.map((name) => ({ name, link: null })),
       takeover: [],
+      groups: [],
     };
   }
   // The primary has aborted the failover while this cluster was unreachable, or never heard of it.

@@ -4,9 +4,10 @@ import type { Cluster, Topic } from '../../model/cluster.js';
 import type { ConnectAdmin, DeployedConnector } from '../../model/connect.js';
 import type { TopicAlteration } from '../../model/kafka-admin.js';
 import type { GatePollResult } from '../../model/live.js';
-import type { MirrorRecord } from '../../model/mirror.js';
+import type { MirrorRecord, SavedComparison } from '../../model/mirror.js';
 import type { GroupWithOffsets, OffsetToCommit } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
+import type { OpenTransaction } from '../../model/transactions.js';
 
 /** Every method throws unless it gets a complete answer, and returns only once its change has taken effect. */
 export interface MirrorSide {
@@ -19,6 +20,11 @@ export interface MirrorSide {
   /** False if a reachable host lacks that record. */
   isRecordComplete(): boolean;
   save(record: MirrorRecord): Promise<void>;
+  comparisons(): Promise<readonly SavedComparison[]>;
+  /** Needs no lock: a result that is overwritten only causes another comparison. */
+  saveComparisons(all: readonly SavedComparison[]): Promise<void>;
+  /** Epoch ms, by the hosts' clocks. */
+  now(): number;
   /** @param isSelected the topics to describe */
   observe(isSelected: (topic: string) => boolean): Promise<SideState>;
   acls(): Promise<readonly Acl[]>;
@@ -34,10 +40,14 @@ export interface MirrorSide {
   fetch(
     partition: PartitionId,
     from: number,
-    size: 'small' | 'large',
+    maxBytes: number,
   ): Promise<{ readonly records: readonly RecordDigest[]; readonly next: number }>;
-  /** The pairs of offsets that MirrorMaker 2 has noted for some of the records that it has copied to this cluster, oldest first. */
-  offsetSyncs(): Promise<readonly OffsetSync[]>;
+  /** The checksum of a record's key and value that `TopicTakeover` stores. */
+  takeoverDigest(partition: PartitionId, offset: number): Promise<number>;
+  logBytes(partitions: readonly PartitionId[]): Promise<Offsets>;
+  openTransactions(partitions: readonly PartitionId[]): Promise<readonly OpenTransaction[]>;
+  /** The brokers of another cluster's listener that respond to this cluster's hosts. Never throws. */
+  respondingBrokers(listener: Listener): Promise<readonly string[]>;
   groups(): Promise<readonly GroupWithOffsets[]>;
   commit(group: Pick<GroupWithOffsets, 'name' | 'type'>, offsets: readonly OffsetToCommit[]): Promise<void>;
   readonly connect: Pick<
@@ -55,21 +65,22 @@ export interface MirrorSide {
 
 export type Offsets = ReadonlyMap<string, number>;
 
-export interface OffsetSync extends PartitionId {
-  readonly upstream: number;
-  readonly downstream: number;
-}
-
 export interface RecordDigest {
   readonly offset: number;
-  /** A checksum of the key and the value. */
+  /** A positive checksum of the key, the value, the headers and the timestamp. */
   readonly digest: number;
-  readonly time: number | null;
+  /** A checksum of the key; null if the record has none. */
+  readonly key: number | null;
+  readonly isTombstone: boolean;
+  readonly time: number;
+  readonly bytes: number;
 }
 
 export interface SideState {
   readonly topics: ReadonlyMap<string, MirrorTopic>;
   readonly hasMirrorTopics: boolean;
+  /** The brokers' defaults for topic configs. */
+  readonly topicDefaults: Topic['config'];
   readonly acls: readonly Acl[];
   /** The ACLs that the inventory asks for, whether or not they exist yet. */
   readonly declaredAcls: readonly Acl[];
@@ -81,6 +92,12 @@ export interface SideState {
   readonly problems: readonly string[];
   /** Null if no worker responds. */
   readonly connectors: readonly DeployedConnector[] | null;
+  /** False for the workers of 0.6.0, which lack `MIRROR_CONNECTOR_CLASS`. */
+  readonly hasMirrorConnector: boolean;
+  /** Whether the inventory leaves exactly.once.source.support enabled. */
+  readonly isExactlyOnce: boolean;
+  /** The consumer groups of the inventory's sink connectors. */
+  readonly sinkGroups: readonly string[];
   readonly brokers: number;
   readonly workers: number;
   readonly clientListener: Listener;
@@ -103,12 +120,23 @@ export interface MirrorTopic {
   readonly effective: Topic['config'];
 }
 
+/** `topics` have the configs that apply once the cluster is the primary. */
 export interface ObservedSide extends SideState {
   readonly side: MirrorSide;
+  /** The topics' own configs as they are now, with the headroom. */
+  readonly actualConfigs: ReadonlyMap<string, Topic['config']>;
 }
 
 /** Polls until `poll` is done. @throws AppError GATE_TIMEOUT if `left` stops falling */
 export type Wait = (waitsFor: string, poll: () => Promise<GatePollResult>) => Promise<void>;
+
+/** Lets the mirror work, by default for a second. */
+export type Pause = (seconds?: number) => Promise<void>;
+
+export interface Pair {
+  readonly primary: ObservedSide;
+  readonly standby: ObservedSide;
+}
 
 export const partitionsOf = (topics: readonly Pick<MirrorTopic, 'name' | 'partitions'>[]): readonly PartitionId[] =>
   topics.flatMap(({ name, partitions }) => Array.from({ length: partitions }, (_, partition) => ({ topic: name, partition })));
@@ -125,27 +153,32 @@ export function activeRecordOf(side: Pick<MirrorSide, 'record'>): MirrorRecord |
   return record?.role === 'none' ? null : record;
 }
 
-/** Changes some fields of an existing record. */
-export function amendRecord(side: MirrorSide, change: Partial<MirrorRecord>): Promise<void> {
+export function recordOf(side: MirrorSide): MirrorRecord {
   const record = side.record();
   if (record === null) throw new Error(`${side.name} has no mirror record`);
-  return side.save({ ...record, ...change });
+  return record;
 }
 
-export const observeSide = async (side: MirrorSide, isSelected: (topic: string) => boolean): Promise<ObservedSide> => ({
-  ...(await side.observe(isSelected)),
-  side,
-});
+/** Changes some fields of an existing record. */
+export const amendRecord = (side: MirrorSide, change: Partial<MirrorRecord>): Promise<void> => side.save({ ...recordOf(side), ...change });
+
+export const SMALL_FETCH = 16 << 10;
+export const LARGE_FETCH = 4 << 20;
+
+/** Requests for different partitions that run at once. */
+export const PARALLEL_PARTITIONS = 8;
+
+export const sumOf = <T>(items: readonly T[], value: (item: T) => number): number => items.reduce((sum, item) => sum + value(item), 0);
 
 /** The committed records in `[from, until)`, a fetch at a time. `until` must not exceed the last stable offset. */
 export async function* recordsIn(
   side: MirrorSide,
   partition: PartitionId,
   [from, until]: readonly [number, number],
-  size: 'small' | 'large' = 'large',
+  maxBytes = LARGE_FETCH,
 ): AsyncGenerator<readonly RecordDigest[]> {
   for (let at = from; at < until;) {
-    const { records, next } = await side.fetch(partition, at, size);
+    const { records, next } = await side.fetch(partition, at, maxBytes);
     if (next <= at) throw new Error(`${partitionName(partition)} on ${side.name} ends at offset ${at} instead of ${until}`);
     yield records.filter(({ offset }) => offset < until);
     at = next;
@@ -157,7 +190,7 @@ export async function firstRecordIn(
   partition: PartitionId,
   range: readonly [number, number],
 ): Promise<RecordDigest | null> {
-  for await (const [first] of recordsIn(side, partition, range, 'small')) if (first !== undefined) return first;
+  for await (const [first] of recordsIn(side, partition, range, SMALL_FETCH)) if (first !== undefined) return first;
   return null;
 }
 
@@ -169,7 +202,8 @@ export async function lastRecordIn(
 ): Promise<RecordDigest | null> {
   for (let [until, step] = [end, 4]; until > first; until -= step, step *= 4) {
     let last: RecordDigest | undefined;
-    for await (const records of recordsIn(side, partition, [Math.max(first, until - step), until], 'small')) last = records.at(-1) ?? last;
+    for await (const records of recordsIn(side, partition, [Math.max(first, until - step), until], SMALL_FETCH))
+      last = records.at(-1) ?? last;
     if (last !== undefined) return last;
   }
   return null;

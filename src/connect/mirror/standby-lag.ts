@@ -1,9 +1,9 @@
 // The standby's lag as two numbers, for `status` and the dashboard. It compares no logs: that is left to the mirror checks.
 import { partitionName } from '../../model/plan/replicas.js';
-import { copiedOffsets } from './connectors.js';
+import { measureLag } from './lag.js';
 import { topicFilterOf } from './plan.js';
-import { measureLag, sumOf } from './readiness.js';
-import { activeRecordOf, partitionsOf, type MirrorSide } from './side.js';
+import { copiedOffsets } from './positions.js';
+import { activeRecordOf, partitionsOf, sumOf, type MirrorSide } from './side.js';
 
 export interface StandbyLag {
   /** Offsets from the first record that is not copied, over all selected topics. */

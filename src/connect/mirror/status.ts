@@ -1,28 +1,32 @@
 // Reads what the mirror checks judge: the roles, and what a failover would lose or repeat now.
 import { isCompacted } from '../../cluster/topics.js';
-import type { GroupWithOffsets } from '../../model/observed.js';
+import { mapInParallel } from '../../model/collections.js';
 import type { MirrorRecord } from '../../model/mirror.js';
 import { partitionName } from '../../model/plan/replicas.js';
+import type { Remedy } from '../../model/remedy.js';
 import { missingAccess, writableTopics } from './acls.js';
-import { copiedOffsets } from './connectors.js';
-import { skippedOffsets } from './gaps.js';
-import { isThrowawayGroup, RECORDS_CONNECTOR } from './names.js';
-import { observePair, planMirror, type MirrorPlan } from './plan.js';
-import { isCopying, measureLag, sumOf, type PartitionLag, type Pause } from './readiness.js';
-import { failoverTargetOf, wantedRecord } from './roles.js';
+import { compareTopics, ENDS_ALLOWANCE, type CompareOptions, type TopicComparison } from './compare/compare.js';
+import { takeSnapshots } from './compare/snapshot.js';
+import { conflictRemedy } from './conflicts.js';
+import { maxRecordBytesOf } from './connectors.js';
+import { checkpointedGroups, examineGroups, groupsOn, readGroups, type GroupPair, type GroupStatus } from './groups.js';
+import { measureLag, stalledPartitions, type PartitionLag } from './lag.js';
+import { RECORDS_CONNECTOR } from './names.js';
+import { linkedTopicsOf, observePair, planMirror, shortfallsOf, type MirrorPlan } from './plan.js';
+import { copiedOffsets } from './positions.js';
+import { currentRecordOf, failoverTargetOf, wantedRecord } from './roles.js';
 import {
   activeRecordOf,
-  firstRecordIn,
-  lastRecordIn,
   offsetOf,
   partitionsOf,
+  sumOf,
   type MirrorSide,
   type MirrorTopic,
   type ObservedSide,
   type Offsets,
+  type Pause,
 } from './side.js';
-import type { HeldTopic, Pair } from './topics.js';
-import { groupsOn } from './translate.js';
+import type { HeldTopic } from './topics.js';
 
 export interface SideStatus {
   readonly name: string;
@@ -32,15 +36,37 @@ export interface SideStatus {
   readonly writable: readonly string[];
 }
 
-export interface GroupStatus {
+export interface StatusRequest extends Pick<CompareOptions, 'onProgress'> {
+  readonly pause: Pause;
+  /** Selects the topics to compare whole. */
+  readonly isCompared?: (topic: string) => boolean;
+}
+
+/** A topic of the record that only the standby has. */
+export interface OrphanedTopic {
   readonly name: string;
-  /** Partitions for which the standby has no offset. */
-  readonly missing: readonly string[];
-  /** The group's lag on the primary, and how much larger it is on the standby. */
-  readonly lag: number;
-  readonly reread: number;
-  /** By record timestamps, in the partition with the most records to read again. */
-  readonly ageMs: number;
+  /** False if the mirror has never copied it to this cluster, as when an old primary has created it. */
+  readonly wasCopied: boolean;
+  /** Its offsets, so at least the number of its records. */
+  readonly records: number;
+}
+
+export interface MirrorFlow {
+  readonly held: readonly HeldTopic[];
+  readonly orphans: readonly OrphanedTopic[];
+  readonly shortfalls: ReturnType<typeof shortfallsOf>;
+  /** False if the standby's workers are those of 0.6.0. */
+  readonly hasMirrorConnector: boolean;
+  /** Null if the mirror's offsets cannot be read. So are `comparisons` and `groups`. */
+  readonly lags: readonly PartitionLag[] | null;
+  /** The partitions that the mirror does not copy, by name, with the cause if their next record shows it. */
+  readonly stalled: ReadonlyMap<string, string | null>;
+  /** `fix` is set for a topic that differs. */
+  readonly comparisons: readonly (TopicComparison & { readonly fix: Remedy | null })[] | null;
+  readonly groups: readonly GroupStatus[] | null;
+  /** Groups whose offsets the mirror has copied, and that the primary no longer has. */
+  readonly deletedGroups: readonly string[];
+  readonly access: ReturnType<typeof missingAccess>;
 }
 
 export interface MirrorStatus {
@@ -52,129 +78,134 @@ export interface MirrorStatus {
   /** The inventory with which to finish a failover; null if none is unfinished. */
   readonly unfinished: string | null;
   readonly refusals: MirrorPlan['refusals'];
-  /** Summaries of the pending steps of `provision`, except for the initial group offsets. */
+  /** Summaries of the pending steps of `provision`, except for group offsets. */
   readonly pending: readonly string[];
   /** Null unless both clusters were read and agree on their roles. */
-  readonly flow: {
-    readonly held: readonly HeldTopic[];
-    /** Mirrored topics that were deleted on the primary. */
-    readonly orphans: readonly string[];
-    /** Null if the mirror's offsets cannot be read. */
-    readonly lags: readonly PartitionLag[] | null;
-    /** Whether the connector runs, and has copied a record during the observation or had nothing to copy. */
-    readonly isMoving: boolean;
-    /** By partition name: about how many deleted records the mirror has passed over. */
-    readonly skipped: Offsets;
-    readonly groups: readonly GroupStatus[];
-    readonly access: ReturnType<typeof missingAccess>;
-  } | null;
+  readonly flow: MirrorFlow | null;
 }
 
-function sideStatusOf(observed: ObservedSide): SideStatus {
+function sideStatusOf(observed: ObservedSide, peer: MirrorSide | null): SideStatus {
   const { side, topics } = observed;
-  const record = activeRecordOf(side);
+  const record = peer === null ? activeRecordOf(side) : currentRecordOf(side, peer);
   const mirrored = (record?.topics ?? []).map(({ name }) => name).filter((name) => topics.has(name));
   return { name: side.name, file: side.cluster.file, record, writable: writableTopics(observed, mirrored) };
 }
 
-export async function readMirrorStatus(side: MirrorSide, peer: MirrorSide | string, at: number, pause: Pause): Promise<MirrorStatus> {
+export async function readMirrorStatus(side: MirrorSide, peer: MirrorSide | string, request: StatusRequest): Promise<MirrorStatus> {
   const pair = await observePair(side, peer);
   const { own, observed, reason } = pair;
   const isRemoved = pair.peer !== null && (side.cluster.mirror ?? pair.peer.cluster.mirror) === undefined;
   const plan = isRemoved ? null : await planMirror(pair);
   const target =
     pair.peer === null ? null : failoverTargetOf([side, wantedRecord(side, pair.peer)], [pair.peer, wantedRecord(pair.peer, side)]);
-  const steps = [...(plan?.block ?? []), ...(plan?.rest ?? [])].filter(({ step }) => step.kind !== 'commit');
   return {
-    at,
-    own: sideStatusOf(own),
-    peer: observed === null ? reason : sideStatusOf(observed),
+    at: side.now(),
+    own: sideStatusOf(own, isRemoved ? null : pair.peer),
+    peer: observed === null ? reason : sideStatusOf(observed, isRemoved ? null : side),
     isRemoved,
     unfinished: target?.cluster.file ?? null,
     refusals: plan?.refusals ?? [],
-    pending: steps.map((one) => `on ${one.side.name}, ${one.summary}`),
-    flow: plan?.pair === undefined || plan.pair.standby.side.record()?.role === 'primary' ? null : await readFlow(plan.pair, pause),
+    pending: [...(plan?.block ?? []), ...(plan?.rest ?? [])].map((one) => `on ${one.side.name}, ${one.summary}`),
+    flow: plan?.pair === undefined || plan.pair.standby.side.record()?.role === 'primary' ? null : await readFlow(plan.pair, request),
   };
 }
 
-async function readFlow(pair: NonNullable<MirrorPlan['pair']>, pause: Pause): Promise<MirrorStatus['flow']> {
+type Planned = NonNullable<MirrorPlan['pair']>;
+
+async function readFlow(pair: Planned, { pause, isCompared = () => false, onProgress }: StatusRequest): Promise<MirrorFlow> {
   const { primary, standby, topics } = pair;
-  const { mirrored, starts, held } = topics;
-  const partitions = partitionsOf(mirrored);
+  const linked = linkedTopicsOf(pair);
   const connector = standby.connectors?.find(({ name }) => name === RECORDS_CONNECTOR);
-  const isNew = (topic: string): boolean => starts.some(({ name }) => name === topic);
-  const readLags = async (ends: Offsets): Promise<readonly PartitionLag[]> => {
-    const copied = connector === undefined ? [] : [...(await copiedOffsets(standby.side))];
-    return measureLag(primary.side, partitions, ends, new Map(copied.filter(([name]) => !isNew(name.replace(/\/\d+$/, '')))));
+  const isReadable = pair.hasOffsets || (standby.connectors !== null && linked.length === 0);
+  const groups = await readGroups(pair, topics.mirrored);
+  const [names, groupNames] = [topics.mirrored.map(({ name }) => name), groups.source.map(({ name }) => name)];
+  const common = {
+    held: topics.held,
+    orphans: await readOrphans(pair),
+    shortfalls: shortfallsOf(topics.mirrored, standby),
+    hasMirrorConnector: standby.hasMirrorConnector || standby.connectors === null,
+    deletedGroups: pair.hasOffsets ? await readDeletedGroups(pair, groups, linked) : [],
+    access: missingAccess(primary, standby, names, groupNames),
   };
-  const [ends, source, target] = await Promise.all([
-    primary.side.offsets(partitions, 'stable'),
-    primary.side.groups(),
-    standby.side.groups(),
+  if (!isReadable) return { ...common, lags: null, stalled: new Map(), comparisons: null, groups: null };
+  const snapshots = await takeSnapshots(pair, partitionsOf(linked), pause);
+  const [{ lags, stalled }, statuses] = await Promise.all([
+    readLags(pair, linked, connector?.state === 'RUNNING' ? pause : null),
+    examineGroups(pair, groups, snapshots),
   ]);
-  const lags = standby.connectors === null || (connector === undefined && starts.length < mirrored.length) ? null : await readLags(ends);
-  const left = (all: readonly PartitionLag[]): number =>
-    sumOf(all, ({ topic, partition, records }) =>
-      isNew(topic) || partition >= (standby.topics.get(topic)?.partitions ?? 0) ? 0 : records,
-    );
-  const isMoving =
-    lags !== null &&
-    (connector?.state === 'RUNNING' ? await isCopying(left(lags), async () => left(await readLags(ends)), pause) : left(lags) === 0);
-  const linked = mirrored.filter(({ name, partitions: count }) => !isNew(name) && standby.topics.get(name)?.partitions === count);
-  const groups = groupsOn(source, linked).filter(({ name, type }) => type !== 'share' && !isThrowawayGroup(name));
-  const access = missingAccess(
-    primary,
-    standby,
-    mirrored.map(({ name }) => name),
-    groups.map(({ name }) => name),
-  );
-  const first = await primary.side.offsets(partitionsOf(linked.filter(({ effective }) => !isCompacted(effective))), 'first');
-  const hasDeleted = standby.hasMirrorTopics && [...first.values()].some((offset) => offset > 0);
-  const skipped = skippedOffsets(hasDeleted ? await standby.side.offsetSyncs() : [], first);
-  const orphans = (standby.side.record()?.topics ?? [])
-    .map(({ name }) => name)
-    .filter((name) => standby.topics.has(name) && !primary.topics.has(name));
-  return { held, orphans, lags, isMoving, skipped, groups: await readGroups(pair, linked, ends, groups, target), access };
+  const compared = await compareTopics(pair, linked, snapshots, {
+    allowance: ENDS_ALLOWANCE,
+    readsWhole: isCompared,
+    ...(onProgress && { onProgress }),
+  });
+  const comparisons = await mapInParallel(compared, 2, async (one) => ({
+    ...one,
+    fix: one.difference && (await conflictRemedy(one.name, pair, false)),
+  }));
+  return { ...common, lags, stalled, comparisons, groups: statuses };
 }
 
-async function readGroups(
-  { primary, standby }: Pair,
-  topics: readonly MirrorTopic[],
-  ends: Offsets,
-  groups: readonly GroupWithOffsets[],
-  copies: readonly GroupWithOffsets[],
-): Promise<readonly GroupStatus[]> {
-  const partitions = partitionsOf(topics);
-  const [first, copyFirst, copyEnds] = await Promise.all([
-    primary.side.offsets(partitions, 'first'),
-    standby.side.offsets(partitions, 'first'),
-    standby.side.offsets(partitions, 'stable'),
+/** @param pause null if the connector is not running */
+async function readLags(pair: Planned, linked: readonly MirrorTopic[], pause: Pause | null): Promise<Pick<MirrorFlow, 'lags' | 'stalled'>> {
+  const { primary, standby, topics } = pair;
+  const partitions = partitionsOf(topics.mirrored);
+  const ends = await primary.side.offsets(partitions, 'end');
+  const stored: Offsets = linked.length === 0 ? new Map() : await copiedOffsets(standby.side);
+  // Since 0.7.0, a partition has no position only if it was linked at offset 0.
+  const startsAtZero = new Set(standby.side.record()?.topics.flatMap(({ name, link }) => (link?.logStarts === undefined ? [] : [name])));
+  const copied = new Map(
+    partitionsOf(linked).flatMap((one) => {
+      const offset = stored.get(partitionName(one)) ?? (startsAtZero.has(one.topic) ? 0 : null);
+      return offset === null ? [] : [[partitionName(one), offset] as const];
+    }),
+  );
+  const lags = await measureLag(primary.side, partitions, ends, copied);
+  const isLinked = new Set(partitionsOf(linked).map(partitionName));
+  const behind = lags.filter((one) => one.next !== null && isLinked.has(partitionName(one)));
+  const stalled = pause === null ? behind : await stalledPartitions(standby.side, behind, pause);
+  return { lags, stalled: new Map(stalled.map((one) => [partitionName(one), obstacleOf(one, pair)])) };
+}
+
+/** Why the standby does not accept the next record; see Standby.java in jobs/connect. */
+function obstacleOf({ topic, next }: PartitionLag, { standby, topics }: Planned): string | null {
+  const copy = standby.topics.get(topic);
+  if (next === null || copy === undefined) return null;
+  const config = { ...copy.effective, ...standby.actualConfigs.get(topic) };
+  const record = `the record at offset ${next.offset}`;
+  if (next.key === null && isCompacted(config)) return `${record} has no key, and the copy has cleanup.policy=compact`;
+  const most = Math.max(...topics.mirrored.map(maxRecordBytesOf));
+  if (next.bytes > most)
+    return `${record} has ${next.bytes} bytes before compression, and the mirror's limit is ${most}, or twice max.message.bytes`;
+  const key = ['max.message.bytes', 'segment.bytes'].find((one) => next.bytes > Number(config[one]));
+  return key === undefined ? null : `${record} has ${next.bytes} bytes before compression, and the copy has ${key}=${config[key] ?? ''}`;
+}
+
+async function readOrphans({ primary, standby }: Planned): Promise<readonly OrphanedTopic[]> {
+  const orphans = (standby.side.record()?.topics ?? []).flatMap(({ name, link }) => {
+    const topic = standby.topics.get(name);
+    return topic === undefined || primary.topics.has(name) ? [] : [{ ...topic, wasCopied: link !== null }];
+  });
+  const [first, end] = await Promise.all([
+    standby.side.offsets(partitionsOf(orphans), 'first'),
+    standby.side.offsets(partitionsOf(orphans), 'end'),
   ]);
-  const result: GroupStatus[] = [];
-  for (const { name, partitions: offsets } of groups) {
-    const there = new Map(copies.find((one) => one.name === name)?.partitions.map((one) => [partitionName(one), one.committed]));
-    const rows = offsets.flatMap((one) => {
-      const copy = there.get(partitionName(one)) ?? null;
-      if (copy === null) return [];
-      const [at, copyAt] = [Math.min(one.committed ?? 0, offsetOf(ends, one)), Math.max(copy, offsetOf(copyFirst, one))];
-      const lag = offsetOf(ends, one) - Math.max(at, offsetOf(first, one));
-      return [{ one, at, copyAt, lag, reread: Math.max(0, offsetOf(copyEnds, one) - copyAt - lag) }];
-    });
-    const [worst] = rows.filter(({ reread }) => reread > 0).toSorted((a, b) => b.reread - a.reread);
-    const [last, next] =
-      worst === undefined
-        ? []
-        : await Promise.all([
-            lastRecordIn(primary.side, worst.one, [offsetOf(first, worst.one), worst.at]),
-            firstRecordIn(standby.side, worst.one, [worst.copyAt, offsetOf(copyEnds, worst.one)]),
-          ]);
-    result.push({
-      name,
-      missing: offsets.map(partitionName).filter((one) => (there.get(one) ?? null) === null),
-      lag: sumOf(rows, ({ lag }) => lag),
-      reread: sumOf(rows, ({ reread }) => reread),
-      ageMs: Math.max(0, (last?.time ?? 0) - (next?.time ?? Infinity)),
-    });
-  }
-  return result;
+  return orphans.map((one) => ({
+    name: one.name,
+    wasCopied: one.wasCopied,
+    records: sumOf(partitionsOf([one]), (partition) => offsetOf(end, partition) - offsetOf(first, partition)),
+  }));
+}
+
+/** A group that was never checkpointed, or has members, may be a consumer of the standby itself. */
+async function readDeletedGroups(
+  { standby }: Planned,
+  { source, copies }: GroupPair,
+  linked: readonly MirrorTopic[],
+): Promise<readonly string[]> {
+  const known = new Map(source.map(({ name, partitions }) => [name, new Set(partitions.map(({ topic }) => topic))]));
+  const kept = groupsOn(copies, linked, standby).filter(
+    ({ name, members, partitions }) => (members ?? []).length === 0 && partitions.some(({ topic }) => known.get(name)?.has(topic) !== true),
+  );
+  const checkpointed = kept.length === 0 ? new Set() : await checkpointedGroups(standby);
+  return kept.filter(({ name, type }) => type === 'share' || checkpointed.has(name)).map(({ name }) => name);
 }

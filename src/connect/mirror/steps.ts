@@ -1,4 +1,4 @@
-// The changes that provision and failover make to one cluster. Each compares first, so it can be killed and repeated.
+// The changes that provision and failover make to one cluster. Each is idempotent.
 import { randomBytes } from 'node:crypto';
 import { isMirrorAcl } from '../../cluster/mirror.js';
 import { AppError } from '../../errors/app-error.js';
@@ -9,9 +9,11 @@ import type { TopicPartitionOffset } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { changedKeys } from '../connector-config.js';
 import { aclsWithout, copyingAcls, copyingAclsIn, denialsOf, planWriteBlock } from './acls.js';
-import { connectorOffsetFor, copiedOffsets, mirrorInternalTopics } from './connectors.js';
-import { CHECKPOINTS_CONNECTOR, MIRROR_CONNECTORS, MIRROR_TOPICS, RECORDS_CONNECTOR } from './names.js';
-import { amendRecord, offsetOf, partitionsOf, type MirrorSide, type ObservedSide, type Offsets, type Wait } from './side.js';
+import { resetHeadroom, topicsWithHeadroom, withoutHeadroom } from './configs.js';
+import { mirrorInternalTopics, topicsIn } from './connectors.js';
+import { CHECKPOINTS_CONNECTOR, CHECKPOINTS_TOPIC, MIRROR_CONNECTORS, MIRROR_TOPICS, RECORDS_CONNECTOR } from './names.js';
+import { connectorOffsetFor, readPositions } from './positions.js';
+import { amendRecord, offsetOf, partitionsOf, recordOf, type MirrorSide, type ObservedSide, type Offsets, type Wait } from './side.js';
 
 /** @param peer null if it is unreachable; no step that needs it is planned then */
 export async function applyMirrorStep(step: MirrorStep, side: MirrorSide, peer: MirrorSide | null, wait: Wait): Promise<void> {
@@ -22,6 +24,11 @@ export async function applyMirrorStep(step: MirrorStep, side: MirrorSide, peer: 
       return side.changeAcls(step.create, step.remove);
     case 'topics':
       return side.changeTopics([], step.create, step.alter);
+    case 'reset-headroom':
+      return resetHeadroom(side, step.topics);
+    case 'reset-checkpoints':
+      await stopMirror(side);
+      return side.changeTopics([CHECKPOINTS_TOPIC], mirrorInternalTopics(step.brokers), []);
     case 'credentials':
       if (peer === null) throw new Error('the credentials of the mirror need both clusters');
       return installCredentials(side, peer);
@@ -33,7 +40,7 @@ export async function applyMirrorStep(step: MirrorStep, side: MirrorSide, peer: 
     case 'stop':
       return stopMirror(side);
     case 'commit':
-      return side.commit({ name: step.group }, step.offsets);
+      return side.commit({ name: step.group, ...(step.type && { type: step.type }) }, step.offsets);
     case 'clean':
       await side.changeAcls([], (await side.acls()).filter(isMirrorAcl));
       await side.changeTopics(MIRROR_TOPICS, [], []);
@@ -65,8 +72,11 @@ export async function blockWrites(observed: ObservedSide, topics: readonly strin
 
 /** Ends a failover on the cluster that is the primary afterwards. */
 export async function allowWrites(side: MirrorSide): Promise<void> {
-  await side.changeAcls([], denialsOf(side.record()?.denied ?? []));
-  await amendRecord(side, { denied: [], phase: null });
+  const record = recordOf(side);
+  const raised = topicsWithHeadroom(record);
+  await resetHeadroom(side, raised);
+  await side.changeAcls([], denialsOf(record.denied));
+  await side.save({ ...withoutHeadroom(record, raised), denied: [], phase: null });
 }
 
 /** From here on, not even a task that has missed its stop can write a record or commit a group's offset. */
@@ -104,19 +114,19 @@ export async function prepareMirror(side: MirrorSide, brokers: number, configs: 
 
 /** @param offsets the primary's next offsets to copy */
 export async function setMirrorOffsets(side: MirrorSide, offsets: readonly TopicPartitionOffset[]): Promise<void> {
-  const stored = await copiedOffsets(side);
-  const changed = offsets.filter((one) => (stored.get(partitionName(one)) ?? 0) !== one.offset);
+  const stored = await readPositions(side);
+  // The checksum and the incidents of an earlier copy must go, even if the offset is the same.
+  const changed = offsets.filter((one) => one.offset > 0 || stored.has(partitionName(one)));
   if (changed.length > 0)
     await side.connect.alterOffsets(
       RECORDS_CONNECTOR,
-      changed.map((one) => connectorOffsetFor(one, one.offset)),
+      changed.map((one) => connectorOffsetFor(one, one.offset, side.now())),
     );
 }
 
 /** Lets the connectors write the linked topics of their config, and starts them. */
 export async function startMirror(side: MirrorSide, configs: readonly ConnectorConfig[]): Promise<void> {
-  const topics = (configs[0]?.['topics'] ?? '').replaceAll('[.]', '.').split(',');
-  const [wanted, actual] = [copyingAcls(topics), copyingAclsIn(await side.acls())];
+  const [wanted, actual] = [copyingAcls(topicsIn(configs[0])), copyingAclsIn(await side.acls())];
   await side.changeAcls(aclsWithout(wanted, actual), []);
   await putConnectors(side, configs);
   await side.changeAcls([], aclsWithout(actual, wanted));
@@ -155,7 +165,7 @@ async function linkTopics(side: MirrorSide, starts: readonly TopicStart[], confi
     const topic = topics.get(start.name);
     return topic === undefined ? [] : [{ ...topic, ...start }];
   });
-  const fresh = partitionsOf(links.filter(({ from }) => from === null));
+  const fresh = partitionsOf(links.filter(({ isFresh }) => isFresh));
   const [first, end] = await Promise.all([side.offsets(fresh, 'first'), side.offsets(fresh, 'end')]);
   const written = fresh.filter((one) => offsetOf(first, one) !== offsetOf(end, one));
   if (written.length > 0 || links.length < starts.length)
@@ -164,8 +174,10 @@ async function linkTopics(side: MirrorSide, starts: readonly TopicStart[], confi
     });
   await setMirrorOffsets(
     side,
-    links.flatMap((link) => partitionsOf([link]).map((one) => ({ ...one, offset: link.from?.[one.partition] ?? 0 }))),
+    links.flatMap((link) => partitionsOf([link]).map((one) => ({ ...one, offset: link.from[one.partition] ?? 0 }))),
   );
-  const linked = new Map(links.map(({ name, id, peerId }) => [name, { id, peerId }]));
+  const linked = new Map(
+    links.map(({ name, id, peerId, logStarts }) => [name, { id, peerId, ...(logStarts !== undefined && { logStarts }) }]),
+  );
   await amendRecord(side, { topics: (side.record()?.topics ?? []).map(({ name, link }) => ({ name, link: linked.get(name) ?? link })) });
 }

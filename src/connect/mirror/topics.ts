@@ -1,20 +1,26 @@
 // Decides for each topic whether the mirror can copy it, and from where. It never appends to records that it has not copied itself.
-import { MIN_ISR_KEY } from '../../cluster/min-insync-replicas.js';
 import { isCompacted } from '../../cluster/topics.js';
 import { formatList, pluralize } from '../../errors/format.js';
-import { conditional, destroys, ops, reads, remedy, toRemedy } from '../../evidence/remedy.js';
+import { remedy, toRemedy } from '../../evidence/remedy.js';
 import type { Topic } from '../../model/cluster.js';
+import { mapInParallel } from '../../model/collections.js';
 import type { TopicAlteration } from '../../model/kafka-admin.js';
 import type { MirrorRecord, TopicStart, TopicTakeover } from '../../model/mirror.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import type { Remedy } from '../../model/remedy.js';
-import { newTopicLayout } from './connectors.js';
-import { firstRecordIn, lastRecordIn, offsetOf, partitionsOf, type MirrorTopic, type ObservedSide, type Offsets } from './side.js';
-
-export interface Pair {
-  readonly primary: ObservedSide;
-  readonly standby: ObservedSide;
-}
+import { logStartsOf } from './compare/doubts.js';
+import { alterationOf, declaredOn, newCopyOf } from './configs.js';
+import { conflictRemedy } from './conflicts.js';
+import {
+  firstRecordIn,
+  lastRecordIn,
+  offsetOf,
+  PARALLEL_PARTITIONS,
+  partitionsOf,
+  type MirrorTopic,
+  type Offsets,
+  type Pair,
+} from './side.js';
 
 /** A topic that stays out of the mirror until the user acts. Its writes stay blocked on the standby. */
 export interface HeldTopic {
@@ -41,6 +47,7 @@ export async function planTopics(
 ): Promise<TopicsPlan> {
   const { primary, standby } = pair;
   const ends = await primary.side.offsets(partitionsOf(topics), 'end');
+  const linkOf = new Map(links.map(({ name, link }) => [name, link]));
   const plan = {
     mirrored: new Array<MirrorTopic>(),
     create: new Array<Topic>(),
@@ -51,48 +58,21 @@ export async function planTopics(
   for (const source of topics) {
     const { name } = source;
     const copy = standby.topics.get(name);
-    const link = links.find((one) => one.name === name)?.link ?? null;
+    const link = linkOf.get(name) ?? null;
     const isLinked = link !== null && link.id === copy?.id && link.peerId === source.id;
     const start =
-      unsupported(source, copy, pair) ??
-      (isLinked ? truncation(source, copied, ends, pair) : await startOf(source, copy, link?.id === copy?.id, pair));
+      (await mismatchOf(source, copy, isLinked, pair)) ??
+      (await (isLinked ? truncation(source, copied, ends, pair) : startOf(source, copy, link?.id === copy?.id, pair)));
     if (start !== null && 'reason' in start) {
       plan.held.push(start);
       continue;
     }
     plan.mirrored.push(source);
     if (start !== null) plan.starts.push(start);
-    if (copy === undefined) plan.create.push(declaredOn(standby, name) ?? newCopyOf(source, standby.brokers));
-    else if (declaredOn(standby, name) === undefined) plan.alter.push(...alterationOf(source, copy));
+    if (copy === undefined) plan.create.push(newCopyOf(source, standby));
+    else plan.alter.push(...alterationOf(source, copy, standby));
   }
   return plan;
-}
-
-const declaredOn = ({ side }: ObservedSide, name: string): Topic | undefined => side.cluster.topics.find((topic) => topic.name === name);
-
-/** The defaults of the two clusters may differ in these. */
-const EFFECTIVE_KEYS = ['cleanup.policy', 'retention.ms', 'retention.bytes', 'max.message.bytes', 'message.timestamp.type'];
-
-/** The others depend on the cluster, or would make the standby reject a record that the mirror copies late. */
-const isPortable = (key: string): boolean =>
-  key !== MIN_ISR_KEY && key !== 'message.timestamp.before.max.ms' && !/^(remote|local)\.|\.throttled\.replicas$/.test(key);
-
-const copiedConfigOf = ({ config, effective }: MirrorTopic): Topic['config'] =>
-  Object.fromEntries(
-    Object.entries(effective).filter(([key]) => EFFECTIVE_KEYS.includes(key) || (Object.hasOwn(config, key) && isPortable(key))),
-  );
-
-function newCopyOf(source: MirrorTopic, brokers: number): Topic {
-  const layout = newTopicLayout(brokers);
-  return { ...layout, name: source.name, partitions: source.partitions, config: { ...copiedConfigOf(source), ...layout.config } };
-}
-
-function alterationOf(source: MirrorTopic, copy: MirrorTopic): readonly TopicAlteration[] {
-  const set = Object.entries(copiedConfigOf(source)).filter(([key, value]) => copy.effective[key] !== value);
-  const partitions = source.partitions > copy.partitions ? source.partitions : null;
-  return set.length === 0 && partitions === null
-    ? []
-    : [{ name: source.name, change: { partitions, set: Object.fromEntries(set), unset: [] } }];
 }
 
 /** Why MirrorMaker 2 cannot copy this topic unchanged, whatever the standby is like. */
@@ -107,32 +87,34 @@ export function unsupportedSource({ name, effective }: MirrorTopic): HeldTopic |
   );
 }
 
-function unsupported(source: MirrorTopic, copy: MirrorTopic | undefined, { primary, standby }: Pair): HeldTopic | null {
+async function mismatchOf(source: MirrorTopic, copy: MirrorTopic | undefined, isLinked: boolean, pair: Pair): Promise<HeldTopic | null> {
+  const { primary, standby } = pair;
   const { name } = source;
-  const declared = declaredOn(standby, name);
-  const partitions = Math.max(declared?.partitions ?? source.partitions, copy?.partitions ?? 0);
-  const config = declared === undefined ? source.effective : { ...copy?.effective, ...declared.config };
-  const maxBytes = (of: Topic['config']): number => Number(of['max.message.bytes'] ?? Infinity);
+  const declared = declaredOn(standby.side, name);
+  const partitions = Math.max(declared?.partitions ?? 0, source.partitions, copy?.partitions ?? 0);
+  const config = { ...source.effective, ...declared?.config };
   const [difference] = [
     ...(partitions === source.partitions ? [] : [`${pluralize(partitions, 'partition')} instead of ${source.partitions}`]),
-    ...(maxBytes(config) < maxBytes(source.effective) ? ['a lower max.message.bytes'] : []),
     ...(isCompacted(config) && !isCompacted(source.effective) ? ['cleanup.policy=compact'] : []),
     ...(config['message.timestamp.type'] === 'LogAppendTime' ? ['message.timestamp.type=LogAppendTime'] : []),
   ];
   if (difference === undefined) return unsupportedSource(source);
   const fix = `Give it the same settings in ${primary.side.cluster.file} and ${standby.side.cluster.file}, and provision both.`;
-  return unsupportedSource(source) ?? { name, reason: `it has ${difference} on ${standby.side.name}`, fix: toRemedy(fix) };
+  // Partitions cannot be removed, as from an old primary that had got more just before it was lost.
+  const canBeRecreated = (copy?.partitions ?? 0) > source.partitions && (declared?.partitions ?? 0) <= source.partitions;
+  const either = canBeRecreated
+    ? remedy`Add the partitions on ${primary.side.name}, or copy the topic again. ${await conflictRemedy(name, pair, !isLinked)}`
+    : toRemedy(fix);
+  return unsupportedSource(source) ?? { name, reason: `it has ${difference} on ${standby.side.name}`, fix: either };
 }
 
-function conflict(name: string, reason: string, { standby }: Pair): HeldTopic {
-  const { file } = standby.side.cluster;
-  const backup = conditional(reads('fams-ops backup DIR --topics', name, '-i', file));
-  const remove = conditional(destroys('fams-ops topics delete', name, '-i', file));
-  const fix = remedy`Save what you need with ${backup}. Then run ${remove} and ${conditional(ops.provision)}, which copies the topic anew.`;
-  return { name, reason, fix };
-}
+const conflict = async (name: string, reason: string, pair: Pair, isUnlinked = false): Promise<HeldTopic> => ({
+  name,
+  reason,
+  fix: await conflictRemedy(name, pair, isUnlinked),
+});
 
-function truncation(source: MirrorTopic, copied: Offsets, ends: Offsets, pair: Pair): HeldTopic | null {
+async function truncation(source: MirrorTopic, copied: Offsets, ends: Offsets, pair: Pair): Promise<HeldTopic | null> {
   const cut = partitionsOf([source]).filter((one) => (copied.get(partitionName(one)) ?? 0) > offsetOf(ends, one));
   const reason = `${formatList(cut.map(partitionName))} was truncated on ${pair.primary.side.name}, so ${pair.standby.side.name} has records that it lacks`;
   return cut.length === 0 ? null : conflict(source.name, reason, pair);
@@ -146,15 +128,22 @@ async function startOf(
 ): Promise<TopicStart | HeldTopic> {
   const { primary, standby } = pair;
   const { name, id: peerId } = source;
-  const partitions = partitionsOf(copy === undefined ? [] : [copy]);
-  const [first, end] = await Promise.all([standby.side.offsets(partitions, 'first'), standby.side.offsets(partitions, 'end')]);
-  if (partitions.every((one) => offsetOf(first, one) === offsetOf(end, one))) return { name, peerId, from: null };
+  const [sources, partitions] = [partitionsOf([source]), partitionsOf(copy === undefined ? [] : [copy])];
+  const [kept, first, end] = await Promise.all([
+    primary.side.offsets(sources, 'first'),
+    standby.side.offsets(partitions, 'first'),
+    standby.side.offsets(partitions, 'end'),
+  ]);
+  const starts = sources.map((one) => [offsetOf(kept, one), first.get(partitionName(one)) ?? 0] as const);
+  const start = { name, peerId, ...(standby.hasMirrorConnector && { logStarts: logStartsOf(source, starts) }) };
+  if (partitions.every((one) => offsetOf(first, one) === offsetOf(end, one)))
+    return { ...start, isFresh: true, from: starts.map(([from]) => from) };
   if (wasLinked) return conflict(name, `it was deleted and created again on ${primary.side.name}`, pair);
   const takeover = primary.side.record()?.takeover.find((one) => one.name === name && one.id === peerId && one.peerId === copy?.id);
-  if (takeover === undefined) return conflict(name, `${standby.side.name} has records in it that the mirror has not written`, pair);
+  if (takeover === undefined) return conflict(name, `${standby.side.name} has records in it that the mirror has not written`, pair, true);
   const differences = await differencesSince(takeover, partitions.length, [first, end], pair);
-  if (differences.length > 0) return conflict(name, formatList(differences, Infinity), pair);
-  return { name, peerId, from: takeover.partitions.map((one) => one.end) };
+  if (differences.length > 0) return conflict(name, formatList(differences, 20), pair, true);
+  return { ...start, isFresh: false, from: sources.map(({ partition }) => takeover.partitions[partition]?.end ?? 0) };
 }
 
 /** After --source-lost, the old primary can follow without a new copy only if it ends exactly where the mirror had stopped. */
@@ -166,7 +155,7 @@ async function differencesSince(
 ): Promise<readonly string[]> {
   const partitions = partitionsOf([{ name: takeover.name, partitions: count }]);
   const [stable, kept] = await Promise.all([standby.side.offsets(partitions, 'stable'), primary.side.offsets(partitions, 'first')]);
-  const differences = partitions.map(async (one) => {
+  const differences = await mapInParallel(partitions, PARALLEL_PARTITIONS, async (one) => {
     const { copied = 0, end: resumeAt = 0, digest = null } = takeover.partitions[one.partition] ?? {};
     const [name, from, until] = [partitionName(one), offsetOf(first, one), offsetOf(end, one)];
     if (offsetOf(stable, one) < until) return [`${name} has an open transaction on ${standby.side.name}`];
@@ -176,9 +165,9 @@ async function differencesSince(
       return [`only ${standby.side.name} has the records of ${name} at offsets ${only.offset} to ${last.offset}`];
     }
     const last = await lastRecordIn(standby.side, one, [from, until]);
-    if (until < copied || (last !== null && digest !== null && last.digest !== digest))
+    if (until < copied || (last !== null && digest !== null && (await standby.side.takeoverDigest(one, last.offset)) !== digest))
       return [`${standby.side.name} has lost the last records of ${name}`];
     return offsetOf(kept, one) > resumeAt ? [`${primary.side.name} has deleted records of ${name} that ${standby.side.name} lacks`] : [];
   });
-  return (await Promise.all(differences)).flat();
+  return differences.flat();
 }

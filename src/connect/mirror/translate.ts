@@ -1,29 +1,23 @@
 // Translates group offsets once both logs end with the same records: a group with N unread records gets the Nth record from the end.
 import { isCompacted } from '../../cluster/topics.js';
-import type { GroupWithOffsets, OffsetToCommit } from '../../model/observed.js';
+import { mapInParallel } from '../../model/collections.js';
+import type { TranslatedGroup } from '../../model/mirror.js';
+import type { CommittedPartitionOffset, GroupWithOffsets, OffsetToCommit } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
-import { offsetOf, partitionsOf, recordsIn, type MirrorSide, type MirrorTopic } from './side.js';
-
-export interface TranslatedGroup {
-  readonly name: string;
-  /** The records that the group had not read on the old primary. */
-  readonly unread: number;
-  /** The records that it gets beyond those, at most. 0 if the translation is exact. */
-  readonly reread: number;
-  /** Unread records that the new primary lacks. */
-  readonly missing: number;
-}
+import { offsetOf, PARALLEL_PARTITIONS, partitionsOf, recordsIn, type MirrorSide, type MirrorTopic } from './side.js';
 
 export interface Translation extends TranslatedGroup {
   readonly group: GroupWithOffsets;
   readonly offsets: readonly OffsetToCommit[];
 }
 
-/** The last records of a log, newest first, read on demand and shared by all groups. Arrays of numbers take 24 bytes for each record. */
+/** The last records of a log, newest first, read on demand and shared by all groups. Arrays of numbers take 32 bytes for each record. */
 class Tail {
   readonly offsets: number[] = [];
   readonly digests: number[] = [];
   readonly times: number[] = [];
+  /** The checksum of the key. For a tombstone it is -1 minus that. */
+  readonly keys: number[] = [];
   readonly side: MirrorSide;
   readonly end: number;
   private readonly partition: PartitionId;
@@ -37,17 +31,19 @@ class Tail {
   /** @returns the number of records at or after `offset` */
   async readBackTo(offset: number): Promise<number> {
     const from = Math.min(this.from, Math.max(this.first, offset));
-    const [offsets, digests, times]: [number[], number[], number[]] = [[], [], []];
+    const [offsets, digests, times, keys]: [number[], number[], number[], number[]] = [[], [], [], []];
     for await (const records of recordsIn(this.side, this.partition, [from, this.from]))
       for (const record of records) {
         offsets.push(record.offset);
         digests.push(record.digest);
-        times.push(record.time ?? -1);
+        times.push(record.time);
+        keys.push(record.isTombstone ? -1 - (record.key ?? 0) : (record.key ?? -1));
       }
     for (const [all, older] of [
       [this.offsets, offsets],
       [this.digests, digests],
       [this.times, times],
+      [this.keys, keys],
     ] as const)
       for (const value of older.reverse()) all.push(value);
     this.from = from;
@@ -63,7 +59,29 @@ class Tail {
 
 type Position = Omit<TranslatedGroup, 'name'> & { readonly offset: number };
 
-async function translate(committed: number, source: Tail, target: Tail, partition: PartitionId): Promise<Position> {
+/** Compaction removes only tombstones, and records that a later one replaces. @param keys of the unread records, newest first */
+function missingKeys(keys: readonly number[], offered: readonly number[]): number {
+  const seen = new Set(offered.map((key) => (key < 0 ? -1 - key : key)));
+  let missing = 0;
+  for (const key of keys) {
+    if (key >= 0 && !seen.has(key)) missing += 1;
+    seen.add(key < 0 ? -1 - key : key);
+  }
+  return missing;
+}
+
+/** A share group may have acknowledged records after its start offset, which cannot be set on another cluster. */
+async function translateShare(
+  { committed, lag }: CommittedPartitionOffset,
+  source: Tail,
+  plain: (offset: number) => Promise<Position>,
+): Promise<Position> {
+  const position = await plain(lag === 0 ? source.end : (committed ?? 0));
+  const acknowledged = lag === undefined ? position.unread : Math.max(0, Math.min(position.unread, source.end - (committed ?? 0) - lag));
+  return { ...position, unread: position.unread - (lag === undefined ? 0 : acknowledged), reread: position.reread + acknowledged };
+}
+
+async function translate(committed: number, source: Tail, target: Tail, partition: PartitionId, isKeyed: boolean): Promise<Position> {
   const unread = await source.readBackTo(committed);
   await target.readLast(unread);
   const wanted = source.digests.slice(0, unread);
@@ -81,21 +99,9 @@ async function translate(committed: number, source: Tail, target: Tail, partitio
     if (copies > 0) found += 1;
     left.set(digest, copies - 1);
   }
-  return { offset: offsetAt(count), unread, reread: count - found, missing: unread - found };
+  const missing = isKeyed ? missingKeys(source.keys.slice(0, unread), target.keys.slice(0, count)) : unread - found;
+  return { offset: offsetAt(count), unread, reread: count - found, missing };
 }
-
-/** The groups that have offsets in these topics, with only those offsets. */
-export const groupsOn = (
-  groups: readonly GroupWithOffsets[],
-  topics: readonly Pick<MirrorTopic, 'name'>[],
-): readonly GroupWithOffsets[] => {
-  const names = new Set(topics.map(({ name }) => name));
-  return groups
-    .map((group) => ({ ...group, partitions: group.partitions.filter(({ topic, committed }) => committed !== null && names.has(topic)) }))
-    .filter(({ partitions }) => partitions.length > 0);
-};
-
-const PARALLEL_PARTITIONS = 8;
 
 /** Neither log may change meanwhile. @param groups from `groupsOn` */
 export async function translateGroups(
@@ -119,23 +125,19 @@ export async function translateGroups(
     missing: 0,
   }));
   const committed = groups.map((group) => new Map(group.partitions.map((one) => [partitionName(one), one])));
-  const queue = [...partitions];
-  const work = async (): Promise<void> => {
-    for (let one = queue.shift(); one !== undefined; one = queue.shift()) {
-      const { topic } = one;
-      const tails = [sourceTail(one), targetTail(one)] as const;
-      for (const [i, result] of results.entries()) {
-        const { committed: offset = null, metadata } = committed[i]?.get(partitionName(one)) ?? {};
-        if (offset === null) continue;
-        const position = await translate(offset, ...tails, one);
-        result.offsets.push({ ...one, offset: position.offset, ...(metadata !== undefined && { metadata }) });
-        result.unread += position.unread;
-        result.reread += position.reread;
-        // Compaction removes only records that a later one replaces.
-        if (!topics.some(({ name, effective }) => name === topic && isCompacted(effective))) result.missing += position.missing;
-      }
+  const keyed = new Set(topics.filter(({ effective }) => isCompacted(effective)).map(({ name }) => name));
+  await mapInParallel(partitions, PARALLEL_PARTITIONS, async (one) => {
+    const tails = [sourceTail(one), targetTail(one)] as const;
+    const plain = (offset: number): Promise<Position> => translate(offset, ...tails, one, keyed.has(one.topic));
+    for (const [i, result] of results.entries()) {
+      const own = committed[i]?.get(partitionName(one));
+      if (own === undefined || own.committed === null) continue;
+      const position = await (result.group.type === 'share' ? translateShare(own, tails[0], plain) : plain(own.committed));
+      result.offsets.push({ ...one, offset: position.offset, ...(own.metadata !== undefined && { metadata: own.metadata }) });
+      result.unread += position.unread;
+      result.reread += position.reread;
+      result.missing += position.missing;
     }
-  };
-  await Promise.all(Array.from({ length: PARALLEL_PARTITIONS }, work));
+  });
   return results;
 }

@@ -2,6 +2,7 @@
 import { AppError, toAppError } from '../../errors/app-error.js';
 import type { Clock } from '../../model/clock.js';
 import type { EventSink } from '../../model/event.js';
+import { mapInParallel } from '../../model/collections.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
 import { BatchRejectedError } from '../../model/record-log.js';
@@ -19,16 +20,7 @@ export const PARALLEL_WRITES = 6;
 
 /** After a failure, no further item is started. Rejects once the running ones have ended. */
 export async function forEachInParallel<T>(items: readonly T[], work: (item: T) => Promise<void>, width = PARALLEL_READS): Promise<void> {
-  const queue = items.toReversed();
-  const worker = async (): Promise<void> => {
-    try {
-      for (let item = queue.pop(); item !== undefined; item = queue.pop()) await work(item);
-    } finally {
-      queue.length = 0;
-    }
-  };
-  for (const result of await Promise.allSettled(Array.from({ length: width }, worker)))
-    if (result.status === 'rejected') throw toAppError(result.reason);
+  await mapInParallel(items, width, work).catch((error: unknown) => Promise.reject(toAppError(error)));
 }
 
 /** Longer than a broker restart, during which a partition with one replica is offline. */

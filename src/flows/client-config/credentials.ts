@@ -5,6 +5,7 @@ import { waitUntil } from '../../apply/wait.js';
 import { KAFKA_COMPONENT, findBrokerRegistration } from '../../cluster/brokers.js';
 import { hasPassword } from '../../cluster/credentials.js';
 import { placedInstancesOf } from '../../cluster/instances.js';
+import { hasMirroredRecords } from '../../cluster/mirror.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
 import { nearestName } from '../../errors/nearest.js';
 import { errorMessageOf } from '../../errors/reason.js';
@@ -90,6 +91,7 @@ export const issueCredentials = (options: CredentialOptions, brokersOf: (cluster
         password: keptPassword ?? newPassword(),
         caCertificates: clientCaCertificates(caCertificates, resolved.trust),
         group: exampleGroupId(user.groups),
+        needsReadCommitted: hasMirroredRecords(resolved),
         brokers: brokersOf(run.cluster).split(','),
       };
       const files = clientConfigFiles(options.format, settings, path);

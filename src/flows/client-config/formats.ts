@@ -16,6 +16,8 @@ export interface ClientSettings {
   readonly caCertificates: string;
   /** A consumer group that the user's ACLs allow; null if there is none. */
   readonly group: string | null;
+  /** Whether topics may have aborted transactions that no application has written. The other clients read committed records by default. */
+  readonly needsReadCommitted?: boolean;
 }
 
 interface ClientConfigFile {
@@ -36,6 +38,10 @@ const MECHANISM = SCRAM_SETTINGS.mechanism;
 /** kcat limits config lines to 512 bytes. One bootstrap server is enough to discover the rest. */
 const MAX_KCAT_BROKERS = 8;
 
+const READ_COMMITTED = `# Without this, a consumer may get mirrored records twice. A share consumer rejects it: set share.isolation.level on its group instead.
+isolation.level=read_committed
+`;
+
 const caFileOf = (path: string): string => `${path}.ca.pem`;
 
 export const escapePemForProperties = (pem: string): string => pem.trimEnd().replaceAll('\n', '\\n\\\n');
@@ -52,6 +58,7 @@ const RENDERERS: Readonly<Record<ClientFormat, Renderer>> = {
       brokers,
       caCertificates,
       group,
+      needsReadCommitted,
     }) => `# For Java clients. Also works with the Kafka command-line tools: --command-config FILE
 bootstrap.servers=${brokers.join()}
 security.protocol=SASL_SSL
@@ -59,7 +66,7 @@ sasl.mechanism=${MECHANISM}
 sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="${user}" password="${password}";
 ssl.truststore.type=PEM
 ssl.truststore.certificates=${escapePemForProperties(caCertificates)}
-${group === null ? '' : `group.id=${escapePropertyValue(group)}\n`}`,
+${group === null ? '' : `group.id=${escapePropertyValue(group)}\n`}${needsReadCommitted === true ? READ_COMMITTED : ''}`,
   },
   kcat: {
     fileName: (user) => `${user}.kcat`,

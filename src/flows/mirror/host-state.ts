@@ -1,4 +1,4 @@
-// The mirror's files on a cluster's hosts: the record, and the credentials of the workers.
+// The mirror's files on a cluster's hosts: the record, the results of comparisons, and the credentials of the workers.
 import { isDeepStrictEqual } from 'node:util';
 import type { ApplyDependencies } from '../../apply/context.js';
 import type { ClusterExecutorContext, ExecutorResult } from '../../apply/executors/executor.js';
@@ -9,10 +9,13 @@ import { instancesOf, placedInstancesOf } from '../../cluster/instances.js';
 import { MIRROR_NAME } from '../../cluster/mirror.js';
 import { majorityOf, quorumMembersOf } from '../../cluster/quorum-members.js';
 import {
+  comparisonsPath,
   CONNECT,
+  formatComparisons,
   formatMirrorRecord,
   MIRROR_PASSWORD_FILE,
   mirrorRecordPath,
+  parseComparisons,
   parseMirrorRecord,
   secretsDirOf,
   type MirrorSide,
@@ -39,6 +42,7 @@ export interface SideContext {
 }
 
 type RecordStore = Pick<MirrorSide, 'record' | 'isRecordComplete' | 'save'>;
+type ComparisonStore = Pick<MirrorSide, 'comparisons' | 'saveComparisons'>;
 type CredentialStore = Pick<MirrorSide, 'credentials' | 'installCredentials' | 'acceptsPassword' | 'setPassword' | 'removeCredentials'>;
 
 const READ_MS = 20_000;
@@ -48,8 +52,9 @@ export const hostStateOf = (
   context: SideContext,
   users: UserAdmin,
   connect: ConnectAdmin,
-): RecordStore & CredentialStore => ({
+): RecordStore & ComparisonStore & CredentialStore => ({
   ...recordStore(name, context),
+  ...comparisonStore(context),
   ...credentialStore(context, users, connect),
 });
 
@@ -108,6 +113,23 @@ function recordStore(name: string, context: SideContext): RecordStore {
       const written = hosts.filter((_, i) => results[i]?.status === 'fulfilled');
       requireMajority(name, written, context, 'write');
       current = { record, revision, outdated: hosts.filter((host) => !written.includes(host)).map((host) => host.name) };
+    },
+  };
+}
+
+function comparisonStore(context: SideContext): ComparisonStore {
+  const { cluster } = context.resolved;
+  const hosts = cluster.hosts.filter((host) => hasDir(context, host, hostDirsOf(cluster, host).conf));
+  return {
+    comparisons: async () =>
+      parseComparisons(await Promise.all(hosts.map((host) => read(context, host, comparisonsPath(cluster, host)).catch(() => '')))),
+    async saveComparisons(all) {
+      const text = formatComparisons(all);
+      const results = await Promise.allSettled(
+        hosts.map((host) => write(context, host, { path: comparisonsPath(cluster, host), mode: '644', text })),
+      );
+      const [first] = results;
+      if (first?.status === 'rejected' && results.every(({ status }) => status === 'rejected')) throw first.reason;
     },
   };
 }

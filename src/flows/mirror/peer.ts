@@ -4,6 +4,7 @@ import { mirrorRecordOf } from '../../cluster/mirror.js';
 import type { MirrorSide } from '../../connect/index.js';
 import { AppError } from '../../errors/app-error.js';
 import { errorMessageOf, errorReasonOf } from '../../errors/reason.js';
+import type { ConnectTimeouts } from '../../hosts/timing.js';
 import { loadInventory } from '../../inventory/load.js';
 import { deployedPki } from '../../kafka/index.js';
 import type { Cluster } from '../../model/cluster.js';
@@ -24,7 +25,12 @@ export type Peer =
   { readonly cluster: Cluster; readonly run: Run } | { readonly cluster: Cluster | null; readonly run: null; readonly reason: string };
 
 /** The caller closes `run.connections`. @throws AppError if a new `mirror.from` names an inventory that cannot be used */
-export async function connectToPeer(resolved: ResolvedCluster, command: string, own: FlowOptions): Promise<Peer> {
+export async function connectToPeer(
+  resolved: ResolvedCluster,
+  command: string,
+  own: FlowOptions,
+  timing: Partial<ConnectTimeouts> = {},
+): Promise<Peer> {
   const { file, mirror } = resolved.cluster;
   const inventory = mirror?.from ?? join(dirname(file), mirrorRecordOf(resolved)?.peer.inventory ?? '');
   // An existing pair must work without the other inventory, above all for --source-lost.
@@ -45,7 +51,7 @@ export async function connectToPeer(resolved: ResolvedCluster, command: string, 
       todo: [`Change it, and run "fams-ops provision -i ${inventory}" first.`],
     });
   }
-  const connections = await connectToCluster(cluster, options);
+  const connections = await connectToCluster(cluster, { ...options, timing });
   try {
     requireReachableHosts(connections, [], SKIP_UNREACHABLE);
   } catch (error) {

@@ -1,62 +1,64 @@
 // Adds the mirror to the plan of provision. Either inventory of a pair converges both clusters.
-import { catchAsFailedResult, runUntilFirstFailure, type ExecutorsByKind } from '../../apply/executors/executor.js';
+import {
+  catchAsFailedResult,
+  runUntilFirstFailure,
+  type ClusterActionContext,
+  type ExecutorResult,
+  type ExecutorsByKind,
+} from '../../apply/executors/executor.js';
 import { instancesOf } from '../../cluster/instances.js';
 import { mirrorRecordOf } from '../../cluster/mirror.js';
 import {
   applyMirrorStep,
   CONNECT,
+  groupSteps,
   NO_MIRROR_PLAN,
   observePair,
   planMirror,
   planMirrorRemoval,
   previewMirror,
   type MirrorPlan,
-  type MirrorSide,
   type PlannedStep,
 } from '../../connect/index.js';
 import { formatList } from '../../errors/format.js';
-import type { Action } from '../../model/plan/action.js';
+import { errorReasonOf } from '../../errors/reason.js';
+import type { Action, ActionOfKind } from '../../model/plan/action.js';
 import type { Stage } from '../../model/plan/stage.js';
-import { withClusterLock } from '../reconcile/locked-run.js';
 import type { ReconcileDecision } from '../reconcile/reconcile.js';
 import type { ClusterObservation } from '../run/observe.js';
 import type { Run } from '../run/run.js';
-import { requireUnchangedRecord } from './host-state.js';
-import { connectToPeer, isInMirror, readPeer, sideNameOf, type Peer, type PeerSide } from './peer.js';
-import { createMirrorSide, waitOf } from './side.js';
+import { isInMirror } from './peer.js';
+import { PairReader, type ReadPair } from './pair-reader.js';
+import { pauseOf, waitOf } from './side.js';
+
+type Observation = Pick<ClusterObservation, 'resolved' | 'facts'>;
+
+interface PlanningRun extends Pick<Run, 'cluster' | 'hasChanged'> {
+  readonly options: Pick<Run['options'], 'limit' | 'signal'>;
+  readonly dependencies: Pick<Run['dependencies'], 'clock'>;
+}
 
 /** Does nothing, and connects nowhere, unless the cluster is in a pair or is about to be. */
 export class MirrorProvisioner {
-  #peer: Peer | undefined;
   /** The clusters as the latest plan has read them. */
-  #sides: { readonly own: MirrorSide; readonly peer: PeerSide } | undefined;
+  #pair: ReadPair | undefined;
 
-  async add(decision: ReconcileDecision, { resolved, facts, metadata }: ClusterObservation, run: Run): Promise<ReconcileDecision> {
+  async add(
+    decision: ReconcileDecision,
+    observation: Observation,
+    run: PlanningRun,
+    read: () => Promise<ReadPair>,
+  ): Promise<ReconcileDecision> {
+    const { resolved } = observation;
     if (!isInMirror(resolved)) return decision;
-    const { cluster, connections, options, dependencies } = run;
+    const { options } = run;
     if (options.limit.length > 0 && mirrorRecordOf(resolved)?.role !== 'standby')
       return { ...decision, notes: [...decision.notes, 'The mirror is not compared with --limit.'] };
-    this.#peer ??= await connectToPeer(resolved, run.command, options);
-    const peer = await readPeer(this.#peer, cluster, options);
-    const isUp = metadata.ok && metadata.value.brokers.length > 0;
-    const context = { resolved, facts, live: { ...connections.live, signal: options.signal }, options, dependencies };
-    const own = isUp ? createMirrorSide(sideNameOf(cluster, this.#peer.cluster), context) : null;
-    this.#sides = own === null ? undefined : { own, peer };
-    const plan = own === null ? await previewMirror(cluster, peer.side) : await this.#plan(own, peer.side);
-    const workers = instancesOf(resolved, CONNECT)
-      .map(({ host }) => host.name)
-      .filter((host) => facts.has(host));
-    const host = workers[0] ?? [...facts.keys()][0] ?? '';
-    const stageOf = (id: string, title: string, steps: readonly PlannedStep[]): Stage => ({
-      id,
-      title,
-      actions: steps.map((one, i) => actionOf(one, `${host}/${CONNECT}/${id}/${i}`, host, one.side !== own)),
-      width: 'all',
-      ignoresLimit: true,
-      after: [],
-    });
+    const pair = (this.#pair = await read());
+    const isUp = pair.own !== null;
+    const plan = await planOf(pair, run);
     const block = {
-      ...stageOf('mirror-block', 'Record the roles and block writes on the standby', plan.block),
+      ...stageOf('mirror-block', 'Record the roles and block writes on the standby', plan.block, pair, observation),
       ...(!isUp && { late: 'the brokers do not respond' }),
     };
     const others = decision.stages;
@@ -67,8 +69,14 @@ export class MirrorProvisioner {
     const isLate = stages.length > 0 && run.hasChanged === undefined;
     // An earlier stage may have created a topic that must be blocked too.
     const rest = {
-      ...stageOf('mirror', 'Apply the mirror', options.limit.length > 0 ? [] : [...(run.hasChanged ? plan.block : []), ...plan.rest]),
-      ...(options.limit.length === 0 && { before: [{ component: CONNECT, hosts: workers }] as const }),
+      ...stageOf(
+        'mirror',
+        'Apply the mirror',
+        options.limit.length > 0 ? [] : [...(run.hasChanged ? plan.block : []), ...plan.rest],
+        pair,
+        observation,
+      ),
+      ...(options.limit.length === 0 && { before: [{ component: CONNECT, hosts: workersOf(observation) }] as const }),
       ...(isLate && { late: 'it depends on the earlier stages' }),
     };
     return {
@@ -79,44 +87,92 @@ export class MirrorProvisioner {
     };
   }
 
-  async #plan(own: MirrorSide, peer: MirrorSide | string): Promise<MirrorPlan> {
-    const other = this.#peer?.cluster ?? null;
-    if (own.cluster.mirror !== undefined || other === null || other.mirror !== undefined) return planMirror(await observePair(own, peer));
-    const { block } = await planMirror(await observePair(own, 'it is not needed'));
-    const isPaired = typeof peer !== 'string' && peer.record()?.peer.clusterId === own.clusterId;
-    const notes = typeof peer === 'string' ? [`${other.name} keeps its role until it is provisioned (${peer}).`] : [];
-    return { ...NO_MIRROR_PLAN, block, rest: planMirrorRemoval(isPaired ? [peer, own] : [own]), notes };
+  /**
+   * Gives a new machine the record and the workers' credentials, in a round of its own once its services run. A mirror that cannot be
+   * planned must not keep a host from being replaced.
+   */
+  async addHostFiles(
+    decision: ReconcileDecision,
+    observation: Observation,
+    run: PlanningRun,
+    read: () => Promise<ReadPair>,
+  ): Promise<ReconcileDecision> {
+    if (mirrorRecordOf(observation.resolved) === null) return decision;
+    if (decision.stages.length > 0) return { ...decision, needsAnotherRound: true };
+    try {
+      const pair = (this.#pair = await read());
+      const { block, rest } = pair.own === null ? NO_MIRROR_PLAN : await planMirror(await observePair(pair.own, pair.peer));
+      const steps = [...block.filter(({ step }) => step.kind !== 'stop'), ...rest.filter(({ step }) => step.kind === 'credentials')].filter(
+        ({ side }) => side === pair.own,
+      );
+      return steps.length === 0
+        ? decision
+        : { ...decision, stages: [stageOf('mirror', "Restore the mirror's files", steps, pair, observation)] };
+    } catch (error) {
+      run.options.signal.throwIfAborted();
+      return {
+        ...decision,
+        notes: [...decision.notes, `The mirror could not be read (${errorReasonOf(error)}). Run "fams-ops provision".`],
+      };
+    }
   }
+
+  readonly executor: ExecutorsByKind['mirror'] = { run: (actions, { cluster }) => this.apply(actions, cluster) };
 
   /** Holds the peer's lock too while it applies steps that change the peer. */
-  readonly executor: ExecutorsByKind['mirror'] = {
-    run: async (actions, { cluster: { sink, signal, clock } }) => {
-      if (this.#sides === undefined) throw new Error('the mirror was not planned');
-      const { own, peer } = this.#sides;
-      const other = typeof peer.side === 'string' ? null : peer.side;
-      const apply = (lost: AbortSignal) =>
-        runUntilFirstFailure(actions, ({ step, onPeer }) =>
-          catchAsFailedResult(async () => {
-            lost.throwIfAborted();
-            const wait = waitOf({ options: { sink, signal }, dependencies: { clock } });
-            await (onPeer && other !== null ? applyMirrorStep(step, other, own, wait) : applyMirrorStep(step, own, other, wait));
-            return { result: 'changed' };
-          }),
-        );
-      const run = this.#peer?.run ?? null;
-      const { context } = peer;
-      if (run === null || other === null || context === null || !actions.some(({ step, onPeer }) => onPeer || step.kind === 'credentials'))
-        return apply(signal);
-      return withClusterLock({ ...run, options: { ...run.options, sink: () => undefined, signal } }, async (locked) => {
-        await requireUnchangedRecord(other, context);
-        return apply(locked.options.signal);
-      });
-    },
-  };
-
-  close(): void {
-    this.#peer?.run?.connections.close();
+  async apply(
+    actions: readonly ActionOfKind<'mirror'>[],
+    { sink, signal, clock }: Pick<ClusterActionContext, 'sink' | 'signal' | 'clock'>,
+  ): Promise<readonly ExecutorResult[]> {
+    const { own = null, peer = '', withPeerLock } = this.#pair ?? {};
+    if (own === null || withPeerLock === undefined) throw new Error('the mirror was not planned');
+    const other = typeof peer === 'string' ? null : peer;
+    const apply = (lost: AbortSignal) =>
+      runUntilFirstFailure(actions, ({ step, onPeer }) =>
+        catchAsFailedResult(async () => {
+          lost.throwIfAborted();
+          const wait = waitOf({ options: { sink, signal }, dependencies: { clock } });
+          await (onPeer && other !== null ? applyMirrorStep(step, other, own, wait) : applyMirrorStep(step, own, other, wait));
+          return { result: 'changed' };
+        }),
+      );
+    return actions.some(({ step, onPeer }) => onPeer || step.kind === 'credentials') ? withPeerLock(signal, apply) : apply(signal);
   }
+}
+
+/** Runs `work` with an executor for the mirror's actions, and closes the connections to the peer afterwards. */
+export async function withMirror<T>(run: Run, work: (run: Run, mirror: MirrorProvisioner, reader: PairReader) => Promise<T>): Promise<T> {
+  const [mirror, reader] = [new MirrorProvisioner(), new PairReader()];
+  const dependencies = { ...run.dependencies, executors: { ...run.dependencies.executors, mirror: mirror.executor } };
+  try {
+    return await work({ ...run, dependencies }, mirror, reader);
+  } finally {
+    reader.close();
+  }
+}
+
+const workersOf = ({ resolved, facts }: Observation): readonly string[] =>
+  instancesOf(resolved, CONNECT)
+    .map(({ host }) => host.name)
+    .filter((host) => facts.has(host));
+
+function stageOf(id: string, title: string, steps: readonly PlannedStep[], { own }: ReadPair, observation: Observation): Stage {
+  const host = workersOf(observation)[0] ?? [...observation.facts.keys()][0] ?? '';
+  const actions = steps.map((one, i) => actionOf(one, `${host}/${CONNECT}/${id}/${i}`, host, one.side !== own));
+  return { id, title, actions, width: 'all', ignoresLimit: true, after: [] };
+}
+
+async function planOf({ own, peer, peerCluster }: ReadPair, { cluster, dependencies, options }: PlanningRun): Promise<MirrorPlan> {
+  if (own === null) return previewMirror(cluster, peer);
+  if (own.cluster.mirror !== undefined || peerCluster === null || peerCluster.mirror !== undefined) {
+    const plan = await planMirror(await observePair(own, peer));
+    const groups = plan.pair === undefined ? [] : await groupSteps(plan.pair, pauseOf(dependencies.clock, options.signal));
+    return { ...plan, rest: [...plan.rest, ...groups] };
+  }
+  const { block } = await planMirror(await observePair(own, 'it is not needed'));
+  const isPaired = typeof peer !== 'string' && peer.record()?.peer.clusterId === own.clusterId;
+  const notes = typeof peer === 'string' ? [`${peerCluster.name} keeps its role until it is provisioned (${peer}).`] : [];
+  return { ...NO_MIRROR_PLAN, block, rest: planMirrorRemoval(isPaired ? [peer, own] : [own]), notes };
 }
 
 function actionOf({ side, step, summary, unblocks = [] }: PlannedStep, id: string, host: string, onPeer: boolean): Action {

@@ -1,18 +1,25 @@
 // Reads both clusters for the mirror checks.
-import { medianHostTime } from '../../evidence/cluster-clock.js';
+import { mirrorRecordOf } from '../../cluster/mirror.js';
+import { AppError } from '../../errors/app-error.js';
+import { formatList } from '../../errors/format.js';
 import { facts as factsSource } from '../../evidence/sources.js';
-import { readMirrorStatus, type MirrorStatus } from '../../connect/index.js';
+import { isSelectedTopic, readMirrorStatus, type MirrorStatus, type StatusRequest } from '../../connect/index.js';
+import type { EventSink } from '../../model/event.js';
 import type { ClusterReadCache } from '../../verify/reads.js';
 import type { FlowOptions } from '../run/options.js';
 import { REAL_DEPENDENCIES } from '../run/run.js';
 import { connectToPeer, readPeer, sideNameOf } from './peer.js';
-import { createMirrorSide } from './side.js';
+import { createMirrorSide, pauseOf } from './side.js';
 
-export async function gatherMirrorStatus(reads: ClusterReadCache, given: FlowOptions): Promise<MirrorStatus> {
+export async function gatherMirrorStatus(
+  reads: ClusterReadCache,
+  given: FlowOptions,
+  compare: Omit<StatusRequest, 'pause'> = {},
+): Promise<MirrorStatus> {
   const { resolved, live } = reads;
   const options = { ...given, sink: () => undefined };
   const facts = new Map([...(await reads.all(factsSource))].flatMap(([host, read]) => (read.ok ? [[host, read.value] as const] : [])));
-  const pause = (): Promise<void> => REAL_DEPENDENCIES.clock.sleep(1000, options.signal);
+  const pause = pauseOf(REAL_DEPENDENCIES.clock, options.signal);
   const peer = await connectToPeer(resolved, 'verify', options);
   try {
     const side = createMirrorSide(sideNameOf(resolved.cluster, peer.cluster), {
@@ -22,8 +29,41 @@ export async function gatherMirrorStatus(reads: ClusterReadCache, given: FlowOpt
       options,
       dependencies: REAL_DEPENDENCIES,
     });
-    return await readMirrorStatus(side, (await readPeer(peer, resolved.cluster, options)).side, medianHostTime(facts), pause);
+    return await readMirrorStatus(side, (await readPeer(peer, resolved.cluster, options)).side, { ...compare, pause });
   } finally {
     peer.run?.connections.close();
   }
+}
+
+/** Reports each whole percent once. */
+export function comparisonProgress(sink: EventSink): (topic: string, fraction: number) => void {
+  let last = '';
+  return (topic, fraction) => {
+    const detail = `comparing topic ${topic}: ${Math.floor(100 * fraction)} %`;
+    if (detail !== last) sink({ kind: 'phase-detail', detail });
+    last = detail;
+  };
+}
+
+/**
+ * Compares whole topics, which may take hours, so it has no overall deadline. Each request has its own.
+ * @param patterns topic names, or prefixes followed by `*` @throws AppError USAGE if one selects no mirrored topic
+ */
+export function compareMirroredTopics(reads: ClusterReadCache, options: FlowOptions, patterns: readonly string[]): Promise<MirrorStatus> {
+  const names = mirrorRecordOf(reads.resolved)?.topics.map(({ name }) => name) ?? [];
+  const unknown = patterns.filter((pattern) => !names.some((name) => isSelectedTopic(name, [pattern])));
+  if (unknown.length > 0)
+    throw new AppError(
+      'USAGE',
+      names.length === 0
+        ? '--compare needs a primary or a standby with a mirrored topic.'
+        : `No mirrored topic matches ${formatList(unknown)}.`,
+      {
+        todo: [names.length === 0 ? 'Omit --compare.' : `Choose from ${formatList(names, 20)}.`],
+      },
+    );
+  return gatherMirrorStatus(reads, options, {
+    isCompared: (name) => isSelectedTopic(name, patterns),
+    onProgress: comparisonProgress(options.sink),
+  });
 }

@@ -23,6 +23,9 @@ export interface MirrorSummary {
 
 type OwnCluster = Pick<SideContext, 'resolved' | 'facts' | 'live'>;
 
+/** A host of the peer that is powered off must leave time to read the others. */
+const CONNECT_MS = 2000;
+
 /** A question about the peer's hosts would outlast the deadline. */
 const NO_QUESTIONS: Prompter = {
   interactive: false,
@@ -51,7 +54,7 @@ export async function readMirrorSummary(own: OwnCluster, given: FlowOptions, dea
 
 async function readLag({ resolved, facts, live }: OwnCluster, options: FlowOptions, onPeerRead: () => void): Promise<StandbyLag | string> {
   const { signal } = options;
-  const peer = await connectToPeer(resolved, 'status', options);
+  const peer = await connectToPeer(resolved, 'status', options, { connectMs: CONNECT_MS });
   const close = (): void => peer.run?.connections.close();
   // The caller always aborts, which also ends the requests that have missed the deadline.
   if (signal.aborted) close();

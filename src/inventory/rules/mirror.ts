@@ -1,7 +1,7 @@
 // Rules for `mirror`, as far as they can be checked without the other cluster.
 import { resolve } from 'node:path';
 import { MIRROR_NAME } from '../../cluster/mirror.js';
-import { isSelectedTopic } from '../../connect/index.js';
+import { CONNECT, isSelectedTopic } from '../../connect/index.js';
 import type { InventoryRuleContext } from './context.js';
 
 export function checkMirror({ cluster, problems, hostsValid }: InventoryRuleContext): void {
@@ -18,6 +18,12 @@ export function checkMirror({ cluster, problems, hostsValid }: InventoryRuleCont
       ['access'],
       'must be closed with mirror',
       'Set access: closed. No ACL can block the writes of an unauthenticated client.',
+    );
+  if (cluster.hosts.some(({ settings }) => (settings[CONNECT]?.config['exactly.once.source.support'] ?? 'enabled') !== 'enabled'))
+    problems.keyError(
+      ['mirror'],
+      'needs exactly.once.source.support: enabled',
+      'Remove that key from connect.config. The mirror would copy records twice.',
     );
   if (resolve(mirror.from) === resolve(file))
     problems.error(['mirror', 'from'], 'is this inventory', 'Name the inventory of the cluster to copy.');

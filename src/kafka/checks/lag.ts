@@ -7,6 +7,7 @@ import type { ConsumerGroup, GroupPartitionOffsets } from '../../model/observed.
 import { componentUsers } from '../../cluster/component-users.js';
 import { lagExcludingMarkers, lagOf, withoutConsoleGroups } from '../../cluster/consumer-lag.js';
 import { hasMembers, isGroupActive } from '../../cluster/group-activity.js';
+import { mirrorRecordOf } from '../../cluster/mirror.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { groupNameArgs } from '../live/consumer-groups.js';
 import { consumerGroupsSource } from '../live/sources.js';
@@ -27,12 +28,16 @@ export const kafkaLag = check({
     'Groups named console-consumer-NUMBER are skipped, as are Kafka 0.8 groups that commit offsets without registering; "fams-ops ' +
     'groups" lists those too. On Kafka 4, all group types are checked. A group that commits without members counts as active for five ' +
     'minutes after a commit, or longer if it regularly commits at longer intervals. Lag that consists only of transaction markers is ' +
-    'not a warning.',
+    'not a warning. On a standby, inactive groups of mirrored topics are left to mirror.groups.',
   judge: ({ groups: { groups, missing, now } }, resolved, _placed, limits) => {
     const owned = new Set(componentUsers(resolved).flatMap(({ ownedGroups = [] }) => ownedGroups));
+    const record = mirrorRecordOf(resolved);
+    // The consumers of a copy run on the primary, and mirror.groups judges their offsets.
+    const copies = new Set<string | undefined>(record?.role === 'standby' ? record.topics.map(({ name }) => name) : []);
     const findings = withoutConsoleGroups(groups).flatMap((group) => {
       const state = { active: isGroupActive(group, now), isOwned: owned.has(group.name) };
-      return partitionsByTopic(group).map((partitions) => judgeTopic(group, state, partitions, limits.warnRecords));
+      const own = partitionsByTopic(group).filter(([first]) => state.active === true || state.isOwned || !copies.has(first?.topic));
+      return own.map((partitions) => judgeTopic(group, state, partitions, limits.warnRecords));
     });
     if (missing.length > 0)
       return [...findings, unknown(CLUSTER_FINDING_TARGET, missing.join(' '), 'See the kafka.leader and kafka.metadata checks.')];

@@ -1,3 +1,4 @@
+import { withMirrorConfigs } from '../../cluster/mirror.js';
 import { isStaging } from '../../cluster/staging.js';
 import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn, remedy, ops, conditional } from '../../evidence/findings.js';
 import { pluralize } from '../../errors/format.js';
@@ -5,6 +6,7 @@ import { check } from '../../evidence/check.js';
 import type { Finding } from '../../model/check.js';
 import type { Topic } from '../../model/cluster.js';
 import type { ClusterMetadata, TopicState } from '../../model/observed.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
 import { describeTopicDrift, hasExtraPartitions } from '../../cluster/topic-drift.js';
 import { metadata } from '../live/sources.js';
 
@@ -19,8 +21,12 @@ export const kafkaTopics = check({
     'Every topic in the inventory must exist with the declared partition count, replication factor and configs. A missing topic or a ' +
     'different partition count is critical, because keys then map to different partitions. A different replication factor or config ' +
     'is a warning.',
-  judge: ({ metadata }, { cluster: { topics } }) => {
-    const problems = [...topics.flatMap((topic) => judgeTopic(topic, metadata)), ...metadata.topics.filter(isStaging).map(stagingNote)];
+  judge: ({ metadata }, resolved) => {
+    const { topics } = resolved.cluster;
+    const problems = [
+      ...topics.flatMap((topic) => judgeTopic(topic, metadata, resolved)),
+      ...metadata.topics.filter(isStaging).map(stagingNote),
+    ];
     if (topics.length + problems.length === 0) return [ok(CLUSTER_FINDING_TARGET, 0, 'no topics are declared')];
     return problems.length > 0 ? problems : [ok(CLUSTER_FINDING_TARGET, topics.length, `${pluralize(topics.length, 'topic')} as declared`)];
   },
@@ -36,7 +42,7 @@ const stagingNote = ({ name }: TopicState): Finding =>
 
 const PROVISION_FIX = remedy`Preview the changes with ${ops.plan}, then apply them with ${ops.provision}.`;
 
-function judgeTopic(topic: Topic, { topics, deleting }: ClusterMetadata): readonly Finding[] {
+function judgeTopic(topic: Topic, { topics, deleting }: ClusterMetadata, resolved: ResolvedCluster): readonly Finding[] {
   const { name } = topic;
   const state = topics.find((candidate) => candidate.name === name);
   // Problems with the probe topic are only warnings, because no application uses it.
@@ -51,6 +57,6 @@ function judgeTopic(topic: Topic, { topics, deleting }: ClusterMetadata): readon
   if (hasExtraPartitions(topic, state))
     return [severe(name, partitions, mismatch, 'Kafka cannot reduce the number of partitions. Update the inventory.')];
   if (partitions < topic.partitions) return [severe(name, partitions, mismatch, PROVISION_FIX)];
-  const drift = describeTopicDrift(topic, state);
+  const drift = describeTopicDrift(withMirrorConfigs(topic, state.config, resolved), state);
   return drift.length === 0 ? [] : [warn(name, drift.length, `differs from the inventory: ${drift.join('; ')}`, PROVISION_FIX)];
 }

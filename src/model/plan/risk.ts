@@ -1,4 +1,4 @@
-export type RiskName = 'downtime' | 'min-isr' | 'quorum' | 'data-loss' | 'programs' | 'older-release' | 'unblock-writes';
+export type RiskName = 'downtime' | 'min-isr' | 'quorum' | 'data-loss' | 'programs' | 'older-release' | 'unblock-writes' | 'split-brain';
 
 /** The operator must accept each risk by name: `--allow downtime`. */
 export interface Risk {

@@ -8,7 +8,7 @@
         summary: 'Cluster {{ $labels.cluster }} and its peer both accept writes, or a failover between them is unfinished'
         remedy: 'Run "fams-ops verify --only mirror -i ${inventory}" to see the roles and the remedy.'
     - alert: MirrorBehind
-      expr: fams_ops_check_status{check=~"mirror.(lag|topics)"} == 1 or fams_ops_check_status{check=~"mirror.(lag|topics)"} == 2
+      expr: fams_ops_check_status{check=~"mirror.(lag|topics|records)"} == 1 or fams_ops_check_status{check=~"mirror.(lag|topics|records)"} == 2
       for: 5m
       labels: { severity: critical }
       annotations:

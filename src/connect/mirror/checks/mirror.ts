@@ -15,29 +15,12 @@ import {
   unknown,
   warn,
 } from '../../../evidence/findings.js';
-import { defineClusterDataSource } from '../../../evidence/sources.js';
 import type { Check, Finding } from '../../../model/check.js';
-import { groupBy } from '../../../model/collections.js';
-import { partitionName } from '../../../model/plan/replicas.js';
-import { CONNECT } from '../../names.js';
-import { sumOf } from '../readiness.js';
-import type { MirrorStatus, SideStatus } from '../status.js';
-
-/** Null outside a pair. For a cluster in a pair the flow supplies it, because reading the peer takes its inventory and SSH connections. */
-export const mirrorSource = defineClusterDataSource<MirrorStatus | null>({
-  id: 'mirror',
-  what: 'the state of the mirror',
-  fix: 'Run "fams-ops verify" with both inventories, and fix the other problems first.',
-  deadlineMs: 120_000,
-  maxAgeMs: 30_000,
-  read: () => Promise.resolve(null),
-});
-
-type Flow = NonNullable<MirrorStatus['flow']>;
-
-const NO_PAIR = [ok(CLUSTER, null, 'the cluster is neither a primary nor a standby')];
-const COMMON = { phase: 'running', needs: { status: mirrorSource }, of: CONNECT } as const;
-const PROVISION = remedy`Review the changes with ${ops.plan}, then run ${ops.provision}.`;
+import type { MirrorFlow, MirrorStatus, OrphanedTopic, SideStatus } from '../status.js';
+import { mirrorGroups } from './groups.js';
+import { mirrorLag } from './lag.js';
+import { mirrorRecords } from './records.js';
+import { COMMON, judgeFlow, NO_PAIR, PROVISION, standbyFileOf } from './status.js';
 
 const roleText = ({ name, record }: SideStatus): string =>
   `${name} ${record === null ? 'has no role' : `is the ${record.role} of epoch ${record.epoch}`}`;
@@ -98,21 +81,6 @@ function judgeRoles({ own, peer, unfinished, isRemoved, refusals }: MirrorStatus
   return findings.length > 0 ? findings : [ok(CLUSTER, epoch, roles)];
 }
 
-/** Without a pair that can be compared, mirror.roles has the cause. */
-function judgeFlow(
-  status: MirrorStatus | null,
-  judge: (flow: Flow, status: MirrorStatus) => readonly Finding[],
-  healthy: string,
-): readonly Finding[] {
-  if (status === null) return NO_PAIR;
-  if (status.flow === null) return [unknown(CLUSTER, 'the two clusters cannot be compared', 'See the mirror.roles check.')];
-  const findings = judge(status.flow, status);
-  return findings.length > 0 ? findings : [ok(CLUSTER, 0, healthy)];
-}
-
-const standbyFileOf = ({ own, peer }: MirrorStatus): string =>
-  (own.record?.role === 'standby' || typeof peer === 'string' ? own : peer).file;
-
 const mirrorRoles = check({
   ...COMMON,
   id: 'mirror.roles',
@@ -125,6 +93,32 @@ const mirrorRoles = check({
   judge: ({ status }) => (status === null ? NO_PAIR : judgeRoles(status)),
 });
 
+function judgeOrphan({ name, wasCopied, records }: OrphanedTopic, file: string): Finding {
+  const remove = conditional(destroys('fams-ops topics delete', name, '-i', file));
+  if (wasCopied || records === 0)
+    return warn(
+      `topic ${name}`,
+      null,
+      'was deleted on the primary, and is still on the standby',
+      remedy`If you no longer need that copy, run ${remove}.`,
+    );
+  return warn(
+    `topic ${name}`,
+    records,
+    `exists only on the standby, with up to ${pluralize(records, 'record')} from when that was the primary`,
+    remedy`Save them with ${conditional(reads('fams-ops backup DIR --topics', name, '-i', file))}, and restore them on the primary. Only then run ${remove}.`,
+  );
+}
+
+function judgeTopics({ held, orphans }: MirrorFlow, status: MirrorStatus): readonly Finding[] {
+  const [{ pending }, file] = [status, standbyFileOf(status)];
+  return [
+    ...held.map(({ name, reason, fix }) => crit(`topic ${name}`, null, `is not mirrored: ${reason}`, fix)),
+    ...orphans.map((orphan) => judgeOrphan(orphan, file)),
+    ...(pending.length === 0 ? [] : [warn(CLUSTER, pending.length, `the mirror needs changes: ${pending.join('; ')}`, PROVISION)]),
+  ];
+}
+
 const mirrorTopics = check({
   ...COMMON,
   id: 'mirror.topics',
@@ -133,106 +127,8 @@ const mirrorTopics = check({
   explain:
     'A topic that the mirror cannot continue is critical: it was created again or truncated on the primary, the standby has records of ' +
     'its own, or the settings differ. After --source-lost, the offsets of the records that only the old primary has are listed. A new ' +
-    'topic or partition, a topic that was deleted only on the primary, and anything else that "fams-ops provision" would change in the mirror, is a warning.',
-  judge: ({ status }) =>
-    judgeFlow(
-      status,
-      ({ held, orphans }, all) => [
-        ...held.map(({ name, reason, fix }) => crit(`topic ${name}`, null, `is not mirrored: ${reason}`, fix)),
-        ...orphans.map((name) => {
-          const fix = remedy`If you no longer need that copy, run ${conditional(destroys('fams-ops topics delete', name, '-i', standbyFileOf(all)))}.`;
-          return warn(`topic ${name}`, null, 'was deleted on the primary, and is still on the standby', fix);
-        }),
-        ...(all.pending.length === 0
-          ? []
-          : [warn(CLUSTER, all.pending.length, `the mirror needs changes: ${all.pending.join('; ')}`, PROVISION)]),
-      ],
-      'the mirror has every selected topic and partition',
-    ),
-});
-
-const LAG_LIMITS = { warnRecords: 100_000, warnSeconds: 60 };
-
-function judgeLag({ lags, isMoving, skipped }: Flow, status: MirrorStatus, limits: typeof LAG_LIMITS): readonly Finding[] {
-  const [{ at }, file] = [status, standbyFileOf(status)];
-  const fix = remedy`Check ${reads('fams-ops connectors -i', file)} and ${reads('fams-ops logs connect -i', file)}. The standby's workers must reach the primary's brokers.`;
-  if (lags === null) return [crit(CLUSTER, null, 'the mirror is not running, so its lag is unknown', fix)];
-  return [...groupBy(lags, ({ topic }) => topic)].map(([topic, partitions]) => {
-    const records = sumOf(partitions, (one) => one.records);
-    const seconds = Math.round(Math.max(0, ...partitions.map(({ time }) => at - (time ?? at))) / 1000);
-    // One offset is usually a transaction marker.
-    const deleted = sumOf(partitions, (one) => (one.deleted > 1 ? one.deleted : 0));
-    const [target, lag] = [`topic ${topic}`, `${pluralize(records, 'record')} and ${seconds} s behind`];
-    if (deleted > 0)
-      return crit(
-        target,
-        records,
-        `the primary has deleted up to ${deleted} records before they were copied; ${lag}`,
-        remedy`Raise the topic's retention. ${fix}`,
-      );
-    if (records > 0 && !isMoving) return crit(target, records, `the mirror is stalled, ${lag}`, fix);
-    const passed = sumOf(partitions, (one) => skipped.get(partitionName(one)) ?? 0);
-    if (passed > 0)
-      return warn(
-        target,
-        records,
-        `the standby lacks about ${passed} records that the primary deleted before they were copied; ${lag}`,
-        "Raise the topic's retention above the longest outage of the mirror.",
-      );
-    return records > limits.warnRecords || seconds > limits.warnSeconds ? warn(target, records, lag, fix) : ok(target, records, lag);
-  });
-}
-
-const mirrorLag = check({
-  ...COMMON,
-  id: 'mirror.lag',
-  title: 'The standby keeps up with the primary',
-  subject: 'applications',
-  limits: LAG_LIMITS,
-  explain:
-    'Reports for each topic what --source-lost would lose now: the committed records that are not copied, and the age of the oldest by ' +
-    'its timestamp. More than warnRecords or warnSeconds is a warning. A mirror that has lag and copies nothing for 10 seconds is ' +
-    'critical. Records that retention has deleted before they were copied are critical too, and a warning once the mirror has passed ' +
-    'them, until the next segment is deleted.',
-  judge: ({ status }, _resolved, _placed, limits) => judgeFlow(status, (flow, all) => judgeLag(flow, all, limits), 'no topic is mirrored'),
-});
-
-const mirrorGroups = check({
-  ...COMMON,
-  id: 'mirror.groups',
-  title: 'The standby has recent group offsets',
-  subject: 'applications',
-  limits: { warnRecords: 10_000, warnSeconds: 300 },
-  explain:
-    'Reports how many records each group would read again after --source-lost, and how old its offsets on the standby are by the ' +
-    "timestamps of those records. MirrorMaker 2 translates less exactly the more a group lags, so it is a warning only above the group's " +
-    'own lag, warnRecords and warnSeconds. A group without offsets on the standby is a warning. A planned failover does not use these offsets.',
-  judge: ({ status }, _resolved, _placed, { warnRecords, warnSeconds }) =>
-    judgeFlow(
-      status,
-      ({ groups }) =>
-        groups.map(({ name, missing, lag, reread, ageMs }) => {
-          const [target, seconds] = [`group ${escapeInvisibleChars(name)}`, Math.round(ageMs / 1000)];
-          if (missing.length > 0)
-            return warn(
-              target,
-              null,
-              `has no offsets on the standby for ${formatList(missing)}`,
-              remedy`They follow within a minute. If not, run ${conditional(ops.provision)}.`,
-            );
-          const message = `its offsets on the standby are ${seconds} s old; it would read about ${pluralize(reread, 'record')} again`;
-          const isStale = reread > Math.max(lag, warnRecords) && seconds > warnSeconds;
-          return isStale
-            ? warn(
-                target,
-                seconds,
-                message,
-                remedy`Check ${conditional(reads('fams-ops connectors'))} with the standby's inventory, and that the group has no members there.`,
-              )
-            : ok(target, seconds, message);
-        }),
-      'no group reads a mirrored topic',
-    ),
+    'topic or partition, a topic that only the standby has, and anything else that "fams-ops provision" would change in the mirror, is a warning.',
+  judge: ({ status }) => judgeFlow(status, judgeTopics, 'the mirror has every selected topic and partition'),
 });
 
 const mirrorUsers = check({
@@ -260,4 +156,4 @@ const mirrorUsers = check({
     ),
 });
 
-export const mirrorChecks: readonly Check[] = [mirrorRoles, mirrorTopics, mirrorLag, mirrorGroups, mirrorUsers];
+export const mirrorChecks: readonly Check[] = [mirrorRoles, mirrorTopics, mirrorRecords, mirrorLag, mirrorGroups, mirrorUsers];

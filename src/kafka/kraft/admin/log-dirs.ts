@@ -1,5 +1,7 @@
 // The log directories of a broker. After an I/O error Kafka takes one offline until the broker is restarted.
 import type { LogDirectory } from '../../../model/observed.js';
+import { groupByTopic, partitionName, type PartitionId } from '../../../model/plan/replicas.js';
+import type { ReadResult } from '../../../model/read-result.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName } from '../../../wire/kafka-4/errors.js';
@@ -9,7 +11,21 @@ import { throwOnErrorCode } from './throw-on-error.js';
 const describeLogDirs = defineKafkaApiCall(
   'DescribeLogDirs',
   structField({ topics: arrayField(structField({ topic: stringField, partitions: arrayField(numberField) })) }),
-  structField({ errorCode: numberField, results: arrayField(structField({ errorCode: numberField, logDir: stringField })) }),
+  structField({
+    errorCode: numberField,
+    results: arrayField(
+      structField({
+        errorCode: numberField,
+        logDir: stringField,
+        topics: arrayField(
+          structField({
+            name: stringField,
+            partitions: arrayField(structField({ partitionIndex: numberField, partitionSize: numberField })),
+          }),
+        ),
+      }),
+    ),
+  }),
 );
 
 export async function readLogDirs(broker: BrokerClient): Promise<readonly LogDirectory[]> {
@@ -17,4 +33,26 @@ export async function readLogDirs(broker: BrokerClient): Promise<readonly LogDir
   const response = await broker.send(describeLogDirs, { topics: [] });
   throwOnErrorCode(broker, 'Could not describe the log directories', response);
   return response.results.map(({ logDir, errorCode }) => ({ path: logDir, error: errorCode === 0 ? null : protocolErrorName(errorCode) }));
+}
+
+/** The size of this broker's replicas, by partition name. */
+export async function readLogBytes(
+  broker: BrokerClient,
+  partitions: readonly PartitionId[],
+): Promise<ReadonlyMap<string, ReadResult<number>>> {
+  const topics = [...groupByTopic(partitions)].map(([topic, entries]) => ({
+    topic,
+    partitions: entries.map(({ partition }) => partition),
+  }));
+  const response = await broker.send(describeLogDirs, { topics });
+  throwOnErrorCode(broker, 'Could not describe the log directories', response);
+  return new Map(
+    response.results
+      .flatMap((dir) => dir.topics)
+      .flatMap(({ name, partitions: sizes }) =>
+        sizes.map(
+          (one) => [partitionName({ topic: name, partition: one.partitionIndex }), { ok: true, value: one.partitionSize }] as const,
+        ),
+      ),
+  );
 }

@@ -3,26 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { planMirrorRemoval } from '../../../../src/connect/mirror/plan-steps.js';
 import { formatMirrorRecord, parseMirrorRecord } from '../../../../src/connect/mirror/record.js';
 import { applyMirrorStep } from '../../../../src/connect/mirror/steps.js';
-import { AppError } from '../../../../src/errors/app-error.js';
 import { failoverLines } from '../../../../src/views/failover.js';
 import { APPLICATION, grant } from '../../../mirror-model/cluster.js';
+import { expectRefusal, idleWorld, ORDERS, RECORD } from '../../../mirror-model/fixtures.js';
 import { mirroredWorld, succeed, World } from '../../../mirror-model/world.js';
 
 type Case = readonly [title: string, change: (world: World) => unknown, message: RegExp];
-
-const ORDERS = { topic: 'orders', partition: 0 };
-const RECORD = { id: 0, digest: 0, time: 0, state: 'committed' } as const;
-
-async function expectRefusal(world: World, command: () => Promise<unknown>, message: RegExp): Promise<void> {
-  const state = (): string =>
-    JSON.stringify(
-      [world.east, world.west].map(({ stored, acls, connectors, topics }) => [stored, acls, [...connectors], [...topics.keys()]]),
-    );
-  const before = state();
-  const error = await command();
-  expect(error instanceof AppError ? JSON.stringify(error.toDocument()) : error).toMatch(message);
-  expect([error, state()]).toMatchObject([{ exitCode: 5 }, before]);
-}
 
 describe('a new mirror', () => {
   it.each<Case>([
@@ -79,7 +65,7 @@ describe('a planned failover', () => {
     ],
     ['a new topic', ({ east }) => east.createTopic('orders-eu', 1), /west lacks topics, partitions or configs: orders-eu/],
     ['a wildcard writer', ({ east }) => east.acls.push(grant('User:*', 'Write')), /cannot be blocked on east/],
-    ['a stopped mirror', ({ west }) => west.connectors.clear(), /run the mirror from east/],
+    ['a stopped mirror', ({ west }) => west.workers.connectors.clear(), /The mirror is not running on west/],
     [
       'a stalled mirror',
       ({ east, west }) => {
@@ -89,7 +75,13 @@ describe('a planned failover', () => {
       /stalled: west is 1 record behind/,
     ],
     ['a topic that was created again', ({ east }) => east.createTopic('orders', 2), /deleted and created again on east/],
-    ['a truncated topic', ({ east }) => east.log(ORDERS).splice(0), /orders\/0 was truncated on east/],
+    [
+      'an open transaction',
+      ({ east }) => east.log(ORDERS).push({ ...RECORD, state: 'open' }),
+      /transaction stays open in orders\/0 on east \(batch\)/,
+    ],
+    ['records that only the primary has', ({ west }) => west.log(ORDERS).deleteRecords(5), /west lacks \d+ records of orders\/0/],
+    ['a truncated topic', ({ east }) => east.log(ORDERS).truncate(0), /orders\/0 was truncated on east/],
   ])('is refused with %s', async (_title, change, message) => {
     const world = await mirroredWorld(1);
     world.isProducing = false;
@@ -98,13 +90,37 @@ describe('a planned failover', () => {
     await expectRefusal(world, () => world.failover(world.west), message);
   });
 
-  it('stops before the roles change if the standby lacks unread records, and can then be aborted', async () => {
-    const world = await mirroredWorld(1);
+  it('is taken back if the standby loses records while it runs', async () => {
+    const world = await idleWorld();
+    const { west, east } = world;
+    let { acls } = east;
+    Object.defineProperty(east, 'acls', {
+      get: () => acls,
+      set: (value: typeof acls) => {
+        acls = value;
+        if (!world.isWritable(east)) west.log(ORDERS).deleteRecords(5);
+      },
+    });
+    expect(await world.failover(west)).toMatchObject({ code: 'DATA_REFUSED' });
+    expect([world.isWritable(east), world.isWritable(west), east.stored?.phase, west.stored?.phase]).toEqual([true, false, null, null]);
+  });
+
+  it('leaves the offsets of a sink that the standby runs itself', async () => {
+    const world = await idleWorld();
+    world.west.sinkGroups = ['connect-copy'];
+    await succeed(world.provision(world.west));
+    world.west.commit('connect-copy', ORDERS, 1);
+    world.consume('connect-copy', Infinity);
     world.advance(200);
-    for (const entry of world.west.log(ORDERS)) entry.state = 'gone';
-    expect(await world.failover(world.west)).toMatchObject({ code: 'DATA_REFUSED' });
-    await succeed(world.failover(world.west, 'abort'));
-    expect([world.isWritable(world.east), world.isWritable(world.west)]).toEqual([true, false]);
+    await succeed(world.failover(world.west));
+    expect([...(world.west.groups.get('connect-copy') ?? [])]).toEqual([['orders/0', 1]]);
+  });
+
+  it('shows its groups again when it is repeated', async () => {
+    const world = await idleWorld();
+    const { groups } = await succeed(world.failover(world.west));
+    expect(groups).toHaveLength(2);
+    expect(failoverLines({ ...(await succeed(world.failover(world.west))), outcome: 'unchanged' }).join()).toMatch(/slow +\d+ +exact/);
   });
 
   it('names the groups with offsets that only the standby has, and keeps those offsets', async () => {
@@ -135,6 +151,9 @@ describe('a planned failover', () => {
   it('is the only way while the primary responds', async () => {
     const world = await mirroredWorld(1);
     await expectRefusal(world, () => world.failover(world.west, 'source-lost'), /east responds/);
+    world.east.hasSsh = false;
+    await expectRefusal(world, () => world.failover(world.west, 'source-lost'), /reaches its brokers at east.*--allow split-brain/);
+    await succeed(world.failover(world.west, 'source-lost', null, ['split-brain']));
   });
 });
 
@@ -147,44 +166,24 @@ describe('provision of a pair', () => {
     expect([world.west.stored?.role, world.west.may('User:new', 'Write', 'orders')]).toEqual(['standby', false]);
   });
 
-  it('marks the step that lifts the block of a topic that has left mirror.topics', async () => {
+  it('needs --allow unblock-writes to lift the block of a topic that has left mirror.topics', async () => {
     const world = await mirroredWorld(1);
     world.west.mirror = { from: 'east.yaml', topics: ['payments'] };
-    expect((await succeed(world.plan(world.west))).rest.flatMap(({ unblocks = [] }) => unblocks)).toEqual(['orders']);
+    await expectRefusal(world, () => world.provision(world.west), /unblock-writes/);
   });
 
   it('leaves only the records when the mirror is removed', async () => {
     const { east, west } = await mirroredWorld(1);
     for (const { step, side } of planMirrorRemoval([east, west].map((one) => one.side(() => undefined))))
       await applyMirrorStep(step, side, null, () => Promise.resolve());
-    for (const { acls, connectors, topics, stored } of [east, west])
-      expect([acls.map(({ principal }) => principal), connectors.size, [...topics.keys()], stored?.role]).toEqual([
+    for (const { acls, workers, topics, stored } of [east, west])
+      expect([acls.map(({ principal }) => principal), workers.connectors.size, [...topics.keys()], stored?.role]).toEqual([
         [APPLICATION, APPLICATION],
         0,
         ['orders'],
         'none',
       ]);
-  });
-});
-
-describe('the status of a pair', () => {
-  it('names a topic that was deleted only on the primary, until it is deleted on the standby too', async () => {
-    const world = await mirroredWorld(1);
-    world.isProducing = false;
-    world.advance(200);
-    world.east.topics.delete('orders');
-    await succeed(world.provision(world.west));
-    expect((await succeed(world.status(world.east))).flow?.orphans).toEqual(['orders']);
-    world.west.topics.delete('orders');
-    expect((await succeed(world.status(world.east))).flow?.orphans).toEqual([]);
-  });
-
-  it('has no lag while both clusters are primaries', async () => {
-    const world = await mirroredWorld(1);
-    world.east.isUp = false;
-    await succeed(world.failover(world.west, 'source-lost'));
-    world.east.isUp = true;
-    expect((await succeed(world.status(world.east))).flow).toBeNull();
+    expect(west.effectiveConfigOf('orders')).toEqual(east.effectiveConfigOf('orders'));
   });
 });
 

@@ -2,15 +2,10 @@
 import { expect, it } from 'vitest';
 import { readStandbyLag } from '../../../../src/connect/mirror/standby-lag.js';
 import type { SimulatedCluster } from '../../../mirror-model/cluster.js';
-import { mirroredWorld, succeed, type World } from '../../../mirror-model/world.js';
+import { idleWorld } from '../../../mirror-model/fixtures.js';
+import { succeed, type World } from '../../../mirror-model/world.js';
 
 const NOW = 100_000;
-
-async function idleWorld(): Promise<World> {
-  const world = await mirroredWorld(1);
-  world.assertNothingLost(world.east);
-  return world;
-}
 
 const lagOn = (world: World, cluster: SimulatedCluster): ReturnType<typeof readStandbyLag> =>
   readStandbyLag(
@@ -20,7 +15,7 @@ const lagOn = (world: World, cluster: SimulatedCluster): ReturnType<typeof readS
   );
 
 function append(cluster: SimulatedCluster, topic: string, partition: number, ...ages: readonly number[]): void {
-  for (const age of ages) cluster.log({ topic, partition }).push({ id: 0, digest: 0, time: NOW - age, state: 'committed' });
+  for (const age of ages) cluster.log({ topic, partition }).push({ id: 0, value: 0, time: NOW - age, state: 'committed' });
 }
 
 it('is the same with either inventory, and has the age of the oldest record of all partitions', async () => {

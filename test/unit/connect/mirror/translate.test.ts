@@ -1,14 +1,14 @@
 // Tests the translation of group offsets between logs that markers, compaction and retention have made different.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseOffsetSync, skippedOffsets } from '../../../../src/connect/mirror/gaps.js';
 import { translateGroups, type Translation } from '../../../../src/connect/mirror/translate.js';
-import { marker, SimulatedCluster } from '../../../mirror-model/cluster.js';
+import { SimulatedCluster } from '../../../mirror-model/cluster.js';
+import { digestOf, marker } from '../../../mirror-model/log.js';
 
 const PARTITION = { topic: 'orders', partition: 0 };
 
 const copy = fc.record({ markers: fc.nat(2), isRemoved: fc.nat(5).map((n) => n === 0) });
-const records = fc.array(fc.record({ digest: fc.nat(30), time: fc.nat(50), source: copy, target: copy }), { maxLength: 60 });
+const records = fc.array(fc.record({ value: fc.nat(2), time: fc.nat(10), source: copy, target: copy }), { maxLength: 60 });
 
 type Records = typeof records extends fc.Arbitrary<infer T> ? T : never;
 
@@ -23,18 +23,18 @@ async function translate(
     for (const [
       id,
       {
-        digest,
+        value,
         time,
         [name]: { markers, isRemoved },
       },
     ] of all.entries())
       cluster
         .log(PARTITION)
-        .push({ id, digest, time, state: removes && isRemoved ? 'gone' : 'committed' }, ...Array.from({ length: markers }, marker));
+        .push({ id, value, time, state: removes && isRemoved ? 'gone' : 'committed' }, ...Array.from({ length: markers }, () => marker()));
     return cluster;
   };
   const [source, target] = [clusterOf('source'), clusterOf('target')];
-  const committed = position % (source.log(PARTITION).length + 1);
+  const committed = position % (source.log(PARTITION).end + 1);
   source.commit('billing', PARTITION, committed);
   const [from, to] = [source.side(() => undefined), target.side(() => undefined)];
   const [result] = await translateGroups(
@@ -44,15 +44,14 @@ async function translate(
     await from.groups(),
   );
   if (result === undefined) throw new Error('the group was not translated');
-  const digests = (cluster: SimulatedCluster, offset?: number): readonly number[] =>
-    cluster.readable(PARTITION, offset).map(({ digest }) => digest);
+  const digests = (cluster: SimulatedCluster, offset?: number): readonly number[] => cluster.readable(PARTITION, offset).map(digestOf);
   const unread = new Set(source.readable(PARTITION, committed).map(({ id }) => id));
   const kept = target.readable(PARTITION).filter(({ id }) => unread.has(id));
   return {
     ...result,
     wanted: digests(source, committed),
     gets: digests(target, result.offsets[0]?.offset),
-    kept: kept.map(({ digest }) => digest),
+    kept: kept.map(digestOf),
   };
 }
 
@@ -77,22 +76,5 @@ describe('translateGroups', () => {
         expect(gets.length).toBe(wanted.length - missing + reread);
       }),
       { seed: 1, numRuns: 300 },
-    ));
-});
-
-describe('skippedOffsets', () => {
-  const skipped = (first: number, ...pairs: readonly (readonly [number, number])[]): number | undefined =>
-    skippedOffsets(
-      pairs.map(([upstream, downstream]) => ({ ...PARTITION, upstream, downstream })),
-      new Map([['orders/0', first]]),
-    ).get('orders/0');
-
-  it('reports a jump to the log start offset', () => expect(skipped(600, [0, 0], [99, 100], [600, 102])).toBe(499));
-  it('ignores a jump elsewhere, which is an aborted transaction', () => expect(skipped(50, [0, 0], [99, 100], [600, 102])).toBeUndefined());
-  it('ignores a jump that is usual for the partition', () => expect(skipped(600, [0, 0], [400, 2], [600, 4])).toBeUndefined());
-
-  it('parses any bytes without an exception', () =>
-    fc.assert(
-      fc.property(fc.uint8Array(), fc.uint8Array(), (key, value) => parseOffsetSync(Buffer.from(key), Buffer.from(value)).length <= 1),
     ));
 });

@@ -1,0 +1,28 @@
+// Whether the standby's workers can still reach the primary's brokers, for a primary whose hosts fams-ops cannot reach.
+import { SCRAM_SETTINGS } from '../../cluster/credentials.js';
+import { instancesOf } from '../../cluster/instances.js';
+import { CONNECT, type Listener } from '../../connect/index.js';
+import { probeKafkaListener } from '../../wire/kafka-4/listener-probe.js';
+import type { SideContext } from './host-state.js';
+
+const PROBE_MS = 5000;
+
+/** A frozen broker accepts connections, and a rebuilt cluster has another CA, so only a complete handshake counts. */
+export async function respondingBrokers({ bootstrapServers, ca }: Listener, { resolved, live }: SideContext): Promise<readonly string[]> {
+  const hosts = instancesOf(resolved, CONNECT).filter(({ host }) => live.isReachable(host.name));
+  const limits = { deadlineMs: PROBE_MS, signal: live.signal };
+  const probes = bootstrapServers.split(',').map((server) => {
+    const [, address = '', port = ''] = /^\[?(.*?)\]?:(\d+)$/.exec(server) ?? [];
+    const probe = (from: string): Promise<void> =>
+      probeKafkaListener(
+        () => live.session(from).dial(address, Number(port), limits),
+        { host: address, ...limits },
+        { ca, address, mechanism: SCRAM_SETTINGS.mechanism },
+      );
+    return Promise.any(hosts.map(({ host }) => probe(host.name))).then(
+      () => [server],
+      () => [],
+    );
+  });
+  return (await Promise.all(probes)).flat();
+}
