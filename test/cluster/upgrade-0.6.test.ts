@@ -1,0 +1,65 @@
+// A pair that fams-ops 0.6.0 has left in the middle of a failover goes on, without copying its topics again.
+// @module-tag mvn
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { Fams } from '../support/fams.js';
+import { installLibrdkafka, Site } from '../support/mirror-pair.js';
+import { buildRelease, releaseAvailable } from '../support/previous-release.js';
+import { KAFKA_4 } from '../support/streaming-generations.js';
+import { waitUntil } from '../support/wait-until.js';
+
+const RELEASE = 'd13b2431';
+const options = { hosts: 2, generation: KAFKA_4, deploy: 'nothing', timeout: 900_000, needs: releaseAvailable(RELEASE) } as const;
+
+describeCluster('upgrade of a pair from 0.6.0', options, ({ bed }) => {
+  const small = { connect: { heap: '300m' } };
+  const east = new Site(bed, 'east', 1, small, { topics: [{ name: 'orders', partitions: 2 }] });
+  const west = new Site(bed, 'west', 2, small, { mirror: { from: 'east.yaml', topics: ['orders*'] } });
+  const produce = (site: Site): Promise<unknown> =>
+    site.kcat(['-P', '-t', 'orders', '-K', ':'], Array.from({ length: 100 }, (_, i) => `${i}:${i}\n`).join(''));
+  const expectEqualLogs = (count: number): Promise<void> =>
+    waitUntil('equal logs', 180_000, async () => {
+      const [a, b] = await Promise.all([east.dump('orders'), west.dump('orders')]);
+      return (a.length === count && a.join() === b.join()) || `${a.length} and ${b.length} of ${count} records`;
+    });
+  const topicIds = (): Promise<readonly unknown[]> =>
+    Promise.all(
+      [east, west].map(async (site) => /TopicId: (\S+)/.exec(await site.tool('topics', ['--describe', '--topic', 'orders']))?.[1]),
+    );
+  let ids: readonly unknown[] = [];
+
+  beforeAll(async () => {
+    await Promise.all([installLibrdkafka(bed), east.fams.writeInventory(), west.fams.writeInventory()]);
+    const program = buildRelease(RELEASE, join(bed.dir, 'release'));
+    // The test bed cannot reach a Maven repository.
+    execFileSync(process.execPath, [program, 'bundle', '-i', east.fams.inventory], { stdio: 'ignore' });
+    await east.downloadSoftware();
+    for (const { name, clientConfig } of [east, west]) {
+      const release = new Fams(bed, name, program);
+      await release.succeed('provision');
+      await release.succeed('client-config', '--user', 'shop', '--format', 'kcat', '--output', clientConfig);
+    }
+    await produce(east);
+    await east.consume('shop-1', 'orders', 30);
+    ids = await topicIds();
+    await new Fams(bed, 'west', program).killAt(/Translating/, 'failover', '--yes');
+  }, 1_200_000);
+
+  it('finishes the failover with the old workers', async () => {
+    expect((await west.fams.succeed('failover', '--yes')).result.groups).toEqual([{ name: 'shop-1', unread: 70, reread: 0, missing: 0 }]);
+    await produce(west);
+    await expectEqualLogs(200);
+  });
+
+  it('replaces the workers, continues from their offsets, and fails back', async () => {
+    for (const { fams } of [west, east]) await fams.succeed('provision');
+    await produce(west);
+    await expectEqualLogs(300);
+    await waitUntil('a healthy pair', 180_000, async () => (await east.problems()) || true);
+    await east.fams.succeed('failover', '--yes');
+    expect([await topicIds(), ids]).toEqual([ids, [expect.any(String), expect.any(String)]]);
+    expect(await east.consume('shop-1', 'orders', 0)).toHaveLength(270);
+  });
+});
