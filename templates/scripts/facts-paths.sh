@@ -1,6 +1,7 @@
 # Part of facts.sh: files, directories, disks and unpacked software.
-largest=65536    # max size in bytes of a file whose content is reported
-max_entries=2000 # max entries reported per directory
+largest=65536          # max size in bytes of a file whose content is reported
+largest_record=4194304 # the same for the mirror record; see MAX_RECORD_BYTES
+max_entries=2000       # max entries reported per directory
 
 # stat_paths: runs a single `stat` for all existing files and directories, which prints the owner's uid, mode, size and path of each. The
 # root directory comes last, to prove that `stat` finished. (Asking for the owner's name would scan all accounts for every path.)
@@ -65,7 +66,14 @@ texts() {
   small=''
   each a_text "$texts"
   [ -z "$summed" ] || with "$summed" block sums sha256sum --
-  with "$small$newline/proc/meminfo$newline/proc/uptime$limits$commands" block texts head -c "$largest" /dev/null
+  block texts print_texts
+}
+
+print_texts() {
+  with "$small$newline/proc/meminfo$newline/proc/uptime$limits" head -c "$largest_record" /dev/null
+  [ -n "$commands" ] || return 0
+  echo
+  with "$commands" head -c "$largest"
 }
 
 a_text() {

@@ -46,6 +46,8 @@ type ComparisonStore = Pick<MirrorSide, 'comparisons' | 'saveComparisons'>;
 type CredentialStore = Pick<MirrorSide, 'credentials' | 'installCredentials' | 'acceptsPassword' | 'setPassword' | 'removeCredentials'>;
 
 const READ_MS = 20_000;
+/** facts-paths.sh reads no more. It is enough for about 8,000 topics. */
+const MAX_RECORD_BYTES = 4 << 20;
 
 export const hostStateOf = (
   name: string,
@@ -73,7 +75,7 @@ const write = async (context: SideContext, host: Host, file: FileToWrite): Promi
 
 /** Empty if the file is missing. */
 const read = async ({ live }: SideContext, host: Host, path: string): Promise<string> =>
-  (await live.session(host.name).run(loadRemoteScript('secret'), [path], { deadlineMs: READ_MS })).stdout;
+  (await live.session(host.name).run(loadRemoteScript('secret'), [path], { deadlineMs: READ_MS, maxOutput: MAX_RECORD_BYTES })).stdout;
 
 const hasDir = ({ facts }: SideContext, host: Host, path: string): boolean => facts.get(host.name)?.dirs[path]?.kind === 'dir';
 
@@ -107,6 +109,10 @@ function recordStore(name: string, context: SideContext): RecordStore {
       // By the clock, so that it also exceeds a revision that a killed run has left on a host that is down now.
       const revision = Math.max(current.revision + 1, Date.now());
       const text = formatMirrorRecord(record, revision);
+      if (Buffer.byteLength(text) > MAX_RECORD_BYTES)
+        throw new AppError('DATA_REFUSED', `The mirror record of ${name} would exceed 4 MiB with ${record.topics.length} topics.`, {
+          todo: ['Select fewer topics in mirror.topics.'],
+        });
       const results = await Promise.allSettled(
         hosts.map((host) => write(context, host, { path: mirrorRecordPath(cluster, host), mode: '644', text })),
       );
