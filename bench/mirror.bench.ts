@@ -1,4 +1,5 @@
-// The mirror against MirrorMaker 2 with its defaults and against kcat, and a failover against a broker restart. FAMS_OPS_BENCH_GB sets the volume.
+// The mirror against MirrorMaker 2 with its defaults and against kcat, a comparison against a backup, and a failover against a broker restart.
+// FAMS_OPS_BENCH_GB sets the volume.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -85,10 +86,31 @@ describe.skipIf(!available.ok)('a standby cluster', () => {
     printFigures('Time without writes', await runInterleaved(contenders, 2 * Math.ceil(ROUNDS / 2)));
   });
 
-  it('copies', async () => {
+  it('compares', async () => {
     await shell('head -c "$1" /dev/urandom | base64 -w 1000 | kcat -F east.kcat -P -t orders', String(RECORDS * 750));
+    await waitUntil('the first copy', 1_800_000, async () => (await copied()) >= RECORDS || 'not complete');
+    let backups = 0;
+    const backUp = (site: Site): Promise<unknown> =>
+      site.fams.succeed('backup', join(bed.home, `backup-${(backups += 1)}`), '--topics', 'orders');
+    const contenders = [
+      { name: 'verify --compare', run: () => west.fams.succeed('verify', '--compare').then(() => undefined) },
+      {
+        name: 'backup of both clusters',
+        run: () =>
+          backUp(east)
+            .then(() => backUp(west))
+            .then(() => undefined),
+      },
+    ];
+    printFigures('Reading both logs', await runInterleaved(contenders, ROUNDS));
+  });
+
+  it('copies', async () => {
     const ours = JSON.parse(await rest('GET', 'config')) as Record<string, string>;
-    const defaults = Object.fromEntries(Object.entries(ours).filter(([key]) => !TUNING.test(key)));
+    const defaults = {
+      ...Object.fromEntries(Object.entries(ours).filter(([key]) => !TUNING.test(key))),
+      'connector.class': 'org.apache.kafka.connect.mirror.MirrorSourceConnector',
+    };
     const pipe = 'kcat -F east.kcat -C -t orders -o beginning -e -q | kcat -F west.kcat -P -t local';
     const contenders = [
       { name: 'fams-ops mirror', run: () => timeCopy(ours) },
