@@ -13,7 +13,7 @@ const differenceLines = ({ differences }: FailoverResult): readonly string[] =>
   differences.map(({ topic, description }) => `Topic ${topic}: ${description}.`);
 
 function takeoverLines(result: FailoverResult): readonly string[] {
-  const rows = result.resumes.map(({ name, lag, from, withoutOffsets, isCheckpointed }) => [
+  const rows = (result.resumes ?? []).map(({ name, lag, from, withoutOffsets, isCheckpointed }) => [
     escapeInvisibleChars(name),
     from ?? 'the end',
     String(lag),
@@ -26,6 +26,7 @@ function takeoverLines(result: FailoverResult): readonly string[] {
     ...lastCopiedLines(result),
     ...differenceLines(result),
     ...table([['GROUP', 'CONTINUES AT', 'LAG', 'OFFSETS'], ...rows]),
+    ...(result.resumes === null ? [`The groups of ${result.primary} could not be read.`] : []),
     'A group without offsets starts where its auto.offset.reset or share.auto.offset.reset says. A recent reset to an earlier offset is lost.',
   ];
 }

@@ -144,7 +144,7 @@ describeCluster('faults around a standby', { hosts: 2, generation: KAFKA_4, depl
   it('keeps the cluster that has taken over as the primary, although the key is removed and then moved', async () => {
     await bed.kill(east.host);
     const { result } = await west.fams.succeed('failover', '--source-lost', '--allow', 'data-loss', '--yes');
-    expect(result.resumes.map(({ name }) => name).toSorted()).toEqual(['billing', 'workers']);
+    expect(result.resumes?.map(({ name }) => name).toSorted()).toEqual(['billing', 'workers']);
     await produce(west, 10);
     await west.fams.writeInventory({ mirror: undefined });
     await west.fams.succeed('provision', '--allow', 'unblock-writes');

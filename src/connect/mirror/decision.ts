@@ -56,8 +56,8 @@ export interface FailoverReport {
   readonly keptGroups: readonly string[] | null;
   /** How the new primary differs, or may differ, from the old one apart from the lag. --allow data-loss accepts them. */
   readonly differences: readonly TopicDifference[];
-  /** Only with --source-lost. */
-  readonly resumes: readonly GroupResumption[];
+  /** Only with --source-lost; null if the groups could not be read. */
+  readonly resumes: readonly GroupResumption[] | null;
   /** For how long this run kept both clusters blocked; null if it blocked none. */
   readonly blockedMs: number | null;
   /** Problems that remain after the command. Any of them makes the exit code 3. */

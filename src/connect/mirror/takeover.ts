@@ -1,4 +1,5 @@
 // failover --source-lost: takes over without the primary, and says what that costs as far as the standby alone shows it.
+import { AppError, toAppError } from '../../errors/app-error.js';
 import { formatList } from '../../errors/format.js';
 import { mapInParallel } from '../../model/collections.js';
 import type { MirrorRecord, TopicTakeover } from '../../model/mirror.js';
@@ -31,7 +32,6 @@ import {
   partitionsOf,
   sumOf,
   type MirrorSide,
-  type MirrorTopic,
   type ObservedSide,
   type Offsets,
   type Pause,
@@ -63,6 +63,7 @@ async function knownDifferences({ side, topics, connectors }: ObservedSide, reco
   return record.topics.flatMap(({ name, link }) => {
     const topic = topics.get(name);
     if (topic === undefined) return [{ topic: name, description: `${side.name} lacks the topic` }];
+    if (connectors === null) return [{ topic: name, description: 'the incidents of the mirror cannot be read without a worker' }];
     if (link?.id !== topic.id || !topicsIn(config).includes(name))
       return [{ topic: name, description: 'it was not being copied, so it may be far behind' }];
     const saved = comparisons.find(({ id, peerId }) => id === link.id && peerId === link.peerId);
@@ -120,10 +121,11 @@ export async function decideTakeover(
       'Run a planned failover (omit --source-lost). It loses no records.',
       `If that is refused and cannot be fixed, run "fams-ops stop -i ${observed.side.cluster.file}" first.`,
     );
-  if (own.connectors === null)
+  if (own.connectors === null && !allow.includes('split-brain'))
     throw refuse(
-      `No Connect worker of ${side.name} responds, so the mirror cannot be stopped.`,
+      `No Connect worker of ${side.name} responds, so it is unknown where the mirror has stopped and whether ${base.standby} still runs.`,
       `Run "fams-ops start connect -i ${side.cluster.file}".`,
+      `If no worker can start, add --allow split-brain. ${base.standby} must then copy every topic anew when it returns.`,
     );
   const signs = allow.includes('split-brain') ? [] : await signsOfLife(own, pause);
   if (signs.length > 0)
@@ -134,9 +136,10 @@ export async function decideTakeover(
     );
   const stable = await side.offsets(partitionsOf([...own.topics.values()]), 'stable');
   const [takeover, differences, resumes] = await Promise.all([
-    describeTakeover(side, record, own.topics, stable),
+    describeTakeover(own, record, stable),
     knownDifferences(own, record),
-    resumptionsOf(own, stable),
+    // Groups that cannot be read must not keep an operator from taking over.
+    resumptionsOf(own, stable).catch((error: unknown) => (error instanceof AppError ? null : Promise.reject(toAppError(error)))),
   ]);
   const plan = { ...base, epoch, topics: topicsOf(takeover), differences, resumes };
   const run = async (context: FailoverContext): Promise<FailoverReport> => {
@@ -153,24 +156,28 @@ export async function takeOver(side: MirrorSide, record: MirrorRecord, epoch: nu
     await step(`Stopping the mirror on ${side.name}`, async () => {
       await amendRecord(side, { role: 'primary', epoch, phase: 'takeover', groups: [] });
       await fenceMirror(side);
-      const { topics } = await observeSide(side, topicFilterOf(side));
-      const ends = await waitUntilStable(side, partitionsOf([...topics.values()]), wait);
+      const observed = await observeSide(side, topicFilterOf(side));
+      if (observed.connectors === null && !context.allow.includes('split-brain'))
+        throw new AppError('NOT_READY', `No Connect worker of ${side.name} responds, so it is unknown where the mirror has stopped.`, {
+          todo: [`Run "fams-ops start connect -i ${side.cluster.file}", or add --allow split-brain.`],
+        });
+      const ends = await waitUntilStable(side, partitionsOf([...observed.topics.values()]), wait);
       // Deleting the connectors hides their offsets, so they are recorded first.
-      if (record.takeover.length === 0) await amendRecord(side, { takeover: await describeTakeover(side, record, topics, ends) });
-      await deleteConnectors(side);
+      if (record.takeover.length === 0) await amendRecord(side, { takeover: await describeTakeover(observed, record, ends) });
+      // Without a worker they stay fenced, until `provision` deletes them.
+      if (observed.connectors !== null) await deleteConnectors(side);
       await amendRecord(side, { phase: 'opening', topics: record.topics.map(({ name }) => ({ name, link: null })) });
     });
   await finishOpening(side, context);
 }
 
 /** Where the mirror has stopped. Without its offsets, the old primary's topics will count as diverged. */
-export async function describeTakeover(
-  side: MirrorSide,
+async function describeTakeover(
+  { side, topics, connectors }: ObservedSide,
   record: MirrorRecord,
-  topics: ReadonlyMap<string, MirrorTopic>,
   ends: Offsets,
 ): Promise<readonly TopicTakeover[]> {
-  const copied = (await side.connect.config(RECORDS_CONNECTOR)) === null ? null : await copiedOffsets(side);
+  const copied = connectors?.some(({ name }) => name === RECORDS_CONNECTOR) === true ? await copiedOffsets(side) : null;
   const result: TopicTakeover[] = [];
   for (const { name, link } of record.topics) {
     const topic = topics.get(name);

@@ -157,6 +157,23 @@ describe('a planned failover', () => {
   });
 });
 
+describe('--source-lost without a worker', () => {
+  it('needs --allow split-brain, and leaves the connectors fenced', async () => {
+    const world = await idleWorld();
+    const { east, west } = world;
+    east.isUp = west.hasWorkers = false;
+    await expectRefusal(world, () => world.failover(west, 'source-lost'), /No Connect worker.*--allow split-brain/);
+    await succeed(world.failover(west, 'source-lost', null, ['split-brain']));
+    const before = west.readable(ORDERS);
+    east.isUp = west.hasWorkers = true;
+    east.log(ORDERS).push({ ...RECORD });
+    world.drain();
+    expect([world.isWritable(west), west.readable(ORDERS)]).toEqual([true, before]);
+    await succeed(world.provision(west));
+    expect([world.isWritable(east), west.workers.connectors.size]).toEqual([false, 0]);
+  });
+});
+
 describe('provision of a pair', () => {
   it('keeps the role and blocks a new writer while the peer is down', async () => {
     const world = await mirroredWorld(1);
