@@ -66,6 +66,15 @@ describeCluster('faults around a standby', { hosts: 2, generation: KAFKA_4, depl
     expect(await west.problems(...compare)).toBe('');
   });
 
+  it('goes on with the other topics if a copy is deleted while it gets records', async () => {
+    await west.tool('topics', ['--delete', '--topic', 'orders-plain']);
+    await mirror.produce('orders-plain', Array.from({ length: 50 }, (_, value) => ({ value })));
+    await mirror.produce('orders-limited', [{ value: 4 }]);
+    await mirror.eventually(async () => expect(await mirror.copies('orders-limited')).toEqual([1, 2, 3, 4]));
+    await west.fams.succeed('provision');
+    await expectHealthy();
+  });
+
   it('copies a record that fits on the primary only because it compresses well', async () => {
     const random = Array.from({ length: 120_000 }, (_, i) => ((i * 2_654_435_761) % 1e9).toString(8).padEnd(12, '7')).join('');
     await east.kcat(['-P', '-t', 'orders', '-z', 'zstd', '-X', 'message.max.bytes=10000000'], `${random}\n`);

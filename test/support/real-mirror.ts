@@ -8,14 +8,14 @@ import { waitUntil } from './wait-until.js';
 
 /** Arguments: topic, records as JSON, and how the transaction ends, if there is one. */
 const PRODUCE = `
-import json
+import json, os
 from confluent_kafka import Producer
 topic, records, end = sys.argv[1:]
 producer = Producer({**config, 'compression.type': 'zstd', 'message.max.bytes': 10000000, **({'transactional.id': 'shop-contract'} if end else {})})
 if end: producer.init_transactions(); producer.begin_transaction()
 failures = []
 for record in json.loads(records):
-    value = None if record['value'] is None else str(record['value']).ljust(record.get('bytes', 0))
+    value = None if record['value'] is None else f"{record['value']} {os.urandom(record.get('bytes', 0) // 2).hex()}"
     producer.produce(topic, value, str(record['key']) if 'key' in record else None, on_delivery=lambda error, _: error and failures.append(error))
 if producer.flush(60) or failures: sys.exit(str(failures))
 if end: producer.commit_transaction() if end == 'committed' else producer.abort_transaction()
@@ -55,7 +55,7 @@ export function realMirror(bed: Bed, east: Site, west: Site): ContractPair {
       }),
     setStandbyLimit: (topic, bytes) => west.tool('configs', ['--alter', '--topic', topic, '--add-config', `max.message.bytes=${bytes}`]),
     setWorkers: (state) => west.fams.run(state === 'running' ? 'start' : 'stop', 'connect', '--yes'),
-    copies: async (topic) => (await read(west, topic, '%s\n')).map((value) => (value === 'NULL' ? null : Number(value))),
+    copies: async (topic) => (await read(west, topic, '%s\n')).map((value) => (value === 'NULL' ? null : parseInt(value))),
     async position(topic) {
       const { stdout: pem } = await bed.exec(west.host, ['cat', '/home/fams/.fams-ops/west/run/connect-rest.pem']);
       const url = `https://${bed.address(west.host)}:8083/connectors/${RECORDS_CONNECTOR}/offsets`;

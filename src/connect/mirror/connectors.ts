@@ -109,8 +109,8 @@ function recordsConfig(topics: readonly MirrorTopic[], { workers, hasMirrorConne
     'producer.override.max.request.size': String(requestBytes),
     'producer.override.buffer.memory': String(requestBytes + MIB),
     // By default, a write to a partition that has just gone blocks the task for ever.
-    'producer.override.max.block.ms': '45000',
-    'producer.override.delivery.timeout.ms': '45000',
+    'producer.override.max.block.ms': '30000',
+    'producer.override.delivery.timeout.ms': '35000',
     'heartbeats.replication.enabled': 'false',
     'sync.topic.configs.enabled': 'false',
     'sync.topic.acls.enabled': 'false',

@@ -140,7 +140,7 @@ public final class MirrorTask extends SourceTask {
     List<SourceRecord> accepted = new ArrayList<>(records.size());
     byPartition.forEach((partition, all) ->
         accept(partition, all, jumps.containsKey(partition) ? () -> logStartOf(logStarts, partition) : null, now, accepted));
-    return accepted.isEmpty() ? null : accepted;
+    return accepted.isEmpty() ? null : new Batch(accepted, Long.parseLong(config.get("producer.override.max.block.ms")));
   }
 
   private void accept(TopicPartition partition, List<SourceRecord> records, LongSupplier logStart, long now, List<SourceRecord> accepted) {
