@@ -26,5 +26,8 @@ export function rootCauseOf(trace: string): string {
   return context === undefined ? cause : `${context} (${cause})`;
 }
 
+/** Connect 4.3 cannot change the offsets of a source that was stopped repeatedly without ever having had a task, until it has had one. */
+export const lacksTaskGeneration = (error: string): boolean => error.includes('ClusterConfigState.taskConfigGeneration');
+
 /** If the leader cannot start a round of zombie fencing, it fails every later one for that connector until it restarts (Connect 4.3). */
 export const isFencingStuck = (error: string): boolean => error.includes('before adding callbacks for this zombie fencing');

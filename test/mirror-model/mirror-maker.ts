@@ -24,6 +24,8 @@ export class MirrorMaker {
   /** MirrorMaker 2's own connector lists the partitions only when it starts. */
   private hasTasks = true;
   private isStarting = false;
+  /** See `lacksTaskGeneration`. */
+  lacksTaskGeneration = false;
   private readonly cluster: SimulatedCluster;
 
   constructor(cluster: SimulatedCluster) {
@@ -160,6 +162,7 @@ export class MirrorMaker {
       setState: (name, state) =>
         call(() => {
           existing(name).state = state.toUpperCase();
+          this.lacksTaskGeneration &&= state !== 'running';
           this.zombies.delete(name);
         }),
       delete: (name) =>
@@ -178,6 +181,7 @@ export class MirrorMaker {
       alterOffsets: (name, offsets) =>
         call(() => {
           if (existing(name).state !== 'STOPPED') throw new Error('the offsets of a running connector were altered');
+          if (this.lacksTaskGeneration) throw failure('the return value of "ClusterConfigState.taskConfigGeneration(String)" is null');
           this.zombies.delete(name);
           for (const { partition, offset } of offsets) {
             const key = `${String(partition?.['topic'])}/${String(partition?.['partition'])}`;

@@ -180,9 +180,12 @@ export function connectRestApi(
     parsed(connectorsSchema, await send({ method: 'GET', path: '/connectors?expand=status&expand=info' }, READ_MS), 'list the connectors');
   /** Deleting a source while one of its tasks starts leaves the zombie fencing for that name stuck, so it is stopped first. */
   async function remove(name: string): Promise<void> {
-    await change(`stop connector ${name}`, { method: 'PUT', path: pathOf(name, '/stop') }, [404]);
     const isStopping = async (): Promise<boolean> =>
       (await connectors()).some((one) => one.name === name && (one.state !== 'STOPPED' || one.tasks.length > 0));
+    // A needless stop leads to `lacksTaskGeneration`. One that is not listed yet may be starting.
+    const listed = await connectors().catch(() => []);
+    if (!listed.some((one) => one.name === name && one.state === 'STOPPED' && one.tasks.length === 0))
+      await change(`stop connector ${name}`, { method: 'PUT', path: pathOf(name, '/stop') }, [404]);
     for (const deadline = performance.now() + STOP_MS; performance.now() < deadline && (await isStopping());)
       await sleep(RETRY_MS, undefined, { signal });
     await change(`delete connector ${name}`, { method: 'DELETE', path: pathOf(name) }, [404]);

@@ -69,6 +69,7 @@ export async function handOver(
     setMirrorOffsets(
       source,
       partitions.map((one) => ({ ...one, offset: offsetOf(offsets, one) })),
+      wait,
     );
   await step(`Preparing the mirror from ${target.name} to ${source.name}`, async () => {
     await amendRecord(target, { phase: 'handover' });

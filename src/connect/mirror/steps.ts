@@ -3,11 +3,13 @@ import { randomBytes } from 'node:crypto';
 import { isMirrorAcl } from '../../cluster/mirror.js';
 import { AppError } from '../../errors/app-error.js';
 import { formatList } from '../../errors/format.js';
-import type { ConnectorConfig } from '../../model/connect.js';
+import { errorMessageOf } from '../../errors/reason.js';
+import type { ConnectorConfig, DeployedConnector } from '../../model/connect.js';
 import type { MirrorStep, TopicStart } from '../../model/mirror.js';
 import type { TopicPartitionOffset } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { changedKeys } from '../connector-config.js';
+import { lacksTaskGeneration } from '../root-cause.js';
 import { aclsWithout, copyingAcls, copyingAclsIn, denialsOf, planWriteBlock } from './acls.js';
 import { resetHeadroom, topicsWithHeadroom, withoutHeadroom } from './configs.js';
 import { mirrorInternalTopics, topicsIn } from './connectors.js';
@@ -106,22 +108,46 @@ export async function prepareMirror(side: MirrorSide, brokers: number, configs: 
   await stopMirror(side);
   await side.changeTopics(MIRROR_TOPICS, mirrorInternalTopics(brokers), []);
   await putConnectors(side, configs);
-  await wait(`the connectors on ${side.name} to be created`, async () => {
-    const found = (await side.connect.connectors()).find(({ name }) => name === RECORDS_CONNECTOR);
-    return { done: found?.state === 'STOPPED' && found.tasks.length === 0, detail: found?.state.toLowerCase() ?? 'no status yet' };
-  });
+  await waitUntilStopped(side, wait);
 }
 
-/** @param offsets the primary's next offsets to copy */
-export async function setMirrorOffsets(side: MirrorSide, offsets: readonly TopicPartitionOffset[]): Promise<void> {
+const waitForRecordsConnector = (
+  side: MirrorSide,
+  wait: Wait,
+  what: string,
+  isDone: (connector: DeployedConnector) => boolean,
+): Promise<void> =>
+  wait(`the connectors on ${side.name} to ${what}`, async () => {
+    const found = (await side.connect.connectors()).find(({ name }) => name === RECORDS_CONNECTOR);
+    return { done: found !== undefined && isDone(found), detail: found?.state.toLowerCase() ?? 'no status yet' };
+  });
+
+const waitUntilStopped = (side: MirrorSide, wait: Wait): Promise<void> =>
+  waitForRecordsConnector(side, wait, 'be stopped', ({ state, tasks }) => state === 'STOPPED' && tasks.length === 0);
+
+/** The mirror must be stopped and fenced. @param offsets the primary's next offsets to copy */
+export async function setMirrorOffsets(side: MirrorSide, offsets: readonly TopicPartitionOffset[], wait: Wait): Promise<void> {
   const stored = await readPositions(side);
   // The checksum and the incidents of an earlier copy must go, even if the offset is the same.
   const changed = offsets.filter((one) => one.offset > 0 || stored.has(partitionName(one)));
-  if (changed.length > 0)
-    await side.connect.alterOffsets(
-      RECORDS_CONNECTOR,
-      changed.map((one) => connectorOffsetFor(one, one.offset, side.now())),
+  if (changed.length === 0) return;
+  const wanted = changed.map((one) => connectorOffsetFor(one, one.offset, side.now()));
+  try {
+    await side.connect.alterOffsets(RECORDS_CONNECTOR, wanted);
+  } catch (error) {
+    if (!lacksTaskGeneration(errorMessageOf(error))) throw error;
+    // The tasks are fenced, so they copy nothing.
+    await side.connect.setState(RECORDS_CONNECTOR, 'running');
+    await waitForRecordsConnector(
+      side,
+      wait,
+      'have tasks',
+      ({ tasks }) => tasks.length > 0 && tasks.every(({ state }) => state !== 'UNASSIGNED'),
     );
+    await side.connect.setState(RECORDS_CONNECTOR, 'stopped');
+    await waitUntilStopped(side, wait);
+    await side.connect.alterOffsets(RECORDS_CONNECTOR, wanted);
+  }
 }
 
 /** Lets the connectors write the linked topics of their config, and starts them. */
@@ -175,6 +201,7 @@ async function linkTopics(side: MirrorSide, starts: readonly TopicStart[], confi
   await setMirrorOffsets(
     side,
     links.flatMap((link) => partitionsOf([link]).map((one) => ({ ...one, offset: link.from[one.partition] ?? 0 }))),
+    wait,
   );
   const linked = new Map(
     links.map(({ name, id, peerId, logStarts }) => [name, { id, peerId, ...(logStarts !== undefined && { logStarts }) }]),

@@ -116,6 +116,13 @@ describe('a planned failover', () => {
     expect([...(world.west.groups.get('connect-copy') ?? [])]).toEqual([['orders/0', 1]]);
   });
 
+  it('gets past workers that cannot set the offsets of a connector that has never had a task', async () => {
+    const world = await idleWorld();
+    world.east.workers.lacksTaskGeneration = true;
+    await succeed(world.failover(world.west));
+    world.assertNothingLost(world.west);
+  });
+
   it('shows its groups again when it is repeated', async () => {
     const world = await idleWorld();
     const { groups } = await succeed(world.failover(world.west));
