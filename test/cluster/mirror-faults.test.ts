@@ -68,7 +68,10 @@ describeCluster('faults around a standby', { hosts: 2, generation: KAFKA_4, depl
 
   it('goes on with the other topics if a copy is deleted while it gets records', async () => {
     await west.tool('topics', ['--delete', '--topic', 'orders-plain']);
-    await mirror.produce('orders-plain', Array.from({ length: 50 }, (_, value) => ({ value })));
+    await mirror.produce(
+      'orders-plain',
+      Array.from({ length: 50 }, (_, value) => ({ value })),
+    );
     await mirror.produce('orders-limited', [{ value: 4 }]);
     await mirror.eventually(async () => expect(await mirror.copies('orders-limited')).toEqual([1, 2, 3, 4]));
     await west.fams.succeed('provision');

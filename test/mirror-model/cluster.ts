@@ -70,6 +70,8 @@ export class SimulatedCluster {
   readonly groups = new Map<string, Map<string, number>>();
   /** Only share and streams groups. */
   readonly groupTypes = new Map<string, ConsumerGroupType>();
+  /** In each partition of a share group, after its start offset. */
+  acknowledged = 0;
   readonly activeGroups = new Set<string>();
   readonly workers = new MirrorMaker(this);
   password: string | null = null;
@@ -240,7 +242,9 @@ export class SimulatedCluster {
         members: this.activeGroups.has(name) ? [{ id: name, host: null, topics: null }] : [],
         partitions: [...offsets].map(([key, committed]) => ({
           ...partitionOf(key),
-          ...(this.groupTypes.get(name) === 'share' && { lag: Math.max(0, this.log(partitionOf(key)).end - committed) }),
+          ...(this.groupTypes.get(name) === 'share' && {
+            lag: Math.max(0, this.log(partitionOf(key)).end - committed - this.acknowledged),
+          }),
           committed,
           owner: null,
           committedAt: null,

@@ -8,7 +8,7 @@ export const CONNECT_REMEDIES = {
     'MirrorMaker 2 does not copy the offsets of a … group. "fams-ops provision" sets them if they are missing or outdated.',
     'Start it on the primary, or run "fams-ops groups delete … -i …".',
     'Change that config on the primary if need be, and run "fams-ops provision".',
-    `Raise the topic's retention above the longest outage of the mirror. This warning ends after a day, or after "fams-ops verify --compare …".`,
+    `Raise the topic's retention above the longest outage of the mirror. Once a later record is copied, this warning ends after a day, or after "fams-ops verify --compare …".`,
     'Let its producer commit, or stop it. The kafka.transactions check of the primary has the details.',
     'Run "fams-ops provision -i …".',
     'To keep the same records on both clusters, remove those keys and run "fams-ops provision".',

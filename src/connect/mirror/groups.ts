@@ -135,6 +135,8 @@ export interface GroupStatus {
   readonly positions: readonly PositionStatus[];
   /** The group's lag on the primary. */
   readonly lag: number;
+  /** The records after its start offsets that a share group has acknowledged. No offset on the standby can leave them out. */
+  readonly acknowledged: number;
 }
 
 /** In all groups together. A group with more partitions has those examined that are furthest from where they should be. */
@@ -187,6 +189,10 @@ export async function examineGroups(
       isActiveOnStandby: (copy?.members ?? []).length > 0,
       missing: all.filter(({ isMissing }) => isMissing),
       positions,
+      acknowledged: sumOf(group.partitions, (one) => {
+        const end = byPartition.get(partitionName(one))?.stable ?? 0;
+        return one.lag === undefined ? 0 : Math.max(0, end - (one.committed ?? end) - one.lag);
+      }),
       lag: sumOf(all, ({ snapshot, at }) => snapshot.stable - at),
     };
   });

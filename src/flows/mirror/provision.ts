@@ -82,6 +82,8 @@ export class MirrorProvisioner {
     return {
       ...decision,
       stages: [...stages, ...(isLate || rest.actions.length > 0 ? [rest] : [])],
+      // The groups cannot be compared while the mirror is stopped.
+      ...(plan.block.some(({ step }) => step.kind === 'stop') && { needsAnotherRound: true }),
       notes: [...decision.notes, ...plan.notes],
       refusals: [...decision.refusals, ...plan.refusals],
     };

@@ -28,7 +28,7 @@ function judgeSkip({ name, positions, isActiveOnStandby }: GroupStatus): Finding
 }
 
 function judgeGroup(group: GroupStatus, { warnRecords, warnSeconds }: typeof STALE_GROUP_LIMITS): Finding {
-  const { name, type, missing, lag, positions } = group;
+  const { name, type, missing, lag, positions, acknowledged } = group;
   const [target, isCurrent] = [targetOf(name), hasCheckpoints(type)];
   const update = remedy`MirrorMaker 2 does not copy the offsets of a ${type ?? ''} group. ${conditional(ops.provision)} sets them if they are missing or outdated.`;
   if (missing.length > 0) {
@@ -42,7 +42,7 @@ function judgeGroup(group: GroupStatus, { warnRecords, warnSeconds }: typeof STA
   }
   const reread = sumOf(positions, (one) => one.reread);
   const seconds = Math.round(positions.reduce((most, { ageMs }) => Math.max(most, ageMs), 0) / 1000);
-  const message = `its offsets on the standby are ${seconds} s old; it would read about ${pluralize(reread, 'record')} again`;
+  const message = `its offsets on the standby are ${seconds} s old; it would read about ${pluralize(reread + acknowledged, 'record')} again`;
   const isStale = reread > Math.max(isCurrent ? lag : 0, warnRecords) && seconds > warnSeconds;
   if (!isCurrent) return (isStale ? warn : okFindingWithAdvice)(target, seconds, message, update);
   const fix = remedy`Check ${conditional(reads('fams-ops connectors'))} with the standby's inventory, and that the group has no members there.`;

@@ -29,7 +29,7 @@ function judgeTopic(
   const [target, lag, fix] = [`topic ${topic}`, `${pluralize(records, 'record')} and ${seconds} s behind`, mirrorRemedy(file)];
   // One offset is usually a transaction marker.
   const deleted = sumOf(partitions, (one) => (one.deleted > 1 ? one.deleted : 0));
-  if (deleted > 0)
+  if (deleted > 0 && records > 0)
     return crit(
       target,
       records,
@@ -46,13 +46,14 @@ function judgeTopic(
       remedy`Change that config on the primary if need be, and run ${conditional(ops.provision)}.`,
     );
   if (stalled.length > 0) return crit(target, records, `the mirror is stalled, ${lag}`, fix);
-  const expired = flow.comparisons?.find(({ name }) => name === topic)?.expired ?? 0;
+  // The mirror passes a gap only with the next record.
+  const expired = deleted + (flow.comparisons?.find(({ name }) => name === topic)?.expired ?? 0);
   if (expired > 0)
     return warn(
       target,
       records,
       `the standby lacks about ${expired} records that the primary deleted before they were copied; ${lag}`,
-      remedy`Raise the topic's retention above the longest outage of the mirror. This warning ends after a day, or after ${conditional(reads('fams-ops verify --compare', topic))}.`,
+      remedy`Raise the topic's retention above the longest outage of the mirror. Once a later record is copied, this warning ends after a day, or after ${conditional(reads('fams-ops verify --compare', topic))}.`,
     );
   const transactions = partitions.flatMap(({ transaction }) => transaction ?? []);
   const isLate = records > limits.warnRecords || seconds > limits.warnSeconds || transactions.some(({ state }) => state === 'hanging');

@@ -54,6 +54,6 @@ export const mirrorRecords = check({
     'topic is compared by the latest record of each key. Records that the standby lacks or has twice, and records or keys that were ' +
     'truncated or deleted only on the primary, are critical. A warning is given for old records that were deleted only on the primary, ' +
     'for a standby whose inventory keeps less, and for evidence of trouble between the ends, such as an offset that moved backwards or ' +
-    'an outage longer than delete.retention.ms. "fams-ops verify --compare" reads whole topics and settles that. Expired records do not count.',
+    'an outage longer than delete.retention.ms. "fams-ops verify --compare TOPIC" reads it whole and settles that. Expired records do not count.',
   judge: ({ status }) => judgeFlow(status, judgeRecords, 'no topic is mirrored'),
 });

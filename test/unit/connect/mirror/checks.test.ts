@@ -85,6 +85,18 @@ describe('verify', () => {
     expect(differences).toMatchObject([{ topic: 'orders' }]);
   });
 
+  it('counts the records that a share group has acknowledged after an unacknowledged one', async () => {
+    const world = await idleWorld();
+    const { east } = world;
+    east.groupTypes.set('workers', 'share');
+    east.commit('workers', ORDERS, 0);
+    east.acknowledged = 3;
+    await succeed(world.provision(world.west));
+    const report = (await succeed(world.verify(east))).find(({ target }) => target === 'group workers');
+    expect(report?.message).toMatch(/read about 3 records again/);
+    expect((await succeed(world.failover(world.west))).groups).toContainEqual(expect.objectContaining({ name: 'workers', reread: 3 }));
+  });
+
   it('does not advise deleting a copy that has newer records than the primary', async () => {
     const world = await idleWorld();
     world.east.log(ORDERS).truncate(1);
