@@ -82,8 +82,8 @@ export class MirrorProvisioner {
     return {
       ...decision,
       stages: [...stages, ...(isLate || rest.actions.length > 0 ? [rest] : [])],
-      // The groups cannot be compared while the mirror is stopped.
-      ...(plan.block.some(({ step }) => step.kind === 'stop') && { needsAnotherRound: true }),
+      // Groups can be compared only in topics that are linked, and while the connectors exist.
+      ...(plan.pair !== undefined && plan.block.length > 0 && { needsAnotherRound: true }),
       notes: [...decision.notes, ...plan.notes],
       refusals: [...decision.refusals, ...plan.refusals],
     };

@@ -99,7 +99,7 @@ function judgeOrphan({ name, wasCopied, records }: OrphanedTopic, file: string):
     return warn(
       `topic ${name}`,
       null,
-      'was deleted on the primary, and is still on the standby',
+      wasCopied ? 'was deleted on the primary, and is still on the standby' : 'exists only on the standby, and has no records',
       remedy`If you no longer need that copy, run ${remove}.`,
     );
   return warn(
