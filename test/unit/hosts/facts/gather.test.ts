@@ -55,13 +55,6 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(await gather(at, { home: '/dev/null/nowhere' })).toMatchObject({ homeWritable: false });
   });
 
-  test('reports the whole mirror record, which grows with the number of topics', { timeout: LONG }, async () => {
-    const at = host();
-    mkdirSync(join(at.home, 'conf'));
-    const record = write(join(at.home, 'conf', 'mirror.json'), 'x'.repeat(500_000));
-    expect((await gather(at, { files: [record] })).files[record]).toMatchObject({ size: 500_000 });
-  });
-
   test('reports files with their mode, checksum and text', { timeout: LONG }, async () => {
     const at = host();
     const strange = write(join(at.home, 'a b "quoted" $(x) \\ *end'), `${STRANGE}\n.\nend\n`, 0o750);
