@@ -31,7 +31,9 @@ export const GROUP_ROWS: readonly Row[] = [
       // Kafka 4's console consumer can exit before it has a position in every partition; such partitions have no lag.
       const offsets = generation.id === 'kraft' ? await generation.groupOffsets(tools, BILLING.group, ORDERS) : null;
       const lag = offsets?.reduce((all, one) => all + (Number.isFinite(one.lag) ? (one.lag ?? 0) : 0), 0) ?? total - 10;
-      expect(await listed(cluster)).toEqual([`billing 0 ${lag} stopped`, 'audit 0 0 not-running']);
+      // That leaves no lag at all if the ten records were a whole partition. Groups with a problem come first.
+      const audit = 'audit 0 0 not-running';
+      expect(await listed(cluster)).toEqual(lag > 0 ? [`billing 0 ${lag} stopped`, audit] : [audit, 'billing 0 0 not-running']);
     },
   },
   {
