@@ -14,7 +14,7 @@ export const claimsOf = (connector: NamedConfig): readonly Claim[] => [
 export const hasClaimOn = (connector: NamedConfig, { resource }: Claim): boolean =>
   claimsOf(connector).some((claim) => claim.resource === resource);
 
-/** What a connector that no longer runs leaves in its database, unless one of `heirs` goes on using it. */
+/** The database resources of a connector that no longer runs, except those that one of `heirs` still uses. */
 export const abandonedResourceNotes = (connector: NamedConfig, heirs: readonly NamedConfig[]): readonly string[] =>
   claimsOf(connector).flatMap((claim) =>
     claim.ifAbandoned === undefined || heirs.some((heir) => hasClaimOn(heir, claim))

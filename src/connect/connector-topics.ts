@@ -43,7 +43,7 @@ export function requestedTopicsOf(connector: Connector): readonly PluginTopic[] 
 export const ownTopicsOf = (connector: Connector): readonly PluginTopic[] =>
   requestedTopicsOf(connector).filter(({ name }) => isTopicName(name) && !isReservedTopic(name));
 
-/** What a backup saves together with the data of a source. A client with a connection of its own may use this cluster too. */
+/** The topics that a backup saves together with the data of a source. A client with a connection of its own may use this cluster too. */
 export function companionTopicsOf(connector: Connector): readonly PluginTopic[] {
   const named = withSecretKeys(connector);
   return [...knownClientsOf(named).flatMap(({ topics }) => topics), ...sourceTopicsOf(named)];
@@ -85,7 +85,7 @@ export function derivedTopicsOf(cluster: Declared): readonly DerivedTopic[] {
       };
     }),
   );
-  // Of the sinks that share a dead letter topic, the one with the largest records decides.
+  // A shared dead letter topic must fit the largest records of any of its sinks.
   const bytesOf = ({ config }: DerivedTopic): number => Number(config[MAX_BYTES_KEY] ?? 0);
   return [...new Map(all.toSorted((a, b) => bytesOf(a) - bytesOf(b)).map((topic) => [topic.name, topic])).values()];
 }

@@ -15,7 +15,7 @@ export const isPlainSecret = (key: string, value: string): boolean =>
 const SECRET_KEY =
   /(^|\.)(pass|pwd|pass\.?phrase|token|user\.?info|credentials?(\.json|\.base64)?|key\.?file|authorization|(account|auth|sas|shared|shared\.access|license|encryption|signing|keystore|master)\.?key|(private\.?key|secret|password|token)\.(base64|pem|json|value|content))$/;
 
-/** What such keys have if they only say where the secret is, or whether there is one. */
+/** The values of such keys that only say where the secret is, or whether there is one. */
 const NO_SECRET = /^(|true|false|none|\/[\w./@-]*|([a-z]\w*\.)+[A-Z]\w*)$/;
 
 const SECRET_VALUES = [

@@ -73,7 +73,7 @@ async function decide(options: DestroyOptions, observation: ClusterObservation, 
   return { ...decision, notes, refusals: await checkPathsRemovable(actions, run) };
 }
 
-/** What the connectors leave in their databases once no worker is left. The inventory stands in for workers that do not respond. */
+/** The database resources that the connectors leave once no worker is left. The inventory stands in for workers that do not respond. */
 async function abandonedByConnectors(
   { limit }: DestroyOptions,
   { resolved, facts }: ClusterObservation,

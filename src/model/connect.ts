@@ -14,7 +14,7 @@ export interface ReportedState {
   /** `ADDRESS:PORT` */
   readonly worker: string | null;
   readonly trace: string | null;
-  /** Of its plugin; absent until it has started. */
+  /** The plugin's version; absent until the connector has started. */
   readonly version?: string;
 }
 

@@ -1,4 +1,4 @@
-// What the judges of a connector's health share.
+// Types and helpers for the connector health rules.
 import { conditional, ops, remedy, restarts } from '../../evidence/remedy.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';

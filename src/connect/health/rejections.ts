@@ -16,7 +16,7 @@ export interface Rejections {
   readonly deadLettered: number | null;
 }
 
-/** What all workers that respond know about this connector, also those on which it no longer runs. */
+/** The connector's activity on all workers that respond, including those on which it no longer runs. */
 export const activitiesOf = (name: string, { activity }: ConnectState): readonly TaskActivity[] =>
   [...activity.values()].flatMap((read) => (read.ok ? read.value.filter(({ connector }) => connector === name) : []));
 

@@ -1,4 +1,4 @@
-// What to do about a topic whose copy cannot be continued. It never advises deleting the records of the cluster that is in use.
+// The remedy for a topic whose copy cannot be continued. It never advises deleting the records of the cluster that is in use.
 import { changes, conditional, destroys, ops, reads, remedy } from '../../evidence/remedy.js';
 import { mapInParallel } from '../../model/collections.js';
 import type { Remedy } from '../../model/remedy.js';

@@ -1,4 +1,4 @@
-// What the three modes of `failover` have in common: the request, the plan and result, and refusals.
+// The request, plan, result and refusals of all three modes of `failover`.
 import { AppError } from '../../errors/app-error.js';
 import type { TopicTakeover, TranslatedGroup } from '../../model/mirror.js';
 import type { RiskName } from '../../model/plan/risk.js';

@@ -1,9 +1,9 @@
-// What fams-ops knows about a family of plugins. Each family is one file in this folder, and no other code names a plugin.
+// The description of a plugin family. Each family is one file in this folder, and no other code names a plugin.
 import type { Connector, ConnectorConfig, MavenPackaging } from '../../model/connect.js';
 
 export interface PluginFamily {
   readonly connectors: readonly ConnectorProfile[];
-  /** What to download for Maven coordinates that name no type; undefined for the jar with its dependencies. */
+  /** The artifact to download for Maven coordinates that name no type; undefined for the jar with its dependencies. */
   readonly packaging?: (group: string, artifact: string) => MavenPackaging | undefined;
   /** Whether a transformation of this family leaves the topic of each record unchanged. @param settings its keys, without their prefix */
   readonly keepsTopic?: (type: string, settings: ConnectorConfig) => boolean;
@@ -78,7 +78,7 @@ export interface Claim {
   readonly resource: string;
   /** The config key that chooses it. */
   readonly key: string;
-  /** What happens if two connectors use it. */
+  /** The consequence if two connectors use it. */
   readonly ifShared: string;
   /** Set if two connectors that run at the same time never work. Otherwise it depends on what they capture. */
   readonly isExclusive?: boolean;

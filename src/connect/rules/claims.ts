@@ -9,7 +9,7 @@ import { severityOf, type ConnectorProblem, type ConnectorRule, type RuleInputs 
 const isDeployedWith = (connector: Connector, { key }: Claim, inputs: RuleInputs): boolean =>
   severityOf(connector, key, inputs) === 'warning';
 
-/** Of two connectors in the inventory, the new one is reported, or else the later one: the other has the offsets that match the resource. */
+/** Reports the new one of two conflicting connectors, or else the later one: the other has the offsets that match the resource. */
 export const sharedResources: ConnectorRule = (connector, inputs) => {
   const declared = inputs.cluster.connect?.connectors ?? [];
   const undeclared = (inputs.deployed ?? []).filter(({ name }) => !declared.some((one) => one.name === name));

@@ -61,7 +61,7 @@ export const sourceTopics: ConnectorRule = (connector, inputs) => {
   return [{ key, message, hint, severity: hasOtherCreator ? 'warning' : severityOfMissing(connector, severity) }];
 };
 
-/** Who may create a topic that is neither there nor declared. */
+/** The creators of a topic that neither exists nor is declared. */
 function creatorOf(topic: string, cluster: Cluster): 'fams-ops' | 'application' | null {
   const sources = (cluster.connect?.connectors ?? []).filter((one) => !isSink(one));
   const mayCreate = sources.filter((source) => covers(userAclsOf(source, cluster).manage ?? [], topic));

@@ -1,4 +1,4 @@
-// What the mirror checks have in common.
+// The data source and the helpers of the mirror checks.
 import { CLUSTER_FINDING_TARGET as CLUSTER, ok, ops, remedy, unknown } from '../../../evidence/findings.js';
 import { defineClusterDataSource } from '../../../evidence/sources.js';
 import type { Finding } from '../../../model/check.js';

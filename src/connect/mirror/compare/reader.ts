@@ -3,7 +3,7 @@ import type { PartitionId } from '../../../model/plan/replicas.js';
 import { LARGE_FETCH, offsetOf, recordsIn, SMALL_FETCH, sumOf, type RecordDigest } from '../side.js';
 import type { LogRange } from './snapshot.js';
 
-/** What a digest takes in memory. It counts as bytes read, so that an allowance also limits tiny records. */
+/** The memory size of a digest. It counts as bytes read, so that an allowance also limits tiny records. */
 const DIGEST_BYTES = 100;
 const CHUNK_BYTES = 24 << 20;
 const MAX_CHUNK_OFFSETS = 1 << 20;
