@@ -17,7 +17,7 @@ export const javaReleaseOf = (version: number): number => version - 44;
 const MAGIC = 0xcafebabe;
 const TAG = { utf8: 1, long: 5, double: 6, class: 7, method: 10, interfaceMethod: 11, nameAndType: 12 } as const;
 /** Size in bytes of each fixed-size constant, by tag and excluding the tag. */
-const CONSTANT_SIZES: Readonly<Record<number, number>> = {
+export const CONSTANT_SIZES: Readonly<Record<number, number>> = {
   3: 4,
   4: 4,
   5: 8,

@@ -1,4 +1,5 @@
 // Reads the header of a Java class file (JVMS 4.1).
+import { CONSTANT_SIZES } from '../archive/class-file.js';
 
 export interface ClassHeader {
   readonly name: string;
@@ -12,33 +13,13 @@ const MAGIC = 0xcafebabe;
 const [UTF8, LONG, DOUBLE, CLASS] = [1, 5, 6, 7];
 const [PUBLIC, ABSTRACT] = [0x1, 0x400];
 
-/** The bytes after the tag of each constant with a fixed size. */
-const CONSTANT_BYTES: Readonly<Record<number, number>> = {
-  3: 4,
-  4: 4,
-  5: 8,
-  6: 8,
-  7: 2,
-  8: 2,
-  9: 4,
-  10: 4,
-  11: 4,
-  12: 4,
-  15: 3,
-  16: 2,
-  17: 4,
-  18: 4,
-  19: 2,
-  20: 2,
-};
-
 function parse(bytes: Buffer): ClassHeader | null {
   if (bytes.readUInt32BE(0) !== MAGIC) return null;
   const offsets = [0];
   let at = 10;
   while (offsets.length < bytes.readUInt16BE(8)) {
     const tag = bytes.readUInt8(at);
-    const size = tag === UTF8 ? 2 + bytes.readUInt16BE(at + 1) : CONSTANT_BYTES[tag];
+    const size = tag === UTF8 ? 2 + bytes.readUInt16BE(at + 1) : CONSTANT_SIZES[tag];
     if (size === undefined) return null;
     offsets.push(at);
     if (tag === LONG || tag === DOUBLE) offsets.push(0);
