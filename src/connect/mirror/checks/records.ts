@@ -29,7 +29,9 @@ function judgeTopic({ name, isWhole, difference, doubts, fix }: Comparison, shor
   return ok(
     target,
     0,
-    isWhole ? 'both logs are equal up to the last copied record' : 'the oldest and newest records of both logs are equal',
+    isWhole
+      ? 'both logs are equal up to the last copied record'
+      : 'no difference in the records that were read, and no open incident; not compared whole',
   );
 }
 
@@ -51,7 +53,7 @@ export const mirrorRecords = check({
   limits: {},
   explain:
     'Reads both clusters up to the last copied record: small topics whole, and both ends of each partition of larger ones. A compacted ' +
-    'topic is compared by the latest record of each key. Records that the standby lacks or has twice, and records or keys that were ' +
+    'topic is compared by the latest record of each key, a large one only at its newest end. Records that the standby lacks or has twice, and records or keys that were ' +
     'truncated or deleted only on the primary, are critical. A warning is given for old records that were deleted only on the primary, ' +
     'for a standby whose inventory keeps less, and for evidence of trouble between the ends, such as an offset that moved backwards or ' +
     'an outage longer than delete.retention.ms. "fams-ops verify --compare TOPIC" reads it whole and settles that. Expired records do not count.',

@@ -15,7 +15,7 @@ import type { PartitionSnapshot } from './snapshot.js';
 
 export interface TopicComparison {
   readonly name: string;
-  /** Whether every record was read. Otherwise both ends of each partition were. */
+  /** Whether every record was read. Otherwise the newest records of each partition were, and without compaction the oldest. */
   readonly isWhole: boolean;
   /** Null if none was found. `isOnlyExtra`: the standby has every record of the primary, and older ones. */
   readonly difference: { readonly text: string; readonly isAtStart: boolean; readonly isOnlyExtra: boolean } | null;
