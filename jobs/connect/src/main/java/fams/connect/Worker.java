@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.apache.kafka.connect.cli.ConnectDistributed;
@@ -42,7 +43,9 @@ public final class Worker {
     config.merge("consumer.interceptor.classes", CommitTracker.class.getName(), Worker::joinClasses);
     Secrets.watch(Path.of(config.getProperty("config.providers.secret.param.directory")));
     RestCertificate.install(Path.of(args[1]), run.resolve("connect-rest.pem"), config);
-    config.putIfAbsent("plugin.discovery", haveManifests(config.getProperty("plugin.path", "")) ? "service_load" : "hybrid_warn");
+    List<Path> plugins = PluginSnapshot.take(parsePluginPath(config.getProperty("plugin.path", "")), run.resolve("connect-plugins"));
+    if (!plugins.isEmpty()) config.setProperty("plugin.path", plugins.stream().map(Path::toString).collect(Collectors.joining(",")));
+    config.putIfAbsent("plugin.discovery", haveManifests(plugins) ? "service_load" : "hybrid_warn");
     Path effective = run.resolve("connect.properties");
     try (OutputStream out = Files.newOutputStream(effective)) {
       config.store(out, "The config that the running worker was started with");
@@ -55,10 +58,14 @@ public final class Worker {
     return configured.toString().isBlank() ? added : configured + "," + added;
   }
 
+  private static List<Path> parsePluginPath(String pluginPath) {
+    return pluginPath.isEmpty() ? List.of() : Stream.of(pluginPath.split(",")).map(Path::of).toList();
+  }
+
   /** Older plugins have no ServiceLoader manifest. Only a scan of all classes finds them, which delays each start by seconds. */
-  private static boolean haveManifests(String pluginPath) throws IOException {
-    for (String plugin : pluginPath.isEmpty() ? new String[0] : pluginPath.split(",")) {
-      if (!hasManifest(Path.of(plugin))) return false;
+  private static boolean haveManifests(List<Path> plugins) throws IOException {
+    for (Path plugin : plugins) {
+      if (!hasManifest(plugin)) return false;
     }
     return true;
   }
