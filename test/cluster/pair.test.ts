@@ -1,0 +1,76 @@
+// Starts Connect and the mirror in every `npm test`: a source connector, a failover and a failback on two one-host clusters.
+// @module-tag mvn
+import { beforeAll, expect, it } from 'vitest';
+import { DEFAULT_CONNECT_VERSION } from '../../src/connect/index.js';
+import { describeCluster } from '../support/cluster-fixture.js';
+import { installLibrdkafka, Site } from '../support/mirror-pair.js';
+import { KAFKA_4 } from '../support/streaming-generations.js';
+import { waitUntil } from '../support/wait-until.js';
+
+const FILE = '/home/fams/lines.txt';
+const GROUP = 'shop-reader';
+
+const SOURCE = {
+  name: 'lines',
+  user: 'shop',
+  config: {
+    'connector.class': 'org.apache.kafka.connect.file.FileStreamSourceConnector',
+    'value.converter': 'org.apache.kafka.connect.storage.StringConverter',
+    file: FILE,
+    topic: 'local',
+  },
+};
+
+describeCluster('a pair with a connector', { hosts: 2, generation: KAFKA_4, deploy: 'nothing', timeout: 900_000 }, ({ bed }) => {
+  const small = { connect: { heap: '300m' } };
+  const east = new Site(bed, 'east', 1, small, { topics: [{ name: 'orders', partitions: 3 }] });
+  const west = new Site(bed, 'west', 2, small, {
+    topics: [{ name: 'local', partitions: 1 }],
+    users: [{ name: 'shop', read: ['orders*', 'local'], write: ['orders*', 'local'] }],
+    connect: { plugins: [`org.apache.kafka:connect-file:${DEFAULT_CONNECT_VERSION}`], connectors: [SOURCE] },
+    mirror: { from: 'east.yaml', topics: ['orders*'] },
+  });
+  const [written, read]: [string[], string[]] = [[], []];
+
+  /** Writes 30 records, of which the group reads only 20, so that it has lag at the next failover. */
+  async function use(primary: Site): Promise<void> {
+    const values = Array.from({ length: 30 }, (_, i) => `${primary.name}-${written.length + i}`);
+    await primary.kcat(['-P', '-t', 'orders', '-K', ':'], values.map((value) => `${value}:${value}\n`).join(''));
+    written.push(...values);
+    read.push(...(await primary.consume(GROUP, 'orders', 20)));
+  }
+
+  async function failOver(from: Site, to: Site): Promise<void> {
+    await use(from);
+    await to.fams.succeed('failover', '--yes');
+    expect((await from.tryKcat(['-P', '-t', 'orders'], 'refused\n')).stderr).toMatch(/authorization failed/i);
+    const [old, current] = await Promise.all([from.dump('orders'), to.dump('orders')]);
+    expect([current, current.length]).toEqual([old, written.length]);
+  }
+
+  beforeAll(async () => {
+    await Promise.all([installLibrdkafka(bed), east.fams.writeInventory(), west.fams.writeInventory()]);
+    await Promise.all([west.downloadSoftware(), bed.user(west.host, ['tee', FILE], { input: 'one\ntwo\n' })]);
+    for (const site of [east, west]) {
+      await site.fams.succeed('provision');
+      await site.issuePassword();
+    }
+  }, 900_000);
+
+  it('runs the connector', async () => {
+    await waitUntil('the lines of the file', 120_000, async () => {
+      const lines = (await west.kcat(['-C', '-t', 'local', '-e', '-q'])).join();
+      return lines === 'one,two' || lines;
+    });
+    await west.fams.succeed('verify', '--only', 'connect');
+  });
+
+  it('fails over', () => failOver(east, west));
+
+  it('fails back, and the group has read every record once', async () => {
+    await failOver(west, east);
+    read.push(...(await east.consume(GROUP, 'orders', 0)));
+    expect(read.toSorted()).toEqual(written.toSorted());
+    await east.fams.succeed('verify', '--only', 'mirror');
+  });
+});
