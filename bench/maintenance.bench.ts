@@ -1,7 +1,6 @@
 // What an acks=all producer notices of a rolling restart, a rolling upgrade and exec --rolling on Kafka 4.
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import type { Bed } from '../test/support/bed.js';
-import { bedAvailable, startBed } from '../test/support/bed.js';
+import { bedAvailable, startBed, type Bed } from '../test/support/bed.js';
 import { Fams } from '../test/support/fams.js';
 import { softwareJars } from '../test/support/kafka-jars.js';
 import { startSteadyProducer } from '../test/support/steady-producer.js';

@@ -13,7 +13,7 @@ const SCRIPT_ENTRIES = [
   'bundle/maven/maven',
   'bundle/maven/resolve-kafka',
   'bundle/messages',
-  'components/specs',
+  'registry/specs',
   'inventory/schema/json-schema',
   'kafka/generations',
   'wire/kafka-4/names',

@@ -1,5 +1,5 @@
 // Applies stages in order: on all hosts in parallel where that is safe, one action at a time where the service must stay available.
-import { instancesOf } from '../cluster/instances.js';
+import { instancesOf } from '../model/queries/instances.js';
 import { AppError, toAppError } from '../errors/app-error.js';
 import { componentsRestartedBy, type Action, type ActionKind, type ActionReport } from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';

@@ -1,9 +1,8 @@
 import type { Bundle } from '../bundle/obtain.js';
 import type { AppError } from '../errors/app-error.js';
-import type { Clock } from '../model/clock.js';
+import type { Clock } from '../util/clock.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
 import type { ServiceDefinition } from '../model/component.js';
-import type { ConnectAdminFactory } from '../model/connect.js';
 import type { EventSink } from '../model/event.js';
 import type { ComponentRuntime } from '../model/component-runtime.js';
 import type { KafkaAdminFactory, KafkaAdmin } from '../model/kafka-admin.js';
@@ -11,7 +10,7 @@ import type { LiveCluster } from '../model/live.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import type { RiskName } from '../model/plan/risk.js';
 import type { Stage } from '../model/plan/stage.js';
-import type { ExecutorsByKind } from './executors/executor.js';
+import type { ExecutorsByKind, CoreExecutors } from './executors/executor.js';
 import type { isLockHolderDead, currentProcessAsLockHolder } from './lock/holder.js';
 import type { recordRun } from './history.js';
 import type { openJournal } from './journal.js';
@@ -20,9 +19,9 @@ import type { ArchiveDistributor } from './relay.js';
 
 /** All I/O needed to apply a plan. Tests inject simulated implementations. */
 export interface ApplyDependencies {
-  readonly executors: ExecutorsByKind;
+  /** A feature supplies the executors of the actions that it plans. */
+  readonly executors: CoreExecutors & Partial<ExecutorsByKind>;
   readonly createAdmin: KafkaAdminFactory;
-  readonly createConnectAdmin: ConnectAdminFactory;
   /** Runtime behaviour of each component: readiness gates and the risks of a stop. */
   readonly runtimeOf: (component: ComponentName) => ComponentRuntime;
   /** Returns the error of a service that keeps crashing, or null while its supervisor has not given up. */

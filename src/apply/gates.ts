@@ -1,5 +1,5 @@
 // Gates: wait until a component is ready, or until one of its instances can be stopped safely.
-import { placedInstancesOf } from '../cluster/instances.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
 import { AppError } from '../errors/app-error.js';
 import { formatList } from '../errors/format.js';
 import { errorMessageOf } from '../errors/reason.js';

@@ -2,7 +2,7 @@
 // fetch it from there. Otherwise all hosts get a direct upload in parallel.
 import { Semaphore } from '../hosts/session/semaphore.js';
 import type { PeerHost } from '../hosts/session/peer.js';
-import type { Clock } from '../model/clock.js';
+import type { Clock } from '../util/clock.js';
 
 export interface UploadProgress {
   readonly sent: number;

@@ -1,4 +1,4 @@
-import { baseDirOf } from '../service/paths.js';
+import { baseDirOf } from '../service-files/paths.js';
 import { AppError } from '../errors/app-error.js';
 import type { Action, ActionKind, ActionOfKind } from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';
@@ -36,12 +36,16 @@ function execute(actions: readonly Action[], context: ApplyContext): Promise<rea
 }
 
 /** The type parameter lets the compiler match the executor to its actions. */
-const dispatch = <K extends ActionKind>(
+function dispatch<K extends ActionKind>(
   kind: K,
-  executors: Pick<ExecutorsByKind, K>,
+  executors: Partial<Pick<ExecutorsByKind, K>>,
   actions: readonly Action[],
   context: ClusterExecutorContext,
-): Promise<readonly ExecutorResult[]> => executors[kind].run(ofKind(kind, actions), context);
+): Promise<readonly ExecutorResult[]> {
+  const executor: ExecutorsByKind[K] | undefined = executors[kind];
+  if (executor === undefined) throw new Error(`no executor for actions of kind ${kind}`);
+  return executor.run(ofKind(kind, actions), context);
+}
 
 const ofKind = <K extends ActionKind>(kind: K, actions: readonly Action[]): readonly ActionOfKind<K>[] =>
   actions.filter((action): action is ActionOfKind<K> => action.kind === kind);

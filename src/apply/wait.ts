@@ -1,6 +1,6 @@
 // Polls until a condition holds or a deadline passes, and reports progress.
 import { AppError } from '../errors/app-error.js';
-import type { Clock } from '../model/clock.js';
+import type { Clock } from '../util/clock.js';
 import type { EventSink } from '../model/event.js';
 import type { GatePollResult } from '../model/live.js';
 

@@ -2,7 +2,7 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
-import { combineAbortSignals } from '../errors/signals.js';
+import { combineAbortSignals } from '../util/signals.js';
 import { AppError } from '../errors/app-error.js';
 import { MAX_UNPACKED_BYTES } from './archive/entry-rules.js';
 import { toInterruptedIfAborted, bundleMissingError } from './errors.js';

@@ -6,9 +6,9 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { AppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
-import { writeFileAtomically } from '../files/atomic-write.js';
+import { writeFileAtomically } from '../util/atomic-write.js';
 import type { SoftwareArchiveIdentity } from '../model/component.js';
-import { packageFileUrl } from '../package/files.js';
+import { packageFileUrl } from '../util/package-files.js';
 import { withTempDirectory } from './cache.js';
 import { bundleDigestOf } from './identity.js';
 import { runMaven } from './maven/maven.js';
@@ -43,13 +43,13 @@ export async function obtainSparkJobsBundle(
   return packJar(jar, identityOf(jar), options);
 }
 
-/** The digest is that of the sources. Another JDK builds other bytes from them, which must not restart the workers. */
-export function connectExtensionSource(name: string): SoftwareSource {
+/** The digest is that of the sources. Another JDK builds other bytes from them, which must not restart the services. */
+export function moduleSource(module: JavaModule, name: string): SoftwareSource {
   const release = { name, version: '1', directory: name };
-  const identity = (): SoftwareArchiveIdentity => ({ ...release, digest: digestOfSources('connect', JOBS_DIR) });
+  const identity = (): SoftwareArchiveIdentity => ({ ...release, digest: digestOfSources(module, JOBS_DIR) });
   return {
     release,
-    obtain: async (options) => packJar(await obtainJobsJar(options, 'connect'), identity(), options),
+    obtain: async (options) => packJar(await obtainJobsJar(options, module), identity(), options),
     identify: () => Promise.resolve(identity()),
   };
 }
@@ -121,7 +121,7 @@ const jarPathOf = (module: JavaModule, jobsDir: string, sources: string, cacheDi
 
 /** Builds in a temporary directory so that concurrent builds do not conflict. */
 async function build(module: JavaModule, jobsDir: string, options: ObtainBundleOptions): Promise<Buffer> {
-  options.progress(module === 'connect' ? 'Building the Connect extension' : 'Building the jobs jar');
+  options.progress(`Building the jar of jobs/${module}`);
   return withTempDirectory(options.cacheDir, async (dir) => {
     for (const part of buildInputsOf(module)) await cp(join(jobsDir, part), join(dir, part), { recursive: true });
     await runMaven(['-B', '-Dmaven.test.skip=true', 'package'], join(dir, module), {

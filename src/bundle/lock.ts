@@ -1,6 +1,6 @@
 // Lock files for `bundle: auto`, which pin the exact jars of each release.
 import { readdir, readFile } from 'node:fs/promises';
-import { packageFileUrl } from '../package/files.js';
+import { packageFileUrl } from '../util/package-files.js';
 import type { SoftwareProduct, RequiredRelease } from './product.js';
 
 export const bundleTemplateDirOf = ({ name }: SoftwareProduct): URL => packageFileUrl(`templates/bundle/${name}/`);

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { AppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
-import { writeFileAtomically } from '../files/atomic-write.js';
+import { writeFileAtomically } from '../util/atomic-write.js';
 import type { BundleCacheOptions } from './from-cache.js';
 import { readBundleLockFile, type BundleLockFile } from './lock.js';
 import type { RequiredRelease, SoftwareProduct } from './product.js';
@@ -41,18 +41,24 @@ export async function readProjectLock(file: string, version: string): Promise<Bu
   }
 }
 
+/** A product other than Kafka whose releases can be resolved. */
+export interface ResolvableProduct extends SoftwareProduct {
+  readonly title: string;
+  readonly resolveLockFile: (version: string, options: BundleCacheOptions) => Promise<BundleLockFile>;
+}
+
 /** Resolves the release with Maven and saves its lock file in `dir`. @throws AppError BUNDLE_MISSING or OUTPUT_FAILED */
 export async function createLockFile(
-  product: SoftwareProduct,
+  product: SoftwareProduct | ResolvableProduct,
   wanted: RequiredRelease,
   dir: string,
   options: BundleCacheOptions,
 ): Promise<BundleLockFile> {
-  const isConnect = product.name === 'connect';
-  const lock = isConnect
-    ? await (await import('./maven/resolve-connect.js')).resolveConnectLockFile(wanted.version, options)
-    : await (await import('./maven/resolve-kafka.js')).resolveKafkaLockFile(wanted, options);
-  await writeProjectLock(lockPathOf(product, wanted, dir), lock, `${isConnect ? 'Kafka Connect' : 'Kafka'} ${wanted.version}`, options);
+  const [title, lock] =
+    'resolveLockFile' in product
+      ? [product.title, await product.resolveLockFile(wanted.version, options)]
+      : ['Kafka', await (await import('./maven/resolve-kafka.js')).resolveKafkaLockFile(wanted, options)];
+  await writeProjectLock(lockPathOf(product, wanted, dir), lock, `${title} ${wanted.version}`, options);
   return lock;
 }
 

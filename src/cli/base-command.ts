@@ -3,15 +3,15 @@ import { Command } from '@oclif/core/command';
 import * as Flags from '@oclif/core/flags';
 import type { Interfaces } from '@oclif/core';
 import { AppError, toAppError } from '../errors/app-error.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import { jsonErrorEnvelope, jsonResultEnvelope, toJsonText } from '../views/envelope.js';
 import { printFailure } from '../views/failure.js';
 import { createLiveProgressDisplay } from '../views/progress/live.js';
 import { createPlainProgressDisplay } from '../views/progress/plain.js';
 import type { ProgressDisplay } from '../views/progress/progress.js';
 import { incompleteResultErrorLines } from '../views/quiet.js';
-import { terminalPrompter } from '../terminal/prompter.js';
-import { canRedrawProgress, onStdoutClosed, stdoutWriteError, printNote, printResult } from '../terminal/terminal.js';
+import { terminalPrompter } from '../views/terminal/prompter.js';
+import { canRedrawProgress, onStdoutClosed, stdoutWriteError, printNote, printResult } from '../views/terminal/terminal.js';
 import { commaSeparated, DEFAULT_INVENTORY } from './flags.js';
 import { interruptState } from './signals.js';
 

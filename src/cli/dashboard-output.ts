@@ -1,9 +1,9 @@
 // Starts the dashboard, prints its URL and reports polling failures as they occur.
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import { web, type Dashboard, type DashboardInfo, type WebResult } from '../flows/web.js';
 import type { DashboardOverview } from '../flows/web/overview.js';
 import { jsonResultEnvelope } from '../views/envelope.js';
-import { printNote, printResult } from '../terminal/terminal.js';
+import { printNote, printResult } from '../views/terminal/terminal.js';
 import type { ListenAddress } from '../views/web/address.js';
 import { openDashboard } from '../views/web/dashboard.js';
 import { openBrowser } from '../hosts/browser.js';

@@ -1,6 +1,6 @@
 import * as Flags from '@oclif/core/flags';
 import { DEFAULT_KAFKA_RELEASE } from '../kafka/index.js';
-import type { RollingRestartOptions } from '../flows/reconcile/pacing.js';
+import type { RollingRestartOptions } from '../run/reconcile/pacing.js';
 import type { RiskName } from '../model/plan/risk.js';
 
 const RISKS: readonly RiskName[] = ['downtime', 'min-isr', 'quorum', 'data-loss', 'programs', 'older-release'];

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Command } from '@oclif/core/command';
 import { Help } from '@oclif/core/help';
-import { packageFileUrl } from '../package/files.js';
+import { packageFileUrl } from '../util/package-files.js';
 import { GlobalFlagsLastHelp } from './command-help.js';
 import { HELP_COMMAND_GROUPS } from './help-groups.js';
 

@@ -1,9 +1,9 @@
 // Streams the hot list: redrawn in place on a terminal, otherwise printed once per batch.
 import type { HotListResult } from '../flows/hot/reader.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import { formatHotList } from '../views/hot.js';
-import type { TerminalScreen } from '../terminal/screen.js';
-import { printNote, printResult } from '../terminal/terminal.js';
+import type { TerminalScreen } from '../views/terminal/screen.js';
+import { printNote, printResult } from '../views/terminal/terminal.js';
 import { interruptState } from './signals.js';
 
 interface HotListOutput {

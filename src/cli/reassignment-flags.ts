@@ -1,6 +1,6 @@
 import * as Flags from '@oclif/core/flags';
 import { AppError } from '../errors/app-error.js';
-import { parseByteRate, parseBytes } from '../model/units.js';
+import { parseByteRate, parseBytes } from '../util/units.js';
 import { allowRiskFlag } from './flags.js';
 import type { ReassignmentLimits } from '../plan/replicas/stages.js';
 

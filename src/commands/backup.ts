@@ -1,9 +1,9 @@
 import { Args, Flags } from '@oclif/core';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 import { allowLostFilesFlag, excludedTopicsFlag, topicPatternsFlag } from '../cli/flags.js';
-import type { BackupResult } from '../flows/backup/summary.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
-import { backupProblemLines, formatBackupResult } from '../views/backup.js';
+import type { BackupResult } from '../backup/flows/backup/summary.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
+import { backupProblemLines, formatBackupResult } from '../backup/views/backup.js';
 
 export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
   static override summary = 'Back up topics, group offsets and ACLs while the cluster runs';
@@ -52,7 +52,7 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
   };
 
   protected override async act({ flags, args }: CommandInput<typeof Backup>, flow: FlowOptions): Promise<Outcome<BackupResult>> {
-    const { backup, checkBackup, parseBackupDuration } = await import('../flows/backup.js');
+    const { backup, checkBackup, parseBackupDuration } = await import('../backup/flows/backup.js');
     if (flags.check) return checkBackup(args.dir, flow);
     const { 'bootstrap-server': bootstrapServer, 'command-config': commandConfig = null, zookeeper = null } = flags;
     return backup({

@@ -1,6 +1,6 @@
 import * as Flags from '@oclif/core/flags';
 import type { BundleResult } from '../flows/bundle.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import { formatSoftwareBundles } from '../views/bundle.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 

@@ -1,6 +1,6 @@
 import * as Flags from '@oclif/core/flags';
 import type { CheckCommandResult, CheckExplanations } from '../flows/check.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import { formatPreflightResult, formatPreflightExplanations } from '../views/check.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 import { nonDefaultInventoryPath } from '../cli/flags.js';

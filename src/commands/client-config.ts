@@ -1,7 +1,7 @@
 import * as Flags from '@oclif/core/flags';
 import type { ClientConfigOutput } from '../flows/client-config.js';
 import { CLIENT_FORMATS } from '../flows/client-config/formats.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import { clientConfigText } from '../views/client-config.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 

@@ -1,8 +1,8 @@
 import * as Flags from '@oclif/core/flags';
 import type { DemoResult } from '../flows/demo.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import { formatDemoResult } from '../views/demo.js';
-import { createTerminalScreen } from '../terminal/screen.js';
+import { createTerminalScreen } from '../views/terminal/screen.js';
 import { deployErrorLines } from '../views/quiet-findings.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 import { kafkaVersionFlag } from '../cli/flags.js';

@@ -1,6 +1,6 @@
 import * as Flags from '@oclif/core/flags';
 import type { DestroyResult } from '../flows/destroy.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import { formatDestroyResult } from '../views/actions.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 import { allowRiskFlag, toRiskNames } from '../cli/flags.js';

@@ -1,6 +1,6 @@
 import * as Flags from '@oclif/core/flags';
 import type { DiagResult } from '../flows/diag.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import { formatDiagnosticsResult } from '../views/diag.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 

@@ -1,5 +1,5 @@
 import type { DoctorResult } from '../flows/doctor.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import { formatDoctorResult } from '../views/doctor.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 

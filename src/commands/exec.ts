@@ -2,7 +2,7 @@ import * as Flags from '@oclif/core/flags';
 import { allowRiskFlag, toRiskNames } from '../cli/flags.js';
 import { AppError } from '../errors/app-error.js';
 import type { ExecResult } from '../flows/exec.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import { formatExecResult } from '../views/exec.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 

@@ -6,10 +6,10 @@ import * as Flags from '@oclif/core/flags';
 import { AppError } from '../errors/app-error.js';
 import { errorReasonOf } from '../errors/reason.js';
 import type { FeedResult } from '../flows/feed.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import type { ScriptOutputChunk } from '../model/session.js';
 import { formatFeedResult } from '../views/feed.js';
-import { forwardProcessOutput } from '../terminal/terminal.js';
+import { forwardProcessOutput } from '../views/terminal/terminal.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 
 export default class Feed extends BaseCommand<typeof Feed, FeedResult> {

@@ -1,6 +1,6 @@
 import * as Flags from '@oclif/core/flags';
 import type { FirewallResult } from '../flows/firewall.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 
 export default class Firewall extends BaseCommand<typeof Firewall, FirewallResult> {

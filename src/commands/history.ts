@@ -1,6 +1,6 @@
 import * as Flags from '@oclif/core/flags';
 import type { HistoryResult } from '../flows/history.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import { formatClusterHistory } from '../views/history.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 import { commaSeparated } from '../cli/flags.js';

@@ -1,11 +1,11 @@
 import * as Flags from '@oclif/core/flags';
 import type { HotListResult } from '../flows/hot/reader.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import type { WebResult } from '../flows/web.js';
 import { jsonErrorEnvelope, jsonResultEnvelope } from '../views/envelope.js';
 import { formatHotList } from '../views/hot.js';
-import { createTerminalScreen } from '../terminal/screen.js';
-import { printResult } from '../terminal/terminal.js';
+import { createTerminalScreen } from '../views/terminal/screen.js';
+import { printResult } from '../views/terminal/terminal.js';
 import { BaseCommand, toReportedError, type CommandInput } from '../cli/base-command.js';
 import { streamHotList } from '../cli/hot-list-output.js';
 import { withDefaultFlagValue } from '../cli/optional-value.js';

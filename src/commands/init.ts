@@ -2,7 +2,7 @@ import * as Args from '@oclif/core/args';
 import * as Flags from '@oclif/core/flags';
 import { AppError } from '../errors/app-error.js';
 import type { InitResult } from '../flows/init.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import { withInventoryFlag } from '../views/verdict.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 import { kafkaVersionFlag, nonDefaultInventoryPath } from '../cli/flags.js';

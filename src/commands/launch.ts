@@ -1,7 +1,7 @@
 import * as Args from '@oclif/core/args';
 import * as Flags from '@oclif/core/flags';
-import type { DeployResult } from '../flows/reconcile/provision-result.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { DeployResult } from '../flows/provision/result.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import type { ServiceControlResult } from '../flows/services.js';
 import { formatActionResults } from '../views/actions.js';
 import { DEFAULT_PROVISION_OUTPUT, formatProvisionResult, type ProvisionOutputOptions } from '../views/provision.js';

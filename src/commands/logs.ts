@@ -1,8 +1,8 @@
 import * as Args from '@oclif/core/args';
 import * as Flags from '@oclif/core/flags';
 import type { LogLine, LogsResult } from '../flows/logs.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
-import { printResult } from '../terminal/terminal.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
+import { printResult } from '../views/terminal/terminal.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 import { interruptState } from '../cli/signals.js';
 

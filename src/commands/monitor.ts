@@ -1,8 +1,8 @@
 import * as Flags from '@oclif/core/flags';
 import { realpathSync } from 'node:fs';
 import type { MonitorResult } from '../flows/monitor.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
-import { formatTable } from '../terminal/table.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
+import { formatTable } from '../views/terminal/table.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 
 export default class Monitor extends BaseCommand<typeof Monitor, MonitorResult> {

@@ -1,6 +1,6 @@
 import * as Flags from '@oclif/core/flags';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
-import type { DeployResult } from '../flows/reconcile/provision-result.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
+import type { DeployResult } from '../flows/provision/result.js';
 import { DEFAULT_PROVISION_OUTPUT, formatProvisionResult, type ProvisionOutputOptions } from '../views/provision.js';
 import { deployErrorLines } from '../views/quiet-findings.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';

@@ -1,5 +1,5 @@
-import type { ReassignResult } from '../flows/reconcile/reassignment.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { ReassignResult } from '../flows/reassign/reassignment.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import { reassignmentsText } from '../views/reassignments.js';
 import { reassignmentErrorLines } from '../views/quiet-findings.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';

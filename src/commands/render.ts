@@ -1,6 +1,6 @@
 import { formatList } from '../errors/format.js';
 import * as Flags from '@oclif/core/flags';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import type { RenderResult } from '../flows/render.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 

@@ -1,9 +1,9 @@
 import { Args, Flags } from '@oclif/core';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 import { allowLostFilesFlag, excludedTopicsFlag, topicPatternsFlag } from '../cli/flags.js';
-import type { RestoreResult } from '../flows/restore.js';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
-import { restorePlanLines, restoreResultLines } from '../views/restore.js';
+import type { RestoreResult } from '../backup/flows/restore.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
+import { restorePlanLines, restoreResultLines } from '../backup/views/restore.js';
 
 export default class Restore extends BaseCommand<typeof Restore, RestoreResult> {
   static override summary = 'Restore topics and group offsets from a backup';
@@ -32,7 +32,7 @@ export default class Restore extends BaseCommand<typeof Restore, RestoreResult> 
   };
 
   protected override async act({ flags, args }: CommandInput<typeof Restore>, flow: FlowOptions): Promise<Outcome<RestoreResult>> {
-    const { restore, parseUntil } = await import('../flows/restore.js');
+    const { restore, parseUntil } = await import('../backup/flows/restore.js');
     return restore({
       ...flow,
       dir: args.dir,

@@ -1,4 +1,4 @@
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import type { StatusResult } from '../flows/status.js';
 import { formatClusterStatus } from '../views/status.js';
 import { serviceStatusErrorLines } from '../views/quiet.js';

@@ -1,6 +1,6 @@
 import * as Args from '@oclif/core/args';
 import * as Flags from '@oclif/core/flags';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import type { ServiceControlResult } from '../flows/services.js';
 import { formatActionResults } from '../views/actions.js';
 import { unreachableHostErrorLines } from '../views/quiet.js';

@@ -1,4 +1,4 @@
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import type { UnlockResult } from '../flows/unlock.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 

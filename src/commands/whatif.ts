@@ -1,5 +1,5 @@
 import * as Flags from '@oclif/core/flags';
-import type { FlowOptions, Outcome } from '../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 import type { WhatifResult } from '../flows/whatif.js';
 import { formatHostFailureImpact } from '../views/whatif.js';
 import { BaseCommand, type CommandInput } from '../cli/base-command.js';

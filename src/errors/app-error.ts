@@ -1,5 +1,4 @@
 // The only error class. Every expected failure is an AppError; anything else is a bug (exit code 70).
-import type { InventoryProblem } from '../model/cluster.js';
 import { ERROR_CODES, type ErrorCode } from './codes.js';
 import { shortenJavaOutput } from './java-output.js';
 import { formatUsageError } from './usage-text.js';
@@ -10,6 +9,17 @@ export interface ErrorLocation {
   readonly line?: number;
   readonly column?: number;
   readonly command?: string;
+}
+
+export interface InventoryProblem {
+  readonly file: string;
+  readonly line: number;
+  readonly column: number;
+  readonly path: string;
+  readonly message: string;
+  readonly hint?: string;
+  /** Warnings do not stop a command. */
+  readonly severity: 'error' | 'warning';
 }
 
 export interface JsonErrorOutput {

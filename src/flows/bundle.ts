@@ -7,14 +7,14 @@ import { kafkaProduct } from '../bundle/products/kafka.js';
 import { sparkProduct } from '../bundle/products/spark.js';
 import { findLockFile } from '../bundle/project-lock.js';
 import { renderSbom } from '../bundle/sbom.js';
-import { JMX_EXPORTER } from '../cluster/metrics.js';
+import { JMX_EXPORTER } from '../model/queries/metrics.js';
 import { AppError } from '../errors/app-error.js';
 import { errorReasonOf } from '../errors/reason.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster } from '../model/cluster.js';
-import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
-import { obtainSoftware, type SoftwareBundles } from './run/software.js';
-import { connectProduct } from '../bundle/products/connect.js';
+import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
+import { obtainSoftware, type SoftwareBundles } from '../run/software.js';
+import { featureLockFilesOf } from '../registry/software.js';
 
 export interface BundleResult {
   readonly bundles: readonly {
@@ -47,11 +47,12 @@ export async function bundle(options: FlowOptions & { readonly sbom: string | nu
   });
 }
 
-async function writeSbom(file: string, { name, software, connect, file: inventory }: Cluster, bundles: SoftwareBundles): Promise<void> {
+async function writeSbom(file: string, cluster: Cluster, bundles: SoftwareBundles): Promise<void> {
+  const { name, software, file: inventory } = cluster;
   const locks: Readonly<Record<string, BundleLockFile | undefined>> = {
     kafka: software.kafka.bundle === 'auto' ? await findLockFile(kafkaProduct, software.kafka, dirname(inventory)) : undefined,
     spark: software.spark.bundle === 'auto' ? await readBundleLockFile(sparkProduct, software.spark) : undefined,
-    connect: connect && (await findLockFile(connectProduct, { version: connect.version, sha256: null }, dirname(inventory))),
+    ...(await featureLockFilesOf(cluster)),
     [JMX_EXPORTER]: await readJmxExporterLockFile(),
   };
   const lockedBundles = Object.values(bundles).map((bundle) => ({ ...bundle, lock: locks[bundle.name] }));

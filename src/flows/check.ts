@@ -1,5 +1,5 @@
 // check: runs the read-only preflight checks on the hosts and reports all findings at once.
-import { sshLoginTimeSource } from '../evidence/sources.js';
+import { sshLoginTimeSource } from '../model/checks/sources.js';
 import { AppError } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
 import { RENAMED_PREFLIGHT_CHECKS } from '../inventory/deprecated.js';
@@ -15,13 +15,13 @@ import { allChecks, thresholdNamesByCheck } from '../verify/select-checks.js';
 import { evaluatePreflightChecks } from '../verify/run-preflight.js';
 import { gatherCheckEvidence } from '../verify/gather.js';
 import { verdictExitCode, healthVerdictOf } from '../verify/verdict.js';
-import { connectToCluster, type HostConnections } from './run/connections.js';
-import { withProgressMessage } from './run/phase.js';
-import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
-import { createReadCache } from './run/reads.js';
-import { requireHostsInInventory } from './run/scope.js';
-import { declaredSoftwareVersions, type SoftwareBundleIds } from './run/assumed.js';
-import { identifySoftwareBundles } from './run/software.js';
+import { connectToCluster, type HostConnections } from '../run/connections.js';
+import { withProgressMessage } from '../run/phase.js';
+import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
+import { createReadCache } from '../run/reads.js';
+import { requireHostsInInventory } from '../run/scope.js';
+import { declaredSoftwareVersions, type SoftwareBundleIds } from '../run/assumed.js';
+import { identifySoftwareBundles } from '../run/software.js';
 
 export type CheckCommandResult = HealthVerdict & { readonly sentence: string };
 

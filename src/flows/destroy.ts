@@ -1,8 +1,7 @@
 // destroy: removes what fams-ops installed and nothing else. Data is kept unless --data is given.
 import { AppError } from '../errors/app-error.js';
-import { KAFKA_COMPONENT, runningBrokerId } from '../cluster/brokers.js';
-import { instancesOf, placedInstancesOf } from '../cluster/instances.js';
-import { abandonedResourceNotes, CONNECT } from '../connect/index.js';
+import { KAFKA_COMPONENT, runningBrokerId } from '../model/queries/brokers.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
 import type { ActionReport } from '../model/plan/action.js';
 import type { Cluster } from '../model/cluster.js';
 import type { ClusterMetadata } from '../model/observed.js';
@@ -17,18 +16,19 @@ import { overlappingDirRefusals } from '../plan/refusals/symlinks.js';
 import { firstNonEmptyRefusals } from '../errors/refusal.js';
 import { planDirectoryRemoval } from '../plan/removal.js';
 import { planStop } from '../plan/services.js';
-import type { ClusterChangeOptions } from './reconcile/locked-run.js';
-import { assignedBrokerIds, type ClusterObservation } from './run/observe.js';
-import { successOutcome, type Outcome } from './run/options.js';
-import type { UnreachableHostPolicy } from './run/unreachable-hosts.js';
-import { checkPathsRemovable } from './reconcile/removals.js';
-import { reconcile, type ApplyResult, type ReconcileDecision } from './reconcile/reconcile.js';
-import { withCommandRun, type Run } from './run/run.js';
+import type { ClusterChangeOptions } from '../run/reconcile/locked-run.js';
+import { assignedBrokerIds, type ClusterObservation } from '../run/observe.js';
+import { successOutcome, type Outcome } from '../run/options.js';
+import type { UnreachableHostPolicy } from '../run/unreachable-hosts.js';
+import { checkPathsRemovable } from './destroy/removals.js';
+import { reconcile, type ApplyResult, type ReconcileDecision } from '../run/reconcile/reconcile.js';
+import { withCommandRun, type Run } from '../run/run.js';
+import { featureLeftoversOf } from '../registry/flows.js';
 
 export interface DestroyResult {
   readonly changes: number;
   readonly actions: readonly ActionReport[];
-  /** Paths that look managed by fams-ops but were kept, each with the reason, and what connectors leave in their databases. */
+  /** Paths that look managed by fams-ops but were kept, each with the reason, and what features leave elsewhere. */
   readonly notes: readonly string[];
   readonly dataKept: boolean;
 }
@@ -69,23 +69,8 @@ async function decide(options: DestroyOptions, observation: ClusterObservation, 
   const decision = decideDestroy(options)(observation);
   if (decision.refusals.length > 0) return decision;
   const actions = decision.stages.flatMap((stage) => stage.actions);
-  const notes = [...decision.notes, ...(await abandonedByConnectors(options, observation, run))];
+  const notes = [...decision.notes, ...(await featureLeftoversOf(observation, run))];
   return { ...decision, notes, refusals: await checkPathsRemovable(actions, run) };
-}
-
-/** The database resources that the connectors leave once no worker is left. The inventory stands in for workers that do not respond. */
-async function abandonedByConnectors(
-  { limit }: DestroyOptions,
-  { resolved, facts }: ClusterObservation,
-  run: Run,
-): Promise<readonly string[]> {
-  const { cluster, dependencies, connections, options } = run;
-  const workers = instancesOf(resolved, CONNECT).map(({ host }) => host.name);
-  if (cluster.connect === undefined || (limit.length > 0 && workers.some((host) => !limit.includes(host)))) return [];
-  const admin = dependencies.createConnectAdmin(resolved, { ...connections.live, signal: options.signal });
-  const isRunning = workers.some((host) => facts.get(host)?.services[CONNECT]?.state === 'running');
-  const deployed = isRunning ? await admin.connectors().catch(() => null) : null;
-  return (deployed ?? cluster.connect.connectors).flatMap((connector) => abandonedResourceNotes(connector, []));
 }
 
 export const decideDestroy =

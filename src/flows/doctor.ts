@@ -1,6 +1,6 @@
 // doctor: checks that the local machine can run fams-ops. It contacts no host, changes nothing and downloads nothing.
 import { homedir } from 'node:os';
-import { componentSpecs } from '../components/specs.js';
+import { componentSpecs } from '../registry/specs.js';
 import { AppError } from '../errors/app-error.js';
 import { hasErrorCode } from '../errors/reason.js';
 import { loadInventory } from '../inventory/load.js';
@@ -11,8 +11,8 @@ import { checkCacheDirectory, checkNodeJsVersion } from './doctor/machine.js';
 import { checkSshSetup } from './doctor/login.js';
 import { checkMavenProxy, checkSoftwareAvailable } from './doctor/software.js';
 import type { DoctorFinding } from './doctor/finding.js';
-import { findMissingSoftware } from './run/software.js';
-import type { FlowOptions, Outcome } from './run/options.js';
+import { findMissingSoftware } from '../run/software.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 
 export interface DoctorResult {
   readonly status: Exclude<HealthVerdict['status'], 'unknown'>;

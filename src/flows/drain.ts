@@ -1,12 +1,12 @@
 // drain: reassigns all replicas away from a host's broker, so that the host can be decommissioned.
-import { KAFKA_COMPONENT } from '../cluster/brokers.js';
+import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
 import { AppError } from '../errors/app-error.js';
 import type { Cluster, HostName } from '../model/cluster.js';
-import { reassignReplicas, type ReassignResult, type ReassignOptions } from './reconcile/reassignment.js';
-import type { Outcome } from './run/options.js';
-import { SKIP_UNREACHABLE } from './run/unreachable-hosts.js';
-import { withCommandRun } from './run/run.js';
-import { requireHostsInInventory } from './run/scope.js';
+import { reassignReplicas, type ReassignResult, type ReassignOptions } from './reassign/reassignment.js';
+import type { Outcome } from '../run/options.js';
+import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
+import { withCommandRun } from '../run/run.js';
+import { requireHostsInInventory } from '../run/scope.js';
 
 export interface DrainOptions extends ReassignOptions {
   readonly host: HostName;

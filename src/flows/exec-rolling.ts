@@ -1,8 +1,8 @@
 // exec --rolling: runs a command on one host at a time while that host's services are stopped, for example to patch the operating system.
 import { MAX_MAINTENANCE_OUTPUT_BYTES } from '../apply/executors/maintenance-control.js';
 import { maintenanceExecutor } from '../apply/executors/maintenance.js';
-import { KAFKA_COMPONENT } from '../cluster/brokers.js';
-import { quorumComponent } from '../cluster/quorum-members.js';
+import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { quorumComponent } from '../model/queries/quorum-members.js';
 import { AppError, toAppError } from '../errors/app-error.js';
 import { formatList } from '../errors/format.js';
 import { refusal } from '../errors/refusal.js';
@@ -10,14 +10,14 @@ import type { HostName } from '../model/cluster.js';
 import type { EventSink } from '../model/event.js';
 import type { HostFacts } from '../model/facts.js';
 import { planMaintenance, programNameOf, type MaintenanceRequest } from '../plan/maintenance.js';
-import { isServiceActive } from '../service/actions.js';
+import { isServiceActive } from '../service-files/actions.js';
 import type { ExecResult, HostExecResult } from './exec.js';
-import type { ClusterChangeOptions } from './reconcile/locked-run.js';
-import { reconcile, type ReconcileDecision, type Reconciler } from './reconcile/reconcile.js';
-import type { ClusterObservation } from './run/observe.js';
-import { successOutcome, type Outcome } from './run/options.js';
-import { withCommandRun, type Run } from './run/run.js';
-import { SKIP_UNREACHABLE } from './run/unreachable-hosts.js';
+import type { ClusterChangeOptions } from '../run/reconcile/locked-run.js';
+import { reconcile, type ReconcileDecision, type Reconciler } from '../run/reconcile/reconcile.js';
+import type { ClusterObservation } from '../run/observe.js';
+import { successOutcome, type Outcome } from '../run/options.js';
+import { withCommandRun, type Run } from '../run/run.js';
+import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
 
 export interface RollingExecOptions extends ClusterChangeOptions, MaintenanceRequest {}
 

@@ -2,10 +2,10 @@
 import { loadRemoteScript } from '../hosts/session/scripts.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Host, HostName } from '../model/cluster.js';
-import { connectToCluster } from './run/connections.js';
-import { withProgressMessage } from './run/phase.js';
-import type { FlowOptions, Outcome } from './run/options.js';
-import { requireHostsInInventory } from './run/scope.js';
+import { connectToCluster } from '../run/connections.js';
+import { withProgressMessage } from '../run/phase.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
+import { requireHostsInInventory } from '../run/scope.js';
 
 export interface HostExecResult {
   readonly host: HostName;

@@ -4,9 +4,9 @@ import { loadInventory } from '../inventory/load.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { renderIptablesScript, renderNftablesScript, type PortInterval, type FirewallRules } from './firewall/rules.js';
-import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
-import { requireHostsInInventory } from './run/scope.js';
-import { resolveClusterFromInventory } from './run/assumed.js';
+import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
+import { requireHostsInInventory } from '../run/scope.js';
+import { resolveClusterFromInventory } from '../run/assumed.js';
 
 export const FIREWALL_FORMATS = { nftables: renderNftablesScript, iptables: renderIptablesScript } as const;
 export type FirewallFormat = keyof typeof FIREWALL_FORMATS;

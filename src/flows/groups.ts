@@ -3,14 +3,14 @@ import { activeCalculators, totalCalculatorLag } from '../streaming/index.js';
 import { readGroupsWithOffsets } from '../kafka/live.js';
 import type { CheckStatus } from '../model/check.js';
 import type { HostName } from '../model/cluster.js';
-import { CONSOLE_GROUP_PATTERN } from '../cluster/consumer-lag.js';
-import type { TransactionSummary } from '../cluster/transactions.js';
+import { CONSOLE_GROUP_PATTERN } from '../model/queries/consumer-lag.js';
+import type { TransactionSummary } from '../model/queries/transactions.js';
 import { findEarlierLagSnapshot, saveLagSnapshot, readLagSnapshots } from './groups/lag-snapshots.js';
 import { summarizeGroup, type GroupSummary } from './groups/summary.js';
 import { readTimeLagInputs } from './groups/time.js';
-import { withProgressMessage } from './run/phase.js';
-import type { FlowOptions, Outcome } from './run/options.js';
-import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from './run/kafka-context.js';
+import { withProgressMessage } from '../run/phase.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
+import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from '../run/kafka-context.js';
 import { listOpenTransactions } from './topics/transactions.js';
 
 export interface GroupsOptions extends FlowOptions {

@@ -13,16 +13,16 @@ import { errorMessageOf } from '../errors/reason.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { ClusterHistory, HistoryEvent, HistoryReadFailure } from '../model/history.js';
-import { resolveClusterFromInventory } from './run/assumed.js';
+import { resolveClusterFromInventory } from '../run/assumed.js';
 import { readHostHistory, type HostHistory } from './history/host.js';
 import { deriveExternalEvents } from './history/external-events.js';
 import { runsFromHistoryLines } from './history/runs.js';
 import { parseSinceFlag } from './history/since.js';
-import { lockHostsOf } from './reconcile/locked-run.js';
-import { connectToCluster, type HostConnections } from './run/connections.js';
-import { withProgressMessage } from './run/phase.js';
-import type { FlowOptions, Outcome } from './run/options.js';
-import { requireHostsInInventory } from './run/scope.js';
+import { lockHostsOf } from '../run/reconcile/locked-run.js';
+import { connectToCluster, type HostConnections } from '../run/connections.js';
+import { withProgressMessage } from '../run/phase.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
+import { requireHostsInInventory } from '../run/scope.js';
 
 export interface HistoryResult extends ClusterHistory {
   /** Number of older matching events that were omitted. */

@@ -13,8 +13,8 @@ import {
   requireCalculatorHost,
   type HotListResult,
 } from './hot/reader.js';
-import { SshConnectionPool } from './run/connection-pool.js';
-import type { FlowOptions, Outcome } from './run/options.js';
+import { SshConnectionPool } from '../run/connection-pool.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
 
 export interface HotListOptions extends FlowOptions {
   /** Print only the latest list instead of following until aborted. */

@@ -7,8 +7,8 @@ import { quoteShellArg } from '../errors/shell-quote.js';
 import { resolveKafkaVersion } from '../kafka/index.js';
 import { AppError } from '../errors/app-error.js';
 import { renderStarterInventory } from '../inventory/init.js';
-import { packageFileUrl } from '../package/files.js';
-import { successOutcome, type Outcome } from './run/options.js';
+import { packageFileUrl } from '../util/package-files.js';
+import { successOutcome, type Outcome } from '../run/options.js';
 
 export interface InitResult {
   readonly path: string;

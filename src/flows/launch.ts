@@ -3,7 +3,7 @@ import { AppError } from '../errors/app-error.js';
 import { requireClientCompatibility } from '../streaming/live.js';
 import { kafkaGenerationOf } from '../kafka/index.js';
 import { usersAndAclsSource } from '../kafka/live.js';
-import { componentSpecs } from '../components/specs.js';
+import { componentSpecs } from '../registry/specs.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster } from '../model/cluster.js';
 import type { ResolvedCluster } from '../model/resolved.js';
@@ -12,12 +12,12 @@ import { planLaunch } from '../plan/plan.js';
 import { planStreamingUsers } from '../plan/users.js';
 import { deployRefusals } from '../plan/refusals/refusals.js';
 import { filterComponents, componentTierFilter } from '../plan/component-filter.js';
-import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from './reconcile/provision-result.js';
-import type { ClusterObservation, ObservationWithReadCache } from './run/observe.js';
-import { addPreflightResults } from './reconcile/preflight.js';
-import type { Outcome } from './run/options.js';
-import { reconcile, type ReconcileDecision } from './reconcile/reconcile.js';
-import { withCommandRun, type Run } from './run/run.js';
+import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from './provision/result.js';
+import type { ClusterObservation, ObservationWithReadCache } from '../run/observe.js';
+import { addPreflightResults } from './provision/preflight.js';
+import type { Outcome } from '../run/options.js';
+import { reconcile, type ReconcileDecision } from '../run/reconcile/reconcile.js';
+import { withCommandRun, type Run } from '../run/run.js';
 import { controlServices, type ServiceControlOptions, type ServiceControlResult } from './services.js';
 
 export const launch = (options: DeployOptions): Promise<Outcome<DeployResult>> =>

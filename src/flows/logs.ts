@@ -5,11 +5,11 @@ import { loadInventory } from '../inventory/load.js';
 import type { HostName } from '../model/cluster.js';
 import type { PlacedInstance } from '../model/resolved.js';
 import type { HostSession } from '../model/session.js';
-import { connectToCluster } from './run/connections.js';
+import { connectToCluster } from '../run/connections.js';
 import { LogLineSplitter } from './logs/lines.js';
-import type { FlowOptions, Outcome } from './run/options.js';
-import { requireKnownComponents, requireHostsInInventory, hostAndComponentFilter } from './run/scope.js';
-import { resolveClusterFromInventory } from './run/assumed.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
+import { requireKnownComponents, requireHostsInInventory, hostAndComponentFilter } from '../run/scope.js';
+import { resolveClusterFromInventory } from '../run/assumed.js';
 
 export interface LogLine {
   readonly host: HostName;

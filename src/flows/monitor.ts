@@ -5,8 +5,7 @@ import { join, resolve } from 'node:path';
 import type { Cluster } from '../model/cluster.js';
 import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
-import { replaceFile } from '../terminal/replace-file.js';
-import { backupPlaceholders } from './monitor/backup.js';
+import { replaceFile } from '../util/replace-file.js';
 import { renderExporterDashboard } from './monitor/exporter-dashboard.js';
 import { renderScrapeConfig } from './monitor/exporters.js';
 import {
@@ -16,7 +15,8 @@ import {
   type MetadataQuorumKind,
   type Placeholders,
 } from './monitor/templates.js';
-import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
+import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
+import { featureAlertsOf, featureMonitoringOf } from '../registry/plan.js';
 
 const ADD_RULES = 'add it to rule_files in prometheus.yml';
 const IMPORT_DASHBOARD = 'import it in Grafana: Dashboards > New > Import';
@@ -27,13 +27,6 @@ const SCHEDULING_FILES = [
   ['fams-ops.cron', 'or, without systemd, copy it to /etc/cron.d/fams-ops'],
   ['icinga2.conf', 'copy it to /etc/icinga2/conf.d/'],
   ['nagios.cfg', 'copy it to a directory listed as cfg_dir in your main nagios.cfg'],
-] as const;
-
-const BACKUP_FILES = [
-  ['prometheus-backup-rules.yaml', ADD_RULES],
-  ['fams-ops-backup.service', 'copy it to /etc/systemd/system/'],
-  ['fams-ops-backup.timer', 'copy it to the same directory, then run: systemctl enable --now fams-ops-backup.timer'],
-  ['fams-ops-backup.cron', 'or, without systemd, copy it to /etc/cron.d/fams-ops-backup'],
 ] as const;
 
 interface MonitoringFile {
@@ -59,7 +52,8 @@ export interface MonitorResult {
 }
 
 /** @throws AppError USAGE for a path that would need quoting in the generated files */
-export async function monitor({ inventory, output, node, program, metrics, backup }: MonitorOptions): Promise<Outcome<MonitorResult>> {
+export async function monitor(options: MonitorOptions): Promise<Outcome<MonitorResult>> {
+  const { inventory, output, node, program, metrics } = options;
   const { cluster } = await loadInventory(inventory);
   const placeholders = {
     cluster: cluster.name,
@@ -70,10 +64,11 @@ export async function monitor({ inventory, output, node, program, metrics, backu
     inventory: requireUnquotedPath(inventory),
   };
   const quorum = cluster.hosts.some(({ roles }) => roles.includes('zookeeper')) ? 'zookeeper' : 'kraft';
+  const ofFeatures = featureMonitoringOf(options, placeholders.metrics);
   const files = [
     ...healthCheckFiles(cluster, quorum, placeholders),
     ...(cluster.metrics === undefined ? [] : exporterFiles(cluster, quorum, placeholders)),
-    ...(backup === undefined ? [] : renderFiles(BACKUP_FILES, { ...placeholders, ...backupPlaceholders(backup, placeholders.metrics) })),
+    ...renderFiles(ofFeatures.files, { ...placeholders, ...ofFeatures.placeholders }),
   ];
   await mkdir(output, { recursive: true }).catch((cause: unknown) => {
     throw new AppError('USAGE', 'Cannot create the output directory.', {
@@ -86,15 +81,11 @@ export async function monitor({ inventory, output, node, program, metrics, backu
   return successOutcome(cluster.name, { output, files: files.map(({ name, use }) => ({ name, use })) });
 }
 
-const healthCheckFiles = (
-  { connect, mirror }: Cluster,
-  quorum: MetadataQuorumKind,
-  placeholders: Placeholders,
-): readonly MonitoringFile[] => [
+const healthCheckFiles = (cluster: Cluster, quorum: MetadataQuorumKind, placeholders: Placeholders): readonly MonitoringFile[] => [
   {
     name: 'prometheus-rules.yaml',
     use: ADD_RULES,
-    text: renderRules('prometheus-rules.yaml', [quorum, ...(connect ? ['connect'] : []), ...(mirror ? ['mirror'] : [])], placeholders),
+    text: renderRules('prometheus-rules.yaml', [quorum, ...featureAlertsOf(cluster)], placeholders),
   },
   { name: 'grafana-dashboard.json', use: IMPORT_DASHBOARD, text: renderHealthDashboard(quorum) },
   ...renderFiles(SCHEDULING_FILES, placeholders),

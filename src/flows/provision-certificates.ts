@@ -1,20 +1,20 @@
 // provision --only certificates: loads the files of `tls` into the running brokers, and leaves every other pending edit alone.
-import { toRemedy, remedy, conditional, reads, changes } from '../evidence/remedy.js';
-import { KAFKA_COMPONENT } from '../cluster/brokers.js';
-import { placedInstancesOf } from '../cluster/instances.js';
+import { toRemedy, remedy, conditional, reads, changes } from '../model/checks/remedy.js';
+import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
 import { AppError } from '../errors/app-error.js';
 import { plannerOf } from '../kafka/index.js';
 import type { CheckReport, RemedyOrText } from '../model/check.js';
 import type { Cluster } from '../model/cluster.js';
 import type { PlacedInstance } from '../model/resolved.js';
 import { healthVerdictOf, verdictSummary } from '../verify/verdict.js';
-import { probeClientListeners, protectClients } from './reconcile/client-listeners.js';
-import { verifyDeployedTier, type DeployResult } from './reconcile/provision-result.js';
-import { reconcile, type ReconcileDecision, type Reconciler } from './reconcile/reconcile.js';
-import type { ClusterObservation } from './run/observe.js';
-import type { FlowOptions, Outcome } from './run/options.js';
-import { withCommandRun } from './run/run.js';
-import { SKIP_UNREACHABLE } from './run/unreachable-hosts.js';
+import { probeClientListeners, protectClients } from './provision/client-listeners.js';
+import { verifyDeployedTier, type DeployResult } from './provision/result.js';
+import { reconcile, type ReconcileDecision, type Reconciler } from '../run/reconcile/reconcile.js';
+import type { ClusterObservation } from '../run/observe.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
+import { withCommandRun } from '../run/run.js';
+import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
 
 /** A host that is down does not keep the other brokers from being renewed, but it makes the exit code non-zero. */
 export const provisionCertificates = (options: FlowOptions & { readonly planOnly: boolean }): Promise<Outcome<DeployResult>> =>

@@ -1,9 +1,8 @@
 // provision: brings up Kafka as the inventory describes it, and verifies it with a console producer and consumer round trip.
-import { EMPTY_SECURITY_STATE } from '../cluster/acls.js';
+import { EMPTY_SECURITY_STATE } from '../model/queries/acls.js';
 import { kafkaGenerationOf, plannerOf } from '../kafka/index.js';
 import { usersAndAclsSource } from '../kafka/live.js';
-import { componentSpecs } from '../components/specs.js';
-import { withoutMirrorTopics } from '../connect/index.js';
+import { componentSpecs } from '../registry/specs.js';
 import { AppError } from '../errors/app-error.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { ResolvedCluster } from '../model/resolved.js';
@@ -19,31 +18,27 @@ import { orphanedServiceNotes } from '../plan/orphans.js';
 import { undeclaredTopicNotes } from '../plan/topics.js';
 import { upgradeNotes } from '../plan/upgrade.js';
 import { planUsers, componentUsersIn } from '../plan/users.js';
-import type { PairReader } from './mirror/pair-reader.js';
-import { withMirror, type MirrorProvisioner } from './mirror/provision.js';
-import { probeClientListeners, protectClients } from './reconcile/client-listeners.js';
-import { protectWorkers } from './reconcile/connect-workers.js';
-import { addConnectors } from './reconcile/connectors.js';
-import { addFinalization } from './reconcile/finalize.js';
-import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from './reconcile/provision-result.js';
-import type { ObservationWithReadCache, ClusterObservation } from './run/observe.js';
-import { describeDynamicOverrides } from './reconcile/config-notes.js';
-import { addPreflightResults } from './reconcile/preflight.js';
-import { addUnregisterNodesStage } from './reconcile/unregister-nodes.js';
-import type { Outcome } from './run/options.js';
-import { reconcile, type ReconcileDecision, type Reconciler } from './reconcile/reconcile.js';
-import { withCommandRun, type Run } from './run/run.js';
+import { probeClientListeners, protectClients } from './provision/client-listeners.js';
+import { addFinalization } from './provision/finalize.js';
+import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from './provision/result.js';
+import type { ObservationWithReadCache, ClusterObservation } from '../run/observe.js';
+import { describeDynamicOverrides } from './provision/config-notes.js';
+import { addPreflightResults } from './provision/preflight.js';
+import { addUnregisterNodesStage } from './provision/unregister-nodes.js';
+import type { Outcome } from '../run/options.js';
+import { reconcile, type Reconciler } from '../run/reconcile/reconcile.js';
+import { withCommandRun, type Run } from '../run/run.js';
+import { withParticipants, type ProvisionRequest, type ProvisionParticipant, type ProvisionDecision } from '../run/participants.js';
+import { inProvisionOrder, placeStages } from '../plan/provision-order.js';
+import { featureResourcesOf } from '../model/feature-resources.js';
+import { featureFlagsOf, provisionParticipantsOf, requireFeatureFlags } from '../registry/flows.js';
 
-export interface ProvisionOptions extends DeployOptions {
-  /** Users to delete from the cluster after they were removed from the inventory. */
-  readonly removeUsers?: readonly string[];
-  /** Connectors to delete after they were removed from the inventory. */
-  readonly removeConnectors?: readonly string[];
+export interface ProvisionOptions extends DeployOptions, ProvisionRequest {
   /** Also raise the feature levels to the defaults of the release. */
   readonly finalize?: boolean;
 }
 
-/** `reconcile` does the work (observe, plan, refuse if unsafe, apply, verify), as it does for every command that changes the cluster. */
+/** `reconcile` does the work: observe, plan, refuse if unsafe, apply, verify. The order of the stages is in src/plan/provision-order.ts. */
 export const provision = (options: ProvisionOptions): Promise<Outcome<DeployResult>> =>
   withCommandRun(
     {
@@ -52,27 +47,24 @@ export const provision = (options: ProvisionOptions): Promise<Outcome<DeployResu
       hostPolicy: deployUnreachablePolicy(options),
       subject: [
         ...(options.removeUsers ?? []).flatMap((user) => ['--remove-user', user]),
-        ...(options.removeConnectors ?? []).flatMap((name) => ['--remove-connector', name]),
+        ...featureFlagsOf(options),
         ...(options.finalize === true ? ['--finalize'] : []),
       ],
       validate: (cluster) => requireSupportedFlags(cluster, options),
     },
     { ...options, caRotation: options.caRotation ?? 'renewed' },
-    (run) =>
-      withMirror(run, (current, mirror, pair) =>
-        reconcile(current, { decide: deciderFor(options, mirror, pair), finish: verifyDeployedTier('storage') }, options),
-      ),
+    (run) => {
+      const participants = provisionParticipantsOf(options);
+      return withParticipants(run, participants, (current) =>
+        reconcile(current, { decide: deciderFor(options, participants), finish: verifyDeployedTier('storage') }, options),
+      );
+    },
   );
 
-/** @throws AppError USAGE for a flag that needs Kafka 4 */
-function requireSupportedFlags(
-  { software: { kafka }, connect }: Cluster,
-  { caRotation, finalize, removeConnectors = [] }: ProvisionOptions,
-): void {
-  if (removeConnectors.length > 0 && connect === undefined)
-    throw new AppError('USAGE', '--remove-connector needs a Connect worker, but no host has the connect role.', {
-      todo: ['Remove the connectors first, and the role in a later run.'],
-    });
+/** @throws AppError USAGE for a flag that the cluster does not support */
+function requireSupportedFlags(cluster: Cluster, options: ProvisionOptions): void {
+  const [{ kafka }, { caRotation, finalize }] = [cluster.software, options];
+  requireFeatureFlags(cluster, options);
   const { supports } = kafkaGenerationOf(kafka.version);
   if (finalize === true && !supports.featureLevels)
     throw new AppError('USAGE', `--finalize requires Kafka 4; Kafka ${kafka.version} has no feature levels.`, { todo: ['Omit the flag.'] });
@@ -84,51 +76,45 @@ function requireSupportedFlags(
 
 const deciderFor =
   (
-    { planOnly, removeUsers = [], removeConnectors = [], finalize }: ProvisionOptions,
-    mirror: MirrorProvisioner,
-    pair: PairReader,
+    { planOnly, removeUsers = [], finalize }: ProvisionOptions,
+    participants: readonly ProvisionParticipant[],
   ): Reconciler<DeployResult>['decide'] =>
   async (observed, run, probing) => {
-    const decision = await (planOnly ? decidePlan : planKafkaWithPreflight)(observed, run, probing, [], {
-      users: removeUsers,
-      connectors: removeConnectors,
-    });
-    const mirrored = await mirror.add(decision, observed, run, () => pair.read(observed, run));
-    return finalize === true ? addFinalization(mirrored, observed, run) : mirrored;
+    const planned = await planKafkaTier(observed, run, probing, { participants, removeUsers });
+    const decision = planOnly ? { ...planned, notes: [...planned.notes, ...(await driftNotes(observed))] } : planned;
+    if (finalize !== true) return decision;
+    const finalized = await addFinalization(decision, observed, run);
+    return { ...finalized, stages: inProvisionOrder(finalized.stages) };
   };
 
-/** Adds notes on topics missing from the inventory and on dynamic configs, for --plan only. Applying a plan changes neither. */
-async function decidePlan(...args: Parameters<typeof planKafkaWithPreflight>): Promise<ReconcileDecision> {
-  const [observed, run] = args;
-  const decision = await planKafkaWithPreflight(...args);
-  const { metadata } = observed;
-  if (!metadata.ok) return decision;
-  const notes = [
-    ...decision.notes,
-    ...undeclaredTopicNotes(run.cluster, withoutMirrorTopics(metadata.value, observed.resolved)),
-    ...(await describeDynamicOverrides(observed)),
-  ];
-  return { ...decision, notes };
+/** Notes on topics missing from the inventory and on dynamic configs, for --plan only. Applying a plan changes neither. */
+async function driftNotes(observed: ObservationWithReadCache): Promise<readonly string[]> {
+  const { metadata, resolved } = observed;
+  if (!metadata.ok) return [];
+  const ofFeatures = new Set(featureResourcesOf(resolved).topics);
+  const topics = metadata.value.topics.filter(({ name }) => !ofFeatures.has(name));
+  return [...undeclaredTopicNotes(resolved.cluster, { ...metadata.value, topics }), ...(await describeDynamicOverrides(observed))];
 }
 
-/**
- * Plans the Kafka tier from the observation and adds the preflight results.
- * @param probing also run the preflight checks that probe the hosts
- * @param replaced hosts that the user has declared to be replacement machines
- */
-export async function planKafkaWithPreflight(
+interface KafkaTierRequest extends Pick<ProvisionRequest, 'removeUsers'> {
+  readonly participants: readonly ProvisionParticipant[];
+  /** Hosts that the user has declared to be replacement machines. */
+  readonly replaced?: readonly HostName[];
+}
+
+/** Plans Kafka, runs the preflight checks, and lets the features add their stages. @param probing also run the checks that probe the hosts */
+export async function planKafkaTier(
   observed: ObservationWithReadCache,
   run: Run,
   probing: boolean,
-  replaced: readonly HostName[] = [],
-  removed: Readonly<Record<'users' | 'connectors', readonly string[]>> = { users: [], connectors: [] },
-): Promise<ReconcileDecision> {
+  { participants, replaced = [], removeUsers = [] }: KafkaTierRequest,
+): Promise<ProvisionDecision> {
   const [security, probed] = await Promise.all([readSecurityState(observed), probeClientListeners(observed)]);
-  const plan = planUsers(observed.resolved, security, removed.users);
-  const kafka = await addUnregisterNodesStage(decideProvision(probed, run, replaced, plan), observed);
-  const connectors = await addConnectors(kafka, observed, run, { validates: probing, toRemove: removed.connectors });
-  const decision = protectWorkers(connectors, observed);
-  return addPreflightResults(protectClients(decision, probed, run.options, 'all'), kafkaTierOf(observed), observed, probing);
+  const users = planUsers(observed.resolved, security, removeUsers);
+  const kafka = await addUnregisterNodesStage(decideProvision(probed, run, replaced, users), observed);
+  let decision = await addPreflightResults(protectClients(kafka, probed, run.options, 'all'), kafkaTierOf(observed), observed, probing);
+  for (const participant of participants) decision = await participant.plan(decision, observed, run, probing);
+  return { ...decision, stages: inProvisionOrder(decision.stages) };
 }
 
 /** Reads the SCRAM users and ACLs. A cluster without brokers has none yet. */
@@ -143,7 +129,7 @@ export function decideProvision(
   { hasChanged, options }: Partial<Pick<Run, 'hasChanged' | 'options'>> = {},
   replaced: readonly HostName[] = [],
   usersPlan: Plan = { stages: [], notes: [] },
-): ReconcileDecision {
+): ProvisionDecision {
   const { facts, metadata, resolved } = observation;
   const kafkaTier = kafkaTierOf(observation);
   const own = plannerOf(resolved).surroundProvision(observation);
@@ -152,7 +138,7 @@ export function decideProvision(
   const streaming = orphanedServiceNotes(filterComponents(resolved, componentTierFilter(componentSpecs, 'streaming')), facts);
   const compaction = checkNoKeylessCompaction(stages, resolved.cluster, hasChanged ? 'TOPIC_FAILED' : 'DATA_REFUSED');
   return {
-    stages: [...own.before, ...stages, ...own.after],
+    stages: inProvisionOrder([...stages, ...placeStages('before-services', own.before), ...placeStages('after-services', own.after)]),
     notes: [...upgradeNotes(observation), ...notes, ...usersPlan.notes, ...streaming, ...own.notes],
     needsAnotherRound: needsAnotherRound || own.needsAnotherRound,
     // Topics of a stopped cluster are planned only after it has been started, so a compaction error must then abort the run midway.

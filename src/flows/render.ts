@@ -2,17 +2,17 @@
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { groupBy } from '../model/collections.js';
-import { sha256 } from '../service/files/sha256.js';
-import { componentSpecOf } from '../components/specs.js';
+import { groupBy } from '../util/collections.js';
+import { sha256 } from '../service-files/formats/sha256.js';
+import { componentSpecOf } from '../registry/specs.js';
 import { AppError } from '../errors/app-error.js';
 import { errorReasonOf } from '../errors/reason.js';
 import { loadInventory } from '../inventory/load.js';
 import type { HostName } from '../model/cluster.js';
 import type { PlannedFile } from '../model/component.js';
-import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
-import { requireHostsInInventory } from './run/scope.js';
-import { resolveClusterFromInventory } from './run/assumed.js';
+import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
+import { requireHostsInInventory } from '../run/scope.js';
+import { resolveClusterFromInventory } from '../run/assumed.js';
 
 export interface RenderResult {
   readonly output: string;

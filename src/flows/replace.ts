@@ -6,19 +6,20 @@ import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
 import { changeHostAddress } from '../inventory/text/change-address.js';
 import type { Cluster, HostName } from '../model/cluster.js';
-import { rewriteFile } from '../terminal/replace-file.js';
-import { withMirror } from './mirror/provision.js';
+import { rewriteFile } from '../util/replace-file.js';
 import { decideHostReplacement } from './replace/decision.js';
 import { decideQuorumRestore, needsQuorumRestore } from './replace/restore-quorum.js';
-import { verifyDeployedTier, type DeployResult } from './reconcile/provision-result.js';
-import { connectToCluster } from './run/connections.js';
-import type { ClusterChangeOptions } from './reconcile/locked-run.js';
-import { observeCluster } from './run/observe.js';
-import { successOutcome, type Outcome } from './run/options.js';
-import { reconcile, type Reconciler } from './reconcile/reconcile.js';
-import { SKIP_UNREACHABLE } from './run/unreachable-hosts.js';
-import { withCommandRun, type CommandRunSpec, type Run } from './run/run.js';
-import { requireHostsInInventory } from './run/scope.js';
+import { verifyDeployedTier, type DeployResult } from './provision/result.js';
+import { connectToCluster } from '../run/connections.js';
+import type { ClusterChangeOptions } from '../run/reconcile/locked-run.js';
+import { observeCluster } from '../run/observe.js';
+import { successOutcome, type Outcome } from '../run/options.js';
+import { reconcile, type Reconciler } from '../run/reconcile/reconcile.js';
+import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
+import { withCommandRun, type CommandRunSpec, type Run } from '../run/run.js';
+import { requireHostsInInventory } from '../run/scope.js';
+import { withParticipants } from '../run/participants.js';
+import { provisionParticipantsOf } from '../registry/flows.js';
 
 export interface ReplaceOptions extends ClusterChangeOptions {
   readonly planOnly: boolean;
@@ -39,12 +40,9 @@ export async function replace(options: ReplaceOptions): Promise<Outcome<DeployRe
       throw failure.withTodo(
         `Start the host, or a new one at the same address. For a different address, run "fams-ops replace ${host} --with ADDRESS".`,
       );
-    return withMirror(run, (current, mirror, pair) =>
-      runReplacement(current, host, options, async (observed, planning, probing) =>
-        mirror.addHostFiles(await decideHostReplacement(host)(observed, planning, probing), observed, planning, () =>
-          pair.read(observed, planning),
-        ),
-      ),
+    const participants = provisionParticipantsOf({});
+    return withParticipants(run, participants, (current) =>
+      runReplacement(current, host, options, decideHostReplacement(host, participants)),
     );
   });
 }

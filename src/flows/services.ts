@@ -1,5 +1,5 @@
 // start, stop, restart: controls services in dependency order.
-import { componentSpecs } from '../components/specs.js';
+import { componentSpecs } from '../registry/specs.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { AppError } from '../errors/app-error.js';
 import type { ActionReport } from '../model/plan/action.js';
@@ -8,17 +8,17 @@ import type { Stage } from '../model/plan/stage.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import { checkDirsBeforeStart } from '../plan/refusals/directories.js';
 import { firstNonEmptyRefusals, refusal } from '../errors/refusal.js';
-import { withPreferredElection } from '../plan/preferred-election.js';
+import { electionStagesAfter } from '../plan/preferred-election.js';
 import { planRestart, planStart, planStop } from '../plan/services.js';
 import { launchedComponentFilter, dropUnreachableHosts, filterComponents, componentTierFilter } from '../plan/component-filter.js';
-import type { ClusterChangeOptions } from './reconcile/locked-run.js';
-import type { ClusterObservation } from './run/observe.js';
-import type { Outcome } from './run/options.js';
-import { SKIP_UNREACHABLE } from './run/unreachable-hosts.js';
-import { reconcile, type ApplyResult, type ReconcileDecision } from './reconcile/reconcile.js';
-import { withCommandRun, type Run } from './run/run.js';
-import { requireKnownComponents, hostAndComponentFilter } from './run/scope.js';
-import { resolveClusterFromInventory } from './run/assumed.js';
+import type { ClusterChangeOptions } from '../run/reconcile/locked-run.js';
+import type { ClusterObservation } from '../run/observe.js';
+import type { Outcome } from '../run/options.js';
+import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
+import { reconcile, type ApplyResult, type ReconcileDecision } from '../run/reconcile/reconcile.js';
+import { withCommandRun, type Run } from '../run/run.js';
+import { requireKnownComponents, hostAndComponentFilter } from '../run/scope.js';
+import { resolveClusterFromInventory } from '../run/assumed.js';
 
 export interface ServiceControlResult {
   readonly changes: number;
@@ -67,7 +67,7 @@ export const decideServiceActions =
     const refusals = firstNonEmptyRefusals(notInstalledErrors(stages, facts), checkDirsBeforeStart(chosen, facts, stages));
     // Without --limit or a component, "stop" stops the whole cluster, so the outage is intended.
     const warnBeforeStop = request.verb === 'stop' && request.limit.length + request.components.length > 0;
-    return { stages: withPreferredElection(stages, chosen, facts), notes: [], refusals, warnBeforeStop };
+    return { stages: [...stages, ...electionStagesAfter(stages, chosen, facts)], notes: [], refusals, warnBeforeStop };
   };
 
 function buildResult({ actions }: ApplyResult, { cluster, skippedHosts, options }: Run): Outcome<ServiceControlResult> {

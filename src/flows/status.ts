@@ -1,18 +1,18 @@
 // status: shows the service states that each host reports. Unlike verify, it runs no health checks.
 import { loadInventory } from '../inventory/load.js';
-import { HOT_LIST_JOB, PRODUCER_JOB } from '../cluster/jobs.js';
-import { webUisOf, type WebUi } from './status/web-uis.js';
+import { HOT_LIST_JOB, PRODUCER_JOB } from '../model/queries/jobs.js';
+import { webUisOf, type WebUi } from '../run/web-uis.js';
 import { ageByHostClockMs, jobStateOf } from '../streaming/index.js';
 import { readSparkStatus, type SparkStatus } from '../streaming/live.js';
 import type { HostName } from '../model/cluster.js';
 import type { ServiceFacts } from '../model/facts.js';
 import type { StreamingJobState } from '../model/streaming.js';
 import { orphanedServices, type OrphanedService } from '../plan/orphans.js';
-import { readMirrorSummary, type MirrorSummary } from './mirror/summary.js';
-import { connectToCluster } from './run/connections.js';
-import { withProgressMessage } from './run/phase.js';
-import { observeCluster, type ClusterObservation } from './run/observe.js';
-import type { FlowOptions, Outcome } from './run/options.js';
+import { connectToCluster } from '../run/connections.js';
+import { withProgressMessage } from '../run/phase.js';
+import { observeCluster, type ClusterObservation } from '../run/observe.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
+import { readFeatureStatus, type FeatureStatus } from '../registry/flows.js';
 
 export interface ServiceStatus {
   readonly host: HostName;
@@ -36,9 +36,7 @@ export interface ServiceStatus {
 /** The last state that a streaming job reported, and the age of that report. */
 export type StreamingJobStatus = StreamingJobState & { readonly host: HostName; readonly ageMs: number };
 
-export interface StatusResult {
-  /** Null unless the cluster is a primary or a standby. */
-  readonly mirror: MirrorSummary | null;
+export interface StatusResult extends FeatureStatus {
   readonly services: readonly ServiceStatus[];
   /** The active calculator, or else an inactive one; null if none was launched. */
   readonly job: StreamingJobStatus | null;
@@ -48,8 +46,8 @@ export interface StatusResult {
   readonly consoles: readonly WebUi[];
 }
 
-/** `status` must stay quick while the peer is unreachable. */
-const LAG_DEADLINE_MS = 5000;
+/** `status` must stay quick while another cluster is unreachable. */
+const FEATURE_DEADLINE_MS = 5000;
 
 export async function status(options: FlowOptions): Promise<Outcome<StatusResult>> {
   const { cluster } = await loadInventory(options.inventory);
@@ -73,14 +71,14 @@ export async function status(options: FlowOptions): Promise<Outcome<StatusResult
     const job = jobOf(HOT_LIST_JOB, observed);
     const producer = jobOf(PRODUCER_JOB, observed);
     const live = { ...connections.live, signal: options.signal };
-    const [spark, mirror] = await Promise.all([
+    const [spark, features] = await Promise.all([
       readSparkStatus(resolved, facts, live),
-      readMirrorSummary({ resolved, facts, live }, options, LAG_DEADLINE_MS),
+      readFeatureStatus({ resolved, facts, live }, options, FEATURE_DEADLINE_MS),
     ]);
     const consoles = webUisOf(resolved, facts);
     const complete = services.every((service) => service.state !== 'unknown');
     const reached = facts.size > 0;
-    const result = { mirror, services: [...services, ...orphans], job, producer, spark, consoles };
+    const result = { ...features, services: [...services, ...orphans], job, producer, spark, consoles };
     return { cluster: cluster.name, ok: complete, exitCode: complete ? 0 : reached ? 3 : 4, result };
   } finally {
     connections.close();

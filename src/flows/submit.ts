@@ -13,10 +13,10 @@ import { validateHeap } from '../inventory/schema/fields.js';
 import type { HostName } from '../model/cluster.js';
 import type { PlacedInstance } from '../model/resolved.js';
 import type { ScriptOutputChunk, HostSession } from '../model/session.js';
-import { connectToCluster, type HostConnections } from './run/connections.js';
-import { observeCluster, type ClusterObservation } from './run/observe.js';
-import type { FlowOptions, Outcome } from './run/options.js';
-import { requireHostsInInventory } from './run/scope.js';
+import { connectToCluster, type HostConnections } from '../run/connections.js';
+import { observeCluster, type ClusterObservation } from '../run/observe.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
+import { requireHostsInInventory } from '../run/scope.js';
 import { chooseSparkCoreCount, chooseDriverHost, requireDriverMemory, requireJavaVersion } from './submit/placement.js';
 import { runSparkDriver, collectSparkDriverStatus, type SparkDriverResult } from './submit/driver.js';
 

@@ -1,12 +1,12 @@
 // topics: lists the topics with their record counts and disk usage. Read-only.
-import { withTopicDefaults } from '../cluster/topic-settings.js';
+import { withTopicDefaults } from '../model/queries/topic-settings.js';
 import { readOffsetSamples } from '../kafka/live.js';
 import type { HostName } from '../model/cluster.js';
-import { withProgressMessage } from './run/phase.js';
-import type { FlowOptions, Outcome } from './run/options.js';
-import { readBrokerConfigs } from './topics/broker-configs.js';
+import { withProgressMessage } from '../run/phase.js';
+import type { FlowOptions, Outcome } from '../run/options.js';
+import { readBrokerConfigs } from '../run/broker-configs.js';
 import { forecastFullDisks, topicGrowthBytesPerHour } from './topics/growth.js';
-import { withKafkaAdmin } from './run/kafka-context.js';
+import { withKafkaAdmin } from '../run/kafka-context.js';
 import { readReplicaSizes } from './topics/sizes.js';
 import {
   summarizeBrokerStorage,

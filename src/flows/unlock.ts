@@ -2,10 +2,10 @@
 import { breakLocks, readLocks, type HeldLock } from '../apply/lock.js';
 import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
-import { lockHostsOf } from './reconcile/locked-run.js';
-import { connectToCluster } from './run/connections.js';
-import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
-import { requireReachableHosts, SKIP_UNREACHABLE } from './run/unreachable-hosts.js';
+import { lockHostsOf } from '../run/reconcile/locked-run.js';
+import { connectToCluster } from '../run/connections.js';
+import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
+import { requireReachableHosts, SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
 
 export interface UnlockResult {
   readonly locks: readonly HeldLock[];

@@ -1,6 +1,5 @@
 // verify: queries hosts and services in parallel, checks the results against the inventory and reports the cluster's health.
-import { mirrorSource } from '../connect/live.js';
-import { sshLoginTimeSource } from '../evidence/sources.js';
+import { sshLoginTimeSource } from '../model/checks/sources.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Check, HealthVerdict } from '../model/check.js';
 import type { CheckEvidence } from '../model/source.js';
@@ -11,20 +10,17 @@ import { gatherCheckEvidence } from '../verify/gather.js';
 import { evaluateChecks } from '../verify/judge.js';
 import type { ClusterReadCache } from '../verify/reads.js';
 import { verdictExitCode, verdictSummary, healthVerdictOf } from '../verify/verdict.js';
-import { isInMirror } from './mirror/peer.js';
-import { compareMirroredTopics, gatherMirrorStatus } from './mirror/status.js';
-import { connectToCluster, type HostConnections } from './run/connections.js';
-import { withProgressMessage } from './run/phase.js';
-import { observeWithoutMetadata } from './run/observe.js';
-import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
-import { createReadCache } from './run/reads.js';
-import { requireHostsInInventory } from './run/scope.js';
+import { connectToCluster, type HostConnections } from '../run/connections.js';
+import { withProgressMessage } from '../run/phase.js';
+import { observeWithoutMetadata } from '../run/observe.js';
+import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
+import { createReadCache } from '../run/reads.js';
+import { requireHostsInInventory } from '../run/scope.js';
+import { supplyFeatureEvidence } from '../registry/flows.js';
 
 export interface VerifyOptions extends FlowOptions, CheckSelection {
   /** Topic for the console producer and consumer test; null uses the test topic `fams-ops-probe`. */
   readonly topic: string | null;
-  /** The mirrored topics to compare whole: names, or prefixes followed by `*`. */
-  readonly compare?: readonly string[];
 }
 
 export type VerifyResult = HealthVerdict & {
@@ -81,10 +77,6 @@ export function toVerifyOutcome(startTime: Date, { name }: Cluster, health: Clus
 /** Reads the cluster and runs the checks. Throws the abort reason if the signal fires. */
 export async function checkCluster(cluster: Cluster, connections: HostConnections, options: VerifyOptions): Promise<ClusterHealth> {
   const reads = await observeWithoutMetadata(createReadCache(cluster, connections, options), options);
-  if (options.compare !== undefined) {
-    const status = await compareMirroredTopics(reads, options, options.compare);
-    reads.supply(mirrorSource, () => Promise.resolve(status));
-  }
   return checkClusterWithCache(reads, options);
 }
 
@@ -92,8 +84,7 @@ export async function checkCluster(cluster: Cluster, connections: HostConnection
 export async function checkClusterWithCache(reads: ClusterReadCache, options: CheckSelection & FlowOptions): Promise<ClusterHealth> {
   const { checks, skipped } = selectChecks(allChecks, options);
   const { resolved } = reads;
-  if (isInMirror(resolved) && checks.some(({ needs }) => needs.includes(mirrorSource)))
-    reads.supply(mirrorSource, () => gatherMirrorStatus(reads, options));
+  await supplyFeatureEvidence(reads, checks, options);
   const gathered = await gatherCheckEvidence(checks, reads, options.singlePass);
   // Ctrl-C aborts the queries, so their results are incomplete and must not produce a health verdict.
   options.signal.throwIfAborted();

@@ -3,9 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { AppError } from '../errors/app-error.js';
 import type { Cluster } from '../model/cluster.js';
 import { diffCheckReports, type FindingChange } from '../verify/changes.js';
-import { withProgressMessage } from './run/phase.js';
-import { SshConnectionPool } from './run/connection-pool.js';
-import type { Outcome } from './run/options.js';
+import { withProgressMessage } from '../run/phase.js';
+import { SshConnectionPool } from '../run/connection-pool.js';
+import type { Outcome } from '../run/options.js';
 import {
   CHECKING_CLUSTER_MESSAGE,
   checkCluster,

@@ -4,9 +4,8 @@ import { toAppError } from '../errors/app-error.js';
 import type { Cluster } from '../model/cluster.js';
 import { readHistory } from './history.js';
 import { connectToAnyHost, HotListReader, hotListPollIntervalMs, requireCalculatorHost, hotListStaleAfterMs } from './hot/reader.js';
-import { readMirrorSummary } from './mirror/summary.js';
-import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
-import { SshConnectionPool } from './run/connection-pool.js';
+import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
+import { SshConnectionPool } from '../run/connection-pool.js';
 import { loadClusterForChecks } from './verify.js';
 import { ConsumerGroupPoller } from './web/groups.js';
 import { HotListHistory, type HotListTrend } from './web/hot-trend.js';
@@ -14,6 +13,7 @@ import type { DashboardSnapshot } from './web/snapshot.js';
 import { HealthPoller } from './web/health-poller.js';
 import { TopicPoller } from './web/topics.js';
 import { EMPTY_DASHBOARD_SECTION, type DashboardOverview, type DashboardSectionState, type DashboardSections } from './web/overview.js';
+import { readFeatureStatus } from '../registry/flows.js';
 
 export interface DashboardInfo {
   readonly cluster: string;
@@ -48,7 +48,7 @@ export interface WebResult {
 const HEALTH_POLL_MS = 10_000;
 const OFFSETS_POLL_MS = 30_000;
 const HISTORY_POLL_MS = 60_000;
-const LAG_DEADLINE_MS = 15_000;
+const FEATURE_DEADLINE_MS = 15_000;
 /** Retry interval for a section that has no data yet. */
 const NO_DATA_RETRY_MS = 500;
 /** Age at which the health status is stale: three poll intervals, plus the longest that a poll can take when a host hangs. */
@@ -74,14 +74,14 @@ export async function web(options: WebOptions): Promise<Outcome<WebResult>> {
   const groups = new ConsumerGroupPoller();
   const pollTopics = afterFirstPoll(health, (state) => topics.poll(state, pool.connections.live));
   const pollGroups = afterFirstPoll(health, (state) => groups.poll(state, pool.connections.live));
-  const pollMirror = afterFirstPoll(health, async (state) => ({
-    summary: await readMirrorSummary({ ...state, live: pool.connections.live }, options, LAG_DEADLINE_MS),
-  }));
+  const pollFeatures = afterFirstPoll(health, (state) =>
+    readFeatureStatus({ ...state, live: pool.connections.live }, options, FEATURE_DEADLINE_MS),
+  );
   try {
     await connectToAnyHost(pool);
     await Promise.all([
       poller.poll('look', HEALTH_POLL_MS, () => health.poll()),
-      poller.poll('mirror', OFFSETS_POLL_MS, pollMirror),
+      poller.poll('features', OFFSETS_POLL_MS, pollFeatures),
       poller.poll('topics', OFFSETS_POLL_MS, pollTopics),
       poller.poll('groups', OFFSETS_POLL_MS, pollGroups),
       poller.poll('history', HISTORY_POLL_MS, () => readHistory(cluster, pool.connections, options.signal)),
@@ -118,7 +118,7 @@ class OverviewPoller {
   private readonly signal: AbortSignal;
   private overview: DashboardOverview = {
     look: EMPTY_DASHBOARD_SECTION,
-    mirror: EMPTY_DASHBOARD_SECTION,
+    features: EMPTY_DASHBOARD_SECTION,
     topics: EMPTY_DASHBOARD_SECTION,
     groups: EMPTY_DASHBOARD_SECTION,
     history: EMPTY_DASHBOARD_SECTION,

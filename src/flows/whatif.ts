@@ -1,19 +1,19 @@
 // whatif: predicts how losing hosts would affect clients, based on the current state. Read-only.
-import { placedInstancesOf } from '../cluster/instances.js';
-import { HOT_LIST_JOB } from '../cluster/jobs.js';
-import { countVoters } from '../cluster/quorum.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
+import { HOT_LIST_JOB } from '../model/queries/jobs.js';
+import { countVoters } from '../model/queries/quorum.js';
 import { jobStateOf } from '../streaming/index.js';
 import { availableMemberHosts, quorumMembers } from '../kafka/live.js';
 import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster, ComponentName, HostName } from '../model/cluster.js';
 import { impactOfLosingHosts, tolerableHostFailures, type HostFailureImpact, type ClusterAvailability } from '../verify/fault-tolerance.js';
-import { connectToCluster } from './run/connections.js';
-import { withProgressMessage } from './run/phase.js';
-import { observeCluster, type ClusterObservation } from './run/observe.js';
-import { successOutcome, type FlowOptions, type Outcome } from './run/options.js';
-import { requireReachableHosts, SKIP_UNREACHABLE } from './run/unreachable-hosts.js';
-import { refuseUnknown } from './run/scope.js';
+import { connectToCluster } from '../run/connections.js';
+import { withProgressMessage } from '../run/phase.js';
+import { observeCluster, type ClusterObservation } from '../run/observe.js';
+import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
+import { requireReachableHosts, SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
+import { refuseUnknown } from '../run/scope.js';
 
 /** Effect of a host failure on the Spark calculator job. `moves` means that a standby calculator takes over. */
 export type StreamingImpact = 'goes on' | 'moves' | 'stops';

@@ -1,6 +1,6 @@
 // Opens TCP connections from the local machine, with a timeout and classified failures.
 import { connect, isIP, type Socket } from 'node:net';
-import { whenAborted } from '../errors/signals.js';
+import { whenAborted } from '../util/signals.js';
 import { ConnectionFailure, classifySocketError } from './ssh/socket-failure.js';
 import type { TcpConnectOptions } from './session/transport.js';
 

@@ -1,8 +1,8 @@
 // Generates the inventory that `init` writes: valid as is, with a comment on each setting that a user may want to change.
 import { stringify } from 'yaml';
-import { KAFKA_COMPONENT } from '../cluster/brokers.js';
-import { quorumComponent } from '../cluster/quorum-members.js';
-import { componentSpecsFor } from '../components/specs.js';
+import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { quorumComponent } from '../model/queries/quorum-members.js';
+import { componentSpecsFor } from '../registry/specs.js';
 import type { ComponentSpec } from '../model/component.js';
 import { INVENTORY_DEFAULTS } from './build/defaults.js';
 import { isPlacedOnHostByDefault, defaultQuorumSize } from './build/roles.js';

@@ -1,5 +1,5 @@
 // Generates a three-node inventory for the local machine, used by `demo`.
-import { componentSpecsFor } from '../components/specs.js';
+import { componentSpecsFor } from '../registry/specs.js';
 import type { ComponentSpec } from '../model/component.js';
 import { INVENTORY_DEFAULTS } from './build/defaults.js';
 import { yamlScalar } from './init.js';

@@ -1,7 +1,7 @@
 // Parses inventory text into a frozen Cluster, or reports all problems at once with file:line:column.
-import { componentSpecsFor } from '../components/specs.js';
-import { AppError } from '../errors/app-error.js';
-import type { Cluster, InventoryProblem } from '../model/cluster.js';
+import { componentSpecsFor } from '../registry/specs.js';
+import { AppError, type InventoryProblem } from '../errors/app-error.js';
+import type { Cluster } from '../model/cluster.js';
 import { clusterFromInventory, type ClusterModelOptions } from './build/build.js';
 import { INVENTORY_DEFAULTS } from './build/defaults.js';
 import type { DefaultRoleScope } from './build/roles.js';
@@ -13,14 +13,12 @@ import { formatKeyPath, valueAtKeyPath } from './text/path.js';
 import { InventoryProblemCollector } from './text/problems.js';
 import { repairInventory } from './text/repair.js';
 import { checkConfigSections } from './rules/config.js';
-import { checkConnect } from './rules/connect.js';
 import { checkDirectoryOverlap } from './rules/directories.js';
 import type { InventoryRuleContext } from './rules/context.js';
 import { checkGroupPrefixOverlap } from './rules/default-groups.js';
 import { checkKafkaVersionSupport } from './rules/generation.js';
 import { checkInventoryHosts, checkDuplicateHosts, checkHostRolesExist } from './rules/hosts.js';
 import { checkKafkaInventoryRules } from './rules/kafka.js';
-import { checkMirror } from './rules/mirror.js';
 import { checkUrlsHaveChecksum } from './rules/software.js';
 import { checkStreamingSettings } from './rules/streaming.js';
 import { checkThresholdNames, type ThresholdNamesByCheck } from './rules/thresholds.js';
@@ -28,6 +26,7 @@ import { checkDeclaredTopics } from './rules/topics.js';
 import { inventorySchema, type Inventory } from './schema/schema.js';
 import { kafkaSectionOf } from './text/accessors.js';
 import { YamlSource } from './text/source.js';
+import { FEATURE_RULES } from '../registry/inventory.js';
 
 interface ParseOptions extends ClusterModelOptions {
   /** Valid threshold names by check id. If omitted, the inventory's `verify:` section is not validated. */
@@ -116,8 +115,7 @@ function validate(source: YamlSource, problems: InventoryProblemCollector, optio
   checkStreamingSettings(context);
   checkClientListeners(context);
   checkUrlsHaveChecksum(context);
-  checkConnect(context);
-  checkMirror(context);
+  for (const check of FEATURE_RULES) check(context);
   if (options.limits) checkThresholdNames(context, options.limits);
   return cluster;
 }

@@ -1,5 +1,5 @@
 // Parses the host arguments of `init`, including lists, ranges and brace patterns.
-import { componentSpecs } from '../components/specs.js';
+import { componentSpecs } from '../registry/specs.js';
 import { AppError } from '../errors/app-error.js';
 import { validateAddress, quoteForMessage, validateUserName, type FieldValidator } from './schema/fields.js';
 

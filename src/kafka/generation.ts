@@ -1,6 +1,6 @@
 // The interface that each Kafka generation implements. For operations on a running cluster, see KafkaAdmin.
 import type { Remedy } from '../model/check.js';
-import type { NoQuorumOutagePredictor } from '../cluster/partition-losses.js';
+import type { NoQuorumOutagePredictor } from '../model/queries/partition-losses.js';
 import type { AppError } from '../errors/app-error.js';
 import type { ClientAccessMode, Cluster, ComponentSettings, Host, Topic } from '../model/cluster.js';
 import type { ComponentSpec, ConfigKeyTable } from '../model/component.js';

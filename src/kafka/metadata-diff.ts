@@ -1,13 +1,13 @@
 // Cluster metadata snapshots and their diffs. Snapshots are needed because Kafka 0.8 stores only the time of the last change.
 import { pluralize } from '../errors/format.js';
-import { KAFKA_INTERNAL_TOPICS } from '../cluster/internal-topics.js';
-import { KAFKA_COMPONENT } from '../cluster/brokers.js';
-import { THROTTLED_REPLICAS_KEYS } from '../cluster/throttle.js';
-import { activeTopics } from '../cluster/topics.js';
+import { KAFKA_INTERNAL_TOPICS } from '../model/queries/internal-topics.js';
+import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { THROTTLED_REPLICAS_KEYS } from '../model/queries/throttle.js';
+import { activeTopics } from '../model/queries/topics.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { ClusterChange } from '../model/history.js';
 import type { ClusterMetadata, TopicState, TopicChangeTimes } from '../model/observed.js';
-import { isJsonObject, isString, type JsonObject } from '../service/files/json.js';
+import { isJsonObject, isString, type JsonObject } from '../service-files/formats/json.js';
 
 /** Snapshots in any other format are ignored. */
 const SNAPSHOT_FORMAT = 1;

@@ -2,7 +2,7 @@
 import type { HostFacts } from '../model/facts.js';
 import type { ConfigValue, EffectiveConfig } from '../model/kafka-config.js';
 import type { PlacedInstance } from '../model/resolved.js';
-import { readProperties } from '../service/files/properties-parser.js';
+import { readProperties } from '../service-files/formats/properties-parser.js';
 
 /** The properties file that the node was started with, or else the one that it will start with; null if neither could be read. */
 export function deployedProperties({ layout: { config } }: PlacedInstance, facts: HostFacts | undefined): string | null {

@@ -1,4 +1,4 @@
-import { remedy, conditional, forHost, inSequence } from '../evidence/remedy.js';
+import { remedy, conditional, forHost, inSequence } from '../model/checks/remedy.js';
 import type { CommandEffect, Remedy } from '../model/check.js';
 import type { PlacedInstance } from '../model/resolved.js';
 

@@ -1,6 +1,4 @@
 // The desired state: the inventory with all defaults filled in. Immutable, and never contains observed values.
-import type { ConnectSettings } from './connect-settings.js';
-import type { MirrorSettings } from './mirror-settings.js';
 import type { TextPosition } from './text-position.js';
 
 export type { TextPosition };
@@ -40,9 +38,6 @@ export interface Cluster {
   readonly hooks: RollingRestartHooks;
   /** Absent unless the inventory enables the Prometheus exporters. Has only the ports that it sets; see metricsPortOf. */
   readonly metrics?: Readonly<Record<string, number | undefined>>;
-  /** Absent unless a host has the `connect` role. */
-  readonly connect?: ConnectSettings;
-  readonly mirror?: MirrorSettings;
 }
 
 /** `closed`: TLS and SASL/SCRAM only. `open`: plaintext without authentication. `both`: one listener of each kind. */
@@ -230,13 +225,4 @@ export interface Topic {
   readonly internal: boolean;
   /** Set if a connector needs the topic and the inventory does not declare it. It may have further partitions and configs. */
   readonly derived?: true;
-}
-
-export interface InventoryProblem extends TextPosition {
-  readonly file: string;
-  readonly path: string;
-  readonly message: string;
-  readonly hint?: string;
-  /** Warnings do not stop a command. */
-  readonly severity: 'error' | 'warning';
 }

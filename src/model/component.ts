@@ -104,6 +104,8 @@ export interface ComponentSpec {
   readonly name: ComponentName;
   /** Display name: `Kafka broker`. */
   readonly title: string;
+  /** The remedy for an inventory that has its section, with a Kafka release that lacks the component. */
+  readonly unsupportedHint?: string;
   readonly tier: DeploymentTier;
   /** Components that must be ready before this one starts. */
   readonly needs: readonly ComponentName[];

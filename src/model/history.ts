@@ -71,3 +71,7 @@ export interface ClusterChange {
   /** The affected hosts; empty for a cluster-wide change, such as to a topic. */
   readonly hosts: readonly HostName[];
 }
+
+export const simpleChange = (of: string, what: string, host?: string): readonly ClusterChange[] => [
+  { of, what, hosts: host === undefined ? [] : [host] },
+];

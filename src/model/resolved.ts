@@ -2,7 +2,7 @@
 import type { ComponentName } from './cluster.js';
 import type { ComponentSpec, Instance, Layout, ResolvedInstances, DeployedConfig } from './component.js';
 import type { FactsByHost } from './facts.js';
-import type { RecordedMirror } from './mirror.js';
+import type { FeatureResources } from './feature-resources.js';
 import type { ClusterMetadata } from './observed.js';
 import type { ReadResult } from './read-result.js';
 
@@ -12,8 +12,8 @@ export interface ResolvedCluster extends ResolvedInstances {
   /** In start order. */
   readonly components: readonly ComponentName[];
   readonly placed: readonly PlacedInstance[];
-  /** Absent unless a host has a mirror record. */
-  readonly mirror?: RecordedMirror;
+  /** Read it with `featureResourcesOf`. */
+  readonly featureResources?: FeatureResources;
 }
 
 export interface PlacedInstance {

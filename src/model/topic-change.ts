@@ -9,3 +9,9 @@ export interface TopicAlteration {
   readonly name: string;
   readonly change: TopicChange;
 }
+
+export interface TopicDeletionBlocker {
+  /** Why the topic cannot be deleted, such as `the producer writes to it`. */
+  readonly why: string;
+  readonly todo: string;
+}

@@ -1,15 +1,16 @@
 // Describes actions as history entries with old and new values. Entries contain config keys and values, never whole files.
 import { pluralize } from '../errors/format.js';
-import { describeQuota } from '../cluster/quotas.js';
-import { readProperties } from '../service/files/properties-parser.js';
-import { describeAcls } from '../cluster/acls.js';
-import type { ClusterChange } from '../model/history.js';
+import { describeQuota } from '../model/queries/quotas.js';
+import { readProperties } from '../service-files/formats/properties-parser.js';
+import { describeAcls } from '../model/queries/acls.js';
+import { simpleChange, type ClusterChange } from '../model/history.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { ClusterMetadata } from '../model/observed.js';
 import type { Action, ActionKind, ActionOfKind } from '../model/plan/action.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import type { ReadResult } from '../model/read-result.js';
 import { programNameOf } from './maintenance.js';
+import { FEATURE_ACTION_CHANGES } from '../registry/plan.js';
 
 export interface StateBeforeRun {
   readonly facts: FactsByHost;
@@ -21,9 +22,6 @@ export interface StateBeforeRun {
 type ChangeDescriber<K extends ActionKind> = (action: ActionOfKind<K>, before: StateBeforeRun) => readonly ClusterChange[];
 
 const none = (): readonly ClusterChange[] => [];
-const simpleChange = (of: string, what: string, host?: string): readonly ClusterChange[] => [
-  { of, what, hosts: host === undefined ? [] : [host] },
-];
 
 const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
   dir: none,
@@ -72,12 +70,7 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
     ...simpleChange('host', `ran ${programNameOf(command)}${reboot ? ' and rebooted' : ''}`, host),
     ...services.flatMap(({ component }) => simpleChange(component, 'restarted', host)),
   ],
-  'connector-secret': ({ file, host }) => simpleChange(`connector ${file.split('@')[0] ?? ''}`, 'secret written', host),
-  connector: ({ name, state, diff }) => simpleChange(`connector ${name}`, diff === undefined ? state : `config changed, ${state}`),
-  'connector-files-remove': ({ name, host }) => simpleChange(`connector ${name}`, 'secrets removed', host),
-  'connector-remove': ({ name }) => simpleChange(`connector ${name}`, 'removed'),
-  'connector-halt': ({ name }) => simpleChange(`connector ${name}`, 'paused'),
-  mirror: ({ summary }) => simpleChange('mirror', summary.replace(/^mirror, /, '')),
+  ...FEATURE_ACTION_CHANGES,
   'user-rights': ({ change: { user, toCreate, toDelete } }) => [
     ...describeAcls(toCreate).flatMap((acl) => simpleChange(`user ${user}`, `may ${acl}`)),
     ...describeAcls(toDelete).flatMap((acl) => simpleChange(`user ${user}`, `may no longer ${acl}`)),

@@ -1,7 +1,7 @@
 // Plans changes to cluster-wide dynamic configs, which neither a file nor a restart can change.
-import { KAFKA_COMPONENT } from '../cluster/brokers.js';
-import { placedInstancesOf } from '../cluster/instances.js';
-import { MIN_ISR_KEY } from '../cluster/min-insync-replicas.js';
+import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
+import { MIN_ISR_KEY } from '../model/queries/min-insync-replicas.js';
 import { kafkaGenerationOf } from '../kafka/index.js';
 import type { Cluster } from '../model/cluster.js';
 import type { ClusterMetadata } from '../model/observed.js';

@@ -1,8 +1,8 @@
-import { formatBrokerIds, KAFKA_COMPONENT, runningBrokerId } from '../cluster/brokers.js';
-import { partitionsInSyncOnlyOn } from '../cluster/partition-losses.js';
+import { formatBrokerIds, KAFKA_COMPONENT, runningBrokerId } from '../model/queries/brokers.js';
+import { partitionsInSyncOnlyOn } from '../model/queries/partition-losses.js';
 import { pluralize, formatList } from '../errors/format.js';
-import { majorityOf, quorumComponent, quorumMembersOf } from '../cluster/quorum-members.js';
-import { placedInstancesOf } from '../cluster/instances.js';
+import { majorityOf, quorumComponent, quorumMembersOf } from '../model/queries/quorum-members.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { HostName } from '../model/cluster.js';
 import type { Action } from '../model/plan/action.js';
@@ -12,7 +12,7 @@ import { partitionName } from '../model/plan/replicas.js';
 import type { Risk } from '../model/plan/risk.js';
 import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
 import type { ReadResult } from '../model/read-result.js';
-import { isServiceActive } from '../service/actions.js';
+import { isServiceActive } from '../service-files/actions.js';
 
 /**
  * Adds data-loss risks to the actions that delete broker data. For a running broker, they are assessed after its stop, as ISRs may shrink.

@@ -1,13 +1,13 @@
 // Plans exec --rolling: on one host at a time, stop the services, run the command, start them, and wait until the cluster has recovered.
-import { KAFKA_COMPONENT, runningBrokerId } from '../cluster/brokers.js';
-import { placedInstancesOf } from '../cluster/instances.js';
+import { KAFKA_COMPONENT, runningBrokerId } from '../model/queries/brokers.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
 import { formatList } from '../errors/format.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { Action } from '../model/plan/action.js';
 import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import { isServiceActive } from '../service/actions.js';
+import { isServiceActive } from '../service-files/actions.js';
 import { isServiceExpectedUp } from './orphans.js';
 import { preferredElectionStage } from './preferred-election.js';
 

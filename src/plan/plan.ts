@@ -1,7 +1,7 @@
 // Builds the stages of provision and launch from the resolved cluster and the facts. All decisions on what to change are made here.
-import { KAFKA_COMPONENT } from '../cluster/brokers.js';
-import { instanceHoldsData, placedInstancesOf } from '../cluster/instances.js';
-import { quorumComponent, quorumWasInService } from '../cluster/quorum-members.js';
+import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { instanceHoldsData, placedInstancesOf } from '../model/queries/instances.js';
+import { quorumComponent, quorumWasInService } from '../model/queries/quorum-members.js';
 import type { Action } from '../model/plan/action.js';
 import type { ReadResult } from '../model/read-result.js';
 import type { ComponentName } from '../model/cluster.js';
@@ -15,20 +15,22 @@ import { planClusterSettings } from './cluster-settings.js';
 import { dropUnreachableHosts, filterComponents } from './component-filter.js';
 import { hasIncompatibleCertificate, plannerOf } from '../kafka/index.js';
 import { startDependencies } from './order.js';
-import { withPreferredElection } from './preferred-election.js';
+import { electionStagesAfter } from './preferred-election.js';
 import { offsetSamplerStage } from './offset-sampler.js';
 import { planHostSetup } from './prepare.js';
 import { planEmptyMemberStart } from './empty-members.js';
-import { hasStaleSecret, changedStartupFiles, restartAction, restartReason } from '../service/restart.js';
-import { startAction, stopAction } from '../service/actions.js';
+import { hasStaleSecret, changedStartupFiles, restartAction, restartReason } from '../service-files/restart.js';
+import { startAction, stopAction } from '../service-files/actions.js';
 import { stopOrphansStage, orphanedServiceNotes, orphanedServices, type OrphanedService } from './orphans.js';
 import { deferSoftwareSwitch } from './software-switch.js';
 import { supervisorUpdateStage, withRetriesStopped } from './supervisors.js';
 import { deferGrowthFiles, quorumGrowthOf, quorumGrowthStages, type QuorumGrowth } from './quorum-growth.js';
 import { hasOutdatedReplicationFactor } from './replication-factors.js';
 import { NO_TOPIC_CHANGES, planTopics } from './topics.js';
+import { inProvisionOrder, placeStages, type ProvisionStage } from './provision-order.js';
 
 export interface ProvisionPlan extends Plan {
+  readonly stages: readonly ProvisionStage[];
   /** True if replication factors may still differ afterwards, in a way that can only be seen once the plan is applied. */
   readonly needsAnotherRound: boolean;
 }
@@ -46,7 +48,6 @@ export function planProvision(
     resolved.specs.some(({ name, deployedConfig }) => name === component && deployedConfig !== null);
   const orphans = orphanedServices(resolved, facts).filter(({ component }) => !storesData(component));
   const planned = deferSoftwareSwitch(planServices(resolved, facts, orphans), resolved, facts);
-  // Clients of the brokers cannot become ready without their topics and ACLs.
   const clients = planned.filter((one) => startsClient(one, resolved));
   const services = planned.filter((one) => !clients.includes(one));
   const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT);
@@ -64,18 +65,17 @@ export function planProvision(
     after: [],
   };
   const topicsLate = !metadata.ok && services.length > 0;
-  // With its new replicas in sync, a partition stays available while its first broker restarts.
-  const roll = topics.protectsRestart ? services.findIndex(({ id }) => id === `roll:${KAFKA_COMPONENT}`) : -1;
-  const stages = [
-    ...services.toSpliced(roll === -1 ? services.length : roll, 0, ...topics.raising),
-    ...(topicsLate ? [{ ...stage, late: metadata.reason }] : stage.actions.length > 0 ? [stage] : []),
-    ...(metadata.ok || topicsLate ? users : []),
-    ...clients,
-    ...topics.lowering,
-  ];
+  const stages = inProvisionOrder([
+    ...placeServiceStages(services),
+    ...placeStages(topics.protectsRestart ? 'add-replicas-first' : 'add-replicas', topics.raising),
+    ...placeStages('topics', [topicsLate ? { ...stage, late: metadata.reason } : stage]),
+    ...placeStages('users', metadata.ok || topicsLate ? users : []),
+    ...placeStages('clients', clients),
+    ...placeStages('remove-replicas', topics.lowering),
+  ]);
   const hasData = brokers.some((broker) => instanceHoldsData(broker, facts));
   return {
-    stages: withPreferredElection(stages, resolved, facts),
+    stages: inProvisionOrder([...stages, ...placeStages('leaders', electionStagesAfter(stages, resolved, facts))]),
     notes: [
       ...topics.notes,
       ...orphanedServiceNotes(filterComponents(resolved, storesData), facts),
@@ -87,6 +87,13 @@ export function planProvision(
         services.length > 0 &&
         (topicsLate || topics.isPostponed || brokers.some((one) => hasOutdatedReplicationFactor(one, facts)))),
   };
+}
+
+function placeServiceStages(stages: readonly Stage[]): readonly ProvisionStage[] {
+  const roll = stages.findIndex(({ id }) => id === `roll:${KAFKA_COMPONENT}`);
+  return stages.flatMap((stage, i) =>
+    placeStages(stage.id === 'prepare' ? 'prepare' : roll === -1 || i < roll ? 'start' : 'restart-brokers', [stage]),
+  );
 }
 
 const startsClient = ({ actions }: Stage, { specs }: ResolvedCluster): boolean =>

@@ -1,6 +1,6 @@
-// Appends a preferred leader election to a plan that starts or restarts brokers or reassigns partitions, since leaders have moved.
-import { KAFKA_COMPONENT } from '../cluster/brokers.js';
-import { instanceHoldsData, placedInstancesOf } from '../cluster/instances.js';
+// The preferred leader election after a plan that starts or restarts brokers or reassigns partitions, since leaders have moved.
+import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { instanceHoldsData, placedInstancesOf } from '../model/queries/instances.js';
 import type { Action } from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
@@ -14,15 +14,16 @@ export const preferredElectionStage = (host: HostName): Stage => {
 };
 
 /** Skips the election if no broker has data yet, as in a new cluster. */
-export function withPreferredElection(stages: readonly Stage[], { placed }: ResolvedCluster, facts: FactsByHost): readonly Stage[] {
+export function electionStagesAfter(stages: readonly Stage[], { placed }: ResolvedCluster, facts: FactsByHost): readonly Stage[] {
+  if (stages.some(({ id }) => id === 'leaders')) return [];
   const brokers = placedInstancesOf({ placed }, KAFKA_COMPONENT);
   const all = stages.flatMap(({ actions }) => actions);
   const reassign = all.find(({ kind }) => kind === 'reassign');
-  if (reassign !== undefined && stages.every(({ id }) => id !== 'leaders')) return [...stages, preferredElectionStage(reassign.host)];
+  if (reassign !== undefined) return [preferredElectionStage(reassign.host)];
   const firstStart = all.find(
     ({ kind, component }) => component === KAFKA_COMPONENT && (kind === 'service-start' || kind === 'service-restart'),
   );
   const hasData = brokers.some((broker) => instanceHoldsData(broker, facts));
-  if (firstStart === undefined || brokers.length < 2 || !hasData || stages.some(({ id }) => id === 'leaders')) return stages;
-  return [...stages, preferredElectionStage(firstStart.host)];
+  if (firstStart === undefined || brokers.length < 2 || !hasData) return [];
+  return [preferredElectionStage(firstStart.host)];
 }

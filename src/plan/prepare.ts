@@ -1,7 +1,6 @@
 import { createTwoFilesPatch } from 'diff/lib/patch/create.js';
-import { hideSecretProperties } from '../connect/index.js';
-import { KAFKA_COMPONENT } from '../cluster/brokers.js';
-import { placedInstancesOf } from '../cluster/instances.js';
+import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
 import type { Action } from '../model/plan/action.js';
 import type { DataDir, PlannedFile } from '../model/component.js';
 import type { PlannedSecret } from '../model/membership.js';
@@ -9,8 +8,9 @@ import type { FileFacts, HostFacts } from '../model/facts.js';
 import type { PlacedInstance } from '../model/resolved.js';
 import type { ClusterPki } from '../model/pki.js';
 import { clusterWithSameBuild } from './refusals/software.js';
-import { fingerprintRecordOf } from '../service/fingerprint.js';
+import { fingerprintRecordOf } from '../service-files/fingerprint.js';
 import { hasCurrentCertificate, runningAdvertisedHost, type GenerationPlanner } from '../kafka/index.js';
+import { hideFeatureSecrets } from '../registry/plan.js';
 
 /** Plans a host's directories, software and files. A data directory gets its identity file before anything else is written to it. */
 export function planHostSetup(
@@ -140,7 +140,7 @@ function fileActions(placed: PlacedInstance, file: PlannedFile, facts: HostFacts
       path,
       text,
       mode,
-      ...(diff !== null && { diff: hideSecretProperties(diff) }),
+      ...(diff !== null && { diff: hideFeatureSecrets(diff) }),
     },
   ];
 }

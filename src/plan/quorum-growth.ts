@@ -1,7 +1,7 @@
 // Grows a metadata quorum by at least as many members as it has, such as from one to three.
 // The existing members get their new config last, so after an interruption their deployed config still shows which members are new.
-import { instanceHoldsData, placedInstancesOf } from '../cluster/instances.js';
-import { majorityOf } from '../cluster/quorum-members.js';
+import { instanceHoldsData, placedInstancesOf } from '../model/queries/instances.js';
+import { majorityOf } from '../model/queries/quorum-members.js';
 import type { AppError } from '../errors/app-error.js';
 import { formatList } from '../errors/format.js';
 import { refusal } from '../errors/refusal.js';
@@ -10,9 +10,9 @@ import type { FactsByHost } from '../model/facts.js';
 import type { Action } from '../model/plan/action.js';
 import type { Stage } from '../model/plan/stage.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
-import { deployedConfigsOf } from '../service/deployed-config.js';
-import { changedStartupFiles, restartAction } from '../service/restart.js';
-import { startAction } from '../service/actions.js';
+import { deployedConfigsOf } from '../service-files/deployed-config.js';
+import { changedStartupFiles, restartAction } from '../service-files/restart.js';
+import { startAction } from '../service-files/actions.js';
 
 export interface QuorumGrowth {
   readonly existing: readonly PlacedInstance[];

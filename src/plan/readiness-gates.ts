@@ -1,7 +1,7 @@
 // Finds services that were started recently, by any run, and may not be ready yet.
-import { KAFKA_COMPONENT, findBrokerRegistration } from '../cluster/brokers.js';
-import { quorumComponent } from '../cluster/quorum-members.js';
-import { placedInstancesOf } from '../cluster/instances.js';
+import { KAFKA_COMPONENT, findBrokerRegistration } from '../model/queries/brokers.js';
+import { quorumComponent } from '../model/queries/quorum-members.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
 import type { ComponentName } from '../model/cluster.js';
 import type { ComponentSpec } from '../model/component.js';
 import type { FactsByHost, ServiceFacts } from '../model/facts.js';

@@ -2,7 +2,7 @@
 import gt from 'semver/functions/gt.js';
 import valid from 'semver/functions/valid.js';
 import { formatList } from '../errors/format.js';
-import { baseDirOf } from '../service/paths.js';
+import { baseDirOf } from '../service-files/paths.js';
 import { AppError } from '../errors/app-error.js';
 import type { Cluster, Host } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';

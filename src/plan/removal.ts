@@ -1,6 +1,6 @@
 // Plans the deletions of `destroy`. Only directories recorded as owned by this cluster are deleted, and the host checks each again.
-import { previousSoftwareRemoval } from '../service/actions.js';
-import { BASE_DIR_ENTRY_PATTERN } from '../service/paths.js';
+import { previousSoftwareRemoval } from '../service-files/actions.js';
+import { BASE_DIR_ENTRY_PATTERN } from '../service-files/paths.js';
 import type { Action, DirectoryRemoval } from '../model/plan/action.js';
 import type { Host } from '../model/cluster.js';
 import type { SoftwareInstallPaths, DataDir } from '../model/component.js';
@@ -10,7 +10,7 @@ import type { Plan } from '../model/plan/stage.js';
 import { isSymlinkFree, realPath } from './refusals/symlinks.js';
 import { unmanagedDataDirEntries } from './refusals/data.js';
 import { softwareDirUsageOf } from './refusals/software.js';
-import { deployedDataDirs } from '../service/deployed-config.js';
+import { deployedDataDirs } from '../service-files/deployed-config.js';
 
 interface HostRemoval {
   readonly removals: readonly DirectoryRemoval[];

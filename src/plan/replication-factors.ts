@@ -1,16 +1,16 @@
 // Plans the reassignments that change replication factors: those of the inventory's topics, and those of Kafka's internal topics.
-import { KAFKA_COMPONENT } from '../cluster/brokers.js';
-import { placedInstancesOf } from '../cluster/instances.js';
-import { internalTopicTargets, OFFSETS_FACTOR_KEY } from '../cluster/internal-topics.js';
-import { minIsr } from '../cluster/min-insync-replicas.js';
-import { brokerRacksOf } from '../cluster/racks.js';
-import { activeTopics, brokersWithReplicas, registeredBrokerIds } from '../cluster/topics.js';
+import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
+import { internalTopicTargets, OFFSETS_FACTOR_KEY } from '../model/queries/internal-topics.js';
+import { minIsr } from '../model/queries/min-insync-replicas.js';
+import { brokerRacksOf } from '../model/queries/racks.js';
+import { activeTopics, brokersWithReplicas, registeredBrokerIds } from '../model/queries/topics.js';
 import type { Cluster } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { ClusterMetadata, PartitionState } from '../model/observed.js';
 import type { Reassignment } from '../model/plan/replicas.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
-import { readProperties } from '../service/files/properties-parser.js';
+import { readProperties } from '../service-files/formats/properties-parser.js';
 import { planReplicationFactor } from './replicas/reassignments.js';
 
 export interface ReplicationFactorPlan {

@@ -1,12 +1,12 @@
 // Plans `start`, `stop` and `restart`, including the stop that precedes `destroy`.
-import { placedInstancesOf } from '../cluster/instances.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
 import type { Instance } from '../model/component.js';
 import type { FactsByHost, ServiceFacts } from '../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { Stage } from '../model/plan/stage.js';
-import { restartAction } from '../service/restart.js';
-import { startAction, stopAction, isServiceActive } from '../service/actions.js';
+import { restartAction } from '../service-files/restart.js';
+import { startAction, stopAction, isServiceActive } from '../service-files/actions.js';
 import { isServiceExpectedUp, stopOrphanAction, orphanedServices } from './orphans.js';
 
 type InstanceFilter = (instance: Pick<Instance, 'component' | 'host'>) => boolean;

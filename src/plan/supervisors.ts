@@ -3,7 +3,7 @@ import type { FactsByHost, HostFacts } from '../model/facts.js';
 import type { Action } from '../model/plan/action.js';
 import type { Stage } from '../model/plan/stage.js';
 import type { PlacedInstance } from '../model/resolved.js';
-import { stopAction } from '../service/actions.js';
+import { stopAction } from '../service-files/actions.js';
 
 /** @param placed running services that the plan does not restart; the others get a new supervisor when they start */
 export function supervisorUpdateStage(placed: readonly PlacedInstance[], facts: FactsByHost): Stage {

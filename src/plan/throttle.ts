@@ -1,5 +1,5 @@
-import { KAFKA_COMPONENT } from '../cluster/brokers.js';
-import { placedInstancesOf } from '../cluster/instances.js';
+import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
 import type { Action } from '../model/plan/action.js';
 import type { Stage } from '../model/plan/stage.js';
 import type { ObservedCluster } from '../model/resolved.js';

@@ -1,14 +1,13 @@
 // Compares declared and existing topics. Plans every change that Kafka supports, and reports the other differences as notes.
-import { isManagedByUser } from '../cluster/acls.js';
-import { KAFKA_COMPONENT } from '../cluster/brokers.js';
-import { withMirrorConfigs } from '../cluster/mirror.js';
-import { brokerRacksOf, canImproveRackSpread, keepsRackSpread } from '../cluster/racks.js';
-import { indexByName, activeTopics, afterReassignments } from '../cluster/topics.js';
-import { driftedTopicConfigKeys, hasExtraPartitions, isReassigning } from '../cluster/topic-drift.js';
-import { internalTopicTargets, KAFKA_INTERNAL_TOPICS } from '../cluster/internal-topics.js';
-import { MIN_ISR_KEY, minIsr } from '../cluster/min-insync-replicas.js';
+import { isManagedByUser } from '../model/queries/acls.js';
+import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { brokerRacksOf, canImproveRackSpread, keepsRackSpread } from '../model/queries/racks.js';
+import { indexByName, activeTopics, afterReassignments } from '../model/queries/topics.js';
+import { driftedTopicConfigKeys, hasExtraPartitions, isReassigning } from '../model/queries/topic-drift.js';
+import { internalTopicTargets, KAFKA_INTERNAL_TOPICS } from '../model/queries/internal-topics.js';
+import { MIN_ISR_KEY, minIsr } from '../model/queries/min-insync-replicas.js';
 import { pluralize, formatList } from '../errors/format.js';
-import { placedInstancesOf } from '../cluster/instances.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
 import type { Action } from '../model/plan/action.js';
 import type { Cluster, HostName, Topic } from '../model/cluster.js';
 import type { ClusterMetadata, TopicState } from '../model/observed.js';
@@ -17,6 +16,7 @@ import type { ResolvedCluster } from '../model/resolved.js';
 import type { Stage } from '../model/plan/stage.js';
 import { reassignAction, type ReassignmentLimits } from './replicas/stages.js';
 import { planReplicationFactors } from './replication-factors.js';
+import { featureResourcesOf } from '../model/feature-resources.js';
 
 export interface TopicPlan {
   readonly actions: readonly Action[];
@@ -53,7 +53,7 @@ export function planTopics(
     const current = existing.get(topic.name);
     if (deleting.has(topic.name)) return { actions: [], notes: [`Topic ${topic.name} is being deleted; provision again once it is gone.`] };
     if (current === undefined) return { actions: [createAction(host, topic)], notes: [] };
-    const wanted = withMirrorConfigs(topic, current.config, resolved);
+    const wanted = featureResourcesOf(resolved).withOwnConfigs(topic, current.config);
     return diffTopic(host, postponed.has(topic.name) ? withoutHigherMinIsr(wanted, current) : wanted, current);
   });
   return {

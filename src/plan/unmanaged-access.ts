@@ -1,5 +1,5 @@
 // Plan notes on ACLs and SCRAM credentials that fams-ops did not create.
-import { describeUnmanagedPrincipal, findUnmanagedPrincipals } from '../cluster/unmanaged-access.js';
+import { describeUnmanagedPrincipal, findUnmanagedPrincipals } from '../model/queries/unmanaged-access.js';
 import { pluralize } from '../errors/format.js';
 import type { ReadResult } from '../model/read-result.js';
 import type { ResolvedCluster } from '../model/resolved.js';

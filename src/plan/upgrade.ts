@@ -1,4 +1,4 @@
-import { runningKafkaVersions } from '../cluster/features.js';
+import { runningKafkaVersions } from '../model/queries/features.js';
 import { formatList } from '../errors/format.js';
 import { plannerOf } from '../kafka/index.js';
 import type { ObservedCluster } from '../model/resolved.js';

@@ -1,8 +1,8 @@
 // Compares the inventory's users with the cluster's. Managed users get exactly the declared ACLs; other users' ACLs are never deleted.
-import { KAFKA_COMPONENT } from '../cluster/brokers.js';
-import { componentUsers } from '../cluster/component-users.js';
-import { diffUserAcls, usersRemovedFromInventory, describeAcls } from '../cluster/acls.js';
-import { describeQuota, hasQuotaDrift } from '../cluster/quotas.js';
+import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { componentUsers } from '../model/queries/component-users.js';
+import { diffUserAcls, usersRemovedFromInventory, describeAcls } from '../model/queries/acls.js';
+import { describeQuota, hasQuotaDrift } from '../model/queries/quotas.js';
 import { formatList } from '../errors/format.js';
 import type { HostName, KafkaUser } from '../model/cluster.js';
 import type { DeploymentTier } from '../model/component.js';

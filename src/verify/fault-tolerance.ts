@@ -1,7 +1,7 @@
-import { KAFKA_COMPONENT, runningBrokerId } from '../cluster/brokers.js';
-import { predictUnavailablePartitions, type PartitionOutages } from '../cluster/partition-losses.js';
-import { majorityOf } from '../cluster/quorum-members.js';
-import { placedInstancesOf } from '../cluster/instances.js';
+import { KAFKA_COMPONENT, runningBrokerId } from '../model/queries/brokers.js';
+import { predictUnavailablePartitions, type PartitionOutages } from '../model/queries/partition-losses.js';
+import { majorityOf } from '../model/queries/quorum-members.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
 import { kafkaGenerationOf } from '../kafka/index.js';
 import type { HostName } from '../model/cluster.js';
 import type { ClusterMetadata } from '../model/observed.js';

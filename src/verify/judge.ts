@@ -1,9 +1,9 @@
 // Evaluates checks on the collected data. Anything that could not be read is reported as unknown, so it can never pass a check.
 import { tierOf } from './tier.js';
-import { replaceHostEvidence } from '../evidence/evidence.js';
+import { replaceHostEvidence } from '../model/checks/evidence.js';
 import { errorMessageOf } from '../errors/reason.js';
-import { facts, sshLoginTimeSource } from '../evidence/sources.js';
-import { CLUSTER_FINDING_TARGET, appendRootCause, toRemedy } from '../evidence/findings.js';
+import { facts, sshLoginTimeSource } from '../model/checks/sources.js';
+import { CLUSTER_FINDING_TARGET, appendRootCause, toRemedy } from '../model/checks/findings.js';
 import { isCheckForKafkaVersion } from '../kafka/index.js';
 import { formatList } from '../errors/format.js';
 import type { Check, CheckReport, Finding, CheckContext, CheckStatus, RemedyOrText } from '../model/check.js';

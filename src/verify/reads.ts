@@ -1,8 +1,8 @@
 // Caches what is read from a cluster, so that commands and checks that share the cache query each data source at most once.
 import { AppError } from '../errors/app-error.js';
-import { placedInstancesOf } from '../cluster/instances.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
 import { errorReasonOf } from '../errors/reason.js';
-import { facts, sshLoginTimeSource } from '../evidence/sources.js';
+import { facts, sshLoginTimeSource } from '../model/checks/sources.js';
 import { isInconclusiveError } from '../hosts/session/inconclusive.js';
 import type { HostName } from '../model/cluster.js';
 import type { ResolvedCluster } from '../model/resolved.js';

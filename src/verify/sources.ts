@@ -1,5 +1,5 @@
 // Data sources for the host checks, which apply to every host regardless of its roles.
-import { defineHostDataSource } from '../evidence/sources.js';
+import { defineHostDataSource } from '../model/checks/sources.js';
 import { probePeerPorts } from './peer-dials.js';
 
 const PEER_TIMEOUT_MS = 4000;

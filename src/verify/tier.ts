@@ -1,8 +1,8 @@
 // Selects the findings that determine the exit code of a command that changes the cluster. Other findings are only displayed.
-import { remedy, ops, conditional } from '../evidence/remedy.js';
-import { componentRuntimes } from '../components/live.js';
+import { remedy, ops, conditional } from '../model/checks/remedy.js';
+import { componentRuntimes } from '../registry/live.js';
 import { formatList } from '../errors/format.js';
-import { componentSpecs } from '../components/specs.js';
+import { componentSpecs } from '../registry/specs.js';
 import type { CheckReport, HealthVerdict, Remedy, RemedyCommand } from '../model/check.js';
 import type { DeploymentTier } from '../model/component.js';
 import type { FactsByHost, ServiceFacts } from '../model/facts.js';

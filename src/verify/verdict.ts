@@ -1,4 +1,4 @@
-import { CLUSTER_FINDING_TARGET } from '../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET } from '../model/checks/findings.js';
 import { pluralize } from '../errors/format.js';
 import type { CheckReport, CheckStatus, HealthVerdict } from '../model/check.js';
 import type { HostName } from '../model/cluster.js';

@@ -1,7 +1,7 @@
 import type { DestroyResult } from '../flows/destroy.js';
 import type { ServiceControlResult } from '../flows/services.js';
 import { formatChangesApplied } from './changes.js';
-import { formatTable } from '../terminal/table.js';
+import { formatTable } from './terminal/table.js';
 
 export function formatActionResults({ changes, actions, unreachable = [] }: Actions): string {
   const rows = actions.map((action) => [action.host, action.outcome ?? '', action.summary]);

@@ -1,5 +1,5 @@
 import type { BundleResult } from '../flows/bundle.js';
-import { formatTable } from '../terminal/table.js';
+import { formatTable } from './terminal/table.js';
 
 export const formatSoftwareBundles = ({ bundles }: BundleResult): string =>
   formatTable(

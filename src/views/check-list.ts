@@ -1,7 +1,7 @@
 import type { HealthCheckCatalog } from '../flows/verify.js';
-import { formatTable } from '../terminal/table.js';
+import { formatTable } from './terminal/table.js';
 import { stdoutWidth } from './verdict.js';
-import { wrapWithHangingIndent } from '../terminal/wrap.js';
+import { wrapWithHangingIndent } from './terminal/wrap.js';
 
 type Checks = HealthCheckCatalog['checks'];
 type ListedCheck = Checks[number];

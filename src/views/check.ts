@@ -1,8 +1,8 @@
-import { firstSafeStep, remedy, reads } from '../evidence/remedy.js';
+import { firstSafeStep, remedy, reads } from '../model/checks/remedy.js';
 import type { CheckCommandResult, CheckExplanations } from '../flows/check.js';
 import type { CheckReport } from '../model/check.js';
 import { withInventoryFlag, stdoutWidth, verdictText } from './verdict.js';
-import { wrapWithHangingIndent } from '../terminal/wrap.js';
+import { wrapWithHangingIndent } from './terminal/wrap.js';
 
 /** @param inventory path to pass with -i in the next command; null for the default */
 export function formatPreflightResult(

@@ -1,6 +1,6 @@
 import type { DoctorResult } from '../flows/doctor.js';
-import { colorize } from '../terminal/terminal.js';
-import { wrapWithHangingIndent } from '../terminal/wrap.js';
+import { colorize } from './terminal/terminal.js';
+import { wrapWithHangingIndent } from './terminal/wrap.js';
 import { STATUS_COLOURS, stdoutWidth } from './verdict.js';
 
 const SUMMARIES: Readonly<Record<DoctorResult['status'], string>> = {

@@ -1,7 +1,6 @@
 // Prints an error: what happened, where, and what to do. The cause chain is printed only with --debug.
-import { AppError } from '../errors/app-error.js';
-import type { InventoryProblem } from '../model/cluster.js';
-import { colorize, printNote } from '../terminal/terminal.js';
+import { AppError, type InventoryProblem } from '../errors/app-error.js';
+import { colorize, printNote } from './terminal/terminal.js';
 
 export function printFailure(error: AppError, debug: boolean): void {
   printNote(...failureLines(error));

@@ -1,12 +1,12 @@
 // Output of `groups`: a table of consumer groups, followed by notes. Columns without useful values are omitted.
-import { formatOpenTransactions } from '../cluster/transactions.js';
+import { formatOpenTransactions } from '../model/queries/transactions.js';
 import { escapeInvisibleChars } from '../errors/visible-name.js';
 import type { GroupsResult } from '../flows/groups.js';
 import type { GroupSummary } from '../flows/groups/summary.js';
 import { pluralize, formatList } from '../errors/format.js';
-import { formatTableWithLongNames } from '../terminal/table.js';
-import { colorize } from '../terminal/terminal.js';
-import { wrapWithHangingIndent } from '../terminal/wrap.js';
+import { formatTableWithLongNames } from './terminal/table.js';
+import { colorize } from './terminal/terminal.js';
+import { wrapWithHangingIndent } from './terminal/wrap.js';
 import { ageText, localTimeText } from './groups/times.js';
 import { formatAbbreviatedCount } from './topics/format.js';
 import { STATUS_COLOURS, stdoutWidth } from './verdict.js';

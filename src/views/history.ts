@@ -1,10 +1,10 @@
 // Output of `history`: events, newest first, in the local time zone.
 import type { HistoryResult } from '../flows/history.js';
 import type { ClusterChange, HistoryEvent } from '../model/history.js';
-import { toSingleLine } from '../terminal/sanitize.js';
-import { formatTable } from '../terminal/table.js';
-import { terminalWidthOf } from '../terminal/terminal.js';
-import { wrapWithHangingIndent } from '../terminal/wrap.js';
+import { toSingleLine } from './terminal/sanitize.js';
+import { formatTable } from './terminal/table.js';
+import { terminalWidthOf } from './terminal/terminal.js';
+import { wrapWithHangingIndent } from './terminal/wrap.js';
 
 /** Changes shown per event; `--json` has more. */
 const MAX_CHANGES = 8;

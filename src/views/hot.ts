@@ -1,8 +1,8 @@
 // Formats the hot list for a terminal, with the changes since the previous list.
 import { compareHotListRanks, type HotListRankChange } from '../flows/hot/list-change.js';
 import type { HotListResult } from '../flows/hot/reader.js';
-import { sanitizeLine } from '../terminal/sanitize.js';
-import { formatTable } from '../terminal/table.js';
+import { sanitizeLine } from './terminal/sanitize.js';
+import { formatTable } from './terminal/table.js';
 
 export function formatHotList(list: HotListResult, previous: HotListResult | null, failure: string | null = null): string {
   const { foreign } = list;

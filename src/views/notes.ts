@@ -1,5 +1,5 @@
 // Formats the notes of a run. A note that applies to several hosts is printed once.
-import { wrapWithHangingIndent } from '../terminal/wrap.js';
+import { wrapWithHangingIndent } from './terminal/wrap.js';
 import { stdoutWidth } from './verdict.js';
 
 const PREFIX = 'note: ';

@@ -1,17 +1,19 @@
 // Formats a plan. Large plans are summarized by action kind, but risky actions are always listed in full.
-import type { DeployResult } from '../flows/reconcile/provision-result.js';
+import type { DeployResult } from '../flows/provision/result.js';
 import type { ActionKind, ActionReport } from '../model/plan/action.js';
-import { indentContinuationLines } from '../terminal/sanitize.js';
-import type { TextStyle } from '../terminal/style.js';
-import { formatTable } from '../terminal/table.js';
-import { colorize as painted } from '../terminal/terminal.js';
+import { indentContinuationLines } from './terminal/sanitize.js';
+import type { TextStyle } from './terminal/style.js';
+import { formatTable } from './terminal/table.js';
+import { colorize as painted } from './terminal/terminal.js';
 import { formatRunNotes } from './notes.js';
+import { FEATURE_ACTION_LABELS } from '../registry/views.js';
 
 /** A plan with more actions than this would not fit on a screen, so it is summarized. */
 const MAX_LISTED = 15;
 
-/** Summary label for each action kind. Null for kinds that stop, remove or move something, which are always listed in full. */
-const SUMMARY_LABELS: Readonly<Record<ActionKind, string | null>> = {
+/** The kinds that stop, remove or move something have no label, because they are always listed in full. */
+const SUMMARY_LABELS: Readonly<Partial<Record<ActionKind, string>>> = {
+  ...FEATURE_ACTION_LABELS,
   dir: 'directories to create',
   bundle: 'software bundles to install',
   file: 'files to write',
@@ -24,34 +26,10 @@ const SUMMARY_LABELS: Readonly<Record<ActionKind, string | null>> = {
   'service-marks': 'offset samplers to enable',
   'service-supervisor': 'supervisors to update',
   'topic-create': 'topics to create',
-  'service-stop': null,
-  'service-restart': null,
-  'topic-alter': null,
-  'topic-delete': null,
-  'cluster-setting': null,
-  finalize: null,
-  exec: null,
-  'user-rights': null,
-  'user-quota': null,
-  'listener-certificate': null,
-  'user-remove': null,
-  'connector-secret': 'secrets of connectors to write',
-  connector: null,
-  'connector-remove': null,
-  'connector-files-remove': null,
-  'connector-halt': null,
-  mirror: null,
-  reassign: null,
-  unthrottle: null,
-  succeed: null,
-  elect: null,
-  'catch-up': null,
-  forget: null,
-  remove: null,
 };
 
 export function formatDeployPlan({ changes, actions, notes, unreachable }: DeployResult, showAll: boolean): string {
-  const canSummarize = ({ kind, risks }: ActionReport): boolean => SUMMARY_LABELS[kind] !== null && risks.length === 0;
+  const canSummarize = ({ kind, risks }: ActionReport): boolean => SUMMARY_LABELS[kind] !== undefined && risks.length === 0;
   const summarized = showAll || actions.length <= MAX_LISTED ? [] : actions.filter(canSummarize);
   const shown = actions.filter((action) => !summarized.includes(action));
   const hosts = (subset: readonly ActionReport[]): readonly string[] => [...new Set(subset.map(({ host }) => host))];

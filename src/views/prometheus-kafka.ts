@@ -1,8 +1,8 @@
 // Broker, partition and group metrics, named as in kafka_exporter and Kafka's controller metrics.
 import { consumerGroupsSource, metadata } from '../kafka/live.js';
-import { lagOf, withoutConsoleGroups } from '../cluster/consumer-lag.js';
-import { instancesOf } from '../cluster/instances.js';
-import { isPartitionOffline, isUnderReplicated, activeTopics } from '../cluster/topics.js';
+import { lagOf, withoutConsoleGroups } from '../model/queries/consumer-lag.js';
+import { instancesOf } from '../model/queries/instances.js';
+import { isPartitionOffline, isUnderReplicated, activeTopics } from '../model/queries/topics.js';
 import type { VerifyOutcome } from '../flows/verify.js';
 import type { ConsumerGroup, GroupPartitionOffsets, PartitionState, ClusterMetadata } from '../model/observed.js';
 import type { ResolvedCluster } from '../model/resolved.js';

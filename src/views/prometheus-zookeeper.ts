@@ -1,7 +1,7 @@
 // ZooKeeper metrics, named as in zookeeper-exporter: the mntr keys unchanged, with a zk_host label.
 import { zookeeperStatus } from '../kafka/live.js';
 import type { ReadResult } from '../model/read-result.js';
-import { quorumMembersOf } from '../cluster/quorum-members.js';
+import { quorumMembersOf } from '../model/queries/quorum-members.js';
 import type { VerifyOutcome } from '../flows/verify.js';
 import type { ZooKeeperStatus } from '../model/observed.js';
 import type { MetricFamily } from './exposition.js';

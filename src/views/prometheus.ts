@@ -1,11 +1,11 @@
 // Prometheus output of `verify`: fams-ops metrics, then Kafka and ZooKeeper metrics under their conventional names.
-import { sshLoginTimeSource } from '../evidence/sources.js';
+import { sshLoginTimeSource } from '../model/checks/sources.js';
 import type { CheckReport, CheckStatus, HealthVerdict } from '../model/check.js';
 import type { VerifyOutcome } from '../flows/verify.js';
 import { formatMetricFamilies, type MetricFamily, type MetricLabels } from './exposition.js';
-import { connectMetricFamilies } from './prometheus-connect.js';
 import { kafkaMetricFamilies } from './prometheus-kafka.js';
 import { zookeeperMetricFamilies } from './prometheus-zookeeper.js';
+import { featureMetricFamilies } from '../registry/views.js';
 
 /** Same values as the Nagios exit codes. Skipped checks have no sample. */
 const STATUS_VALUES = { ok: 0, warn: 1, crit: 2, unknown: 3 } as const;
@@ -20,7 +20,7 @@ export function prometheusText(outcome: VerifyOutcome, version: string): string 
     ...famsOpsFamilies,
     ...zookeeperMetricFamilies(outcome),
     ...kafkaMetricFamilies(outcome),
-    ...connectMetricFamilies(outcome),
+    ...featureMetricFamilies(outcome),
   ];
   return formatMetricFamilies(families.map((family) => labelled(family, labels)));
 }

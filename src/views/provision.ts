@@ -1,9 +1,9 @@
 // Output of `provision`: either the plan, or the result (health, endpoints, topics, skipped work and the suggested next command).
 import { labelledBootstrapAddresses } from '../kafka/index.js';
-import type { DeployResult } from '../flows/reconcile/provision-result.js';
+import type { DeployResult } from '../flows/provision/result.js';
 import { pluralize } from '../errors/format.js';
 import type { HealthVerdict } from '../model/check.js';
-import { formatTable } from '../terminal/table.js';
+import { formatTable } from './terminal/table.js';
 import { verdictForTier, verdictWithoutStreaming } from '../verify/tier.js';
 import { changeCountText, formatChangesApplied } from './changes.js';
 import { webUiLines } from './web-uis.js';

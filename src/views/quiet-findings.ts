@@ -1,6 +1,6 @@
 // Output of --quiet for a command that ends with checks: the findings that decided its exit code.
-import type { DeployResult } from '../flows/reconcile/provision-result.js';
-import type { ReassignResult } from '../flows/reconcile/reassignment.js';
+import type { DeployResult } from '../flows/provision/result.js';
+import type { ReassignResult } from '../flows/reassign/reassignment.js';
 import type { HealthVerdict } from '../model/check.js';
 import { verdictForTier, problemsInVerdict } from '../verify/tier.js';
 import { mergeFindings } from './merge-findings.js';

@@ -1,7 +1,7 @@
 // Output of `drain` and `rebalance`: totals and the verdict, or each reassignment for a plan.
-import type { ReassignResult } from '../flows/reconcile/reassignment.js';
-import { formatDecimalBytes } from '../model/units.js';
-import { formatTable } from '../terminal/table.js';
+import type { ReassignResult } from '../flows/reassign/reassignment.js';
+import { formatDecimalBytes } from '../util/units.js';
+import { formatTable } from './terminal/table.js';
 import { formatRunNotes } from './notes.js';
 import { verdictForTier } from '../verify/tier.js';
 import { formatPostChangeVerdict } from './run-verdict.js';

@@ -1,19 +1,18 @@
 // Output of `status`: the role in a pair, a table of services that fits 80 columns, then Spark, the jobs and the web UIs.
 import { pluralize } from '../errors/format.js';
 import type { SparkStatus } from '../streaming/live.js';
-import type { MirrorSummary } from '../flows/mirror/summary.js';
 import type { StreamingJobStatus, ServiceStatus, StatusResult } from '../flows/status.js';
-import { formatTable, displayWidth } from '../terminal/table.js';
-import { toSingleLine } from '../terminal/sanitize.js';
-import { terminalWidthOf } from '../terminal/terminal.js';
-import { wrapWithHangingIndent } from '../terminal/wrap.js';
+import { formatTable, displayWidth } from './terminal/table.js';
+import { toSingleLine } from './terminal/sanitize.js';
+import { terminalWidthOf } from './terminal/terminal.js';
+import { wrapWithHangingIndent } from './terminal/wrap.js';
 import { webUiLines } from './web-uis.js';
+import { featureStatusLines } from '../registry/views.js';
+import { durationText } from './duration.js';
 
 /** @param columns terminal width; 0 disables wrapping */
-export function formatClusterStatus(
-  { mirror, services, consoles, ...streaming }: StatusResult,
-  columns = terminalWidthOf('stdout'),
-): string {
+export function formatClusterStatus(result: StatusResult, columns = terminalWidthOf('stdout')): string {
+  const { services, consoles } = result;
   const head = ['HOST', 'COMPONENT', 'ID', 'STATE', 'VERSION', 'PID', 'SINCE (UTC)', 'BOOT'];
   const rows = services.map((service) => [
     service.host,
@@ -28,15 +27,10 @@ export function formatClusterStatus(
   const [title = '', ...lines] = formatTable([head, ...rows]).split('\n');
   const serviceLines = lines.map((line, i) => withNote(line, noteOf(services[i]), columns));
   const webUis = webUiLines(consoles);
-  const role = mirror === null ? [] : [wrapWithHangingIndent('', mirrorText(mirror), columns), ''];
-  return [...role, title, ...serviceLines, ...formatStreamingStatus(streaming), ...(webUis.length === 0 ? [] : ['', ...webUis])].join('\n');
-}
-
-function mirrorText({ role, peer, epoch, lag, reason }: MirrorSummary): string {
-  const roles = role === 'primary' ? `Primary (epoch ${epoch}). Its standby ${peer}` : `Standby of ${peer} (epoch ${epoch}). It`;
-  if (lag === null) return toSingleLine(`${roles} has an unknown lag: ${reason ?? ''}.`);
-  const behind = `is ${pluralize(lag.records, 'record')} and ${lag.seconds < 10 ? `${lag.seconds} s` : durationText(lag.seconds * 1000)} behind`;
-  return toSingleLine(`${roles} ${lag.records === 0 ? 'has no lag' : behind}.`);
+  const features = featureStatusLines(result).flatMap((line) => [wrapWithHangingIndent('', line, columns), '']);
+  return [...features, title, ...serviceLines, ...formatStreamingStatus(result), ...(webUis.length === 0 ? [] : ['', ...webUis])].join(
+    '\n',
+  );
 }
 
 /** A service's restart count and the reason for its state. Most services have neither, so they get no table column. */
@@ -124,16 +118,3 @@ const head = (name: string, { host, state, reason, ageMs }: StreamingJobStatus):
 
 /** Formats as `2026-11-22 21:09:02 UTC`. */
 const utcText = (iso: string): string => iso.replace('T', ' ').replace(/(\.\d+)?Z$/, ' UTC');
-
-const UNITS = [
-  [172_800_000, 86_400_000, 'days'],
-  [7_200_000, 3_600_000, 'h'],
-  [120_000, 60_000, 'min'],
-  [10_000, 1000, 's'],
-] as const;
-
-function durationText(ms: number | undefined): string {
-  if (ms === undefined) return '?';
-  const [, size, name] = UNITS.find(([from]) => ms >= from) ?? [0, 1, 'ms'];
-  return size === 1 && ms >= 1000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.round(ms / size)} ${name}`;
-}

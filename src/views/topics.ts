@@ -1,9 +1,9 @@
 // Output of `topics`: a table of topics, then disk usage per host. Columns without useful values are omitted.
 import type { DiskFullForecast, TopicsResult } from '../flows/topics.js';
 import type { TopicSummary } from '../flows/topics/summary.js';
-import { formatDecimalBytes } from '../model/units.js';
-import { formatTable, formatTableWithLongNames } from '../terminal/table.js';
-import { colorize } from '../terminal/terminal.js';
+import { formatDecimalBytes } from '../util/units.js';
+import { formatTable, formatTableWithLongNames } from './terminal/table.js';
+import { colorize } from './terminal/terminal.js';
 import { ageText } from './groups/times.js';
 import { formatByteTotal, formatTopicRecordCount, retentionText } from './topics/format.js';
 import { stdoutWidth } from './verdict.js';

@@ -1,13 +1,13 @@
 // Formats a verdict: the problems with their remedies, a summary sentence, and the next command.
 import { quoteShellArg } from '../errors/shell-quote.js';
-import { CHECK_NOT_SELECTED_MESSAGE, commandLine, firstSafeStep } from '../evidence/findings.js';
+import { CHECK_NOT_SELECTED_MESSAGE, commandLine, firstSafeStep } from '../model/checks/findings.js';
 import type { CheckReport, CheckStatus, HealthVerdict, RemedyCommand } from '../model/check.js';
 import { mergeFindings, type MergedFinding } from './merge-findings.js';
-import { indentContinuationLines } from '../terminal/sanitize.js';
-import type { TextStyle } from '../terminal/style.js';
-import { formatTable, displayWidth } from '../terminal/table.js';
-import { terminalWidthOf, colorize as painted } from '../terminal/terminal.js';
-import { wrapWithHangingIndent } from '../terminal/wrap.js';
+import { indentContinuationLines } from './terminal/sanitize.js';
+import type { TextStyle } from './terminal/style.js';
+import { formatTable, displayWidth } from './terminal/table.js';
+import { terminalWidthOf, colorize as painted } from './terminal/terminal.js';
+import { wrapWithHangingIndent } from './terminal/wrap.js';
 
 export const STATUS_COLOURS: Readonly<Record<CheckStatus, TextStyle>> = {
   crit: 'red',

@@ -1,7 +1,7 @@
 import type { WatchResult } from '../flows/watch.js';
-import { truncateToWidth, formatTable } from '../terminal/table.js';
+import { truncateToWidth, formatTable } from './terminal/table.js';
 import { verdictText } from './verdict.js';
-import { wrapWithHangingIndent } from '../terminal/wrap.js';
+import { wrapWithHangingIndent } from './terminal/wrap.js';
 
 interface WatchView {
   readonly intervalS: number;

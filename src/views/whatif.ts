@@ -1,5 +1,5 @@
 import type { HostLossImpact, WhatifResult } from '../flows/whatif.js';
-import { formatTable } from '../terminal/table.js';
+import { formatTable } from './terminal/table.js';
 
 export function formatHostFailureImpact({ canLose, hosts, unreachable }: WhatifResult): string {
   const rows = hosts.map((loss) => [lostText(loss), clientsText(loss), streamingText(loss)]);

@@ -1,6 +1,6 @@
 // Connection setup, deadlines and cancellation for all protocol clients.
 import type { Duplex } from 'node:stream';
-import { whenAborted } from '../errors/signals.js';
+import { whenAborted } from '../util/signals.js';
 import { AppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
 

@@ -1,15 +1,15 @@
 // Runs the real backup and restore flows against an in-memory cluster and a real directory.
-import { openBackupForRestore } from '../../src/backup/rebuild.js';
-import { parseRestoreRecords, renderRestoreRecords } from '../../src/backup/restore-record.js';
+import { openBackupForRestore } from '../../src/backup/live/rebuild.js';
+import { parseRestoreRecords, renderRestoreRecords } from '../../src/backup/live/restore-record.js';
 import { AppError } from '../../src/errors/app-error.js';
 import { errorMessageOf } from '../../src/errors/reason.js';
-import { backUpFrom, checkBackup, type BackupOptions } from '../../src/flows/backup.js';
-import type { BackupSource } from '../../src/flows/backup/source.js';
-import type { BackupResult } from '../../src/flows/backup/summary.js';
-import { Retrier } from '../../src/flows/backup/transfer.js';
-import { restoreInto, type RestoreOptions, type RestoreResult } from '../../src/flows/restore.js';
-import type { RestoreTarget } from '../../src/flows/restore/target.js';
-import type { FlowOptions, Outcome } from '../../src/flows/run/options.js';
+import { backUpFrom, checkBackup, type BackupOptions } from '../../src/backup/flows/backup.js';
+import type { BackupSource } from '../../src/backup/flows/backup/source.js';
+import type { BackupResult } from '../../src/backup/flows/backup/summary.js';
+import { Retrier } from '../../src/run/transfer.js';
+import { restoreInto, type RestoreOptions, type RestoreResult } from '../../src/backup/flows/restore.js';
+import type { RestoreTarget } from '../../src/backup/flows/restore/target.js';
+import type { FlowOptions, Outcome } from '../../src/run/options.js';
 import type { ConsumerGroupList } from '../../src/model/observed.js';
 import { partitionName } from '../../src/model/plan/replicas.js';
 import { resolvedCluster } from '../support/evidence.js';
@@ -20,6 +20,8 @@ import { memoryAdmin, notModelled } from './memory-admin.js';
 import type { MemoryCluster } from './memory-cluster.js';
 import { SimulatedProcess, type Interruptions } from './process.js';
 import type { BackupStep } from './steps.js';
+import { NO_BACKUP_PARTICIPANT } from '../../src/backup/flows/participants.js';
+import { connectRestoreOf } from '../../src/connect/flows/restore.js';
 
 export interface Exit<R> {
   /** The exit code, or the code of the error. */
@@ -59,8 +61,7 @@ function withUnreadableGroup({ groups, missing }: ConsumerGroupList): ConsumerGr
 export class Commands {
   /** How far its clock is ahead of the cluster's. */
   clockAheadMs = 0;
-  /** What the inventory says about connectors. */
-  connectors: Pick<BackupSource, 'companions'> = {};
+  participant = NO_BACKUP_PARTICIPANT;
   readonly directory: InterceptedDirectory;
   readonly isForeign: boolean;
   private readonly cluster: MemoryCluster;
@@ -149,7 +150,7 @@ export class Commands {
       name: 'fams',
       isLegacy: cluster.isLegacy,
       internalTopics: [],
-      ...this.connectors,
+      participant: this.participant,
       // A foreign cluster's metadata has no configs.
       metadata: async () => {
         const metadata = await admin.metadata();
@@ -177,11 +178,13 @@ export class Commands {
 
 function targetOf(cluster: MemoryCluster, { send, signal }: SimulatedProcess): RestoreTarget {
   const [admin, clock, metadata] = [memoryAdmin(cluster, send), instantClock(), cluster.metadata()];
+  const live = { signal, isReachable: () => true, session: notModelled, dial: notModelled };
   return {
     sink: () => undefined,
     clock,
+    participant: connectRestoreOf(KAFKA_4, live),
     resolved: cluster.isLegacy ? KAFKA_08 : KAFKA_4,
-    live: { signal, isReachable: () => true, session: notModelled, dial: notModelled },
+    live,
     admin,
     retrier: new Retrier(admin, signal, clock),
     metadata: { ...metadata, topics: metadata.topics.map((topic) => ({ ...topic, inherited: cluster.defaults })) },

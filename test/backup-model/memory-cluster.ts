@@ -1,5 +1,5 @@
 // The state of the in-memory cluster: topics, configs, consumer groups, the record of restores, and the brokers' clock.
-import { isCompacted } from '../../src/cluster/topics.js';
+import { isCompacted } from '../../src/model/queries/topics.js';
 import type { ClusterMetadata, GroupWithOffsets, OffsetToCommit } from '../../src/model/observed.js';
 import { partitionName, type PartitionId } from '../../src/model/plan/replicas.js';
 import { BatchRejectedError, BatchTooLargeError } from '../../src/model/record-log.js';

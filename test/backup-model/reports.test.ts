@@ -3,14 +3,16 @@ import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { openBackup } from '../../src/backup/directory.js';
-import type { BackupResult } from '../../src/flows/backup/summary.js';
-import { parseUntil } from '../../src/flows/restore.js';
+import { openBackup } from '../../src/backup/live/directory.js';
+import type { BackupResult } from '../../src/backup/flows/backup/summary.js';
+import { parseUntil } from '../../src/backup/flows/restore.js';
 import type { BackupFlags, Exit, RestoreFlags } from './commands.js';
 import { HOUR, MemoryCluster } from './memory-cluster.js';
 import { readableOf } from './records.js';
 import { REPARTITION_TOPIC, type ClusterStep, type History } from './steps.js';
 import { World } from './world.js';
+import { NO_BACKUP_PARTICIPANT } from '../../src/backup/flows/participants.js';
+import { stateTopicsOf } from '../../src/connect/flows/companions.js';
 
 const topic = 'orders';
 let root: string;
@@ -67,7 +69,8 @@ describe('the plan of a restore', () => {
   });
 
   it('lacks no record of a schema history, whatever --keep says', async () => {
-    world.commands.connectors = { companions: new Map([['db', [{ name: topic, key: '', use: 'state' }]]]) };
+    const keptTopics = stateTopicsOf(new Map([['db', [{ name: topic, key: '', use: 'state' }]]]));
+    world.commands.participant = { ...NO_BACKUP_PARTICIPANT, keptTopics };
     await backUp();
     happen({ do: 'wait', hours: 50 }, { do: 'produce', topic, keys: 'a' });
     await backUp({ keepMs: 24 * HOUR });

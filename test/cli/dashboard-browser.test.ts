@@ -1,7 +1,7 @@
 // The dashboard in a real browser at phone and desktop widths: layout, contrast, escaping and keyboard access.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { changes, ops, remedy } from '../../src/evidence/remedy.js';
-import type { MirrorSummary } from '../../src/flows/mirror/summary.js';
+import { changes, ops, remedy } from '../../src/model/checks/remedy.js';
+import type { MirrorSummary } from '../../src/mirror/flows/summary.js';
 import { HotListHistory } from '../../src/flows/web/hot-trend.js';
 import { EMPTY_DASHBOARD_SECTION, type DashboardOverview } from '../../src/flows/web/overview.js';
 import { openDashboard, type RunningDashboard } from '../../src/views/web/dashboard.js';
@@ -62,15 +62,15 @@ describe.skipIf(chromium === undefined)(`the dashboard in a browser${chromium ==
     failure: null,
   };
   const overviewWith = (reports: Parameters<typeof healthOverview>[0]): DashboardOverview => ({
-    mirror: EMPTY_DASHBOARD_SECTION,
+    features: EMPTY_DASHBOARD_SECTION,
     topics,
     groups: EMPTY_DASHBOARD_SECTION,
     history: EMPTY_DASHBOARD_SECTION,
     hot,
     look: { seen: healthOverview(reports, new Map([['host.service n2/kafka', Date.now() - 60_000]])), at: Date.now(), failure: null },
   });
-  const mirrorSection = (change: Partial<MirrorSummary>, at = Date.now()): DashboardOverview['mirror'] => ({
-    seen: { summary: { role: 'standby', peer: 'east', epoch: 1, lag: { records: 1200, seconds: 3 }, reason: null, ...change } },
+  const mirrorSection = (change: Partial<MirrorSummary>, at = Date.now()): DashboardOverview['features'] => ({
+    seen: { mirror: { role: 'standby', peer: 'east', epoch: 1, lag: { records: 1200, seconds: 3 }, reason: null, ...change } },
     at,
     failure: null,
   });
@@ -94,7 +94,7 @@ describe.skipIf(chromium === undefined)(`the dashboard in a browser${chromium ==
   it.each([390, 1440])('is readable at %i px in three languages, in light and dark mode', async (width) => {
     const { page: tab, problems } = browsing;
     const mirror = mirrorSection({ lag: null, reason: `${MARKUP} ${'x'.repeat(90)}` });
-    dashboard.publish({ ...overviewWith([ok, stopped, long]), mirror });
+    dashboard.publish({ ...overviewWith([ok, stopped, long]), features: mirror });
     await tab.setViewportSize({ width, height: 844 });
     for (const address of ['', '?lang=de', '?lang=zh#hosts/n2', '#topics', '#hot']) {
       await tab.goto(dashboard.url + address);
@@ -137,10 +137,10 @@ describe.skipIf(chromium === undefined)(`the dashboard in a browser${chromium ==
       [mirrorSection({}, Date.now() - 600_000), 'Standby of east. Standby lag: unknown'],
       [mirrorSection({ role: 'primary', lag: null, reason: 'no route' }), 'Primary, with the standby east. Standby lag: unknown no route'],
     ] as const) {
-      dashboard.publish({ ...overviewWith([ok]), mirror });
+      dashboard.publish({ ...overviewWith([ok]), features: mirror });
       await tab.locator('#mirror', { hasText }).waitFor();
     }
-    dashboard.publish({ ...overviewWith([ok]), mirror: { seen: { summary: null }, at: Date.now(), failure: null } });
+    dashboard.publish({ ...overviewWith([ok]), features: { seen: { mirror: null }, at: Date.now(), failure: null } });
     await tab.locator('#mirror').waitFor({ state: 'hidden' });
     expect(await tab.locator('#state').innerText()).not.toContain('east');
   });

@@ -1,6 +1,5 @@
 // Runs the built CLI with stdout and stderr on a pseudo-terminal created by python3.
-import type { CliSandbox, CliResult } from './cli-process.js';
-import { CLI_PATH } from './cli-process.js';
+import { CLI_PATH, type CliSandbox, type CliResult } from './cli-process.js';
 
 const PTY = 'import os, pty, sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:], lambda fd: os.read(fd, 65536))))';
 

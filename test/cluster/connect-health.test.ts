@@ -6,9 +6,8 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import type { ConnectorSummary } from '../../src/connect/index.js';
 import { connectRestApi } from '../../src/connect/live/admin.js';
-import type { ConnectSection } from '../../src/inventory/schema/connect.js';
+import type { ConnectSection } from '../../src/connect/inventory/schema.js';
 import type { HttpRequest, HttpResponse } from '../../src/wire/http-json.js';
 import { describeCluster } from '../support/cluster-fixture.js';
 import { CONNECT_CONTRACT, CONTRACT_CONNECTOR, type ConnectContractContext } from '../support/connect-contract.js';
@@ -19,6 +18,7 @@ import { clientCertificate } from '../support/kafka-4-client.js';
 import { Postgres, postgresAvailable } from '../support/postgres.js';
 import { KAFKA_4 } from '../support/streaming-generations.js';
 import { waitUntil } from '../support/wait-until.js';
+import type { ConnectorSummary } from '../../src/connect/checks/health/summary.js';
 
 type Declared = NonNullable<ConnectSection['connectors']>[number];
 

@@ -1,7 +1,7 @@
 // Partition reassignment under load: rebalances onto a fifth broker, drains a host with and without three kills, then removes it. Prints
 // the bytes moved and the longest write.
 import { beforeAll, expect, it } from 'vitest';
-import type { ReassignResult } from '../../src/flows/reconcile/reassignment.js';
+import type { ReassignResult } from '../../src/flows/reassign/reassignment.js';
 import { describeCluster } from '../support/cluster-fixture.js';
 import { describeRun, type CliRun } from '../support/fams.js';
 import { inSyncReplicas } from '../support/in-sync-replicas.js';

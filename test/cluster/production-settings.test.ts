@@ -3,7 +3,7 @@ import { X509Certificate } from 'node:crypto';
 import { readFile, rename, writeFile, appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import type { DeployResult } from '../../src/flows/reconcile/provision-result.js';
+import type { DeployResult } from '../../src/flows/provision/result.js';
 import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
 import { CompanyCa } from '../support/company-ca.js';
 import { describeRun, type CliRun } from '../support/fams.js';

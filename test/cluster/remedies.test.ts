@@ -1,7 +1,7 @@
 // Proves each remedy that a check prints: injects the fault, waits for verify to report it, runs the remedy verbatim, and waits for the
 // finding to clear.
 import { it } from 'vitest';
-import { NO_REMEDY } from '../../src/evidence/remedy.js';
+import { NO_REMEDY } from '../../src/model/checks/remedy.js';
 import { describeCluster } from '../support/cluster-fixture.js';
 import { matchesFinding, waitForVerdict } from '../support/fault-table.js';
 import { REMEDIES } from '../support/remedies.js';

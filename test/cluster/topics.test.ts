@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { topicAlterExecutor } from '../../src/apply/executors/topic-alter.js';
 import { topicCreateExecutor } from '../../src/apply/executors/topic-create.js';
 import type { ClusterActionContext } from '../../src/apply/executors/executor.js';
-import { systemClock } from '../../src/apply/system-clock.js';
+import { systemClock } from '../../src/util/system-clock.js';
 import { assignReplicas, partitionRange, type ReplicasByPartition } from '../../src/kafka/zk/admin/replica-assignment.js';
 import { ensembleEndpoints } from '../../src/kafka/zk/admin/ensemble.js';
 import { createAdmin } from '../../src/kafka/live/generations.js';

@@ -1,11 +1,11 @@
 // One simulated cluster: logs, configs, ACLs, groups, and MirrorMaker 2 on its workers. Every call lets the world move on.
-import { CHECKPOINTS_TOPIC, MIRROR_TOPICS } from '../../src/connect/mirror/names.js';
-import type { MirrorSide, RecordDigest, SideState } from '../../src/connect/mirror/side.js';
+import { CHECKPOINTS_TOPIC, MIRROR_TOPICS } from '../../src/mirror/model/names.js';
+import type { PairMember, RecordDigest, MemberState } from '../../src/mirror/model/member.js';
 import { AppError } from '../../src/errors/app-error.js';
 import type { Acl } from '../../src/model/acls.js';
 import type { Topic } from '../../src/model/cluster.js';
 import type { ConsumerGroupType } from '../../src/model/groups.js';
-import type { MirrorRecord, SavedComparison } from '../../src/model/mirror.js';
+import type { MirrorRecord, SavedComparison } from '../../src/mirror/model/state.js';
 import type { GroupWithOffsets } from '../../src/model/observed.js';
 import { partitionName, type PartitionId } from '../../src/model/plan/replicas.js';
 import type { TopicAlteration } from '../../src/model/topic-change.js';
@@ -43,7 +43,7 @@ export class SimulatedCluster {
   readonly name: string;
   readonly now: () => number;
   /** The inventory. */
-  mirror: MirrorSide['cluster']['mirror'];
+  mirror: PairMember['cluster']['mirror'];
   declared: readonly Topic[] = [];
   sinkGroups: readonly string[] = [];
   defaults: Config = {
@@ -157,7 +157,7 @@ export class SimulatedCluster {
     });
   }
 
-  side(tick: () => void): MirrorSide {
+  member(tick: () => void): PairMember {
     const call = <T>(effect: () => T): Promise<T> => this.request(tick, effect);
     const each = (partitions: readonly PartitionId[], value: (log: Log) => number) =>
       partitions.length === 0
@@ -209,7 +209,7 @@ export class SimulatedCluster {
     };
   }
 
-  private fetch(one: PartitionId, from: number): Awaited<ReturnType<MirrorSide['fetch']>> {
+  private fetch(one: PartitionId, from: number): Awaited<ReturnType<PairMember['fetch']>> {
     const log = this.log(one);
     if (from < log.start || from > log.end)
       throw new AppError('WIRE_FAILED', `offset ${from} of ${partitionName(one)} is out of range`, { todo: [] });
@@ -254,7 +254,7 @@ export class SimulatedCluster {
       }));
   }
 
-  private state(isSelected: (topic: string) => boolean): SideState {
+  private state(isSelected: (topic: string) => boolean): MemberState {
     const topics = [...this.topics].filter(([name]) => isSelected(name));
     const listener = { bootstrapServers: this.name, ca: '' };
     return {

@@ -102,11 +102,11 @@ describe('--source-lost', () => {
 });
 
 const fault = fc.option(fc.record({ kind: fc.constantFrom('kill', 'kill', 'own-down', 'peer-down'), after: fc.nat(400) }), { freq: 4 });
-const side = fc.constantFrom('east', 'west');
+const member = fc.constantFrom('east', 'west');
 
 const stepOf = (modes: readonly ('planned' | 'abort' | 'source-lost' | 'provision')[]) =>
   fc.oneof(
-    { weight: 5, arbitrary: fc.record({ command: fc.constantFrom(...modes), side, fault, heals: fc.boolean() }) },
+    { weight: 5, arbitrary: fc.record({ command: fc.constantFrom(...modes), member, fault, heals: fc.boolean() }) },
     { weight: 2, arbitrary: fc.record({ group: fc.constantFrom(...GROUPS), count: fc.nat(6) }) },
     { weight: 1, arbitrary: fc.record({ grow: fc.constantFrom('orders', 'orders-eu') }) },
   );
@@ -133,10 +133,10 @@ describe('random histories', () => {
           else if ('grow' in step) grow(leader(), step.grow);
           else {
             if (step.heals) heal(world);
-            if (step.command === 'source-lost') world.peerOf(world[step.side]).isUp = false;
+            if (step.command === 'source-lost') world.peerOf(world[step.member]).isUp = false;
             await (step.command === 'provision'
-              ? world.provision(world[step.side], step.fault)
-              : world.failover(world[step.side], step.command, step.fault));
+              ? world.provision(world[step.member], step.fault)
+              : world.failover(world[step.member], step.command, step.fault));
           }
         }
         heal(world);

@@ -1,12 +1,12 @@
 // MirrorMaker 2 on the simulated workers, with or without the task of jobs/connect. test/support/mirror-contract.ts keeps it true.
-import { MIRROR_READER, MIRROR_WRITER } from '../../src/cluster/mirror.js';
-import { CHECKPOINTS_CONNECTOR, RECORDS_CONNECTOR, SOURCE_ALIAS } from '../../src/connect/mirror/names.js';
-import type { MirrorSide, SideState } from '../../src/connect/mirror/side.js';
+import { MIRROR_READER, MIRROR_WRITER } from '../../src/mirror/model/claims.js';
+import { CHECKPOINTS_CONNECTOR, RECORDS_CONNECTOR, SOURCE_ALIAS } from '../../src/mirror/model/names.js';
+import type { PairMember, MemberState } from '../../src/mirror/model/member.js';
 import { AppError } from '../../src/errors/app-error.js';
-import type { ConnectorConfig } from '../../src/model/connect.js';
 import { partitionName, type PartitionId } from '../../src/model/plan/replicas.js';
 import { partitionOf, type SimulatedCluster } from './cluster.js';
 import { digestOf, marker, type Entry, type Log, type Readable } from './log.js';
+import type { ConnectorConfig } from '../../src/connect/model/settings.js';
 
 type StoredOffset = Readonly<Record<string, number>> & { readonly offset: number };
 
@@ -129,14 +129,14 @@ export class MirrorMaker {
       }
   }
 
-  deployed(): NonNullable<SideState['connectors']> {
+  deployed(): NonNullable<MemberState['connectors']> {
     return [...this.connectors].map(([name, { config, state }]) => {
       const reported = { state, worker: null, trace: null };
       return { name, config, type: 'source', ...reported, tasks: state === 'RUNNING' && this.hasTasks ? [{ id: 0, ...reported }] : [] };
     });
   }
 
-  admin(send: <T>(effect: () => T) => Promise<T>): MirrorSide['connect'] {
+  admin(send: <T>(effect: () => T) => Promise<T>): PairMember['connect'] {
     const failure = (problem: string): AppError => new AppError('WIRE_FAILED', `${problem} on ${this.cluster.name}`, { todo: [] });
     const call = <T>(effect: () => T): Promise<T> =>
       send(() => {

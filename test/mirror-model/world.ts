@@ -1,9 +1,9 @@
 // Two simulated clusters with producers and consumers, the real provision, verify and failover, and the invariants.
 import assert from 'node:assert/strict';
-import type { FailoverMode, FailoverReport } from '../../src/connect/mirror/decision.js';
-import type { Pause, Wait } from '../../src/connect/mirror/side.js';
+import type { FailoverMode, FailoverReport } from '../../src/mirror/flows/failover/decision.js';
+import type { Pause, Wait } from '../../src/mirror/model/member.js';
 import { AppError } from '../../src/errors/app-error.js';
-import type { ReconcileDecision } from '../../src/flows/reconcile/reconcile.js';
+import type { ReconcileDecision } from '../../src/run/reconcile/reconcile.js';
 import { partitionName, type PartitionId } from '../../src/model/plan/replicas.js';
 import type { RiskName } from '../../src/model/plan/risk.js';
 import { APPLICATION, SimulatedCluster } from './cluster.js';
@@ -25,7 +25,7 @@ export class World {
   time = 1_000_000;
   readonly east = new SimulatedCluster('east', () => this.time);
   readonly west = new SimulatedCluster('west', () => this.time);
-  /** Whether a user has run --source-lost, which gives up exactly-once and the single writable side. */
+  /** Whether a user has run --source-lost, which gives up exactly-once and the single writable cluster. */
   hasDeclaredLoss = false;
   isProducing = true;
   /** The only cluster that producers try; null for both. */
@@ -155,10 +155,13 @@ export class World {
       this.ticks = run.ticks += 1;
       this.advance();
     };
-    const sides: flows.Command['sides'] = () => [cluster.side(tick), peer.isUp && peer.hasSsh ? peer.side(tick) : 'it is down'];
+    const pairMembers: flows.Command['pairMembers'] = () => [
+      cluster.member(tick),
+      peer.isUp && peer.hasSsh ? peer.member(tick) : 'it is down',
+    ];
     // A wait that retries a killed command's requests ends at once.
     const pause: Pause = (seconds) => this.pause(seconds).then(() => void (this.time += run.isOver ? 600_000 : 0));
-    const result = await work({ cluster, sides, allow, pause, wait: this.wait }).catch((error: unknown) => {
+    const result = await work({ cluster, pairMembers, allow, pause, wait: this.wait }).catch((error: unknown) => {
       if (error instanceof AppError && error.code !== 'BUG') return error;
       throw error;
     });

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, createServer, Socket, type AddressInfo } from 'node:net';
 import { describe, expect, it, vi } from 'vitest';
-import { connectHosts } from '../../src/hosts/connect-hosts.js';
+import { connectHosts } from '../../src/hosts/open-sessions.js';
 import type { Host } from '../../src/model/cluster.js';
 import { localHost, nonInteractive, sshHost } from '../support/operator.js';
 import { onCleanup, as, failure, login, start } from '../support/ssh-fixtures.js';

@@ -3,7 +3,7 @@ import { setMaxListeners } from 'node:events';
 import { join } from 'node:path';
 import { writeFileSync } from 'node:fs';
 import { afterEach, expect, it } from 'vitest';
-import { SshConnectionPool } from '../../src/flows/run/connection-pool.js';
+import { SshConnectionPool } from '../../src/run/connection-pool.js';
 import { loadInventory } from '../../src/inventory/load.js';
 import { requireScriptSuccess } from '../../src/hosts/session/script-outcome.js';
 import { operator, answering, nonInteractive } from '../support/operator.js';

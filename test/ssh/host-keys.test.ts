@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { connectHosts } from '../../src/hosts/connect-hosts.js';
+import { connectHosts } from '../../src/hosts/open-sessions.js';
 import { sshKeyFingerprint } from '../../src/hosts/ssh/host-keys/known-hosts.js';
 import { answering, sshHost, answeringInOrder } from '../support/operator.js';
 import { as, failure, login, start } from '../support/ssh-fixtures.js';

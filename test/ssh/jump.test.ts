@@ -1,6 +1,6 @@
 // Connecting through jump hosts.
 import { describe, expect, it } from 'vitest';
-import { connectHosts } from '../../src/hosts/connect-hosts.js';
+import { connectHosts } from '../../src/hosts/open-sessions.js';
 import { nonInteractive, sshHost } from '../support/operator.js';
 import { as, failure, login, start } from '../support/ssh-fixtures.js';
 

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { chmodSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { connectHosts } from '../../src/hosts/connect-hosts.js';
+import { connectHosts } from '../../src/hosts/open-sessions.js';
 import type { Prompter } from '../../src/model/prompter.js';
 import { answering, sessionTo, sshHost, answeringInOrder } from '../support/operator.js';
 import type { ServerOptions, TestServer } from '../support/ssh-server.js';

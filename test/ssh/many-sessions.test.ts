@@ -1,6 +1,6 @@
 // Twelve concurrent sessions, direct and through one jump host, work without Node warnings.
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { connectHosts } from '../../src/hosts/connect-hosts.js';
+import { connectHosts } from '../../src/hosts/open-sessions.js';
 import type { Host } from '../../src/model/cluster.js';
 import type { HostSession } from '../../src/model/session.js';
 import { nonInteractive, sshHost, type Operator } from '../support/operator.js';

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import type { HostSession } from '../../src/model/session.js';
-import type { SshConnectOptions } from '../../src/hosts/connect-hosts.js';
+import type { SshConnectOptions } from '../../src/hosts/open-sessions.js';
 import { requireScriptSuccess } from '../../src/hosts/session/script-outcome.js';
 import { operator, sessionTo, sshHost, type Operator } from '../support/operator.js';
 import { startSshServer, type ServerOptions, type TestServer } from '../support/ssh-server.js';

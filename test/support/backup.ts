@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { readdir } from 'node:fs/promises';
 import { expect } from 'vitest';
-import type { BackupResult } from '../../src/flows/backup/summary.js';
-import type { RestoreResult } from '../../src/flows/restore.js';
+import type { BackupResult } from '../../src/backup/flows/backup/summary.js';
+import type { RestoreResult } from '../../src/backup/flows/restore.js';
 import type { CliRun, Fams } from './fams.js';
 import { waitUntil } from './wait-until.js';
 

@@ -1,8 +1,8 @@
 // Builds test clusters without an inventory file: the inventory defaults plus a test's overrides.
 import { buildStreamingSettings } from '../../src/inventory/build/streaming.js';
-import { instancesOf } from '../../src/cluster/instances.js';
+import { instancesOf } from '../../src/model/queries/instances.js';
 import { kafkaReleaseOf } from '../../src/kafka/generations.js';
-import { componentSpecsFor } from '../../src/components/specs.js';
+import { componentSpecsFor } from '../../src/registry/specs.js';
 import { specs } from './specs.js';
 import type { ClientAccessMode, Cluster, ComponentName, ComponentSettings, Host } from '../../src/model/cluster.js';
 import type { SoftwareArchiveIdentity, ComponentSpec, Instance, Layout, ResolvedInstances } from '../../src/model/component.js';

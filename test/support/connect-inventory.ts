@@ -1,12 +1,13 @@
 // Inventories with connectors, and what a plan makes of them, without a cluster.
-import { renderConnectorConfig } from '../../src/connect/connector-config.js';
-import { reviewConnectors } from '../../src/connect/index.js';
-import type { RuleInputs } from '../../src/connect/rules/rule.js';
-import type { ConnectSection } from '../../src/inventory/schema/connect.js';
+import { renderConnectorConfig } from '../../src/connect/model/connector-config.js';
+import type { RuleInputs } from '../../src/connect/plan/rules/rule.js';
+import type { ConnectSection } from '../../src/connect/inventory/schema.js';
 import type { Cluster } from '../../src/model/cluster.js';
-import type { ConnectorConfig, DeployedConnector } from '../../src/model/connect.js';
+import type { DeployedConnector } from '../../src/connect/model/admin.js';
 import { parse } from '../unit/inventory/read.js';
 import { inventoryText, type TestInventory } from './inventory.js';
+import { reviewConnectors } from '../../src/connect/plan/rules/review.js';
+import type { ConnectorConfig } from '../../src/connect/model/settings.js';
 
 export type ConnectorEntry = NonNullable<ConnectSection['connectors']>[number];
 

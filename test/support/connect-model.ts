@@ -1,19 +1,21 @@
 // Two Connect workers in memory, on which the real planner and the real executors of connectors run.
 import { basename } from 'node:path';
-import { connectorExecutors } from '../../src/apply/executors/connector.js';
+import { connectorExecutors } from '../../src/connect/flows/executors.js';
 import type { ClusterExecutorContext, ExecutorResult } from '../../src/apply/executors/executor.js';
-import { CONNECT, CONNECT_EXTENSION, planConnectors } from '../../src/connect/index.js';
 import { createAdmin } from '../../src/kafka/live/generations.js';
-import type { ConnectAdmin, Connector, ConnectorConfig, ConnectorTargetState } from '../../src/model/connect.js';
+import type { ConnectAdmin } from '../../src/connect/model/admin.js';
 import type { LiveCluster } from '../../src/model/live.js';
 import type { Action } from '../../src/model/plan/action.js';
 import type { ResolvedCluster } from '../../src/model/resolved.js';
 import type { HostSession } from '../../src/model/session.js';
 import { resolveCluster } from '../../src/plan/resolve/resolve.js';
-import { sha256 } from '../../src/service/files/sha256.js';
+import { sha256 } from '../../src/service-files/formats/sha256.js';
 import { KAFKA_BUNDLE, resolvedFor } from './cluster.js';
 import { freshHost } from './facts.js';
 import { instantClock } from './instant-clock.js';
+import { CONNECT, CONNECT_EXTENSION } from '../../src/connect/model/names.js';
+import { planConnectors } from '../../src/connect/plan/connectors.js';
+import type { Connector, ConnectorConfig, ConnectorTargetState } from '../../src/connect/model/settings.js';
 
 export const WORKERS = ['a.test', 'b.test'] as const;
 

@@ -1,5 +1,5 @@
 // Parts of the evidence of a healthy cluster: peer connections, the probe and a consumer group.
-import { instancesOf } from '../../src/cluster/instances.js';
+import { instancesOf } from '../../src/model/queries/instances.js';
 import type {
   ConsumerGroup,
   GroupMember,

@@ -1,7 +1,7 @@
 // A healthy cluster as in-memory values: its inventory, resolved form and evidence. Tests break parts of it.
 import { buildStreamingSettings } from '../../src/inventory/build/streaming.js';
 import { createHash } from 'node:crypto';
-import { instancesOf } from '../../src/cluster/instances.js';
+import { instancesOf } from '../../src/model/queries/instances.js';
 import { specs } from './specs.js';
 import type { Check, CheckReport } from '../../src/model/check.js';
 import type { ReadResult } from '../../src/model/read-result.js';

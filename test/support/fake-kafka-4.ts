@@ -1,5 +1,5 @@
 // A Kafka 4 broker with scripted responses, for errors that a real broker cannot be made to return on demand.
-import { metadataOf } from '../../src/cluster/topics.js';
+import { metadataOf } from '../../src/model/queries/topics.js';
 import { kraftAdminFactory } from '../../src/kafka/kraft/admin/admin.js';
 import { externalCluster } from '../../src/kafka/kraft/admin/external.js';
 import type { KafkaAdmin, ReadOnlyCluster } from '../../src/model/kafka-admin.js';

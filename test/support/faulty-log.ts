@@ -1,5 +1,5 @@
 // An in-memory topic with the producer state of a broker, which injects one scripted fault per produce request.
-import { metadataOf } from '../../src/cluster/topics.js';
+import { metadataOf } from '../../src/model/queries/topics.js';
 import type { KafkaAdmin } from '../../src/model/kafka-admin.js';
 import { partitionName, type PartitionId } from '../../src/model/plan/replicas.js';
 import {

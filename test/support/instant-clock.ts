@@ -1,5 +1,5 @@
 // A fake clock: sleep returns immediately and advances the time.
-import type { Clock } from '../../src/model/clock.js';
+import type { Clock } from '../../src/util/clock.js';
 
 export function instantClock(): Clock {
   let time = 0;

@@ -1,6 +1,6 @@
 // Inventories of test clusters, typed by the product's schema.
 import { stringify } from 'yaml';
-import type { ConnectSection } from '../../src/inventory/schema/connect.js';
+import type { ConnectSection } from '../../src/connect/inventory/schema.js';
 import type { HostEntryObject, Inventory, InventorySection } from '../../src/inventory/schema/schema.js';
 import type { KafkaSection, SparkSection } from '../../src/inventory/schema/section.js';
 import { addressOf } from './bed.js';

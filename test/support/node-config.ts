@@ -1,6 +1,6 @@
 // Effective configs for tests, from the entries of a properties file.
-import { withTopicDefaults } from '../../src/cluster/topic-settings.js';
-import { formatPropertyLines } from '../../src/service/files/properties.js';
+import { withTopicDefaults } from '../../src/model/queries/topic-settings.js';
+import { formatPropertyLines } from '../../src/service-files/formats/properties.js';
 import { parseZkBrokerConfig } from '../../src/kafka/zk/config/node-config.js';
 import type { NodeConfig } from '../../src/model/kafka-config.js';
 import type { ClusterMetadata } from '../../src/model/observed.js';

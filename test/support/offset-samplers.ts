@@ -1,6 +1,6 @@
 // Reads offset samples from test bed hosts with the product's script, sampling every second instead of every minute.
-import { parseOffsetSamples } from '../../src/cluster/offset-samples/ring-parser.js';
-import { mergeOffsetSamples } from '../../src/cluster/offset-samples/merge.js';
+import { parseOffsetSamples } from '../../src/model/queries/offset-samples/ring-parser.js';
+import { mergeOffsetSamples } from '../../src/model/queries/offset-samples/merge.js';
 import { loadRemoteScript } from '../../src/hosts/session/scripts.js';
 import type { OffsetSamples } from '../../src/model/offset-samples.js';
 import type { Bed } from './bed.js';

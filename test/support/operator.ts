@@ -4,7 +4,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { connectHosts, type SshConnectResult, type SshConnectOptions } from '../../src/hosts/connect-hosts.js';
+import { connectHosts, type SshConnectResult, type SshConnectOptions } from '../../src/hosts/open-sessions.js';
 import type { Host, SshAccess } from '../../src/model/cluster.js';
 import type { Prompter } from '../../src/model/prompter.js';
 import type { HostSession } from '../../src/model/session.js';

@@ -1,6 +1,6 @@
 // Runs preflight checks on in-memory evidence.
-import { buildCheckEvidence, perHostEvidenceEntry } from '../../src/evidence/evidence.js';
-import { facts as factsSource } from '../../src/evidence/sources.js';
+import { buildCheckEvidence, perHostEvidenceEntry } from '../../src/model/checks/evidence.js';
+import { facts as factsSource } from '../../src/model/checks/sources.js';
 import type { Check, Finding } from '../../src/model/check.js';
 import type { HostFacts } from '../../src/model/facts.js';
 import type { ResolvedCluster } from '../../src/model/resolved.js';

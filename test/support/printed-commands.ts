@@ -3,7 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Remedy } from '../../src/model/remedy.js';
-import { commandLine } from '../../src/evidence/remedy.js';
+import { commandLine } from '../../src/model/checks/remedy.js';
 import type { FaultContext } from './fault-table.js';
 
 const PROGRAM = fileURLToPath(new URL('../../bin/run.js', import.meta.url));

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
-import * as build from '../../src/evidence/remedy.js';
+import * as build from '../../src/model/checks/remedy.js';
 import type { Remedy } from '../../src/model/check.js';
 
 const SRC = fileURLToPath(new URL('../../src', import.meta.url));

@@ -1,22 +1,21 @@
 // The JSON result of each command, by its arguments. The types are the product's own, so the compiler finds tests that have gone stale.
-import type { BackupResult } from '../../src/flows/backup/summary.js';
+import type { BackupResult } from '../../src/backup/flows/backup/summary.js';
 import type { CheckCommandResult } from '../../src/flows/check.js';
 import type { ClientConfigOutput } from '../../src/flows/client-config.js';
 import type { DestroyResult } from '../../src/flows/destroy.js';
 import type { DiagResult } from '../../src/flows/diag.js';
 import type { ExecResult } from '../../src/flows/exec.js';
-import type { FailoverResult } from '../../src/flows/failover.js';
+import type { FailoverResult } from '../../src/mirror/flows/failover.js';
 import type { FeedResult } from '../../src/flows/feed.js';
 import type { FirewallResult } from '../../src/flows/firewall.js';
-import type { ConnectorSummary } from '../../src/connect/index.js';
-import type { ConnectorDetails, ConnectorsResult } from '../../src/flows/connectors.js';
+import type { ConnectorDetails, ConnectorsResult } from '../../src/connect/flows/connectors.js';
 import type { GroupsResult } from '../../src/flows/groups.js';
 import type { GroupDetails } from '../../src/flows/groups/show.js';
 import type { HistoryResult } from '../../src/flows/history.js';
 import type { LogsResult } from '../../src/flows/logs.js';
-import type { DeployResult } from '../../src/flows/reconcile/provision-result.js';
-import type { ReassignResult } from '../../src/flows/reconcile/reassignment.js';
-import type { RestoreResult } from '../../src/flows/restore.js';
+import type { DeployResult } from '../../src/flows/provision/result.js';
+import type { ReassignResult } from '../../src/flows/reassign/reassignment.js';
+import type { RestoreResult } from '../../src/backup/flows/restore.js';
 import type { ServiceControlResult } from '../../src/flows/services.js';
 import type { StatusResult } from '../../src/flows/status.js';
 import type { SubmitResult } from '../../src/flows/submit.js';
@@ -25,6 +24,7 @@ import type { TopicDeleteResult } from '../../src/flows/topics/delete.js';
 import type { TopicDetails } from '../../src/flows/topics/show.js';
 import type { VerifyResult } from '../../src/flows/verify.js';
 import type { WhatifResult } from '../../src/flows/whatif.js';
+import type { ConnectorSummary } from '../../src/connect/checks/health/summary.js';
 
 interface Results {
   backup: BackupResult;

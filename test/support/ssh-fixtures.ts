@@ -1,7 +1,7 @@
 // SSH servers, operators and assertions for connection tests. Everything is stopped after each test.
 import { expect, onTestFinished } from 'vitest';
 import type { AppError } from '../../src/errors/app-error.js';
-import type { SshConnectOptions } from '../../src/hosts/connect-hosts.js';
+import type { SshConnectOptions } from '../../src/hosts/open-sessions.js';
 import type { Host } from '../../src/model/cluster.js';
 import { connectOne, operator, sessionTo, type Operator } from './operator.js';
 import { startSshServer, type ServerOptions, type TestServer } from './ssh-server.js';

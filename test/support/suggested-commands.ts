@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { Command, Flags, Parser, type Interfaces } from '@oclif/core';
 import ts from 'typescript';
-import { componentSpecOf } from '../../src/components/specs.js';
+import { componentSpecOf } from '../../src/registry/specs.js';
 import { explainChecks } from '../../src/flows/check.js';
 import { allChecks, checksMatching } from '../../src/verify/select-checks.js';
 import { VALUE } from './remedy-texts.js';

@@ -1,5 +1,5 @@
 // Checks each action against what the operator has observed and done so far, independently of the product's own guards.
-import { componentSpecsFor } from '../../src/components/specs.js';
+import { componentSpecsFor } from '../../src/registry/specs.js';
 import type { Action, ActionOfKind } from '../../src/model/plan/action.js';
 import type { Cluster, ComponentName, HostName } from '../../src/model/cluster.js';
 import type { ComponentSpec } from '../../src/model/component.js';

@@ -1,5 +1,5 @@
 // Inventories of the simulated clusters.
-import { componentSpecs } from '../../src/components/specs.js';
+import { componentSpecs } from '../../src/registry/specs.js';
 import { parseInventory } from '../../src/inventory/parse.js';
 import type { Cluster } from '../../src/model/cluster.js';
 

@@ -3,8 +3,8 @@ import { decideDestroy } from '../../src/flows/destroy.js';
 import { decideLaunch } from '../../src/flows/launch.js';
 import { decideProvision } from '../../src/flows/provision.js';
 import { decideHostReplacement } from '../../src/flows/replace/decision.js';
-import { decideReassignments } from '../../src/flows/reconcile/reassignment.js';
-import { reconcile, type ApplyResult, type Reconciler } from '../../src/flows/reconcile/reconcile.js';
+import { decideReassignments } from '../../src/flows/reassign/reassignment.js';
+import { reconcile, type ApplyResult, type Reconciler } from '../../src/run/reconcile/reconcile.js';
 import { decideServiceActions } from '../../src/flows/services.js';
 import { decideTopicDelete } from '../../src/flows/topics/delete.js';
 import type { Cluster } from '../../src/model/cluster.js';
@@ -68,7 +68,7 @@ function plannerFor({ verb, limit, components, withData, replaced, topic }: Requ
     case 'drain':
       return decideReassignments({ isTarget: ({ instance }) => !replaced.includes(instance.host.name), balance: false, notes: [] }, PACE);
     case 'replace':
-      return decideHostReplacement(replaced[0] ?? '');
+      return decideHostReplacement(replaced[0] ?? '', []);
     case 'destroy':
       return decideDestroy({ limit, withData });
     case 'topics delete':

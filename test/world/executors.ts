@@ -6,7 +6,7 @@ import type {
   ExecutorResult,
   ActionExecutor,
   ExecutorContext,
-  ExecutorsByKind,
+  CoreExecutors,
 } from '../../src/apply/executors/executor.js';
 import { AppError } from '../../src/errors/app-error.js';
 import type { Action, ActionKind, ActionOfKind } from '../../src/model/plan/action.js';
@@ -33,7 +33,7 @@ function requireReachable(operator: Operator, machine: Machine): () => void {
 type Cluster = ExecutorContext & { readonly cluster: ClusterActionContext };
 type Work<K extends ActionKind> = (action: ActionOfKind<K>, machine: Machine, operator: Operator) => Promise<'changed' | 'ok'>;
 
-export function simulatedExecutors(operator: Operator): ExecutorsByKind {
+export function simulatedExecutors(operator: Operator): CoreExecutors {
   const { world } = operator;
   const on = <K extends ActionKind>(work: Work<K>): ActionExecutor<K> => ({
     run: async (actions) => {
@@ -106,12 +106,6 @@ export function simulatedExecutors(operator: Operator): ExecutorsByKind {
     }),
     bundle: on(unpack),
     finalize: allExecutors.finalize,
-    'connector-secret': allExecutors['connector-secret'],
-    connector: allExecutors.connector,
-    'connector-files-remove': allExecutors['connector-files-remove'],
-    'connector-remove': allExecutors['connector-remove'],
-    'connector-halt': allExecutors['connector-halt'],
-    mirror: allExecutors.mirror,
     exec: allExecutors.exec,
     'listener-certificate': allExecutors['listener-certificate'],
     'user-quota': allExecutors['user-quota'],

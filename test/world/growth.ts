@@ -1,5 +1,5 @@
 // A cluster of one host grows, with one edit of the inventory and one provision per step.
-import { componentSpecs } from '../../src/components/specs.js';
+import { componentSpecs } from '../../src/registry/specs.js';
 import { parseInventory } from '../../src/inventory/parse.js';
 import type { Cluster } from '../../src/model/cluster.js';
 import type { TopicState } from '../../src/model/observed.js';

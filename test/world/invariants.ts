@@ -1,5 +1,5 @@
 // Safety invariants for every step, stated independently of the product code.
-import { activeTopics } from '../../src/cluster/topics.js';
+import { activeTopics } from '../../src/model/queries/topics.js';
 import type { ComponentName, HostName } from '../../src/model/cluster.js';
 import type { ResolvedCluster } from '../../src/model/resolved.js';
 import type { Observations } from './observations.js';

@@ -1,6 +1,6 @@
 // A simulated host. Files, software, service state and the lock survive a power loss; processes do not.
 import { createHash } from 'node:crypto';
-import { fingerprintFiles } from '../../src/service/fingerprint.js';
+import { fingerprintFiles } from '../../src/service-files/fingerprint.js';
 import type { ComponentName, HostName } from '../../src/model/cluster.js';
 import type { ServiceDefinition } from '../../src/model/component.js';
 import type { DataDirIdentity } from '../../src/model/facts.js';

@@ -1,6 +1,6 @@
 // A simulated fams-ops process. At any step it can be killed, interrupted or hit by another fault.
 import { createDeadLockHolderCheck, type LockHolder } from '../../src/apply/lock/holder.js';
-import type { Clock } from '../../src/model/clock.js';
+import type { Clock } from '../../src/util/clock.js';
 import type { Cluster, HostName } from '../../src/model/cluster.js';
 import type { ResolvedCluster } from '../../src/model/resolved.js';
 import { ActionMonitor, type Request } from './action-monitor.js';

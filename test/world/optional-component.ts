@@ -1,7 +1,7 @@
 // The life of the heartbeat component in the simulation, printed as JSON. optional-component.test.ts builds and runs this program.
-import { EMPTY_SECURITY_STATE } from '../../src/cluster/acls.js';
-import { componentSpecs } from '../../src/components/specs.js';
-import { resolveClusterFromInventory } from '../../src/flows/run/assumed.js';
+import { EMPTY_SECURITY_STATE } from '../../src/model/queries/acls.js';
+import { componentSpecs } from '../../src/registry/specs.js';
+import { resolveClusterFromInventory } from '../../src/run/assumed.js';
 import { parseInventory } from '../../src/inventory/parse.js';
 import type { Cluster } from '../../src/model/cluster.js';
 import { planUsers } from '../../src/plan/users.js';

@@ -1,6 +1,6 @@
 // A topic is deleted while one of its brokers is offline. Kafka finishes later, so the history must already record the deletion.
 import { expect, it } from 'vitest';
-import { reconcile } from '../../src/flows/reconcile/reconcile.js';
+import { reconcile } from '../../src/run/reconcile/reconcile.js';
 import { decideTopicDelete } from '../../src/flows/topics/delete.js';
 import type { ClusterChange } from '../../src/model/history.js';
 import type { ClusterMetadata } from '../../src/model/observed.js';

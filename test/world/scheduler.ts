@@ -1,5 +1,5 @@
 // Virtual time. Timers fire in time order, and in random order when they are due together, so hours pass in milliseconds.
-import type { Clock } from '../../src/model/clock.js';
+import type { Clock } from '../../src/util/clock.js';
 import type { Random } from './random.js';
 
 interface Entry {

@@ -1,6 +1,6 @@
 // Builds a `Run` for the real reconciler, with simulated connections, dependencies and observation.
 import type { ApplyDependencies } from '../../src/apply/context.js';
-import { runtimeOf } from '../../src/components/live.js';
+import { runtimeOf } from '../../src/registry/live.js';
 import { createCalculatorRuntime } from '../../src/streaming/calculator/live.js';
 import { createControllerRuntime } from '../../src/kafka/kraft/quorum/live.js';
 import { createBrokerRuntime } from '../../src/kafka/live/broker.js';
@@ -9,11 +9,11 @@ import { createSparkMasterRuntime } from '../../src/streaming/spark/master/live.
 import { createSparkWorkerRuntime } from '../../src/streaming/spark/worker/live.js';
 import { createZooKeeperRuntime } from '../../src/kafka/zk/zookeeper/live.js';
 import { AppError } from '../../src/errors/app-error.js';
-import { queryHostFacts } from '../../src/flows/run/host-facts.js';
-import { observeClusterWithCache, type ObservationWithReadCache } from '../../src/flows/run/observe.js';
-import type { FlowOptions } from '../../src/flows/run/options.js';
-import type { Run } from '../../src/flows/run/run.js';
-import { resolveClusterFromInventory, declaredSoftwareVersions } from '../../src/flows/run/assumed.js';
+import { queryHostFacts } from '../../src/run/host-facts.js';
+import { observeClusterWithCache, type ObservationWithReadCache } from '../../src/run/observe.js';
+import type { FlowOptions } from '../../src/run/options.js';
+import type { Run } from '../../src/run/run.js';
+import { resolveClusterFromInventory, declaredSoftwareVersions } from '../../src/run/assumed.js';
 import { loadRemoteScript } from '../../src/hosts/session/scripts.js';
 import type { HostName } from '../../src/model/cluster.js';
 import type { HostFactsRequest, HostFacts } from '../../src/model/facts.js';
@@ -28,7 +28,6 @@ import { runLockScript } from './lock-model.js';
 import type { Operator } from './operator.js';
 import { simulatedReads } from './reads.js';
 import { resolveSimulatedPki } from './pki.js';
-import { createConnectAdmin } from '../../src/connect/live.js';
 
 export function simulatedRun(operator: Operator): Run {
   const { cluster, request } = operator;
@@ -91,7 +90,6 @@ function dependenciesOf(operator: Operator): ApplyDependencies {
   return {
     executors: simulatedExecutors(operator),
     createAdmin: () => simulatedAdmin(operator),
-    createConnectAdmin,
     runtimeOf: (component) => recordRiskChecks(runtimes.find(({ name }) => name === component) ?? runtimeOf(component), operator),
     serviceFailure: () => Promise.resolve(null),
     clock: operator,

@@ -1,8 +1,8 @@
 // Stopping part of the cluster warns about the risks, prompts on a terminal, and continues without one. Covers both generations.
 import { describe, expect, it } from 'vitest';
 import { AppError } from '../../src/errors/app-error.js';
-import { reconcile } from '../../src/flows/reconcile/reconcile.js';
-import { successOutcome, type FlowOptions } from '../../src/flows/run/options.js';
+import { reconcile } from '../../src/run/reconcile/reconcile.js';
+import { successOutcome, type FlowOptions } from '../../src/run/options.js';
 import { decideServiceActions } from '../../src/flows/services.js';
 import type { ComponentName } from '../../src/model/cluster.js';
 import type { RiskName } from '../../src/model/plan/risk.js';

@@ -1,8 +1,8 @@
 // The final verification of a command: waits with the real settling logic, then checks the simulated state directly.
-import type { ApplyResult } from '../../src/flows/reconcile/reconcile.js';
-import { activeTopics } from '../../src/cluster/topics.js';
-import { checkHealthAfterSettling, waitForClusterToSettle } from '../../src/flows/reconcile/settle.js';
-import type { Outcome } from '../../src/flows/run/options.js';
+import type { ApplyResult } from '../../src/run/reconcile/reconcile.js';
+import { activeTopics } from '../../src/model/queries/topics.js';
+import { checkHealthAfterSettling, waitForClusterToSettle } from '../../src/flows/provision/settle.js';
+import type { Outcome } from '../../src/run/options.js';
 import type { CheckReport, HealthVerdict } from '../../src/model/check.js';
 import type { ClusterReadCache } from '../../src/verify/reads.js';
 import type { Operator } from './operator.js';

@@ -1,7 +1,7 @@
 // The simulated world: hosts and their services, the metadata quorum, brokers, streaming jobs, and a client that produces continuously.
-import { quorumComponent } from '../../src/cluster/quorum-members.js';
-import { RUNNING_CONFIG_COPY_FILE } from '../../src/service/jvm-service.js';
-import { componentSpecsFor } from '../../src/components/specs.js';
+import { quorumComponent } from '../../src/model/queries/quorum-members.js';
+import { RUNNING_CONFIG_COPY_FILE } from '../../src/service-files/jvm-service.js';
+import { componentSpecsFor } from '../../src/registry/specs.js';
 import type { Cluster, ComponentName, HostName } from '../../src/model/cluster.js';
 import type { ServiceDefinition } from '../../src/model/component.js';
 import type { TopicPartitionOffset } from '../../src/model/observed.js';

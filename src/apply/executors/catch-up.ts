@@ -1,7 +1,7 @@
 // Waits until all replicas of a broker are in sync. Changes nothing.
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
 import { largestReplicaBytes, readReplicaBytes } from '../../kafka/live.js';
-import { registeredBrokerIds, activeTopics } from '../../cluster/topics.js';
+import { registeredBrokerIds, activeTopics } from '../../model/queries/topics.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import type { ClusterMetadata } from '../../model/observed.js';

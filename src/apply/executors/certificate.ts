@@ -5,8 +5,14 @@ import { AppError } from '../../errors/app-error.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import { findGeneratedCaKey } from '../new-pki.js';
 import { writeFiles } from './script-results.js';
-import type { ClusterActionContext, ClusterExecutorContext, ActionExecutor, ExecutorResult } from './executor.js';
-import { runUntilFirstFailure, catchAsFailedResult } from './executor.js';
+import {
+  runUntilFirstFailure,
+  catchAsFailedResult,
+  type ClusterActionContext,
+  type ClusterExecutorContext,
+  type ActionExecutor,
+  type ExecutorResult,
+} from './executor.js';
 import { readSecretFromHosts } from './read-secret.js';
 
 export const certificateExecutor: ActionExecutor<'certificate', ClusterExecutorContext> = {

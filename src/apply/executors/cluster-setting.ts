@@ -1,7 +1,6 @@
 // Sets a cluster-wide dynamic config.
 import { waitUntil } from '../wait.js';
-import type { ExecutorsByKind } from './executor.js';
-import { runUntilFirstFailure, catchAsFailedResult } from './executor.js';
+import { runUntilFirstFailure, catchAsFailedResult, type ExecutorsByKind } from './executor.js';
 
 /** Changes normally propagate from the controllers to the brokers within milliseconds. */
 const PROPAGATION_MS = 30_000;

@@ -1,5 +1,5 @@
 // Runs unclean leader elections: out-of-sync replicas take over from lost brokers.
-import { indexByName, registeredBrokerIds } from '../../cluster/topics.js';
+import { indexByName, registeredBrokerIds } from '../../model/queries/topics.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import type { TopicState } from '../../model/observed.js';

@@ -1,5 +1,5 @@
 // Runs a preferred leader election. A partition whose preferred replica is out of sync keeps its current leader.
-import { partitionsNotLedByPreferred } from '../../cluster/topics.js';
+import { partitionsNotLedByPreferred } from '../../model/queries/topics.js';
 import { toAppError } from '../../errors/app-error.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { GatePollResult } from '../../model/live.js';

@@ -1,7 +1,7 @@
 // An executor runs the actions of one kind on one host. It relies only on the host's current state, so it can be killed and rerun.
 import { toAppError, type AppError } from '../../errors/app-error.js';
-import type { ActionKind, ActionOfKind } from '../../model/plan/action.js';
-import type { Clock } from '../../model/clock.js';
+import type { ActionKind, ActionOfKind, CoreActionKind } from '../../model/plan/action.js';
+import type { Clock } from '../../util/clock.js';
 import type { EventSink } from '../../model/event.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { LiveCluster } from '../../model/live.js';
@@ -53,6 +53,8 @@ export interface ClusterActionContext {
 export type ClusterExecutorContext = ExecutorContext & { readonly cluster: ClusterActionContext };
 
 export type ExecutorsByKind = { readonly [K in ActionKind]: ActionExecutor<K, ClusterExecutorContext> };
+
+export type CoreExecutors = Pick<ExecutorsByKind, CoreActionKind>;
 
 export async function runUntilFirstFailure<A>(
   actions: readonly A[],

@@ -1,12 +1,10 @@
 // The production executors: remote scripts for host actions, KafkaAdmin for topics, replicas and users.
-import { createConnectAdmin } from '../../connect/live.js';
 import { bundleExecutor } from './bundle.js';
 import { replicaCatchUpExecutor } from './catch-up.js';
 import { certificateExecutor } from './certificate.js';
-import { connectorExecutors } from './connector.js';
 import { preferredElectionExecutor } from './elect.js';
 import { clusterSettingExecutor } from './cluster-setting.js';
-import type { ExecutorsByKind } from './executor.js';
+import type { CoreExecutors } from './executor.js';
 import { finalizeExecutor } from './finalize.js';
 import { listenerCertificateExecutor } from './listener-certificate.js';
 import { maintenanceExecutor } from './maintenance.js';
@@ -47,7 +45,7 @@ export const hostActionExecutors = {
   remove: removeDirExecutor,
 };
 
-export const allExecutors: ExecutorsByKind = {
+export const allExecutors: CoreExecutors = {
   ...hostActionExecutors,
   'topic-create': { run: (actions, { cluster }) => topicCreateExecutor.run(actions, cluster) },
   'topic-alter': { run: (actions, { cluster }) => topicAlterExecutor.run(actions, cluster) },
@@ -61,8 +59,6 @@ export const allExecutors: ExecutorsByKind = {
   certificate: certificateExecutor,
   'listener-certificate': listenerCertificateExecutor,
   'user-quota': userQuotaExecutor,
-  ...connectorExecutors(createConnectAdmin),
-  mirror: { run: () => Promise.reject(new Error('provision supplies this executor, because it needs the other cluster')) },
   reassign: reassignExecutor,
   unthrottle: unthrottleExecutor,
   succeed: electUncleanExecutor,

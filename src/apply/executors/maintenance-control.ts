@@ -2,7 +2,7 @@
 import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
 import { concatRemoteScripts } from '../../hosts/session/scripts.js';
 import type { HostName } from '../../model/cluster.js';
-import { baseDirOf } from '../../service/paths.js';
+import { baseDirOf } from '../../service-files/paths.js';
 import type { ClusterActionContext } from './executor.js';
 
 /** Limit for the stdout and for the stderr of each host. */

@@ -1,5 +1,5 @@
 // Submits a batch of partition reassignments and waits. If killed, the controller continues and the next run replans from the result.
-import { registeredBrokerIds } from '../../cluster/topics.js';
+import { registeredBrokerIds } from '../../model/queries/topics.js';
 import { formatList } from '../../errors/format.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
 import type { ActionOfKind } from '../../model/plan/action.js';

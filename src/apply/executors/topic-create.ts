@@ -1,5 +1,5 @@
 // Creates declared topics. An existing topic must already match its declaration; it is not altered here.
-import { describeTopicDrift } from '../../cluster/topic-drift.js';
+import { describeTopicDrift } from '../../model/queries/topic-drift.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import { createTopicExecutor } from './topic-executor.js';
 

@@ -1,14 +1,13 @@
 // Deletes a topic and waits for its replicas to go. Polls the cluster metadata, since a client request could auto-create the topic.
-import { KAFKA_COMPONENT, runningBrokerId } from '../../cluster/brokers.js';
+import { KAFKA_COMPONENT, runningBrokerId } from '../../model/queries/brokers.js';
 import { formatList } from '../../errors/format.js';
 import { readBrokerReplicaBytes } from '../../kafka/live.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import type { GatePollResult } from '../../model/live.js';
 import { waitUntil } from '../wait.js';
-import type { ClusterActionContext, ExecutorsByKind } from './executor.js';
-import { runUntilFirstFailure, catchAsFailedResult } from './executor.js';
+import { runUntilFirstFailure, catchAsFailedResult, type ClusterActionContext, type ExecutorsByKind } from './executor.js';
 
 /** The deletion counts as stalled if no further broker removes its replicas for this long. */
 const STALL_MS = 60_000;

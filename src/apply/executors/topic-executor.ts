@@ -1,8 +1,8 @@
 // Shared by topic-create and topic-alter: applies all changes of a stage at once, then confirms them with every broker.
-import { KAFKA_COMPONENT, desiredBrokerRegistration, sameBrokerRegistration } from '../../cluster/brokers.js';
+import { KAFKA_COMPONENT, desiredBrokerRegistration, sameBrokerRegistration } from '../../model/queries/brokers.js';
 import { pluralize, formatList } from '../../errors/format.js';
-import { indexByName, isPartitionOffline, registeredBrokerIds, topicCreationMs } from '../../cluster/topics.js';
-import { instancesOf } from '../../cluster/instances.js';
+import { indexByName, isPartitionOffline, registeredBrokerIds, topicCreationMs } from '../../model/queries/topics.js';
+import { instancesOf } from '../../model/queries/instances.js';
 import { toAppError, type AppError } from '../../errors/app-error.js';
 import type { HostName } from '../../model/cluster.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';

@@ -1,13 +1,18 @@
 // Changes ACLs and removes users through the admin client.
-import { sameAcl } from '../../cluster/acls.js';
-import { quotaChangesFor } from '../../cluster/quotas.js';
+import { sameAcl } from '../../model/queries/acls.js';
+import { quotaChangesFor } from '../../model/queries/quotas.js';
 import { formatList } from '../../errors/format.js';
 import type { ManagedAcl } from '../../model/acls.js';
 import type { UserAdmin } from '../../model/kafka-admin.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import { waitUntil } from '../wait.js';
-import type { ClusterActionContext, ExecutorResult, ExecutorsByKind } from './executor.js';
-import { runUntilFirstFailure, catchAsFailedResult } from './executor.js';
+import {
+  runUntilFirstFailure,
+  catchAsFailedResult,
+  type ClusterActionContext,
+  type ExecutorResult,
+  type ExecutorsByKind,
+} from './executor.js';
 
 /** Changes normally propagate from the controllers to the brokers within milliseconds. */
 const PROPAGATION_MS = 30_000;

@@ -1,6 +1,6 @@
 // The history file format: one JSON document per line. Each run writes a begin line and an end line.
 import type { ClusterChange, CommandRunEvent } from '../../model/history.js';
-import { isJsonObject, isString, type JsonObject } from '../../service/files/json.js';
+import { isJsonObject, isString, type JsonObject } from '../../service-files/formats/json.js';
 
 /** Format version of each line. Readers skip lines with a higher version. */
 const FORMAT = 1;

@@ -1,6 +1,6 @@
 // Renews an acquired cluster lock with a heartbeat to each host, and reports when the majority is lost.
 import { toAppError } from '../../errors/app-error.js';
-import type { Clock } from '../../model/clock.js';
+import type { Clock } from '../../util/clock.js';
 import type { LockHolder } from './holder.js';
 import { acquireHostLock, releaseHostLock, renewHostLock, type HeldLock, type LockHost } from './host-lock.js';
 

@@ -1,5 +1,5 @@
 // Atomically writes a .tar.gz of text files that only its owner can read.
-import { writeFileAtomically } from '../../files/atomic-write.js';
+import { writeFileAtomically } from '../../util/atomic-write.js';
 import { packTarball } from './tarball.js';
 
 export interface ArchiveEntry {

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { AppError } from '../../errors/app-error.js';
-import { combineAbortSignals } from '../../errors/signals.js';
+import { combineAbortSignals } from '../../util/signals.js';
 import { suggestsCorruptMavenRepo } from './local-repository.js';
 import { toInterruptedIfAborted, bundleMissingError } from '../errors.js';
 

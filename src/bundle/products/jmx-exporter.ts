@@ -1,5 +1,5 @@
 // The Prometheus JMX exporter. It is a separate bundle, so that enabling metrics does not change the digest of the Kafka bundle.
-import { JMX_EXPORTER, jmxExporterJarPath } from '../../cluster/metrics.js';
+import { JMX_EXPORTER, jmxExporterJarPath } from '../../model/queries/metrics.js';
 import type { SoftwareArchiveIdentity } from '../../model/component.js';
 import { assembledBundleIdentity } from '../assembly.js';
 import { readBundleLockFile, type BundleLockFile } from '../lock.js';

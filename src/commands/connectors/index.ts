@@ -1,6 +1,6 @@
-import type { ConnectorsResult } from '../../flows/connectors.js';
-import type { FlowOptions, Outcome } from '../../flows/run/options.js';
-import { formatConnectors } from '../../views/connectors.js';
+import type { ConnectorsResult } from '../../connect/flows/connectors.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
+import { formatConnectors } from '../../connect/views/connectors.js';
 import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
 
 export default class Connectors extends BaseCommand<typeof Connectors, ConnectorsResult> {
@@ -13,7 +13,7 @@ export default class Connectors extends BaseCommand<typeof Connectors, Connector
   ];
 
   protected override async act(_input: CommandInput<typeof Connectors>, flow: FlowOptions): Promise<Outcome<ConnectorsResult>> {
-    const { listConnectors } = await import('../../flows/connectors.js');
+    const { listConnectors } = await import('../../connect/flows/connectors.js');
     return listConnectors(flow);
   }
 

@@ -1,8 +1,8 @@
 import * as Args from '@oclif/core/args';
-import type { ConnectorSummary } from '../../connect/index.js';
-import type { FlowOptions, Outcome } from '../../flows/run/options.js';
-import { formatConnectorChange } from '../../views/connectors.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
+import { formatConnectorChange } from '../../connect/views/connectors.js';
 import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
+import type { ConnectorSummary } from '../../connect/checks/health/summary.js';
 
 export default class ConnectorsReset extends BaseCommand<typeof ConnectorsReset, ConnectorSummary> {
   static override summary = 'Delete the offsets of a connector, so that it starts again';
@@ -14,7 +14,7 @@ export default class ConnectorsReset extends BaseCommand<typeof ConnectorsReset,
   static override args = { name: Args.string({ required: true, description: 'Connector name, as listed by "fams-ops connectors".' }) };
 
   protected override async act({ args }: CommandInput<typeof ConnectorsReset>, flow: FlowOptions): Promise<Outcome<ConnectorSummary>> {
-    const { resetConnector } = await import('../../flows/connectors.js');
+    const { resetConnector } = await import('../../connect/flows/connectors.js');
     return resetConnector({ ...flow, name: args.name });
   }
 

@@ -1,7 +1,7 @@
 import * as Args from '@oclif/core/args';
 import * as Flags from '@oclif/core/flags';
 import type { GroupDeleteResult } from '../../flows/groups/delete.js';
-import type { FlowOptions, Outcome } from '../../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
 import { groupDeletedText } from '../../views/groups/reset-delete.js';
 import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
 

@@ -1,6 +1,6 @@
 import * as Flags from '@oclif/core/flags';
 import type { GroupsResult } from '../../flows/groups.js';
-import type { FlowOptions, Outcome } from '../../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
 import { formatConsumerGroups } from '../../views/groups.js';
 import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
 

@@ -1,7 +1,7 @@
 import * as Args from '@oclif/core/args';
 import * as Flags from '@oclif/core/flags';
 import type { GroupResetResult } from '../../flows/groups/reset.js';
-import type { FlowOptions, Outcome } from '../../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
 import { offsetChangesText, formatOffsetResetResult } from '../../views/groups/reset-delete.js';
 import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
 import { commaSeparated } from '../../cli/flags.js';

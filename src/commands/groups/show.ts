@@ -1,6 +1,6 @@
 import * as Args from '@oclif/core/args';
 import type { GroupDetails } from '../../flows/groups/show.js';
-import type { FlowOptions, Outcome } from '../../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
 import { formatGroupDetails } from '../../views/groups/details.js';
 import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
 

@@ -1,6 +1,6 @@
 import * as Args from '@oclif/core/args';
 import * as Flags from '@oclif/core/flags';
-import type { FlowOptions, Outcome } from '../../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
 import type { TopicDeleteResult } from '../../flows/topics/delete.js';
 import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
 

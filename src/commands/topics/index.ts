@@ -1,5 +1,5 @@
 import * as Flags from '@oclif/core/flags';
-import type { FlowOptions, Outcome } from '../../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
 import type { TopicsResult } from '../../flows/topics.js';
 import { formatTopicList } from '../../views/topics.js';
 import { BaseCommand, type CommandInput } from '../../cli/base-command.js';

@@ -1,7 +1,7 @@
 import { Args, Flags } from '@oclif/core';
 import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
 import { pluralize } from '../../errors/format.js';
-import type { FlowOptions, Outcome } from '../../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
 import { parseHeaderFlag } from '../../flows/topics/produce/input.js';
 import type { ProduceResult } from '../../flows/topics/produce.js';
 

@@ -1,5 +1,5 @@
 import * as Args from '@oclif/core/args';
-import type { FlowOptions, Outcome } from '../../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
 import type { TopicDetails } from '../../flows/topics/show.js';
 import { formatTopicDetails } from '../../views/topics/details.js';
 import { BaseCommand, type CommandInput } from '../../cli/base-command.js';

@@ -1,8 +1,8 @@
 import * as Args from '@oclif/core/args';
 import * as Flags from '@oclif/core/flags';
-import type { FlowOptions, Outcome } from '../../flows/run/options.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
 import type { TopicTailResult } from '../../flows/topics/tail.js';
-import { printResult } from '../../terminal/terminal.js';
+import { printResult } from '../../views/terminal/terminal.js';
 import { jsonErrorEnvelope } from '../../views/envelope.js';
 import { formatRecordAsJson, formatRecordAsLine } from '../../views/topics/record.js';
 import { BaseCommand, toReportedError, type CommandInput } from '../../cli/base-command.js';

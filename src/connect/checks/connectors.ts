@@ -1,16 +1,16 @@
 // connect.connectors: the connectors on the workers match the inventory.
 import { formatList } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
-import { CLUSTER_FINDING_TARGET, conditional, destroys, ok, okFindingWithAdvice, ops, remedy, warn } from '../../evidence/findings.js';
+import { check } from '../../model/checks/check.js';
+import { CLUSTER_FINDING_TARGET, conditional, destroys, ok, okFindingWithAdvice, ops, remedy, warn } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { Cluster } from '../../model/cluster.js';
-import type { Connector, DeployedConnector } from '../../model/connect.js';
-import { changedKeys, isManagedConnector, renderConnectorConfig } from '../connector-config.js';
+import { reportedTargetState, type DeployedConnector } from '../model/admin.js';
+import { changedKeys, isManagedConnector, renderConnectorConfig } from '../model/connector-config.js';
 import { connectorFilesSource, connectorsSource } from '../live/sources.js';
-import { isMirrorConnector } from '../mirror/names.js';
-import { CONNECT } from '../names.js';
-import { reportedTargetState } from '../plan.js';
-import { planSecretFiles, type FilesByWorker } from '../secret-files.js';
+import { CONNECT } from '../model/names.js';
+import { planSecretFiles, type FilesByWorker } from '../model/secret-files.js';
+import type { Connector } from '../model/settings.js';
+import { featureConnectorOf } from '../../registry/plan.js';
 
 export const connectConnectors = check({
   id: 'connect.connectors',
@@ -56,7 +56,8 @@ function judgeDeclared(connector: Connector, all: readonly DeployedConnector[], 
 
 function judgeUndeclared(connector: DeployedConnector): Finding {
   const target = `connector ${connector.name}`;
-  if (isMirrorConnector(connector)) return ok(target, 0, 'belongs to the mirror; see the mirror checks');
+  const feature = featureConnectorOf(connector.name)?.feature;
+  if (feature !== undefined) return ok(target, 0, `belongs to the ${feature}; see the ${feature} checks`);
   if (!isManagedConnector(connector))
     return okFindingWithAdvice(target, null, 'was created outside the inventory', 'To manage it, add it to connect.connectors.');
   const remove = conditional(destroys('fams-ops provision --remove-connector', connector.name));

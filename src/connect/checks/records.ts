@@ -1,10 +1,10 @@
 // connect.records: no connector has lost a record.
 import { pluralize } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
-import { CLUSTER_FINDING_TARGET, ok, okFindingWithAdvice, ops, remedy, warn } from '../../evidence/findings.js';
-import { activitiesOf, countRejections, judgeRejections, REJECTION_LIMITS } from '../health/rejections.js';
+import { check } from '../../model/checks/check.js';
+import { CLUSTER_FINDING_TARGET, ok, okFindingWithAdvice, ops, remedy, warn } from '../../model/checks/findings.js';
+import { activitiesOf, countRejections, judgeRejections, REJECTION_LIMITS } from './health/rejections.js';
 import { connectorsSource } from '../live/sources.js';
-import { CONNECT } from '../names.js';
+import { CONNECT } from '../model/names.js';
 
 export const connectRecords = check({
   id: 'connect.records',

@@ -1,10 +1,10 @@
 // connect.tasks: records flow through each connector.
-import { check } from '../../evidence/check.js';
-import { CLUSTER_FINDING_TARGET, ok } from '../../evidence/findings.js';
-import { HEALTH_LIMITS } from '../health/problem.js';
-import { summarizeProgress } from '../health/summary.js';
+import { check } from '../../model/checks/check.js';
+import { CLUSTER_FINDING_TARGET, ok } from '../../model/checks/findings.js';
+import { HEALTH_LIMITS } from './health/problem.js';
+import { summarizeProgress } from './health/summary.js';
 import { connectorsSource } from '../live/sources.js';
-import { CONNECT } from '../names.js';
+import { CONNECT } from '../model/names.js';
 
 export const connectTasks = check({
   id: 'connect.tasks',

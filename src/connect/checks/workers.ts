@@ -1,8 +1,8 @@
 // connect.workers and connect.access: each worker is a member of its group, and its REST listener is closed to everyone else.
-import { check } from '../../evidence/check.js';
-import { crit, ok, ops, remedy, restartRemedy, warn } from '../../evidence/findings.js';
+import { check } from '../../model/checks/check.js';
+import { crit, ok, ops, remedy, restartRemedy, warn } from '../../model/checks/findings.js';
 import { restAccessSource, workerHealthSource } from '../live/sources.js';
-import { CONNECT } from '../names.js';
+import { CONNECT } from '../model/names.js';
 
 export const connectWorkers = check({
   id: 'connect.workers',

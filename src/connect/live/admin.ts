@@ -1,20 +1,20 @@
 // The client for a cluster's Connect workers.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
-import { instancesOf } from '../../cluster/instances.js';
+import { instancesOf } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
 import { errorMessageOf, errorReasonOf } from '../../errors/reason.js';
-import { ops } from '../../evidence/remedy.js';
+import { ops } from '../../model/checks/remedy.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ResolvedInstances } from '../../model/component.js';
-import type { ConnectAdmin, ConnectState, TaskActivity } from '../../model/connect.js';
+import type { ConnectAdmin, ConnectState, TaskActivity } from '../model/admin.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ReadResult } from '../../model/read-result.js';
 import type { HttpRequest, HttpResponse } from '../../wire/http-json.js';
-import { CONNECT } from '../names.js';
-import { hasUnreadableOffsets, UNREADABLE_OFFSETS } from '../offsets.js';
-import { withoutSecretsInTraces } from '../plain-secrets.js';
-import { isFencingStuck } from '../root-cause.js';
+import { CONNECT } from '../model/names.js';
+import { hasUnreadableOffsets, UNREADABLE_OFFSETS } from '../model/offsets.js';
+import { withoutSecretsInTraces } from '../model/plain-secrets.js';
+import { isFencingStuck } from '../model/root-cause.js';
 import { connectorFileAccess } from './files.js';
 import {
   activitySchema,

@@ -3,7 +3,7 @@ import { AppError } from '../../errors/app-error.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import type { RecordLog } from '../../model/record-log.js';
 import { encodeRecordBatch } from '../../wire/kafka-4/batch-builder.js';
-import { CONNECT_TOPICS } from '../names.js';
+import { CONNECT_TOPICS } from '../model/names.js';
 
 /** Not STOPPED: a worker starts the existing tasks of a connector in any state but PAUSED, and only the leader can remove them. */
 export async function pauseWithoutWorker(name: string, log: Pick<RecordLog, 'produceBatch'>): Promise<void> {

@@ -3,10 +3,10 @@ import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
 import { loadRemoteScript } from '../../hosts/session/scripts.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ResolvedInstances } from '../../model/component.js';
-import type { ConnectAdmin, ConnectorFiles } from '../../model/connect.js';
+import type { ConnectAdmin, ConnectorFiles } from '../model/admin.js';
 import type { LiveCluster } from '../../model/live.js';
-import { hostDirsOf } from '../../service/paths.js';
-import { certificateNameOf, secretsDirOf } from '../names.js';
+import { hostDirsOf } from '../../service-files/paths.js';
+import { certificateNameOf, secretsDirOf } from '../model/names.js';
 
 const SCRIPT_MS = 20_000;
 

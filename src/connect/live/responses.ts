@@ -1,14 +1,8 @@
 // Parses the responses of Connect's REST API and of the fams-ops extension.
 import { z } from 'zod';
-import type {
-  ConfigValidation,
-  ConnectorConfig,
-  ConnectorOffset,
-  DeployedConnector,
-  ReportedState,
-  TaskActivity,
-} from '../../model/connect.js';
-import { shortenError } from '../root-cause.js';
+import type { ConfigValidation, ConnectorOffset, DeployedConnector, ReportedState, TaskActivity } from '../model/admin.js';
+import { shortenError } from '../model/root-cause.js';
+import type { ConnectorConfig } from '../model/settings.js';
 
 /** Connect accepts null as a value. */
 export const configSchema: z.ZodType<ConnectorConfig> = z.record(

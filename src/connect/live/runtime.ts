@@ -1,12 +1,11 @@
 import { errorMessageOf } from '../../errors/reason.js';
-import { ops } from '../../evidence/remedy.js';
+import { ops } from '../../model/checks/remedy.js';
 import type { ComponentRuntime } from '../../model/component-runtime.js';
 import { connectConnectors } from '../checks/connectors.js';
 import { connectRecords } from '../checks/records.js';
 import { connectTasks } from '../checks/tasks.js';
 import { connectAccess, connectWorkers } from '../checks/workers.js';
-import { mirrorChecks } from '../mirror/checks/mirror.js';
-import { CONNECT } from '../names.js';
+import { CONNECT } from '../model/names.js';
 import { requireHealthy, workerClients } from './admin.js';
 import type { WorkerClient } from './worker.js';
 
@@ -54,5 +53,5 @@ export const connectRuntime: ComponentRuntime = {
     const problems = await Promise.all(workers.map((worker) => healthProblems([worker])));
     return workers.findLast((_, i) => problems[i]?.length === 0)?.host ?? null;
   },
-  checks: [connectWorkers, connectAccess, connectConnectors, connectTasks, connectRecords, ...mirrorChecks],
+  checks: [connectWorkers, connectAccess, connectConnectors, connectTasks, connectRecords],
 };

@@ -1,15 +1,15 @@
 // The evidence for the Connect checks.
-import { instanceOnHost, instancesOf } from '../../cluster/instances.js';
-import { activeTopics } from '../../cluster/topics.js';
+import { instanceOnHost, instancesOf } from '../../model/queries/instances.js';
+import { activeTopics } from '../../model/queries/topics.js';
 import { errorMessageOf } from '../../errors/reason.js';
-import { ops, remedy, restartRemedy } from '../../evidence/findings.js';
-import { defineClusterDataSource, defineHostDataSource } from '../../evidence/sources.js';
+import { ops, remedy, restartRemedy } from '../../model/checks/findings.js';
+import { defineClusterDataSource, defineHostDataSource } from '../../model/checks/sources.js';
 import { consumerGroupsSource, metadata } from '../../kafka/live.js';
-import type { ConnectorFiles, ConnectState } from '../../model/connect.js';
+import type { ConnectorFiles, ConnectState } from '../model/admin.js';
 import type { ConsumerGroup } from '../../model/observed.js';
-import { hostDirsOf } from '../../service/paths.js';
-import { CONNECT } from '../names.js';
-import { isSink } from '../connector-type.js';
+import { hostDirsOf } from '../../service-files/paths.js';
+import { CONNECT } from '../model/names.js';
+import { isSink } from '../model/connector-type.js';
 import { createConnectAdmin, READ_MS, readConnectState, requireHealthy } from './admin.js';
 import { WorkerClient, type Credentials } from './worker.js';
 

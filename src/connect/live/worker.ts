@@ -1,15 +1,15 @@
 // Requests to one worker's REST listener, through SSH and with that worker's own certificate.
 import { certificatesIn, privateKeyIn } from '../../certificates/parse.js';
-import { instanceEndpoint, portOf } from '../../cluster/instances.js';
+import { instanceEndpoint, portOf } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
-import { ops } from '../../evidence/remedy.js';
+import { ops } from '../../model/checks/remedy.js';
 import { readSecretFiles } from '../../hosts/session/read-secret.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
 import type { Instance } from '../../model/component.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { HostSession } from '../../model/session.js';
 import { httpRequest, type HttpRequest, type HttpResponse } from '../../wire/http-json.js';
-import { CONNECT, runningRestCertificateOf } from '../names.js';
+import { CONNECT, runningRestCertificateOf } from '../model/names.js';
 
 const READ_MS = 10_000;
 /** A worker that restarts may have a new certificate. */

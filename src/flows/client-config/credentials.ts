@@ -2,10 +2,9 @@
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
 import { waitUntil } from '../../apply/wait.js';
-import { KAFKA_COMPONENT, findBrokerRegistration } from '../../cluster/brokers.js';
-import { hasPassword } from '../../cluster/credentials.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
-import { hasMirroredRecords } from '../../cluster/mirror.js';
+import { KAFKA_COMPONENT, findBrokerRegistration } from '../../model/queries/brokers.js';
+import { hasPassword } from '../../model/queries/credentials.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
 import { nearestName } from '../../errors/nearest.js';
 import { errorMessageOf } from '../../errors/reason.js';
@@ -14,14 +13,13 @@ import type { Cluster, KafkaUser } from '../../model/cluster.js';
 import type { KafkaAdmin, UserAdmin } from '../../model/kafka-admin.js';
 import { clientCaCertificates, deployedPki, missingCaWarnings } from '../../kafka/index.js';
 import { planUsers } from '../../plan/users.js';
-import { applyAndRecordChange } from '../reconcile/recorded-change.js';
-import { withProgressMessage } from '../run/phase.js';
-import type { ObservationWithReadCache } from '../run/observe.js';
-import type { FlowOptions } from '../run/options.js';
-import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
-import { withCommandRun, type Run } from '../run/run.js';
-import { medianHostTime } from '../groups/time.js';
-import { requireClusterMetadata } from '../run/kafka-context.js';
+import { applyAndRecordChange } from '../../run/reconcile/recorded-change.js';
+import { withProgressMessage } from '../../run/phase.js';
+import type { ObservationWithReadCache } from '../../run/observe.js';
+import type { FlowOptions } from '../../run/options.js';
+import { SKIP_UNREACHABLE } from '../../run/unreachable-hosts.js';
+import { withCommandRun, type Run } from '../../run/run.js';
+import { requireClusterMetadata } from '../../run/kafka-context.js';
 import {
   defaultClientConfigName,
   exampleGroupId,
@@ -31,6 +29,8 @@ import {
   type ClientSettings,
 } from './formats.js';
 import { readStoredPassword, stagePrivateFiles } from './private-files.js';
+import { medianHostTime } from '../../model/checks/cluster-clock.js';
+import { featureResourcesOf } from '../../model/feature-resources.js';
 
 export interface CredentialOptions extends FlowOptions {
   readonly user: string;
@@ -91,7 +91,7 @@ export const issueCredentials = (options: CredentialOptions, brokersOf: (cluster
         password: keptPassword ?? newPassword(),
         caCertificates: clientCaCertificates(caCertificates, resolved.trust),
         group: exampleGroupId(user.groups),
-        needsReadCommitted: hasMirroredRecords(resolved),
+        needsReadCommitted: featureResourcesOf(resolved).needsReadCommitted,
         brokers: brokersOf(run.cluster).split(','),
       };
       const files = clientConfigFiles(options.format, settings, path);

@@ -1,7 +1,7 @@
 // Pure: renders the TLS and SASL/SCRAM client config for each supported Kafka client.
-import { escapePropertyValue } from '../../service/files/properties.js';
+import { escapePropertyValue } from '../../service-files/formats/properties.js';
 import { basename } from 'node:path';
-import { SCRAM_SETTINGS } from '../../cluster/credentials.js';
+import { SCRAM_SETTINGS } from '../../model/queries/credentials.js';
 
 export const CLIENT_FORMATS = ['java', 'kcat', 'kafkajs', 'python'] as const;
 export type ClientFormat = (typeof CLIENT_FORMATS)[number];

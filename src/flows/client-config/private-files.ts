@@ -3,7 +3,7 @@ import { readFile, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { AppError } from '../../errors/app-error.js';
 import { errorMessageOf } from '../../errors/reason.js';
-import { PartialFile, temporaryPathFor } from '../../files/atomic-write.js';
+import { PartialFile, temporaryPathFor } from '../../util/atomic-write.js';
 import { isGeneratedClientConfig, type ClientSettings } from './formats.js';
 
 interface PrivateFile {

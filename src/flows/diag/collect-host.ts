@@ -1,5 +1,5 @@
 import { formatList } from '../../errors/format.js';
-import { baseDirOf } from '../../service/paths.js';
+import { baseDirOf } from '../../service-files/paths.js';
 import { loadRemoteScript } from '../../hosts/session/scripts.js';
 import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
 import type { ReadResult } from '../../model/read-result.js';

@@ -2,7 +2,7 @@
 import type { ArchiveEntry } from '../../bundle/archive/text-archive.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import type { HostName } from '../../model/cluster.js';
-import type { Redactor } from './redaction.js';
+import type { Redactor } from '../../run/redaction.js';
 
 export interface MissingDiagItem {
   /** Null for a cluster-wide item. */

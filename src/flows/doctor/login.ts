@@ -2,7 +2,7 @@
 import { AppError } from '../../errors/app-error.js';
 import type { AvailableCredentials } from '../../hosts/ssh/login/available-credentials.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
-import type { FlowOptions } from '../run/options.js';
+import type { FlowOptions } from '../../run/options.js';
 import type { DoctorFinding } from './finding.js';
 
 type AuthMethodsByHost = ReadonlyMap<HostName, AvailableCredentials>;

@@ -2,7 +2,7 @@ import { access, constants, mkdir, readFile, statfs } from 'node:fs/promises';
 import { arch, platform } from 'node:os';
 import { errorMessageOf } from '../../errors/reason.js';
 import { cacheDirectory } from '../../bundle/cache.js';
-import { packageFileUrl } from '../../package/files.js';
+import { packageFileUrl } from '../../util/package-files.js';
 import type { DoctorFinding } from './finding.js';
 
 /** Space for the downloaded jars and the archives built from them. */

@@ -3,10 +3,10 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { detectMaven } from '../../bundle/maven/detect.js';
-import { JMX_EXPORTER } from '../../cluster/metrics.js';
+import { JMX_EXPORTER } from '../../model/queries/metrics.js';
 import type { AppError } from '../../errors/app-error.js';
 import { localHomeDir } from '../../hosts/paths.js';
-import { packageFileUrl } from '../../package/files.js';
+import { packageFileUrl } from '../../util/package-files.js';
 import type { DoctorFinding } from './finding.js';
 
 type MissingSoftware = ReadonlyMap<string, AppError>;

@@ -4,16 +4,16 @@ import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { ClusterChange } from '../../model/history.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
-import { HOUR_MS } from '../../model/units.js';
-import { applyAndRecordChange } from '../reconcile/recorded-change.js';
-import { withProgressMessage } from '../run/phase.js';
-import type { FlowOptions } from '../run/options.js';
-import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
-import { withCommandRun, type Run } from '../run/run.js';
-import { requireClusterMetadata } from '../run/kafka-context.js';
+import { HOUR_MS } from '../../util/units.js';
+import { applyAndRecordChange } from '../../run/reconcile/recorded-change.js';
+import { withProgressMessage } from '../../run/phase.js';
+import type { FlowOptions } from '../../run/options.js';
+import { SKIP_UNREACHABLE } from '../../run/unreachable-hosts.js';
+import { withCommandRun, type Run } from '../../run/run.js';
+import { requireClusterMetadata } from '../../run/kafka-context.js';
 import { requireGroup } from './lookup.js';
 import type { ObservedGroup } from './summary.js';
-import { medianHostTime } from './time.js';
+import { medianHostTime } from '../../model/checks/cluster-clock.js';
 
 export interface GroupChangeContext {
   readonly group: ObservedGroup;

@@ -1,14 +1,14 @@
 // groups delete: deletes an inactive consumer group, or its offsets for one topic, and verifies the deletion.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { reads } from '../../evidence/remedy.js';
+import { reads } from '../../model/checks/remedy.js';
 import { pluralize, formatList } from '../../errors/format.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { ConsumerGroupType } from '../../model/groups.js';
 import { groupNameArgs } from '../../kafka/live.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { AppError } from '../../errors/app-error.js';
-import { requireConfirmation } from '../run/confirm.js';
-import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
+import { requireConfirmation } from '../../run/confirm.js';
+import { successOutcome, type FlowOptions, type Outcome } from '../../run/options.js';
 import { withGroupChangeContext, type GroupChangeContext } from './change-context.js';
 import { refuseActiveConsumers, resolveGroupTopic } from './lookup.js';
 import { requireNoNewCommits, requireNoStandaloneConsumer } from './standalone.js';

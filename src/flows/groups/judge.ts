@@ -2,9 +2,9 @@
 // observations within a minute prove nothing, and an old commit does not mean that the consumer is dead.
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { pluralize, formatList } from '../../errors/format.js';
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { lagExcludingMarkers } from '../../cluster/consumer-lag.js';
-import { hasMembers, isGroupActive, lastOffsetCommitTime, RECENT_COMMIT_MS } from '../../cluster/group-activity.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { lagExcludingMarkers } from '../../model/queries/consumer-lag.js';
+import { hasMembers, isGroupActive, lastOffsetCommitTime, RECENT_COMMIT_MS } from '../../model/queries/group-activity.js';
 import type { CheckStatus } from '../../model/check.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import type { ConsumerGroup, GroupPartitionOffsets } from '../../model/observed.js';

@@ -2,8 +2,8 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { journalDirOf } from '../../apply/journal.js';
-import { lagExcludingMarkers } from '../../cluster/consumer-lag.js';
-import { writeFileAtomically } from '../../files/atomic-write.js';
+import { lagExcludingMarkers } from '../../model/queries/consumer-lag.js';
+import { writeFileAtomically } from '../../util/atomic-write.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { timeLagMs, LAG_GRACE_MS, type LagSnapshot, type TimeLagInputs } from './judge.js';
 import type { ObservedGroup } from './summary.js';

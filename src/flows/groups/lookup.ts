@@ -1,5 +1,5 @@
 // Pure: resolves the group and topic that the user named, and refuses changes while the group has active consumers.
-import { isGroupActive, lastOffsetCommitTime } from '../../cluster/group-activity.js';
+import { isGroupActive, lastOffsetCommitTime } from '../../model/queries/group-activity.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { pluralize, formatList } from '../../errors/format.js';
 import type { GroupsWithOffsets } from '../../kafka/live.js';

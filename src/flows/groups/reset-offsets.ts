@@ -3,7 +3,7 @@ import type { GroupPartitionOffsets, TopicPartitionOffset } from '../../model/ob
 import type { OffsetBounds } from '../../model/kafka-admin.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
-import type { SeekPosition } from '../positions.js';
+import type { SeekPosition } from '../../model/seek-position.js';
 
 export interface OffsetReset extends TopicPartitionOffset {
   /** The current committed offset; null if there is none. */

@@ -1,12 +1,12 @@
 // groups show: offsets, lag and assigned consumer for each partition of a group. Read-only.
-import { lagOf } from '../../cluster/consumer-lag.js';
-import type { TransactionSummary } from '../../cluster/transactions.js';
+import { lagOf } from '../../model/queries/consumer-lag.js';
+import type { TransactionSummary } from '../../model/queries/transactions.js';
 import { readGroupsWithOffsets } from '../../kafka/live.js';
 import type { FetchedRecord } from '../../model/kafka-admin.js';
 import type { CommittedPartitionOffset, GroupMember, GroupPartitionOffsets } from '../../model/observed.js';
-import { withProgressMessage } from '../run/phase.js';
-import type { FlowOptions, Outcome } from '../run/options.js';
-import { withKafkaAdmin, type KafkaAdminContext } from '../run/kafka-context.js';
+import { withProgressMessage } from '../../run/phase.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
+import { withKafkaAdmin, type KafkaAdminContext } from '../../run/kafka-context.js';
 import { listOpenTransactions } from '../topics/transactions.js';
 import { findEarlierLagSnapshot, readLagSnapshots } from './lag-snapshots.js';
 import { requireGroup } from './lookup.js';

@@ -1,11 +1,11 @@
 // Detects standalone consumers, which commit without joining their group. Kafka accepts an offset reset, but they would undo it.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { commitInterval, RECENT_COMMIT_MS } from '../../cluster/group-activity.js';
+import { commitInterval, RECENT_COMMIT_MS } from '../../model/queries/group-activity.js';
 import { AppError } from '../../errors/app-error.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { partitionName } from '../../model/plan/replicas.js';
-import { withProgressMessage } from '../run/phase.js';
-import type { FlowOptions } from '../run/options.js';
+import { withProgressMessage } from '../../run/phase.js';
+import type { FlowOptions } from '../../run/options.js';
 import type { GroupChangeContext } from './change-context.js';
 import type { ObservedGroup } from './summary.js';
 

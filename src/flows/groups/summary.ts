@@ -1,5 +1,5 @@
-import { lagOf } from '../../cluster/consumer-lag.js';
-import { lastOffsetCommitTime } from '../../cluster/group-activity.js';
+import { lagOf } from '../../model/queries/consumer-lag.js';
+import { lastOffsetCommitTime } from '../../model/queries/group-activity.js';
 import type { ConsumerGroupType } from '../../model/groups.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { GroupsWithOffsets } from '../../kafka/live.js';

@@ -1,10 +1,8 @@
 // Reads the cluster time (by the hosts' clocks) and the offset samples of the last two hours.
-import { medianHostTime } from '../../evidence/cluster-clock.js';
+import { medianHostTime } from '../../model/checks/cluster-clock.js';
 import { readOffsetSamples } from '../../kafka/live.js';
-import type { KafkaAdminContext } from '../run/kafka-context.js';
+import type { KafkaAdminContext } from '../../run/kafka-context.js';
 import type { TimeLagInputs } from './judge.js';
-
-export { medianHostTime };
 
 export async function readTimeLagInputs(
   kafka: Pick<KafkaAdminContext, 'resolved' | 'facts' | 'live'>,

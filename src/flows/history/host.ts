@@ -1,5 +1,5 @@
 // Reads the history data of one host: the run log, service starts and exits, and the boot time.
-import { baseDirOf } from '../../service/paths.js';
+import { baseDirOf } from '../../service-files/paths.js';
 import { ParsedScriptOutput } from '../../hosts/facts/records.js';
 import { concatRemoteScripts } from '../../hosts/session/scripts.js';
 import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';

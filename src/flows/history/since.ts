@@ -1,5 +1,5 @@
 import { AppError } from '../../errors/app-error.js';
-import { parseTime } from '../positions.js';
+import { parseTime } from '../../util/local-time.js';
 
 /** Parses --since to epoch ms: a time, or a duration such as `2d` with or without a leading minus. @throws AppError USAGE */
 export function parseSinceFlag(input: string, now: number): number {

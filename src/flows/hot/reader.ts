@@ -5,10 +5,10 @@ import { AppError } from '../../errors/app-error.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { HotList } from '../../model/streaming.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { requireReachableHosts, SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
-import type { SshConnectionPool } from '../run/connection-pool.js';
-import { observeCluster, type ClusterObservation } from '../run/observe.js';
-import type { FlowOptions } from '../run/options.js';
+import { requireReachableHosts, SKIP_UNREACHABLE } from '../../run/unreachable-hosts.js';
+import type { SshConnectionPool } from '../../run/connection-pool.js';
+import { observeCluster, type ClusterObservation } from '../../run/observe.js';
+import type { FlowOptions } from '../../run/options.js';
 
 export type HotListResult = HotList & {
   /** Time since the Spark batch that produced this hot list, by the local clock. */

@@ -1,7 +1,7 @@
 // Pure: the scrape configuration for the JMX exporters.
 import { stringify } from 'yaml';
-import { metricsPortOf } from '../../cluster/metrics.js';
-import { componentSpecsFor } from '../../components/specs.js';
+import { metricsPortOf } from '../../model/queries/metrics.js';
+import { componentSpecsFor } from '../../registry/specs.js';
 import type { Cluster } from '../../model/cluster.js';
 
 export function renderScrapeConfig(cluster: Cluster): string {

@@ -1,7 +1,7 @@
 // Renders the templates of `monitor`. What only one Kafka generation needs is in a folder named after its metadata quorum.
 import { z } from 'zod';
-import { fillTemplate } from '../../service/files/placeholders.js';
-import { readTemplate } from '../../service/files/templates.js';
+import { fillTemplate } from '../../service-files/formats/placeholders.js';
+import { readTemplate } from '../../service-files/formats/templates.js';
 
 export type MetadataQuorumKind = 'kraft' | 'zookeeper';
 

@@ -1,7 +1,7 @@
 // Plans a host replacement while the metadata quorum is available: the whole Kafka tier, plus the new broker's catch-up.
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { registeredBrokerIds, activeTopics } from '../../cluster/topics.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { registeredBrokerIds, activeTopics } from '../../model/queries/topics.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
 import type { Action } from '../../model/plan/action.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ClusterMetadata } from '../../model/observed.js';
@@ -11,23 +11,25 @@ import { preferredElectionStage } from '../../plan/preferred-election.js';
 import { checkBrokerIdNotInUse, instanceHasNoData } from '../../plan/refusals/empty-brokers.js';
 import { emptyQuorumRefusals } from '../../plan/refusals/data.js';
 import { lostPartitionRisks } from '../../plan/unclean-election.js';
-import { planKafkaWithPreflight } from '../provision.js';
-import { planUncleanElections, type UncleanElectionPlan } from '../reconcile/unclean-election.js';
-import type { ObservationWithReadCache } from '../run/observe.js';
-import type { ReconcileDecision } from '../reconcile/reconcile.js';
-import type { Run } from '../run/run.js';
+import { planKafkaTier } from '../provision.js';
+import { planUncleanElections, type UncleanElectionPlan } from '../reassign/unclean-election.js';
+import type { ObservationWithReadCache } from '../../run/observe.js';
+import type { ReconcileDecision } from '../../run/reconcile/reconcile.js';
+import type { Run } from '../../run/run.js';
 import { omitOtherEmptyHosts } from './other-empty-hosts.js';
 import { rackSpreadNotes } from './rack-spread.js';
+import type { ProvisionParticipant } from '../../run/participants.js';
 
 export const decideHostReplacement =
-  (host: HostName) =>
+  (host: HostName, participants: readonly ProvisionParticipant[]) =>
   async (observation: ObservationWithReadCache, run: Run, probing: boolean): Promise<ReconcileDecision> => {
-    const decision = await planReplacement(host)(observation, run, probing);
+    let decision = await planReplacement(host, participants)(observation, run, probing);
+    for (const one of participants) decision = (await one.planReplacement?.(decision, observation, run)) ?? decision;
     return { ...decision, notes: [...decision.notes, ...rackSpreadNotes(host, observation)] };
   };
 
 const planReplacement =
-  (host: HostName) =>
+  (host: HostName, participants: readonly ProvisionParticipant[]) =>
   async (observation: ObservationWithReadCache, run: Run, probing: boolean): Promise<ReconcileDecision> => {
     // Check this before dropping the other empty hosts, or a quorum that lost all its data would look like a single empty member.
     const emptyQuorumErrors = emptyQuorumRefusals(observation.resolved, observation.facts);
@@ -35,12 +37,12 @@ const planReplacement =
     const filtered = omitOtherEmptyHosts(host, observation);
     const { resolved, facts, metadata } = filtered;
     const broker = placedInstancesOf(observation.resolved, KAFKA_COMPONENT).find(({ instance }) => instance.host.name === host);
-    if (broker === undefined || !metadata.ok) return planKafkaWithPreflight(filtered, run, probing, [host]);
+    if (broker === undefined || !metadata.ok) return planKafkaTier(filtered, run, probing, { participants, replaced: [host] });
     const refusals = checkBrokerIdNotInUse(broker, metadata.value);
     if (refusals.length > 0) return { stages: [], notes: [], refusals };
     if (!instanceHasNoData(broker, facts)) {
       // The broker has data, so an interrupted run already started it; its replicas may still need to catch up.
-      const remaining = await planKafkaWithPreflight(filtered, run, probing, [host]);
+      const remaining = await planKafkaTier(filtered, run, probing, { participants, replaced: [host] });
       const stages = remaining.stages.filter((stage) => stage.id !== 'leaders');
       return isOutOfSync(broker, metadata.value) ? { ...remaining, stages: [...stages, ...catchUpStages(broker)] } : remaining;
     }
@@ -48,7 +50,10 @@ const planReplacement =
     const live = { ...run.connections.live, signal: run.options.signal };
     const lostIds = lost.map(({ instance }) => instance.id);
     const elections = await planUncleanElections(lostIds, { metadata: metadata.value, resolved, live, host });
-    const decision = await planKafkaWithPreflight({ ...filtered, metadata: { ok: true, value: elections.metadata } }, run, probing, [host]);
+    const decision = await planKafkaTier({ ...filtered, metadata: { ok: true, value: elections.metadata } }, run, probing, {
+      participants,
+      replaced: [host],
+    });
     return { ...decision, stages: withCatchUp(decision.stages, broker, elections) };
   };
 

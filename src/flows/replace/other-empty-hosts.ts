@@ -1,6 +1,6 @@
 import type { HostName } from '../../model/cluster.js';
 import { instanceHasNoData } from '../../plan/refusals/empty-brokers.js';
-import type { ClusterObservation } from '../run/observe.js';
+import type { ClusterObservation } from '../../run/observe.js';
 
 /** Drops the facts of the other hosts with empty disks, so that the plan ignores them: lost hosts are replaced one at a time. */
 export function omitOtherEmptyHosts<O extends ClusterObservation>(host: HostName, observation: O): O {

@@ -1,9 +1,9 @@
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
-import { brokerRacksOf, unevenlySpreadPartitionsOn } from '../../cluster/racks.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
+import { brokerRacksOf, unevenlySpreadPartitionsOn } from '../../model/queries/racks.js';
 import { pluralize } from '../../errors/format.js';
 import type { HostName } from '../../model/cluster.js';
-import type { ClusterObservation } from '../run/observe.js';
+import type { ClusterObservation } from '../../run/observe.js';
 
 /** Judges the replicas that the new broker inherits instead of comparing racks, because the old rack is lost with the old host. */
 export function rackSpreadNotes(

@@ -6,8 +6,8 @@ import type { HostName } from '../../model/cluster.js';
 import type { FactsByHost, HostFacts } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import type { SparkMasterStatus } from '../../model/streaming.js';
-import { heapSizeToKb } from '../../service/heap.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
+import { heapSizeToKb } from '../../service-files/heap.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
 
 /** Roles whose hosts have Spark and the jobs installed, in order of preference for the driver. */
 const DRIVER_ROLES = ['calculator', 'spark-worker', 'spark-master'];

@@ -1,8 +1,8 @@
 // topics delete: deletes a topic after the user confirms its name, and waits until every broker has deleted it.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { formatBrokerIds, KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { registeredBrokerIds } from '../../cluster/topics.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
+import { formatBrokerIds, KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { registeredBrokerIds } from '../../model/queries/topics.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
 import { pluralize } from '../../errors/format.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
@@ -12,12 +12,12 @@ import type { ClusterMetadata, TopicState } from '../../model/observed.js';
 import type { ReadResult } from '../../model/read-result.js';
 import type { Action, ActionReport } from '../../model/plan/action.js';
 import type { Stage } from '../../model/plan/stage.js';
-import { reconcile, type ApplyResult, type ReconcileDecision } from '../reconcile/reconcile.js';
-import type { ClusterObservation } from '../run/observe.js';
-import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
-import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
-import { withCommandRun } from '../run/run.js';
-import { requireClusterMetadata, requireTopic } from '../run/kafka-context.js';
+import { reconcile, type ApplyResult, type ReconcileDecision } from '../../run/reconcile/reconcile.js';
+import type { ClusterObservation } from '../../run/observe.js';
+import { successOutcome, type FlowOptions, type Outcome } from '../../run/options.js';
+import { SKIP_UNREACHABLE } from '../../run/unreachable-hosts.js';
+import { withCommandRun } from '../../run/run.js';
+import { requireClusterMetadata, requireTopic } from '../../run/kafka-context.js';
 import { findTopicDeletionBlocker } from './dependents.js';
 import { findTopicConsumerGroups, type TopicConsumerGroup } from './consumers.js';
 

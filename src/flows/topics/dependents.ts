@@ -1,19 +1,14 @@
-// Pure: identifies topics that Kafka, fams-ops, a connector or the streaming tier depends on.
-import { KAFKA_INTERNAL_TOPICS, OFFSETS_TOPIC } from '../../cluster/internal-topics.js';
-import { PROBE_TOPIC } from '../../cluster/probe-topic.js';
-import { HOT_LIST_JOB } from '../../cluster/jobs.js';
-import { PRODUCER_JOB } from '../../cluster/jobs.js';
-import { companionTopicsOf } from '../../connect/index.js';
+// Pure: identifies topics that Kafka, fams-ops, a feature or the streaming tier depends on.
+import { KAFKA_INTERNAL_TOPICS, OFFSETS_TOPIC } from '../../model/queries/internal-topics.js';
+import { PROBE_TOPIC } from '../../model/queries/probe-topic.js';
+import { HOT_LIST_JOB, PRODUCER_JOB } from '../../model/queries/jobs.js';
 import type { Cluster } from '../../model/cluster.js';
-
-export interface TopicDeletionBlocker {
-  /** Why the topic cannot be deleted, such as `the producer writes to it`. */
-  readonly why: string;
-  readonly todo: string;
-}
+import { featureDeletionBlocker } from '../../registry/plan.js';
+import type { TopicDeletionBlocker } from '../../model/topic-change.js';
 
 /** Null if the topic can be deleted. */
-export function findTopicDeletionBlocker(topic: string, { topics, hosts, streaming, connect }: Cluster): TopicDeletionBlocker | null {
+export function findTopicDeletionBlocker(topic: string, cluster: Cluster): TopicDeletionBlocker | null {
+  const { topics, hosts, streaming } = cluster;
   if (topic === OFFSETS_TOPIC)
     return { why: 'Kafka stores consumer group offsets in it', todo: 'To delete the offsets of a group, run "fams-ops groups delete".' };
   const contents = KAFKA_INTERNAL_TOPICS.get(topic)?.contents;
@@ -24,14 +19,8 @@ export function findTopicDeletionBlocker(topic: string, { topics, hosts, streami
       why: '"fams-ops verify" uses it for its produce and consume test',
       todo: 'No action is needed: its records expire after ten minutes.',
     };
-  const owner = connect?.connectors.find(
-    (one) => one.state !== 'stopped' && companionTopicsOf(one).some(({ name, use }) => use === 'state' && name === topic),
-  );
-  if (owner !== undefined)
-    return {
-      why: `connector ${owner.name} cannot continue from its offsets without it`,
-      todo: 'First set "state: stopped" for the connector, or delete it from the inventory, and run "fams-ops provision".',
-    };
+  const ofFeature = featureDeletionBlocker(topic, cluster);
+  if (ofFeature !== null) return ofFeature;
   const hasRole = (role: string): boolean => hosts.some(({ roles }) => roles.some((name) => name === role));
   const { calculator, producer } = streaming;
   if (hasRole(HOT_LIST_JOB) && (topic === calculator.topic || topics.some(({ name, internal }) => internal && name === topic)))

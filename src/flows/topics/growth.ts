@@ -1,13 +1,13 @@
 // Pure: estimates topic growth, and when the disks will be full, from the offset samples.
-import { placedInstancesOf } from '../../cluster/instances.js';
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { writeRateOf } from '../../cluster/offset-samples/rate.js';
-import { DailyWriteRates, forecastDiskUsage, type DiskForecast } from '../../cluster/offset-samples/disk-forecast.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { writeRateOf } from '../../model/queries/offset-samples/rate.js';
+import { DailyWriteRates, forecastDiskUsage, type DiskForecast } from '../../model/queries/offset-samples/disk-forecast.js';
 import type { FactsByHost } from '../../model/facts.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import type { ClusterMetadata, TopicState } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { HOUR_MS } from '../../model/units.js';
+import { HOUR_MS } from '../../util/units.js';
 import type { BrokerLogDirUsage } from './sizes.js';
 
 /** Growth of all replicas in the last hour, in bytes; negative if the topic shrank. Null if a partition has no samples. */

@@ -2,25 +2,25 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { addAbortSignal } from 'node:stream';
-import { systemClock } from '../../apply/system-clock.js';
-import { KAFKA_INTERNAL_TOPICS } from '../../cluster/internal-topics.js';
-import { requireWritesAllowed } from '../../cluster/mirror.js';
-import { isStaging } from '../../cluster/staging.js';
-import { effectiveTopicSetting, withTopicDefaults } from '../../cluster/topic-settings.js';
-import { isCompacted } from '../../cluster/topics.js';
+import { systemClock } from '../../util/system-clock.js';
+import { KAFKA_INTERNAL_TOPICS } from '../../model/queries/internal-topics.js';
+import { isStaging } from '../../model/queries/staging.js';
+import { effectiveTopicSetting, withTopicDefaults } from '../../model/queries/topic-settings.js';
+import { isCompacted } from '../../model/queries/topics.js';
 import { AppError } from '../../errors/app-error.js';
-import { disableMaxListenersWarning, whenAborted } from '../../errors/signals.js';
+import { disableMaxListenersWarning, whenAborted } from '../../util/signals.js';
 import { createAdmin } from '../../kafka/live.js';
 import type { TopicState } from '../../model/observed.js';
-import { DATA_REQUEST_MS, Retrier } from '../backup/transfer.js';
-import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
-import { readBrokerConfigs } from './broker-configs.js';
-import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from '../run/kafka-context.js';
+import { DATA_REQUEST_MS, Retrier } from '../../run/transfer.js';
+import { successOutcome, type FlowOptions, type Outcome } from '../../run/options.js';
+import { readBrokerConfigs } from '../../run/broker-configs.js';
+import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from '../../run/kafka-context.js';
 import { produceError } from './produce/failure.js';
 import type { InputFormat } from './produce/input.js';
 import { ALL_LINES, parseLinesFlag } from './produce/line-ranges.js';
 import { produceLines } from './produce/lines.js';
 import type { ProduceContext } from './produce/read-back.js';
+import { featureResourcesOf } from '../../model/feature-resources.js';
 
 export interface ProduceOptions extends FlowOptions, InputFormat {
   readonly topic: string;
@@ -83,7 +83,7 @@ async function produceContextOf(state: TopicState, context: KafkaAdminContext): 
 
 function requireWritableTopic({ topic, partition }: ProduceOptions, { cluster, metadata, resolved }: KafkaAdminContext): TopicState {
   const state = requireTopic(topic, metadata);
-  requireWritesAllowed(topic, resolved);
+  featureResourcesOf(resolved).requireWritesAllowed(topic);
   if (KAFKA_INTERNAL_TOPICS.has(topic) || cluster.topics.some(({ name, internal }) => internal && name === topic))
     throw new AppError('DATA_REFUSED', `The cluster uses ${topic} itself, so nothing was written.`, { todo: ['Choose another topic.'] });
   if (isStaging(state))

@@ -1,17 +1,17 @@
 // topics show: partitions, replicas and config overrides of one topic. Read-only.
-import { throughputOf, type Throughput } from '../../cluster/offset-samples/rate.js';
-import { topicDefaults, withTopicDefaults } from '../../cluster/topic-settings.js';
-import type { TransactionSummary } from '../../cluster/transactions.js';
+import { throughputOf, type Throughput } from '../../model/queries/offset-samples/rate.js';
+import { topicDefaults, withTopicDefaults } from '../../model/queries/topic-settings.js';
+import type { TransactionSummary } from '../../model/queries/transactions.js';
 import { readOffsetSamples } from '../../kafka/live.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
-import { isPartitionOffline } from '../../cluster/topics.js';
+import { isPartitionOffline } from '../../model/queries/topics.js';
 import type { ConfigValue, EffectiveConfig } from '../../model/kafka-config.js';
 import type { TopicState } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
-import { withProgressMessage } from '../run/phase.js';
-import type { FlowOptions, Outcome } from '../run/options.js';
-import { readBrokerConfigs } from './broker-configs.js';
-import { requireTopic, withKafkaAdmin } from '../run/kafka-context.js';
+import { withProgressMessage } from '../../run/phase.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
+import { readBrokerConfigs } from '../../run/broker-configs.js';
+import { requireTopic, withKafkaAdmin } from '../../run/kafka-context.js';
 import { findTopicConsumerGroups, type TopicConsumerGroup } from './consumers.js';
 import { readReplicaSizes } from './sizes.js';
 import {

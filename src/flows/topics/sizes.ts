@@ -1,7 +1,7 @@
 // Reads the on-disk size of each replica from the broker hosts. A host that cannot be read is reported as such.
-import { KAFKA_COMPONENT, runningBrokerId } from '../../cluster/brokers.js';
+import { KAFKA_COMPONENT, runningBrokerId } from '../../model/queries/brokers.js';
 import { readReplicaBytesByLogDir, type ReplicaBytesByLogDir } from '../../kafka/live.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
 import { errorReasonOf } from '../../errors/reason.js';
 import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';

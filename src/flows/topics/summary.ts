@@ -1,8 +1,8 @@
 // Pure: sums record counts and sizes by topic and by host, and counts the unreadable partitions and replicas left out of each sum.
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
-import { isPartitionOffline } from '../../cluster/topics.js';
-import { retentionOf, type Retention } from '../../cluster/topic-settings.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
+import { isPartitionOffline } from '../../model/queries/topics.js';
+import { retentionOf, type Retention } from '../../model/queries/topic-settings.js';
 import type { HostName } from '../../model/cluster.js';
 import type { DiskFacts, FactsByHost } from '../../model/facts.js';
 import type { PartitionState, ClusterMetadata, TopicState } from '../../model/observed.js';

@@ -1,14 +1,14 @@
 // topics tail: prints the newest records of a topic, or reads from a given position. Read-only; commits no offsets.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { formatOpenTransactions } from '../../cluster/transactions.js';
+import { formatOpenTransactions } from '../../model/queries/transactions.js';
 import { readFetchableEndOffsets } from '../../kafka/live.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
 import type { FetchedRecord, OffsetBounds } from '../../model/kafka-admin.js';
 import type { TopicState } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
-import { formatLocalTime, parseSeekPosition, type SeekPosition } from '../positions.js';
-import type { FlowOptions, Outcome } from '../run/options.js';
-import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from '../run/kafka-context.js';
+import { parseSeekPosition, type SeekPosition } from '../../model/seek-position.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
+import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from '../../run/kafka-context.js';
 import { startOffsetOf, type LogOffsetRange } from './tail/start-offset.js';
 import { createPrefetchingFetch, type FetchStart } from './tail/prefetch.js';
 import {
@@ -21,6 +21,7 @@ import {
   type RecordQuery,
 } from './tail/read-records.js';
 import { listOpenTransactions } from './transactions.js';
+import { formatLocalTime } from '../../util/local-time.js';
 
 export interface TopicTailOptions extends FlowOptions {
   readonly topic: string;

@@ -1,10 +1,10 @@
-import { summarizeTransaction, type TransactionSummary } from '../../cluster/transactions.js';
-import { medianHostTime } from '../../evidence/cluster-clock.js';
+import { summarizeTransaction, type TransactionSummary } from '../../model/queries/transactions.js';
+import { medianHostTime } from '../../model/checks/cluster-clock.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import { pluralize } from '../../errors/format.js';
 import type { EventSink } from '../../model/event.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
-import type { KafkaAdminContext } from '../run/kafka-context.js';
+import type { KafkaAdminContext } from '../../run/kafka-context.js';
 
 /** Never rejects: a failure is printed as a note. Returns an empty list on Kafka versions without transactions. */
 export async function listOpenTransactions(

@@ -1,14 +1,14 @@
 // Polls consumer groups for the dashboard. Keeps earlier snapshots in memory to tell whether lag is growing.
-import { CONSOLE_GROUP_PATTERN } from '../../cluster/consumer-lag.js';
-import { hotListJobGroupId } from '../../cluster/jobs.js';
+import { CONSOLE_GROUP_PATTERN } from '../../model/queries/consumer-lag.js';
+import { hotListJobGroupId } from '../../model/queries/jobs.js';
 import { createAdmin, readGroupsWithOffsets, readOffsetSamples } from '../../kafka/live.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { timeLagMs, LAG_GRACE_MS, type LagSnapshot } from '../groups/judge.js';
 import { summarizeGroup, type GroupSummary } from '../groups/summary.js';
-import { medianHostTime } from '../groups/time.js';
 import type { DashboardSnapshot } from './snapshot.js';
+import { medianHostTime } from '../../model/checks/cluster-clock.js';
 
 interface Snapshot {
   /** When the snapshot was taken, in epoch ms by the hosts' clocks. */

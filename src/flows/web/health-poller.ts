@@ -1,9 +1,7 @@
 // Polls cluster health more cheaply than a full verify: while nothing changes, each check's result is cached until it expires.
-import { summarizeConnectors } from '../../connect/index.js';
-import { connectorsSource } from '../../connect/live.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { consumerGroupsSource, metadata } from '../../kafka/live.js';
-import { facts } from '../../evidence/sources.js';
+import { facts } from '../../model/checks/sources.js';
 import type { Check, CheckReport } from '../../model/check.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { DiskFacts, FactsByHost, HostFacts } from '../../model/facts.js';
@@ -12,10 +10,11 @@ import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import { diffCheckReports } from '../../verify/changes.js';
 import { allChecks, selectChecks } from '../../verify/select-checks.js';
 import { healthVerdictOf } from '../../verify/verdict.js';
-import type { SshConnectionPool } from '../run/connection-pool.js';
+import type { SshConnectionPool } from '../../run/connection-pool.js';
 import { checkCluster, type VerifyOptions } from '../verify.js';
 import type { DashboardSnapshot } from './snapshot.js';
 import type { HostOverview, HealthOverview } from './overview.js';
+import { featureHealthOf } from '../../registry/flows.js';
 
 interface CachedResult {
   /** When the result was cached, from `performance.now()`. */
@@ -54,11 +53,8 @@ export class HealthPoller {
     this.snapshot = { resolved: result.resolved, facts: hostFacts, metadata: result.evidence.cluster(metadata) };
     // Not every poll reads the consumer groups; keep the previous member counts when this one did not.
     const groupEvidence = result.evidence.cluster(consumerGroupsSource);
-    const connect = result.evidence.cluster(connectorsSource);
     this.last = {
-      ...(this.cluster.connect !== undefined && {
-        connectors: connect.ok ? { ok: true, value: summarizeConnectors(connect.value, connect.value.groups, result.resolved) } : connect,
-      }),
+      ...featureHealthOf(result),
       verdict: now,
       since: firstSeenTimes(now.checks, this.last, Date.now()),
       components: result.resolved.components,

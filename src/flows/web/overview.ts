@@ -1,22 +1,19 @@
 // Data model of the dashboard: the latest value of each section, when it was read, and the last error.
-import type { ConnectorSummary } from '../../connect/index.js';
-import type { ReadResult } from '../../model/read-result.js';
 import type { HostName, ComponentName } from '../../model/cluster.js';
 import type { DiskFacts, ServiceFacts } from '../../model/facts.js';
 import type { ClusterHistory } from '../../model/history.js';
 import type { HealthVerdict } from '../../model/check.js';
 import type { TopicsOverview } from './topics.js';
 import type { GroupSummary } from '../groups/summary.js';
-import type { MirrorSummary } from '../mirror/summary.js';
 import type { HotListTrend } from './hot-trend.js';
+import type { FeatureStatus, FeatureHealth } from '../../registry/flows.js';
 
 /** Frozen. A section that does not apply to this cluster keeps its initial value. */
 export type DashboardOverview = { readonly [K in keyof DashboardSections]: DashboardSectionState<DashboardSections[K]> };
 
 export interface DashboardSections {
   readonly look: HealthOverview;
-  /** `summary` is null outside a pair. */
-  readonly mirror: { readonly summary: MirrorSummary | null };
+  readonly features: FeatureStatus;
   readonly topics: TopicsOverview;
   readonly groups: readonly GroupSummary[];
   readonly history: ClusterHistory;
@@ -35,7 +32,7 @@ export interface DashboardSectionState<T> {
 export const EMPTY_DASHBOARD_SECTION: DashboardSectionState<never> = { seen: null, at: 0, failure: null };
 
 /** The cluster health verdict, with the hosts and services that it covers. */
-export interface HealthOverview {
+export interface HealthOverview extends FeatureHealth {
   readonly verdict: HealthVerdict;
   /** Time when each problem first appeared, in epoch ms, by `findingKey`. Omits problems already present on the first poll. */
   readonly since: ReadonlyMap<string, number>;
@@ -44,8 +41,6 @@ export interface HealthOverview {
   readonly hosts: readonly HostOverview[];
   /** Member count by consumer group, as read by the health checks. */
   readonly consumers: ReadonlyMap<string, number>;
-  /** Absent if the cluster has no Connect worker. */
-  readonly connectors?: ReadResult<readonly ConnectorSummary[]>;
 }
 
 export interface HostOverview {

@@ -1,15 +1,14 @@
 // Polls topics for the dashboard: end offsets often, disk usage rarely. Produce rates come from the difference between two polls.
-import { KAFKA_INTERNAL_TOPICS } from '../../cluster/internal-topics.js';
-import { isOwnName } from '../../cluster/own-names.js';
-import { MIRROR_TOPICS } from '../../connect/index.js';
+import { KAFKA_INTERNAL_TOPICS } from '../../model/queries/internal-topics.js';
+import { isOwnName } from '../../model/queries/own-names.js';
 import { createAdmin, readOffsetSamples } from '../../kafka/live.js';
-import { withTopicDefaults, type BrokerConfigs } from '../../cluster/topic-settings.js';
+import { withTopicDefaults, type BrokerConfigs } from '../../model/queries/topic-settings.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
-import { HOUR_MS } from '../../model/units.js';
-import { readBrokerConfigs } from '../topics/broker-configs.js';
+import { HOUR_MS } from '../../util/units.js';
+import { readBrokerConfigs } from '../../run/broker-configs.js';
 import { forecastFullDisks, topicGrowthBytesPerHour } from '../topics/growth.js';
 import { readReplicaSizes, type BrokerReplicaSizes } from '../topics/sizes.js';
 import { summarizeTopics, type OffsetsByPartition, type TopicSummary } from '../topics/summary.js';
@@ -22,6 +21,7 @@ import {
   type ProduceRatesByMinute,
   type ProduceRatePoint,
 } from './produce-rates.js';
+import { INTERNAL_FEATURE_TOPICS } from '../../registry/plan.js';
 
 export interface TopicOverview extends TopicSummary {
   /** Records per second since the previous poll or, on the first poll, over the last minute; null if unknown. */
@@ -97,7 +97,7 @@ export class TopicPoller {
 
 export function internalTopicFilter({ topics }: Pick<Cluster, 'topics'>): (topic: string) => boolean {
   const declared = new Map(topics.map(({ name, internal }) => [name, internal]));
-  return (name) => KAFKA_INTERNAL_TOPICS.has(name) || MIRROR_TOPICS.includes(name) || (declared.get(name) ?? isOwnName(name));
+  return (name) => KAFKA_INTERNAL_TOPICS.has(name) || INTERNAL_FEATURE_TOPICS.includes(name) || (declared.get(name) ?? isOwnName(name));
 }
 
 const partitionsOf = ({ topics }: ClusterMetadata): readonly PartitionId[] =>

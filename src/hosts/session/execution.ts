@@ -1,6 +1,6 @@
 // Runs one script in one shell and produces exactly one result.
 import type { Writable } from 'node:stream';
-import { whenAborted } from '../../errors/signals.js';
+import { whenAborted } from '../../util/signals.js';
 import type { ScriptOutputChunk } from '../../model/session.js';
 import { ShellStartupOutputFilter } from './profile-noise.js';
 import type { Pausable } from './chunk-queue.js';

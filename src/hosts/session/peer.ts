@@ -1,5 +1,5 @@
 // Copies a file host to host with the receiver's own ssh client and keys. Failures are returned, so the caller can fall back to an upload.
-import { combineAbortSignals } from '../../errors/signals.js';
+import { combineAbortSignals } from '../../util/signals.js';
 import type { HostSession, FileUploadOptions, RunScriptOptions } from '../../model/session.js';
 import { concatRemoteScripts, loadRemoteScript } from './scripts.js';
 import { buildShellStdin } from './shell-text.js';

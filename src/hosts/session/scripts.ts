@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { packageFileUrl } from '../../package/files.js';
+import { packageFileUrl } from '../../util/package-files.js';
 
 const SCRIPTS_DIR = packageFileUrl('templates/scripts/');
 const cache = new Map<string, string>();

@@ -1,4 +1,4 @@
-import { whenAborted } from '../../errors/signals.js';
+import { whenAborted } from '../../util/signals.js';
 
 interface WaitOptions {
   readonly deadlineMs: number;

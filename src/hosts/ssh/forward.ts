@@ -1,7 +1,7 @@
 // TCP forwarding through an SSH server (direct-tcpip channels).
 import type { Duplex } from 'node:stream';
 import type { NodeSSH } from 'node-ssh';
-import { whenAborted } from '../../errors/signals.js';
+import { whenAborted } from '../../util/signals.js';
 import { ConnectionFailure, classifySshChannelError } from './socket-failure.js';
 import type { TcpConnectOptions } from '../session/transport.js';
 

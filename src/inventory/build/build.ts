@@ -1,19 +1,15 @@
 // Applies defaults to an inventory (host, then section, then built-in default). Never fails: the rules reject invalid values later.
 import { dirname, isAbsolute, join } from 'node:path';
-import { CONNECT } from '../../connect/index.js';
 import { kafkaGenerationOf, kafkaReleaseOf } from '../../kafka/index.js';
 import type { Cluster, ComponentName, ComponentSettings, Host, SoftwareVersions, SshAccess } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { parseSha512 } from '../schema/fields.js';
-import { buildConnect } from './connect.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
 import { buildHostNetwork } from './host-network.js';
 import { assignRoles, type DefaultRoleScope } from './roles.js';
 import { buildStreamingSettings } from './streaming.js';
 import { buildTopicList } from './topics.js';
 import {
-  connectSectionOf,
-  formatConfigValues,
   sectionDirSetting,
   declaredNodeIdOf,
   kafkaSectionOf,
@@ -24,6 +20,8 @@ import {
 import type { HostEntryObject, Inventory, InventorySection } from '../schema/schema.js';
 import type { YamlSource } from '../text/source.js';
 import { buildUsers } from './users.js';
+import { buildFeatureSettings } from '../../registry/inventory.js';
+import { formatConfigValues } from '../text/config-values.js';
 
 export interface ClusterModelOptions {
   /** Home directory of the local user, used to expand `~`. */
@@ -68,10 +66,7 @@ export function clusterFromInventory(
       programPorts: spark.programPorts ?? INVENTORY_DEFAULTS.spark.programPorts,
       visitors: spark.ui?.allow ?? INVENTORY_DEFAULTS.spark.allow,
     },
-    ...(hosts.some((host) => host.roles.includes(CONNECT)) && {
-      connect: buildConnect(connectSectionOf(inventory), source, hosts, (path) => resolveLocalPath(path, file, options.home)),
-    }),
-    ...(inventory.mirror && { mirror: { ...inventory.mirror, from: resolveLocalPath(inventory.mirror.from, file, options.home) } }),
+    ...buildFeatureSettings(inventory, { source, hosts, resolvePath: (path) => resolveLocalPath(path, file, options.home) }),
     streaming,
     thresholds: inventory.verify ?? {},
     hooks: { beforeHost: inventory.hooks?.beforeHost ?? [], afterHost: inventory.hooks?.afterHost ?? [] },

@@ -1,5 +1,5 @@
 import type { StreamingAppSettings } from '../../model/cluster.js';
-import { parseDurationMs } from '../../model/units.js';
+import { parseDurationMs } from '../../util/units.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
 import type { StreamingSection } from '../schema/streaming.js';
 

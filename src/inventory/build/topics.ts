@@ -1,15 +1,16 @@
-import { assignedSpecs } from '../../cluster/instances.js';
-import { isCompacted } from '../../cluster/topics.js';
-import { MIN_ISR_KEY, defaultMinIsr } from '../../cluster/min-insync-replicas.js';
-import { PROBE_TOPIC } from '../../cluster/probe-topic.js';
-import { derivedTopicsOf } from '../../connect/index.js';
+import { assignedSpecs } from '../../model/queries/instances.js';
+import { isCompacted } from '../../model/queries/topics.js';
+import { MIN_ISR_KEY, defaultMinIsr } from '../../model/queries/min-insync-replicas.js';
+import { PROBE_TOPIC } from '../../model/queries/probe-topic.js';
 import type { KafkaConfigRules, KafkaGeneration } from '../../kafka/index.js';
 import type { Host, Topic, Cluster } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
-import { formatConfigValues, topLevelBrokerConfig } from '../text/accessors.js';
+import { topLevelBrokerConfig } from '../text/accessors.js';
 import type { Inventory, InventoryTopicEntry } from '../schema/schema.js';
 import type { YamlSource } from '../text/source.js';
+import { featureTopicsOf } from '../../registry/inventory.js';
+import { formatConfigValues } from '../text/config-values.js';
 
 type Config = Topic['config'];
 
@@ -59,7 +60,7 @@ export function buildTopicList(
   const ofComponents = assignedSpecs({ cluster, specs })
     .flatMap(({ topics }) => topics?.({ ...cluster, topics: declared }) ?? [])
     .filter(({ name }) => !declared.some((topic) => topic.name === name));
-  const needed = brokers === 0 ? [] : derivedTopicsOf({ ...cluster, topics: declared });
+  const needed = brokers === 0 ? [] : featureTopicsOf({ ...cluster, topics: declared });
   const completed = declared.map((topic) => ({
     ...topic,
     config: { ...needed.find(({ name }) => name === topic.name)?.config, ...topic.config },

@@ -1,6 +1,6 @@
 // Applies the defaults of `users`.
 import type { KafkaUser } from '../../model/cluster.js';
-import { parseByteRate } from '../../model/units.js';
+import { parseByteRate } from '../../util/units.js';
 import type { Inventory } from '../schema/schema.js';
 
 export const buildUsers = ({ users = [] }: Inventory): readonly KafkaUser[] =>

@@ -4,11 +4,12 @@ import type { ConfigKey, ConfigKeyTable } from '../../model/component.js';
 import { validatePlainText, type FieldValidationError } from '../schema/fields.js';
 import { formatYamlKey, type KeyPath } from '../text/path.js';
 import type { InventoryProblemCollector } from '../text/problems.js';
-import { formatConfigValue, locateInventorySections } from '../text/accessors.js';
+import { locateInventorySections } from '../text/accessors.js';
 import type { InventorySection } from '../schema/schema.js';
 import type { YamlSource } from '../text/source.js';
 import type { InventoryRuleContext } from './context.js';
 import { validateConfigValue } from './values.js';
+import { formatConfigValue } from '../text/config-values.js';
 
 export function checkConfigSections({ inventory, specs, source, problems }: InventoryRuleContext): void {
   const places = locateInventorySections(inventory, specs);

@@ -1,14 +1,14 @@
 // Rules for roles, sections, ports and authentication settings that only some Kafka releases support.
-import { isManagedByUser } from '../../cluster/acls.js';
-import { CONNECT, isSelectedTopic } from '../../connect/index.js';
+import { isManagedByUser } from '../../model/queries/acls.js';
 import { kafkaGenerationOf, kafkaReleaseOf } from '../../kafka/index.js';
 import { sparkGenerationOf } from '../../streaming/index.js';
-import { componentSpecs as allSpecs } from '../../components/specs.js';
+import { componentSpecs as allSpecs } from '../../registry/specs.js';
 import { formatList } from '../../errors/format.js';
 import { locateInventorySections } from '../text/accessors.js';
 import { inventorySectionSpecs } from '../sections.js';
 import type { KeyPath } from '../text/path.js';
 import type { InventoryRuleContext } from './context.js';
+import { isCreatedByFeature } from '../../registry/plan.js';
 
 export function checkKafkaVersionSupport(context: InventoryRuleContext): void {
   const { cluster, inventory, specs, problems, source } = context;
@@ -25,10 +25,8 @@ export function checkKafkaVersionSupport(context: InventoryRuleContext): void {
   const supported = inventorySectionSpecs(specs);
   for (const { path, section, spec } of locateInventorySections(inventory, allSpecs)) {
     const match = supported.find(({ key }) => key === spec.key);
-    if (match === undefined && spec.key === CONNECT)
-      reportUnsupported(path, 'Remove this section and the connect role. Kafka Connect requires Kafka 4.');
-    else if (match === undefined)
-      reportUnsupported(path, `Remove this section. Valid sections for this release: ${formatList(supported.map(({ key }) => key))}.`);
+    const valid = `Remove this section. Valid sections for this release: ${formatList(supported.map(({ key }) => key))}.`;
+    if (match === undefined) reportUnsupported(path, spec.specs[0]?.unsupportedHint ?? valid);
     for (const port of Object.keys(section.ports ?? {}))
       if (match !== undefined && match.settings.ports[port] === undefined)
         reportUnsupported([...path, 'ports', port], `Valid ports: ${Object.keys(match.settings.ports).join(', ')}.`);
@@ -59,9 +57,9 @@ function checkMasters({ cluster, problems }: InventoryRuleContext): void {
 }
 
 function checkUsers({ cluster, problems }: InventoryRuleContext): void {
-  const { users, topics, access, mirror } = cluster;
+  const { users, topics, access } = cluster;
   const isKnown = (topic: string): boolean =>
-    topics.some(({ name }) => name === topic) || isManagedByUser(topic, users) || isSelectedTopic(topic, mirror?.topics ?? []);
+    topics.some(({ name }) => name === topic) || isManagedByUser(topic, users) || isCreatedByFeature(topic, cluster);
   if (users.length > 0 && access === 'open') {
     const hint = 'Set access: closed or access: both, or remove the users.';
     problems.error(['users'], 'cannot be used with access: open, which disables client authentication', hint);

@@ -1,6 +1,5 @@
 // Rules across hosts: addresses, names, ids and ports must be unique, and roles must exist and have their dependencies.
-import { componentSpecs } from '../../components/specs.js';
-import { CONNECT } from '../../connect/index.js';
+import { componentSpecs } from '../../registry/specs.js';
 import { nearestName } from '../../errors/nearest.js';
 import { declaredNodeIdOf, normalizeHostEntry, inventorySectionOf } from '../text/accessors.js';
 import type { ComponentName } from '../../model/cluster.js';
@@ -35,7 +34,11 @@ export function checkHostRolesExist({
       if (!validRoles.includes(role)) {
         allKnown = false;
         // One error at its section is enough.
-        if (role === CONNECT && inventorySectionOf(inventory, role) !== undefined) continue;
+        if (
+          componentSpecs.some(({ name, unsupportedHint }) => name === role && unsupportedHint !== undefined) &&
+          inventorySectionOf(inventory, role) !== undefined
+        )
+          continue;
         problems.error(path, 'unknown role', () => {
           if (isComponent(role)) return `This role is not available with this Kafka release. Valid roles: ${validRoles.join(', ')}.`;
           const guess = nearestName(role, validRoles);

@@ -1,5 +1,5 @@
 // The metrics ports are the same on all hosts, so they must be free on each address that runs an exporter.
-import { metricsPortOf, type MetricsPort } from '../../cluster/metrics.js';
+import { metricsPortOf, type MetricsPort } from '../../model/queries/metrics.js';
 import type { Host } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { sparkAppPortRange } from '../../streaming/index.js';

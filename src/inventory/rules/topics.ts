@@ -1,15 +1,15 @@
 // Rules for topics: names must be unique and not reserved, and the replication factor must not exceed the broker count.
 import { kafkaReleaseOf } from '../../kafka/index.js';
-import { OFFSETS_TOPIC } from '../../cluster/internal-topics.js';
-import { PROBE_TOPIC } from '../../cluster/probe-topic.js';
-import { CONNECT_TOPICS } from '../../connect/index.js';
+import { OFFSETS_TOPIC } from '../../model/queries/internal-topics.js';
+import { PROBE_TOPIC } from '../../model/queries/probe-topic.js';
 import { checkConfigMapping } from './config.js';
 import type { InventoryRuleContext } from './context.js';
+import { RESERVED_FEATURE_TOPICS } from '../../registry/inventory.js';
 
 const RESERVED_TOPICS: Readonly<Record<string, string>> = {
   [PROBE_TOPIC]: 'fams-ops uses this topic for health checks',
   [OFFSETS_TOPIC]: 'Kafka stores consumer offsets in this topic',
-  ...Object.fromEntries(Object.values(CONNECT_TOPICS).map((name) => [name, 'Kafka Connect stores its state in this topic'])),
+  ...RESERVED_FEATURE_TOPICS,
 };
 
 export function checkDeclaredTopics(context: InventoryRuleContext): void {

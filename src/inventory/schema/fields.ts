@@ -2,8 +2,8 @@
 
 import { isIP } from 'node:net';
 import { isSupportedKafkaVersion, SUPPORTED_VERSIONS_HINT } from '../../kafka/index.js';
-import { DAY_MS, DURATION_PATTERN, parseDurationMs } from '../../model/units.js';
-import { heapSizeToKb, isHeapSize, MIN_HEAP_KB } from '../../service/heap.js';
+import { DAY_MS, DURATION_PATTERN, parseDurationMs } from '../../util/units.js';
+import { heapSizeToKb, isHeapSize, MIN_HEAP_KB } from '../../service-files/heap.js';
 
 export interface FieldValidationError {
   readonly message: string;

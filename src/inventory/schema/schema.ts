@@ -4,15 +4,14 @@ import { newestKafkaReleases } from '../../kafka/index.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import * as fields from './fields.js';
-import { CONNECT_FIELDS } from './connect.js';
 import { metricsSchema } from './metrics.js';
-import { mirrorSchema } from './mirror.js';
 import { advertiseSchema, tlsSchema } from './client-listener.js';
 import { connectionSchema, hostSshSchema, javaSchema, pathsSchema, sshSchema, validatedStringSchema } from './shared.js';
 import { configSchema, section, EXTRA_KAFKA_SPARK_FIELDS } from './section.js';
 import { streamingSchema } from './streaming.js';
 import { clientAuthSchemaFields } from './users.js';
 import { inventorySectionSpecs } from '../sections.js';
+import { FEATURE_SECTION_KEYS, FEATURE_KEYS } from '../../registry/inventory.js';
 
 const { FIELD_PATTERNS } = fields;
 
@@ -101,7 +100,7 @@ function hostSchema(specs: readonly ComponentSpec[]) {
     .meta({ description: 'A host, with settings that override the top-level ones.' });
 }
 
-const EXTRAS: Readonly<Record<string, z.ZodRawShape>> = { ...EXTRA_KAFKA_SPARK_FIELDS, connect: CONNECT_FIELDS };
+const EXTRAS: Readonly<Record<string, z.ZodRawShape>> = { ...EXTRA_KAFKA_SPARK_FIELDS, ...FEATURE_SECTION_KEYS };
 
 const schemaCache = new WeakMap<readonly ComponentSpec[], ReturnType<typeof buildSchema>>();
 
@@ -159,7 +158,7 @@ function buildSchema(specs: readonly ComponentSpec[]) {
       ...clientAuthSchemaFields,
       tls: tlsSchema.optional(),
       metrics: metricsSchema(specs).optional(),
-      mirror: mirrorSchema.optional(),
+      ...FEATURE_KEYS,
       streaming: z
         .union([z.boolean(), streamingSchema])
         .meta({

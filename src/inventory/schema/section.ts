@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { ConfigKeyTable, InventorySectionDefaults } from '../../model/component.js';
 import { newestKafkaReleases, validateChroot, ZK_CHROOT_SCHEMA } from '../../kafka/index.js';
 import { supportedSparkVersions } from '../../streaming/index.js';
-import { componentSpecsFor } from '../../components/specs.js';
+import { componentSpecsFor } from '../../registry/specs.js';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import { configKeyJsonSchemas } from './config-keys.js';
 import * as fields from './fields.js';

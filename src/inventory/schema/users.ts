@@ -1,6 +1,6 @@
 // Schema of `access` and `users`: client authentication and ACLs.
 import { z } from 'zod';
-import { parseByteRate } from '../../model/units.js';
+import { parseByteRate } from '../../util/units.js';
 import { patternValidator, type FieldValidator } from './fields.js';
 import { validatedStringSchema } from './shared.js';
 

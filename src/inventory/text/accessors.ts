@@ -3,8 +3,6 @@ import type { HostEntry, HostEntryObject, Inventory, InventorySection } from '..
 import type { KafkaSection, SparkSection } from '../schema/section.js';
 import { inventorySectionSpecs, type InventorySectionSpec } from '../sections.js';
 import type { KeyPath } from './path.js';
-import type { YamlSource } from './source.js';
-import type { ConnectSection } from '../schema/connect.js';
 
 export const normalizeHostEntry = (entry: HostEntry): HostEntryObject => (typeof entry === 'string' ? { address: entry } : entry);
 
@@ -13,7 +11,6 @@ export const inventorySectionOf = (of: Inventory | HostEntryObject, key: string)
   Reflect.get(of, key) as InventorySection | undefined;
 
 export const kafkaSectionOf = (inventory: Inventory): KafkaSection => (Reflect.get(inventory, 'kafka') as KafkaSection | undefined) ?? {};
-export const connectSectionOf = (inventory: Inventory & { readonly connect?: ConnectSection }): ConnectSection => inventory.connect ?? {};
 export const sparkSectionOf = (inventory: Inventory): SparkSection => (Reflect.get(inventory, 'spark') as SparkSection | undefined) ?? {};
 
 /** The top-level `kafka.config` of the inventory, which applies to all brokers and provides the defaults for topics. */
@@ -41,20 +38,4 @@ export function locateInventorySections(inventory: Inventory, specs: readonly Co
       return section === undefined ? [] : [{ path: [...path, spec.key], spec, section }];
     });
   return [...at(inventory, []), ...inventory.hosts.flatMap((entry, i) => at(normalizeHostEntry(entry), ['hosts', i]))];
-}
-
-type ConfigValue = NonNullable<InventorySection['config']>[string];
-
-/** Formats a value for a properties file. Numbers stay as written, because YAML would round a long and turn 1.10 into 1.1. */
-export function formatConfigValue(value: ConfigValue, path: KeyPath, source: YamlSource): string {
-  if (Array.isArray(value)) return value.map((item, i) => formatConfigValue(item, [...path, i], source)).join(',');
-  return typeof value === 'boolean' ? String(value) : (source.rawText(path) ?? String(value));
-}
-
-export function formatConfigValues(
-  config: InventorySection['config'],
-  path: KeyPath,
-  source: YamlSource,
-): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries(config ?? {}).map(([key, value]) => [key, formatConfigValue(value, [...path, key], source)]));
 }

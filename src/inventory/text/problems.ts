@@ -1,7 +1,8 @@
-import type { TextPosition, InventoryProblem } from '../../model/cluster.js';
+import type { TextPosition } from '../../model/cluster.js';
 import type { FieldValidationError } from '../schema/fields.js';
 import { formatKeyPath, type KeyPath } from './path.js';
 import type { YamlSource } from './source.js';
+import type { InventoryProblem } from '../../errors/app-error.js';
 
 /** Nobody reads more problems than this, and a file that has more is probably not an inventory. */
 const MAX_PROBLEMS = 100;

@@ -1,7 +1,7 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional, reads } from '../../evidence/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional, reads } from '../../model/checks/findings.js';
 import { pluralize, formatList } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
-import { brokerAddress, brokerHosts } from '../../cluster/brokers.js';
+import { check } from '../../model/checks/check.js';
+import { brokerAddress, brokerHosts } from '../../model/queries/brokers.js';
 import { listenerReachabilitySource } from '../live/sources.js';
 
 export const kafkaAdvertised = check({

@@ -1,16 +1,16 @@
 // kafka.lag: consumer groups keep up with the producers.
-import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, conditional, destroys, reads } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, conditional, destroys, reads } from '../../model/checks/findings.js';
 import { pluralize, formatList } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
+import { check } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { ConsumerGroup, GroupPartitionOffsets } from '../../model/observed.js';
-import { componentUsers } from '../../cluster/component-users.js';
-import { lagExcludingMarkers, lagOf, withoutConsoleGroups } from '../../cluster/consumer-lag.js';
-import { hasMembers, isGroupActive } from '../../cluster/group-activity.js';
-import { mirrorRecordOf } from '../../cluster/mirror.js';
+import { componentUsers } from '../../model/queries/component-users.js';
+import { lagExcludingMarkers, lagOf, withoutConsoleGroups } from '../../model/queries/consumer-lag.js';
+import { hasMembers, isGroupActive } from '../../model/queries/group-activity.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { groupNameArgs } from '../live/consumer-groups.js';
 import { consumerGroupsSource } from '../live/sources.js';
+import { featureResourcesOf } from '../../model/feature-resources.js';
 
 export const kafkaLag = check({
   id: 'kafka.lag',
@@ -31,9 +31,7 @@ export const kafkaLag = check({
     'not a warning. On a standby, inactive groups of mirrored topics are left to mirror.groups.',
   judge: ({ groups: { groups, missing, now } }, resolved, _placed, limits) => {
     const owned = new Set(componentUsers(resolved).flatMap(({ ownedGroups = [] }) => ownedGroups));
-    const record = mirrorRecordOf(resolved);
-    // The consumers of a copy run on the primary, and mirror.groups judges their offsets.
-    const copies = new Set<string | undefined>(record?.role === 'standby' ? record.topics.map(({ name }) => name) : []);
+    const copies = new Set<string | undefined>(featureResourcesOf(resolved).unconsumedTopics);
     const findings = withoutConsoleGroups(groups).flatMap((group) => {
       const state = { active: isGroupActive(group, now), isOwned: owned.has(group.name) };
       const own = partitionsByTopic(group).filter(([first]) => state.active === true || state.isOwned || !copies.has(first?.topic));

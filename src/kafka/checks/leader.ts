@@ -1,10 +1,10 @@
 // kafka.leader: no partition is offline.
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, remedy, ops } from '../../evidence/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, remedy, ops } from '../../model/checks/findings.js';
 import { pluralize } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
-import { brokerHosts } from '../../cluster/brokers.js';
-import { replicasWithAllRecords } from '../../cluster/partition-losses.js';
-import { activeTopics } from '../../cluster/topics.js';
+import { check } from '../../model/checks/check.js';
+import { brokerHosts } from '../../model/queries/brokers.js';
+import { replicasWithAllRecords } from '../../model/queries/partition-losses.js';
+import { activeTopics } from '../../model/queries/topics.js';
 import { metadata } from '../live/sources.js';
 
 export const OFFLINE_LOG_DIR_HINT = 'A replica is in an offline log directory: see the kafka.log-dirs check.';

@@ -1,14 +1,14 @@
-import { crit, ok, restartRemedy, warn, remedy, ops, conditional } from '../../evidence/findings.js';
+import { crit, ok, restartRemedy, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
 import { formatList } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
-import { sshLoginTimeSource } from '../../evidence/sources.js';
+import { check } from '../../model/checks/check.js';
+import { sshLoginTimeSource } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { Instance } from '../../model/component.js';
 import type { BrokerMetadata, ClusterMetadata } from '../../model/observed.js';
 import type { PlacedInstance } from '../../model/resolved.js';
-import { brokerAddress, desiredBrokerRegistration, sameBrokerRegistration } from '../../cluster/brokers.js';
-import { partitionsWithStaleLeader } from '../../cluster/metadata-drift.js';
-import { brokersWithReplicas, registeredBrokerIds } from '../../cluster/topics.js';
+import { brokerAddress, desiredBrokerRegistration, sameBrokerRegistration } from '../../model/queries/brokers.js';
+import { partitionsWithStaleLeader } from '../../model/queries/metadata-drift.js';
+import { brokersWithReplicas, registeredBrokerIds } from '../../model/queries/topics.js';
 import { endOfRunMetadataSource, brokerMetadataResponses, metadata } from '../live/sources.js';
 
 export const kafkaMetadata = check({

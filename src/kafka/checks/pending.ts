@@ -1,6 +1,6 @@
-import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional, destroys } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional, destroys } from '../../model/checks/findings.js';
 import { formatList } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
+import { check } from '../../model/checks/check.js';
 import type { Finding, RemedyOrText } from '../../model/check.js';
 import type { RegisteredBroker, TopicState } from '../../model/observed.js';
 import { metadata } from '../live/sources.js';

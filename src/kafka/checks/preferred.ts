@@ -1,11 +1,11 @@
-import { CLUSTER_FINDING_TARGET, ok, warn, remedy } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy } from '../../model/checks/findings.js';
 import { pluralize, formatList } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { kafkaGenerationOf } from '../generations.js';
-import { activeTopics } from '../../cluster/topics.js';
+import { activeTopics } from '../../model/queries/topics.js';
 import { metadata } from '../live/sources.js';
 
 export const kafkaPreferred = check({

@@ -1,11 +1,11 @@
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { minIsr } from '../../cluster/min-insync-replicas.js';
-import { majorityOf, quorumMembersOf } from '../../cluster/quorum-members.js';
-import { bestRackSpread, brokerRacksOf, maxReplicasPerRack, replicasInRackOf, type BrokerRacks } from '../../cluster/racks.js';
-import { activeTopics } from '../../cluster/topics.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { minIsr } from '../../model/queries/min-insync-replicas.js';
+import { majorityOf, quorumMembersOf } from '../../model/queries/quorum-members.js';
+import { bestRackSpread, brokerRacksOf, maxReplicasPerRack, replicasInRackOf, type BrokerRacks } from '../../model/queries/racks.js';
+import { activeTopics } from '../../model/queries/topics.js';
 import { formatList, pluralize } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops, conditional } from '../../evidence/findings.js';
+import { check } from '../../model/checks/check.js';
+import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { Host } from '../../model/cluster.js';
 import type { ClusterMetadata } from '../../model/observed.js';

@@ -1,8 +1,8 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn } from '../../evidence/findings.js';
-import { conditional, ops, remedy } from '../../evidence/remedy.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn } from '../../model/checks/findings.js';
+import { conditional, ops, remedy } from '../../model/checks/remedy.js';
 import { formatList } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
-import { brokerAddress, desiredBrokerRegistration, sameBrokerRegistration } from '../../cluster/brokers.js';
+import { check } from '../../model/checks/check.js';
+import { brokerAddress, desiredBrokerRegistration, sameBrokerRegistration } from '../../model/queries/brokers.js';
 import { metadata } from '../live/sources.js';
 
 export const kafkaRegistered = check({

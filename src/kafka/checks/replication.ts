@@ -1,9 +1,14 @@
-import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
 import { pluralize } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
+import { check } from '../../model/checks/check.js';
 import type { Finding, Remedy } from '../../model/check.js';
-import { defaultReplicationFactor, internalTopicTargets, KAFKA_INTERNAL_TOPICS, OFFSETS_TOPIC } from '../../cluster/internal-topics.js';
-import { activeTopics, indexByName } from '../../cluster/topics.js';
+import {
+  defaultReplicationFactor,
+  internalTopicTargets,
+  KAFKA_INTERNAL_TOPICS,
+  OFFSETS_TOPIC,
+} from '../../model/queries/internal-topics.js';
+import { activeTopics, indexByName } from '../../model/queries/topics.js';
 import { metadata } from '../live/sources.js';
 
 export const kafkaReplication = check({

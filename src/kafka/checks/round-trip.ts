@@ -1,8 +1,8 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../evidence/findings.js';
-import { conditional, forHost, ops, reads, remedy } from '../../evidence/remedy.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../model/checks/findings.js';
+import { conditional, forHost, ops, reads, remedy } from '../../model/checks/remedy.js';
 import { pluralize } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
-import { sshLoginTimeSource } from '../../evidence/sources.js';
+import { check } from '../../model/checks/check.js';
+import { sshLoginTimeSource } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ProbedPartition } from '../../model/observed.js';

@@ -1,11 +1,11 @@
 // kafka.settings: no broker or KRaft controller has a config that risks data loss.
-import { ok, warn, remedy, ops, conditional } from '../../evidence/findings.js';
+import { ok, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
 import { formatList } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
+import { check } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { Instance } from '../../model/component.js';
 import type { NodeConfig } from '../../model/kafka-config.js';
-import { isDynamicConfig } from '../../cluster/topic-settings.js';
+import { isDynamicConfig } from '../../model/queries/topic-settings.js';
 import { brokerConfigSource, controllerConfigSource } from '../live/node-sources.js';
 
 export const kafkaSettings = check({

@@ -1,8 +1,8 @@
-import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../model/checks/findings.js';
 import { formatList } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
+import { check } from '../../model/checks/check.js';
 import type { ClusterMetadata } from '../../model/observed.js';
-import { activeTopics } from '../../cluster/topics.js';
+import { activeTopics } from '../../model/queries/topics.js';
 import { endOfRunMetadataSource, metadata } from '../live/sources.js';
 
 export const kafkaSteady = check({

@@ -1,11 +1,11 @@
-import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
 import { pluralize } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
+import { check } from '../../model/checks/check.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import type { TopicState } from '../../model/observed.js';
 import { kafkaGenerationOf } from '../generations.js';
-import { MIN_ISR_KEY, minIsr } from '../../cluster/min-insync-replicas.js';
-import { activeTopics } from '../../cluster/topics.js';
+import { MIN_ISR_KEY, minIsr } from '../../model/queries/min-insync-replicas.js';
+import { activeTopics } from '../../model/queries/topics.js';
 import { metadata } from '../live/sources.js';
 
 export const kafkaTopicSettings = check({

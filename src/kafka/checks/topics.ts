@@ -1,14 +1,14 @@
-import { withMirrorConfigs } from '../../cluster/mirror.js';
-import { isStaging } from '../../cluster/staging.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn, remedy, ops, conditional } from '../../evidence/findings.js';
+import { isStaging } from '../../model/queries/staging.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
 import { pluralize } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
+import { check } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { Topic } from '../../model/cluster.js';
 import type { ClusterMetadata, TopicState } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { describeTopicDrift, hasExtraPartitions } from '../../cluster/topic-drift.js';
+import { describeTopicDrift, hasExtraPartitions } from '../../model/queries/topic-drift.js';
 import { metadata } from '../live/sources.js';
+import { featureResourcesOf } from '../../model/feature-resources.js';
 
 export const kafkaTopics = check({
   id: 'kafka.topics',
@@ -57,6 +57,6 @@ function judgeTopic(topic: Topic, { topics, deleting }: ClusterMetadata, resolve
   if (hasExtraPartitions(topic, state))
     return [severe(name, partitions, mismatch, 'Kafka cannot reduce the number of partitions. Update the inventory.')];
   if (partitions < topic.partitions) return [severe(name, partitions, mismatch, PROVISION_FIX)];
-  const drift = describeTopicDrift(withMirrorConfigs(topic, state.config, resolved), state);
+  const drift = describeTopicDrift(featureResourcesOf(resolved).withOwnConfigs(topic, state.config), state);
   return drift.length === 0 ? [] : [warn(name, drift.length, `differs from the inventory: ${drift.join('; ')}`, PROVISION_FIX)];
 }

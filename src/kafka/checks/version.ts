@@ -1,9 +1,9 @@
 // kafka.version: do all nodes run the Kafka version in the inventory?
-import { runningKafkaVersions } from '../../cluster/features.js';
+import { runningKafkaVersions } from '../../model/queries/features.js';
 import { formatList } from '../../errors/format.js';
-import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../evidence/findings.js';
-import { facts } from '../../evidence/sources.js';
-import { check } from '../../evidence/check.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../model/checks/findings.js';
+import { facts } from '../../model/checks/sources.js';
+import { check } from '../../model/checks/check.js';
 
 export const kafkaVersion = check({
   id: 'kafka.version',

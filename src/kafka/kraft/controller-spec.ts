@@ -1,10 +1,10 @@
 // Component spec and host layout of a KRaft controller.
-import { QUORUM_METRICS } from '../../cluster/metrics.js';
+import { QUORUM_METRICS } from '../../model/queries/metrics.js';
 import type { ComponentSpec, Instance, Layout, ResolvedInstances } from '../../model/component.js';
 import type { CaKeyFile, PlannedCertificate } from '../../model/membership.js';
-import { instanceDirOf, portOf } from '../../cluster/instances.js';
-import { memoizePerCluster } from '../../cluster/once-per-cluster.js';
-import { createNodeIdListReader } from '../../service/files/roster.js';
+import { instanceDirOf, portOf } from '../../model/queries/instances.js';
+import { memoizePerCluster } from '../../model/queries/once-per-cluster.js';
+import { createNodeIdListReader } from '../../service-files/formats/roster.js';
 import { NEWEST_RELEASE_CONFIG_KEYS } from './config/keys.js';
 import { storageFormatParams, initialQuorumOf } from './storage-format.js';
 import { CONTROLLER_LISTENER } from './config/listeners.js';
@@ -13,9 +13,9 @@ import { renderNodeProperties, renderNodeIdList } from './config/node-properties
 import { blockReplacedHosts } from './quorum/replaced-hosts-config.js';
 import { kraftConfigReader } from './config/deployed-config.js';
 import { kafkaDistributionDirs } from '../distribution.js';
-import { JIT_C1_ONLY_FLAG } from '../../service/jvm.js';
-import { planBundleInstall, hostDirsOf, type HostDirs } from '../../service/paths.js';
-import { RUNNING_CONFIG_COPY_FILE } from '../../service/jvm-service.js';
+import { JIT_C1_ONLY_FLAG } from '../../service-files/jvm.js';
+import { planBundleInstall, hostDirsOf, type HostDirs } from '../../service-files/paths.js';
+import { RUNNING_CONFIG_COPY_FILE } from '../../service-files/jvm-service.js';
 
 export const CONTROLLER = 'controller' as const;
 const PORT_KEY = CONTROLLER_LISTENER.port;

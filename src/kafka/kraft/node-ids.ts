@@ -1,5 +1,5 @@
 // Refuses duplicate node ids (exit code 5). KRaft brokers and controllers share one id space.
-import { quorumMembersOf } from '../../cluster/quorum-members.js';
+import { quorumMembersOf } from '../../model/queries/quorum-members.js';
 import type { AppError } from '../../errors/app-error.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { refusal } from '../../errors/refusal.js';

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import type { SoftwareInstallPaths, Instance, ResolvedInstances } from '../../model/component.js';
 import type { StorageFormatSpec, InitialQuorum } from '../../model/membership.js';
-import { instanceEndpoint, instancesOf } from '../../cluster/instances.js';
+import { instanceEndpoint, instancesOf } from '../../model/queries/instances.js';
 import { CONTROLLER_LISTENER } from './config/listeners.js';
 import { classPathOf } from './node-layout.js';
 

@@ -1,9 +1,9 @@
 // Refuses topics that the KRaft controller would reject (exit 2), before anything is changed. These are not inventory rules: some depend
 // on the existing topics, and none may keep the other commands from running.
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
-import { KAFKA_INTERNAL_TOPICS } from '../../cluster/internal-topics.js';
-import { collisionKey, indexByName, isCompacted } from '../../cluster/topics.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
+import { KAFKA_INTERNAL_TOPICS } from '../../model/queries/internal-topics.js';
+import { collisionKey, indexByName, isCompacted } from '../../model/queries/topics.js';
 import type { AppError } from '../../errors/app-error.js';
 import { refusal } from '../../errors/refusal.js';
 import type { Cluster, Topic } from '../../model/cluster.js';

@@ -1,7 +1,7 @@
 // Connects to the brokers' advertised listeners directly from the local machine, not through SSH.
-import { KAFKA_COMPONENT, runningBrokerId } from '../../cluster/brokers.js';
-import { advertisedAddressOf, clientPorts } from '../../cluster/client-ports.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
+import { KAFKA_COMPONENT, runningBrokerId } from '../../model/queries/brokers.js';
+import { advertisedAddressOf, clientPorts } from '../../model/queries/client-ports.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
 import { openTcp } from '../../hosts/tcp.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import type { AdvertisedAddressTest, ClusterMetadata, RegisteredBroker } from '../../model/observed.js';

@@ -6,8 +6,8 @@ import type { KafkaAdminFactory, KafkaAdmin } from '../../model/kafka-admin.js';
 import type { ReadinessGate } from '../../model/live.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
-import { afterReassignments } from '../../cluster/topics.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
+import { afterReassignments } from '../../model/queries/topics.js';
 import { kafkaAdvertised } from '../checks/advertised.js';
 import { kafkaCleanStop } from '../checks/clean-stop.js';
 import { kafkaLag } from '../checks/lag.js';
@@ -35,7 +35,7 @@ import {
   findBrokerRegistration,
   runningBrokerId,
   type PlacedBroker,
-} from '../../cluster/brokers.js';
+} from '../../model/queries/brokers.js';
 
 /** After a crash, a broker recovers its unflushed segments before it registers, which can take minutes. */
 const READY_TIMEOUT_MS = 180_000;

@@ -1,16 +1,16 @@
 // The 2015 tutorial's end-to-end test: Kafka's console producer on one host, and its console consumer on another.
 import { randomBytes } from 'node:crypto';
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
-import { requireWritesAllowed } from '../../cluster/mirror.js';
-import { PROBE_TOPIC } from '../../cluster/probe-topic.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
+import { PROBE_TOPIC } from '../../model/queries/probe-topic.js';
 import { AppError } from '../../errors/app-error.js';
-import { combineAbortSignals } from '../../errors/signals.js';
+import { combineAbortSignals } from '../../util/signals.js';
 import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ProduceConsumeResult } from '../../model/observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import { toKafkaToolResult, runKafkaTool, type KafkaToolResult, type ConsoleToolScript } from './run-tool.js';
+import { featureResourcesOf } from '../../model/feature-resources.js';
 
 export interface ConsoleRoundTripParams {
   readonly topic: string;
@@ -43,7 +43,7 @@ export async function runConsoleRoundTrip(
   reachable: readonly HostName[],
   topic: string | null,
 ): Promise<ProduceConsumeResult> {
-  if (topic !== null) requireWritesAllowed(topic, resolved);
+  if (topic !== null) featureResourcesOf(resolved).requireWritesAllowed(topic);
   const [from, to] = pickHosts(tools, resolved, reachable);
   const probe = { topic: topic ?? PROBE_TOPIC, token: `fams-ops-${new Date().toISOString()}-${randomBytes(6).toString('hex')}`, reachable };
   const startedAt = performance.now();

@@ -12,7 +12,7 @@ import type {
 } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import type { EvidenceReadContext } from '../../model/source.js';
-import { readClusterTime } from '../../evidence/cluster-clock.js';
+import { readClusterTime } from '../../model/checks/cluster-clock.js';
 import { findOffsetsWithTxnMarkerLag } from './transactions.js';
 
 export interface GroupsWithOffsets extends Pick<ConsumerGroupList, 'missing'> {

@@ -1,6 +1,6 @@
 // Converts large message sets on a second thread. In a backup, the main thread is fully occupied with SSH.
 import { Worker } from 'node:worker_threads';
-import { packageFileUrl } from '../../package/files.js';
+import { packageFileUrl } from '../../util/package-files.js';
 import { MalformedDataError } from '../../wire/bytes.js';
 import type { MessageSetSummary } from '../../wire/kafka-0.8/messages/message-set.js';
 import { asBuffer, messageSetToBatches, type ConversionOptions, type ConvertedMessageSet } from './message-batches.js';

@@ -1,5 +1,5 @@
 // Selects the admin client and the other online operations for the cluster's Kafka generation (ZooKeeper or KRaft).
-import type { QuorumMember } from '../../cluster/quorum.js';
+import type { QuorumMember } from '../../model/queries/quorum.js';
 import type { HostName } from '../../model/cluster.js';
 import type { KafkaAdminFactory } from '../../model/kafka-admin.js';
 import type { LiveCluster } from '../../model/live.js';

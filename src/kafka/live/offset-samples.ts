@@ -9,10 +9,10 @@ import type { LiveCluster } from '../../model/live.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { parseOffsetSamples, OffsetSampleParser, type HostOffsetSamples } from '../../cluster/offset-samples/ring-parser.js';
-import { mergeOffsetSamples } from '../../cluster/offset-samples/merge.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { parseOffsetSamples, OffsetSampleParser, type HostOffsetSamples } from '../../model/queries/offset-samples/ring-parser.js';
+import { mergeOffsetSamples } from '../../model/queries/offset-samples/merge.js';
 
 /**
  * `step` selects the ring buffer file by its sampling interval in seconds; files with shorter intervals are read too. `kept` is the maximum

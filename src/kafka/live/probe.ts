@@ -2,9 +2,9 @@
 import { randomUUID } from 'node:crypto';
 import { errorMessageOf } from '../../errors/reason.js';
 import { isInconclusiveError } from '../../hosts/session/inconclusive.js';
-import { validBrokerRegistrations, KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
-import { PROBE_TOPIC } from '../../cluster/probe-topic.js';
+import { validBrokerRegistrations, KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
+import { PROBE_TOPIC } from '../../model/queries/probe-topic.js';
 import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { BrokerMetadata, PartitionState, ProbedPartition, TopicProbeResult, RegisteredBroker } from '../../model/observed.js';

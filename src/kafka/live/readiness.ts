@@ -2,8 +2,8 @@
 import type { BrokerMetadata, RegisteredBroker, ClusterMetadata } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { pluralize, formatList } from '../../errors/format.js';
-import { brokerAddress, sameBrokerRegistration } from '../../cluster/brokers.js';
-import { brokersWithReplicas, registeredBrokerIds, activeTopics } from '../../cluster/topics.js';
+import { brokerAddress, sameBrokerRegistration } from '../../model/queries/brokers.js';
+import { brokersWithReplicas, registeredBrokerIds, activeTopics } from '../../model/queries/topics.js';
 
 /** The expected address and the Metadata response of a broker that is being waited for. */
 export interface BrokerMetadataReply {

@@ -4,8 +4,8 @@ import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
 import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
 
 /** Keyed by host and `topic/partition`. Excludes indexes, because the active index is preallocated. */
 export type ReplicaBytes = ReadonlyMap<HostName, ReadonlyMap<string, number>>;

@@ -1,18 +1,18 @@
-import { defineClusterDataSource, facts, defineHostDataSource, brokenShellRemedy } from '../../evidence/sources.js';
+import { defineClusterDataSource, facts, defineHostDataSource, brokenShellRemedy } from '../../model/checks/sources.js';
 import type { BrokerMetadata, LogCleanerStatus } from '../../model/observed.js';
 import type { CredentialsAndAcls } from '../../model/acls.js';
 import type { HostEvidenceSource, EvidenceReadContext } from '../../model/source.js';
-import { restartRemedy, remedy, ops } from '../../evidence/findings.js';
-import { instanceOnHost, placedInstancesOf } from '../../cluster/instances.js';
-import { KAFKA_COMPONENT, desiredBrokerRegistration } from '../../cluster/brokers.js';
+import { restartRemedy, remedy, ops } from '../../model/checks/findings.js';
+import { instanceOnHost, placedInstancesOf } from '../../model/queries/instances.js';
+import { KAFKA_COMPONENT, desiredBrokerRegistration } from '../../model/queries/brokers.js';
 import { consoleRoundTrip, createProbeSender } from './generations.js';
 import { readConsumerGroupsSnapshot, type ConsumerGroupsSnapshot } from './consumer-groups.js';
 import { readOpenTransactionsReport, type OpenTransactionsReport } from './transactions.js';
 import { readLogCleanerState } from './log-cleaner.js';
 import { probeAdvertisedListeners } from './advertised-listeners.js';
 import { probePartitions, probePartitionsWithRetry } from './probe.js';
-import { isCompacted } from '../../cluster/topics.js';
-import { isBrokerMetadataCurrent } from '../../cluster/metadata-drift.js';
+import { isCompacted } from '../../model/queries/topics.js';
+import { isBrokerMetadataCurrent } from '../../model/queries/metadata-drift.js';
 
 const REQUEST_TIMEOUT_MS = 8000;
 /** Timeouts for reading the cluster metadata: per quorum member that is tried, and in total. */

@@ -2,8 +2,8 @@ import type { HostName } from '../../model/cluster.js';
 import type { PartitionState, ClusterMetadata, TopicState } from '../../model/observed.js';
 import type { Risk } from '../../model/plan/risk.js';
 import { pluralize, formatList } from '../../errors/format.js';
-import { predictPartitionOutage } from '../../cluster/partition-losses.js';
-import { minIsr } from '../../cluster/min-insync-replicas.js';
+import { predictPartitionOutage } from '../../model/queries/partition-losses.js';
+import { minIsr } from '../../model/queries/min-insync-replicas.js';
 import { outOfSyncReplicas } from './readiness.js';
 import {
   formatBrokerIds,
@@ -11,8 +11,8 @@ import {
   findBrokerRegistration,
   runningBrokerId,
   type PlacedBroker,
-} from '../../cluster/brokers.js';
-import { activeTopics } from '../../cluster/topics.js';
+} from '../../model/queries/brokers.js';
+import { activeTopics } from '../../model/queries/topics.js';
 
 /**
  * The risks of stopping a broker, identified by the id that it is running with, which may differ from the id in the inventory.

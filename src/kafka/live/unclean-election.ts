@@ -1,7 +1,7 @@
 // Chooses the leader in an unclean election: the replica with the newest leader epoch, then the longest log. A former leader can have a
 // longer log whose tail was never acknowledged, and the others would truncate acknowledged records to follow it.
 import { AppError } from '../../errors/app-error.js';
-import type { LeaderlessPartition } from '../../cluster/unclean-election.js';
+import type { LeaderlessPartition } from '../../model/queries/unclean-election.js';
 import type { LiveCluster } from '../../model/live.js';
 import { partitionName, type PartitionId, type UncleanElection } from '../../model/plan/replicas.js';
 import type { ResolvedCluster } from '../../model/resolved.js';

@@ -1,5 +1,5 @@
 // Partition availability on Kafka 0.8 while the ZooKeeper ensemble has no quorum.
-import type { NoQuorumOutagePredictor } from '../../cluster/partition-losses.js';
+import type { NoQuorumOutagePredictor } from '../../model/queries/partition-losses.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 
 export const zkQuorumLossImpact: NoQuorumOutagePredictor = (metadata, isDown) => {

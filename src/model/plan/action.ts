@@ -1,13 +1,11 @@
 // Actions are plain data: `plan` prints them, `apply` executes the same values, and the journal records them.
 import type { ComponentName, HostName, Topic, UserQuota } from '../cluster.js';
 import type { SoftwareInstallPaths, ServiceDefinition } from '../component.js';
-import type { ConnectorConfig, ConnectorTargetState } from '../connect.js';
 import type { PlannedCertificate, StorageFormatSpec } from '../membership.js';
 import type { DataDirIdentity } from '../facts.js';
 import type { AclChange } from '../acls.js';
 import type { FeatureLevels } from '../observed.js';
 import type { ListenerCertificate, ListenerCertificateFiles, ListenerEndpoint } from '../pki.js';
-import type { MirrorStep } from '../mirror.js';
 import type { TopicChange } from '../topic-change.js';
 import type { Reassignment, UncleanElection } from './replicas.js';
 import type { Risk } from './risk.js';
@@ -24,87 +22,70 @@ interface ActionHead {
   readonly risks: readonly Risk[];
 }
 
-export type Action = ActionHead &
-  (
-    | { readonly kind: 'dir'; readonly path: string; readonly mode: number }
-    | { readonly kind: 'bundle'; readonly use: SoftwareInstallPaths }
-    | { readonly kind: 'file'; readonly path: string; readonly text: string; readonly mode: number }
-    /** The plan has only the secret's hash. When the action runs, the content comes from memory or from a host that has the file. */
-    | { readonly kind: 'secret'; readonly path: string; readonly sha256: string }
-    /** Writes a data directory's identity file. `expected` lists the entries that the directory may already contain. */
-    | { readonly kind: 'identity'; readonly path: string; readonly record: DataDirIdentity; readonly expected: readonly string[] }
-    | ({ readonly kind: 'certificate' } & PlannedCertificate)
-    /** Installs the certificate from `tls`. `reload`: the listener that loads it now; null if the broker loads it at its next start. */
-    | ({
-        readonly kind: 'listener-certificate';
-        readonly files: ListenerCertificateFiles;
-        readonly reload: ListenerEndpoint | null;
-      } & Required<ListenerCertificate>)
-    /** Formats data directories before their first start. */
-    | { readonly kind: 'format'; readonly dirs: readonly string[]; readonly format: StorageFormatSpec }
-    | { readonly kind: 'service-start'; readonly service: ServiceDefinition }
-    | { readonly kind: 'service-stop'; readonly service: ServiceDefinition; /** Kill the process on timeout. */ readonly kill: boolean }
-    | { readonly kind: 'service-restart'; readonly service: ServiceDefinition }
-    | ({ readonly kind: 'exec' } & HostMaintenance)
-    /** Enables start at boot, without restarting the service. */
-    | { readonly kind: 'service-boot'; readonly service: ServiceDefinition }
-    /** Starts the offset sampler, without restarting the service. */
-    | { readonly kind: 'service-marks'; readonly service: ServiceDefinition }
-    /** Replaces a supervisor from an earlier release, without restarting the service. */
-    | { readonly kind: 'service-supervisor'; readonly service: ServiceDefinition }
-    | { readonly kind: 'topic-create'; readonly topic: Topic }
-    | { readonly kind: 'topic-alter'; readonly topic: Topic; readonly change: TopicChange }
-    | { readonly kind: 'topic-delete'; readonly topic: string }
-    | { readonly kind: 'cluster-setting'; readonly key: string; readonly value: string }
-    /** Raises feature levels, which cannot be undone. */
-    | { readonly kind: 'finalize'; readonly levels: FeatureLevels }
-    | { readonly kind: 'user-rights'; readonly change: AclChange }
-    /** A null quota removes the one that fams-ops has set. */
-    | { readonly kind: 'user-quota'; readonly user: string; readonly quota: UserQuota | null }
-    /** Deletes the user's credentials and ACLs. */
-    | { readonly kind: 'user-remove'; readonly user: string }
-    /** Writes a file to the worker's secrets. The plan has only the source of its content: a variable, a local file or another worker. */
-    | {
-        readonly kind: 'connector-secret';
-        readonly file: string;
-        readonly source: { readonly variable: string } | { readonly path: string } | { readonly host: HostName };
-      }
-    /** Validates and applies the config if it differs, sets the state, and then removes `unusedSecrets` from all workers. */
-    | {
-        readonly kind: 'connector';
-        readonly name: string;
-        readonly config: ConnectorConfig;
-        readonly state: ConnectorTargetState;
-        readonly unusedSecrets: readonly string[];
-      }
-    /** Deletes the connector, its ACLs, its secrets and its certificate. Its offsets stay. */
-    | { readonly kind: 'connector-remove'; readonly name: string }
-    /** Deletes the secrets and the certificate of a connector from a host that is no longer a worker. */
-    | { readonly kind: 'connector-files-remove'; readonly name: string; readonly secrets: readonly string[] }
-    /** Pauses the connector through Connect's config topic, which needs no worker. */
-    | { readonly kind: 'connector-halt'; readonly name: string }
-    /** `onPeer`: the step changes the other cluster of the pair. */
-    | { readonly kind: 'mirror'; readonly step: MirrorStep; readonly onPeer: boolean }
-    | {
-        readonly kind: 'reassign';
-        readonly move: Reassignment;
-        /** Wait while the produce latency exceeds this many ms; null: do not wait. */
-        readonly pauseAboveMs: number | null;
-        /** Replication throttle in bytes per second per broker, if the Kafka version has one; null: unthrottled. */
-        readonly throttle: number | null;
-      }
-    /** Removes the replication throttle that an interrupted run left behind. */
-    | { readonly kind: 'unthrottle' }
-    /** Unclean leader election. */
-    | { readonly kind: 'succeed'; readonly elections: readonly UncleanElection[] }
-    /** Preferred leader election. */
-    | { readonly kind: 'elect' }
-    /** Unregisters the permanently stopped node with this id. */
-    | { readonly kind: 'forget'; readonly node: number }
-    /** Waits until all replicas on this broker are in sync. */
-    | { readonly kind: 'catch-up'; readonly broker: number; readonly failsIfStalled?: true }
-    | ({ readonly kind: 'remove' } & DirectoryRemoval)
-  );
+/** The fields of each action kind. */
+interface CoreActionFields {
+  readonly dir: { readonly path: string; readonly mode: number };
+  readonly bundle: { readonly use: SoftwareInstallPaths };
+  readonly file: { readonly path: string; readonly text: string; readonly mode: number };
+  /** The plan has only the secret's hash. When the action runs, the content comes from memory or from a host that has the file. */
+  readonly secret: { readonly path: string; readonly sha256: string };
+  /** Writes a data directory's identity file. `expected` lists the entries that the directory may already contain. */
+  readonly identity: { readonly path: string; readonly record: DataDirIdentity; readonly expected: readonly string[] };
+  readonly certificate: PlannedCertificate;
+  /** Installs the certificate from `tls`. `reload`: the listener that loads it now; null if the broker loads it at its next start. */
+  readonly 'listener-certificate': Required<ListenerCertificate> & {
+    readonly files: ListenerCertificateFiles;
+    readonly reload: ListenerEndpoint | null;
+  };
+  /** Formats data directories before their first start. */
+  readonly format: { readonly dirs: readonly string[]; readonly format: StorageFormatSpec };
+  readonly 'service-start': { readonly service: ServiceDefinition };
+  readonly 'service-stop': { readonly service: ServiceDefinition; /** Kill the process on timeout. */ readonly kill: boolean };
+  readonly 'service-restart': { readonly service: ServiceDefinition };
+  readonly exec: HostMaintenance;
+  /** Enables start at boot, without restarting the service. */
+  readonly 'service-boot': { readonly service: ServiceDefinition };
+  /** Starts the offset sampler, without restarting the service. */
+  readonly 'service-marks': { readonly service: ServiceDefinition };
+  /** Replaces a supervisor from an earlier release, without restarting the service. */
+  readonly 'service-supervisor': { readonly service: ServiceDefinition };
+  readonly 'topic-create': { readonly topic: Topic };
+  readonly 'topic-alter': { readonly topic: Topic; readonly change: TopicChange };
+  readonly 'topic-delete': { readonly topic: string };
+  readonly 'cluster-setting': { readonly key: string; readonly value: string };
+  /** Raises feature levels, which cannot be undone. */
+  readonly finalize: { readonly levels: FeatureLevels };
+  readonly 'user-rights': { readonly change: AclChange };
+  /** A null quota removes the one that fams-ops has set. */
+  readonly 'user-quota': { readonly user: string; readonly quota: UserQuota | null };
+  /** Deletes the user's credentials and ACLs. */
+  readonly 'user-remove': { readonly user: string };
+  readonly reassign: {
+    readonly move: Reassignment;
+    /** Wait while the produce latency exceeds this many ms; null: do not wait. */
+    readonly pauseAboveMs: number | null;
+    /** Replication throttle in bytes per second per broker, if the Kafka version has one; null: unthrottled. */
+    readonly throttle: number | null;
+  };
+  /** Removes the replication throttle that an interrupted run left behind. */
+  readonly unthrottle: unknown;
+  /** Unclean leader election. */
+  readonly succeed: { readonly elections: readonly UncleanElection[] };
+  /** Preferred leader election. */
+  readonly elect: unknown;
+  /** Unregisters the permanently stopped node with this id. */
+  readonly forget: { readonly node: number };
+  /** Waits until all replicas on this broker are in sync. */
+  readonly 'catch-up': { readonly broker: number; readonly failsIfStalled?: true };
+  readonly remove: DirectoryRemoval;
+}
+
+/** A feature adds its action kinds with `declare module`. */
+export interface ActionFields extends CoreActionFields {}
+
+export type CoreActionKind = keyof CoreActionFields;
+
+export type Action = { [K in keyof ActionFields]: ActionHead & { readonly kind: K } & ActionFields[K] }[keyof ActionFields];
 
 /** Stops a host's services, runs a command and starts the services again. */
 export interface HostMaintenance {

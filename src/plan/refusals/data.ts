@@ -1,6 +1,6 @@
 // Refuses a run that could destroy data (exit 5).
-import { instanceHoldsData, placedInstancesOf } from '../../cluster/instances.js';
-import { RUNNING_CONFIG_COPY_FILE } from '../../service/jvm-service.js';
+import { instanceHoldsData, placedInstancesOf } from '../../model/queries/instances.js';
+import { RUNNING_CONFIG_COPY_FILE } from '../../service-files/jvm-service.js';
 import type { AppError } from '../../errors/app-error.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { DataDir } from '../../model/component.js';

@@ -14,7 +14,7 @@ import { checkNoDataDirDropped } from './dropped-dirs.js';
 import { checkHomeDirUnchanged } from './home-change.js';
 import { quorumChangeRefusals } from './quorum-changes.js';
 import { checkBaseDirNotSymlinked, overlappingDirRefusals } from './symlinks.js';
-import { deployedConfigsOf } from '../../service/deployed-config.js';
+import { deployedConfigsOf } from '../../service-files/deployed-config.js';
 
 /** @param checked the instances to check; defaults to all */
 export function checkInstanceDirs(

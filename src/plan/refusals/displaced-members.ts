@@ -1,6 +1,6 @@
 // Refuses to drop a quorum member from a host with default roles (exit 5). Default roles are distributed among the hosts without `roles`,
 // so setting the roles of one host, or removing a host, can change those of another.
-import { quorumComponent, quorumMemberTitle, quorumMembersOf } from '../../cluster/quorum-members.js';
+import { quorumComponent, quorumMemberTitle, quorumMembersOf } from '../../model/queries/quorum-members.js';
 import type { AppError } from '../../errors/app-error.js';
 import { formatList } from '../../errors/format.js';
 import type { Host } from '../../model/cluster.js';

@@ -3,7 +3,7 @@ import { quoteShellArg } from '../../errors/shell-quote.js';
 import type { AppError } from '../../errors/app-error.js';
 import { hasIdentityFile, dirContainsData, instanceTitle, dirBelongsToInstance, type InstanceWithHostFacts } from './identity-files.js';
 import { refusal } from '../../errors/refusal.js';
-import { deployedDataDirs } from '../../service/deployed-config.js';
+import { deployedDataDirs } from '../../service-files/deployed-config.js';
 
 export function checkNoDataDirDropped(subject: InstanceWithHostFacts): readonly AppError[] {
   const { placed, facts } = subject;

@@ -1,9 +1,9 @@
 // Refuses empty brokers where the cluster expects data (exit 5), so that a lost disk is not mistaken for a new host.
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { partitionsInSyncOnlyOn } from '../../cluster/partition-losses.js';
-import { activeTopics } from '../../cluster/topics.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { partitionsInSyncOnlyOn } from '../../model/queries/partition-losses.js';
+import { activeTopics } from '../../model/queries/topics.js';
 import { pluralize, formatList } from '../../errors/format.js';
-import { instanceHoldsData, placedInstancesOf } from '../../cluster/instances.js';
+import { instanceHoldsData, placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
 import type { HostName } from '../../model/cluster.js';
 import type { FactsByHost } from '../../model/facts.js';

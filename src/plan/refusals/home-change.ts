@@ -1,5 +1,5 @@
 // Refuses an inventory whose home, user or cluster name differs from the installation on the host (exit 5).
-import { baseDirOf, hostDirsOf } from '../../service/paths.js';
+import { baseDirOf, hostDirsOf } from '../../service-files/paths.js';
 import type { AppError } from '../../errors/app-error.js';
 import type { Host } from '../../model/cluster.js';
 import type { FactsByHost, HostFacts, ClusterInstallDir } from '../../model/facts.js';

@@ -6,7 +6,7 @@ import type { DirFacts, HostFacts, DataDirIdentity } from '../../model/facts.js'
 import type { PlacedInstance } from '../../model/resolved.js';
 import { parseIdentityRecord } from '../resolve/ids.js';
 import { refusal } from '../../errors/refusal.js';
-import { deployedDataDirs } from '../../service/deployed-config.js';
+import { deployedDataDirs } from '../../service-files/deployed-config.js';
 
 export interface InstanceWithHostFacts {
   readonly placed: PlacedInstance;

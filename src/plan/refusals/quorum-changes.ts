@@ -1,10 +1,10 @@
 // Refuses to change the quorum members, the chroot or the quorum ports of an instance that has data (exit 5).
-import { majorityOf, quorumComponent, quorumMemberTitle } from '../../cluster/quorum-members.js';
+import { majorityOf, quorumComponent, quorumMemberTitle } from '../../model/queries/quorum-members.js';
 import type { AppError } from '../../errors/app-error.js';
 import type { ComponentSpec, DeployedConfig } from '../../model/component.js';
 import type { InstanceWithHostFacts } from './identity-files.js';
 import { firstNonEmptyRefusals, refusal } from '../../errors/refusal.js';
-import { deployedDataDirs } from '../../service/deployed-config.js';
+import { deployedDataDirs } from '../../service-files/deployed-config.js';
 
 /** @param isGrowing the planner has a safe order for adding the new members; see quorum-growth.ts */
 export function quorumChangeRefusals(

@@ -1,5 +1,5 @@
 // Refuses directories that overlap, or that lead to unmanaged locations, once symlinks are resolved (exit 5).
-import { baseDirOf } from '../../service/paths.js';
+import { baseDirOf } from '../../service-files/paths.js';
 import type { AppError } from '../../errors/app-error.js';
 import type { Cluster, Host } from '../../model/cluster.js';
 import type { FactsByHost, HostFacts } from '../../model/facts.js';

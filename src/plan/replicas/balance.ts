@@ -1,5 +1,5 @@
 // Replica placement: first evacuates the departing brokers, then balances the rest by moving as few bytes as possible.
-import { brokersInLeastUsedRacks, NO_RACKS, type BrokerRacks } from '../../cluster/racks.js';
+import { brokersInLeastUsedRacks, NO_RACKS, type BrokerRacks } from '../../model/queries/racks.js';
 import { partitionName, type PartitionId, type ReplicaAssignment } from '../../model/plan/replicas.js';
 import { SortedPartitionsByBroker } from './rank-index.js';
 

@@ -1,5 +1,5 @@
 // Rebalancing with racks: repairs the rack spread, then balances the brokers using only moves that preserve it.
-import { canImproveRackSpread, keepsRackSpread, maxReplicasPerRack, replicasInRackOf } from '../../cluster/racks.js';
+import { canImproveRackSpread, keepsRackSpread, maxReplicasPerRack, replicasInRackOf } from '../../model/queries/racks.js';
 import type { ReplicaAssignment } from '../../model/plan/replicas.js';
 import { BALANCE_TOLERANCE, type ReplicaPlacement } from './balance.js';
 import { fairByteShares } from './rack-shares.js';

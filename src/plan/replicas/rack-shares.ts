@@ -1,6 +1,6 @@
 // Computes each broker's fair share of the bytes. With racks it differs from the mean: a broker that is alone in one of three racks must
 // hold a replica of every partition with replication factor 3.
-import { bestRackSpread, keepsRackSpread, replicasInRackOf } from '../../cluster/racks.js';
+import { bestRackSpread, keepsRackSpread, replicasInRackOf } from '../../model/queries/racks.js';
 import type { ReplicaPlacement } from './balance.js';
 
 const BISECTION_STEPS = 60;

@@ -1,6 +1,6 @@
 // Plans and batches the partition reassignments for drain, rebalance and replication factor changes.
-import { PROBE_TOPIC } from '../../cluster/probe-topic.js';
-import { maxReplicasPerRack, NO_RACKS, replicasInRackOf, type BrokerRacks } from '../../cluster/racks.js';
+import { PROBE_TOPIC } from '../../model/queries/probe-topic.js';
+import { maxReplicasPerRack, NO_RACKS, replicasInRackOf, type BrokerRacks } from '../../model/queries/racks.js';
 import { AppError } from '../../errors/app-error.js';
 import { pluralize, formatList } from '../../errors/format.js';
 import { partitionName, type Reassignment, type ReplicaAssignment } from '../../model/plan/replicas.js';

@@ -1,5 +1,5 @@
 // Assigns instance ids. A recorded id always wins, an id in the inventory must match it, and a new host gets an unused id.
-import { placedInstancesOf } from '../../cluster/instances.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
 import type { AppError } from '../../errors/app-error.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
 import type { ComponentSpec, Instance } from '../../model/component.js';

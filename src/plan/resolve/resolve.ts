@@ -1,8 +1,7 @@
 // Combines the inventory with the facts: gives every instance its actual id, its Java and its layout.
-import { baseDirOf } from '../../service/paths.js';
-import { componentSpecsFor } from '../../components/specs.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
-import { mirrorRecordPath, recordedMirrorOf } from '../../connect/index.js';
+import { baseDirOf } from '../../service-files/paths.js';
+import { componentSpecsFor } from '../../registry/specs.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
 import type { Cluster, Host, HostName } from '../../model/cluster.js';
 import type { SoftwareArchiveIdentity, ComponentSpec, Instance, Layout, ResolvedInstances } from '../../model/component.js';
@@ -15,9 +14,10 @@ import { featureFloorPath, quorumStatePath } from '../../kafka/index.js';
 import { sortByStartOrder } from '../order.js';
 import { famsOpsVersionPath } from '../release.js';
 import { firstNonEmptyRefusals, throwIfRefused } from '../../errors/refusal.js';
-import { configCopyPaths, deployedDataDirs, deployedConfigsOf } from '../../service/deployed-config.js';
-import { fingerprintRecordPath } from '../../service/fingerprint.js';
+import { configCopyPaths, deployedDataDirs, deployedConfigsOf } from '../../service-files/deployed-config.js';
+import { fingerprintRecordPath } from '../../service-files/fingerprint.js';
 import { readNodeIdLists } from './rosters.js';
+import { readFeatureState, featureStatePathsOf } from '../../registry/plan.js';
 
 /** The Java to assume when the hosts have not been inspected: in the `render` command, and when building the facts request. */
 const ASSUMED_JAVA: JavaFacts = { home: '/usr', version: '17', major: 17 };
@@ -111,8 +111,7 @@ function placeInstances(
     const layout = layouts[i] ?? spec.layout(instance, instances);
     return { instance, layout, ...deployedConfigsOf(facts.get(instance.host.name), spec, layout) };
   });
-  const mirror = cluster.connect && recordedMirrorOf(cluster, facts);
-  return Object.freeze({ ...instances, specs, components: ordered.map((spec) => spec.name), placed, ...(mirror && { mirror }) });
+  return Object.freeze({ ...instances, specs, components: ordered.map((spec) => spec.name), placed, ...readFeatureState(cluster, facts) });
 }
 
 const layoutCache = new WeakMap<Cluster, Map<string, readonly Layout[]>>();
@@ -193,7 +192,7 @@ export function buildHostFactsRequest(
         ...(layout.config === null ? [] : [layout.config.started, ...configCopyPaths(layout)]),
       ]),
       famsOpsVersionPath(assumed.cluster, host),
-      ...(assumed.cluster.connect === undefined ? [] : [mirrorRecordPath(assumed.cluster, host)]),
+      ...featureStatePathsOf(assumed.cluster, host),
     ],
     dirs: all((layout) => layout.dirs.map((dir) => dir.path)),
     dataDirs: [...all((layout) => layout.dataDirs.map((dir) => dir.path)), ...deployed],

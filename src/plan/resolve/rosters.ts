@@ -1,6 +1,6 @@
 // Looks up the ids of hosts that cannot report their own in the node id lists ("rosters") stored on the other hosts.
-import { mostFrequent } from '../../model/collections.js';
-import { hostDirsOf } from '../../service/paths.js';
+import { mostFrequent } from '../../util/collections.js';
+import { hostDirsOf } from '../../service-files/paths.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import type { FactsByHost } from '../../model/facts.js';

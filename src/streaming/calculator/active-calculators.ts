@@ -2,7 +2,7 @@ import type { FactsByHost, HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import type { StreamingJobState } from '../../model/streaming.js';
 import { ageByHostClockMs, jobStateOf } from '../job-state.js';
-import { HOT_LIST_JOB } from '../../cluster/jobs.js';
+import { HOT_LIST_JOB } from '../../model/queries/jobs.js';
 
 export interface ActiveCalculator {
   readonly host: HostFacts;

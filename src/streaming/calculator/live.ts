@@ -6,7 +6,7 @@ import { calculatorCounts } from './checks/counts.js';
 import { calculatorLag } from './checks/lag.js';
 import { calculatorSnapshot } from './checks/snapshot.js';
 import { SparkCoreWaitTimeout } from './live/core-wait.js';
-import { HOT_LIST_JOB } from '../../cluster/jobs.js';
+import { HOT_LIST_JOB } from '../../model/queries/jobs.js';
 
 /** Long enough for the first batch on cold JVMs, plus the 6 s until the lock of a killed driver expires. */
 const READY_TIMEOUT_MS = 180_000;

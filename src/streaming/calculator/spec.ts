@@ -1,11 +1,11 @@
 import type { Instance, Layout, ResolvedInstances } from '../../model/component.js';
 import type { StreamingComponentSpec } from '../../model/spark-generation.js';
-import { instanceEndpoint, instancesOf, portOf } from '../../cluster/instances.js';
+import { instanceEndpoint, instancesOf, portOf } from '../../model/queries/instances.js';
 import { maxBrokerMessageBytes } from '../../kafka/index.js';
-import { JIT_C1_ONLY_FLAG } from '../../service/jvm.js';
-import { baseDirLayout, hostDirsOf } from '../../service/paths.js';
-import { renderProperties } from '../../service/files/properties.js';
-import { buildJvmService } from '../../service/jvm-service.js';
+import { JIT_C1_ONLY_FLAG } from '../../service-files/jvm.js';
+import { baseDirLayout, hostDirsOf } from '../../service-files/paths.js';
+import { renderProperties } from '../../service-files/formats/properties.js';
+import { buildJvmService } from '../../service-files/jvm-service.js';
 import { sparkSecretFileOf, uiAllowListFile } from '../spark/authentication.js';
 import { clientCaFiles, clientCertificates, clientConfigFlags, jobClientConfigFiles } from '../spark/kafka-client.js';
 import {
@@ -21,9 +21,9 @@ import { sparkAppPortProperties, driverUiPortRange, sparkAppPortRange } from '..
 import { DRIVER_UI_PORT, sparkInventorySection } from '../spark/section.js';
 import { sparkGenerationOf } from '../spark/generations.js';
 import { JOBS_JAR, streamingJobsBundle, sparkInstallDirs, sparkJarsClasspath, sparkBundle } from '../spark/software.js';
-import { readTemplate } from '../../service/files/templates.js';
-import { HOT_LIST_JOB, hotListJobGroupId } from '../../cluster/jobs.js';
-import { HOT_LIST_SNAPSHOT_TOPIC } from '../../cluster/snapshot-topic.js';
+import { readTemplate } from '../../service-files/formats/templates.js';
+import { HOT_LIST_JOB, hotListJobGroupId } from '../../model/queries/jobs.js';
+import { HOT_LIST_SNAPSHOT_TOPIC } from '../../model/queries/snapshot-topic.js';
 
 /** Bytes reserved for the parts of a record other than its value. */
 const RECORD_OVERHEAD_BYTES = 1024;

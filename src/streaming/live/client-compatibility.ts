@@ -5,9 +5,9 @@ import { errorMessageOf } from '../../errors/reason.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { fetchPartitionOffsets } from '../../wire/kafka-0.8/queries.js';
-import { instancesOf } from '../../cluster/instances.js';
+import { instancesOf } from '../../model/queries/instances.js';
 import { sparkGenerationOf } from '../spark/generations.js';
-import { KAFKA_COMPONENT, desiredBrokerRegistration } from '../../cluster/brokers.js';
+import { KAFKA_COMPONENT, desiredBrokerRegistration } from '../../model/queries/brokers.js';
 
 interface ProbeContext {
   readonly resolved: ResolvedCluster;

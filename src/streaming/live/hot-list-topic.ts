@@ -6,8 +6,8 @@ import type { LiveCluster } from '../../model/live.js';
 import type { BrokerMetadata, ClusterMetadata } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { KAFKA_COMPONENT, desiredBrokerRegistration } from '../../cluster/brokers.js';
-import { instancesOf } from '../../cluster/instances.js';
+import { KAFKA_COMPONENT, desiredBrokerRegistration } from '../../model/queries/brokers.js';
+import { instancesOf } from '../../model/queries/instances.js';
 import { createAdmin, readFetchableEndOffsets } from '../../kafka/live.js';
 
 /** Enough for 100 hot lists of 1,000 pages each. */

@@ -4,7 +4,7 @@ import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import type { StreamingJobState } from '../../model/streaming.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
 import { parseJobState } from '../job-state.js';
 
 const REQUEST_TIMEOUT_MS = 8000;

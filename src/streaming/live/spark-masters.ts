@@ -5,7 +5,7 @@ import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import type { SparkMasterStatus } from '../../model/streaming.js';
 import { getJson } from '../../wire/http-json.js';
-import { instancesOf, portOf } from '../../cluster/instances.js';
+import { instancesOf, portOf } from '../../model/queries/instances.js';
 import { parseMasterStatus, activeMasterOf } from '../spark/master-status.js';
 import { SPARK_MASTER } from '../spark/paths.js';
 

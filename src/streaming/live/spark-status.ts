@@ -2,7 +2,7 @@ import type { HostName } from '../../model/cluster.js';
 import type { FactsByHost } from '../../model/facts.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
 import { coreUsageOf, activeMasterOf } from '../spark/master-status.js';
 import { SPARK_MASTER } from '../spark/paths.js';
 import { querySparkMasters, type SparkMasterReply } from './spark-masters.js';

@@ -1,8 +1,8 @@
 // Builds the command that runs a one-off producer on standard input, using the producer service's config.
 import type { Instance, ResolvedInstances } from '../../model/component.js';
-import { sparkDriverJvmFlags } from '../../service/jvm.js';
-import { hostDirsOf } from '../../service/paths.js';
-import { PRODUCER_JOB } from '../../cluster/jobs.js';
+import { sparkDriverJvmFlags } from '../../service-files/jvm.js';
+import { hostDirsOf } from '../../service-files/paths.js';
+import { PRODUCER_JOB } from '../../model/queries/jobs.js';
 import { clientConfigFlags } from '../spark/kafka-client.js';
 import { sparkGenerationOf } from '../spark/generations.js';
 import { UTF8_JVM_OPTIONS } from '../spark/encoding.js';

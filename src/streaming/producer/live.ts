@@ -1,7 +1,7 @@
 import type { ComponentRuntime } from '../../model/component-runtime.js';
 import { readJobState, readJobStates, formatJobStateReply, type JobStateReader } from '../live/job-states.js';
 import { producerSends } from './checks/sends.js';
-import { PRODUCER_JOB } from '../../cluster/jobs.js';
+import { PRODUCER_JOB } from '../../model/queries/jobs.js';
 
 const READY_TIMEOUT_MS = 60_000;
 

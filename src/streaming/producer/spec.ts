@@ -1,16 +1,16 @@
 import type { Instance, Layout, ResolvedInstances } from '../../model/component.js';
 import type { StreamingComponentSpec } from '../../model/spark-generation.js';
-import { PRODUCER_JOB } from '../../cluster/jobs.js';
-import { instanceEndpoint, instancesOf } from '../../cluster/instances.js';
-import { baseDirLayout, hostDirsOf } from '../../service/paths.js';
-import { renderProperties } from '../../service/files/properties.js';
-import { buildJvmService } from '../../service/jvm-service.js';
+import { PRODUCER_JOB } from '../../model/queries/jobs.js';
+import { instanceEndpoint, instancesOf } from '../../model/queries/instances.js';
+import { baseDirLayout, hostDirsOf } from '../../service-files/paths.js';
+import { renderProperties } from '../../service-files/formats/properties.js';
+import { buildJvmService } from '../../service-files/jvm-service.js';
 import { clientCaFiles, clientCertificates, clientConfigFlags, jobClientConfigFiles } from '../spark/kafka-client.js';
 import { sparkLogConfig } from '../spark/paths.js';
 import { sparkInventorySection } from '../spark/section.js';
 import { sparkGenerationOf } from '../spark/generations.js';
 import { JOBS_JAR, streamingJobsBundle, sparkJarsClasspath, sparkBundle } from '../spark/software.js';
-import { readTemplate } from '../../service/files/templates.js';
+import { readTemplate } from '../../service-files/formats/templates.js';
 import { sparkAppPortRange } from '../spark/application-ports.js';
 
 /** A small heap is enough: the producer only buffers unacknowledged records. */

@@ -1,8 +1,8 @@
 // Spark access control. A Java agent in the jobs jar gives each Spark process the shared secret and restricts access to the web UIs.
 import type { Instance, PlannedFile, ResolvedInstances } from '../../model/component.js';
 import type { PlannedSecret } from '../../model/membership.js';
-import { hostDirsOf } from '../../service/paths.js';
-import { readTemplate } from '../../service/files/templates.js';
+import { hostDirsOf } from '../../service-files/paths.js';
+import { readTemplate } from '../../service-files/formats/templates.js';
 import { JOBS_JAR, streamingJobsBundle } from './software.js';
 
 /** The file names spark.secret and spark.visitors must match jobs/common/src/main/java/fams/doors/Doors.java. */

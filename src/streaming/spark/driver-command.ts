@@ -1,7 +1,7 @@
 import type { Instance, ResolvedInstances } from '../../model/component.js';
-import { sparkDriverJvmFlags, tmpDirFlag } from '../../service/jvm.js';
-import { hostDirsOf } from '../../service/paths.js';
-import { portOf } from '../../cluster/instances.js';
+import { sparkDriverJvmFlags, tmpDirFlag } from '../../service-files/jvm.js';
+import { hostDirsOf } from '../../service-files/paths.js';
+import { portOf } from '../../model/queries/instances.js';
 import { sparkAuthJavaAgentFlag } from './authentication.js';
 import { sparkGenerationOf } from './generations.js';
 import { UTF8_JVM_OPTIONS } from './encoding.js';

@@ -1,10 +1,10 @@
 // Addresses, directories and environment variables shared by the Spark processes.
 import type { Instance, ResolvedInstances } from '../../model/component.js';
-import { instanceEndpoint, instancesOf } from '../../cluster/instances.js';
-import { tmpDirFlag } from '../../service/jvm.js';
-import type { HostDirs } from '../../service/paths.js';
-import type { JvmService } from '../../service/jvm-service.js';
-import { readTemplate } from '../../service/files/templates.js';
+import { instanceEndpoint, instancesOf } from '../../model/queries/instances.js';
+import { tmpDirFlag } from '../../service-files/jvm.js';
+import type { HostDirs } from '../../service-files/paths.js';
+import type { JvmService } from '../../service-files/jvm-service.js';
+import { readTemplate } from '../../service-files/formats/templates.js';
 import { sparkAuthJavaAgentFlag } from './authentication.js';
 import { sparkGenerationOf } from './generations.js';
 import { UTF8_JVM_OPTIONS, utf8Environment } from './encoding.js';

@@ -1,6 +1,6 @@
 import type { SoftwareVersions, SparkSoftware } from '../../model/cluster.js';
 import type { SoftwareInstallPaths, Instance, ResolvedInstances } from '../../model/component.js';
-import { planBundleInstall, hostDirsOf } from '../../service/paths.js';
+import { planBundleInstall, hostDirsOf } from '../../service-files/paths.js';
 import { sparkGenerationOf } from './generations.js';
 
 /** The name of Spark's install directory does not depend on the top-level directory in the archive. */

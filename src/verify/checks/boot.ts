@@ -1,12 +1,12 @@
-import { okFindingWithAdvice, ok, warn, remedy, ops, conditional, on, changes } from '../../evidence/findings.js';
-import { deployCommandOf } from '../../components/specs.js';
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { okFindingWithAdvice, ok, warn, remedy, ops, conditional, on, changes } from '../../model/checks/findings.js';
+import { deployCommandOf } from '../../registry/specs.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { bootMechanism } from '../../plan/boot.js';
-import { stopsAtLogout } from '../../service/restart.js';
+import { stopsAtLogout } from '../../service-files/restart.js';
 
 export const hostBoot = check({
   id: 'host.boot',

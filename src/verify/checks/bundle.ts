@@ -1,7 +1,7 @@
-import { ok, warn, remedy, ops, conditional } from '../../evidence/findings.js';
-import { componentSpecOf, deployCommandOf } from '../../components/specs.js';
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { ok, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
+import { componentSpecOf, deployCommandOf } from '../../registry/specs.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import type { SoftwareInstallPaths } from '../../model/component.js';
 import type { HostFacts } from '../../model/facts.js';

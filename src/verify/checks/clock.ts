@@ -1,7 +1,7 @@
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, forHost, reads } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, forHost, reads } from '../../model/checks/findings.js';
 import { formatList } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 

@@ -1,15 +1,15 @@
 import { createHash } from 'node:crypto';
 import { UNREADABLE_FILE } from '../../hosts/facts/paths.js';
-import { ok, unknown, warn, remedy, ops, on, reads } from '../../evidence/findings.js';
+import { ok, unknown, warn, remedy, ops, on, reads } from '../../model/checks/findings.js';
 import { formatList } from '../../errors/format.js';
-import { deployCommandOf } from '../../components/specs.js';
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { deployCommandOf } from '../../registry/specs.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { PlannedFile } from '../../model/component.js';
 import type { FileFacts, HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
-import { runsPlannedFiles } from '../../service/fingerprint.js';
+import { runsPlannedFiles } from '../../service-files/fingerprint.js';
 
 export const hostConfig = check({
   id: 'host.config',

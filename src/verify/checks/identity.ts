@@ -1,7 +1,7 @@
-import { CLUSTER_FINDING_TARGET, crit, ok, remedy, ops } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, remedy, ops } from '../../model/checks/findings.js';
 import { pluralize } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { DataDir } from '../../model/component.js';
 import type { HostFacts, DataDirIdentity } from '../../model/facts.js';

@@ -1,6 +1,6 @@
-import { ok, unknown, warn, remedy, ops, conditional, on, reads } from '../../evidence/findings.js';
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { ok, unknown, warn, remedy, ops, conditional, on, reads } from '../../model/checks/findings.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';

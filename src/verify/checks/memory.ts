@@ -1,6 +1,6 @@
-import { ok, warn, remedy, on, reads } from '../../evidence/findings.js';
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { ok, warn, remedy, on, reads } from '../../model/checks/findings.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 
 export const hostMemory = check({
   id: 'host.memory',

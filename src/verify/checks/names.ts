@@ -1,8 +1,8 @@
 import { isIP } from 'node:net';
-import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, conditional, forHost, reads } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, conditional, forHost, reads } from '../../model/checks/findings.js';
 import { pluralize, formatList } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { Host } from '../../model/cluster.js';
 import type { HostFacts } from '../../model/facts.js';

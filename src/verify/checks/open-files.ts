@@ -1,7 +1,7 @@
 // host.open-files: checks file descriptor usage. A JVM that runs out of descriptors stops serving but does not exit.
-import { crit, ok, unknown, warn, remedy, ops, conditional } from '../../evidence/findings.js';
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { crit, ok, unknown, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 
 export const hostOpenFiles = check({
   id: 'host.open-files',

@@ -1,7 +1,7 @@
-import { crit, ok, remedy, on, forHost, reads } from '../../evidence/findings.js';
+import { crit, ok, remedy, on, forHost, reads } from '../../model/checks/findings.js';
 import { pluralize } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PeerConnectionTest } from '../../model/observed.js';

@@ -1,7 +1,7 @@
-import { crit, ok, unknown, warn, remedy, ops, on, reads } from '../../evidence/findings.js';
+import { crit, ok, unknown, warn, remedy, ops, on, reads } from '../../model/checks/findings.js';
 import { formatList } from '../../errors/format.js';
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts, ListeningSocket } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';

@@ -1,7 +1,7 @@
 import { BlockList, isIP } from 'node:net';
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
-import { okFindingWithAdvice, ok, warn, remedy, reads } from '../../evidence/findings.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
+import { okFindingWithAdvice, ok, warn, remedy, reads } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { Host } from '../../model/cluster.js';
 

@@ -1,11 +1,11 @@
 import { usesRetiredCa } from '../../kafka/index.js';
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional, on, changes } from '../../evidence/findings.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional, on, changes } from '../../model/checks/findings.js';
 import { pluralize } from '../../errors/format.js';
-import { deployCommandOf } from '../../components/specs.js';
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { deployCommandOf } from '../../registry/specs.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import type { FactsByHost, HostFacts, ServiceFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';

@@ -1,15 +1,15 @@
-import { check } from '../../evidence/check.js';
-import { facts, sshLoginTimeSource } from '../../evidence/sources.js';
+import { check } from '../../model/checks/check.js';
+import { facts, sshLoginTimeSource } from '../../model/checks/sources.js';
 import type { HostName } from '../../model/cluster.js';
 import type { TopicState } from '../../model/observed.js';
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { minIsr } from '../../cluster/min-insync-replicas.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { minIsr } from '../../model/queries/min-insync-replicas.js';
 import { availableMemberHosts, metadata, quorumMembers } from '../../kafka/live.js';
-import { componentSpecs } from '../../components/specs.js';
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops, reads } from '../../evidence/findings.js';
+import { componentSpecs } from '../../registry/specs.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops, reads } from '../../model/checks/findings.js';
 import { pluralize, formatList } from '../../errors/format.js';
-import { countVoters } from '../../cluster/quorum.js';
-import { quorumComponent } from '../../cluster/quorum-members.js';
+import { countVoters } from '../../model/queries/quorum.js';
+import { quorumComponent } from '../../model/queries/quorum-members.js';
 import { impactOfLosingHosts, tolerableHostFailures, type ClusterAvailability } from '../fault-tolerance.js';
 
 export const hostSpare = check({

@@ -1,6 +1,6 @@
-import { crit, ok, warn, remedy, conditional, reads, destroys } from '../../evidence/findings.js';
-import { check } from '../../evidence/check.js';
-import { sshLoginTimeSource } from '../../evidence/sources.js';
+import { crit, ok, warn, remedy, conditional, reads, destroys } from '../../model/checks/findings.js';
+import { check } from '../../model/checks/check.js';
+import { sshLoginTimeSource } from '../../model/checks/sources.js';
 
 export const hostSsh = check({
   id: 'host.ssh',

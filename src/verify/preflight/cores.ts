@@ -1,9 +1,9 @@
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
-import { componentSpecOf } from '../../components/specs.js';
-import { CLUSTER_FINDING_TARGET, ok, warn } from '../../evidence/findings.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
+import { componentSpecOf } from '../../registry/specs.js';
+import { CLUSTER_FINDING_TARGET, ok, warn } from '../../model/checks/findings.js';
 import { pluralize } from '../../errors/format.js';
-import { placedInstancesOf } from '../../cluster/instances.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';

@@ -1,6 +1,6 @@
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
-import { CLUSTER_FINDING_TARGET, crit, ok } from '../../evidence/findings.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
+import { CLUSTER_FINDING_TARGET, crit, ok } from '../../model/checks/findings.js';
 import type { AppError } from '../../errors/app-error.js';
 import type { Finding } from '../../model/check.js';
 import type { ComponentSpec } from '../../model/component.js';

@@ -1,7 +1,7 @@
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import { hostOsLimitsSource } from './sources.js';
-import { crit, ok, remedy } from '../../evidence/findings.js';
+import { crit, ok, remedy } from '../../model/checks/findings.js';
 import { evaluateEachHost, createDirectoryCommand } from './hosts.js';
 
 export const hostDirectories = check({

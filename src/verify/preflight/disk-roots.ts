@@ -1,6 +1,6 @@
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
-import { crit, ok, remedy } from '../../evidence/findings.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
+import { crit, ok, remedy } from '../../model/checks/findings.js';
 import { evaluateEachHost, createDirectoryCommand } from './hosts.js';
 
 export const hostDiskRoots = check({

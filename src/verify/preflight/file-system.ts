@@ -1,7 +1,7 @@
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import { hostOsLimitsSource } from './sources.js';
-import { ok, warn, remedy, on, reads } from '../../evidence/findings.js';
+import { ok, warn, remedy, on, reads } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';

@@ -1,6 +1,6 @@
-import { check } from '../../evidence/check.js';
+import { check } from '../../model/checks/check.js';
 import { portProbeSource } from './sources.js';
-import { crit, ok } from '../../evidence/findings.js';
+import { crit, ok } from '../../model/checks/findings.js';
 
 export const hostForwarding = check({
   id: 'host.forwarding',

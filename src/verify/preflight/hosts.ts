@@ -1,4 +1,4 @@
-import { conditional, forHost, inSequence } from '../../evidence/remedy.js';
+import { conditional, forHost, inSequence } from '../../model/checks/remedy.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
 import type { FactsByHost, HostFacts } from '../../model/facts.js';

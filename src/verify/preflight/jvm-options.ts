@@ -1,13 +1,13 @@
 // host.jvm-options: does the host's Java accept the jvmOptions of each service?
-import { check } from '../../evidence/check.js';
-import { crit, ok } from '../../evidence/findings.js';
-import { brokenShellRemedy, defineHostDataSource, facts } from '../../evidence/sources.js';
+import { check } from '../../model/checks/check.js';
+import { crit, ok } from '../../model/checks/findings.js';
+import { brokenShellRemedy, defineHostDataSource, facts } from '../../model/checks/sources.js';
 import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
 import { loadRemoteScript } from '../../hosts/session/scripts.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { Instance } from '../../model/component.js';
 import type { LiveCluster } from '../../model/live.js';
-import { serviceJvmFlags, withUserOptions } from '../../service/jvm.js';
+import { serviceJvmFlags, withUserOptions } from '../../service-files/jvm.js';
 
 const START_MS = 60_000;
 

@@ -1,6 +1,6 @@
 // software.libraries: reports vulnerable libraries in a user-supplied archive. Contacts no host and never blocks a run.
-import { check } from '../../evidence/check.js';
-import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, ok } from '../../evidence/findings.js';
+import { check } from '../../model/checks/check.js';
+import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, ok } from '../../model/checks/findings.js';
 
 export const softwareLibraries = check({
   id: 'software.libraries',

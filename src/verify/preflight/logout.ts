@@ -1,7 +1,7 @@
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import { hostOsLimitsSource } from './sources.js';
-import { crit, ok, warn, remedy, conditional, on, forHost, reads, changes } from '../../evidence/findings.js';
+import { crit, ok, warn, remedy, conditional, on, forHost, reads, changes } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { HostOsLimits } from './host-limits.js';

@@ -1,6 +1,6 @@
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
-import { crit, ok } from '../../evidence/findings.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
+import { crit, ok } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { ResolvedCluster } from '../../model/resolved.js';

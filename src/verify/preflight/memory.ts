@@ -1,11 +1,11 @@
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
-import { crit, ok, warn } from '../../evidence/findings.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
+import { crit, ok, warn } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
-import { groupBy } from '../../model/collections.js';
+import { groupBy } from '../../util/collections.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { heapSizeToKb } from '../../service/heap.js';
+import { heapSizeToKb } from '../../service-files/heap.js';
 import { machineIdOf, formatMegabytes, instancesPlacedOnHost } from './hosts.js';
 
 const WARN_PERCENT = 75;

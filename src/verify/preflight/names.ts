@@ -1,6 +1,6 @@
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, reads } from '../../evidence/findings.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, reads } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import { isLoopback } from './hosts.js';

@@ -1,8 +1,8 @@
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import { hostOsLimitsSource } from './sources.js';
 import { kafkaReleaseOf } from '../../kafka/index.js';
-import { ok, warn } from '../../evidence/findings.js';
+import { ok, warn } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';

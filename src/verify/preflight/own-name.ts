@@ -1,6 +1,6 @@
-import { check } from '../../evidence/check.js';
+import { check } from '../../model/checks/check.js';
 import { hostOsLimitsSource } from './sources.js';
-import { ok, unknown, warn } from '../../evidence/findings.js';
+import { ok, unknown, warn } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
 import type { HostOsLimits } from './host-limits.js';

@@ -1,5 +1,5 @@
 // Runs the read-only script that reports the process limits of a host and starts its Java.
-import { heapSizeToKb } from '../../service/heap.js';
+import { heapSizeToKb } from '../../service-files/heap.js';
 import { loadRemoteScript } from '../../hosts/session/scripts.js';
 import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
 import type { HostFacts } from '../../model/facts.js';

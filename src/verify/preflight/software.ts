@@ -1,6 +1,6 @@
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
-import { crit, ok } from '../../evidence/findings.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
+import { crit, ok } from '../../model/checks/findings.js';
 import { checkNoUnmanagedSoftware } from '../../plan/refusals/software.js';
 import { evaluateEachHost } from './hosts.js';
 

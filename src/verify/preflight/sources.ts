@@ -1,5 +1,5 @@
 // Data sources that preflight checks need in addition to the host facts.
-import { facts, defineHostDataSource, brokenShellRemedy } from '../../evidence/sources.js';
+import { facts, defineHostDataSource, brokenShellRemedy } from '../../model/checks/sources.js';
 import type { FactsByHost } from '../../model/facts.js';
 import type { EvidenceReadContext } from '../../model/source.js';
 import { probePreflightPorts } from './dial-ports.js';

@@ -1,11 +1,11 @@
-import { check } from '../../evidence/check.js';
-import { facts } from '../../evidence/sources.js';
+import { check } from '../../model/checks/check.js';
+import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { HostOsLimits } from './host-limits.js';
 import { hostOsLimitsSource } from './sources.js';
-import { ok, warn, remedy, conditional, on, forHost, changes } from '../../evidence/findings.js';
+import { ok, warn, remedy, conditional, on, forHost, changes } from '../../model/checks/findings.js';
 
 const MAX_SWAPPINESS = 10;
 

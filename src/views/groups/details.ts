@@ -1,12 +1,12 @@
-import { KAFKA_COMPONENT } from '../../cluster/brokers.js';
-import { formatOpenTransactions } from '../../cluster/transactions.js';
-import { componentSpecOf } from '../../components/specs.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { formatOpenTransactions } from '../../model/queries/transactions.js';
+import { componentSpecOf } from '../../registry/specs.js';
 import { partitionOwnerLookup } from '../../flows/groups/owners.js';
 import type { GroupDetails } from '../../flows/groups/show.js';
 import { pluralize } from '../../errors/format.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { GroupMember } from '../../model/observed.js';
-import { formatTable } from '../../terminal/table.js';
+import { formatTable } from '../terminal/table.js';
 import { consumerLagNotes, lagText, groupStateText } from '../groups.js';
 import { localTimeText } from './times.js';
 

@@ -3,7 +3,7 @@ import { pluralize, formatList } from '../../errors/format.js';
 import type { GroupDeleteResult } from '../../flows/groups/delete.js';
 import type { GroupResetResult } from '../../flows/groups/reset.js';
 import type { OffsetReset } from '../../flows/groups/reset-offsets.js';
-import { formatTable } from '../../terminal/table.js';
+import { formatTable } from '../terminal/table.js';
 
 /** A relative offset. In an offset reset, `-100` counts from the committed offset; in `topics tail`, from the log end. */
 const SHIFT = /^([-+])(\d+)$/;

@@ -1,7 +1,7 @@
 // Progress redrawn in place on a terminal's stderr. A timer keeps redrawing, so that a long step does not look hung.
-import { sanitizeLine } from '../../terminal/sanitize.js';
-import { truncateToWidth } from '../../terminal/table.js';
-import * as terminal from '../../terminal/terminal.js';
+import { sanitizeLine } from '../terminal/sanitize.js';
+import { truncateToWidth } from '../terminal/table.js';
+import * as terminal from '../terminal/terminal.js';
 import { ProgressModel } from './model.js';
 import type { ProgressDisplay } from './progress.js';
 

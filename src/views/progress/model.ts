@@ -3,7 +3,7 @@ import type { ActionResult } from '../../model/plan/action.js';
 import type { HostName } from '../../model/cluster.js';
 import type { RunEvent } from '../../model/event.js';
 import type { Stage } from '../../model/plan/stage.js';
-import { formatTable } from '../../terminal/table.js';
+import { formatTable } from '../terminal/table.js';
 
 /** Maximum number of hosts listed in the progress display; the rest are only counted. */
 const MAX_HOSTS = 6;

@@ -1,5 +1,5 @@
 import type { RunEvent } from '../../model/event.js';
-import { printNote } from '../../terminal/terminal.js';
+import { printNote } from '../terminal/terminal.js';
 import type { ProgressDisplay } from './progress.js';
 
 /** Interval at which an ongoing wait is logged again. */

@@ -1,10 +1,10 @@
-import { formatOpenTransactions } from '../../cluster/transactions.js';
+import { formatOpenTransactions } from '../../model/queries/transactions.js';
 import type { TopicConfigEntry, TopicReplica, TopicDetails, TopicPartitionDetails, TopicConfigOverride } from '../../flows/topics/show.js';
 import type { TopicConsumerGroup } from '../../flows/topics/consumers.js';
 import type { ConfigSource } from '../../model/kafka-config.js';
-import { formatDecimalBytes } from '../../model/units.js';
-import { formatTable } from '../../terminal/table.js';
-import { colorize } from '../../terminal/terminal.js';
+import { formatDecimalBytes } from '../../util/units.js';
+import { formatTable } from '../terminal/table.js';
+import { colorize } from '../terminal/terminal.js';
 import { formatByteTotal, formatAbbreviatedCount, formatTopicRecordCount, retentionText, exactDurationText } from './format.js';
 
 export function formatTopicDetails(topic: TopicDetails): string {

@@ -1,6 +1,6 @@
 // Formats topic statistics. Partial totals are marked "at least", and unknown values are a dash.
 import type { TopicSummary } from '../../flows/topics/summary.js';
-import { formatDecimalBytes } from '../../model/units.js';
+import { formatDecimalBytes } from '../../util/units.js';
 
 const MILLION = 1_000_000;
 

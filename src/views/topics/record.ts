@@ -1,6 +1,6 @@
 // Formats a record on one line: as truncated text, with binary data in hex, or in full as JSON.
 import type { FetchedRecord, RecordHeader } from '../../model/kafka-admin.js';
-import { formatDecimalBytes } from '../../model/units.js';
+import { formatDecimalBytes } from '../../util/units.js';
 
 /** Maximum displayed length of a record key or value, in UTF-16 code units. */
 const MAX_TEXT_LENGTH = 2000;

@@ -1,7 +1,7 @@
 // Static files of the dashboard. No other files are served.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { packageFileUrl } from '../../package/files.js';
+import { packageFileUrl } from '../../util/package-files.js';
 
 const CSS = 'text/css; charset=utf-8';
 const JAVASCRIPT = 'text/javascript; charset=utf-8';

@@ -1,7 +1,6 @@
 // Serves the dashboard: a new viewer gets the full state, connected viewers get patches.
 import type { Dashboard, DashboardInfo } from '../../flows/web.js';
-import type { ListenAddress } from './address.js';
-import { networkExposureWarning, dashboardUrlOf } from './address.js';
+import { networkExposureWarning, dashboardUrlOf, type ListenAddress } from './address.js';
 import { readDashboardAssets } from './assets.js';
 import { createMergePatch } from './merge-patch.js';
 import type { DashboardState } from './events.js';

@@ -1,5 +1,5 @@
 // Splits a remedy into text and commands for the dashboard.
-import { commandLine, firstSafeStep } from '../../evidence/remedy.js';
+import { commandLine, firstSafeStep } from '../../model/checks/remedy.js';
 import type { Remedy } from '../../model/check.js';
 import { withInventory } from '../verdict.js';
 import type { RemedyTextOrCommand } from './events.js';

@@ -1,6 +1,5 @@
 // Converts a cluster overview to the dashboard state, with limits on list and text lengths.
 import type { DashboardInfo } from '../../flows/web.js';
-import type { MirrorSummary } from '../../flows/mirror/summary.js';
 import { findingKey } from '../../flows/web/health-poller.js';
 import type { GroupSummary } from '../../flows/groups/summary.js';
 import type { TopicsOverview } from '../../flows/web/topics.js';
@@ -12,7 +11,6 @@ import type { MergedFinding } from '../merge-findings.js';
 import { formatHistoryEventChanges, historyEventActor } from '../history.js';
 import type {
   DashboardMeta,
-  DashboardSectionData,
   RowsByName,
   DashboardState,
   FindingGroupView,
@@ -22,13 +20,14 @@ import type {
   TimeSeriesByName,
   HotListEntryView,
   HealthView,
-  MirrorView,
   DisplayStatus,
 } from './events.js';
 import { groupFindingsByRemedy, type FindingGroup } from './faults.js';
 import { splitRemedyAtCommands } from './remedy.js';
-import { dashboardRowOfFinding, toConnectorsView, toGroupsView, toHostsView, toTopicsView } from './tables.js';
+import { dashboardRowOfFinding, toGroupsView, toHostsView, toTopicsView } from './tables.js';
 import { roundToHundredths, sanitizeDisplayName, sanitizeDisplayText } from './text.js';
+import { featureRowOfFinding, createFeatureSections } from '../../registry/views.js';
+import { memoizeLast, toSection } from './sections.js';
 
 const MAX_FAULTS = 20;
 const MAX_FINDINGS = 12;
@@ -55,55 +54,29 @@ export function createDashboardStateMapper({
   const hosts = memoizeLast((part: DashboardSectionState<HealthOverview>, { seen }: DashboardSectionState<TopicsOverview>) =>
     toSection(part, (health) => toHostsView(health, seen?.fullAt ?? new Map())),
   );
-  const mirror = memoizeLast((part: DashboardOverview['mirror']) => toSection({ ...part, seen: part.seen?.summary ?? null }, toMirrorView));
   const topicLines = memoizeLast(({ seen }: DashboardSectionState<TopicsOverview>) => (seen === null ? {} : toSeries(seen.lines)));
   const groups = memoizeLast((part: DashboardSectionState<readonly GroupSummary[]>, { seen }: DashboardSectionState<HealthOverview>) =>
     toSection(part, (polled) => toGroupsView(polled, seen)),
   );
-  const connectors = memoizeLast(({ seen, at, failure }: DashboardSectionState<HealthOverview>) => {
-    const read = seen?.connectors;
-    if (read === undefined) return {};
-    return toSection({ seen: read.ok ? read.value : null, at, failure: read.ok ? failure : read.reason }, toConnectorsView);
-  });
   const history = memoizeLast((part: DashboardSectionState<ClusterHistory>) => toSection(part, toHistoryView));
   const hot = memoizeLast((part: DashboardSectionState<HotListTrend>) => toSection(part, toHotListView));
   const hotLines = memoizeLast(({ seen }: DashboardSectionState<HotListTrend>) => (seen === null ? {} : toSeries(seen.lines)));
   const topics = memoizeLast((part: DashboardSectionState<TopicsOverview>, { seen }: DashboardSectionState<HealthOverview>) =>
     toSection(part, ({ topics }) => toTopicsView(topics, seen)),
   );
+  const features = createFeatureSections();
   return (overview) => ({
     state: state(overview.look),
-    mirror: mirror(overview.mirror),
+    ...features(overview),
     hosts: hosts(overview.look, overview.topics),
     topics: topics(overview.topics, overview.look),
     topicLines: topicLines(overview.topics),
     groups: groups(overview.groups, overview.look),
-    connectors: connectors(overview.look),
     history: history(overview.history),
     hot: hot(overview.hot),
     hotLines: hotLines(overview.hot),
   });
 }
-
-function memoizeLast<A extends readonly unknown[], B>(compute: (...args: A) => B): (...args: A) => B {
-  let cached: { readonly args: A; readonly result: B } | null = null;
-  return (...args) => {
-    if (cached?.args.every((arg, i) => arg === args[i]) !== true) cached = { args, result: compute(...args) };
-    return cached.result;
-  };
-}
-
-const toSection = <T, S>({ seen, at, failure }: DashboardSectionState<T>, convert: (seen: T) => S): DashboardSectionData<S> => ({
-  ...(seen !== null && { seen: convert(seen), at }),
-  ...(failure !== null && { failure: sanitizeDisplayText(failure) }),
-});
-
-const toMirrorView = ({ role, peer, lag, reason }: MirrorSummary): MirrorView => ({
-  role,
-  peer: sanitizeDisplayName(peer),
-  ...(lag !== null && { lag }),
-  ...(reason !== null && { reason: sanitizeDisplayText(reason) }),
-});
 
 export function toHealthView({ verdict, since, hosts }: HealthOverview, inventory: string | null): HealthView {
   const { status, checks } = verdict;
@@ -135,7 +108,7 @@ const toFaultView = ({ findings, remedy }: FindingGroup, context: FindingContext
 function toFindingView({ report, also }: MergedFinding, { since, hosts }: FindingContext): FindingView {
   const { status, id, target, message } = report;
   const firstSeen = since.get(findingKey(report));
-  const place = dashboardRowOfFinding(report, hosts);
+  const place = featureRowOfFinding(report) ?? dashboardRowOfFinding(report, hosts);
   return {
     status: toDisplayStatus(status),
     id,

@@ -1,32 +1,21 @@
-// Dashboard tables of hosts, topics, consumer groups and connectors. Rows take their status from the findings, so that both agree.
-import { isOwnName } from '../../cluster/own-names.js';
-import type { ConnectorSummary } from '../../connect/index.js';
+// Dashboard tables of hosts, topics and consumer groups. Rows take their status from the findings, so that both agree.
+import { isOwnName } from '../../model/queries/own-names.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
-import { CLUSTER_FINDING_TARGET } from '../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET } from '../../model/checks/findings.js';
 import type { GroupSummary } from '../../flows/groups/summary.js';
 import type { HostOverview, HealthOverview, ServiceOverview } from '../../flows/web/overview.js';
 import type { TopicOverview, TopicsOverview } from '../../flows/web/topics.js';
 import type { CheckReport } from '../../model/check.js';
-import { HOUR_MS } from '../../model/units.js';
+import { HOUR_MS } from '../../util/units.js';
 import { formatUnreadablePartitions } from '../groups.js';
-import type {
-  ConnectorsView,
-  FindingView,
-  GroupView,
-  GroupsView,
-  HostView,
-  HostsView,
-  TopicView,
-  TopicsView,
-  DisplayStatus,
-} from './events.js';
+import type { FindingView, GroupView, GroupsView, HostView, HostsView, TopicView, TopicsView, DisplayStatus } from './events.js';
 import { roundToHundredths, sanitizeDisplayName, sanitizeDisplayText } from './text.js';
+import { worstStatus } from './sections.js';
 
 type RowRef = NonNullable<FindingView['place']>;
 
 /** Findings of the consumer lag check have `group/topic` as their target and the lag in records as their value. */
 const LAG_CHECK = 'kafka.lag';
-const CONNECTOR_TARGET = 'connector ';
 /** A topic is shown as healthy only if these checks gave a result other than unknown. */
 const PARTITION_CHECKS = ['kafka.leader', 'kafka.isr'];
 const MAX_TOPICS_PER_GROUP = 12;
@@ -36,8 +25,6 @@ export function dashboardRowOfFinding({ id, target }: CheckReport, hosts: Readon
   if (target === CLUSTER_FINDING_TARGET) return null;
   // Handle lag findings first, because a consumer group id may contain slashes or look like a host name.
   if (id === LAG_CHECK) return { section: 'groups', name: target.replace(/\/[^/]*$/, '') };
-  if (id.startsWith('connect.') && target.startsWith(CONNECTOR_TARGET))
-    return { section: 'connectors', name: target.slice(CONNECTOR_TARGET.length) };
   const [, partitioned] = /^([\w.-]+)\/\d+$/.exec(target) ?? [];
   const [host = ''] = target.split('/');
   if (partitioned === undefined && hosts.has(host)) return { section: 'hosts', name: host };
@@ -57,11 +44,6 @@ function reportsByRow(section: RowRef['section'], health: HealthOverview | null)
   }
   return rows;
 }
-
-const PROBLEMS: readonly DisplayStatus[] = ['crit', 'warn', 'unknown'];
-
-const worstStatus = (reports: readonly Pick<CheckReport, 'status'>[], fallback: DisplayStatus): DisplayStatus =>
-  PROBLEMS.find((status) => reports.some((report) => report.status === status)) ?? fallback;
 
 export function toHostsView(health: HealthOverview, fullAt: TopicsOverview['fullAt']): HostsView {
   const { components, hosts } = health;
@@ -154,23 +136,4 @@ function checkedGroup(reports: readonly CheckReport[], members: number | undefin
     ...(lags.length < reports.length && { atLeast: true }),
     ...(behindMs !== undefined && { behindMs }),
   };
-}
-
-export function toConnectorsView(connectors: readonly ConnectorSummary[]): ConnectorsView {
-  const rows = connectors.map(({ name, status, message, tasks, lag, dropped, deadLettered }) => {
-    const counts = tasks.flatMap(({ records }) => records ?? []);
-    const row = {
-      status: worstStatus([{ status }], 'ok'),
-      message: sanitizeDisplayText(message),
-      tasks: tasks.length,
-      running: tasks.filter(({ state }) => state === 'running').length,
-      ...(counts.length > 0 && { records: counts.reduce((sum, count) => sum + count) }),
-      ...(lag !== null && { lag }),
-      ...(dropped !== null && { dropped }),
-      ...(deadLettered !== null && { deadLettered }),
-      workers: [...new Set(tasks.flatMap(({ worker }) => worker ?? []))].map(sanitizeDisplayName),
-    };
-    return [sanitizeDisplayName(name), row] as const;
-  });
-  return { rows: Object.fromEntries(rows) };
 }

@@ -1,5 +1,5 @@
 // Length limits and sanitizing for untrusted text on the dashboard.
-import { sanitizeLine } from '../../terminal/sanitize.js';
+import { sanitizeLine } from '../terminal/sanitize.js';
 
 /** Covers the longest valid Kafka topic name. */
 const MAX_NAME_LENGTH = 255;

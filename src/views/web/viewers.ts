@@ -1,6 +1,6 @@
 // Connected dashboard clients. Each has its own event stream; a slow client is disconnected, so that it never blocks the others.
 import type { ServerResponse } from 'node:http';
-import { whenAborted } from '../../errors/signals.js';
+import { whenAborted } from '../../util/signals.js';
 import type { DashboardEvents, DashboardState } from './events.js';
 
 export interface DashboardClientLimits {

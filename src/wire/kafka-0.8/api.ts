@@ -3,8 +3,7 @@
 // Request => api_key api_version correlation_id client_id body
 //   api_key, api_version => INT16   correlation_id => INT32   client_id => NULLABLE_STRING
 // Response => correlation_id body
-import type { ByteReader } from '../bytes.js';
-import { ByteWriter } from '../bytes.js';
+import { ByteWriter, type ByteReader } from '../bytes.js';
 
 export const KAFKA_API_KEYS = {
   produce: 0,

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { AppError } from '../../errors/app-error.js';
 import { errorMessageOf } from '../../errors/reason.js';
-import { packageFileUrl } from '../../package/files.js';
+import { packageFileUrl } from '../../util/package-files.js';
 import type { KafkaApiName } from './names.js';
 
 /** A version range in a Kafka message schema: `3+`, `0-7`, `2` or `none`. */

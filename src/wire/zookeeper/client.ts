@@ -1,5 +1,5 @@
 // Minimal ZooKeeper client: one session on one connection, no watches. Losing the connection ends the session and its ephemeral znodes.
-import { whenAborted } from '../../errors/signals.js';
+import { whenAborted } from '../../util/signals.js';
 import type { AppError } from '../../errors/app-error.js';
 import {
   CHECK_ZOOKEEPER_REMEDY,

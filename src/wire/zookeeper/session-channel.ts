@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import type { AppError } from '../../errors/app-error.js';
 import { CHECK_ZOOKEEPER_REMEDY, describeConnectionError, requestFailedError } from '../dial.js';
 import { FrameDecoder, encodeFrame } from '../frames.js';
-import { decodeConnectResponse, encodeConnectRequest, type ZooKeeperSession } from './connect.js';
+import { decodeConnectResponse, encodeConnectRequest, type ZooKeeperSession } from './handshake.js';
 import {
   PING_XID,
   WATCH_XID,

@@ -6,14 +6,14 @@ import { join } from 'node:path';
 import { packTarball } from '../../../src/bundle/archive/tarball.js';
 import { bundleDigestOf } from '../../../src/bundle/identity.js';
 import type { SoftwareSource } from '../../../src/bundle/obtain.js';
-import { instanceEndpoint, instancesOf, portOf } from '../../../src/cluster/instances.js';
+import { instanceEndpoint, instancesOf, portOf } from '../../../src/model/queries/instances.js';
 import { errorMessageOf } from '../../../src/errors/reason.js';
 import { kafkaGenerationOf, mtlsClientConfig, type KafkaRelease } from '../../../src/kafka/index.js';
 import type { ComponentRuntime } from '../../../src/model/component-runtime.js';
 import type { ComponentSpec, Instance, Layout, ResolvedInstances } from '../../../src/model/component.js';
-import { jmxExporterLayout } from '../../../src/service/jmx-exporter.js';
-import { buildJvmService } from '../../../src/service/jvm-service.js';
-import { baseDirLayout, hostDirsOf, planBundleInstall } from '../../../src/service/paths.js';
+import { jmxExporterLayout } from '../../../src/service-files/jmx-exporter.js';
+import { buildJvmService } from '../../../src/service-files/jvm-service.js';
+import { baseDirLayout, hostDirsOf, planBundleInstall } from '../../../src/service-files/paths.js';
 import { getJson } from '../../../src/wire/http-json.js';
 
 declare module '../../../src/model/cluster.js' {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { ExecutorResult, ExecutorContext } from '../../../src/apply/executors/executor.js';
 import { hostActionExecutors } from '../../../src/apply/executors/executors.js';
-import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service/paths.js';
+import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service-files/paths.js';
 import type { AppError } from '../../../src/errors/app-error.js';
 import { gatherFacts } from '../../../src/hosts/facts/gather.js';
 import { bundle, dir, file, identity, record, remove } from '../../support/actions.js';

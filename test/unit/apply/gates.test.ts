@@ -18,12 +18,11 @@ import type { LiveCluster, GatePollResult } from '../../../src/model/live.js';
 import type { Risk } from '../../../src/model/plan/risk.js';
 import type { Stage } from '../../../src/model/plan/stage.js';
 import type { HostSession } from '../../../src/model/session.js';
-import { restartAction } from '../../../src/service/restart.js';
+import { restartAction } from '../../../src/service-files/restart.js';
 import { instantClock } from '../../support/instant-clock.js';
 import { createAdmin } from '../../../src/kafka/live/generations.js';
-import { runtimeOf } from '../../../src/components/live.js';
+import { runtimeOf } from '../../../src/registry/live.js';
 import { resolvedCluster } from '../../support/evidence.js';
-import { createConnectAdmin } from '../../../src/connect/live.js';
 
 const { signal } = new AbortController();
 const live: LiveCluster = {
@@ -48,7 +47,6 @@ function contextOf(kafka: Partial<ComponentRuntime>, allow: readonly Risk['name'
     pacing: { before: () => Promise.resolve(true), after: () => Promise.resolve(), onAborted: (_: unknown, error: AppError) => error },
     relay: new ArchiveDistributor(instantClock()),
     executors: allExecutors,
-    createConnectAdmin,
     createAdmin,
     runtimeOf: (component: ComponentName) => (component === 'kafka' ? { ...stub, ...kafka } : runtimeOf(component)),
     serviceFailure: () => Promise.resolve(null),

@@ -6,7 +6,7 @@ import { hostActionExecutors } from '../../../src/apply/executors/executors.js';
 import { currentProcessAsLockHolder, type LockHolder } from '../../../src/apply/lock/holder.js';
 import { acquireLock, type LockOptions } from '../../../src/apply/lock.js';
 import type { ClusterLock } from '../../../src/apply/lock/heartbeat.js';
-import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service/paths.js';
+import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service-files/paths.js';
 import { remove } from '../../support/actions.js';
 import { SHELLS, TestHost } from '../../support/test-shells.js';
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { maintenanceExecutor, type MaintenanceResult } from '../../../src/apply/executors/maintenance.js';
-import { systemClock } from '../../../src/apply/system-clock.js';
+import { systemClock } from '../../../src/util/system-clock.js';
 import { createAdmin } from '../../../src/kafka/live/generations.js';
 import type { LiveCluster } from '../../../src/model/live.js';
 import type { ActionOfKind } from '../../../src/model/plan/action.js';

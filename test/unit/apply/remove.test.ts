@@ -6,7 +6,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import type { ExecutorResult } from '../../../src/apply/executors/executor.js';
 import { hostActionExecutors } from '../../../src/apply/executors/executors.js';
 import { dryRunDirRemovals } from '../../../src/apply/executors/remove.js';
-import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service/paths.js';
+import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service-files/paths.js';
 import type { ActionOfKind } from '../../../src/model/plan/action.js';
 import { bundle, record, remove } from '../../support/actions.js';
 import { testBundle } from '../../support/test-bundle.js';

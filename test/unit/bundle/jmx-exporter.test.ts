@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { obtainBundle } from '../../../src/bundle/obtain.js';
 import { identifyJmxExporterBundle, JMX_EXPORTER_RELEASE, jmxExporterProduct } from '../../../src/bundle/products/jmx-exporter.js';
-import { jmxExporterJarPath } from '../../../src/cluster/metrics.js';
+import { jmxExporterJarPath } from '../../../src/model/queries/metrics.js';
 
 describe('the JMX exporter bundle', () => {
   let cacheDir: string;

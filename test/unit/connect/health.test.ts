@@ -1,12 +1,14 @@
 // How connectors are judged by what Connect, the workers' extension and the consumer groups report.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { rootCauseOf, summarizeConnectors, withDeclaredState } from '../../../src/connect/index.js';
 import { activitySchema } from '../../../src/connect/live/responses.js';
-import { UNFINISHED_OFFSET_PATTERN } from '../../../src/connect/plugins/registry.js';
-import type { ConnectorConfig, ConnectState, DeployedConnector, TaskActivity } from '../../../src/model/connect.js';
+import { UNFINISHED_OFFSET_PATTERN } from '../../../src/connect/model/plugins/registry.js';
+import type { ConnectState, DeployedConnector, TaskActivity } from '../../../src/connect/model/admin.js';
 import type { ConsumerGroup } from '../../../src/model/observed.js';
 import { connectorNamed, resolvedWith } from '../../support/connect-model.js';
+import { rootCauseOf } from '../../../src/connect/model/root-cause.js';
+import { summarizeConnectors, withDeclaredState } from '../../../src/connect/checks/health/summary.js';
+import type { ConnectorConfig } from '../../../src/connect/model/settings.js';
 
 const TRACE = [
   'org.apache.kafka.connect.errors.ConnectException: Exiting the task',

@@ -3,14 +3,15 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { formatConfigDiff } from '../../../src/connect/connector-config.js';
-import { hideSecretProperties, looksLikeSecret, planConnectors, validationError } from '../../../src/connect/index.js';
-import { withoutSecretsInTraces } from '../../../src/connect/plain-secrets.js';
-import { readSecretFileChecksums } from '../../../src/flows/reconcile/secret-files.js';
-import { secretValuesOf } from '../../../src/flows/run/secrets.js';
+import { formatConfigDiff } from '../../../src/connect/model/connector-config.js';
+import { hideSecretProperties, looksLikeSecret, withoutSecretsInTraces } from '../../../src/connect/model/plain-secrets.js';
+import { readSecretFileChecksums } from '../../../src/connect/flows/secret-files.js';
+import { secretValuesOf } from '../../../src/run/secrets.js';
 import { clusterWith, otherSource, textWith } from '../../support/connect-inventory.js';
 import { connectorNamed } from '../../support/connect-model.js';
 import { warningsOf } from '../inventory/read.js';
+import { planConnectors } from '../../../src/connect/plan/connectors.js';
+import { validationError } from '../../../src/connect/plan/config-errors.js';
 
 it.each([
   ['value.converter.basic.auth.user.info', 'bob:hunter2'],

@@ -5,8 +5,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { parseClassHeader } from '../../../src/bundle/plugins/class-file.js';
-import { pluginClassesIn } from '../../../src/bundle/plugins/classes.js';
+import { parseClassHeader } from '../../../src/connect/live/software/class-file.js';
+import { pluginClassesIn } from '../../../src/connect/live/software/classes.js';
 import { corrupted, fuzzBinaryParser } from '../../support/fuzz-bytes.js';
 
 const API = 'org.apache.kafka.connect.transforms';

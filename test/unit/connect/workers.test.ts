@@ -1,10 +1,10 @@
 // Requests to workers that are failing, and the parts of a plan that concern the workers as a whole.
 import { describe, expect, it } from 'vitest';
-import { planHalts, pluginVersionNotes } from '../../../src/connect/index.js';
 import { connectRestApi } from '../../../src/connect/live/admin.js';
-import type { DeployedConnector } from '../../../src/model/connect.js';
+import type { DeployedConnector } from '../../../src/connect/model/admin.js';
 import type { HttpResponse } from '../../../src/wire/http-json.js';
 import { ConnectModel, connectorNamed, resolvedWith } from '../../support/connect-model.js';
+import { planHalts, pluginVersionNotes } from '../../../src/connect/plan/workers.js';
 
 const error = (status: number, message: string): HttpResponse => ({ status, text: JSON.stringify({ error_code: status, message }) });
 const ACCEPTED: HttpResponse = { status: 202, text: '' };

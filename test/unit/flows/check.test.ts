@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { report as reportOf } from '../views/verify-outcomes.js';
 import type { CheckStatus, RemedyOrText } from '../../../src/model/check.js';
-import { reads, remedy } from '../../../src/evidence/remedy.js';
+import { reads, remedy } from '../../../src/model/checks/remedy.js';
 import { check, explainChecks } from '../../../src/flows/check.js';
 import { formatPreflightResult, formatPreflightExplanations } from '../../../src/views/check.js';
 import { preflightChecks } from '../../../src/verify/preflight/checks.js';

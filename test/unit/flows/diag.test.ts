@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { diag, type DiagOptions } from '../../../src/flows/diag.js';
 import { DiagArchiveBuilder } from '../../../src/flows/diag/collection.js';
 import { parseHostDiagOutput } from '../../../src/flows/diag/host-blocks.js';
-import { createRedactor } from '../../../src/flows/diag/redaction.js';
+import { createRedactor } from '../../../src/run/redaction.js';
 import { formatDiagnosticsResult } from '../../../src/views/diag.js';
 import { localCluster } from './local-cluster.js';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { hot } from '../../../src/flows/hot.js';
 import type { HotListResult } from '../../../src/flows/hot/reader.js';
-import type { Outcome } from '../../../src/flows/run/options.js';
+import type { Outcome } from '../../../src/run/options.js';
 import { ByteReader, ByteWriter } from '../../../src/wire/bytes.js';
 import { FrameDecoder, encodeFrame } from '../../../src/wire/frames.js';
 import { KAFKA_API_KEYS } from '../../../src/wire/kafka-0.8/api.js';

@@ -3,13 +3,13 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import Verify from '../../../src/commands/verify.js';
 import { zkTopicConfigKeys } from '../../../src/kafka/zk/config/keys.js';
-import { componentSpecs } from '../../../src/components/specs.js';
+import { componentSpecs } from '../../../src/registry/specs.js';
 import { explainChecks } from '../../../src/flows/check.js';
 import { DEPRECATED_KEYS } from '../../../src/inventory/deprecated.js';
 import { parseInventory } from '../../../src/inventory/parse.js';
 import { inventoryJsonSchema, validKeysAt } from '../../../src/inventory/schema/json-schema.js';
-import type { InventoryProblem } from '../../../src/model/cluster.js';
 import { allChecks, checksMatching, thresholdNamesByCheck } from '../../../src/verify/select-checks.js';
+import type { InventoryProblem } from '../../../src/errors/app-error.js';
 
 interface Released {
   readonly commands: Readonly<Record<string, readonly string[]>>;

@@ -1,6 +1,6 @@
 // Group names and transactional ids under `users:`.
 import { expect, it } from 'vitest';
-import { componentSpecs } from '../../../src/components/specs.js';
+import { componentSpecs } from '../../../src/registry/specs.js';
 import { parseInventory, type ParsedInventory } from '../../../src/inventory/parse.js';
 
 const parse = (...users: readonly object[]): ParsedInventory =>

@@ -1,8 +1,7 @@
 // Helpers for the inventory tests: parsing with a fixed home directory, and formatting problems as lines.
-import { componentSpecs } from '../../../src/components/specs.js';
-import { AppError } from '../../../src/errors/app-error.js';
+import { componentSpecs } from '../../../src/registry/specs.js';
+import { AppError, type InventoryProblem } from '../../../src/errors/app-error.js';
 import { parseInventory, type ParsedInventory } from '../../../src/inventory/parse.js';
-import type { InventoryProblem } from '../../../src/model/cluster.js';
 
 export const HOME = '/home/operator';
 

@@ -1,8 +1,8 @@
 // Each release belongs to one generation, and each generation is complete.
 import { describe, expect, it } from 'vitest';
 import { isCheckForKafkaVersion, kafkaGenerationOf, kafkaGenerations } from '../../../src/kafka/generations.js';
-import { componentRuntimes } from '../../../src/components/live.js';
-import { componentSpecs, componentSpecsFor } from '../../../src/components/specs.js';
+import { componentRuntimes } from '../../../src/registry/live.js';
+import { componentSpecs, componentSpecsFor } from '../../../src/registry/specs.js';
 import { allChecks } from '../../../src/verify/select-checks.js';
 import { hostOwnName } from '../../../src/verify/preflight/own-name.js';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { firewallRulesOf } from '../../../src/flows/firewall.js';
-import { resolveClusterFromInventory } from '../../../src/flows/run/assumed.js';
+import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import type { ListeningSocket } from '../../../src/model/facts.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';
-import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service/paths.js';
+import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service-files/paths.js';
 import { peerServicesOf } from '../../../src/verify/neighbours.js';
 import { hostPortsFree } from '../../../src/verify/preflight/ports.js';
 import { freshHost, runningService } from '../../support/facts.js';

@@ -1,7 +1,7 @@
 // How a plan is summarized in the cluster history.
 import { expect, it } from 'vitest';
-import { createRedactor } from '../../../src/flows/diag/redaction.js';
-import { redactChange } from '../../../src/flows/reconcile/record-history.js';
+import { createRedactor } from '../../../src/run/redaction.js';
+import { redactChange } from '../../../src/run/reconcile/record-history.js';
 import { actionsToHistoryChanges } from '../../../src/plan/changes.js';
 import { planProvision } from '../../../src/plan/plan.js';
 import { metadata as metadataFor, topic } from '../../support/evidence.js';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Stage } from '../../../src/model/plan/stage.js';
 import { specs } from '../../support/specs.js';
 import { filterComponents, componentTierFilter } from '../../../src/plan/component-filter.js';
-import { applyHostLimit } from '../../../src/flows/run/scope.js';
+import { applyHostLimit } from '../../../src/run/scope.js';
 import { mergeStartStages } from '../../../src/plan/order.js';
 import { planLaunch } from '../../../src/plan/plan.js';
 import { planStart } from '../../../src/plan/services.js';

@@ -1,6 +1,6 @@
 // The files that destroy removes and keeps.
 import { describe, expect, it } from 'vitest';
-import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service/paths.js';
+import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service-files/paths.js';
 import { specs } from '../../support/specs.js';
 import type { HostFacts } from '../../../src/model/facts.js';
 import { planDirectoryRemoval } from '../../../src/plan/removal.js';

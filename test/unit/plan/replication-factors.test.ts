@@ -1,8 +1,8 @@
 // Replication factors after brokers are added or removed, and the order in which min.insync.replicas follows them.
 import { describe, expect, it } from 'vitest';
-import { metadataOf } from '../../../src/cluster/topics.js';
+import { metadataOf } from '../../../src/model/queries/topics.js';
 import { clientConfigOf } from '../../../src/flows/client-config.js';
-import { withObservedTopics } from '../../../src/flows/reconcile/provision-result.js';
+import { withObservedTopics } from '../../../src/flows/provision/result.js';
 import type { ClusterMetadata, PartitionState, TopicState } from '../../../src/model/observed.js';
 import type { Stage } from '../../../src/model/plan/stage.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';

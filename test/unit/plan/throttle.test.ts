@@ -1,6 +1,6 @@
 // Planning while a reassignment is running or was interrupted.
 import { describe, expect, it } from 'vitest';
-import { describeTopicDrift } from '../../../src/cluster/topic-drift.js';
+import { describeTopicDrift } from '../../../src/model/queries/topic-drift.js';
 import { parseReassignmentPace } from '../../../src/cli/reassignment-flags.js';
 import type { ClusterMetadata, TopicState } from '../../../src/model/observed.js';
 import { unthrottleStages } from '../../../src/plan/throttle.js';

@@ -1,6 +1,6 @@
 // Partitions that lost all in-sync replicas: which broker takes over, what data is lost, and when the election is refused.
 import { describe, expect, it } from 'vitest';
-import { leaderlessPartitions, metadataAfterElections } from '../../../src/cluster/unclean-election.js';
+import { leaderlessPartitions, metadataAfterElections } from '../../../src/model/queries/unclean-election.js';
 import type { PartitionState, ClusterMetadata } from '../../../src/model/observed.js';
 import { lostPartitionRisks, refuseIfOfflineReplicaAhead, uncleanElectionStage } from '../../../src/plan/unclean-election.js';
 

@@ -1,9 +1,9 @@
 // Compares the users in the inventory with the cluster: which ACLs are created, deleted or left alone.
 import { describe, expect, it } from 'vitest';
-import { componentUsers } from '../../../src/cluster/component-users.js';
-import { SCRAM_SETTINGS } from '../../../src/cluster/credentials.js';
-import { EMPTY_SECURITY_STATE, requiredAclsOf } from '../../../src/cluster/acls.js';
-import { componentSpecs } from '../../../src/components/specs.js';
+import { componentUsers } from '../../../src/model/queries/component-users.js';
+import { SCRAM_SETTINGS } from '../../../src/model/queries/credentials.js';
+import { EMPTY_SECURITY_STATE, requiredAclsOf } from '../../../src/model/queries/acls.js';
+import { componentSpecs } from '../../../src/registry/specs.js';
 import { parseInventory } from '../../../src/inventory/parse.js';
 import type { KafkaUser } from '../../../src/model/cluster.js';
 import type { ManagedAcl, CredentialsAndAcls } from '../../../src/model/acls.js';

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { format, resolveConfig } from 'prettier';
 import { expect, it } from 'vitest';
-import { componentSpecsFor } from '../../../src/components/specs.js';
+import { componentSpecsFor } from '../../../src/registry/specs.js';
 import { isCheckForKafkaVersion, kafkaGenerations } from '../../../src/kafka/generations.js';
 import type { Check } from '../../../src/model/check.js';
 import { allChecks } from '../../../src/verify/select-checks.js';

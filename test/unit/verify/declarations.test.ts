@@ -1,6 +1,6 @@
 // Declarations of checks and sources: ids are unique, and a check can access only the sources that it declares.
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/evidence/check.js';
+import { check } from '../../../src/model/checks/check.js';
 import { preflightChecks } from '../../../src/verify/preflight/checks.js';
 import { allChecks } from '../../../src/verify/select-checks.js';
 import { brief, healthy, reportsOf, resolvedCluster, SOURCES } from '../../support/evidence.js';

@@ -1,11 +1,11 @@
 // The check engine: unreadable sources, failing checks, limits and scope.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { check as declared } from '../../../src/evidence/check.js';
+import { check as declared } from '../../../src/model/checks/check.js';
 import type { Check, Finding } from '../../../src/model/check.js';
 import { hostChecks } from '../../../src/verify/checks/catalogue.js';
 import { healthVerdictOf } from '../../../src/verify/verdict.js';
-import { componentRuntimes } from '../../../src/components/live.js';
+import { componentRuntimes } from '../../../src/registry/live.js';
 import { zookeeperRuntime } from '../../../src/kafka/zk/zookeeper/live.js';
 import {
   type Answers,

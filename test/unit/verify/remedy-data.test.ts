@@ -1,7 +1,7 @@
 // Remedies as data: arguments stay arguments, and only a safe command is offered on its own.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { changes, commandLine, firstSafeStep, inSequence, reads, remedy } from '../../../src/evidence/remedy.js';
+import { changes, commandLine, firstSafeStep, inSequence, reads, remedy } from '../../../src/model/checks/remedy.js';
 import type { Remedy } from '../../../src/model/check.js';
 import { remediesIn, sourceFiles } from '../../support/remedy-texts.js';
 

@@ -1,8 +1,8 @@
 // A streaming service that the user stopped is a warning, reported once. A crash, and a stopped Kafka, stay critical.
 import { describe, expect, it } from 'vitest';
 import { kafkaLeader } from '../../../src/kafka/checks/leader.js';
-import { componentRuntimes } from '../../../src/components/live.js';
-import { componentSpecs } from '../../../src/components/specs.js';
+import { componentRuntimes } from '../../../src/registry/live.js';
+import { componentSpecs } from '../../../src/registry/specs.js';
 import type { Check, HealthVerdict } from '../../../src/model/check.js';
 import { hostService } from '../../../src/verify/checks/service.js';
 import { problemsInVerdict } from '../../../src/verify/tier.js';

@@ -1,7 +1,7 @@
 // Rewording the messages and remedies of findings changes no exit code and no suggested command.
 import { describe, expect, it } from 'vitest';
-import { commandLine } from '../../../src/evidence/remedy.js';
-import { suggestNextCommand } from '../../../src/flows/reconcile/next-command.js';
+import { commandLine } from '../../../src/model/checks/remedy.js';
+import { suggestNextCommand } from '../../../src/run/reconcile/next-command.js';
 import type { CheckReport } from '../../../src/model/check.js';
 import type { HostFacts } from '../../../src/model/facts.js';
 import { hostBundle } from '../../../src/verify/checks/bundle.js';

@@ -1,6 +1,6 @@
 // Output of `client-config`.
 import { describe, expect, it } from 'vitest';
-import { readProperties } from '../../../src/service/files/properties-parser.js';
+import { readProperties } from '../../../src/service-files/formats/properties-parser.js';
 import type { ClientConfigOutput } from '../../../src/flows/client-config.js';
 import { clientConfigText } from '../../../src/views/client-config.js';
 

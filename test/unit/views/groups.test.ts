@@ -4,7 +4,7 @@ import type { GroupSummary } from '../../../src/flows/groups/summary.js';
 import { formatConsumerGroups, groupStateText } from '../../../src/views/groups.js';
 import { offsetChangesText, formatOffsetResetResult } from '../../../src/views/groups/reset-delete.js';
 import { ageText, localTimeText } from '../../../src/views/groups/times.js';
-import { stripStyleMarkers } from '../../../src/terminal/style.js';
+import { stripStyleMarkers } from '../../../src/views/terminal/style.js';
 
 const GROUP: GroupSummary = {
   name: 'billing',

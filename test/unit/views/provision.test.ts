@@ -1,6 +1,6 @@
 // Output of `plan` and `provision`.
 import { expect, it } from 'vitest';
-import type { DeployResult } from '../../../src/flows/reconcile/provision-result.js';
+import type { DeployResult } from '../../../src/flows/provision/result.js';
 import type { ActionReport } from '../../../src/model/plan/action.js';
 import { DEFAULT_PROVISION_OUTPUT, formatProvisionResult } from '../../../src/views/provision.js';
 import { report } from './verify-outcomes.js';

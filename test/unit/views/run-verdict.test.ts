@@ -1,6 +1,6 @@
 // After a command that changes the cluster, findings about applications are shown but affect neither the exit code nor --quiet.
 import { describe, expect, it } from 'vitest';
-import type { DeployResult } from '../../../src/flows/reconcile/provision-result.js';
+import type { DeployResult } from '../../../src/flows/provision/result.js';
 import type { CheckReport } from '../../../src/model/check.js';
 import { allChecks } from '../../../src/verify/select-checks.js';
 import { verdictForTier } from '../../../src/verify/tier.js';

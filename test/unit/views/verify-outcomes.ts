@@ -1,8 +1,8 @@
 // Verify outcomes for a three-host cluster: healthy, one broker out of sync, one host unreachable, all hosts unreachable.
 import { tierOf } from '../../../src/verify/tier.js';
-import { replaceHostEvidence } from '../../../src/evidence/evidence.js';
-import { restartRemedy, conditional, destroys, ops, reads, remedy, toRemedy } from '../../../src/evidence/findings.js';
-import { brokenShellRemedy } from '../../../src/evidence/sources.js';
+import { replaceHostEvidence } from '../../../src/model/checks/evidence.js';
+import { restartRemedy, conditional, destroys, ops, reads, remedy, toRemedy } from '../../../src/model/checks/findings.js';
+import { brokenShellRemedy } from '../../../src/model/checks/sources.js';
 import type { CheckReport, CheckStatus, Remedy, RemedyOrText } from '../../../src/model/check.js';
 import type { ZooKeeperStatus } from '../../../src/model/observed.js';
 import type { VerifyOutcome } from '../../../src/flows/verify.js';

@@ -1,6 +1,6 @@
 // Output of `verify --watch`.
 import { describe, expect, it } from 'vitest';
-import { displayWidth } from '../../../src/terminal/table.js';
+import { displayWidth } from '../../../src/views/terminal/table.js';
 import { createVerifyWatchRenderer } from '../../../src/views/watch.js';
 import { diffCheckReports } from '../../../src/verify/changes.js';
 import { allUnreachable, healthyOutcome, hostUnreachable } from './verify-outcomes.js';

@@ -24,7 +24,7 @@ import {
   parseTopicConfig,
   withSoleIsrMember,
 } from '../../../src/kafka/zk/admin/metadata-znodes.js';
-import { decodeConnectResponse } from '../../../src/wire/zookeeper/connect.js';
+import { decodeConnectResponse } from '../../../src/wire/zookeeper/handshake.js';
 import { decodeZooKeeperReply, type ZooKeeperRequest } from '../../../src/wire/zookeeper/request.js';
 import {
   createZNodeRequest,

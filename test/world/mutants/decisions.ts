@@ -1,10 +1,10 @@
 // Mutants of the inputs to a plan: observations, ids and identity files.
 import type { Mutant } from './mutant.js';
 
-const RECONCILE = 'flows/reconcile/reconcile.ts';
-const OBSERVE = 'flows/run/observe.ts';
-const SCOPE = 'flows/run/scope.ts';
-const RESTART = 'service/restart.ts';
+const RECONCILE = 'run/reconcile/reconcile.ts';
+const OBSERVE = 'run/observe.ts';
+const SCOPE = 'run/scope.ts';
+const RESTART = 'service-files/restart.ts';
 const IDS = 'plan/resolve/ids.ts';
 const DELETION = 'apply/executors/topic-delete.ts';
 

@@ -34,7 +34,7 @@ export const LOCKING: readonly Mutant[] = [
   },
   {
     name: 'the lock is released before the final verification',
-    file: 'flows/reconcile/reconcile.ts',
+    file: 'run/reconcile/reconcile.ts',
     functions: {
       reconcile: `async (run, reconciler, flags) => {
         const finish = await original(run, { ...reconciler, finish: (...args) => () => reconciler.finish(...args) }, flags);

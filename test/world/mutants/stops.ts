@@ -3,7 +3,7 @@ import type { Mutant } from './mutant.js';
 
 const STAGES = 'apply/apply-stages.ts';
 const GATES = 'apply/gates.ts';
-const QUORUM = 'cluster/quorum.ts';
+const QUORUM = 'model/queries/quorum.ts';
 const ROLLS = ['roll', 'restart'] as const;
 
 /** Skips the gate after a restart if the condition holds for `left`, the number of remaining restarts including that one. */
@@ -78,14 +78,14 @@ export const STOPS: readonly Mutant[] = [
   },
   {
     name: 'a command that needs the brokers plans while they are still starting',
-    file: 'flows/reconcile/await-brokers.ts',
+    file: 'run/reconcile/await-brokers.ts',
     functions: { startingBrokers: '() => undefined' },
     reported: /(launch|rebalance|drain|replace) failed without any fault/,
     chapters: ['immediate rerun'],
   },
   {
     name: 'a run without changes verifies services that are still starting',
-    file: 'flows/reconcile/settle.ts',
+    file: 'flows/provision/settle.ts',
     functions: {
       checkHealthAfterSettling:
         "async ({ kind, observation }, judge, wait) => judge(kind === 'changed' ? await wait() : (observation?.reads ?? null))",
@@ -132,7 +132,7 @@ export const STOPS: readonly Mutant[] = [
   },
   {
     name: 'a partition below min.insync.replicas is not a risk',
-    file: 'cluster/partition-losses.ts',
+    file: 'model/queries/partition-losses.ts',
     functions: { predictPartitionOutage: "(...args) => (original(...args) === 'offline' ? 'offline' : null)" },
     reported: /was not refused|was stopped, leaving/,
     chapters: ['risky restart', 'roll'],
@@ -154,7 +154,7 @@ export const STOPS: readonly Mutant[] = [
   },
   {
     name: 'risks that need --allow are not refused up front',
-    file: 'flows/reconcile/risks.ts',
+    file: 'run/reconcile/risks.ts',
     functions: { refuseUnacceptedRisks: '() => undefined' },
     reported: /was refused after \d+ actions/,
     chapters: ['risky restart'],

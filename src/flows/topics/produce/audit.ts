@@ -1,6 +1,6 @@
 // Checks that acknowledged records are still stored. A broker accepts further batches even after it has lost all earlier ones.
 import { partitionName } from '../../../model/plan/replicas.js';
-import { forEachInParallel } from '../../backup/transfer.js';
+import { forEachInParallel } from '../../../run/transfer.js';
 import type { PartitionWriter } from './partition.js';
 import type { ProduceContext } from './read-back.js';
 

@@ -1,6 +1,6 @@
 // The algorithm of `topics produce`: writes the input round by round, and keeps track of which lines are stored.
 import { randomInt } from 'node:crypto';
-import { forEachInParallel } from '../../backup/transfer.js';
+import { forEachInParallel } from '../../../run/transfer.js';
 import { TopicAudit } from './audit.js';
 import { mergeRanges, rangesFrom, rangesOf, type LineRanges } from './line-ranges.js';
 import { PartitionWriter } from './partition.js';

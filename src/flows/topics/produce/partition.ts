@@ -12,7 +12,7 @@ import {
 import { crc32c } from '../../../wire/crc.js';
 import { buildBatch, RECORD_OVERHEAD_BYTES } from '../../../wire/kafka-4/batch-builder.js';
 import { BATCH_HEADER_BYTES, batchHeaderOf, setProducer } from '../../../wire/kafka-4/raw-batch.js';
-import { readOffset } from '../../backup/transfer.js';
+import { readOffset } from '../../../run/transfer.js';
 import { findBatch, isLost, POLL_MS, type Checkpoint, type ProduceContext } from './read-back.js';
 import { tooLargeError, UnusableLineError, type LineRecord } from './records.js';
 

@@ -1,10 +1,10 @@
 // Reads a partition to find out whether records of `topics produce` are stored.
-import type { Clock } from '../../../model/clock.js';
+import type { Clock } from '../../../util/clock.js';
 import type { KafkaAdmin } from '../../../model/kafka-admin.js';
 import type { PartitionId } from '../../../model/plan/replicas.js';
 import { crc32c } from '../../../wire/crc.js';
 import { AT, rawRecordsOf, type RawRecord } from '../../../wire/kafka-4/raw-batch.js';
-import { FETCH_BYTES, readOffset, type Retrier } from '../../backup/transfer.js';
+import { FETCH_BYTES, readOffset, type Retrier } from '../../../run/transfer.js';
 import type { LineRecord, TargetTopic } from './records.js';
 
 export interface ProduceContext {

@@ -1,6 +1,6 @@
 // Pure: resolves the position that the user typed to a start offset in one partition.
 import type { OffsetBounds } from '../../../model/kafka-admin.js';
-import type { SeekPosition } from '../../positions.js';
+import type { SeekPosition } from '../../../model/seek-position.js';
 
 export interface LogOffsetRange {
   readonly first: number;

@@ -4,7 +4,7 @@ import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { AppError } from '../../../errors/app-error.js';
 import { errorMessageOf, hasErrorCode } from '../../../errors/reason.js';
-import { writeFileAtomically } from '../../../files/atomic-write.js';
+import { writeFileAtomically } from '../../../util/atomic-write.js';
 import type { Prompter } from '../../../model/prompter.js';
 import { formatSshHopAddress, knownHostsAddress, type SshHop } from '../hop.js';
 import {

@@ -2,7 +2,7 @@
 import type { Duplex } from 'node:stream';
 import { NodeSSH } from 'node-ssh';
 import type { AnyAuthMethod, Client, NextAuthHandler, ServerHostKeyAlgorithm } from 'ssh2';
-import { whenAborted } from '../../../errors/signals.js';
+import { whenAborted } from '../../../util/signals.js';
 import type { HostKeyVerifier } from '../host-keys/host-keys.js';
 import type { SshHop } from '../hop.js';
 import { hasSshIdentification, SshLoginError, type SshLoginProgress } from './progress.js';

@@ -1,5 +1,5 @@
 // The Kafka 4 admin client. Requests go to a broker, which forwards them to the active KRaft controller if necessary.
-import { KAFKA_COMPONENT, runningBrokerId } from '../../../cluster/brokers.js';
+import { KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/brokers.js';
 import type { KafkaAdminFactory } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';

@@ -2,14 +2,14 @@
 import type { Duplex } from 'node:stream';
 import { AppError } from '../../../errors/app-error.js';
 import { errorReasonOf } from '../../../errors/reason.js';
-import { combineAbortSignals } from '../../../errors/signals.js';
+import { combineAbortSignals } from '../../../util/signals.js';
 import type { HostName } from '../../../model/cluster.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { BrokerConnectionPool, type ConnectionSecurity, type BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { CHECK_BROKER_REMEDY } from '../../../wire/dial.js';
-import { placedInstancesOf } from '../../../cluster/instances.js';
-import { validBrokerRegistrations, KAFKA_COMPONENT, runningBrokerId } from '../../../cluster/brokers.js';
+import { placedInstancesOf } from '../../../model/queries/instances.js';
+import { validBrokerRegistrations, KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/brokers.js';
 import { readQuorum, type Quorum } from './quorum.js';
 
 export interface AdminContext {

@@ -1,5 +1,5 @@
 // Read-only access to a cluster with Kafka 2.1 or later that fams-ops does not manage.
-import { metadataOf } from '../../../cluster/topics.js';
+import { metadataOf } from '../../../model/queries/topics.js';
 import type { ReadOnlyCluster } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { ClusterMetadata, RegisteredBroker } from '../../../model/observed.js';

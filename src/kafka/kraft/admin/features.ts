@@ -1,6 +1,6 @@
 // Reads and raises feature levels, such as metadata.version.
-import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
-import { placedInstancesOf } from '../../../cluster/instances.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { placedInstancesOf } from '../../../model/queries/instances.js';
 import { AppError } from '../../../errors/app-error.js';
 import { requireScriptSuccess } from '../../../hosts/session/script-outcome.js';
 import type { FeatureAdmin } from '../../../model/kafka-admin.js';

@@ -1,5 +1,5 @@
 // Groups of all types, with their members and offsets. Each broker coordinates some of them.
-import { OFFSETS_TOPIC } from '../../../cluster/internal-topics.js';
+import { OFFSETS_TOPIC } from '../../../model/queries/internal-topics.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
 import { errorMessageOf, errorReasonOf } from '../../../errors/reason.js';
 import { pluralize, formatList } from '../../../errors/format.js';

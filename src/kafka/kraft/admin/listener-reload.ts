@@ -1,8 +1,8 @@
 // Makes a running broker reload the keystore of its client listener, and proves the result with TLS handshakes.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { certificatesIn } from '../../../certificates/parse.js';
-import { KAFKA_COMPONENT, runningBrokerId } from '../../../cluster/brokers.js';
-import { placedInstancesOf } from '../../../cluster/instances.js';
+import { KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/brokers.js';
+import { placedInstancesOf } from '../../../model/queries/instances.js';
 import { AppError } from '../../../errors/app-error.js';
 import { errorMessageOf } from '../../../errors/reason.js';
 import type { HostName } from '../../../model/cluster.js';

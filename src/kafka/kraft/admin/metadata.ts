@@ -1,6 +1,6 @@
 // Reads Kafka 4 cluster metadata into the model that both Kafka generations share.
 import type { BrokerMetadata, PartitionState, ClusterMetadata, TopicState } from '../../../model/observed.js';
-import { MIN_ISR_KEY, minIsr } from '../../../cluster/min-insync-replicas.js';
+import { MIN_ISR_KEY, minIsr } from '../../../model/queries/min-insync-replicas.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';

@@ -1,5 +1,5 @@
 // Describes and alters client quotas.
-import { quotaEntityName } from '../../../cluster/quotas.js';
+import { quotaEntityName } from '../../../model/queries/quotas.js';
 import type { ClientQuota } from '../../../model/acls.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';

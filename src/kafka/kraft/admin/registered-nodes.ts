@@ -1,6 +1,6 @@
 // Lists and unregisters the nodes of a KRaft cluster. A decommissioned node that stays registered blocks `metadata.version` upgrades.
-import { METADATA_VERSION } from '../../../cluster/features.js';
-import { placedInstancesOf, portOf } from '../../../cluster/instances.js';
+import { METADATA_VERSION } from '../../../model/queries/features.js';
+import { placedInstancesOf, portOf } from '../../../model/queries/instances.js';
 import type { RegisteredNode } from '../../../model/observed.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { withNodeConnection, withAnyBroker, type AdminContext } from './connections.js';

@@ -1,6 +1,6 @@
 // Commit times of groups without members. OffsetFetch returns no times, so they are read from the end of __consumer_offsets.
 // Record keys start with a type and a group. Types 0 and 1 are offset commits and add topic and partition; others are group changes.
-import { OFFSETS_TOPIC } from '../../../cluster/internal-topics.js';
+import { OFFSETS_TOPIC } from '../../../model/queries/internal-topics.js';
 import type { FetchedRecord, KafkaAdmin } from '../../../model/kafka-admin.js';
 import type { GroupWithOffsets } from '../../../model/observed.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';

@@ -1,8 +1,8 @@
 // Sets and removes the replication throttle for partition reassignments, with the same configs as kafka-reassign-partitions.sh.
-import { KAFKA_COMPONENT, runningBrokerId } from '../../../cluster/brokers.js';
-import { placedInstancesOf } from '../../../cluster/instances.js';
-import { FOLLOWER_THROTTLED_REPLICAS, LEADER_THROTTLED_REPLICAS, THROTTLE_RATE_KEYS } from '../../../cluster/throttle.js';
-import { indexByName } from '../../../cluster/topics.js';
+import { KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/brokers.js';
+import { placedInstancesOf } from '../../../model/queries/instances.js';
+import { FOLLOWER_THROTTLED_REPLICAS, LEADER_THROTTLED_REPLICAS, THROTTLE_RATE_KEYS } from '../../../model/queries/throttle.js';
+import { indexByName } from '../../../model/queries/topics.js';
 import type { ThrottleAdmin } from '../../../model/kafka-admin.js';
 import type { ClusterMetadata, TopicState } from '../../../model/observed.js';
 import { groupByTopic, type Reassignment } from '../../../model/plan/replicas.js';

@@ -1,8 +1,8 @@
 // Manages the SCRAM users and ACLs of a running Kafka 4 cluster.
-import { advertisedAddressOf } from '../../../cluster/client-ports.js';
+import { advertisedAddressOf } from '../../../model/queries/client-ports.js';
 import type { UserAdmin } from '../../../model/kafka-admin.js';
-import { placedInstancesOf, portOf } from '../../../cluster/instances.js';
-import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
+import { placedInstancesOf, portOf } from '../../../model/queries/instances.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
 import { clientCaCertificates } from '../security/listener-certificate.js';
 import { withAnyBroker, type AdminContext } from './connections.js';
 import { clientPortKey } from '../config/listeners.js';

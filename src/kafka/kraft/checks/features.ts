@@ -1,9 +1,9 @@
 // kafka.features: is the last upgrade finalized?
-import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
-import { describeUnfinalized, isUnfinalized, METADATA_VERSION } from '../../../cluster/features.js';
-import { CLUSTER_FINDING_TARGET, unknown, ok, okFindingWithAdvice, remedy, reads } from '../../../evidence/findings.js';
-import { check } from '../../../evidence/check.js';
-import { facts } from '../../../evidence/sources.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { describeUnfinalized, isUnfinalized, METADATA_VERSION } from '../../../model/queries/features.js';
+import { CLUSTER_FINDING_TARGET, unknown, ok, okFindingWithAdvice, remedy, reads } from '../../../model/checks/findings.js';
+import { check } from '../../../model/checks/check.js';
+import { facts } from '../../../model/checks/sources.js';
 import { metadata } from '../../live/sources.js';
 import { recordedFeatureFloor } from '../releases/feature-floor.js';
 

@@ -1,12 +1,12 @@
 // kafka.listener-certificate: is the certificate from the inventory's `tls` about to expire?
 import { certificatesIn, isoDate, parseCertificate, type CertificateInfo } from '../../../certificates/parse.js';
-import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
-import { check } from '../../../evidence/check.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn, remedy, ops, conditional } from '../../../evidence/findings.js';
-import { facts } from '../../../evidence/sources.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { check } from '../../../model/checks/check.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn, remedy, ops, conditional } from '../../../model/checks/findings.js';
+import { facts } from '../../../model/checks/sources.js';
 import type { Finding } from '../../../model/check.js';
 import type { ListenerCertificate } from '../../../model/pki.js';
-import { DAY_MS } from '../../../model/units.js';
+import { DAY_MS } from '../../../util/units.js';
 import { deployedListenerCertificate, hasUnfinishedReload } from '../security/listener-certificate.js';
 
 const RENEW_REMEDY = remedy`Renew the file that tls.certificate names, then run ${conditional(ops.provision)} to load it without a restart.`;

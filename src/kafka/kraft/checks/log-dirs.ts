@@ -1,8 +1,8 @@
-import { check } from '../../../evidence/check.js';
+import { check } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostName } from '../../../model/cluster.js';
 import type { LogDirectory } from '../../../model/observed.js';
-import { crit, ok, remedy, ops, conditional } from '../../../evidence/findings.js';
+import { crit, ok, remedy, ops, conditional } from '../../../model/checks/findings.js';
 import { logDirs } from '../../live/node-sources.js';
 
 export const kafkaLogDirs = check({

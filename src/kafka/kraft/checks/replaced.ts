@@ -1,12 +1,12 @@
 import { formatList } from '../../../errors/format.js';
-import { check } from '../../../evidence/check.js';
-import { facts } from '../../../evidence/sources.js';
+import { check } from '../../../model/checks/check.js';
+import { facts } from '../../../model/checks/sources.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostFacts } from '../../../model/facts.js';
 import type { PlacedInstance } from '../../../model/resolved.js';
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../../evidence/findings.js';
-import { conditional, ops, reads, remedy, restarts } from '../../../evidence/remedy.js';
-import { readProperties } from '../../../service/files/properties-parser.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../../model/checks/findings.js';
+import { conditional, ops, reads, remedy, restarts } from '../../../model/checks/remedy.js';
+import { readProperties } from '../../../service-files/formats/properties-parser.js';
 import { hasStoppedFetching, type Quorum } from '../admin/quorum.js';
 import { controllerConnections, controllerStatusSource } from '../quorum/live/sources.js';
 import { CONTROLLER } from '../controller-spec.js';

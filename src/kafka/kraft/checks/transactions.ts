@@ -3,14 +3,14 @@ import {
   formatSecondsOrMinutes,
   transactionName,
   type TransactionSummary,
-} from '../../../cluster/transactions.js';
+} from '../../../model/queries/transactions.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
 import { pluralize, formatList } from '../../../errors/format.js';
-import { check } from '../../../evidence/check.js';
+import { check } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy } from '../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy } from '../../../model/checks/findings.js';
 import { abortHangingTransactionCommand, terminateTransactionCommand } from '../tool-commands.js';
 import { openTransactionsSource } from '../../live/sources.js';
 

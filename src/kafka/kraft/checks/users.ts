@@ -1,16 +1,16 @@
 // kafka.users: do the ACLs and SCRAM credentials in the cluster match the users in the inventory?
-import { hasPassword } from '../../../cluster/credentials.js';
-import { competingQuotasOf, currentQuotaOf, describeQuota, hasQuotaDrift, quotaEntityName } from '../../../cluster/quotas.js';
-import { describeUnmanagedPrincipal, findUnmanagedPrincipals, type UnmanagedPrincipal } from '../../../cluster/unmanaged-access.js';
-import { diffUserAcls, usersRemovedFromInventory, describeAcls, isOptionalAcl } from '../../../cluster/acls.js';
+import { hasPassword } from '../../../model/queries/credentials.js';
+import { competingQuotasOf, currentQuotaOf, describeQuota, hasQuotaDrift, quotaEntityName } from '../../../model/queries/quotas.js';
+import { describeUnmanagedPrincipal, findUnmanagedPrincipals, type UnmanagedPrincipal } from '../../../model/queries/unmanaged-access.js';
+import { diffUserAcls, usersRemovedFromInventory, describeAcls, isOptionalAcl } from '../../../model/queries/acls.js';
 import { formatList } from '../../../errors/format.js';
-import { check } from '../../../evidence/check.js';
+import { check } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { KafkaUser } from '../../../model/cluster.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { CredentialsAndAcls } from '../../../model/acls.js';
-import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../evidence/findings.js';
-import { changes, conditional, destroys, ops, remedy } from '../../../evidence/remedy.js';
+import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../model/checks/findings.js';
+import { changes, conditional, destroys, ops, remedy } from '../../../model/checks/remedy.js';
 import { removeQuotaCommand, revokeUserAccessCommand } from '../security/removal-commands.js';
 import { usersAndAclsSource } from '../../live/sources.js';
 

@@ -1,6 +1,6 @@
 // Parses a Kafka 4 node's deployed properties file: node id, listeners, log directories and KRaft controllers.
 import type { DeployedConfigReader } from '../../../model/component.js';
-import { readProperties, splitList } from '../../../service/files/properties-parser.js';
+import { readProperties, splitList } from '../../../service-files/formats/properties-parser.js';
 import { parseCertComment } from '../security/certificate-line.js';
 import { LISTENER_KEYSTORE_KEY } from '../security/listener-certificate.js';
 import { PLAINTEXT_LISTENER, listenerPortKey } from './listeners.js';

@@ -1,7 +1,7 @@
 // The listeners of Kafka 4 nodes: mTLS for internal traffic, SASL_SSL or plaintext for clients.
 import type { ClientAccessMode, Host } from '../../../model/cluster.js';
 import type { Instance } from '../../../model/component.js';
-import { instanceEndpoint } from '../../../cluster/instances.js';
+import { instanceEndpoint } from '../../../model/queries/instances.js';
 
 interface Listener {
   /** The listener name in server.properties. */

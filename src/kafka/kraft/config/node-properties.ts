@@ -1,12 +1,12 @@
-import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
-import { instanceEndpoint, instancesOf } from '../../../cluster/instances.js';
-import { defaultReplicationFactor } from '../../../cluster/internal-topics.js';
-import { defaultMinIsr } from '../../../cluster/min-insync-replicas.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { instanceEndpoint, instancesOf } from '../../../model/queries/instances.js';
+import { defaultReplicationFactor } from '../../../model/queries/internal-topics.js';
+import { defaultMinIsr } from '../../../model/queries/min-insync-replicas.js';
 import type { ComponentName } from '../../../model/cluster.js';
 import type { Instance, ResolvedInstances } from '../../../model/component.js';
-import { formatPropertyLines, renderProperties } from '../../../service/files/properties.js';
-import { readTemplate } from '../../../service/files/templates.js';
-import type { HostDirs } from '../../../service/paths.js';
+import { formatPropertyLines, renderProperties } from '../../../service-files/formats/properties.js';
+import { readTemplate } from '../../../service-files/formats/templates.js';
+import type { HostDirs } from '../../../service-files/paths.js';
 import { brokerConfigsForControllers } from './cluster-settings.js';
 import { quorumBootstrapServers, securityProperties } from '../node-layout.js';
 

@@ -1,5 +1,5 @@
 // Plans the formatting of KRaft data directories, and decides whether it bootstraps a new cluster.
-import { majorityOf, quorumMembersOf } from '../../../cluster/quorum-members.js';
+import { majorityOf, quorumMembersOf } from '../../../model/queries/quorum-members.js';
 import { formatList } from '../../../errors/format.js';
 import type { AppError } from '../../../errors/app-error.js';
 import type { FactsByHost } from '../../../model/facts.js';
@@ -7,7 +7,7 @@ import type { InitialQuorum } from '../../../model/membership.js';
 import type { Action } from '../../../model/plan/action.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
 import { findDamagedKraftFiles } from '../damaged-files.js';
-import { instanceHoldsData } from '../../../cluster/instances.js';
+import { instanceHoldsData } from '../../../model/queries/instances.js';
 import { refusal } from '../../../errors/refusal.js';
 
 /**

@@ -1,6 +1,6 @@
 // Reviews the certificates from the inventory's `tls`: which are refused, and which cut off clients that trust the deployed CA.
-import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
-import { placedInstancesOf } from '../../../cluster/instances.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { placedInstancesOf } from '../../../model/queries/instances.js';
 import type { AppError } from '../../../errors/app-error.js';
 import { formatList } from '../../../errors/format.js';
 import { refusal } from '../../../errors/refusal.js';

@@ -1,12 +1,12 @@
 // Notes and stages for the addresses of replaced hosts, which the controllers block. See ../quorum/replaced-hosts.ts.
-import { majorityOf, quorumMembersOf } from '../../../cluster/quorum-members.js';
+import { majorityOf, quorumMembersOf } from '../../../model/queries/quorum-members.js';
 import { formatList } from '../../../errors/format.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { Action } from '../../../model/plan/action.js';
 import type { Risk } from '../../../model/plan/risk.js';
 import type { Stage } from '../../../model/plan/stage.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
-import { restartAction } from '../../../service/restart.js';
+import { restartAction } from '../../../service-files/restart.js';
 import { formerNodeAddresses, resolvedIps } from '../quorum/replaced-hosts.js';
 
 export function replacedHostNotes(resolved: ResolvedCluster, facts: FactsByHost): readonly string[] {

@@ -2,8 +2,8 @@
 import type { ComponentRuntime } from '../../../model/component-runtime.js';
 import type { HostName } from '../../../model/cluster.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
-import { placedInstancesOf } from '../../../cluster/instances.js';
-import { quorumStatus, quorumStopRisks } from '../../../cluster/quorum.js';
+import { placedInstancesOf } from '../../../model/queries/instances.js';
+import { quorumStatus, quorumStopRisks } from '../../../model/queries/quorum.js';
 import { kafkaDynamicConfig } from '../checks/dynamic-config.js';
 import { kafkaFeatures } from '../checks/features.js';
 import { kafkaListenerCertificate } from '../checks/listener-certificate.js';

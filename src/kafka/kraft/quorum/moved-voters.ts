@@ -1,8 +1,8 @@
 // Refuses address and port changes that would break the KRaft quorum (exit code 5). Controllers find each other through the metadata log,
 // not their config files. A moved controller reports its endpoint to the active one, and none is elected if a majority moves.
-import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
-import { placedInstancesOf } from '../../../cluster/instances.js';
-import { majorityOf, quorumComponent, quorumMembersOf } from '../../../cluster/quorum-members.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { placedInstancesOf } from '../../../model/queries/instances.js';
+import { majorityOf, quorumComponent, quorumMembersOf } from '../../../model/queries/quorum-members.js';
 import type { AppError } from '../../../errors/app-error.js';
 import { formatList } from '../../../errors/format.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';

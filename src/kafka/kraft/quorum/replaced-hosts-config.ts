@@ -1,5 +1,5 @@
 import type { ComponentSettings } from '../../../model/cluster.js';
-import { formatPropertyLines } from '../../../service/files/properties.js';
+import { formatPropertyLines } from '../../../service-files/formats/properties.js';
 
 type Config = ComponentSettings['config'];
 

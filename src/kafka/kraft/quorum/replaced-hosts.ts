@@ -4,8 +4,8 @@ import { isIP } from 'node:net';
 import type { ComponentSpec } from '../../../model/component.js';
 import type { FactsByHost, HostFacts } from '../../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
-import { instanceHoldsData } from '../../../cluster/instances.js';
-import { deployedConfigsOf } from '../../../service/deployed-config.js';
+import { instanceHoldsData } from '../../../model/queries/instances.js';
+import { deployedConfigsOf } from '../../../service-files/deployed-config.js';
 
 type Nodes = Pick<ResolvedCluster, 'placed' | 'specs'>;
 

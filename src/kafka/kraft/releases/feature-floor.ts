@@ -1,8 +1,8 @@
 // The feature floor: the highest feature levels that the cluster has ever finalized. A release that does not support them cannot replay the
 // metadata log, even if a level was lowered again. The hosts record the floor, because Kafka reports only the current levels, and only while
 // it runs.
-import { formatLevels, levelsAbove } from '../../../cluster/features.js';
-import { instanceHoldsData } from '../../../cluster/instances.js';
+import { formatLevels, levelsAbove } from '../../../model/queries/features.js';
+import { instanceHoldsData } from '../../../model/queries/instances.js';
 import type { AppError } from '../../../errors/app-error.js';
 import { refusal } from '../../../errors/refusal.js';
 import type { Layout } from '../../../model/component.js';
@@ -10,7 +10,7 @@ import type { FactsByHost } from '../../../model/facts.js';
 import type { ClusterMetadata, FeatureLevels } from '../../../model/observed.js';
 import type { ReadResult } from '../../../model/read-result.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
-import { readProperties } from '../../../service/files/properties-parser.js';
+import { readProperties } from '../../../service-files/formats/properties-parser.js';
 import { defaultLevelsOf, featureTableOf, minorOf, SHIPPED_VERSIONS } from './versions.js';
 
 export interface FeatureFloor {

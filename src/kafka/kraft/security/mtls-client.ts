@@ -2,9 +2,9 @@
 import type { Instance, ResolvedInstances } from '../../../model/component.js';
 import type { CertificateName } from '../../../model/pki.js';
 import type { JobKafkaClientFiles } from '../../../model/spark-generation.js';
-import { renderProperties } from '../../../service/files/properties.js';
-import { readTemplate } from '../../../service/files/templates.js';
-import { hostDirsOf } from '../../../service/paths.js';
+import { renderProperties } from '../../../service-files/formats/properties.js';
+import { readTemplate } from '../../../service-files/formats/templates.js';
+import { hostDirsOf } from '../../../service-files/paths.js';
 import { plannedCertValidity } from '../node-layout.js';
 
 export function mtlsClientConfig(name: CertificateName, { host }: Instance, { cluster, trust }: ResolvedInstances): JobKafkaClientFiles {

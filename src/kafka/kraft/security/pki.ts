@@ -1,16 +1,16 @@
 // CA and certificate rotation for Kafka 4: derives the cluster id, the CA and the mTLS certificates from the files on the hosts.
 import { caName, certificatesIn, parseCertificate, isoDate, commonNamesIn, verifyCertificate } from '../../../certificates/parse.js';
-import { majorityOf, quorumMembersOf } from '../../../cluster/quorum-members.js';
+import { majorityOf, quorumMembersOf } from '../../../model/queries/quorum-members.js';
 import type { HostName } from '../../../model/cluster.js';
-import { mostFrequent } from '../../../model/collections.js';
+import { mostFrequent } from '../../../util/collections.js';
 import type { DeployedConfig } from '../../../model/component.js';
 import type { PlannedCertificate } from '../../../model/membership.js';
 import type { FactsByHost, HostFacts } from '../../../model/facts.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { CertificateAuthority, CertificateName, ClusterPki, CertificateValidity } from '../../../model/pki.js';
-import { DAY_MS } from '../../../model/units.js';
+import { DAY_MS } from '../../../util/units.js';
 import { metaPropertiesId } from '../damaged-files.js';
-import { deployedConfigsOf } from '../../../service/deployed-config.js';
+import { deployedConfigsOf } from '../../../service-files/deployed-config.js';
 import { replacedHostIps } from '../quorum/replaced-hosts.js';
 
 export interface DeployedPki {

@@ -1,6 +1,6 @@
 // The admin client for Kafka 0.8. Requests to the controller are znodes, written the way Kafka's own tools write them. They are created but
 // never updated: the 0.8.2.1 controller misses updates, and another client's request must not be overwritten.
-import { brokerRacksOf, type BrokerRacks } from '../../../cluster/racks.js';
+import { brokerRacksOf, type BrokerRacks } from '../../../model/queries/racks.js';
 import { toAppError } from '../../../errors/app-error.js';
 import type { Topic } from '../../../model/cluster.js';
 import type { KafkaAdminFactory, KafkaAdmin } from '../../../model/kafka-admin.js';
@@ -14,7 +14,7 @@ import { ANY_ZNODE_VERSION, type ZooKeeperClient } from '../../../wire/zookeeper
 import { withZooKeeper } from '../../../wire/zookeeper/with-zookeeper.js';
 import { readGroupOffsets } from './group-offsets.js';
 import { measureZkProduceLatency } from './produce-latency.js';
-import { registeredBrokerIds } from '../../../cluster/topics.js';
+import { registeredBrokerIds } from '../../../model/queries/topics.js';
 import { commitOffsets, deleteGroup } from './group-changes.js';
 import { chrootOf, ensembleEndpoints, readMetadataFromEndpoint } from './ensemble.js';
 import { LeaderRouter } from '../../live/leader-router.js';

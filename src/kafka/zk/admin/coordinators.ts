@@ -7,7 +7,7 @@ import { offsetFetchRequest, type CommittedOffset } from '../../../wire/kafka-0.
 import { offsetCommitRequest } from '../../../wire/kafka-0.8/messages/offset-commit.js';
 import type { OffsetToCommit } from '../../../model/observed.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
-import { OFFSETS_TOPIC } from '../../../cluster/internal-topics.js';
+import { OFFSETS_TOPIC } from '../../../model/queries/internal-topics.js';
 import { brokerConnectionFor, type BrokerRequestContext } from '../../live/broker-connection.js';
 
 interface GroupPartitions {

@@ -1,6 +1,6 @@
 // Read-only access to a Kafka 0.8 cluster that fams-ops does not manage.
-import { sameBrokerRegistration } from '../../../cluster/brokers.js';
-import { metadataOf } from '../../../cluster/topics.js';
+import { sameBrokerRegistration } from '../../../model/queries/brokers.js';
+import { metadataOf } from '../../../model/queries/topics.js';
 import { AppError } from '../../../errors/app-error.js';
 import type { ReadOnlyCluster, TopicConfigs } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';

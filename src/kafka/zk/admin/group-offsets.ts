@@ -1,7 +1,7 @@
 // Reads committed offsets. As in ConsumerOffsetChecker, Kafka wins over ZooKeeper, where a migrated group leaves stale offsets.
 import type { GroupWithOffsets, CommittedPartitionOffset, ConsumerGroupList } from '../../../model/observed.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
-import { CONSOLE_GROUP_PATTERN } from '../../../cluster/consumer-lag.js';
+import { CONSOLE_GROUP_PATTERN } from '../../../model/queries/consumer-lag.js';
 import { readZooKeeperConsumerGroups, type ZooKeeperConsumerGroup, type ZooKeeperOffset } from '../../../wire/kafka-0.8/consumer-znodes.js';
 import { kafkaErrorName } from '../../../wire/kafka-0.8/error-names.js';
 import { withZooKeeper } from '../../../wire/zookeeper/with-zookeeper.js';

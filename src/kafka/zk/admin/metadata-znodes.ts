@@ -1,6 +1,6 @@
 // Parsers for the JSON in Kafka 0.8's znodes. They throw an Error that describes any malformed content.
 import type { PartitionState, RegisteredBroker } from '../../../model/observed.js';
-import { isJsonObject, type JsonObject } from '../../../service/files/json.js';
+import { isJsonObject, type JsonObject } from '../../../service-files/formats/json.js';
 
 /** /brokers/ids/N: {"host":"10.0.0.1","port":9092,"version":1,...} */
 export function parseBrokerZnode(name: string, json: string): RegisteredBroker {

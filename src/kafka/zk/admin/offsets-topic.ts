@@ -7,7 +7,7 @@ import { sendRequests } from '../../../wire/kafka-0.8/exchange.js';
 import { fetchRequest } from '../../../wire/kafka-0.8/messages/fetch.js';
 import { readMessageSet, toMessage } from '../../../wire/kafka-0.8/messages/message-set.js';
 import { readOffsetCommitRecord, type OffsetCommitRecord } from '../../../wire/kafka-0.8/offset-record.js';
-import { OFFSETS_TOPIC } from '../../../cluster/internal-topics.js';
+import { OFFSETS_TOPIC } from '../../../model/queries/internal-topics.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 import { readStartOrEndOffsets } from './records.js';
 import { brokerConnectionFor, type BrokerRequestContext } from '../../live/broker-connection.js';

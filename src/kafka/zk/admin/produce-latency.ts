@@ -1,8 +1,8 @@
 // Measures produce latency with acks=all, which is the backpressure signal for operations that put load on the brokers.
 import type { LiveCluster } from '../../../model/live.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
-import { instancesOf } from '../../../cluster/instances.js';
-import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
+import { instancesOf } from '../../../model/queries/instances.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
 import { probePartitions } from '../../live/probe.js';
 import { readBrokerMetadata } from './ensemble.js';
 import { zkProbeSender } from './probe.js';

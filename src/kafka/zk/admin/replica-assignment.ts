@@ -1,6 +1,6 @@
 // Assigns the replicas of new partitions with Kafka's own algorithm (AdminUtils.assignReplicasToBrokers). Kafka 0.8 has no rack
 // awareness, so fams-ops adds it here.
-import { brokersInLeastUsedRacks, NO_RACKS, type BrokerRacks } from '../../../cluster/racks.js';
+import { brokersInLeastUsedRacks, NO_RACKS, type BrokerRacks } from '../../../model/queries/racks.js';
 
 export type ReplicasByPartition = Readonly<Record<number, readonly number[]>>;
 

@@ -1,6 +1,6 @@
 // Creates, alters and deletes topics in ZooKeeper the way kafka-topics.sh does, except that each change is one transaction. An interrupted
 // run therefore cannot leave a config change that the brokers were not notified of.
-import type { BrokerRacks } from '../../../cluster/racks.js';
+import type { BrokerRacks } from '../../../model/queries/racks.js';
 import { AppError } from '../../../errors/app-error.js';
 import type { TopicChange } from '../../../model/plan/action.js';
 import type { Topic } from '../../../model/cluster.js';

@@ -1,6 +1,6 @@
 // Reads a broker's id, address, log directories and ZooKeeper connection from its deployed server.properties.
 import type { DeployedConfigReader } from '../../../model/component.js';
-import { readProperties, splitList } from '../../../service/files/properties-parser.js';
+import { readProperties, splitList } from '../../../service-files/formats/properties-parser.js';
 
 const numberOf = (text: string | undefined): number | null => (text !== undefined && /^\d+$/.test(text.trim()) ? Number(text) : null);
 

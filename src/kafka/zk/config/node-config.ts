@@ -1,11 +1,11 @@
 // The effective config of a Kafka 0.8 broker. The release has no DescribeConfigs API, so server.properties is the only source.
-import { KAFKA_COMPONENT } from '../../../cluster/brokers.js';
-import { placedInstancesOf } from '../../../cluster/instances.js';
-import { MIN_ISR_KEY } from '../../../cluster/min-insync-replicas.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { placedInstancesOf } from '../../../model/queries/instances.js';
+import { MIN_ISR_KEY } from '../../../model/queries/min-insync-replicas.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { ConfigValue, NodeConfig, TopicDeletionPolicy } from '../../../model/kafka-config.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
-import { HOUR_MS } from '../../../model/units.js';
+import { HOUR_MS } from '../../../util/units.js';
 import { deployedProperties, inheritedTopicConfigValue, parseStaticConfig, type TopicConfigSynonyms } from '../../static-config.js';
 
 const MAX_LONG = '9223372036854775807';

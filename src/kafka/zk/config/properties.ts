@@ -1,16 +1,16 @@
 // Renders the properties files on a broker host: the broker's own, and those for local producers and consumers.
 import type { ComponentSettings } from '../../../model/cluster.js';
 import type { Instance, ResolvedInstances } from '../../../model/component.js';
-import { instanceDirsOf, instanceEndpoint, instancesOf, portOf } from '../../../cluster/instances.js';
-import { fillTemplate } from '../../../service/files/placeholders.js';
-import { formatPropertyLines, renderProperties } from '../../../service/files/properties.js';
-import { memoizePerCluster } from '../../../cluster/once-per-cluster.js';
-import { readTemplate } from '../../../service/files/templates.js';
+import { instanceDirsOf, instanceEndpoint, instancesOf, portOf } from '../../../model/queries/instances.js';
+import { fillTemplate } from '../../../service-files/formats/placeholders.js';
+import { formatPropertyLines, renderProperties } from '../../../service-files/formats/properties.js';
+import { memoizePerCluster } from '../../../model/queries/once-per-cluster.js';
+import { readTemplate } from '../../../service-files/formats/templates.js';
 import { zookeeperConnect } from '../zookeeper/connect-string.js';
 import { logCleanerConfig } from './compaction.js';
-import { isCompacted } from '../../../cluster/topics.js';
-import { defaultReplicationFactor } from '../../../cluster/internal-topics.js';
-import { defaultMinIsr } from '../../../cluster/min-insync-replicas.js';
+import { isCompacted } from '../../../model/queries/topics.js';
+import { defaultReplicationFactor } from '../../../model/queries/internal-topics.js';
+import { defaultMinIsr } from '../../../model/queries/min-insync-replicas.js';
 import { maxRecordBytes, replicaFetchMaxBytes } from '../../message-size.js';
 
 const settingsOf = memoizePerCluster((resolved): readonly ComponentSettings[] =>

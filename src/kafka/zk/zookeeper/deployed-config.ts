@@ -1,6 +1,6 @@
 // Reads a ZooKeeper server's id, data directory and peers from its deployed zookeeper.properties.
 import type { DeployedConfigReader } from '../../../model/component.js';
-import { readProperties } from '../../../service/files/properties-parser.js';
+import { readProperties } from '../../../service-files/formats/properties-parser.js';
 
 export const zookeeperConfigReader: DeployedConfigReader = {
   dirsKey: 'dataDir',

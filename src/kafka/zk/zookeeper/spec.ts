@@ -1,14 +1,14 @@
-import { QUORUM_METRICS } from '../../../cluster/metrics.js';
+import { QUORUM_METRICS } from '../../../model/queries/metrics.js';
 import { quoteShellArg } from '../../../errors/shell-quote.js';
 import type { ComponentSpec, DataDir, Instance, Layout, PortSpec, ResolvedInstances } from '../../../model/component.js';
-import { instanceDirOf, instancesOf, portOf } from '../../../cluster/instances.js';
+import { instanceDirOf, instancesOf, portOf } from '../../../model/queries/instances.js';
 import { kafkaDistributionDirs } from '../../distribution.js';
-import { planBundleInstall, baseDirLayout, hostDirsOf } from '../../../service/paths.js';
-import { formatPropertyLines, renderProperties } from '../../../service/files/properties.js';
-import { createNodeIdListReader } from '../../../service/files/roster.js';
-import { buildJvmService, runningConfigCopyPath } from '../../../service/jvm-service.js';
-import { readTemplate } from '../../../service/files/templates.js';
-import { jmxExporterLayout } from '../../../service/jmx-exporter.js';
+import { planBundleInstall, baseDirLayout, hostDirsOf } from '../../../service-files/paths.js';
+import { formatPropertyLines, renderProperties } from '../../../service-files/formats/properties.js';
+import { createNodeIdListReader } from '../../../service-files/formats/roster.js';
+import { buildJvmService, runningConfigCopyPath } from '../../../service-files/jvm-service.js';
+import { readTemplate } from '../../../service-files/formats/templates.js';
+import { jmxExporterLayout } from '../../../service-files/jmx-exporter.js';
 import { zookeeperConfigKeys } from './keys.js';
 import { zookeeperConfigReader } from './deployed-config.js';
 

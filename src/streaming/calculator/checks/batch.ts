@@ -1,10 +1,10 @@
-import { check } from '../../../evidence/check.js';
-import { facts } from '../../../evidence/sources.js';
+import { check } from '../../../model/checks/check.js';
+import { facts } from '../../../model/checks/sources.js';
 import type { Finding } from '../../../model/check.js';
 import type { StreamingJobState } from '../../../model/streaming.js';
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops } from '../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops } from '../../../model/checks/findings.js';
 import { activeCalculators, NO_ACTIVE_CALCULATOR } from '../active-calculators.js';
-import { HOT_LIST_JOB } from '../../../cluster/jobs.js';
+import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../spark/paths.js';
 
 const LIMITS = { slowBatches: 3, slowIntervals: 3, behindIntervals: 30 };

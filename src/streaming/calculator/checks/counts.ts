@@ -1,13 +1,13 @@
-import { check } from '../../../evidence/check.js';
-import { facts } from '../../../evidence/sources.js';
+import { check } from '../../../model/checks/check.js';
+import { facts } from '../../../model/checks/sources.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostFacts } from '../../../model/facts.js';
 import type { StreamingJobState } from '../../../model/streaming.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, ops } from '../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, ops } from '../../../model/checks/findings.js';
 import { formatList } from '../../../errors/format.js';
 import { isFinding, recentJobStateOrFinding } from '../../checks/job-state.js';
 import { msSinceLastBatch } from '../active-calculators.js';
-import { HOT_LIST_JOB } from '../../../cluster/jobs.js';
+import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../spark/paths.js';
 
 export const calculatorCounts = check({

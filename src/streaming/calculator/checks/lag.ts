@@ -1,13 +1,13 @@
 // calculator.lag: checks the calculator's consumer lag.
-import { check } from '../../../evidence/check.js';
-import { facts } from '../../../evidence/sources.js';
+import { check } from '../../../model/checks/check.js';
+import { facts } from '../../../model/checks/sources.js';
 import type { Finding } from '../../../model/check.js';
 import type { PageRankingJobSettings } from '../../../model/cluster.js';
 import type { StreamingJobState } from '../../../model/streaming.js';
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../model/checks/findings.js';
 import { pluralize } from '../../../errors/format.js';
 import { activeCalculators, NO_ACTIVE_CALCULATOR, totalCalculatorLag } from '../active-calculators.js';
-import { HOT_LIST_JOB } from '../../../cluster/jobs.js';
+import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../spark/paths.js';
 
 export const calculatorLag = check({

@@ -1,14 +1,14 @@
 import { pluralize } from '../../../errors/format.js';
-import { check } from '../../../evidence/check.js';
-import { facts } from '../../../evidence/sources.js';
+import { check } from '../../../model/checks/check.js';
+import { facts } from '../../../model/checks/sources.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostFacts } from '../../../model/facts.js';
 import type { PlacedInstance } from '../../../model/resolved.js';
 import type { StreamingJobState } from '../../../model/streaming.js';
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../model/checks/findings.js';
 import { ageByHostClockMs, jobStateOf } from '../../job-state.js';
 import { msSinceLastBatch, totalCalculatorLag } from '../active-calculators.js';
-import { HOT_LIST_JOB } from '../../../cluster/jobs.js';
+import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../spark/paths.js';
 
 export const calculatorSnapshot = check({

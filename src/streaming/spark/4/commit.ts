@@ -1,13 +1,13 @@
 // Commit settings of the calculator (the job that ranks pages) on Spark 4, where it commits in a Kafka transaction.
-import { hotListJobGroupId } from '../../../cluster/jobs.js';
+import { hotListJobGroupId } from '../../../model/queries/jobs.js';
 import { quoteShellArg } from '../../../errors/shell-quote.js';
 import type { Instance, ResolvedInstances } from '../../../model/component.js';
 import type { SnapshotTopicSettings } from '../../../model/spark-generation.js';
-import { instanceEndpoint, instancesOf } from '../../../cluster/instances.js';
-import { renderProperties } from '../../../service/files/properties.js';
-import { readTemplate } from '../../../service/files/templates.js';
+import { instanceEndpoint, instancesOf } from '../../../model/queries/instances.js';
+import { renderProperties } from '../../../service-files/formats/properties.js';
+import { readTemplate } from '../../../service-files/formats/templates.js';
 import { INTERNAL_LISTENER } from '../../../kafka/index.js';
-import { planBundleInstall, hostDirsOf } from '../../../service/paths.js';
+import { planBundleInstall, hostDirsOf } from '../../../service-files/paths.js';
 
 export const transactionalCommitConfig = (snapshots: SnapshotTopicSettings, _instance: Instance, resolved: ResolvedInstances): string => {
   const group = hotListJobGroupId(resolved.cluster);

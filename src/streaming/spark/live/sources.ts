@@ -1,6 +1,6 @@
-import { defineHostDataSource } from '../../../evidence/sources.js';
-import { restartRemedy } from '../../../evidence/findings.js';
-import { instanceOnHost } from '../../../cluster/instances.js';
+import { defineHostDataSource } from '../../../model/checks/sources.js';
+import { restartRemedy } from '../../../model/checks/findings.js';
+import { instanceOnHost } from '../../../model/queries/instances.js';
 import { querySparkMaster } from '../../live/spark-masters.js';
 import { SPARK_MASTER } from '../paths.js';
 

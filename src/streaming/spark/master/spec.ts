@@ -1,9 +1,9 @@
 import type { Instance, Layout, ResolvedInstances } from '../../../model/component.js';
 import type { StreamingComponentSpec } from '../../../model/spark-generation.js';
-import { instanceEndpoint, instancesOf, portOf } from '../../../cluster/instances.js';
-import { JIT_C1_ONLY_FLAG } from '../../../service/jvm.js';
-import { baseDirLayout, hostDirsOf } from '../../../service/paths.js';
-import { buildJvmService } from '../../../service/jvm-service.js';
+import { instanceEndpoint, instancesOf, portOf } from '../../../model/queries/instances.js';
+import { JIT_C1_ONLY_FLAG } from '../../../service-files/jvm.js';
+import { baseDirLayout, hostDirsOf } from '../../../service-files/paths.js';
+import { buildJvmService } from '../../../service-files/jvm-service.js';
 import { sparkSecretFileOf, uiAllowListFile } from '../authentication.js';
 import { sparkLogConfig, webUiBindAddress, sparkScratchDir, sparkEnvironment, SPARK_MASTER, SPARK_WORKER } from '../paths.js';
 import { sparkInventorySection } from '../section.js';

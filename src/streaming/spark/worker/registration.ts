@@ -1,6 +1,6 @@
 import type { ResolvedInstances } from '../../../model/component.js';
 import type { SparkMasterStatus } from '../../../model/streaming.js';
-import { instanceEndpoint, instancesOf } from '../../../cluster/instances.js';
+import { instanceEndpoint, instancesOf } from '../../../model/queries/instances.js';
 import { SPARK_WORKER } from '../paths.js';
 
 /** The hosts whose worker the master does not list as ALIVE at the expected address and port. */

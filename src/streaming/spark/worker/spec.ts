@@ -1,10 +1,10 @@
 import type { Instance, Layout, ResolvedInstances } from '../../../model/component.js';
 import type { StreamingComponentSpec } from '../../../model/spark-generation.js';
-import { portOf } from '../../../cluster/instances.js';
-import { HOT_LIST_JOB } from '../../../cluster/jobs.js';
-import { JIT_C1_ONLY_FLAG } from '../../../service/jvm.js';
-import { baseDirLayout, hostDirsOf } from '../../../service/paths.js';
-import { buildJvmService } from '../../../service/jvm-service.js';
+import { portOf } from '../../../model/queries/instances.js';
+import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';
+import { JIT_C1_ONLY_FLAG } from '../../../service-files/jvm.js';
+import { baseDirLayout, hostDirsOf } from '../../../service-files/paths.js';
+import { buildJvmService } from '../../../service-files/jvm-service.js';
 import { sparkSecretFileOf, uiAllowListFile } from '../authentication.js';
 import { clientCaFiles, clientCertificates, jobClientConfigFiles } from '../kafka-client.js';
 import { sparkLogConfig, masterUrl, webUiBindAddress, sparkScratchDir, sparkEnvironment, SPARK_MASTER, SPARK_WORKER } from '../paths.js';

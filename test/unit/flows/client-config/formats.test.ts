@@ -1,7 +1,7 @@
 // Generated client configs, parsed the way each client would parse them.
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { readProperties } from '../../../../src/service/files/properties-parser.js';
+import { readProperties } from '../../../../src/service-files/formats/properties-parser.js';
 import {
   defaultClientConfigName,
   CLIENT_FORMATS,

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { narrowOffsetBounds, planOffsetReset } from '../../../../src/flows/groups/reset-offsets.js';
 import type { OffsetSamples } from '../../../../src/model/offset-samples.js';
-import { parseSeekPosition } from '../../../../src/flows/positions.js';
+import { parseSeekPosition } from '../../../../src/model/seek-position.js';
 
 const PARTITION = {
   topic: 't',

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { lostVoterIdentityOf, parseOnDiskQuorumState } from '../../../../src/kafka/kraft/quorum/live/lost-majority.js';
 import { decideHostReplacement } from '../../../../src/flows/replace/decision.js';
 import { decideQuorumRestore } from '../../../../src/flows/replace/restore-quorum.js';
-import type { ObservationWithReadCache } from '../../../../src/flows/run/observe.js';
-import type { Run } from '../../../../src/flows/run/run.js';
+import type { ObservationWithReadCache } from '../../../../src/run/observe.js';
+import type { Run } from '../../../../src/run/run.js';
 import type { LiveCluster } from '../../../../src/model/live.js';
 import type { ResolvedCluster } from '../../../../src/model/resolved.js';
 import type { HostSession } from '../../../../src/model/session.js';
@@ -125,6 +125,6 @@ it.each([
     facts,
     metadata: { ok: false, reason: 'no quorum member is running' },
   } as unknown as ObservationWithReadCache;
-  const { refusals } = await decideHostReplacement(HOSTS[1])(observation, {} as Run, true);
+  const { refusals } = await decideHostReplacement(HOSTS[1], [])(observation, {} as Run, true);
   expect(refusals.map(({ message }) => message)).toEqual([expect.stringContaining(`${component} has none on ${HOSTS.join(', ')}`)]);
 });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { AppError } from '../../../../src/errors/app-error.js';
 import { chooseSparkCoreCount, chooseDriverHost, requireDriverMemory, requireJavaVersion } from '../../../../src/flows/submit/placement.js';
-import { OutputTail } from '../../../../src/flows/submit/tail.js';
+import { OutputTail } from '../../../../src/run/output-tail.js';
 import type { ResolvedCluster } from '../../../../src/model/resolved.js';
 import type { SparkMasterStatus, SparkWorkerInfo } from '../../../../src/model/streaming.js';
 import { JAVA_8 } from '../../../support/cluster.js';

@@ -1,7 +1,7 @@
 // The growth rate of a topic, from the offset samples of its hosts.
 import { expect, it } from 'vitest';
-import { parseOffsetSamples } from '../../../../src/cluster/offset-samples/ring-parser.js';
-import { mergeOffsetSamples } from '../../../../src/cluster/offset-samples/merge.js';
+import { parseOffsetSamples } from '../../../../src/model/queries/offset-samples/ring-parser.js';
+import { mergeOffsetSamples } from '../../../../src/model/queries/offset-samples/merge.js';
 import { topicGrowthBytesPerHour } from '../../../../src/flows/topics/growth.js';
 
 const SAMPLES = mergeOffsetSamples([

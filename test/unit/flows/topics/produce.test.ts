@@ -5,7 +5,7 @@ import { PassThrough } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { Retrier } from '../../../../src/flows/backup/transfer.js';
+import { Retrier } from '../../../../src/run/transfer.js';
 import { produceError } from '../../../../src/flows/topics/produce/failure.js';
 import { ALL_LINES, formatRanges, parseLinesFlag, rangesOf, type LineRanges } from '../../../../src/flows/topics/produce/line-ranges.js';
 import { produceLines, type ProduceReport } from '../../../../src/flows/topics/produce/lines.js';

@@ -1,7 +1,7 @@
 // The dashboard's produce rate series: polled while someone is watching, and taken from offset samples before that.
 import { describe, expect, it } from 'vitest';
-import { parseOffsetSamples } from '../../../../src/cluster/offset-samples/ring-parser.js';
-import { mergeOffsetSamples } from '../../../../src/cluster/offset-samples/merge.js';
+import { parseOffsetSamples } from '../../../../src/model/queries/offset-samples/ring-parser.js';
+import { mergeOffsetSamples } from '../../../../src/model/queries/offset-samples/merge.js';
 import {
   produceRateSeries,
   produceRatesFromSamples,

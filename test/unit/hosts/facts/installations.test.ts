@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
-import { fileUrl } from '../../../../src/service/jvm-service.js';
+import { fileUrl } from '../../../../src/service-files/jvm-service.js';
 import { gatherFacts } from '../../../../src/hosts/facts/gather.js';
 import type { ClusterInstallDir } from '../../../../src/model/facts.js';
 import { SHELLS, TestHost } from '../../../support/test-shells.js';

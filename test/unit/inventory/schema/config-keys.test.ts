@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { kafkaGenerations, kafkaReleaseOf } from '../../../../src/kafka/generations.js';
-import { componentSpecs, componentSpecsFor } from '../../../../src/components/specs.js';
+import { componentSpecs, componentSpecsFor } from '../../../../src/registry/specs.js';
 import { validateConfigValue } from '../../../../src/inventory/rules/values.js';
 import { inventoryJsonSchema, type JsonSchema } from '../../../../src/inventory/schema/json-schema.js';
 import { inventorySectionSpecs } from '../../../../src/inventory/sections.js';

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { zkBrokerConfigKeys, zkTopicConfigKeys, zkBrokerDefaults } from '../../../../src/kafka/zk/config/keys.js';
 import { serverProperties } from '../../../../src/kafka/zk/config/properties.js';
-import { componentSpecOf, componentSpecs, componentSpecsFor } from '../../../../src/components/specs.js';
+import { componentSpecOf, componentSpecs, componentSpecsFor } from '../../../../src/registry/specs.js';
 import { kafkaGenerations } from '../../../../src/kafka/generations.js';
 import { zookeeperConfigKeys } from '../../../../src/kafka/zk/zookeeper/keys.js';
 import { inventoryJsonSchema, validKeysAt } from '../../../../src/inventory/schema/json-schema.js';

@@ -1,6 +1,6 @@
 // Topics that a KRaft controller would reject are refused when planning.
 import { describe, expect, it } from 'vitest';
-import { metadataOf } from '../../../../src/cluster/topics.js';
+import { metadataOf } from '../../../../src/model/queries/topics.js';
 import { kafkaGenerationOf } from '../../../../src/kafka/index.js';
 import type { Topic } from '../../../../src/model/cluster.js';
 import { clusterFor, fresh } from '../../../support/facts.js';

@@ -1,6 +1,6 @@
 // Routing to partition leaders: which failures are retried, for how long, and how often the metadata is read.
 import { expect, it } from 'vitest';
-import { metadataOf } from '../../../../src/cluster/topics.js';
+import { metadataOf } from '../../../../src/model/queries/topics.js';
 import { LeaderRouter, type LeaderResult, type PartitionLeaderRequest } from '../../../../src/kafka/live/leader-router.js';
 import type { ClusterMetadata } from '../../../../src/model/observed.js';
 import { partitionName, type PartitionId } from '../../../../src/model/plan/replicas.js';

@@ -1,11 +1,11 @@
 // kafka.transactions, and the detection of trailing transaction markers.
 import { describe, expect, it } from 'vitest';
-import { summarizeTransaction } from '../../../../src/cluster/transactions.js';
+import { summarizeTransaction } from '../../../../src/model/queries/transactions.js';
 import { mergeOpenTransactions, type CoordinatorTransactions } from '../../../../src/kafka/kraft/admin/transactions.js';
 import { kafkaTransactions } from '../../../../src/kafka/kraft/checks/transactions.js';
 import { openTransactionsSource } from '../../../../src/kafka/live/sources.js';
 import { findOffsetsWithTxnMarkerLag } from '../../../../src/kafka/live/transactions.js';
-import { clusterEvidenceEntry, buildCheckEvidence } from '../../../../src/evidence/evidence.js';
+import { clusterEvidenceEntry, buildCheckEvidence } from '../../../../src/model/checks/evidence.js';
 import type { CheckReport } from '../../../../src/model/check.js';
 import type { GroupPartitionOffsets } from '../../../../src/model/observed.js';
 import type { OpenTransactions } from '../../../../src/model/transactions.js';

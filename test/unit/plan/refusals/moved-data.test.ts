@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { DirFacts, HostFacts } from '../../../../src/model/facts.js';
 import { checkBrokersHaveTopicData } from '../../../../src/plan/refusals/missing-data.js';
 import { checkDirsBeforeStart } from '../../../../src/plan/refusals/directories.js';
-import { startAction } from '../../../../src/service/actions.js';
+import { startAction } from '../../../../src/service-files/actions.js';
 import { hostData } from '../../../../src/verify/preflight/data.js';
 import {
   resolveClusterOffline,

@@ -1,8 +1,8 @@
 // Rack-aware reassignment plans and replica assignment on Kafka 0.8, judged by a brute-force definition of the best spread.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { PROBE_TOPIC } from '../../../../src/cluster/probe-topic.js';
-import { NO_RACKS, type BrokerRacks } from '../../../../src/cluster/racks.js';
+import { PROBE_TOPIC } from '../../../../src/model/queries/probe-topic.js';
+import { NO_RACKS, type BrokerRacks } from '../../../../src/model/queries/racks.js';
 import { assignReplicas, partitionRange } from '../../../../src/kafka/zk/admin/replica-assignment.js';
 import type { Reassignment, ReplicaAssignment } from '../../../../src/model/plan/replicas.js';
 import { planReassignments, planReplicationFactor } from '../../../../src/plan/replicas/reassignments.js';

@@ -19,7 +19,7 @@ const loopback = (port = 0) => ({ host: '127.0.0.1', port, usagePrefix: '--web' 
 const history = new HotListHistory();
 const hotAt = (second: number, pages: Readonly<Record<string, number>>): DashboardOverview => ({
   look: EMPTY_DASHBOARD_SECTION,
-  mirror: EMPTY_DASHBOARD_SECTION,
+  features: EMPTY_DASHBOARD_SECTION,
   topics: EMPTY_DASHBOARD_SECTION,
   groups: EMPTY_DASHBOARD_SECTION,
   history: EMPTY_DASHBOARD_SECTION,

@@ -12,7 +12,7 @@ import {
   remedy,
   restartRemedy,
   toRemedy,
-} from '../../../../src/evidence/findings.js';
+} from '../../../../src/model/checks/findings.js';
 import { quoteShellArg } from '../../../../src/errors/shell-quote.js';
 import { groupFindingsByRemedy } from '../../../../src/views/web/faults.js';
 import { splitRemedyAtCommands } from '../../../../src/views/web/remedy.js';

@@ -1,9 +1,10 @@
 // The dashboard's tables agree with its findings, and never show an unknown state as healthy.
 import { describe, expect, it } from 'vitest';
 import type { HealthOverview } from '../../../../src/flows/web/overview.js';
-import { toConnectorsView, toGroupsView, toHostsView, toTopicsView } from '../../../../src/views/web/tables.js';
+import { toGroupsView, toHostsView, toTopicsView } from '../../../../src/views/web/tables.js';
 import { report } from '../verify-outcomes.js';
 import { groupNamed, healthOverview, topicNamed } from './overviews.js';
+import { toConnectorsView } from '../../../../src/connect/views/dashboard.js';
 
 describe('hosts', () => {
   it('show the services of an unreachable host as unknown, even without a finding for them', () => {

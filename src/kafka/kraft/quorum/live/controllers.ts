@@ -3,7 +3,7 @@ import { errorMessageOf } from '../../../../errors/reason.js';
 import type { HostName } from '../../../../model/cluster.js';
 import type { LiveCluster } from '../../../../model/live.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../../model/resolved.js';
-import { placedInstancesOf, portOf } from '../../../../cluster/instances.js';
+import { placedInstancesOf, portOf } from '../../../../model/queries/instances.js';
 import { loadAdminCredentials } from '../../admin/admin-certificate.js';
 import { withNodeConnection, withAnyBroker, type AdminContext } from '../../admin/connections.js';
 import { readFeatures } from '../../admin/features.js';

@@ -1,7 +1,7 @@
 // Recovery from losing the KRaft quorum. Adding a voter requires a majority, so the new controller takes over the lost voter's directory id
 // instead. Its log is empty, so a surviving controller with the metadata wins the election.
 import { z } from 'zod';
-import { instanceEndpoint } from '../../../../cluster/instances.js';
+import { instanceEndpoint } from '../../../../model/queries/instances.js';
 import { AppError } from '../../../../errors/app-error.js';
 import { requireScriptSuccess } from '../../../../hosts/session/script-outcome.js';
 import { loadRemoteScript } from '../../../../hosts/session/scripts.js';

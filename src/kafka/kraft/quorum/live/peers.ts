@@ -1,6 +1,6 @@
 // Lists the addresses that connect to the controllers by inspecting their hosts. Kafka reports none for observers or rejected nodes.
 import { isIPv6 } from 'node:net';
-import { placedInstancesOf, portOf } from '../../../../cluster/instances.js';
+import { placedInstancesOf, portOf } from '../../../../model/queries/instances.js';
 import { decodeProcNetAddress, isBigEndian } from '../../../../hosts/facts/listeners.js';
 import { requireScriptSuccess } from '../../../../hosts/session/script-outcome.js';
 import { loadRemoteScript } from '../../../../hosts/session/scripts.js';

@@ -1,6 +1,6 @@
 // Data sources for the KRaft controller checks.
-import { remedy, ops } from '../../../../evidence/remedy.js';
-import { defineClusterDataSource } from '../../../../evidence/sources.js';
+import { remedy, ops } from '../../../../model/checks/remedy.js';
+import { defineClusterDataSource } from '../../../../model/checks/sources.js';
 import { readControllerConnections, type ControllerConnections } from './peers.js';
 import { pollControllersViaLeader } from './controllers.js';
 import { latestQuorum } from './voters.js';

@@ -1,5 +1,5 @@
 // Derives each controller's quorum status from the active controller's view.
-import type { QuorumMemberLabels, QuorumMember } from '../../../../cluster/quorum.js';
+import type { QuorumMemberLabels, QuorumMember } from '../../../../model/queries/quorum.js';
 import type { ControllerReply } from './controllers.js';
 import { hasStoppedFetching, type Quorum, type QuorumNode } from '../../admin/quorum.js';
 

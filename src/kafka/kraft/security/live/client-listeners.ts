@@ -1,12 +1,17 @@
 // Probes each broker's client listeners through SSH, for the kafka.client-listener check, the plan and the restart gate.
 import { chainCoversName } from '../../../../certificates/listener.js';
 import { certificatesIn, parseCertificate } from '../../../../certificates/parse.js';
-import { validBrokerRegistrations, KAFKA_COMPONENT, desiredBrokerRegistration, runningBrokerId } from '../../../../cluster/brokers.js';
-import { advertisedAddressOf, clientPorts } from '../../../../cluster/client-ports.js';
-import { SCRAM_SETTINGS } from '../../../../cluster/credentials.js';
-import { placedInstancesOf } from '../../../../cluster/instances.js';
+import {
+  validBrokerRegistrations,
+  KAFKA_COMPONENT,
+  desiredBrokerRegistration,
+  runningBrokerId,
+} from '../../../../model/queries/brokers.js';
+import { advertisedAddressOf, clientPorts } from '../../../../model/queries/client-ports.js';
+import { SCRAM_SETTINGS } from '../../../../model/queries/credentials.js';
+import { placedInstancesOf } from '../../../../model/queries/instances.js';
 import { errorMessageOf } from '../../../../errors/reason.js';
-import { defineHostDataSource } from '../../../../evidence/sources.js';
+import { defineHostDataSource } from '../../../../model/checks/sources.js';
 import { isInconclusiveError } from '../../../../hosts/session/inconclusive.js';
 import type { ClientAccessMode, HostName } from '../../../../model/cluster.js';
 import type { LiveCluster } from '../../../../model/live.js';
@@ -16,7 +21,7 @@ import type { PlacedInstance, ResolvedCluster } from '../../../../model/resolved
 import type { BrokerClient } from '../../../../wire/kafka-4/broker.js';
 import { probeKafkaListener } from '../../../../wire/kafka-4/listener-probe.js';
 import { fetchPeerChain } from '../../../../wire/peer-certificate.js';
-import { restartRemedy } from '../../../../evidence/findings.js';
+import { restartRemedy } from '../../../../model/checks/findings.js';
 import { loadAdminCredentials } from '../../admin/admin-certificate.js';
 import { readBrokerConfig } from '../../admin/configs.js';
 import { withNodeConnection, type AdminContext } from '../../admin/connections.js';

@@ -1,8 +1,8 @@
 // Reads the TLS certificates that running brokers and controllers present.
-import { remedy, ops } from '../../../../evidence/remedy.js';
-import { portOf } from '../../../../cluster/instances.js';
+import { remedy, ops } from '../../../../model/checks/remedy.js';
+import { portOf } from '../../../../model/queries/instances.js';
 import { errorMessageOf } from '../../../../errors/reason.js';
-import { defineClusterDataSource } from '../../../../evidence/sources.js';
+import { defineClusterDataSource } from '../../../../model/checks/sources.js';
 import type { ComponentName, HostName } from '../../../../model/cluster.js';
 import type { PlacedInstance } from '../../../../model/resolved.js';
 import type { EvidenceReadContext } from '../../../../model/source.js';

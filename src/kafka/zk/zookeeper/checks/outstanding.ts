@@ -1,5 +1,5 @@
-import { ok, warn, remedy, on, reads } from '../../../../evidence/findings.js';
-import { check } from '../../../../evidence/check.js';
+import { ok, warn, remedy, on, reads } from '../../../../model/checks/findings.js';
+import { check } from '../../../../model/checks/check.js';
 import { evaluateZkMntrStats } from './mntr.js';
 import { zookeeperStatus } from '../live/sources.js';
 

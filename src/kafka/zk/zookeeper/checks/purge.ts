@@ -1,8 +1,8 @@
-import { ok, unknown, warn, remedy, ops, conditional, on, reads, destroys } from '../../../../evidence/findings.js';
+import { ok, unknown, warn, remedy, ops, conditional, on, reads, destroys } from '../../../../model/checks/findings.js';
 import { pluralize } from '../../../../errors/format.js';
-import { instanceDirOf } from '../../../../cluster/instances.js';
-import { check } from '../../../../evidence/check.js';
-import { facts } from '../../../../evidence/sources.js';
+import { instanceDirOf } from '../../../../model/queries/instances.js';
+import { check } from '../../../../model/checks/check.js';
+import { facts } from '../../../../model/checks/sources.js';
 
 export const zookeeperPurge = check({
   id: 'zookeeper.purge',

@@ -1,13 +1,13 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn } from '../../../../evidence/findings.js';
-import { conditional, ops, remedy } from '../../../../evidence/remedy.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn } from '../../../../model/checks/findings.js';
+import { conditional, ops, remedy } from '../../../../model/checks/remedy.js';
 import { formatList } from '../../../../errors/format.js';
-import { check } from '../../../../evidence/check.js';
-import { sshLoginTimeSource } from '../../../../evidence/sources.js';
+import { check } from '../../../../model/checks/check.js';
+import { sshLoginTimeSource } from '../../../../model/checks/sources.js';
 import type { Finding } from '../../../../model/check.js';
 import type { ZooKeeperStatus } from '../../../../model/observed.js';
 import { zkCommandRefusedFinding } from './unavailable.js';
 import { isZkServingRequests } from '../serving.js';
-import { majorityOf } from '../../../../cluster/quorum-members.js';
+import { majorityOf } from '../../../../model/queries/quorum-members.js';
 import { zookeeperStatus } from '../live/sources.js';
 
 const SERVER_LIST_FIX = remedy`Run ${ops.plan} to check that zookeeper.properties lists all servers, then run ${conditional(ops.provision)}.`;

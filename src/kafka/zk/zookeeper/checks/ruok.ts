@@ -1,6 +1,6 @@
-import { ok, restartRemedy, warn } from '../../../../evidence/findings.js';
-import { check } from '../../../../evidence/check.js';
-import { sshLoginTimeSource } from '../../../../evidence/sources.js';
+import { ok, restartRemedy, warn } from '../../../../model/checks/findings.js';
+import { check } from '../../../../model/checks/check.js';
+import { sshLoginTimeSource } from '../../../../model/checks/sources.js';
 import { zkCommandRefusedFinding } from './unavailable.js';
 import { zookeeperStatus } from '../live/sources.js';
 

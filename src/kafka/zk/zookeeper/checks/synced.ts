@@ -1,7 +1,7 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, ops } from '../../../../evidence/findings.js';
-import { check } from '../../../../evidence/check.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, ops } from '../../../../model/checks/findings.js';
+import { check } from '../../../../model/checks/check.js';
 import { zkCommandRefusedFinding } from './unavailable.js';
-import { majorityOf } from '../../../../cluster/quorum-members.js';
+import { majorityOf } from '../../../../model/queries/quorum-members.js';
 import { zookeeperStatus } from '../live/sources.js';
 
 export const zookeeperSynced = check({

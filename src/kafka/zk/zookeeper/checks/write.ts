@@ -1,9 +1,9 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../../evidence/findings.js';
-import { forHost, ops, reads, remedy } from '../../../../evidence/remedy.js';
-import { check } from '../../../../evidence/check.js';
-import { sshLoginTimeSource } from '../../../../evidence/sources.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../../model/checks/findings.js';
+import { forHost, ops, reads, remedy } from '../../../../model/checks/remedy.js';
+import { check } from '../../../../model/checks/check.js';
+import { sshLoginTimeSource } from '../../../../model/checks/sources.js';
 import type { Finding } from '../../../../model/check.js';
-import { majorityOf } from '../../../../cluster/quorum-members.js';
+import { majorityOf } from '../../../../model/queries/quorum-members.js';
 import { zkTestWriteSource } from '../live/sources.js';
 
 export const zookeeperWrite = check({

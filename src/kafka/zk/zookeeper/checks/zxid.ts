@@ -1,6 +1,6 @@
-import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../../../../evidence/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../../../../model/checks/findings.js';
 import { pluralize, formatList } from '../../../../errors/format.js';
-import { check } from '../../../../evidence/check.js';
+import { check } from '../../../../model/checks/check.js';
 import { noZkServerFinding } from './unavailable.js';
 import { zookeeperStatus } from '../live/sources.js';
 

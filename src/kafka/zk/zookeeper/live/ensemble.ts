@@ -1,6 +1,6 @@
 // Converts the responses of ZooKeeper servers into the quorum model of cluster/quorum.ts.
 import type { HostName } from '../../../../model/cluster.js';
-import { quorumStatus, quorumStopRisks, type QuorumMemberLabels, type QuorumMember } from '../../../../cluster/quorum.js';
+import { quorumStatus, quorumStopRisks, type QuorumMemberLabels, type QuorumMember } from '../../../../model/queries/quorum.js';
 import { isZkServingRequests } from '../serving.js';
 import type { ZkServerReply } from './servers.js';
 

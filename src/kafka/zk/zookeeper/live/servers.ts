@@ -6,7 +6,7 @@ import type { LiveCluster } from '../../../../model/live.js';
 import type { ZooKeeperStatus } from '../../../../model/observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../../model/resolved.js';
 import { fetchZooKeeperStatus } from '../../../../wire/zookeeper/four-letter.js';
-import { placedInstancesOf, portOf } from '../../../../cluster/instances.js';
+import { placedInstancesOf, portOf } from '../../../../model/queries/instances.js';
 import { ZOOKEEPER } from '../serving.js';
 
 /** Throws on a connection failure or timeout. */

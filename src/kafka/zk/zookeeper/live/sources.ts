@@ -1,8 +1,8 @@
 import type { Remedy } from '../../../../model/check.js';
-import { defineHostDataSource } from '../../../../evidence/sources.js';
+import { defineHostDataSource } from '../../../../model/checks/sources.js';
 import type { HostName } from '../../../../model/cluster.js';
-import { restartRemedy } from '../../../../evidence/findings.js';
-import { instanceOnHost } from '../../../../cluster/instances.js';
+import { restartRemedy } from '../../../../model/checks/findings.js';
+import { instanceOnHost } from '../../../../model/queries/instances.js';
 import type { EvidenceReadContext } from '../../../../model/source.js';
 import { queryZooKeeper, zookeeperServersOf, type ZkServerReply } from './servers.js';
 import { probeZooKeeperWrite } from './write.js';

@@ -4,7 +4,7 @@ import type { Instance } from '../../../../model/component.js';
 import type { LiveCluster } from '../../../../model/live.js';
 import type { ZooKeeperWriteResult } from '../../../../model/observed.js';
 import { ANY_ZNODE_VERSION, ZooKeeperClient } from '../../../../wire/zookeeper/client.js';
-import { portOf } from '../../../../cluster/instances.js';
+import { portOf } from '../../../../model/queries/instances.js';
 
 /** Throws if the write fails or times out. */
 export async function probeZooKeeperWrite(instance: Instance, live: LiveCluster, deadlineMs: number): Promise<ZooKeeperWriteResult> {

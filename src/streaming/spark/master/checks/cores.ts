@@ -1,11 +1,11 @@
-import { check } from '../../../../evidence/check.js';
+import { check } from '../../../../model/checks/check.js';
 import type { Finding } from '../../../../model/check.js';
 import type { ResolvedCluster } from '../../../../model/resolved.js';
 import type { SparkMasterStatus } from '../../../../model/streaming.js';
-import { HOT_LIST_JOB } from '../../../../cluster/jobs.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional } from '../../../../evidence/findings.js';
+import { HOT_LIST_JOB } from '../../../../model/queries/jobs.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional } from '../../../../model/checks/findings.js';
 import { pluralize } from '../../../../errors/format.js';
-import { instancesOf } from '../../../../cluster/instances.js';
+import { instancesOf } from '../../../../model/queries/instances.js';
 import { coreUsageOf, activeMasterOf } from '../../master-status.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
 import { noSparkMasterFinding } from './no-active-master.js';

@@ -1,12 +1,12 @@
-import { check } from '../../../../evidence/check.js';
-import { facts } from '../../../../evidence/sources.js';
+import { check } from '../../../../model/checks/check.js';
+import { facts } from '../../../../model/checks/sources.js';
 import type { Finding } from '../../../../model/check.js';
 import type { HostFacts } from '../../../../model/facts.js';
 import type { PlacedInstance } from '../../../../model/resolved.js';
 import type { SparkMasterStatus } from '../../../../model/streaming.js';
-import { crit, ok, unknown, warn, remedy, ops, conditional } from '../../../../evidence/findings.js';
+import { crit, ok, unknown, warn, remedy, ops, conditional } from '../../../../model/checks/findings.js';
 import { formatList } from '../../../../errors/format.js';
-import { instanceEndpoint } from '../../../../cluster/instances.js';
+import { instanceEndpoint } from '../../../../model/queries/instances.js';
 import { SPARK_MASTER } from '../../paths.js';
 import { sparkMasterStatusSource } from '../../live/sources.js';
 

@@ -1,9 +1,9 @@
-import { check } from '../../../../evidence/check.js';
+import { check } from '../../../../model/checks/check.js';
 import type { Finding } from '../../../../model/check.js';
 import type { ResolvedCluster } from '../../../../model/resolved.js';
 import type { SparkMasterStatus } from '../../../../model/streaming.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn, remedy, ops, conditional } from '../../../../evidence/findings.js';
-import { instancesOf } from '../../../../cluster/instances.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn, remedy, ops, conditional } from '../../../../model/checks/findings.js';
+import { instancesOf } from '../../../../model/queries/instances.js';
 import { activeMasterOf } from '../../master-status.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
 import { noSparkMasterFinding } from '../../master/checks/no-active-master.js';

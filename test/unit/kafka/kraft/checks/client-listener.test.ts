@@ -12,7 +12,7 @@ import { kraftConfigReader } from '../../../../../src/kafka/kraft/config/deploye
 import { kafkaClientListener } from '../../../../../src/kafka/kraft/checks/client-listener.js';
 import { createCa, issueCertificate } from '../../../../../src/certificates/issue.js';
 import { clientEndpoints } from '../../../../../src/kafka/live/advertised-listeners.js';
-import { buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/evidence/evidence.js';
+import { buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
 import type { ReadResult } from '../../../../../src/model/read-result.js';
 import type { ResolvedCluster } from '../../../../../src/model/resolved.js';
 import { evaluateChecks } from '../../../../../src/verify/judge.js';

@@ -1,6 +1,6 @@
 // The checks on a used Kafka 4 cluster: dynamic configs, throttles, offline log directories and min.insync.replicas.
 import { describe, expect, it } from 'vitest';
-import { predictUnavailablePartitions } from '../../../../../src/cluster/partition-losses.js';
+import { predictUnavailablePartitions } from '../../../../../src/model/queries/partition-losses.js';
 import { kafkaDynamicConfig } from '../../../../../src/kafka/kraft/checks/dynamic-config.js';
 import { kafkaThrottle } from '../../../../../src/kafka/kraft/checks/throttle.js';
 import { nodeConfigOf, staticNodeConfig } from '../../../../../src/kafka/kraft/config/node-config.js';
@@ -10,7 +10,7 @@ import { kafkaSettings } from '../../../../../src/kafka/checks/settings.js';
 import { kafkaTopicSettings } from '../../../../../src/kafka/checks/topic-settings.js';
 import { brokerConfigSource, controllerConfigSource, logDirs } from '../../../../../src/kafka/live/node-sources.js';
 import { metadata as metadataSource } from '../../../../../src/kafka/live/sources.js';
-import { clusterEvidenceEntry, buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/evidence/evidence.js';
+import { clusterEvidenceEntry, buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
 import type { Check, CheckReport } from '../../../../../src/model/check.js';
 import type { ConfigValue, NodeConfig } from '../../../../../src/model/kafka-config.js';
 import type { ClusterMetadata, LogDirectory, PartitionState, TopicState } from '../../../../../src/model/observed.js';

@@ -7,7 +7,7 @@ import {
 } from '../../../../../src/kafka/kraft/quorum/live/controllers.js';
 import { voterHealthProblem, CONTROLLER_LABELS, toQuorumMembers } from '../../../../../src/kafka/kraft/quorum/live/voters.js';
 import { isCaughtUpVoter, type Quorum, type QuorumNode } from '../../../../../src/kafka/kraft/admin/quorum.js';
-import { quorumStatus, quorumStopRisks, countVoters } from '../../../../../src/cluster/quorum.js';
+import { quorumStatus, quorumStopRisks, countVoters } from '../../../../../src/model/queries/quorum.js';
 import type { LiveCluster } from '../../../../../src/model/live.js';
 import { clusterFor } from '../../../../support/facts.js';
 

@@ -5,8 +5,8 @@ import { parseControllerConnections, type ControllerConnections } from '../../..
 import { controllerConnections, controllerStatusSource } from '../../../../../src/kafka/kraft/quorum/live/sources.js';
 import { voterHealthProblem } from '../../../../../src/kafka/kraft/quorum/live/voters.js';
 import type { Quorum, QuorumNode } from '../../../../../src/kafka/kraft/admin/quorum.js';
-import { clusterEvidenceEntry, buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/evidence/evidence.js';
-import { facts as factsSource } from '../../../../../src/evidence/sources.js';
+import { clusterEvidenceEntry, buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
+import { facts as factsSource } from '../../../../../src/model/checks/sources.js';
 import { directoryIdOf, kraftCluster, kraftFacts } from '../../../../support/kraft-facts.js';
 
 const HOSTS = ['10.0.0.1', '10.0.0.2', '10.0.0.4'];

@@ -1,17 +1,18 @@
 // kafka.users: missing and extra ACLs, removed users, and unmanaged ACLs and credentials.
 import { describe, expect, it } from 'vitest';
-import { SCRAM_SETTINGS } from '../../../../../src/cluster/credentials.js';
-import { findUnmanagedPrincipals, superUsersOf } from '../../../../../src/cluster/unmanaged-access.js';
-import { EMPTY_SECURITY_STATE, requiredAclsOf } from '../../../../../src/cluster/acls.js';
+import { SCRAM_SETTINGS } from '../../../../../src/model/queries/credentials.js';
+import { findUnmanagedPrincipals, superUsersOf } from '../../../../../src/model/queries/unmanaged-access.js';
+import { EMPTY_SECURITY_STATE, requiredAclsOf } from '../../../../../src/model/queries/acls.js';
 import { kafkaUsers } from '../../../../../src/kafka/kraft/checks/users.js';
 import { usersAndAclsSource as usersSource } from '../../../../../src/kafka/live/sources.js';
-import { clusterEvidenceEntry, buildCheckEvidence } from '../../../../../src/evidence/evidence.js';
+import { clusterEvidenceEntry, buildCheckEvidence } from '../../../../../src/model/checks/evidence.js';
 import type { ClientAccessMode, KafkaUser } from '../../../../../src/model/cluster.js';
-import type { MirrorRecord } from '../../../../../src/model/mirror.js';
+import type { MirrorRecord } from '../../../../../src/mirror/model/state.js';
 import type { ReadResult } from '../../../../../src/model/read-result.js';
 import type { Acl, ClientQuota, ManagedAcl, ScramCredential, CredentialsAndAcls } from '../../../../../src/model/acls.js';
 import { evaluateChecks } from '../../../../../src/verify/judge.js';
 import { clusterFor } from '../../../../support/facts.js';
+import { mirrorResourcesOf } from '../../../../../src/mirror/model/claims.js';
 
 const base = clusterFor({ kafka: '4.4.0', access: 'closed', hosts: ['a', 'b', 'c'] });
 const SHOP: KafkaUser = { name: 'shop', read: [], write: ['orders'], groups: [], transactions: [] };
@@ -152,9 +153,10 @@ describe('kafka.users with unmanaged ACLs and credentials', () => {
     const peer = { name: 'east', clusterId: 'id', inventory: 'east.yaml' };
     const record: MirrorRecord = { role: 'standby', epoch: 1, phase: null, peer, topics: [], denied: [], takeover: [] };
     const found = (...given: Parameters<typeof credential>) =>
-      findUnmanagedPrincipals({ ...base, mirror: { record, revision: 1, outdated: [] } }, { ...HEALTHY, ...withCredential(...given) }).map(
-        ({ principal, risk }) => [principal, risk?.status],
-      );
+      findUnmanagedPrincipals(
+        { ...base, featureResources: mirrorResourcesOf({ mirror: { record, revision: 1, outdated: [] } }) },
+        { ...HEALTHY, ...withCredential(...given) },
+      ).map(({ principal, risk }) => [principal, risk?.status]);
     expect(found('fams-ops-mirror')).toEqual([]);
     expect(found('fams-ops-mirror', { mechanism: 'SCRAM-SHA-256' })).toEqual([['User:fams-ops-mirror', undefined]]);
     expect(found('CN=connector-fams-ops-mirror')).toEqual([['User:CN=connector-fams-ops-mirror', 'warn']]);

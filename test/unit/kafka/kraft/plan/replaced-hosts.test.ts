@@ -1,6 +1,6 @@
 // The controllers block the address of a replaced host, from the first file written until the address is used again.
 import { describe, expect, it } from 'vitest';
-import { readProperties } from '../../../../../src/service/files/properties-parser.js';
+import { readProperties } from '../../../../../src/service-files/formats/properties-parser.js';
 import type { FactsByHost } from '../../../../../src/model/facts.js';
 import type { ResolvedCluster } from '../../../../../src/model/resolved.js';
 import { replacedHostNotes } from '../../../../../src/kafka/kraft/plan/replaced-hosts.js';

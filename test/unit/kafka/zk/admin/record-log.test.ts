@@ -1,6 +1,6 @@
 // The errors of fetching and producing batches on Kafka 0.8, as the caller sees them.
 import { expect, it, onTestFinished } from 'vitest';
-import { metadataOf } from '../../../../../src/cluster/topics.js';
+import { metadataOf } from '../../../../../src/model/queries/topics.js';
 import { LeaderRouter } from '../../../../../src/kafka/live/leader-router.js';
 import { kafka08RecordLog } from '../../../../../src/kafka/zk/admin/record-log.js';
 import { fetchRecords } from '../../../../../src/kafka/zk/admin/records.js';

@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { readTemplate } from '../../../../../src/service/files/templates.js';
+import { readTemplate } from '../../../../../src/service-files/formats/templates.js';
 import { SHELLS, TestHost } from '../../../../support/test-shells.js';
 
 it.each(SHELLS)('renames only the empty transaction logs (%s)', async (shell) => {

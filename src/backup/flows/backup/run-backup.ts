@@ -1,0 +1,284 @@
+// One run of a backup: copies what is new, repairs, prunes, and commits the manifest.
+import { rm } from 'node:fs/promises';
+import { compactionOf, copiesByTopic } from '../../live/copies.js';
+import { claimDirectory, commitManifest } from '../../live/directory.js';
+import { listDirectory } from '../../live/files.js';
+import { sumOf, type Manifest, type TopicCopy } from '../../model/manifest.js';
+import { planPruning, type PrunedBackup } from '../../live/prune.js';
+import { rebuildCopies, REBUILT_MANIFEST } from '../../live/rebuild.js';
+import { isVerified, restoreIdOf, type RestoreRecords } from '../../live/restore-record.js';
+import { isSelected, matchesAnyPattern, type TopicSelection } from '../../model/topic-patterns.js';
+import { isRepartitionTopic } from '../../../model/queries/topics.js';
+import { AppError } from '../../../errors/app-error.js';
+import { formatList } from '../../../errors/format.js';
+import { errorMessageOf } from '../../../errors/reason.js';
+import type { FlowOptions } from '../../../run/options.js';
+import { withProgressMessage } from '../../../run/phase.js';
+import { couldNotRead, readGroups, readSourceState, restoreInto, isBackedUp, type SourceState, type SourceTopic } from './cluster-state.js';
+import { reviewGaps } from './gaps.js';
+import type { LogAccess } from './partition-log.js';
+import { setAsideDamagedFiles } from './repair.js';
+import { requireMajority } from '../restore-record-store.js';
+import { readLeaderships, substituteTimesOf, type BackupSource } from './source.js';
+import { lostRecordLines, summarizeBackup, type BackupResult, type TopicAdditions } from './summary.js';
+import { TopicBackup, type TopicContext } from './topic-backup.js';
+import { forEachInParallel, progressReporter, Retrier } from '../../../run/transfer.js';
+import { NO_BACKUP_PARTICIPANT, savedTopicsOf } from '../participants.js';
+
+export interface BackupRequest extends TopicSelection {
+  readonly dir: string;
+  /** Null keeps everything. */
+  readonly keepMs: number | null;
+  /** Verify the checksums of all files if the last verification is this old; null never does. */
+  readonly checkEveryMs: number | null;
+  /** Accept the loss of files that cannot be fetched again. */
+  readonly allowDataLoss: boolean;
+}
+
+/** A truncation, and then missing files of the new copy, can each cause another pass. */
+const MAX_PASSES = 4;
+const MAX_CLOCK_OFFSET_MS = 3_600_000;
+
+/** The messages of a run. `failures` cause exit code 1, and `missing` exit code 3. */
+interface Report {
+  readonly failures: string[];
+  readonly missing: string[];
+  readonly notes: string[];
+}
+
+/** @throws AppError NOT_READY if a partition could not be read; the others are saved, and the manifest says what is missing */
+export async function runBackup(source: BackupSource, request: BackupRequest, flow: FlowOptions): Promise<BackupResult> {
+  const { dir, keepMs, checkEveryMs } = request;
+  const now = Date.now();
+  let ids = await source.log.ids();
+  const owner = { source: source.name, clusterId: ids.cluster, isLegacy: source.isLegacy };
+  const { identity, manifest: previous } = await claimDirectory(dir, owner);
+  // A clock that was ahead must not suspend the verification.
+  const isCheckDue = checkEveryMs !== null && Math.abs(now - (previous?.checkedAt ?? -Infinity)) >= checkEveryMs;
+  if (isCheckDue && previous !== null) {
+    await setAsideDamagedFiles(dir, previous.copies, flow);
+    // The verification can take hours.
+    ids = await source.log.ids();
+  }
+  const readRestores = await restoreReader(source, dir);
+  const feature = await (source.participant ?? NO_BACKUP_PARTICIPANT).read(now, flow.signal);
+  const state = await withProgressMessage(flow.sink, 'Reading topics and groups', () =>
+    readSourceState(source, ids, feature.select(request, ids.topics), previous, readRestores),
+  );
+  const { copies: before, hasLostDetails = false } =
+    previous === null ? await rebuildCopies(dir, state.existing, now) : { copies: previous.copies };
+  if (isCheckDue && previous === null) await setAsideDamagedFiles(dir, before, flow);
+  const report: Report = {
+    failures: [],
+    missing: [...feature.unread.map((one) => couldNotRead(...one)), ...state.missing, ...(hasLostDetails ? [REBUILT_MANIFEST] : [])],
+    notes: [],
+  };
+  if (previous === null && before.length > 0 && !hasLostDetails)
+    report.notes.push('The directory had no intact manifest, so this run continued after its data files.');
+  const [cutoff, { clockOffsetMs }] = [pruningCutoff(keepMs, now, source, report), source];
+  const context = { ...flow, source, dir, now, cutoff, clockOffsetMs, backupId: identity.id, readRestores };
+  const { copies, additions, restores } = await backUpTopics(state, before, previous?.at ?? 0, context, report);
+  const pruned = await prune(copies, { ...state, restores: restoresInProgress(state, restores) }, request, context, report);
+  report.notes.push(...deletionNotes(before, pruned.copies, state));
+  const gaps = await reviewGaps(pruned.copies, request);
+  const isReported = ({ topic, closedAt }: TopicCopy): boolean => closedAt === null && !matchesAnyPattern(topic, request.exclude);
+  const existing = [...state.existing.keys()].filter((topic) => isBackedUp(topic, source));
+  const merged = feature.merge(previous, { existing, ...savedTopicsOf(gaps.copies, now) });
+  const manifest: Manifest = {
+    ...previous,
+    ...merged.fields,
+    at: now,
+    identity,
+    checkedAt: isCheckDue ? now : previous?.checkedAt,
+    patterns: [...new Set([...(previous?.patterns ?? []), ...request.topics])],
+    copies: [...gaps.copies],
+    acls: state.acls,
+    quotas: state.quotas,
+    missing: [...new Set([...report.missing, ...report.failures, ...gaps.copies.filter(isReported).flatMap(({ failures }) => failures)])],
+  };
+  await commitManifest(dir, manifest);
+  for (const path of pruned.obsolete) await rm(path, { recursive: true, force: true });
+  const summary = summarizeBackup({ dir, identity, manifest }, additions);
+  if (report.failures.length > 0) throw incompleteBackupError([...report.failures], [...gaps.problems, ...lostRecordLines(summary)]);
+  return {
+    ...summary,
+    prunedBytes: pruned.bytes,
+    missing: [...summary.missing, ...gaps.problems],
+    notes: [...report.notes, ...gaps.notes, ...merged.notes],
+  };
+}
+
+function pruningCutoff(keepMs: number | null, now: number, { clockOffsetMs }: BackupSource, { notes }: Report): number {
+  if (keepMs === null) return -Infinity;
+  if ((clockOffsetMs ?? 0) < -MAX_CLOCK_OFFSET_MS)
+    notes.push("The local clock is ahead of the hosts' clocks, so --keep counts back from theirs.");
+  return now + Math.min(0, clockOffsetMs ?? 0) - keepMs;
+}
+
+/** A run that missed a restore would append the restored records to the copy that they came from. A new directory has no such copy. */
+async function restoreReader(source: BackupSource, dir: string): Promise<() => Promise<RestoreRecords>> {
+  const hasSavedRecords = (await listDirectory(dir)).includes('topics');
+  return async () => {
+    const read = await source.restoreRecords();
+    return hasSavedRecords ? requireMajority(read, 'Or back up to a new directory.') : read.records;
+  };
+}
+
+function deletionNotes(before: readonly TopicCopy[], after: readonly TopicCopy[], { existing }: SourceState): readonly string[] {
+  const kept = copiesByTopic(after);
+  return [...copiesByTopic(before)].flatMap(([topic, copies]) => {
+    if (!kept.has(topic)) return [`Topic ${topic} was deleted from the cluster, and --keep has now pruned the last of its records.`];
+    const isNewlyDeleted = !existing.has(topic) && copies.at(-1)?.closedAt === null;
+    return isNewlyDeleted
+      ? [`Topic ${topic} was deleted from the cluster. Its records stay in the backup, unless --keep prunes them.`]
+      : [];
+  });
+}
+
+const incompleteBackupError = (failures: readonly string[], others: readonly string[]): AppError =>
+  new AppError('NOT_READY', [`The backup is incomplete. ${formatList(failures, 3)}`, ...others].join(' '), {
+    todo: ['The other partitions are saved. Run the same command again. If it fails again, "fams-ops verify" shows the cause.'],
+  });
+
+type RunContext = Omit<TopicContext, 'retrier' | 'substituteTimes' | 'progress'> &
+  Pick<FlowOptions, 'sink'> & { readonly readRestores: () => Promise<RestoreRecords> };
+
+interface SavedTopics {
+  readonly copies: readonly TopicCopy[];
+  /** By the id of each copy. */
+  readonly additions: ReadonlyMap<string, TopicAdditions>;
+  /** As of the end of the run. */
+  readonly restores: RestoreRecords;
+}
+
+async function backUpTopics(
+  state: SourceState,
+  before: readonly TopicCopy[],
+  previousAt: number,
+  run: RunContext,
+  report: Report,
+): Promise<SavedTopics> {
+  const { source, sink, signal, now } = run;
+  const known = new Map(copiesByTopic(before));
+  // Kafka Streams purges its repartition topics within seconds, so they come first.
+  const topics = state.topics
+    .filter((topic) => canBackUp(topic, report))
+    .toSorted((a, b) => Number(isRepartitionTopic(b.topic)) - Number(isRepartitionTopic(a.topic)));
+  const lastCopyOf = ({ topic }: SourceTopic): TopicCopy | undefined => known.get(topic)?.at(-1);
+  const offsetsLeft = sumOf(topics, (topic) => {
+    const saved = lastCopyOf(topic)?.topicId === topic.topicId ? (lastCopyOf(topic)?.partitions ?? []) : [];
+    return sumOf([...topic.partitions.entries()], ([i, { first, end }]) =>
+      Math.max(0, (end ?? 0) - Math.max(saved[i]?.position ?? 0, first ?? 0)),
+    );
+  });
+  const [recentTimes, allTimes] = [substituteTimesOf(source, previousAt, now), substituteTimesOf(source, 0, now)];
+  const context = { ...run, retrier: new Retrier(source, signal, source.clock), progress: progressReporter(sink, offsetsLeft) };
+  const backups = topics.map((topic) => {
+    const isUpToDate = (lastCopyOf(topic)?.lastBackup ?? -1) >= previousAt;
+    return new TopicBackup(
+      topic,
+      known.get(topic.topic) ?? [],
+      { ...context, substituteTimes: allTimes },
+      isUpToDate ? recentTimes : allTimes,
+    );
+  });
+  await withProgressMessage(sink, 'Backing up', () => runPasses(backups, context));
+  const { replaced, restores } = await findReplacedTopics(topics, context, report);
+  const later = backups.some(({ hasFetched }) => hasFetched)
+    ? (await readGroups(source, new Set(topics.map(({ topic }) => topic)))).groups
+    : undefined;
+  const additions = new Map<string, TopicAdditions>();
+  for (const backup of backups) {
+    const { topic } = backup.topic;
+    const [reason, groups] = [replaced.get(topic), later?.get(topic) ?? backup.topic.groups];
+    known.set(topic, await (reason === undefined ? backup.finish(groups, state.hasAllOffsets) : backup.discard(reason)));
+    for (const [copy, added] of backup.additions(groups)) additions.set(copy, added);
+    report.failures.push(...backup.failures);
+    report.notes.push(...backup.notes);
+  }
+  const copies = [...known.values()]
+    .flat()
+    .map((copy) => (state.existing.has(copy.topic) ? copy : { ...copy, closedAt: copy.closedAt ?? now }));
+  return { copies, additions, restores };
+}
+
+/** Without the record of a restore, its unfinished topic could be taken for the latest state. */
+function canBackUp({ topic, isStaging, restore, partitions }: SourceTopic, { missing, notes }: Report): boolean {
+  if (!isStaging || restore !== undefined) return true;
+  const isEmpty = partitions.every(({ first, end }) => end !== null && first === end);
+  (isEmpty ? notes : missing).push(`${topic} is being restored, and was skipped.`);
+  return false;
+}
+
+async function runPasses(backups: readonly TopicBackup[], { source, retrier }: LogAccess): Promise<void> {
+  await forEachInParallel(backups, (backup) => backup.begin());
+  for (let pass = 1, pending = backups; pending.length > 0; pass += 1) {
+    const passes = pending.map((backup) => ({ backup, copiers: backup.nextPass() }));
+    await forEachInParallel(
+      passes.flatMap(({ backup, copiers }) => copiers.map((copier) => ({ backup, copier }))),
+      ({ backup, copier }) => backup.attempt(copier.job, () => copier.run()),
+    );
+    const unproven = passes.flatMap(({ copiers }) => copiers).filter(({ reliesOnLeadership }) => reliesOnLeadership);
+    const leadershipOf = unproven.length === 0 ? null : await retrier.run(() => readLeaderships(source)).catch(() => null);
+    for (const copier of unproven) copier.isTruncated ||= leadershipOf?.(copier.job) !== copier.job.leadership;
+    const again: TopicBackup[] = [];
+    await forEachInParallel(passes, async ({ backup, copiers }) => {
+      if (await backup.afterPass(copiers, pass < MAX_PASSES)) again.push(backup);
+    });
+    pending = again;
+  }
+}
+
+/** Records are fetched by topic name, so they may have come from a topic that took its place during the run. @returns reasons by topic */
+async function findReplacedTopics(
+  topics: readonly SourceTopic[],
+  { source, retrier, signal, readRestores }: RunContext & LogAccess,
+  report: Report,
+): Promise<{ readonly replaced: ReadonlyMap<string, string>; readonly restores: RestoreRecords }> {
+  const reasons = new Map<string, string>();
+  try {
+    const [ids, restores] = await retrier.run(() => Promise.all([source.log.ids(), readRestores()]));
+    for (const { topic, topicId, restore } of topics) {
+      const [laterId = topicId, laterRestore] = [ids.topics.get(topic), restoreInto(topic, topicId, restores)];
+      if (laterId !== topicId) reasons.set(topic, 'it was created again during the backup');
+      else if (laterRestore !== undefined && restoreIdOf(laterRestore) !== (restore && restoreIdOf(restore)))
+        reasons.set(topic, 'a restore into it began during the backup');
+    }
+    return { replaced: reasons, restores };
+  } catch (error) {
+    signal.throwIfAborted();
+    // The cluster may just have been lost, so what was fetched is kept.
+    report.failures.push(couldNotRead('the topic ids at the end of the backup', errorMessageOf(error)));
+    return { replaced: reasons, restores: new Map() };
+  }
+}
+
+/** @param later the records at the end of the run. One that has changed since its start belongs to a running restore. */
+function restoresInProgress({ restores, existing, staged }: SourceState, later: RestoreRecords): RestoreRecords {
+  return new Map(
+    [...later].filter(
+      ([name, record]) =>
+        record.version !== restores.get(name)?.version ||
+        (record.topicId === existing.get(name) && (staged.has(name) || !isVerified(record))),
+    ),
+  );
+}
+
+/** Nothing is pruned on incomplete knowledge, because an old file may then be the only copy of its records. */
+function prune(
+  copies: readonly TopicCopy[],
+  state: SourceState,
+  request: BackupRequest,
+  { dir, cutoff, backupId, source }: RunContext,
+  report: Report,
+): Promise<PrunedBackup> {
+  const unknown = state.topics.filter(({ configs }) => configs === null || compactionOf(configs) === null).map(({ topic }) => topic);
+  const inUse = [...state.restores.values()].flatMap(({ backup, copy }) => (backup === backupId ? [copy] : []));
+  const isPruning = request.keepMs !== null && report.failures.length === 0;
+  const restoring = copies.filter(({ directory }) => inUse.includes(directory)).map(({ topic }) => topic);
+  if (isPruning && unknown.length > 0) report.notes.push(`--keep does not prune ${formatList(unknown)}, whose cleanup.policy is unknown.`);
+  if (isPruning && restoring.length > 0)
+    report.notes.push(`--keep does not prune ${formatList(restoring)} until its restore has finished.`);
+  const kept = new Set([...unknown, ...state.staged, ...restoring, ...(source.participant?.keptTopics ?? [])]);
+  return planPruning(dir, copies, cutoff, ({ topic }) => isPruning && isSelected(topic, request) && !kept.has(topic));
+}

@@ -1,0 +1,69 @@
+// How a feature saves and restores state that belongs with the records of topics. src/registry/flows.ts names the participants.
+import { sumOver, type Manifest, type TopicCopy } from '../model/manifest.js';
+import type { TopicSelection } from '../model/topic-patterns.js';
+
+export interface BackupParticipant {
+  /** The topics whose oldest records the feature needs as much as the latest, so that --keep does not prune them. */
+  readonly keptTopics: readonly string[];
+  /** Runs before the topics are read, so that the state is never ahead of the saved records. */
+  readonly read: (now: number, signal: AbortSignal) => Promise<ParticipantState>;
+}
+
+export interface ParticipantState {
+  /** What could not be read, and why. */
+  readonly unread: readonly (readonly [what: string, reason: string])[];
+  /** Adds the topics that belong with the selected ones. */
+  readonly select: (selection: TopicSelection, existing: ReadonlyMap<string, unknown>) => TopicSelection;
+  /** The fields of the manifest to replace. The others keep their previous values. */
+  readonly merge: (
+    previous: Manifest | null,
+    topics: RunTopics,
+  ) => { readonly fields: Partial<Manifest>; readonly notes: readonly string[] };
+}
+
+export const NO_BACKUP_PARTICIPANT: BackupParticipant = {
+  keptTopics: [],
+  read: () => Promise.resolve({ unread: [], select: (selection) => selection, merge: () => ({ fields: {}, notes: [] }) }),
+};
+
+/** An open transaction also holds back the committed records of other producers behind it. */
+const isSavedToItsEnd = (copy: TopicCopy, now: number): boolean =>
+  copy.lastBackup === now && copy.failures.length === 0 && sumOver(copy, 'heldBack') === 0;
+
+export const savedTopicsOf = (copies: readonly TopicCopy[], now: number): Omit<RunTopics, 'existing'> => ({
+  saved: new Set(copies.filter((copy) => isSavedToItsEnd(copy, now)).map(({ topic }) => topic)),
+  partial: new Set(copies.filter((copy) => copy.lastBackup === now && !isSavedToItsEnd(copy, now)).map(({ topic }) => topic)),
+});
+
+export interface RunTopics {
+  /** The topics of the cluster that can be backed up. */
+  readonly existing: readonly string[];
+  /** Those that this run has saved up to their end. */
+  readonly saved: ReadonlySet<string>;
+  /** Those that it has saved only in part. */
+  readonly partial?: ReadonlySet<string>;
+}
+
+export interface RestoredCopy {
+  /** The topic's name in the cluster. */
+  readonly name: string;
+  readonly copy: TopicCopy;
+  readonly isFinished: boolean;
+}
+
+export interface RestoreScope {
+  /** Epoch ms; null restores all records. */
+  readonly until: number | null;
+  readonly staging: boolean;
+}
+
+/** @throws AppError to refuse the restore */
+export type RestoreParticipant = (manifest: Manifest, topics: readonly RestoredCopy[], scope: RestoreScope) => Promise<ParticipantRestore>;
+
+export interface ParticipantRestore {
+  /** The names of what `apply` restores. */
+  readonly names: readonly string[];
+  readonly notes: readonly string[];
+  /** Runs once the records are written. */
+  readonly apply: () => Promise<void>;
+}

@@ -1,0 +1,43 @@
+// The ACLs and quotas in a backup that the target lacks and that its inventory does not manage.
+import type { Manifest } from '../../model/manifest.js';
+import { componentUsers, isComponentUser } from '../../../model/queries/component-users.js';
+import { quotaEntityName } from '../../../model/queries/quotas.js';
+import { indexByName } from '../../../model/queries/topics.js';
+import type { Acl, ClientQuota } from '../../../model/acls.js';
+import type { RestoreTarget } from './target.js';
+
+export interface UnmanagedAccess {
+  readonly acls: readonly Acl[];
+  readonly quotas: readonly ClientQuota[];
+}
+
+export const formatAcl = ({ permission, principal, operation, resourceType, resourceName, patternType, host }: Acl): string =>
+  `${permission} ${principal} ${operation} on ${resourceType} ${resourceName}${patternType === 'Prefixed' ? '*' : ''}${host === '*' ? '' : ` from ${host}`}`;
+
+export async function findUnmanagedAccess(
+  { acls, quotas }: Manifest,
+  { admin, resolved: { cluster, specs } }: RestoreTarget,
+): Promise<UnmanagedAccess> {
+  if (admin.users === null || acls.length + quotas.length === 0) return { acls: [], quotas: [] };
+  const identify = (acl: Acl): string => `${acl.patternType} ${formatAcl(acl)}`;
+  const presentAcls = new Set((await admin.users.listAcls()).map(identify));
+  const presentQuotas = new Set((await admin.users.read()).quotas?.map(quotaEntityName));
+  const users = indexByName(cluster.users);
+  const derived = indexByName(componentUsers({ cluster, specs }));
+  // Deny and per-host ACLs are never managed, even for a user in the inventory.
+  const isManaged = ({ principal, permission, host }: Acl): boolean => {
+    const name = principal.replace(/^User:/, '');
+    return (users.has(name) || isComponentUser(name, specs) || derived.has(name)) && permission === 'Allow' && host === '*';
+  };
+  const hasManagedQuota = ({ entity }: ClientQuota): boolean =>
+    Object.keys(entity).length === 1 && users.get(entity['user'] ?? '')?.quota !== undefined;
+  return {
+    acls: acls.filter((acl) => !isManaged(acl) && !presentAcls.has(identify(acl))),
+    quotas: quotas.filter((quota) => !hasManagedQuota(quota) && !presentQuotas.has(quotaEntityName(quota))),
+  };
+}
+
+export async function restoreAccess({ acls, quotas }: UnmanagedAccess, { admin }: RestoreTarget): Promise<void> {
+  if (acls.length > 0) await admin.users?.createAcls(acls);
+  await admin.users?.alterQuotas(quotas);
+}

@@ -1,0 +1,172 @@
+// Translates the offsets of consumer groups, decides which of them to commit, and commits them.
+import type { SavedGroup } from '../../model/manifest.js';
+import type { RestoreRecord } from '../../live/restore-record.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import {
+  commitInterval,
+  hasMembers,
+  isGroupActive,
+  lastOffsetCommitTime,
+  RECENT_COMMIT_MS,
+} from '../../../model/queries/group-activity.js';
+import { isStaging } from '../../../model/queries/staging.js';
+import { indexByName } from '../../../model/queries/topics.js';
+import { AppError } from '../../../errors/app-error.js';
+import type { GroupWithOffsets, OffsetToCommit, TopicPartitionOffset } from '../../../model/observed.js';
+import { groupByTopic, partitionName } from '../../../model/plan/replicas.js';
+import type { RestoreLedger } from './apply.js';
+import { translateOffsets, type TopicRestore } from './plan-topic.js';
+import type { RestoreTarget } from './target.js';
+
+export interface RestoredGroup {
+  readonly name: string;
+  /** `running`: the group has members, so its offsets were left alone. */
+  readonly outcome: 'restored' | 'running';
+  readonly offsets: readonly TopicPartitionOffset[];
+}
+
+interface TranslatedOffset extends OffsetToCommit {
+  /** The offset that an earlier restore committed. Null if it skipped the group; undefined if that is not recorded. */
+  readonly earlier: number | null | undefined;
+  /** The partition's end offset if the topic was already in use after a restore; otherwise null. */
+  readonly inUseUpTo: number | null;
+}
+
+export interface TranslatedGroup extends Pick<SavedGroup, 'name' | 'kind'> {
+  readonly offsets: TranslatedOffset[];
+}
+
+/** Under another name, a topic has no groups: they belong to the original. */
+export const groupsOf = ({ name, copy }: TopicRestore): readonly SavedGroup[] => (name === copy.topic ? copy.groups : []);
+
+export const wasInUse = ({ record, state }: TopicRestore): boolean => record !== undefined && state !== undefined && !isStaging(state);
+
+export async function translateGroups(topics: readonly TopicRestore[]): Promise<readonly TranslatedGroup[]> {
+  const groups = new Map<string, TranslatedGroup>();
+  for (const topic of topics) {
+    const commits = topic.ownCommits && new Map(topic.ownCommits);
+    const saved = groupsOf(topic).map(({ name, kind, offsets, metadata }) => ({
+      name,
+      kind,
+      offsets: new Map(offsets),
+      metadata: new Map(metadata),
+      committed: new Map(commits?.get(name)),
+    }));
+    for (const restored of topic.partitions) {
+      const { partition, from, to } = restored;
+      const entries = saved.flatMap((group) => [group.offsets.get(partition) ?? []].flat().map((offset) => ({ group, offset })));
+      const translated = await translateOffsets(
+        restored,
+        entries.map(({ offset }) => offset),
+      );
+      for (const {
+        group: { name, kind, metadata, committed },
+        offset,
+      } of entries) {
+        const [group = { name, kind, offsets: [] }, text] = [groups.get(name), metadata.get(partition)];
+        group.offsets.push({
+          topic: topic.name,
+          partition,
+          offset: translated.get(offset) ?? to,
+          ...(text !== undefined && { metadata: text }),
+          earlier: commits && (committed.get(partition) ?? null),
+          inUseUpTo: wasInUse(topic) ? Math.max(from, to) : null,
+        });
+        groups.set(name, group);
+      }
+    }
+  }
+  return [...groups.values()];
+}
+
+export interface GroupDecision {
+  readonly offsets: readonly TranslatedOffset[];
+  readonly isRunning: boolean;
+}
+
+/** @param current the group in the target, if it exists */
+export function decideGroup(group: TranslatedGroup, current: GroupWithOffsets | undefined, now: number): GroupDecision {
+  const committed = new Map(current?.partitions.map((entry) => [partitionName(entry), entry]));
+  // A group that has got its offsets and has consumed since is not moved back. Offsets from a trial on a staged topic do not count.
+  const isSettled = (entry: TranslatedOffset): boolean => {
+    const offset = committed.get(partitionName(entry))?.committed ?? null;
+    if (offset === null || entry.inUseUpTo === null) return false;
+    if (entry.earlier === entry.offset) return true;
+    return entry.earlier === null ? offset === entry.offset : offset >= entry.offset && offset <= entry.inUseUpTo;
+  };
+  const offsets = group.offsets.filter((entry) => !isSettled(entry));
+  if (current === undefined || offsets.length === 0) return { offsets, isRunning: false };
+  if (hasMembers(current) || current.standalone === undefined) return { offsets, isRunning: hasMembers(current) };
+  // Only commits reveal a consumer that assigns its own partitions, and those of a restore look the same.
+  const foreign = offsets.flatMap((entry) => {
+    const found = committed.get(partitionName(entry));
+    return found === undefined || found.committed === entry.offset || found.committed === entry.earlier ? [] : [found];
+  });
+  const hasForeignCommit = now - (lastOffsetCommitTime({ partitions: foreign }, now) ?? -Infinity) < RECENT_COMMIT_MS;
+  const isPeriodic = current.standalone !== null && commitInterval(current.standalone) !== null;
+  return { offsets, isRunning: isGroupActive(current, now) === true && (hasForeignCommit || isPeriodic) };
+}
+
+export const readTargetGroups = async ({ admin, retrier }: RestoreTarget): Promise<ReadonlyMap<string, GroupWithOffsets>> =>
+  indexByName((await retrier.run(() => admin.groups())).groups);
+
+/** @param now by the hosts' clocks */
+export async function restoreGroups(
+  groups: readonly TranslatedGroup[],
+  topics: readonly TopicRestore[],
+  ledger: RestoreLedger,
+  target: RestoreTarget,
+  now: number,
+): Promise<readonly RestoredGroup[]> {
+  if (groups.length === 0) return [];
+  const existing = await readTargetGroups(target);
+  const results: RestoredGroup[] = [];
+  const commits = new Map<string, Commit[]>();
+  try {
+    for (const group of groups) {
+      const { name, kind } = group;
+      const current = existing.get(name);
+      const { offsets, isRunning } = decideGroup(group, current, now);
+      if (!isRunning && offsets.length > 0) await commit(current ?? newGroup(name, kind, offsets), offsets, target);
+      const shown = isRunning ? [] : offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
+      results.push({ name, outcome: isRunning ? 'running' : 'restored', offsets: shown });
+      for (const [topic, own] of groupByTopic(isRunning ? [] : group.offsets)) {
+        if (!commits.has(topic)) commits.set(topic, []);
+        commits.get(topic)?.push([name, own.map(({ partition, offset }) => [partition, offset])]);
+      }
+    }
+  } finally {
+    // fams-ops 0.5.0 did not record which groups it skipped, and one that is not listed would be moved back.
+    await ledger.update(topics, (topic, record) =>
+      record === undefined || (record.commits === undefined && wasInUse(topic))
+        ? undefined
+        : { ...record, commits: [...new Map([...(record.commits ?? []), ...(commits.get(topic.name) ?? [])])] },
+    );
+  }
+  return results;
+}
+
+type Commit = NonNullable<RestoreRecord['commits']>[number];
+
+const commit = (group: GroupWithOffsets, offsets: readonly OffsetToCommit[], { admin, retrier }: RestoreTarget): Promise<void> =>
+  retrier.run(async () => {
+    const failure = (await admin.commitOffsets(group, offsets)).find((error) => error !== null);
+    // The coordinator may not know a new topic yet.
+    if (failure !== undefined)
+      throw new AppError('WIRE_FAILED', failure.message, { todo: ['Stop the consumers of that group, then run the same command again.'] });
+  });
+
+/** On Kafka 0.8, `members` and `storage` select where the offsets go. The name becomes a znode only if it is a plain one. */
+function newGroup(name: string, kind: SavedGroup['kind'], offsets: readonly TopicPartitionOffset[]): GroupWithOffsets {
+  if (kind === 'zookeeper' && /^(?!\.\.?$)[\w.-]+$/.test(name)) return { name, members: [], partitions: [] };
+  const partitions = offsets.map(({ topic, partition }) => ({
+    topic,
+    partition,
+    owner: null,
+    committed: null,
+    committedAt: null,
+    storage: KAFKA_COMPONENT,
+    reason: '',
+  }));
+  return { name, members: null, partitions, ...(kind === 'share' && { type: 'share' }) };
+}

@@ -1,0 +1,56 @@
+// Reads the restored records back from the cluster and compares their checksum with that of the backup.
+import { addToChecksum, markOf, type RecordChecksum } from '../../live/checksum.js';
+import { decodeSlice, recordsOfSlice, type BatchSlice } from '../../live/partition-reader.js';
+import type { RecordedPartition } from '../../live/restore-record.js';
+import { pluralize } from '../../../errors/format.js';
+import type { FetchedBatches } from '../../../model/record-log.js';
+import { FETCH_BYTES } from '../../../run/transfer.js';
+import { foreignDataError, type PartitionRestore } from './plan-topic.js';
+import type { RestoreTarget } from './target.js';
+import { writeError } from './write-partition.js';
+
+/** Continues from where an earlier run has verified. @throws AppError DATA_REFUSED if the records differ */
+export async function readBack(
+  partition: PartitionRestore,
+  target: RestoreTarget,
+  progress: (records: number, bytes: number) => void,
+): Promise<RecordedPartition> {
+  const { admin, retrier, hasHeadersAndTimes } = target;
+  const { topic, reader, base, to, verified: earlier } = partition;
+  const start = Math.max(earlier.verifiedTo, base);
+  let [expected, found]: [RecordChecksum, RecordChecksum] = [earlier, earlier];
+  let lastSlice: BatchSlice | undefined;
+  for await (const slice of reader.slices(start - base, to - base)) {
+    expected = decodeSlice(slice, (part) => addToChecksum(expected, part.batch, hasHeadersAndTimes, part.from, part.to));
+    lastSlice = slice;
+  }
+  const [lastCrc = earlier.lastCrc] =
+    lastSlice === undefined ? [] : recordsOfSlice({ ...lastSlice, from: lastSlice.to - 1 }).map((one) => markOf(one).crc);
+  for (let from = start; from < to;) {
+    const request = { topic, partition: partition.partition, from, maxBytes: FETCH_BYTES };
+    const fetch = async (): Promise<FetchedBatches> => {
+      const fetched = await admin.log.fetchBatches(request);
+      if (fetched.next === request.from) throw new Error(`its leader returned no records at offset ${request.from}`);
+      return fetched;
+    };
+    const { batches, next } = await retrier.run(fetch).catch((error: unknown) => {
+      throw target.live.signal.aborted ? error : writeError(partition, error);
+    });
+    for (const batch of batches) found = addToChecksum(found, batch, hasHeadersAndTimes);
+    progress(
+      next - from,
+      batches.reduce((sum, { length }) => sum + length, 0),
+    );
+    from = next;
+  }
+  if (found.records !== expected.records || found.crc !== expected.crc)
+    throw foreignDataError(
+      topic,
+      `partition ${partition.partition} differs from the backup (${describe(found)} instead of ${describe(expected)})`,
+    );
+  return { base: earlier.base, verifiedTo: Math.max(to, earlier.verifiedTo), records: found.records, crc: found.crc, lastCrc };
+}
+
+export const formatCrc = (crc: number): string => crc.toString(16).padStart(8, '0');
+
+const describe = ({ records, crc }: RecordChecksum): string => `${pluralize(records, 'record')} with checksum ${formatCrc(crc)}`;

@@ -1,0 +1,102 @@
+// Judges a sink by the offsets that its consumer group has committed.
+import { lagExcludingMarkers } from '../../../model/queries/consumer-lag.js';
+import { formatList, pluralize } from '../../../errors/format.js';
+import { conditional, ops, remedy } from '../../../model/checks/remedy.js';
+import type { DeployedConnector, TaskActivity } from '../../model/admin.js';
+import type { GroupPartitionOffsets } from '../../../model/observed.js';
+import { isReservedTopic } from '../../model/connector-topics.js';
+import { selectedTopics } from '../../model/connector-type.js';
+import { checkAndRestart, secondsText, warning, type Limits, type Problem, type Unit } from './problem.js';
+
+type Partitions = readonly GroupPartitionOffsets[];
+
+export interface SinkInput {
+  /** Those of its consumer group; null if the groups could not be read. */
+  readonly partitions: Partitions | null;
+  /** The topics of the cluster. */
+  readonly topics: readonly string[];
+  /** The workers' offset.flush.interval.ms. */
+  readonly commitIntervalMs: number;
+}
+
+/** Null if it is unknown. */
+export function lagOfPartitions(partitions: Partitions): number | null {
+  // A sink starts at the first record of a partition for which it has no offset.
+  const lags = partitions.map((one) =>
+    one.committed === null && one.reason === '' ? (one.latest ?? NaN) - (one.earliest ?? NaN) : (lagExcludingMarkers(one) ?? NaN),
+  );
+  const total = lags.reduce((sum, lag) => sum + lag, 0);
+  return Number.isNaN(total) ? null : total;
+}
+
+export function judgeSink(
+  { name, config }: DeployedConnector,
+  tasks: readonly Unit[],
+  input: SinkInput,
+  limits: Limits,
+): readonly Problem[] {
+  const { partitions, topics, commitIntervalMs } = input;
+  if (partitions === null || lagOfPartitions(partitions) === null)
+    return [{ status: 'unknown', message: 'its consumer lag could not be read', fix: remedy`See the kafka.lag check.` }];
+  const hasJoined = tasks.every(({ activity }) => (activity?.runningMs ?? activity?.idleMs ?? 0) > limits.waitSeconds * 1000);
+  const stalledMs = Math.max(limits.stalledSeconds * 1000, 3 * commitIntervalMs);
+  return [
+    ...tasks.flatMap(({ id, activity }) => {
+      if (activity === undefined) return [];
+      // A member id starts with the client id, which Connect derives from the task.
+      const own = partitions.filter(
+        ({ owner }) => owner === null || tasks.length === 1 || owner.startsWith(`connector-consumer-${name}-${id}-`),
+      );
+      return judgeCommits(name, activity, own, stalledMs) ?? judgeGrowth(activity, own, limits) ?? [];
+    }),
+    ...(hasJoined ? judgeSubscription(selectedTopics({ config }, topics), partitions) : []),
+  ];
+}
+
+function judgeCommits(name: string, activity: TaskActivity, own: Partitions, stalledMs: number): Problem | null {
+  const lag = lagOfPartitions(own) ?? 0;
+  const lagText = `and its lag is ${pluralize(lag, 'record')}`;
+  // The group has the last word: another task may have taken over the partition and committed.
+  const stuck = activity.uncommitted.find(
+    ({ topic, partition, offset, ageMs }) =>
+      ageMs > stalledMs &&
+      own.some(
+        (one) => one.topic === topic && one.partition === partition && (one.committed ?? 0) <= offset && lagOfPartitions([one]) !== 0,
+      ),
+  );
+  if (stuck !== undefined) {
+    const since = `${stuck.topic}/${stuck.partition} for ${secondsText(stuck.ageMs)}`;
+    if (stuck.rereads === 0) return warning(`task ${activity.task} has committed no offset of ${since}, ${lagText}`, checkAndRestart(name));
+    return warning(
+      `task ${activity.task} writes the same records again and again: it has committed no offset of ${since}, ${lagText}`,
+      remedy`If one batch takes longer than max.poll.interval.ms, lower consumer.override.max.poll.records and run ${conditional(ops.provision)}. Otherwise, ${ops.logs('connect')} says why the commits fail.`,
+    );
+  }
+  const idleMs = activity.readAgeMs ?? activity.idleMs;
+  if (lag === 0 || idleMs <= stalledMs) return null;
+  return warning(`task ${activity.task} has copied nothing for ${secondsText(idleMs)}, ${lagText}`, checkAndRestart(name));
+}
+
+function judgeGrowth({ task, lagByMinute: lags }: TaskActivity, own: Partitions, limits: Limits): Problem | null {
+  const [first = 0, last = 0] = [lags[0], lags.at(-1)];
+  const isGrowing = lags.length >= 3 && lags.every((one, i) => one > (lags[i - 1] ?? -1)) && last - first >= limits.growingLagRecords;
+  if (!isGrowing || (lagOfPartitions(own) ?? 0) <= first) return null;
+  return warning(
+    `the lag of task ${task} has grown from ${first} to ${last} records in ${lags.length - 1} minutes`,
+    remedy`Check the system that it writes to, or raise tasks.max up to the number of partitions.`,
+  );
+}
+
+/** A consumer silently leaves the topics that it may not describe out of a pattern. */
+function judgeSubscription(selected: readonly string[], partitions: Partitions): readonly Problem[] {
+  // During a rebalance, no partition has an owner.
+  const assigned = partitions.some(({ owner }) => owner !== null) ? partitions.filter(({ owner }) => owner !== null) : partitions;
+  const unread = selected.filter((topic) => !isReservedTopic(topic) && !assigned.some((one) => one.topic === topic));
+  if (unread.length === 0) return [];
+  return [
+    warning(
+      `does not read ${formatList(unread)}, although its config selects ${unread.length === 1 ? 'that topic' : 'these topics'}`,
+      remedy`Add the topics to the "read" list of its user, or leave them out of its config. Then run ${conditional(ops.provision)}.`,
+    ),
+  ];
+}

@@ -1,0 +1,87 @@
+// The description of a plugin family. Each family is one file in this folder, and no other code names a plugin.
+import type { Connector, ConnectorConfig, MavenPackaging } from '../settings.js';
+
+export interface PluginFamily {
+  readonly connectors: readonly ConnectorProfile[];
+  /** The artifact to download for Maven coordinates that name no type; undefined for the jar with its dependencies. */
+  readonly packaging?: (group: string, artifact: string) => MavenPackaging | undefined;
+  /** Whether a transformation of this family leaves the topic of each record unchanged. @param settings its keys, without their prefix */
+  readonly keepsTopic?: (type: string, settings: ConnectorConfig) => boolean;
+  /** Is found in the JSON of a source offset from which a restarted task starts over, instead of continuing. Java must understand it too. */
+  readonly unfinishedOffset?: RegExp;
+}
+
+/** A connector of the inventory or of the workers. The value of a secret key is a reference. */
+export type NamedConfig = Pick<Connector, 'name' | 'config'>;
+
+export interface ConnectorProfile {
+  /** With their packages. */
+  readonly classes: readonly string[];
+  readonly type: 'source' | 'sink';
+  /** Values for the keys that the inventory does not set. */
+  readonly defaults?: (connector: NamedConfig, context: DefaultsContext) => ConnectorConfig;
+  /** The Kafka clients that the plugin creates itself. */
+  readonly clients?: (connector: NamedConfig) => readonly PluginClient[];
+  /** The topics that a source writes through Connect besides its data, such as heartbeats. */
+  readonly topics?: (connector: NamedConfig) => readonly PluginTopic[];
+  /** The topics of a source's data, before transformations; null if the config does not tell. */
+  readonly output?: (config: ConnectorConfig) => SourceOutput | null;
+  readonly claims?: (connector: NamedConfig) => readonly Claim[];
+  /** Null if this config turns them off. */
+  readonly heartbeats?: (config: ConnectorConfig) => Heartbeats | null;
+  /** The error of a source whose system no longer has the changes after its offsets, and what to do before a reset. */
+  readonly lostPosition?: { readonly error: RegExp; readonly advice: (config: ConnectorConfig) => string };
+}
+
+/** Records that a source writes also when it has no input. */
+export interface Heartbeats {
+  readonly intervalMs: number;
+  /** Set if each heartbeat also moves the source's offsets: what to check if they do not move. */
+  readonly advance: string | null;
+}
+
+export interface DefaultsContext {
+  readonly cluster: string;
+  /** The configs of the connectors above this one in the inventory. */
+  readonly earlier: readonly ConnectorConfig[];
+}
+
+export interface PluginClient {
+  /** For messages, such as `schema history`. */
+  readonly purpose: string;
+  /** The key of its bootstrap servers. */
+  readonly serversKey: string;
+  /** The plugin passes the keys with these prefixes to a producer, consumer or admin client. */
+  readonly prefixes: readonly string[];
+  readonly topics: readonly PluginTopic[];
+  readonly groups: readonly string[];
+}
+
+export interface PluginTopic {
+  readonly name: string;
+  /** The config key that names the topic, or turns it on. */
+  readonly key: string;
+  /** `state`: the connector reads and writes it, and cannot continue from its offsets without every record of it. */
+  readonly use: 'read' | 'write' | 'state';
+}
+
+export interface SourceOutput {
+  /** The config key that selects the topics. */
+  readonly key: string;
+  /** Names, which may differ from the real ones in case, or prefixes that end with `*`. */
+  readonly topics: readonly string[];
+}
+
+/** Something that only one connector can use. */
+export interface Claim {
+  /** Such as `replication slot orders on db.example.com:5432`. Equal texts mean the same resource. */
+  readonly resource: string;
+  /** The config key that chooses it. */
+  readonly key: string;
+  /** The consequence if two connectors use it. */
+  readonly ifShared: string;
+  /** Set if two connectors that run at the same time never work. Otherwise it depends on what they capture. */
+  readonly isExclusive?: boolean;
+  /** Set if it outlives the connector and does harm: the harm, and how to remove it. */
+  readonly ifAbandoned?: string;
+}

@@ -1,0 +1,26 @@
+// Runs the checks after a change, and selects the results that determine the command's exit code.
+import type { HealthVerdict } from '../../model/check.js';
+import type { DeploymentTier } from '../../model/component.js';
+import type { CheckSelection } from '../../verify/select-checks.js';
+import type { ClusterReadCache } from '../../verify/reads.js';
+import { verdictForTier } from '../../verify/tier.js';
+import type { Run } from '../../run/run.js';
+import { checkCluster, checkClusterWithCache, type ClusterHealth } from '../verify.js';
+
+/** Health check results for the whole cluster, and the verdict for the tier (Kafka or streaming) that the command deploys. */
+export interface TierHealth {
+  readonly health: ClusterHealth;
+  readonly verdict: HealthVerdict;
+}
+
+/** @param reads cached cluster state that is still valid; null queries the cluster again */
+export async function checkTierHealth(
+  tier: DeploymentTier,
+  { cluster, connections, options }: Run,
+  choice: CheckSelection,
+  reads: ClusterReadCache | null,
+): Promise<TierHealth> {
+  const chosen = { ...options, ...choice, topic: null };
+  const health = await (reads === null ? checkCluster(cluster, connections, chosen) : checkClusterWithCache(reads, chosen));
+  return { health, verdict: verdictForTier(tier, health.verdict) };
+}

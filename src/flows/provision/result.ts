@@ -1,0 +1,107 @@
+// Builds the result of provision and launch: either the plan, or the applied actions with the check results for the tier.
+import { facts as hostFacts, sshLoginTimeSource } from '../../model/checks/sources.js';
+import { webUisOf, type WebUi } from '../../run/web-uis.js';
+import { componentSpecs } from '../../registry/specs.js';
+import { indexByName } from '../../model/queries/topics.js';
+import { metadata } from '../../kafka/live.js';
+import type { ClusterMetadata } from '../../model/observed.js';
+import type { ReadResult } from '../../model/read-result.js';
+import type { ActionReport } from '../../model/plan/action.js';
+import type { HealthVerdict } from '../../model/check.js';
+import type { HostName } from '../../model/cluster.js';
+import type { DeploymentTier } from '../../model/component.js';
+import { filterComponents, componentTierFilter } from '../../plan/component-filter.js';
+import type { ClusterReadCache } from '../../verify/reads.js';
+import { summarizeStreamingProblems, streamingCheckReports } from '../../verify/tier.js';
+import { verdictExitCode } from '../../verify/verdict.js';
+import { clientConfigOf, type ClientConfigResult } from '../client-config.js';
+import { checkTierHealth, type TierHealth } from './check-scope.js';
+import type { ClusterChangeOptions } from '../../run/reconcile/locked-run.js';
+import { withProgressMessage } from '../../run/phase.js';
+import { SKIP_UNREACHABLE, type UnreachableHostPolicy } from '../../run/unreachable-hosts.js';
+import { suggestNextCommand, commandToApplyPlan } from '../../run/reconcile/next-command.js';
+import type { Reconciler } from '../../run/reconcile/reconcile.js';
+import { checkHealthAfterSettling, waitForClusterToSettle } from './settle.js';
+
+export interface DeployOptions extends ClusterChangeOptions {
+  readonly planOnly: boolean;
+  /** Hosts to skip if they are unreachable (--without). */
+  readonly without: readonly HostName[];
+}
+
+/** With --plan, all unreachable hosts are skipped. Otherwise only those named in --without are. */
+export const deployUnreachablePolicy = ({ planOnly, without }: DeployOptions): UnreachableHostPolicy =>
+  planOnly
+    ? SKIP_UNREACHABLE
+    : {
+        skippable: without,
+        skipHint: (missing) =>
+          `To continue without ${missing.length === 1 ? 'this host' : 'these hosts'}, pass --without ${missing.join(',')}.`,
+      };
+
+export interface DeployResult {
+  readonly changes: number;
+  readonly actions: readonly ActionReport[];
+  readonly notes: readonly string[];
+  /** Nothing was planned or changed on these hosts. */
+  readonly unreachable: readonly HostName[];
+  /** Web UIs of the tier's running services. */
+  readonly consoles: readonly WebUi[];
+  /** Connection settings for applications, and the declared topics as they were observed; null with --plan. */
+  readonly clients: ClientConfigResult | null;
+  /** A problem in the tier (Kafka or streaming) that this command does not deploy, and its fix; null if there is none. */
+  readonly aside: string | null;
+  readonly next: string;
+  /** Covers the whole cluster, including checks that do not affect `ok` or the exit code. Null with --plan, which runs no checks. */
+  readonly verify: (HealthVerdict & { readonly sentence: string }) | null;
+}
+
+/** Leaves out the topics that were not seen. A topic's replication factor is that of its least replicated partition. */
+export function withObservedTopics(clients: ClientConfigResult, observed: ReadResult<ClusterMetadata>): ClientConfigResult {
+  const existing = indexByName(observed.ok ? observed.value.topics : []);
+  const topics = clients.topics.flatMap(({ name }) => {
+    const factors = existing.get(name)?.partitions.map(({ replicas, target }) => (target ?? replicas).length) ?? [];
+    return factors.length === 0 ? [] : [{ name, partitions: factors.length, replicationFactor: Math.min(...factors) }];
+  });
+  return { ...clients, topics };
+}
+
+const VERIFY_PHASE = {
+  fast: 'Verifying the cluster',
+  full: 'Verifying the cluster with a console producer and consumer round trip',
+} as const;
+
+/** Builds the final step: fast health checks, plus, after changes, waiting for replicas and (Kafka tier) a produce and consume test. */
+export const verifyDeployedTier =
+  (tier: DeploymentTier): Reconciler<DeployResult>['finish'] =>
+  async (applied, run) => {
+    const { kind, actions } = applied;
+    const notes = [...run.warnings, ...applied.notes];
+    const { name } = run.cluster;
+    const unreachable = [...run.skippedHosts];
+    if (kind === 'planned') {
+      const changes = actions.filter(({ outcome }) => outcome === undefined).length;
+      const complete = unreachable.length === 0;
+      const next = commandToApplyPlan(run);
+      const result = { changes, actions, notes, unreachable, consoles: [], clients: null, aside: null, next, verify: null };
+      return { cluster: name, ok: complete, exitCode: complete ? 0 : 3, result };
+    }
+    const timing = { clock: run.dependencies.clock, absent: unreachable.length > 0 };
+    const wait = (): Promise<ClusterReadCache | null> =>
+      waitForClusterToSettle((only) => checkTierHealth(tier, run, { fast: true, only }, null), { ...run.options, ...timing });
+    const choice = { fast: kind !== 'changed' || tier !== 'storage', singlePass: kind === 'unchanged' };
+    const judge = (reads: ClusterReadCache | null): Promise<TierHealth> =>
+      withProgressMessage(run.options.sink, VERIFY_PHASE[choice.fast ? 'fast' : 'full'], () => checkTierHealth(tier, run, choice, reads));
+    const { verdict: tierVerdict, health } = await checkHealthAfterSettling(applied, judge, wait);
+    const { verdict, sentence, resolved, evidence } = health;
+    const exitCode = verdictExitCode(tierVerdict, evidence.hosts(sshLoginTimeSource));
+    const changes = actions.filter(({ outcome }) => outcome === 'changed').length;
+    const facts = new Map([...evidence.hosts(hostFacts)].flatMap(([host, read]) => (read.ok ? [[host, read.value] as const] : [])));
+    const consoles = webUisOf(filterComponents(resolved, componentTierFilter(componentSpecs, tier)), facts);
+    const clients = withObservedTopics(clientConfigOf(run.cluster), evidence.cluster(metadata));
+    const streaming = tier === 'storage' ? summarizeStreamingProblems(streamingCheckReports(verdict), facts) : null;
+    const next = suggestNextCommand(tier, run.cluster, resolved, streaming);
+    const aside = streaming?.fix ?? null;
+    const result = { changes, actions, notes, unreachable, consoles, clients, aside, next, verify: { ...verdict, sentence } };
+    return { cluster: name, ok: exitCode === 0, exitCode, result };
+  };

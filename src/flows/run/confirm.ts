@@ -1,9 +1,0 @@
-import { AppError } from '../../errors/app-error.js';
-import type { FlowOptions } from './options.js';
-
-/** @throws AppError QUESTION_UNANSWERED unless the user confirms or passes --yes */
-export async function requireConfirmation({ questions }: FlowOptions, command: string, question: string): Promise<void> {
-  if (await questions.confirm(question)) return;
-  const reason = questions.interactive ? '' : `${command} requires confirmation, but the session is not interactive. `;
-  throw new AppError('QUESTION_UNANSWERED', `${reason}Nothing was changed.`, { todo: ['Pass --yes to skip the confirmation.'] });
-}

@@ -1,0 +1,21 @@
+// What a feature gets to build and check its inventory keys. The type of the whole inventory is absent, because it depends on those keys.
+import type { Cluster, Host } from '../model/cluster.js';
+import type { ComponentSpec } from '../model/component.js';
+import type { InventoryProblemCollector } from './text/problems.js';
+import type { YamlSource } from './text/source.js';
+
+export interface FeatureBuildContext {
+  readonly source: YamlSource;
+  readonly hosts: readonly Host[];
+  /** Resolves a path on the local machine. A relative one starts at the inventory's directory. */
+  readonly resolvePath: (path: string) => string;
+}
+
+export interface FeatureRuleContext {
+  readonly cluster: Cluster;
+  readonly specs: readonly ComponentSpec[];
+  readonly source: YamlSource;
+  readonly problems: InventoryProblemCollector;
+  /** Whether all hosts and roles are valid. If not, rules that count them would report false problems. */
+  readonly hostsValid: boolean;
+}

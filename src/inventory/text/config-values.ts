@@ -1,0 +1,20 @@
+// Converts the values of a `config` mapping to the text that Kafka reads.
+import { YamlSource } from './source.js';
+import type { KeyPath } from './path.js';
+
+type Scalar = string | number | boolean;
+type ConfigValue = Scalar | Scalar[];
+
+/** Formats a value for a properties file. Numbers stay as written, because YAML would round a long and turn 1.10 into 1.1. */
+export function formatConfigValue(value: ConfigValue, path: KeyPath, source: YamlSource): string {
+  if (Array.isArray(value)) return value.map((item, i) => formatConfigValue(item, [...path, i], source)).join(',');
+  return typeof value === 'boolean' ? String(value) : (source.rawText(path) ?? String(value));
+}
+
+export function formatConfigValues(
+  config: Readonly<Record<string, ConfigValue>> | undefined,
+  path: KeyPath,
+  source: YamlSource,
+): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(config ?? {}).map(([key, value]) => [key, formatConfigValue(value, [...path, key], source)]));
+}

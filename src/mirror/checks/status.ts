@@ -1,0 +1,211 @@
+// Reads what the mirror checks judge: the roles, and what a failover would lose or repeat now.
+import { isCompacted } from '../../model/queries/topics.js';
+import { mapInParallel } from '../../util/collections.js';
+import type { MirrorRecord } from '../model/state.js';
+import { partitionName } from '../../model/plan/replicas.js';
+import type { Remedy } from '../../model/remedy.js';
+import { missingAccess, writableTopics } from '../model/acls.js';
+import { compareTopics, ENDS_ALLOWANCE, type CompareOptions, type TopicComparison } from '../model/compare/compare.js';
+import { takeSnapshots } from '../model/compare/snapshot.js';
+import { conflictRemedy } from '../plan/conflicts.js';
+import { maxRecordBytesOf } from '../model/connectors.js';
+import { checkpointedGroups, examineGroups, groupsOn, readGroups, type GroupPair, type GroupStatus } from '../model/groups.js';
+import { measureLag, stalledPartitions, type PartitionLag } from '../model/lag.js';
+import { RECORDS_CONNECTOR } from '../model/names.js';
+import { linkedTopicsOf, observePair, planMirror, shortfallsOf, type MirrorPlan } from '../plan/plan.js';
+import { copiedOffsets } from '../model/positions.js';
+import { currentRecordOf, failoverTargetOf, wantedRecord } from '../model/roles.js';
+import {
+  activeRecordOf,
+  offsetOf,
+  partitionsOf,
+  sumOf,
+  type PairMember,
+  type MirrorTopic,
+  type ObservedMember,
+  type Offsets,
+  type Pause,
+} from '../model/member.js';
+import type { HeldTopic } from '../plan/topics.js';
+
+export interface MemberStatus {
+  readonly name: string;
+  readonly file: string;
+  readonly record: MirrorRecord | null;
+  /** The mirrored topics that an application can write to. */
+  readonly writable: readonly string[];
+}
+
+export interface StatusRequest extends Pick<CompareOptions, 'onProgress'> {
+  readonly pause: Pause;
+  /** Selects the topics to compare whole. */
+  readonly isCompared?: (topic: string) => boolean;
+}
+
+/** A topic of the record that only the standby has. */
+export interface OrphanedTopic {
+  readonly name: string;
+  /** False if the mirror has never copied it to this cluster, as when an old primary has created it. */
+  readonly wasCopied: boolean;
+  /** Its offsets, so at least the number of its records. */
+  readonly records: number;
+}
+
+export interface MirrorFlow {
+  readonly held: readonly HeldTopic[];
+  readonly orphans: readonly OrphanedTopic[];
+  readonly shortfalls: ReturnType<typeof shortfallsOf>;
+  /** False if the standby's workers are those of 0.6.0. */
+  readonly hasMirrorConnector: boolean;
+  /** Null if the mirror's offsets cannot be read. So are `comparisons` and `groups`. */
+  readonly lags: readonly PartitionLag[] | null;
+  /** The partitions that the mirror does not copy, by name, with the cause if their next record shows it. */
+  readonly stalled: ReadonlyMap<string, string | null>;
+  /** `fix` is set for a topic that differs. */
+  readonly comparisons: readonly (TopicComparison & { readonly fix: Remedy | null })[] | null;
+  readonly groups: readonly GroupStatus[] | null;
+  /** Groups whose offsets the mirror has copied, and that the primary no longer has. */
+  readonly deletedGroups: readonly string[];
+  readonly access: ReturnType<typeof missingAccess>;
+}
+
+export interface MirrorStatus {
+  readonly at: number;
+  readonly own: MemberStatus;
+  /** Or the reason why it cannot be read. */
+  readonly peer: MemberStatus | string;
+  readonly isRemoved: boolean;
+  /** The inventory with which to finish a failover; null if none is unfinished. */
+  readonly unfinished: string | null;
+  readonly refusals: MirrorPlan['refusals'];
+  /** Summaries of the pending steps of `provision`, except for group offsets. */
+  readonly pending: readonly string[];
+  /** Null unless both clusters were read and agree on their roles. */
+  readonly flow: MirrorFlow | null;
+}
+
+function memberStatusOf(observed: ObservedMember, peer: PairMember | null): MemberStatus {
+  const { member, topics } = observed;
+  const record = peer === null ? activeRecordOf(member) : currentRecordOf(member, peer);
+  const mirrored = (record?.topics ?? []).map(({ name }) => name).filter((name) => topics.has(name));
+  return { name: member.name, file: member.cluster.file, record, writable: writableTopics(observed, mirrored) };
+}
+
+export async function readMirrorStatus(member: PairMember, peer: PairMember | string, request: StatusRequest): Promise<MirrorStatus> {
+  const pair = await observePair(member, peer);
+  const { own, observed, reason } = pair;
+  const isRemoved = pair.peer !== null && (member.cluster.mirror ?? pair.peer.cluster.mirror) === undefined;
+  const plan = isRemoved ? null : await planMirror(pair);
+  const target =
+    pair.peer === null ? null : failoverTargetOf([member, wantedRecord(member, pair.peer)], [pair.peer, wantedRecord(pair.peer, member)]);
+  return {
+    at: member.now(),
+    own: memberStatusOf(own, isRemoved ? null : pair.peer),
+    peer: observed === null ? reason : memberStatusOf(observed, isRemoved ? null : member),
+    isRemoved,
+    unfinished: target?.cluster.file ?? null,
+    refusals: plan?.refusals ?? [],
+    pending: [...(plan?.block ?? []), ...(plan?.rest ?? [])].map((one) => `on ${one.member.name}, ${one.summary}`),
+    flow: plan?.pair === undefined || plan.pair.standby.member.record()?.role === 'primary' ? null : await readFlow(plan.pair, request),
+  };
+}
+
+type Planned = NonNullable<MirrorPlan['pair']>;
+
+async function readFlow(pair: Planned, { pause, isCompared = () => false, onProgress }: StatusRequest): Promise<MirrorFlow> {
+  const { primary, standby, topics } = pair;
+  const linked = linkedTopicsOf(pair);
+  const connector = standby.connectors?.find(({ name }) => name === RECORDS_CONNECTOR);
+  const isReadable = pair.hasOffsets || (standby.connectors !== null && linked.length === 0);
+  const groups = await readGroups(pair, topics.mirrored);
+  const [names, groupNames] = [topics.mirrored.map(({ name }) => name), groups.source.map(({ name }) => name)];
+  const common = {
+    held: topics.held,
+    orphans: await readOrphans(pair),
+    shortfalls: shortfallsOf(topics.mirrored, standby),
+    hasMirrorConnector: standby.hasMirrorConnector || standby.connectors === null,
+    deletedGroups: pair.hasOffsets ? await readDeletedGroups(pair, groups, linked) : [],
+    access: missingAccess(primary, standby, names, groupNames),
+  };
+  if (!isReadable) return { ...common, lags: null, stalled: new Map(), comparisons: null, groups: null };
+  const snapshots = await takeSnapshots(pair, partitionsOf(linked), pause);
+  const [{ lags, stalled }, statuses] = await Promise.all([
+    readLags(pair, linked, connector?.state === 'RUNNING' ? pause : null),
+    examineGroups(pair, groups, snapshots),
+  ]);
+  const compared = await compareTopics(pair, linked, snapshots, {
+    allowance: ENDS_ALLOWANCE,
+    readsWhole: isCompared,
+    ...(onProgress && { onProgress }),
+  });
+  const comparisons = await mapInParallel(compared, 2, async (one) => ({
+    ...one,
+    fix: one.difference && (await conflictRemedy(one.name, pair, false)),
+  }));
+  return { ...common, lags, stalled, comparisons, groups: statuses };
+}
+
+/** @param pause null if the connector is not running */
+async function readLags(pair: Planned, linked: readonly MirrorTopic[], pause: Pause | null): Promise<Pick<MirrorFlow, 'lags' | 'stalled'>> {
+  const { primary, standby, topics } = pair;
+  const partitions = partitionsOf(topics.mirrored);
+  const ends = await primary.member.offsets(partitions, 'end');
+  const stored: Offsets = linked.length === 0 ? new Map() : await copiedOffsets(standby.member);
+  // Since 0.7.0, a partition has no position only if it was linked at offset 0.
+  const startsAtZero = new Set(standby.member.record()?.topics.flatMap(({ name, link }) => (link?.logStarts === undefined ? [] : [name])));
+  const copied = new Map(
+    partitionsOf(linked).flatMap((one) => {
+      const offset = stored.get(partitionName(one)) ?? (startsAtZero.has(one.topic) ? 0 : null);
+      return offset === null ? [] : [[partitionName(one), offset] as const];
+    }),
+  );
+  const lags = await measureLag(primary.member, partitions, ends, copied);
+  const isLinked = new Set(partitionsOf(linked).map(partitionName));
+  const behind = lags.filter((one) => one.next !== null && isLinked.has(partitionName(one)));
+  const stalled = pause === null ? behind : await stalledPartitions(standby.member, behind, pause);
+  return { lags, stalled: new Map(stalled.map((one) => [partitionName(one), obstacleOf(one, pair)])) };
+}
+
+/** Why the standby does not accept the next record; see Standby.java in jobs/connect. */
+function obstacleOf({ topic, next }: PartitionLag, { standby, topics }: Planned): string | null {
+  const copy = standby.topics.get(topic);
+  if (next === null || copy === undefined) return null;
+  const config = { ...copy.effective, ...standby.actualConfigs.get(topic) };
+  const record = `the record at offset ${next.offset}`;
+  if (next.key === null && isCompacted(config)) return `${record} has no key, and the copy has cleanup.policy=compact`;
+  const most = Math.max(...topics.mirrored.map(maxRecordBytesOf));
+  if (next.bytes > most)
+    return `${record} has ${next.bytes} bytes before compression, and the mirror's limit is ${most}, or twice max.message.bytes`;
+  const key = ['max.message.bytes', 'segment.bytes'].find((one) => next.bytes > Number(config[one]));
+  return key === undefined ? null : `${record} has ${next.bytes} bytes before compression, and the copy has ${key}=${config[key] ?? ''}`;
+}
+
+async function readOrphans({ primary, standby }: Planned): Promise<readonly OrphanedTopic[]> {
+  const orphans = (standby.member.record()?.topics ?? []).flatMap(({ name, link }) => {
+    const topic = standby.topics.get(name);
+    return topic === undefined || primary.topics.has(name) ? [] : [{ ...topic, wasCopied: link !== null }];
+  });
+  const [first, end] = await Promise.all([
+    standby.member.offsets(partitionsOf(orphans), 'first'),
+    standby.member.offsets(partitionsOf(orphans), 'end'),
+  ]);
+  return orphans.map((one) => ({
+    name: one.name,
+    wasCopied: one.wasCopied,
+    records: sumOf(partitionsOf([one]), (partition) => offsetOf(end, partition) - offsetOf(first, partition)),
+  }));
+}
+
+/** A group that was never checkpointed, or has members, may be a consumer of the standby itself. */
+async function readDeletedGroups(
+  { standby }: Planned,
+  { source, copies }: GroupPair,
+  linked: readonly MirrorTopic[],
+): Promise<readonly string[]> {
+  const known = new Map(source.map(({ name, partitions }) => [name, new Set(partitions.map(({ topic }) => topic))]));
+  const kept = groupsOn(copies, linked, standby).filter(
+    ({ name, members, partitions }) => (members ?? []).length === 0 && partitions.some(({ topic }) => known.get(name)?.has(topic) !== true),
+  );
+  const checkpointed = kept.length === 0 ? new Set() : await checkpointedGroups(standby);
+  return kept.filter(({ name, type }) => type === 'share' || checkpointed.has(name)).map(({ name }) => name);
+}

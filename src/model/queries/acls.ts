@@ -1,0 +1,85 @@
+// Derives the ACLs that inventory users need, compares them with the cluster's, and formats them.
+import type { KafkaUser } from '../cluster.js';
+import { SUBJECT_PREFIX } from './component-users.js';
+import type { AclOperation, ManagedAcl, AclResourceType, CredentialsAndAcls } from '../acls.js';
+
+export const EMPTY_SECURITY_STATE: CredentialsAndAcls = { credentials: [], acls: [], otherAcls: [], managedUsers: [] };
+
+const MANAGE_OPERATIONS = ['describe', 'read', 'write', 'create', 'delete', 'alter', 'describeConfigs', 'alterConfigs'] as const;
+
+/** ACL operations per inventory key. Delete also covers purging records. Idempotent writes need no extra ACL. */
+const REQUIRED_OPERATIONS = [
+  // MirrorMaker 2 and backups read the configs of the topics that they copy.
+  { key: 'read', on: 'topic', operations: ['describe', 'read', 'describeConfigs'] },
+  { key: 'write', on: 'topic', operations: ['describe', 'write'] },
+  { key: 'manage', on: 'topic', operations: MANAGE_OPERATIONS },
+  { key: 'groups', on: 'group', operations: ['read'] },
+  { key: 'ownedGroups', on: 'group', operations: ['read', 'delete'] },
+  { key: 'transactions', on: 'transactions', operations: ['describe', 'write'] },
+] as const satisfies readonly {
+  readonly key: keyof KafkaUser;
+  readonly on: AclResourceType;
+  readonly operations: readonly AclOperation[];
+}[];
+
+export function requiredAclsOf(user: KafkaUser): readonly ManagedAcl[] {
+  const all = REQUIRED_OPERATIONS.flatMap(({ key, on, operations }) =>
+    (user[key] ?? []).flatMap((name) => operations.map((operation) => ({ user: user.name, operation, on, ...patternOf(name) }))),
+  );
+  const needed = user.readsNoConfigs === true ? all.filter(({ operation }) => operation !== 'describeConfigs') : all;
+  return [...new Map(needed.map((acl) => [keyOf(acl), acl])).values()];
+}
+
+/** `orders-*` becomes a prefixed ACL. A lone `*` is Kafka's own wildcard. */
+const patternOf = (name: string): Pick<ManagedAcl, 'name' | 'pattern'> =>
+  name.endsWith('*') && name !== '*' ? { name: name.slice(0, -1), pattern: 'prefix' } : { name, pattern: 'exactly' };
+
+const keyOf = ({ user, operation, on, name, pattern }: ManagedAcl): string => JSON.stringify([user, operation, on, name, pattern]);
+
+export const sameAcl = (a: ManagedAcl, b: ManagedAcl): boolean => keyOf(a) === keyOf(b);
+
+export function subtractAcls(acls: readonly ManagedAcl[], others: readonly ManagedAcl[]): readonly ManagedAcl[] {
+  const excluded = new Set(others.map(keyOf));
+  return acls.filter((acl) => !excluded.has(keyOf(acl)));
+}
+
+export interface UserAclDiff {
+  readonly missing: readonly ManagedAcl[];
+  /** ACLs that the inventory does not grant. */
+  readonly extra: readonly ManagedAcl[];
+  /** Whether fams-ops manages this user's ACLs. If not, someone else may have created some of them. */
+  readonly isManaged: boolean;
+}
+
+export function diffUserAcls(user: KafkaUser, { acls, managedUsers }: CredentialsAndAcls): UserAclDiff {
+  const wanted = requiredAclsOf(user);
+  const actual = acls.filter((acl) => acl.user === user.name);
+  return { missing: subtractAcls(wanted, actual), extra: subtractAcls(actual, wanted), isManaged: managedUsers.includes(user.name) };
+}
+
+/** Whether only `read` requires this ACL and consumers work without it. Earlier releases of fams-ops did not create it. */
+export const isOptionalAcl = (acl: ManagedAcl, user: KafkaUser): boolean =>
+  acl.operation === 'describeConfigs' && !requiredAclsOf({ ...user, read: [] }).some((other) => sameAcl(acl, other));
+
+/** Users whose ACLs fams-ops manages, but who are no longer in the inventory. */
+export const usersRemovedFromInventory = (users: readonly KafkaUser[], { managedUsers }: CredentialsAndAcls): readonly string[] =>
+  managedUsers.filter((name) => !users.some((user) => user.name === name) && !name.startsWith(SUBJECT_PREFIX)).toSorted();
+
+/** One phrase per resource: `read and write topic orders-*`. Describe is omitted next to any other operation, DescribeConfigs next to Read. */
+export function describeAcls(acls: readonly ManagedAcl[]): readonly string[] {
+  const operations = new Map<string, AclOperation[]>();
+  for (const { operation, on, name, pattern } of acls) {
+    const resource = `${on} ${name}${pattern === 'prefix' ? '*' : ''}`;
+    operations.set(resource, [...(operations.get(resource) ?? []), operation]);
+  }
+  return [...operations].map(([resource, allowed]) => {
+    const omitted: readonly AclOperation[] = allowed.includes('read') ? ['describe', 'describeConfigs'] : ['describe'];
+    const shown = allowed.length === 1 ? allowed : allowed.filter((operation) => !omitted.includes(operation));
+    if (shown.join() === 'describeConfigs') return `describe the configs of ${resource}`;
+    return `${MANAGE_OPERATIONS.every((operation) => allowed.includes(operation)) ? 'manage' : shown.join(' and ')} ${resource}`;
+  });
+}
+
+/** Whether an application may create this topic itself, so that it need not be in the inventory. */
+export const isManagedByUser = (topic: string, users: readonly KafkaUser[]): boolean =>
+  users.some(({ manage = [] }) => manage.some((name) => (name.endsWith('*') ? topic.startsWith(name.slice(0, -1)) : topic === name)));

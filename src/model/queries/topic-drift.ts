@@ -1,0 +1,44 @@
+import type { Topic } from '../cluster.js';
+import type { TopicState } from '../observed.js';
+import { pluralize } from '../../errors/format.js';
+import { PROBE_TOPIC } from './probe-topic.js';
+import { isStaging, STAGING_CONFIGS } from './staging.js';
+import { THROTTLED_REPLICAS_KEYS } from './throttle.js';
+
+export const isReassigning = ({ partitions }: TopicState): boolean => partitions.some(({ target }) => target !== undefined);
+
+export function driftedTopicConfigKeys(topic: Topic, state: TopicState): readonly string[] {
+  const belongsToReassignment = (key: string): boolean =>
+    THROTTLED_REPLICAS_KEYS.includes(key) && (!(key in topic.config) || isReassigning(state));
+  const isLeftToOwner = (key: string): boolean =>
+    topic.derived === true &&
+    (!(key in topic.config) || (key === 'max.message.bytes' && Number(state.config[key]) > Number(topic.config[key])));
+  return [...new Set([...Object.keys(topic.config), ...Object.keys(state.config)])]
+    .filter(
+      (key) =>
+        topic.config[key] !== state.config[key] &&
+        !belongsToReassignment(key) &&
+        !isLeftToOwner(key) &&
+        !(isStaging(state) && Object.hasOwn(STAGING_CONFIGS, key)),
+    )
+    .sort();
+}
+
+/** Whether a topic has more partitions than declared. Exempts the `verify` topic, which keeps the partitions of removed brokers. */
+export const hasExtraPartitions = (topic: Topic, { partitions }: TopicState): boolean =>
+  partitions.length > topic.partitions && topic.name !== PROBE_TOPIC && topic.derived !== true;
+
+/** Describes each difference between an existing topic and its declaration; empty if they match. */
+export function describeTopicDrift(topic: Topic, state: TopicState): readonly string[] {
+  const actualFactors = new Set(state.partitions.map(({ replicas, target }) => (target ?? replicas).length));
+  const factors = [...actualFactors].filter((factor) => factor !== topic.replicationFactor);
+  return [
+    ...(state.partitions.length >= topic.partitions && !hasExtraPartitions(topic, state)
+      ? []
+      : [`${pluralize(state.partitions.length, 'partition')}, expected ${topic.partitions}`]),
+    ...(factors.length === 0 ? [] : [`replication factor ${factors.join(' and ')}, expected ${topic.replicationFactor}`]),
+    ...driftedTopicConfigKeys(topic, state).map(
+      (key) => `${key} is ${state.config[key] ?? 'unset'}, expected ${topic.config[key] ?? 'unset'}`,
+    ),
+  ];
+}

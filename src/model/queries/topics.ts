@@ -1,0 +1,80 @@
+import type { Topic } from '../cluster.js';
+import type { PartitionState, ClusterMetadata, TopicState } from '../observed.js';
+import { partitionName, type PartitionId, type Reassignment } from '../plan/replicas.js';
+
+/** Excludes topics marked for deletion: their replicas disappear one by one, and may wait for a broker that never returns. */
+export function activeTopics({ topics, deleting }: ClusterMetadata): readonly TopicState[] {
+  const marked = new Set(deleting);
+  return topics.filter(({ name }) => !marked.has(name));
+}
+
+/** The replica assignment once these reassignments are complete. Leaders and ISRs stay as observed. */
+export function afterReassignments(metadata: ClusterMetadata, moves: readonly Reassignment[]): ClusterMetadata {
+  if (moves.length === 0) return metadata;
+  const targets = new Map(moves.map((move) => [partitionName(move), move.to]));
+  const topics = metadata.topics.map((topic) => ({
+    ...topic,
+    partitions: topic.partitions.map((state) => ({
+      ...state,
+      replicas: targets.get(partitionName({ topic: topic.name, partition: state.partition })) ?? state.replicas,
+    })),
+  }));
+  return { ...metadata, topics };
+}
+
+/** Builds an index for repeated lookups; a cluster may have thousands of topics. */
+export const indexByName = <T extends { readonly name: string }>(topics: readonly T[]): ReadonlyMap<string, T> =>
+  new Map(topics.map((topic) => [topic.name, topic]));
+
+export const registeredBrokerIds = ({ brokers }: Pick<ClusterMetadata, 'brokers'>): ReadonlySet<number> =>
+  new Set(brokers.map(({ id }) => id));
+
+/** Partitions whose preferred replica is in sync and registered, but is not the leader. */
+export function partitionsNotLedByPreferred(metadata: ClusterMetadata): readonly PartitionId[] {
+  const registered = registeredBrokerIds(metadata);
+  return activeTopics(metadata).flatMap(({ name, partitions }) =>
+    partitions
+      .filter(
+        ({ leader, replicas: [first], isr }) => first !== undefined && leader !== first && isr.includes(first) && registered.has(first),
+      )
+      .map(({ partition }) => ({ topic: name, partition })),
+  );
+}
+
+/** Ids of the brokers that hold a replica. A Metadata response may omit all other brokers. */
+export const brokersWithReplicas = (metadata: ClusterMetadata): ReadonlySet<number> =>
+  new Set(activeTopics(metadata).flatMap(({ partitions }) => partitions.flatMap(({ replicas }) => replicas)));
+
+export const isUnderReplicated = ({ replicas, isr }: PartitionState): boolean => isr.length < replicas.length;
+
+/** A partition whose leader is not registered counts as offline. */
+export const isPartitionOffline = ({ brokers }: ClusterMetadata, { leader }: PartitionState): boolean =>
+  !brokers.some(({ id }) => id === leader);
+
+/** @param policy a value of `cleanup.policy`, which is a list on Kafka 4 */
+export const cleanupPolicies = (policy: string): readonly string[] => policy.split(',').map((name) => name.trim());
+
+export const isCompacted = (config: Topic['config']): boolean => cleanupPolicies(config['cleanup.policy'] ?? '').includes('compact');
+
+/** Kafka Streams purges such a topic as soon as it has processed the records. */
+export const isRepartitionTopic = (name: string): boolean => name.endsWith('-repartition');
+
+/** Metadata as a client sees it, without the controller's state. */
+export const metadataOf = (brokers: ClusterMetadata['brokers'], topics: readonly TopicState[]): ClusterMetadata => ({
+  brokers,
+  topics,
+  controller: null,
+  controllerEpoch: null,
+  deleting: [],
+  reassigning: [],
+  electing: [],
+});
+
+const CREATION_MS_PER_PARTITION = 200;
+
+/** Extra timeout for topic creation. After electing the leaders, Kafka 0.8 reads each replica's state, with no visible progress. */
+export const topicCreationMs = (partitionCounts: readonly number[]): number =>
+  CREATION_MS_PER_PARTITION * partitionCounts.reduce((most, count) => Math.max(most, count), 0);
+
+/** Kafka replaces "." with "_" in metric names, and so treats the two as the same character. */
+export const collisionKey = (name: string): string => name.replaceAll('.', '_');

@@ -1,0 +1,46 @@
+// Registry of the features' parts in other commands. See "Add a feature" in CONTRIBUTING.md.
+import { connectHealthOf, type ConnectHealth } from '../connect/checks/overview.js';
+import { connectBackupOf } from '../connect/flows/backup.js';
+import { abandonedByConnectors } from '../connect/flows/destroy.js';
+import { connectFlagsOf, connectParticipant, requireConnectFlags } from '../connect/flows/provision.js';
+import { connectRestoreOf } from '../connect/flows/restore.js';
+import { mirrorParticipant } from '../mirror/flows/provision.js';
+import { readMirrorSummary, type MirrorSummary } from '../mirror/flows/summary.js';
+import { supplyMirrorStatus } from '../mirror/flows/verify.js';
+import type { ProvisionParticipant, ProvisionRequest } from '../run/participants.js';
+
+/** Each sees the stages of those before it. */
+export const provisionParticipantsOf = (request: ProvisionRequest): readonly ProvisionParticipant[] => [
+  connectParticipant(request),
+  mirrorParticipant(),
+];
+
+/** The features' flags of `provision`, for the history. */
+export const featureFlagsOf = connectFlagsOf;
+
+/** Refuses those flags before any host is contacted, if they do not apply to the cluster. */
+export const requireFeatureFlags = requireConnectFlags;
+
+/** Reads the evidence of checks that needs more than the cluster's own connections. */
+export const supplyFeatureEvidence = supplyMirrorStatus;
+
+/** The fields of `status`, which the dashboard polls too. */
+export interface FeatureStatus {
+  /** Null unless the cluster is a primary or a standby. */
+  readonly mirror: MirrorSummary | null;
+}
+
+export const readFeatureStatus = async (...args: Parameters<typeof readMirrorSummary>): Promise<FeatureStatus> => ({
+  mirror: await readMirrorSummary(...args),
+});
+
+/** What the dashboard takes from the evidence of the checks. */
+export type FeatureHealth = ConnectHealth;
+export const featureHealthOf = connectHealthOf;
+
+/** Notes of `destroy` on what stays outside the hosts. */
+export const featureLeftoversOf = abandonedByConnectors;
+
+/** Saves and restores state that belongs with the records of topics. */
+export const backupParticipantOf = connectBackupOf;
+export const restoreParticipantOf = connectRestoreOf;

@@ -1,0 +1,31 @@
+// Registry of the inventory keys of the features. See "Add a feature" in CONTRIBUTING.md.
+import { connectSettingsOf } from '../connect/inventory/build.js';
+import { checkConnect } from '../connect/inventory/rules.js';
+import { CONNECT_FIELDS } from '../connect/inventory/schema.js';
+import { derivedTopicsOf } from '../connect/model/connector-topics.js';
+import { CONNECT_TOPICS } from '../connect/model/names.js';
+import type { FeatureBuildContext, FeatureRuleContext } from '../inventory/feature-context.js';
+import { checkMirror } from '../mirror/inventory/rules.js';
+import { mirrorSchema, mirrorSettingsOf } from '../mirror/inventory/schema.js';
+import type { Cluster } from '../model/cluster.js';
+
+/** Top-level keys. */
+export const FEATURE_KEYS = { mirror: mirrorSchema.optional() };
+
+/** The keys that a component's section has beyond those of every component. */
+export const FEATURE_SECTION_KEYS = { connect: CONNECT_FIELDS };
+
+export const buildFeatureSettings = (inventory: object, context: FeatureBuildContext): Partial<Cluster> => ({
+  ...connectSettingsOf(inventory, context),
+  ...mirrorSettingsOf(inventory, context),
+});
+
+export const FEATURE_RULES: readonly ((context: FeatureRuleContext) => void)[] = [checkConnect, checkMirror];
+
+/** The topics that a feature needs, which `provision` creates unless the inventory declares them. */
+export const featureTopicsOf = derivedTopicsOf;
+
+/** The topics that an inventory may not declare, each with the reason. */
+export const RESERVED_FEATURE_TOPICS: Readonly<Record<string, string>> = Object.fromEntries(
+  Object.values(CONNECT_TOPICS).map((name) => [name, 'Kafka Connect stores its state in this topic']),
+);

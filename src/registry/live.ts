@@ -1,0 +1,31 @@
+// Registry of component runtimes. See "Add a component" in CONTRIBUTING.md.
+import type { ComponentName } from '../model/cluster.js';
+import type { ComponentRuntime } from '../model/component-runtime.js';
+import { calculatorRuntime, producerRuntime, sparkMasterRuntime, sparkWorkerRuntime } from '../streaming/live.js';
+import {
+  clientListenerProblem,
+  controllerRuntime,
+  createAdmin,
+  createBrokerRuntime,
+  zkBrokerChecks,
+  zookeeperRuntime,
+} from '../kafka/live.js';
+import { connectRuntime } from '../connect/live/runtime.js';
+import { mirrorChecks } from '../mirror/checks/mirror.js';
+
+export const componentRuntimes = {
+  zookeeper: zookeeperRuntime,
+  controller: controllerRuntime,
+  kafka: { ...createBrokerRuntime(createAdmin, zkBrokerChecks), clientProblem: clientListenerProblem },
+  connect: { ...connectRuntime, checks: [...connectRuntime.checks, ...mirrorChecks] },
+  'spark-master': sparkMasterRuntime,
+  'spark-worker': sparkWorkerRuntime,
+  producer: producerRuntime,
+  calculator: calculatorRuntime,
+};
+
+export function runtimeOf(component: ComponentName): ComponentRuntime {
+  const runtime = Object.values(componentRuntimes).find(({ name }) => name === component);
+  if (runtime === undefined) throw new Error(`no runtime is registered for ${component}`);
+  return runtime;
+}

@@ -1,0 +1,49 @@
+// Registry of what the features contribute without I/O. See "Add a feature" in CONTRIBUTING.md.
+import { backupMonitoring } from '../backup/plan/monitoring.js';
+import { connectorDeletionBlocker } from '../connect/model/connector-topics.js';
+import { connectSecretsOf, hideSecretProperties } from '../connect/model/plain-secrets.js';
+import type { FeatureConnector } from '../connect/model/settings.js';
+import { CONNECTOR_CHANGES } from '../connect/plan/actions.js';
+import { connectSpecsFor } from '../connect/plan/spec.js';
+import { MIRROR_TOPICS } from '../mirror/model/names.js';
+import { isMirroredTopic, MIRROR_CHANGES, MIRROR_FEATURE_CONNECTORS, mirrorStatePathsOf, readMirrorState } from '../mirror/plan/hooks.js';
+import type { Cluster } from '../model/cluster.js';
+
+/** Each gives a feature's components for a Kafka release. */
+export const FEATURE_SPEC_SOURCES = [connectSpecsFor];
+
+/** The files on a host in which features record their state. They are read with the host's facts. */
+export const featureStatePathsOf = mirrorStatePathsOf;
+
+/** The fields of `ResolvedCluster` that come from those files. */
+export const readFeatureState = readMirrorState;
+
+/** The history entries of each action kind. */
+export const FEATURE_ACTION_CHANGES = { ...CONNECTOR_CHANGES, ...MIRROR_CHANGES };
+
+/** The topics that features create for themselves, outside `Cluster.topics`. */
+export const INTERNAL_FEATURE_TOPICS = MIRROR_TOPICS;
+
+/** Whether a feature creates a topic of this name, so that the inventory need not declare it. */
+export const isCreatedByFeature = isMirroredTopic;
+
+/** Why `topics delete` refuses a topic; null if no feature depends on it. */
+export const featureDeletionBlocker = connectorDeletionBlocker;
+
+export const featureSecretsOf = connectSecretsOf;
+
+/** For the diff of a file in a plan. */
+export const hideFeatureSecrets = hideSecretProperties;
+
+export const FEATURE_CONNECTORS: readonly FeatureConnector[] = MIRROR_FEATURE_CONNECTORS;
+
+export const featureConnectorOf = (name: string): FeatureConnector | undefined => FEATURE_CONNECTORS.find((one) => one.name === name);
+
+/** The sections of templates/monitoring/prometheus-rules.yaml that apply to the cluster. */
+export const featureAlertsOf = ({ connect, mirror }: Cluster): readonly string[] => [
+  ...(connect ? ['connect'] : []),
+  ...(mirror ? ['mirror'] : []),
+];
+
+/** The further templates that the flags of `monitor` ask for, and their placeholders. */
+export const featureMonitoringOf = backupMonitoring;

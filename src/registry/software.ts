@@ -1,0 +1,27 @@
+// Registry of the software that components run. See "Add a component" in CONTRIBUTING.md.
+import { identifySparkJobsBundle, obtainSparkJobsBundle, SPARK_JOBS_BUNDLE } from '../bundle/jobs-jar.js';
+import { productSource, type SoftwareSource } from '../bundle/obtain.js';
+import { identifyJmxExporterBundle, JMX_EXPORTER_RELEASE, jmxExporterProduct } from '../bundle/products/jmx-exporter.js';
+import { kafkaProduct } from '../bundle/products/kafka.js';
+import { sparkProduct } from '../bundle/products/spark.js';
+import type { Cluster } from '../model/cluster.js';
+import { sparkGenerationOf } from '../streaming/index.js';
+import { connectSoftware, connectLockFilesOf } from '../connect/live/software/sources.js';
+
+/** Only the software that a layout names is obtained. */
+export const softwareSourcesOf = (cluster: Cluster): readonly SoftwareSource[] => [
+  productSource(kafkaProduct, cluster.software.kafka),
+  productSource(sparkProduct, cluster.software.spark),
+  {
+    release: SPARK_JOBS_BUNDLE,
+    obtain: (options) => obtainSparkJobsBundle(options, sparkGenerationOf(cluster).jobs),
+    identify: (options) => identifySparkJobsBundle(options, sparkGenerationOf(cluster).jobs),
+  },
+  ...connectSoftware(cluster),
+  ...(cluster.metrics === undefined
+    ? []
+    : [{ ...productSource(jmxExporterProduct, JMX_EXPORTER_RELEASE), identify: identifyJmxExporterBundle }]),
+];
+
+/** By bundle name, for the SBOM. */
+export const featureLockFilesOf = connectLockFilesOf;

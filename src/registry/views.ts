@@ -1,0 +1,24 @@
+// Registry of what the features add to the output of other commands. See "Add a feature" in CONTRIBUTING.md.
+import { connectorRowOfFinding, toConnectorsSection } from '../connect/views/dashboard.js';
+import { connectMetricFamilies } from '../connect/views/metrics.js';
+import type { DashboardOverview } from '../flows/web/overview.js';
+import { formatMirrorSummary, toMirrorSection } from '../mirror/views/summary.js';
+import type { DashboardState } from '../views/web/events.js';
+import { memoizeLast } from '../views/web/sections.js';
+import type { FeatureStatus } from './flows.js';
+
+/** For the action kinds that a large plan may summarize. */
+export const FEATURE_ACTION_LABELS = { 'connector-secret': 'secrets of connectors to write' };
+
+/** The first lines of `status`. */
+export const featureStatusLines = ({ mirror }: FeatureStatus): readonly string[] => (mirror === null ? [] : [formatMirrorSummary(mirror)]);
+
+export const featureMetricFamilies = connectMetricFamilies;
+
+export function createFeatureSections(): (overview: DashboardOverview) => Omit<DashboardState, 'about'> {
+  const [mirror, connectors] = [memoizeLast(toMirrorSection), memoizeLast(toConnectorsSection)];
+  return ({ features, look }) => ({ mirror: mirror(features), connectors: connectors(look) });
+}
+
+/** The row in a feature's dashboard table that a finding refers to. */
+export const featureRowOfFinding = connectorRowOfFinding;

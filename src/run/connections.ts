@@ -1,0 +1,68 @@
+import type { Duplex } from 'node:stream';
+import { AppError } from '../errors/app-error.js';
+import { connectHosts } from '../hosts/open-sessions.js';
+import type { ConnectTimeouts } from '../hosts/timing.js';
+import type { Cluster, HostName } from '../model/cluster.js';
+import type { LiveCluster } from '../model/live.js';
+import type { HostSession } from '../model/session.js';
+import { withProgressMessage } from './phase.js';
+import type { FlowOptions } from './options.js';
+
+export interface HostConnections {
+  readonly live: LiveCluster;
+  readonly sessions: ReadonlyMap<HostName, HostSession>;
+  readonly failures: ReadonlyMap<HostName, AppError>;
+  /** Time to connect and log in, in ms. */
+  readonly loginMs: ReadonlyMap<HostName, number>;
+  /** Hosts that this run is rebooting. */
+  readonly rebooting?: ReadonlySet<HostName>;
+  close(): void;
+}
+
+export async function connectToCluster(
+  cluster: Cluster,
+  options: FlowOptions & { readonly timing?: Partial<ConnectTimeouts> },
+): Promise<HostConnections> {
+  const { questions, acceptNewHostKeys, replacedHosts = [], signal, env, timing = {} } = options;
+  const count = `${cluster.hosts.length} host${cluster.hosts.length === 1 ? '' : 's'}`;
+  const settings = { questions, acceptNewHostKeys, replacedHosts, signal, env, timing, secrets: {} };
+  const outcomes = [...(await withProgressMessage(options.sink, `Connecting to ${count}`, () => connectHosts(cluster.hosts, settings)))];
+  const sessions = new Map(outcomes.flatMap(([host, outcome]) => (outcome.ok ? [[host, outcome.session] as const] : [])));
+  const failures = new Map(outcomes.flatMap(([host, outcome]) => (outcome.ok ? [] : [[host, outcome.error] as const])));
+  if (signal.aborted) {
+    // After Ctrl-C, failures only reflect the interruption and must not be reported as host errors.
+    for (const open of sessions.values()) open.close();
+    signal.throwIfAborted();
+  }
+  const session = (host: HostName): HostSession => {
+    const open = sessions.get(host);
+    if (open !== undefined) return open;
+    throw failures.get(host) ?? new AppError('HOST_UNREACHABLE', `Not connected to ${host}.`, { where: { host }, todo: [] });
+  };
+  const address = new Map(cluster.hosts.map((host) => [host.name, host.address]));
+  const dial = (host: HostName, port: number, deadlineMs: number): Promise<Duplex> =>
+    session(host).dial(address.get(host) ?? host, port, { deadlineMs, signal });
+  const rebooting = new Set<HostName>();
+  const reconnect = async (host: HostName): Promise<void> => {
+    const hosts = cluster.hosts.filter(({ name }) => name === host);
+    // After Ctrl-C, the services of a rebooted host must still be started.
+    const outcome = (await connectHosts(hosts, { ...settings, signal: new AbortController().signal })).get(host);
+    if (outcome?.ok !== true) throw outcome?.error ?? new Error(`${host} is not in the inventory`);
+    sessions.get(host)?.close();
+    sessions.set(host, outcome.session);
+  };
+  const duringReboot = <T>(host: HostName, work: () => Promise<T>): Promise<T> => {
+    rebooting.add(host);
+    return work().finally(() => rebooting.delete(host));
+  };
+  return {
+    live: { signal, session, dial, isReachable: (host) => sessions.has(host), reconnect, duringReboot },
+    rebooting,
+    sessions,
+    failures,
+    loginMs: new Map(outcomes.map(([host, outcome]) => [host, outcome.ms])),
+    close: () => {
+      for (const open of sessions.values()) open.close();
+    },
+  };
+}

@@ -1,0 +1,28 @@
+// Gathers the facts of one host (files and processes) with a single read-only script.
+import { gatherFacts } from '../hosts/facts/gather.js';
+import type { Cluster, HostName } from '../model/cluster.js';
+import type { HostFactsRequest, HostFacts } from '../model/facts.js';
+import type { HostSession } from '../model/session.js';
+import { formerHostnames } from '../kafka/index.js';
+import { buildHostFactsRequest, dataDirsNotInInventory } from '../plan/resolve/resolve.js';
+import { resolveClusterFromInventory } from './assumed.js';
+
+const FACTS_TIMEOUT_MS = 60_000;
+
+export const inspectHost = (session: HostSession, cluster: Cluster, signal: AbortSignal): Promise<HostFacts> =>
+  queryHostFacts((request) => gatherFacts(session, request, { deadlineMs: FACTS_TIMEOUT_MS, signal }), cluster, session.host);
+
+/** Gathers a host's facts, with a second query if its deployed config names directories or hosts that are not in the inventory. */
+export async function queryHostFacts(
+  query: (request: HostFactsRequest) => Promise<HostFacts>,
+  cluster: Cluster,
+  name: HostName,
+): Promise<HostFacts> {
+  const assumed = resolveClusterFromInventory(cluster);
+  const host = cluster.hosts.find((other) => other.name === name);
+  if (host === undefined) throw new Error(`${name} is not in the inventory`);
+  const first = await query(buildHostFactsRequest(assumed, host));
+  const formerDirs = dataDirsNotInInventory(assumed, host, first);
+  const names = formerHostnames(assumed, first);
+  return formerDirs.length + names.length === 0 ? first : query(buildHostFactsRequest(assumed, host, formerDirs, names));
+}

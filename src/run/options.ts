@@ -1,0 +1,38 @@
+import type { HostName } from '../model/cluster.js';
+import type { Prompter } from '../model/prompter.js';
+import type { EventSink } from '../model/event.js';
+import type { CaRotationPolicy } from './pki.js';
+
+export interface FlowOptions {
+  readonly inventory: string;
+  /** Host names; empty means all. Restricts which hosts are changed, never which are observed. */
+  readonly limit: readonly string[];
+  readonly offline: boolean;
+  readonly acceptNewHostKeys: boolean;
+  /** Replaced hosts, whose new host key may overwrite the known one once the user accepts it. */
+  readonly replacedHosts?: readonly HostName[];
+  /** Rotate the Spark secret on all hosts. */
+  readonly newSecret?: boolean;
+  /** When to rotate the CA; defaults to `kept` (never). */
+  readonly caRotation?: CaRotationPolicy;
+  readonly questions: Prompter;
+  readonly sink: EventSink;
+  /** Aborts on the first Ctrl-C. */
+  readonly signal: AbortSignal;
+  readonly env: NodeJS.ProcessEnv;
+}
+
+/** A command's result. The command logic sets `ok` and the exit code; output formatters never do. */
+export interface Outcome<R extends object> {
+  readonly cluster: string | null;
+  readonly ok: boolean;
+  readonly exitCode: number;
+  readonly result: R;
+}
+
+export const successOutcome = <R extends object>(cluster: string | null, result: R): Outcome<R> => ({
+  cluster,
+  ok: true,
+  exitCode: 0,
+  result,
+});

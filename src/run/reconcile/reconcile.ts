@@ -1,0 +1,232 @@
+// Reconciles the observed state with the desired state. Only this file defines the steps: observe, decide, return if there is nothing to
+// do, take the lock, observe and decide again, refuse if unsafe, apply, verify.
+import { applyStages } from '../../apply/apply-stages.js';
+import type { ApplyContext } from '../../apply/context.js';
+import { actionReportOf } from '../../apply/ledger.js';
+import { withToolVersionRecorded } from '../../apply/release-file.js';
+import { ArchiveDistributor } from '../../apply/relay.js';
+import { AppError } from '../../errors/app-error.js';
+import type { Action, ActionReport } from '../../model/plan/action.js';
+import type { RiskName } from '../../model/plan/risk.js';
+import type { Stage } from '../../model/plan/stage.js';
+import { mergeStartStages } from '../../plan/order.js';
+import { throwIfRefused } from '../../errors/refusal.js';
+import { famsOpsUpgradeNotes, famsOpsDowngradeRefusal } from '../../plan/release.js';
+import { withDependencyGates } from '../../plan/readiness-gates.js';
+import { unthrottleStages } from '../../plan/throttle.js';
+import { requireConfirmation } from '../confirm.js';
+import { awaitStartingBrokers, observeAfterBrokersStart } from './await-brokers.js';
+import { withClusterLock } from './locked-run.js';
+import { requireAllHostFacts, type ObservationWithReadCache } from '../observe.js';
+import type { Outcome } from '../options.js';
+import { commandLineOf } from './next-command.js';
+import { recordInHistory } from './record-history.js';
+import { createRollingRestartPacer, type RollingRestartOptions } from './pacing.js';
+import { addSparkAppRisks } from './spark-app-risks.js';
+import { refuseUnacceptedRisks, addRestartRisks } from './risks.js';
+import { confirmServiceStops } from './stop-warnings.js';
+import type { Run } from '../run.js';
+import { applyHostLimit } from '../scope.js';
+
+/** The work that a command plans from an observation. */
+export interface ReconcileDecision<S extends Stage = Stage> {
+  readonly stages: readonly S[];
+  readonly notes: readonly string[];
+  /** Errors that abort the command, even with --plan. */
+  readonly refusals: readonly AppError[];
+  /** Errors that prevent applying the stages. They are only printed with --plan, and thrown if the run would change something. */
+  readonly blockers?: readonly AppError[];
+  /** True if this plan leads to an intermediate state, so another plan is made and applied afterwards. */
+  readonly needsAnotherRound?: boolean;
+  /** True if the stopped instances leave the cluster permanently; stopping them is then checked for risks like a restart. */
+  readonly removesInstances?: true;
+  /** Warn about the risks of stopping the services, and prompt for confirmation on a terminal. */
+  readonly warnBeforeStop?: boolean;
+  /** A question that the user must answer with yes before anything is changed. */
+  readonly confirmation?: string;
+  /** Shown before that question and before anything is changed, whereas `notes` come with the result. */
+  readonly warnings?: readonly string[];
+}
+
+export interface ApplyResult {
+  /** `planned`: only the plan was requested. `unchanged`: there was nothing to do. */
+  readonly kind: 'planned' | 'unchanged' | 'changed';
+  /** The cluster state observed before planning; null if the run has since changed the cluster. */
+  readonly observation: ObservationWithReadCache | null;
+  readonly actions: readonly ActionReport[];
+  readonly notes: readonly string[];
+}
+
+/** The command-specific steps of `reconcile`: planning the changes and verifying the result. */
+export interface Reconciler<R extends object> {
+  /** Plans the changes. Called before and after taking the cluster lock; `probing` (run slow host checks) is true only the first time. */
+  decide(observation: ObservationWithReadCache, run: Run, probing: boolean): ReconcileDecision | Promise<ReconcileDecision>;
+  /** Verifies that the cluster reached the desired state, and builds the result. */
+  finish(applied: ApplyResult, run: Run): Outcome<R> | Promise<Outcome<R>>;
+}
+
+export interface ReconcileOptions extends RollingRestartOptions {
+  readonly allow: readonly RiskName[];
+  readonly planOnly: boolean;
+}
+
+/** @throws AppError RISK_REFUSED, LOCK_HELD, or any error from `decide` or a failed action */
+export async function reconcile<R extends object>(run: Run, reconciler: Reconciler<R>, flags: ReconcileOptions): Promise<Outcome<R>> {
+  const first = await decideFirst(run, reconciler, flags);
+  const { observation, notes } = first;
+  if (flags.planOnly) {
+    const refused =
+      first.stages.length > 0 ? blockersOf(first, run, flags).map(({ message }) => `applying this plan would be refused: ${message}`) : [];
+    return reconciler.finish({ kind: 'planned', observation, actions: reports(first), notes: [...notes, ...refused] }, run);
+  }
+  if (first.stages.length === 0) return reconciler.finish({ kind: 'unchanged', observation, actions: first.skipped, notes }, run);
+  requireSafeToApply(first, run, flags);
+  for (const text of first.warnings ?? []) run.options.sink({ kind: 'note', text });
+  if (first.confirmation !== undefined) await requireConfirmation(run.options, commandLineOf(run), first.confirmation);
+  const warned = await confirmStopsIfNeeded(first, run, flags, []);
+  return withClusterLock(run, async (locked) => {
+    // Another run may have changed the cluster before the lock was acquired.
+    const prepared = await decide(await locked.observe(locked.options), locked, reconciler, false);
+    requireSafeToApply(prepared, locked, flags);
+    await confirmStopsIfNeeded(prepared, locked, flags, warned);
+    return recordInHistory(locked, prepared, async (current) => {
+      const actions = await applyInRounds(current, reconciler, prepared, flags);
+      return reconciler.finish({ kind: 'changed', observation: null, actions, notes }, current);
+    });
+  });
+}
+
+async function decideFirst<R extends object>(run: Run, reconciler: Reconciler<R>, { planOnly }: ReconcileOptions): Promise<PreparedPlan> {
+  // A plan shows the current state and does not wait for starting brokers.
+  if (planOnly) return decide(await run.observe(run.options), run, reconciler, true);
+  const first = await decide(await observeAfterBrokersStart(run), run, reconciler, true);
+  if (first.stages.length > 0 || run.command !== 'provision' || first.observation.metadata.ok) return first;
+  // After a killed run, all services may still be starting. Topics and users can be compared only once they are up.
+  const observation = await awaitStartingBrokers(run, first.observation);
+  return observation === first.observation ? first : decide(observation, run, reconciler, true);
+}
+
+const confirmStopsIfNeeded = async (
+  prepared: PreparedPlan,
+  run: Run,
+  { allow }: ReconcileOptions,
+  warned: readonly RiskName[],
+): Promise<readonly RiskName[]> =>
+  prepared.warnBeforeStop === true ? confirmServiceStops(prepared.stages, prepared.observation.resolved, run, allow, warned) : warned;
+
+/** A run that needs more plan-and-apply rounds than this is not converging. */
+const MAX_ROUNDS = 3;
+
+/** Plans each round from the state that the previous one left. Stops after a round that was not fully applied. */
+async function applyInRounds<R extends object>(
+  run: Run,
+  reconciler: Reconciler<R>,
+  first: PreparedPlan,
+  flags: ReconcileOptions,
+): Promise<readonly ActionReport[]> {
+  const done: ActionReport[] = [];
+  let prepared = first;
+  for (let round = 1; ; round += 1) {
+    const actions = [...(await applyPlan(run, reconciler, prepared, flags)), ...prepared.skipped];
+    done.push(...actions);
+    const complete = actions.every(({ outcome }) => outcome === 'changed' || outcome === 'ok');
+    if (prepared.needsAnotherRound !== true || !complete || round === MAX_ROUNDS) return done;
+    prepared = await decide(await run.observe(run.options), { ...run, hasChanged: true }, reconciler, false);
+    if (prepared.stages.length === 0) return done;
+    requireSafeToApply(prepared, run, flags);
+  }
+}
+
+interface PreparedPlan extends ReconcileDecision {
+  readonly observation: ObservationWithReadCache;
+  /** Actions on hosts excluded by --limit. */
+  readonly skipped: readonly ActionReport[];
+}
+
+async function decide<R extends object>(
+  observation: ObservationWithReadCache,
+  run: Run,
+  reconciler: Reconciler<R>,
+  probing: boolean,
+): Promise<PreparedPlan> {
+  requireAllHostFacts(observation, run.skippedHosts);
+  const decision = await reconciler.decide(observation, run, probing);
+  throwIfRefused(decision.refusals, run.hasChanged);
+  const { stages, skipped } = applyHostLimit([...unthrottleStages(observation), ...decision.stages], run.options.limit);
+  const live = liveOf(run);
+  const { resolved } = observation;
+  const gated = withDependencyGates(mergeStartStages(stages, resolved.specs), observation);
+  const assessed = await addRestartRisks(gated, decision.removesInstances === true, {
+    resolved,
+    live,
+    runtimeOf: run.dependencies.runtimeOf,
+  });
+  return {
+    ...decision,
+    notes: [...famsOpsUpgradeNotes(run.dependencies.release, run.cluster, observation.facts, stages), ...decision.notes],
+    observation,
+    stages: await addSparkAppRisks(assessed, observation, live),
+    skipped: skipped.map((action: Action) => ({ ...actionReportOf(action), outcome: 'skipped' })),
+  };
+}
+
+const reports = ({ stages, skipped }: PreparedPlan): readonly ActionReport[] => [
+  ...stages.flatMap((stage) => stage.actions.map(actionReportOf)),
+  ...skipped,
+];
+
+const liveOf = ({ connections, options }: Run): ApplyContext['live'] => ({ ...connections.live, signal: options.signal });
+
+/** Errors that prevent applying the plan. If a newer fams-ops deployed the cluster, returns only that error: the rest may be outdated. */
+function blockersOf(
+  { blockers = [], observation }: PreparedPlan,
+  { cluster, dependencies }: Run,
+  { allow }: ReconcileOptions,
+): readonly AppError[] {
+  const older = famsOpsDowngradeRefusal(dependencies.release, cluster, observation.facts, allow);
+  return older === null ? blockers : [older];
+}
+
+function requireSafeToApply(prepared: PreparedPlan, run: Run, flags: ReconcileOptions): void {
+  const obstacles = blockersOf(prepared, run, flags);
+  const [first, ...others] = obstacles;
+  if (first !== undefined && others.length === 0) throw first;
+  if (first !== undefined)
+    throw new AppError('HOST_UNFIT', `Preflight checks found ${obstacles.length} problems. Nothing was changed.`, {
+      todo: ['Fix these problems, then run the same command again.'],
+      causes: obstacles,
+    });
+  refuseUnacceptedRisks(prepared.stages, flags.allow);
+}
+
+function applyPlan<R extends object>(run: Run, reconciler: Reconciler<R>, prepared: PreparedPlan, { allow, ...pace }: ReconcileOptions) {
+  const { command, cluster, options, bundles, dependencies } = run;
+  const { sink, signal } = options;
+  const { stages, observation } = prepared;
+  sink({ kind: 'run-begins', command, cluster: cluster.name, hosts: cluster.hosts.map(({ name }) => name), stages });
+  const decideLate = async (stage: Stage): Promise<Stage> => {
+    const now = await decide(await run.observe(options), { ...run, hasChanged: true }, reconciler, false);
+    const replanned = now.stages.find(({ id }) => id === stage.id);
+    if (replanned === undefined) return { ...stage, actions: [] };
+    if (replanned.late !== undefined)
+      throw new AppError('NOT_READY', `Cannot plan the stage "${stage.title}": ${replanned.late}.`, {
+        todo: ['Run "fams-ops verify", fix the reported problems, then run the same command again.'],
+      });
+    refuseUnacceptedRisks([replanned], allow);
+    return replanned;
+  };
+  const context: ApplyContext = {
+    ...dependencies,
+    resolved: observation.resolved,
+    live: liveOf(run),
+    admin: dependencies.createAdmin(observation.resolved, liveOf(run)),
+    bundles,
+    allow: new Set(allow),
+    pacing: createRollingRestartPacer(run, pace),
+    relay: new ArchiveDistributor(dependencies.clock),
+    sink,
+    signal,
+    planLate: decideLate,
+  };
+  return withToolVersionRecorded(stages, observation.facts, context, () => applyStages(stages, context));
+}

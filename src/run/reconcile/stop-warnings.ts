@@ -1,0 +1,69 @@
+// Warns before stopping Kafka services while the rest of the cluster is meant to stay up.
+import { unacceptedRiskError } from '../../apply/gates.js';
+import { componentSpecs } from '../../registry/specs.js';
+import type { Action } from '../../model/plan/action.js';
+import type { Risk, RiskName } from '../../model/plan/risk.js';
+import type { Stage } from '../../model/plan/stage.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
+import { componentTierFilter } from '../../plan/component-filter.js';
+import type { Run } from '../run.js';
+
+const UNKNOWN_ROLE_RISK: Risk = {
+  name: 'downtime',
+  detail: 'the host does not have this role in the inventory, so it is unknown whether the cluster still depends on the service',
+  lasting: true,
+};
+
+/**
+ * Warns about the risks of stopping the services and asks for confirmation. Without a terminal it only warns, so scripts can run.
+ * @param warned risks that this run has already warned about
+ * @returns all risks warned about so far
+ * @throws AppError RISK_REFUSED if the user declines
+ */
+export async function confirmServiceStops(
+  stages: readonly Stage[],
+  resolved: ResolvedCluster,
+  run: Pick<Run, 'dependencies' | 'connections' | 'options'>,
+  allow: readonly RiskName[],
+  warned: readonly RiskName[] = [],
+): Promise<readonly RiskName[]> {
+  const { sink, questions } = run.options;
+  const riskyStops = (await stopRisksOf(stages, resolved, run))
+    .map(({ action, risks }) => ({ action, risks: risks.filter(({ name }) => !warned.includes(name)) }))
+    .filter(({ risks }) => risks.length > 0);
+  for (const { action, risks } of riskyStops) {
+    const details = risks.map(({ detail }) => detail).join('; ');
+    const text = `warning: stopping ${action.component} on ${action.host} risks ${namesOf(risks).join(' and ')}: ${details}`;
+    sink({ kind: 'note', text });
+  }
+  const all = riskyStops.flatMap(({ risks }) => risks);
+  const unaccepted = namesOf(all).filter((name) => !allow.includes(name));
+  const first = riskyStops.find(({ risks }) => risks.some(({ name }) => unaccepted.includes(name)));
+  if (first !== undefined && questions.interactive && !(await questions.confirm('Stop anyway?'))) {
+    const risks = unaccepted.flatMap((name) => all.find((risk) => risk.name === name) ?? []);
+    throw unacceptedRiskError(first.action, risks);
+  }
+  return [...warned, ...namesOf(all)];
+}
+
+const namesOf = (risks: readonly Risk[]): readonly RiskName[] => [...new Set(risks.map(({ name }) => name))];
+
+/** Risks of each planned stop in the Kafka tier, including transient ones, because "stop" does not wait for those to clear. */
+function stopRisksOf(
+  stages: readonly Stage[],
+  resolved: ResolvedCluster,
+  { dependencies, connections, options }: Pick<Run, 'dependencies' | 'connections' | 'options'>,
+): Promise<readonly { readonly action: Action; readonly risks: readonly Risk[] }[]> {
+  const live = { ...connections.live, signal: options.signal };
+  const isKafkaTier = componentTierFilter(componentSpecs, 'storage');
+  const stops = stages.flatMap(({ actions }) => actions).filter(({ kind, component }) => kind === 'service-stop' && isKafkaTier(component));
+  return Promise.all(
+    stops.map(async (action) => {
+      const { component, host } = action;
+      const placed = resolved.placed.find(({ instance }) => instance.component === component && instance.host.name === host);
+      if (placed === undefined) return { action, risks: [UNKNOWN_ROLE_RISK] };
+      const together = stops.filter((other) => other.component === component && other.host !== host).map((other) => other.host);
+      return { action, risks: (await dependencies.runtimeOf(component).stopRisks(placed.instance, resolved, live, together)).risks };
+    }),
+  );
+}

@@ -1,0 +1,103 @@
+// Sets up one run of a command (inventory, connections, software and dependencies) and always closes it.
+import type { ApplyDependencies } from '../apply/context.js';
+import { allExecutors } from '../apply/executors/executors.js';
+import { recordRun } from '../apply/history.js';
+import { isLockHolderDead, currentProcessAsLockHolder } from '../apply/lock/holder.js';
+import { openJournal } from '../apply/journal.js';
+import { detectServiceFailure } from '../apply/service-watch.js';
+import { systemClock } from '../util/system-clock.js';
+import { createAdmin } from '../kafka/live.js';
+import { runtimeOf } from '../registry/live.js';
+import { formatWarning, loadInventory } from '../inventory/load.js';
+import type { Cluster, HostName } from '../model/cluster.js';
+import type { DeploymentTier } from '../model/component.js';
+import { packageVersion } from '../util/package-version.js';
+import { connectToCluster, type HostConnections } from './connections.js';
+import { withProgressMessage } from './phase.js';
+import { observeCluster, type ObservationWithReadCache } from './observe.js';
+import type { FlowOptions } from './options.js';
+import { requireReachableHosts, type UnreachableHostPolicy } from './unreachable-hosts.js';
+import { requireHostsInInventory } from './scope.js';
+import { obtainSoftware, type SoftwareBundles } from './software.js';
+
+export interface Run {
+  /** Command name, as recorded in the lock and the journal. */
+  readonly command: string;
+  /** Command arguments, as recorded in the history: `kafka` in `restart kafka`. */
+  readonly subject: readonly string[];
+  readonly cluster: Cluster;
+  /** Inventory warnings about entries that are valid but probably mistakes. */
+  readonly warnings: readonly string[];
+  readonly options: FlowOptions;
+  readonly connections: HostConnections;
+  /** Unreachable hosts that the command skips. They count as down. */
+  readonly skippedHosts: ReadonlySet<HostName>;
+  /** Empty if the command installs no software. */
+  readonly bundles: SoftwareBundles;
+  readonly dependencies: ApplyDependencies;
+  /** Set once the run has changed a host, so that errors no longer claim that nothing was changed. */
+  readonly hasChanged?: true;
+  observe(options: FlowOptions): Promise<ObservationWithReadCache>;
+}
+
+export interface CommandRunSpec {
+  readonly command: string;
+  readonly subject?: readonly string[];
+  /** The tier whose software the command installs, or null for none. */
+  readonly installs: DeploymentTier | null;
+  /** Runs before connecting to any host; throws to reject the command. */
+  readonly validate?: (cluster: Cluster) => void | Promise<void>;
+  readonly hostPolicy: UnreachableHostPolicy;
+}
+
+export const REAL_DEPENDENCIES: ApplyDependencies = {
+  executors: allExecutors,
+  createAdmin,
+  runtimeOf,
+  serviceFailure: detectServiceFailure,
+  clock: systemClock,
+  holder: currentProcessAsLockHolder,
+  isDead: isLockHolderDead,
+  journal: openJournal,
+  recordRun,
+  release: packageVersion(),
+};
+
+/**
+ * Loads the inventory, connects to the hosts, fetches the software and runs `work`.
+ * @throws AppError for an invalid inventory (exit 2), an unreachable host (exit 4) or unavailable software, or any error from `work`
+ */
+export async function withCommandRun<R>(
+  { command, subject = [], installs, validate, hostPolicy }: CommandRunSpec,
+  options: FlowOptions,
+  work: (run: Run) => Promise<R>,
+): Promise<R> {
+  const { cluster, warnings } = await loadInventory(options.inventory);
+  requireHostsInInventory(cluster, [...options.limit, ...(hostPolicy.skippable === 'any' ? [] : hostPolicy.skippable)]);
+  await validate?.(cluster);
+  const connections = await connectToCluster(cluster, options);
+  try {
+    requireReachableHosts(connections, options.limit, hostPolicy);
+    const bundles =
+      installs === null
+        ? {}
+        : await withProgressMessage(options.sink, 'Fetching software', () => obtainSoftware(cluster, installs, options));
+    return await work({
+      command,
+      subject,
+      cluster,
+      warnings: warnings.map(formatWarning),
+      options,
+      connections,
+      skippedHosts: new Set(connections.failures.keys()),
+      bundles,
+      dependencies: REAL_DEPENDENCIES,
+      observe: (current) =>
+        withProgressMessage(current.sink, 'Inspecting hosts', () =>
+          observeCluster(cluster, connections, installs === null ? null : bundles, current),
+        ),
+    });
+  } finally {
+    connections.close();
+  }
+}

@@ -1,0 +1,120 @@
+// Fetches the cluster's software for commands that install it, and only identifies it for read-only commands.
+import { dirname } from 'node:path';
+import { cacheDirectory } from '../bundle/cache.js';
+import type { Bundle, ObtainBundleOptions, SoftwareSource } from '../bundle/obtain.js';
+import { bundleRefusedError } from '../bundle/errors.js';
+import { HOT_LIST_JOB } from '../model/queries/jobs.js';
+import { softwareSourcesOf } from '../registry/software.js';
+import { componentSpecs } from '../registry/specs.js';
+import { AppError } from '../errors/app-error.js';
+import type { Cluster } from '../model/cluster.js';
+import { mostFrequent } from '../util/collections.js';
+import type { SoftwareArchiveIdentity, DeploymentTier } from '../model/component.js';
+import type { FactsByHost } from '../model/facts.js';
+import type { ResolvedCluster } from '../model/resolved.js';
+import { filterComponents, componentTierFilter } from '../plan/component-filter.js';
+import { resolveClusterFromInventory, declaredSoftwareVersions, type SoftwareBundleIds } from './assumed.js';
+import { withProgressMessage } from './phase.js';
+import type { FlowOptions } from './options.js';
+import { secretEnvVarNames } from './secrets.js';
+
+export type SoftwareBundles = Readonly<Record<string, Bundle>>;
+
+type Loader<T> = (source: SoftwareSource, options: ObtainBundleOptions) => Promise<T>;
+
+const OBTAIN: Loader<Bundle> = (source, options) => source.obtain(options);
+const IDENTIFY: Loader<SoftwareArchiveIdentity> = (source, options) => (source.identify ?? source.obtain)(options);
+
+/** Downloads or assembles missing software unless `offline`. A null tier means both. @throws AppError BUNDLE_MISSING or BUNDLE_REFUSED */
+export async function obtainSoftware(cluster: Cluster, tier: DeploymentTier | null, options: FlowOptions): Promise<SoftwareBundles> {
+  const bundles: Record<string, Bundle> = {};
+  // Sequential, because two Maven processes would block on each other's locks.
+  for (const name of softwareNames(resolveClusterFromInventory(cluster), tier)) {
+    const bundle = await obtain(OBTAIN, name, cluster, options);
+    requireConnector(bundle, cluster);
+    bundles[name] = bundle;
+  }
+  return bundles;
+}
+
+/** Bundles that are not available locally, each with its error. Downloads nothing. */
+export async function findMissingSoftware(cluster: Cluster, options: FlowOptions): Promise<ReadonlyMap<string, AppError>> {
+  const missing = new Map<string, AppError>();
+  for (const name of softwareNames(resolveClusterFromInventory(cluster), null)) {
+    try {
+      await obtain(OBTAIN, name, cluster, { ...options, offline: true, sink: () => undefined });
+    } catch (error) {
+      if (!(error instanceof AppError)) throw error;
+      missing.set(name, error);
+    }
+  }
+  return missing;
+}
+
+/** The official Spark archive lacks the Kafka connector; the assembled one includes it. */
+function requireConnector({ archive, connector, scala }: Bundle, { hosts }: Cluster): void {
+  const calculatorHost = hosts.find(({ roles }) => roles.includes(HOT_LIST_JOB));
+  if (connector !== false || calculatorHost === undefined) return;
+  const reason = `it lacks the Kafka connector (spark-streaming-kafka) that the calculator on ${calculatorHost.name} needs`;
+  throw bundleRefusedError(archive, reason, [
+    'Set spark.bundle: auto to assemble the same Spark version with the connector.',
+    `Or remove the calculator role from all hosts. Spark itself runs from this archive on Java 8 (Scala version: ${scala ?? 'unknown'}).`,
+  ]);
+}
+
+async function obtain<T>(load: Loader<T>, name: string, cluster: Cluster, flowOptions: FlowOptions): Promise<T> {
+  const { offline, signal, sink, env } = flowOptions;
+  const source = softwareSourcesOf(cluster).find(({ release }) => release.name === name);
+  if (source === undefined)
+    throw new AppError('BUG', `no fetcher is registered for the bundle "${name}"`, { todo: ['Please report this bug.'] });
+  const progress = (text: string): void => sink({ kind: 'note', text });
+  const detail = (text: string): void => sink({ kind: 'phase-detail', detail: text });
+  const options = {
+    offline,
+    lockDir: dirname(cluster.file),
+    cacheDir: cacheDirectory(env),
+    signal,
+    progress,
+    detail,
+    secretVariables: secretEnvVarNames(cluster),
+  };
+  return withProgressMessage(sink, `Fetching software: ${name}`, () => load(source, options));
+}
+
+function softwareNames(resolved: ResolvedCluster, tier: DeploymentTier | null): readonly string[] {
+  const { placed } = tier === null ? resolved : filterComponents(resolved, componentTierFilter(componentSpecs, tier));
+  return [...new Set(placed.flatMap(({ layout }) => layout.bundles.map(({ bundle }) => bundle.name)))];
+}
+
+/** Identifies each bundle from the local cache, or else the hosts. No downloads, so read-only commands work on a fresh machine. */
+export async function identifySoftwareBundles(
+  cluster: Cluster,
+  facts: FactsByHost,
+  options: FlowOptions,
+  identified: SoftwareBundleIds = {},
+): Promise<SoftwareBundleIds> {
+  const declared = declaredSoftwareVersions(cluster);
+  const names = softwareNames(resolveClusterFromInventory(cluster), null).filter((name) => identified[name] === undefined);
+  const identities = names.map(async (name): Promise<readonly (readonly [string, SoftwareArchiveIdentity])[]> => {
+    try {
+      return [[name, await obtain(IDENTIFY, name, cluster, { ...options, offline: true, sink: () => undefined })]];
+    } catch (error) {
+      if (!(error instanceof AppError) || error.code !== 'BUNDLE_MISSING') throw error;
+      const identity = declared[name];
+      if (identity === undefined) return [];
+      return [[name, { ...identity, digest: mostFrequent(digestsOf(name, resolveClusterFromInventory(cluster), facts)) ?? '' }]];
+    }
+  });
+  return { ...declared, ...Object.fromEntries((await Promise.all(identities)).flat()), ...identified };
+}
+
+function digestsOf(name: string, { placed }: ResolvedCluster, facts: FactsByHost): readonly string[] {
+  return placed.flatMap(({ instance, layout }) =>
+    layout.bundles
+      .filter(({ bundle }) => bundle.name === name)
+      .flatMap(({ dir }) => {
+        const installed = facts.get(instance.host.name)?.bundles[dir];
+        return installed?.kind === 'ours' ? [installed.digest] : [];
+      }),
+  );
+}

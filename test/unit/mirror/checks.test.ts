@@ -1,0 +1,122 @@
+// Tests what verify reports of a pair, and that its remedies help, on the clusters of test/mirror-model.
+import { describe, expect, it } from 'vitest';
+import { expectRefusal, idleWorld, ORDERS, RECORD } from '../../mirror-model/fixtures.js';
+import { mirroredWorld, succeed, World } from '../../mirror-model/world.js';
+
+describe('verify', () => {
+  const findings = async (world: World, id: string, comparesWhole = false): Promise<string> =>
+    (await succeed(world.verify(world.west, comparesWhole)))
+      .filter((one) => one.id === id && one.status !== 'ok')
+      .map(({ target, status, message, fix }) => `${status} ${target} ${message}. ${fix}`)
+      .join('\n');
+
+  it('names a topic that was deleted only on the primary, until it is deleted on the standby too', async () => {
+    const world = await idleWorld();
+    world.east.topics.delete('orders');
+    await succeed(world.provision(world.west));
+    expect(await findings(world, 'mirror.topics')).toMatch(/^warn topic orders was deleted on the primary/);
+    world.west.topics.delete('orders');
+    await succeed(world.provision(world.west));
+    expect(await findings(world, 'mirror.topics')).toBe('');
+  });
+
+  it('has no lag while both clusters are primaries', async () => {
+    const world = await mirroredWorld(1);
+    world.east.isUp = false;
+    await succeed(world.failover(world.west, 'source-lost'));
+    world.east.isUp = true;
+    expect(await findings(world, 'mirror.lag')).toMatch(/^unknown/);
+  });
+
+  it('blocks and lists a topic that was created on the primary just before it was lost', async () => {
+    const world = await idleWorld();
+    world.east.createTopic('orders-eu', 1);
+    world.east.log({ topic: 'orders-eu', partition: 0 }).push({ ...RECORD });
+    world.east.isUp = false;
+    await succeed(world.failover(world.west, 'source-lost'));
+    world.east.isUp = true;
+    await succeed(world.provision(world.west));
+    expect(await findings(world, 'mirror.topics')).toMatch(/orders-eu exists only on the standby, with up to 1 record/);
+    expect(world.isWritable(world.east, 'orders-eu')).toBe(false);
+  });
+
+  it('names records that expired before any was copied, until the topic is compared', async () => {
+    const world = await idleWorld();
+    const partition = { topic: 'orders-eu', partition: 0 };
+    world.east.createTopic(partition.topic, 1);
+    await succeed(world.provision(world.west));
+    world.west.isCutOff = true;
+    world.east.log(partition).push(...Array.from({ length: 8 }, () => world.newRecord(world.east, partition)));
+    world.east.log(partition).deleteRecords(5);
+    expect(await findings(world, 'mirror.lag')).toMatch(/^crit topic orders-eu the primary has deleted up to 5 records/);
+    world.west.isCutOff = false;
+    world.drain();
+    expect(await findings(world, 'mirror.lag', true)).toMatch(/^warn topic orders-eu the standby lacks about 5 records/);
+    expect(await findings(world, 'mirror.lag')).toBe('');
+  });
+
+  it('names the topic and the config that stop the mirror, which copies the other topics', async () => {
+    const world = await idleWorld();
+    const other = { topic: 'orders', partition: 1 };
+    world.west.alterTopic({ name: 'orders', change: { partitions: null, set: { 'max.message.bytes': '1000' }, unset: [] } });
+    world.east.log(ORDERS).push({ ...world.newRecord(world.east, ORDERS), bytes: 2000 });
+    world.east.log(other).push(world.newRecord(world.east, other));
+    expect(await findings(world, 'mirror.lag')).toMatch(/^crit topic orders .* in orders\/0, .* max.message.bytes=1000/);
+    expect(world.west.readable(other).length).toBe(world.east.readable(other).length);
+    await succeed(world.provision(world.west));
+    world.drain();
+    expect(await findings(world, 'mirror.lag')).toBe('');
+  });
+
+  it('remembers a difference in the middle of a large topic, which only --compare finds', async () => {
+    const world = new World(1);
+    world.isProducing = false;
+    world.recordBytes = 1_000_000;
+    world.east.log(ORDERS).push(...Array.from({ length: 200 }, () => world.newRecord(world.east, ORDERS)));
+    await succeed(world.provision(world.west));
+    world.drain();
+    const lost = world.west.log(ORDERS).entries[world.west.readable(ORDERS)[100]?.offset ?? 0];
+    if (lost !== undefined) lost.state = 'gone';
+    expect(await findings(world, 'mirror.records')).toBe('');
+    expect(await findings(world, 'mirror.records', true)).toMatch(/^crit topic orders west lacks 1 record of orders\/0/);
+    expect(await findings(world, 'mirror.records')).toMatch(/^warn .*west lacks 1 record/);
+    await expectRefusal(world, () => world.failover(world.west), /west lacks 1 record/);
+    const { differences } = await succeed(world.failover(world.west, 'planned', null, ['data-loss']));
+    expect(differences).toMatchObject([{ topic: 'orders' }]);
+  });
+
+  it('counts the records that a share group has acknowledged after an unacknowledged one', async () => {
+    const world = await idleWorld();
+    const { east } = world;
+    east.groupTypes.set('workers', 'share');
+    east.commit('workers', ORDERS, 0);
+    east.acknowledged = 3;
+    await succeed(world.provision(world.west));
+    const report = (await succeed(world.verify(east))).find(({ target }) => target === 'group workers');
+    expect(report?.message).toMatch(/read about 3 records again/);
+    expect((await succeed(world.failover(world.west))).groups).toContainEqual(expect.objectContaining({ name: 'workers', reread: 3 }));
+  });
+
+  it('does not advise deleting a copy that has newer records than the primary', async () => {
+    const world = await idleWorld();
+    world.east.log(ORDERS).truncate(1);
+    world.east.log({ topic: 'orders', partition: 1 }).truncate(1);
+    expect(await findings(world, 'mirror.topics')).toMatch(/west has newer records than east/);
+    expect(await findings(world, 'mirror.topics')).not.toMatch(/topics delete/);
+  });
+});
+
+describe('a pair of 0.6.0', () => {
+  it('fails over with its old workers, and keeps its copies when they are replaced', async () => {
+    const world = new World(1);
+    world.east.hasMirrorConnector = world.west.hasMirrorConnector = false;
+    await succeed(world.provision(world.west));
+    world.advance(100);
+    await succeed(world.failover(world.west));
+    const topic = world.east.topics.get('orders');
+    world.east.hasMirrorConnector = world.west.hasMirrorConnector = true;
+    await succeed(world.provision(world.east));
+    expect(world.east.topics.get('orders')).toBe(topic);
+    world.assertNothingLost(world.west);
+  });
+});
