@@ -2,11 +2,11 @@
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../test/support/bed.js';
-import { Fams } from '../test/support/fams.js';
-import { adminKcatFlags } from '../test/support/kafka-4-client.js';
-import { softwareJars } from '../test/support/kafka-jars.js';
-import { GENERATIONS, KAFKA_4 } from '../test/support/streaming-generations.js';
+import { bedAvailable, startBed, type Bed } from '../test/support/bed/bed.js';
+import { Fams } from '../test/support/bed/fams.js';
+import { adminKcatFlags } from '../test/support/clients/kafka-4-client.js';
+import { softwareJars } from '../test/support/clients/kafka-jars.js';
+import { GENERATIONS, KAFKA_4 } from '../test/support/bed/streaming-generations.js';
 import { printFigures, runInterleaved, type Contender } from './figures.js';
 import { assertExitCode } from './fresh-hosts.js';
 

@@ -1,7 +1,7 @@
 // Throughput of the calculator on Spark 4 against Kafka 4's own consumer: same topic, alternating runs, both warmed up.
 import { cpus } from 'node:os';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { findInPath } from '../test/support/browser.js';
+import { findInPath } from '../test/support/clients/browser.js';
 import { runCalculator } from './calculator/run-calculator.js';
 import { KAFKA_4 } from './calculator/generations.js';
 import { Machine, type Job } from './calculator/machine.js';

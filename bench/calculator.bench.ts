@@ -1,8 +1,8 @@
 // Throughput of the calculator against Kafka's own consumer: same topic, same cores, alternating runs, both warmed up.
 import { cpus } from 'node:os';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { PageSum } from '../test/support/recount.js';
-import { findInPath } from '../test/support/browser.js';
+import type { PageSum } from '../test/support/clients/recount.js';
+import { findInPath } from '../test/support/clients/browser.js';
 import { consume, type ConsumerOptions } from './calculator/kafka-consumer.js';
 import { runCalculator, type CalculatorRun } from './calculator/run-calculator.js';
 import { KAFKA_08 } from './calculator/generations.js';

@@ -1,6 +1,6 @@
 // How long no record flows after a worker has died for good: with Connect's own defaults, and with those of fams-ops.
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../test/support/bed.js';
+import { bedAvailable, startBed, type Bed } from '../test/support/bed/bed.js';
 import {
   CONNECT_EXAMPLE,
   CONNECT_INVENTORY,
@@ -10,13 +10,13 @@ import {
   hostOfSourceTask,
   killWorker,
   ORDERS_TOPIC,
-} from '../test/support/connect-example.js';
-import { Fams } from '../test/support/fams.js';
-import { adminFlags, clientCertificate } from '../test/support/kafka-4-client.js';
-import { Kcat } from '../test/support/kcat.js';
-import { Postgres, postgresAvailable } from '../test/support/postgres.js';
-import { KAFKA_4 } from '../test/support/streaming-generations.js';
-import { waitUntil } from '../test/support/wait-until.js';
+} from '../test/support/connect/connect-example.js';
+import { Fams } from '../test/support/bed/fams.js';
+import { adminFlags, clientCertificate } from '../test/support/clients/kafka-4-client.js';
+import { Kcat } from '../test/support/clients/kcat.js';
+import { Postgres, postgresAvailable } from '../test/support/connect/postgres.js';
+import { KAFKA_4 } from '../test/support/bed/streaming-generations.js';
+import { waitUntil } from '../test/support/runner/wait-until.js';
 import { printFigures, runInterleaved, type Contender } from './figures.js';
 
 /** One is enough: both times are set by timers, and the baseline's is five minutes. */

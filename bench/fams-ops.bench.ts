@@ -3,8 +3,8 @@
 import { cpus } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import { bedAvailable, type Bed } from '../test/support/bed.js';
-import type { Fams } from '../test/support/fams.js';
+import { bedAvailable, type Bed } from '../test/support/bed/bed.js';
+import type { Fams } from '../test/support/bed/fams.js';
 import { runInterleaved, printFigures, SHORT_RUN_FACTOR } from './figures.js';
 import { assertExitCode, FreshHosts } from './fresh-hosts.js';
 import { findPeers, type Peer } from './peers.js';

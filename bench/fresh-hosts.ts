@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { appendFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import { startBed, type Bed } from '../test/support/bed.js';
-import { describeRun, Fams, type CliRun } from '../test/support/fams.js';
+import { startBed, type Bed } from '../test/support/bed/bed.js';
+import { describeRun, Fams, type CliRun } from '../test/support/bed/fams.js';
 import type { Contender } from './figures.js';
 
 const PROGRAM = fileURLToPath(new URL('../bin/run.js', import.meta.url));

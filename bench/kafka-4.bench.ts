@@ -1,7 +1,7 @@
 // Kafka 4 with TLS and SASL on fresh hosts: a first provision against a minimal script, and a no-op provision against the SSH baseline.
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import { bedAvailable } from '../test/support/bed.js';
+import { bedAvailable } from '../test/support/bed/bed.js';
 import { runInterleaved, printFigures, SHORT_RUN_FACTOR } from './figures.js';
 import { assertExitCode, FreshHosts } from './fresh-hosts.js';
 

@@ -1,8 +1,8 @@
 // Compares "launch" with running all start scripts of the streaming tier at once and waiting for the first batch.
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import { bedAvailable } from '../test/support/bed.js';
-import { BASE } from '../test/support/faults.js';
-import { waitUntil } from '../test/support/wait-until.js';
+import { bedAvailable } from '../test/support/bed/bed.js';
+import { BASE } from '../test/support/faults/faults.js';
+import { waitUntil } from '../test/support/runner/wait-until.js';
 import { runInterleaved, printFigures } from './figures.js';
 import { assertExitCode, FreshHosts } from './fresh-hosts.js';
 

@@ -1,9 +1,9 @@
 // What an acks=all producer notices of a rolling restart, a rolling upgrade and exec --rolling on Kafka 4.
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import { bedAvailable, startBed, type Bed } from '../test/support/bed.js';
-import { Fams } from '../test/support/fams.js';
-import { softwareJars } from '../test/support/kafka-jars.js';
-import { startSteadyProducer } from '../test/support/steady-producer.js';
+import { bedAvailable, startBed, type Bed } from '../test/support/bed/bed.js';
+import { Fams } from '../test/support/bed/fams.js';
+import { softwareJars } from '../test/support/clients/kafka-jars.js';
+import { startSteadyProducer } from '../test/support/clients/steady-producer.js';
 import { printFigures, runInterleaved, type Contender } from './figures.js';
 import { assertExitCode } from './fresh-hosts.js';
 

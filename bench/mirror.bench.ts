@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { RECORDS_CONNECTOR } from '../src/mirror/model/names.js';
-import { bedAvailable, Bed } from '../test/support/bed.js';
-import { installLibrdkafka, Site } from '../test/support/mirror-pair.js';
-import { waitUntil } from '../test/support/wait-until.js';
+import { bedAvailable, Bed } from '../test/support/bed/bed.js';
+import { installLibrdkafka, Site } from '../test/support/connect/mirror-pair.js';
+import { waitUntil } from '../test/support/runner/wait-until.js';
 import { printFigures, runInterleaved } from './figures.js';
 
 const ROUNDS = Number(process.env['FAMS_OPS_BENCH_ROUNDS'] ?? 3);

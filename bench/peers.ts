@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Bed } from '../test/support/bed.js';
+import type { Bed } from '../test/support/bed/bed.js';
 
 export interface Peer {
   readonly name: string;

@@ -4,11 +4,11 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startBed, type Bed } from '../test/support/bed.js';
-import { browse, findInPath } from '../test/support/browser.js';
-import { fillCache } from '../test/support/kafka-jars.js';
-import { KAFKA_4 } from '../test/support/streaming-generations.js';
-import { waitUntil } from '../test/support/wait-until.js';
+import { startBed, type Bed } from '../test/support/bed/bed.js';
+import { browse, findInPath } from '../test/support/clients/browser.js';
+import { fillCache } from '../test/support/clients/kafka-jars.js';
+import { KAFKA_4 } from '../test/support/bed/streaming-generations.js';
+import { waitUntil } from '../test/support/runner/wait-until.js';
 import { animation } from './animation.js';
 import { Recording } from './recording.js';
 

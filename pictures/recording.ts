@@ -1,5 +1,5 @@
 // Runs commands in a terminal in the test bed's operator network, and records each screen with its duration.
-import type { Bed } from '../test/support/bed.js';
+import type { Bed } from '../test/support/bed/bed.js';
 import type { Frame } from './animation.js';
 import { COLUMNS, ROWS, Screen } from './screen.js';
 

@@ -28,5 +28,5 @@ if (index === 1 && !succeeds('scripts/lint.mjs')) {
   process.stdout.write(formatTestSummary([], 1));
   process.exit(1);
 }
-// test/support/closing-line.ts prints the totals.
+// test/support/runner/closing-line.ts prints the totals.
 process.exitCode = succeeds('node_modules/vitest/vitest.mjs', 'run', ...process.argv.slice(2)) ? 0 : 1;

@@ -5,7 +5,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { text } from 'node:stream/consumers';
 import type { Machine } from './machine.js';
-import { recount, type PageSum } from '../../test/support/recount.js';
+import { recount, type PageSum } from '../../test/support/clients/recount.js';
 
 const PAGES = 100;
 

@@ -2,8 +2,8 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { waitUntil } from '../../test/support/wait-until.js';
-import type { RankingDocument } from '../../test/support/recount.js';
+import { waitUntil } from '../../test/support/runner/wait-until.js';
+import type { RankingDocument } from '../../test/support/clients/recount.js';
 import type { Machine } from './machine.js';
 import type { ProgressSample } from './throughput.js';
 

@@ -1,4 +1,4 @@
-// The Kafka admin client, implemented per Kafka generation and by the simulated cluster. test/support/admin-contract.ts tests them all.
+// The Kafka admin client, implemented per Kafka generation and by the simulated cluster. test/support/contracts/admin-contract.ts tests them all.
 import type { HostName, Topic } from './cluster.js';
 import type { FactsByHost, HostFacts } from './facts.js';
 import type { NodeConfig, TopicDeletionPolicy } from './kafka-config.js';

@@ -1,7 +1,7 @@
 // Runs random histories through backup and restore, and checks their guarantees. See README.md.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { IS_FULL_RUN } from '../support/full-run.js';
+import { IS_FULL_RUN } from '../support/runner/full-run.js';
 import { literalOf, runHistory } from './run-history.js';
 import { histories } from './steps.js';
 

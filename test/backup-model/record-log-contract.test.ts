@@ -1,7 +1,7 @@
 // Runs the contract of RecordLog against the in-memory cluster. The cluster suites run it against Kafka.
 import { describe, expect, it } from 'vitest';
 import { encodeContent } from '../../src/wire/kafka-4/batch-builder.js';
-import { KAFKA_4_LOG_CONTRACT, RECORD_LOG_CONTRACT, type Kafka4LogContext } from '../support/record-log-contract.js';
+import { KAFKA_4_LOG_CONTRACT, RECORD_LOG_CONTRACT, type Kafka4LogContext } from '../support/contracts/record-log-contract.js';
 import { direct, memoryAdmin } from './memory-admin.js';
 import { MemoryCluster } from './memory-cluster.js';
 

@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { IS_FULL_RUN } from '../support/full-run.js';
+import { IS_FULL_RUN } from '../support/runner/full-run.js';
 import { CliSandbox, type CliResult } from './cli-process.js';
 import { ResidentCli } from './resident-cli.js';
 

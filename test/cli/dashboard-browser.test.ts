@@ -5,7 +5,7 @@ import type { MirrorSummary } from '../../src/mirror/flows/summary.js';
 import { HotListHistory } from '../../src/flows/web/hot-trend.js';
 import { EMPTY_DASHBOARD_SECTION, type DashboardOverview } from '../../src/flows/web/overview.js';
 import { openDashboard, type RunningDashboard } from '../../src/views/web/dashboard.js';
-import { browse, findInPath, type Browsing } from '../support/browser.js';
+import { browse, findInPath, type Browsing } from '../support/clients/browser.js';
 import { report } from '../unit/views/verify-outcomes.js';
 import { BEGIN, listAt } from '../unit/views/web/hot-lists.js';
 import { groupNamed, healthOverview, topicNamed } from '../unit/views/web/overviews.js';

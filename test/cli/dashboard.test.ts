@@ -7,8 +7,8 @@ import { createInterface } from 'node:readline';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { withDefaultFlagValue } from '../../src/cli/optional-value.js';
 import { renderDemoInventory } from '../../src/inventory/local.js';
-import { freePort } from '../support/ports.js';
-import { waitUntil } from '../support/wait-until.js';
+import { freePort } from '../support/runner/ports.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 import { CliSandbox, parseDocument, type CliProcess } from './cli-process.js';
 
 let sandbox: CliSandbox;

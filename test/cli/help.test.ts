@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { IS_FULL_RUN } from '../support/full-run.js';
+import { IS_FULL_RUN } from '../support/runner/full-run.js';
 import { CliSandbox } from './cli-process.js';
 
 /** A plain command, one with arguments, one with subcommands, and a subcommand. */

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { findInPath } from '../support/browser.js';
+import { findInPath } from '../support/clients/browser.js';
 import { parseExposition } from '../unit/views/parse-exposition.js';
 import { expectDocumented } from './documented.js';
 import { CliSandbox, parseDocument, type CliResult } from './cli-process.js';

@@ -4,8 +4,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
-import { IS_FULL_RUN } from '../support/full-run.js';
-import { newKey, startSshServer, type ServerOptions } from '../support/ssh-server.js';
+import { IS_FULL_RUN } from '../support/runner/full-run.js';
+import { newKey, startSshServer, type ServerOptions } from '../support/fakes/ssh-server.js';
 import { CliSandbox, type CliResult } from './cli-process.js';
 
 const PASSWORD = 'canary-password-41c7';

@@ -1,8 +1,8 @@
 // Adds a fourth host to a running cluster: the calculator keeps running, and the new broker gets its share of the replicas.
 import { expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun, LATE_BATCHES } from '../support/fams.js';
-import type { TestInventory } from '../support/inventory.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { describeRun, LATE_BATCHES } from '../support/bed/fams.js';
+import type { TestInventory } from '../support/bed/inventory.js';
 
 const HOSTS = [1, 2, 3];
 const inventory: TestInventory = {

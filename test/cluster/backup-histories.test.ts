@@ -3,13 +3,13 @@
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { added, dataFiles } from '../support/backup.js';
-import { describeGenerations, type ClusterOptions } from '../support/cluster-fixture.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { fromManual } from '../support/manual-page.js';
-import { buildRelease, releaseAvailable } from '../support/previous-release.js';
-import { KAFKA_4 } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import { added, dataFiles } from '../support/fixtures/backup.js';
+import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { describeRun, Fams } from '../support/bed/fams.js';
+import { fromManual } from '../support/manual/manual-page.js';
+import { buildRelease, releaseAvailable } from '../support/bed/previous-release.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const RELEASE_0_5 = '6872b38e';
 const TOPICS = ['released', 'truncated', 'damaged', 'declared', 'consumed'];

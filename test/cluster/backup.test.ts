@@ -3,11 +3,11 @@ import { randomBytes } from 'node:crypto';
 import { truncate, cp, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { added, dataFiles, expectSame, killWhen } from '../support/backup.js';
-import { describeGenerations, type ClusterOptions } from '../support/cluster-fixture.js';
-import { fromManual } from '../support/manual-page.js';
-import { KAFKA_4, type StreamingGeneration } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import { added, dataFiles, expectSame, killWhen } from '../support/fixtures/backup.js';
+import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { fromManual } from '../support/manual/manual-page.js';
+import { KAFKA_4, type StreamingGeneration } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const HOSTS = [1, 2, 3];
 const TOPICS = ['bulk', 'orders', 'prices'];

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { bedAvailable, removeBedOnClose, startBed, type Bed } from '../support/bed.js';
+import { bedAvailable, removeBedOnClose, startBed, type Bed } from '../support/bed/bed.js';
 
 const available = bedAvailable();
 const title = available.ok ? 'the test bed' : `the test bed (${available.reason})`;

@@ -8,8 +8,8 @@ import { extract } from 'tar';
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import { obtainBundle } from '../../src/bundle/obtain.js';
 import { kafkaProduct } from '../../src/bundle/products/kafka.js';
-import { freePort } from '../support/ports.js';
-import { waitUntil } from '../support/wait-until.js';
+import { freePort } from '../support/runner/ports.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const CACHE = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'fams-ops');
 const BROKER = 'kafka.Kafka';

@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { spark13JavaOptions } from '../../src/streaming/spark/1.3/java.js';
-import { freePort } from '../support/ports.js';
-import { compileApplication, unpackSpark } from '../support/spark-applications.js';
-import { waitUntil } from '../support/wait-until.js';
+import { freePort } from '../support/runner/ports.js';
+import { compileApplication, unpackSpark } from '../support/clients/spark-applications.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const HOST = '127.0.0.1';
 const APPLICATION = `

@@ -2,12 +2,12 @@
 // Renews the certificate from `tls` on three brokers, under a client that keeps opening connections and trusts only the first root.
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { CA_EXTENSIONS, CertificateMaker, rsaKey } from '../support/certificate-maker.js';
-import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
-import { BASE } from '../support/faults.js';
-import { hostsWith } from '../support/inventory.js';
-import { KAFKA_4 } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import { CA_EXTENSIONS, CertificateMaker, rsaKey } from '../support/fixtures/certificate-maker.js';
+import { describeCluster, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { BASE } from '../support/faults/faults.js';
+import { hostsWith } from '../support/bed/inventory.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const HOSTS = [1, 2, 3];
 const ROOTS = ['x1', 'x2'];

@@ -11,9 +11,9 @@ import { upsertScramCredential } from '../../src/kafka/kraft/admin/scram.js';
 import type { ClientAccessMode } from '../../src/model/cluster.js';
 import { BrokerConnectionPool } from '../../src/wire/kafka-4/broker.js';
 import { CliSandbox, parseDocument, type JsonDocument } from '../cli/cli-process.js';
-import { dialTcp } from '../support/fake-server.js';
-import { SteadyWriter } from '../support/steady-writer.js';
-import { waitUntil } from '../support/wait-until.js';
+import { dialTcp } from '../support/fakes/fake-server.js';
+import { SteadyWriter } from '../support/clients/steady-writer.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const ADDRESSES = [1, 2, 3].map((n) => `127.0.112.${n}`);
 const CREDENTIALS = { user: 'shop', password: 'of the test' };

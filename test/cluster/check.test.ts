@@ -1,8 +1,8 @@
 // `check` on real hosts: passing, failing and inconclusive preflight checks.
 import { beforeAll, expect, it } from 'vitest';
 import type { HealthVerdict } from '../../src/model/check.js';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun, Fams, type CliRun } from '../support/fams.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { describeRun, Fams, type CliRun } from '../support/bed/fams.js';
 
 const HOSTS = [1, 2, 3];
 /** A missing crontab is reported, but not as a warning. */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { z } from 'zod';
-import { describeCluster } from '../support/cluster-fixture.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
 import {
   CONNECT_INVENTORY,
   CONNECT_PAGE,
@@ -13,15 +13,15 @@ import {
   downloadSoftware,
   exampleIn,
   FIRST_PASSWORD,
-} from '../support/connect-example.js';
-import type { ConnectorEntry } from '../support/connect-inventory.js';
-import { hostsWith, type TestInventory } from '../support/inventory.js';
-import { clientCertificate } from '../support/kafka-4-client.js';
-import { fromManual, manualBlocks } from '../support/manual-page.js';
-import { Mysql, mysqlAvailable } from '../support/mysql.js';
-import { Postgres, postgresAvailable } from '../support/postgres.js';
-import { KAFKA_4 } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+} from '../support/connect/connect-example.js';
+import type { ConnectorEntry } from '../support/connect/connect-inventory.js';
+import { hostsWith, type TestInventory } from '../support/bed/inventory.js';
+import { clientCertificate } from '../support/clients/kafka-4-client.js';
+import { fromManual, manualBlocks } from '../support/manual/manual-page.js';
+import { Mysql, mysqlAvailable } from '../support/connect/mysql.js';
+import { Postgres, postgresAvailable } from '../support/connect/postgres.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const FLOW_MS = 300_000;
 /** The checks that may warn until restarted tasks have caught up. */

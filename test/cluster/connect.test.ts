@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { z } from 'zod';
-import { describeCluster } from '../support/cluster-fixture.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
 import {
   CONNECT_EXAMPLE,
   CONNECT_INVENTORY,
@@ -14,13 +14,13 @@ import {
   hostOfSourceTask,
   killWorker,
   ORDERS_TOPIC,
-} from '../support/connect-example.js';
-import type { TestInventory } from '../support/inventory.js';
-import { clientCertificate } from '../support/kafka-4-client.js';
-import { fromManual } from '../support/manual-page.js';
-import { Postgres, postgresAvailable } from '../support/postgres.js';
-import { KAFKA_4 } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+} from '../support/connect/connect-example.js';
+import type { TestInventory } from '../support/bed/inventory.js';
+import { clientCertificate } from '../support/clients/kafka-4-client.js';
+import { fromManual } from '../support/manual/manual-page.js';
+import { Postgres, postgresAvailable } from '../support/connect/postgres.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const SECOND_PASSWORD = 'second $pa"ss\\word';
 /** The checks that may warn until restarted tasks have caught up. */

@@ -7,9 +7,9 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { expectDocumented } from '../cli/documented.js';
 import { CliSandbox, parseDocument, type CliResult, type CliProcess } from '../cli/cli-process.js';
-import { browse, findInPath } from '../support/browser.js';
-import { freePort } from '../support/ports.js';
-import { waitUntil } from '../support/wait-until.js';
+import { browse, findInPath } from '../support/clients/browser.js';
+import { freePort } from '../support/runner/ports.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 interface Service {
   readonly host: string;

@@ -1,8 +1,8 @@
 // Recovers from losing the last in-sync replica and the majority of the ZooKeeper ensemble, with the commands from docs/replace-a-host.md.
 import { readFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun } from '../support/fams.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { describeRun } from '../support/bed/fams.js';
 
 const TOPIC = 'user-behavior-topic';
 

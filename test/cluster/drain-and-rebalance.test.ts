@@ -2,11 +2,11 @@
 // the bytes moved and the longest write.
 import { beforeAll, expect, it } from 'vitest';
 import type { ReassignResult } from '../../src/flows/reassign/reassignment.js';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun, type CliRun } from '../support/fams.js';
-import { inSyncReplicas } from '../support/in-sync-replicas.js';
-import type { TestInventory } from '../support/inventory.js';
-import type { KcatTopic } from '../support/kcat.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { describeRun, type CliRun } from '../support/bed/fams.js';
+import { inSyncReplicas } from '../support/clients/in-sync-replicas.js';
+import type { TestInventory } from '../support/bed/inventory.js';
+import type { KcatTopic } from '../support/clients/kcat.js';
 
 const TOPIC = 'user-behavior-topic';
 /** With a replication factor of 3, each of five brokers gets 30 replicas. */

@@ -3,11 +3,11 @@
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { expectDocumented } from '../cli/documented.js';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { fromManual } from '../support/manual-page.js';
-import { installLibrdkafka, Site } from '../support/mirror-pair.js';
-import { KAFKA_4 } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { fromManual } from '../support/manual/manual-page.js';
+import { installLibrdkafka, Site } from '../support/connect/mirror-pair.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const PAGE = 'failover.md';
 const MIRROR = { from: 'east.yaml', topics: ['orders*'] };

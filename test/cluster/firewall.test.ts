@@ -1,7 +1,7 @@
 // Loads the rules from "fams-ops firewall" on a host with open ports, and checks who can connect.
 import { beforeAll, expect, it } from 'vitest';
-import { findInPath } from '../support/browser.js';
-import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
+import { findInPath } from '../support/clients/browser.js';
+import { describeCluster, type ClusterOptions } from '../support/bed/cluster-fixture.js';
 
 const FIREWALLED = 1;
 const PEER = 2;

@@ -7,9 +7,9 @@ import { zkAdminFactory } from '../../src/kafka/zk/admin/admin.js';
 import type { KafkaAdmin } from '../../src/model/kafka-admin.js';
 import { BatchTooLargeError } from '../../src/model/record-log.js';
 import { encodeRecordBatch } from '../../src/wire/kafka-4/batch-builder.js';
-import { LoopbackCluster } from '../support/loopback-cluster.js';
-import { loopbackLive, type LoopbackLive } from '../support/loopback-live.js';
-import { waitUntil } from '../support/wait-until.js';
+import { LoopbackCluster } from '../support/bed/loopback-cluster.js';
+import { loopbackLive, type LoopbackLive } from '../support/bed/loopback-live.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 const { signal } = new AbortController();

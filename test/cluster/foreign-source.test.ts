@@ -12,10 +12,10 @@ import type { PartitionId } from '../../src/model/plan/replicas.js';
 import { BatchRejectedError, BatchTooLargeError } from '../../src/model/record-log.js';
 import { encodeRecordBatch } from '../../src/wire/kafka-4/batch-builder.js';
 import type { ConnectionSecurity } from '../../src/wire/kafka-4/broker.js';
-import { topic } from '../support/evidence.js';
-import { dialTcp } from '../support/fake-server.js';
-import { asLiveCluster, Kafka4Cluster } from '../support/kafka-4-cluster.js';
-import { waitUntil } from '../support/wait-until.js';
+import { topic } from '../support/fixtures/evidence.js';
+import { dialTcp } from '../support/fakes/fake-server.js';
+import { asLiveCluster, Kafka4Cluster } from '../support/bed/kafka-4-cluster.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const DEADLINE_MS = 20_000;
 const PLAINTEXT = { tls: null };

@@ -1,9 +1,9 @@
 // Fills the disk of each host in turn and then frees it. All services and the hot list must recover.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { hostsWith } from '../support/inventory.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { hostsWith } from '../support/bed/inventory.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const hosts = hostsWith(['zookeeper', 'kafka'], [['spark-master', 'calculator'], ['spark-worker'], ['producer']]);
 const inventory = { hosts, zookeeper: { heap: '128m' }, kafka: { heap: '256m' } };

@@ -1,7 +1,7 @@
 // Grows a cluster from one host to three with one provision, on both Kafka generations. Replicas and records are read with kcat.
 import { expect, it } from 'vitest';
-import { describeGenerations, type ClusterOptions } from '../support/cluster-fixture.js';
-import { KAFKA_4, type StreamingGeneration } from '../support/streaming-generations.js';
+import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { KAFKA_4, type StreamingGeneration } from '../support/bed/streaming-generations.js';
 
 const FAILOVER = { timeout: 180_000, interval: 2000 };
 const records = (prefix: string): readonly string[] => Array.from({ length: 60 }, (_, i) => `${prefix}-${i}`);

@@ -1,9 +1,9 @@
 // Guarantees that no other suite covers: secrets, shell injection, locking, idempotency and safe rolling restarts.
 import { existsSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
-import { describeRun, succeededDespite, parseRun } from '../support/fams.js';
-import { BASE, CONFIG } from '../support/faults.js';
+import { describeCluster, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { describeRun, succeededDespite, parseRun } from '../support/bed/fams.js';
+import { BASE, CONFIG } from '../support/faults/faults.js';
 
 const HOSTS = [1, 2, 3];
 const PASSWORD = 'pw-3f9c"$x`y';

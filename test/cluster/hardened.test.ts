@@ -3,8 +3,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, expect, it } from 'vitest';
 import type { CheckReport, HealthVerdict } from '../../src/model/check.js';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun, type CliRun } from '../support/fams.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { describeRun, type CliRun } from '../support/bed/fams.js';
 
 const HOST = 1;
 /** Longer than systemd-logind needs to close a session. */

@@ -2,13 +2,13 @@
 // in-sync replica or the controller majority, and a host that misses a CA rotation.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun } from '../support/fams.js';
-import { Faults } from '../support/faults.js';
-import type { TestInventory } from '../support/inventory.js';
-import { clientCertificate } from '../support/kafka-4-client.js';
-import { KAFKA_4 } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { describeRun } from '../support/bed/fams.js';
+import { Faults } from '../support/faults/faults.js';
+import type { TestInventory } from '../support/bed/inventory.js';
+import { clientCertificate } from '../support/clients/kafka-4-client.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const TOPIC = 'user-behavior-topic';
 const inventory: TestInventory = { hosts: [1, 2, 3], access: 'closed', topics: [{ name: TOPIC, partitions: 3 }] };

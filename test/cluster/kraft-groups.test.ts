@@ -7,7 +7,7 @@ import type { GroupsResult } from '../../src/flows/groups.js';
 import type { GroupDetails } from '../../src/flows/groups/show.js';
 import type { CheckReport } from '../../src/model/check.js';
 import { CliSandbox, type CliResult, type CliProcess } from '../cli/cli-process.js';
-import { waitUntil } from '../support/wait-until.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const WORKLOAD = fileURLToPath(new URL('../support/java/GroupsWorkload.java', import.meta.url));
 /** A loopback address that no other test uses. */

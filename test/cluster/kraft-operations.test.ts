@@ -2,11 +2,11 @@
 // deleting a topic while a broker is down. Each printed remedy is run.
 import { expect, it } from 'vitest';
 import type { CheckReport } from '../../src/model/check.js';
-import { describeCluster } from '../support/cluster-fixture.js';
-import type { TestInventory } from '../support/inventory.js';
-import { printedCommands } from '../support/printed-commands.js';
-import { KAFKA_4 } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import type { TestInventory } from '../support/bed/inventory.js';
+import { printedCommands } from '../support/manual/printed-commands.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const CONF = '/home/fams/.fams-ops/fams/conf';
 const inventory: TestInventory = {

@@ -1,10 +1,10 @@
 // A single-host Kafka 4 cluster keeps its records through damaged files, a restore from a cold backup, and a change from an IP address to a
 // DNS name.
 import { beforeAll, expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun } from '../support/fams.js';
-import type { TestInventory } from '../support/inventory.js';
-import { KAFKA_4 } from '../support/streaming-generations.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { describeRun } from '../support/bed/fams.js';
+import type { TestInventory } from '../support/bed/inventory.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 
 const RECORDS = Array.from({ length: 200 }, (_, i) => `record ${i}`);
 const inventory: TestInventory = {

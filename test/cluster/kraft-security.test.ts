@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { issueCertificate, createCa } from '../../src/certificates/issue.js';
 import type { CheckReport } from '../../src/model/check.js';
 import { CliSandbox, parseDocument, type JsonDocument } from '../cli/cli-process.js';
-import { waitUntil } from '../support/wait-until.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const DAY_MS = 86_400_000;
 /** A loopback address that no other test uses. */

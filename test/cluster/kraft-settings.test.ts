@@ -11,11 +11,11 @@ import { NEWEST_RELEASE_CONFIG_KEYS } from '../../src/kafka/kraft/config/keys.js
 import { staticNodeConfig } from '../../src/kafka/kraft/config/node-config.js';
 import { configDefsOf } from '../../src/kafka/kraft/releases/settings.js';
 import { featureTableOf, NEWEST_VERSION, SHIPPED_VERSIONS } from '../../src/kafka/kraft/releases/versions.js';
-import { IS_FULL_RUN } from '../support/full-run.js';
-import { topicDefaultsOf } from '../support/node-config.js';
+import { IS_FULL_RUN } from '../support/runner/full-run.js';
+import { topicDefaultsOf } from '../support/fixtures/node-config.js';
 import type { ConfigKeyTable } from '../../src/model/component.js';
-import { configProblems } from '../support/config-problems.js';
-import { KAFKA_4_SOFTWARE, softwareJars } from '../support/kafka-jars.js';
+import { configProblems } from '../support/fixtures/config-problems.js';
+import { KAFKA_4_SOFTWARE, softwareJars } from '../support/clients/kafka-jars.js';
 
 const PROGRAM = fileURLToPath(new URL('../support/java/KafkaSettings.java', import.meta.url));
 const GENERATOR = fileURLToPath(new URL('../../scripts/KafkaRelease.java', import.meta.url));

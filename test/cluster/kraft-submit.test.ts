@@ -5,11 +5,11 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
-import { hostsWith, type TestInventory } from '../support/inventory.js';
-import { clientCertificate } from '../support/kafka-4-client.js';
-import { KAFKA_4 } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeCluster, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { hostsWith, type TestInventory } from '../support/bed/inventory.js';
+import { clientCertificate } from '../support/clients/kafka-4-client.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const PAGE = readFileSync(new URL('../../docs/spark-applications.md', import.meta.url), 'utf8');
 const TOPIC = 'user-behavior-topic';

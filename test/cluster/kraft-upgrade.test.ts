@@ -6,14 +6,14 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { beforeAll, expect, it } from 'vitest';
 import type { CheckReport } from '../../src/model/check.js';
-import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
-import { describeRun, LATE_BATCHES } from '../support/fams.js';
-import { BASE } from '../support/faults.js';
-import { hostsWith, STREAMING_ROLES, type TestInventory } from '../support/inventory.js';
-import { fromManual } from '../support/manual-page.js';
-import { listed, recount } from '../support/recount.js';
-import { startSteadyProducer, steadyRecords } from '../support/steady-producer.js';
-import { KAFKA_4, TOPIC } from '../support/streaming-generations.js';
+import { describeCluster, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { describeRun, LATE_BATCHES } from '../support/bed/fams.js';
+import { BASE } from '../support/faults/faults.js';
+import { hostsWith, STREAMING_ROLES, type TestInventory } from '../support/bed/inventory.js';
+import { fromManual } from '../support/manual/manual-page.js';
+import { listed, recount } from '../support/clients/recount.js';
+import { startSteadyProducer, steadyRecords } from '../support/clients/steady-producer.js';
+import { KAFKA_4, TOPIC } from '../support/bed/streaming-generations.js';
 
 const HOSTS = [1, 2, 3];
 /** fams-ops ships no lock file for it. */

@@ -12,12 +12,12 @@ import { maxCompactedSegmentBytes } from '../../src/kafka/zk/config/compaction.j
 import type { CheckReport } from '../../src/model/check.js';
 import { gatherCheckEvidence } from '../../src/verify/gather.js';
 import { evaluateChecks } from '../../src/verify/judge.js';
-import { append } from '../support/append.js';
-import { healthy, topic } from '../support/evidence.js';
-import { LoopbackCluster } from '../support/loopback-cluster.js';
-import { loopbackLive, withBrokers, type LoopbackLive } from '../support/loopback-live.js';
-import { readsOf } from '../support/reads.js';
-import { waitUntil } from '../support/wait-until.js';
+import { append } from '../support/clients/append.js';
+import { healthy, topic } from '../support/fixtures/evidence.js';
+import { LoopbackCluster } from '../support/bed/loopback-cluster.js';
+import { loopbackLive, withBrokers, type LoopbackLive } from '../support/bed/loopback-live.js';
+import { readsOf } from '../support/fixtures/reads.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const TIMEOUT_MS = 180_000;
 const BUFFER = 'log.cleaner.dedupe.buffer.size';

@@ -3,8 +3,8 @@ import { mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun } from '../support/fams.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { describeRun } from '../support/bed/fams.js';
 
 const HOSTS = [1, 2, 3];
 const TOPICS = [{ name: 'clicks', partitions: 6 }];

@@ -3,9 +3,9 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun, succeededDespite, type CliRun } from '../support/fams.js';
-import type { Args, ResultOf } from '../support/results.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { describeRun, succeededDespite, type CliRun } from '../support/bed/fams.js';
+import type { Args, ResultOf } from '../support/bed/results.js';
 
 const HOSTS = Array.from({ length: 30 }, (_, i) => i + 1);
 

@@ -2,13 +2,13 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { describeGenerations } from '../support/cluster-fixture.js';
-import { describeRun } from '../support/fams.js';
-import type { TestInventory } from '../support/inventory.js';
-import { cacheJmxExporter } from '../support/kafka-jars.js';
-import { Kcat } from '../support/kcat.js';
-import { queryPrometheus, readDashboardQueries, readExporterAlerts, startPrometheus } from '../support/prometheus.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeGenerations } from '../support/bed/cluster-fixture.js';
+import { describeRun } from '../support/bed/fams.js';
+import type { TestInventory } from '../support/bed/inventory.js';
+import { cacheJmxExporter } from '../support/clients/kafka-jars.js';
+import { Kcat } from '../support/clients/kcat.js';
+import { queryPrometheus, readDashboardQueries, readExporterAlerts, startPrometheus } from '../support/clients/prometheus.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const HOSTS = [1, 2, 3];
 const inventory = { streaming: false, kafka: { heap: '256m' }, topics: [{ name: 'orders' }] };

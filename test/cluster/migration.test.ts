@@ -2,16 +2,16 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { Fams, LATE_BATCHES } from '../support/fams.js';
-import { hostsWith, STREAMING_ROLES, inventoryText, type TestInventory, type TestHost } from '../support/inventory.js';
-import { clientCertificate, adminFlags } from '../support/kafka-4-client.js';
-import { fillCache } from '../support/kafka-jars.js';
-import { Kcat } from '../support/kcat.js';
-import { fromManual } from '../support/manual-page.js';
-import { listed, recount } from '../support/recount.js';
-import { KAFKA_4, TOPIC } from '../support/streaming-generations.js';
-import { Streaming } from '../support/streaming.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { Fams, LATE_BATCHES } from '../support/bed/fams.js';
+import { hostsWith, STREAMING_ROLES, inventoryText, type TestInventory, type TestHost } from '../support/bed/inventory.js';
+import { clientCertificate, adminFlags } from '../support/clients/kafka-4-client.js';
+import { fillCache } from '../support/clients/kafka-jars.js';
+import { Kcat } from '../support/clients/kcat.js';
+import { fromManual } from '../support/manual/manual-page.js';
+import { listed, recount } from '../support/clients/recount.js';
+import { KAFKA_4, TOPIC } from '../support/bed/streaming-generations.js';
+import { Streaming } from '../support/fixtures/streaming.js';
 
 const HOSTS = [1, 2, 3];
 const STREAMING: TestInventory = {

@@ -3,13 +3,13 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { fromManual } from '../support/manual-page.js';
-import { CONTRACT_TOPICS, mirrorContract } from '../support/mirror-contract.js';
-import { installLibrdkafka, Site } from '../support/mirror-pair.js';
-import { EVENTUALLY_MS, realMirror } from '../support/real-mirror.js';
-import { KAFKA_4 } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { fromManual } from '../support/manual/manual-page.js';
+import { CONTRACT_TOPICS, mirrorContract } from '../support/contracts/mirror-contract.js';
+import { installLibrdkafka, Site } from '../support/connect/mirror-pair.js';
+import { EVENTUALLY_MS, realMirror } from '../support/connect/real-mirror.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const MIRROR = { topics: ['orders*'] };
 const SHARE_GROUPS = 'org.apache.kafka.tools.consumer.group.ShareGroupCommand';

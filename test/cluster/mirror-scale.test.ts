@@ -1,10 +1,10 @@
 // A pair with 1,000 mirrored partitions. The metadata names their leader long before the broker has opened all of their logs.
 // @module-tag mvn
 import { beforeAll, expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { installLibrdkafka, Site } from '../support/mirror-pair.js';
-import { KAFKA_4 } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { installLibrdkafka, Site } from '../support/connect/mirror-pair.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const ORDERS = { name: 'orders', partitions: 100 };
 const WIDE = { name: 'orders-wide', partitions: 900 };

@@ -1,11 +1,11 @@
 // Inventories that point away from the existing data, a disk that is not mounted after a reboot, and the supported ways to move data.
 import { beforeAll, expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun, type CliRun } from '../support/fams.js';
-import { BASE } from '../support/faults.js';
-import type { TestInventory } from '../support/inventory.js';
-import { Kcat } from '../support/kcat.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { describeRun, type CliRun } from '../support/bed/fams.js';
+import { BASE } from '../support/faults/faults.js';
+import type { TestInventory } from '../support/bed/inventory.js';
+import { Kcat } from '../support/clients/kcat.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const HOSTS = [1, 2, 3];
 const TOPIC = 'lonely';

@@ -1,7 +1,7 @@
 // After fams-ops is killed or loses its connection, the next run converges, and no service is left stopped.
 import { expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { BASE } from '../support/faults.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { BASE } from '../support/faults/faults.js';
 
 const HOSTS = [1, 2, 3];
 /** Progress output at which the first provision is killed. */

@@ -1,10 +1,10 @@
 // Starts Connect and the mirror in every `npm test`: a source connector, a failover and a failback on two one-host clusters.
 // @module-tag mvn
 import { beforeAll, expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { installLibrdkafka, Site } from '../support/mirror-pair.js';
-import { KAFKA_4 } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { installLibrdkafka, Site } from '../support/connect/mirror-pair.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 import { DEFAULT_CONNECT_VERSION } from '../../src/connect/model/names.js';
 
 const FILE = '/home/fams/lines.txt';

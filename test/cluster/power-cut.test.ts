@@ -1,8 +1,8 @@
 // All hosts lose power together and get their addresses and disks late; and exec --rolling meets reboots that systemd has scheduled.
 import { beforeAll, expect, it } from 'vitest';
-import { describeGenerations, type ClusterOptions } from '../support/cluster-fixture.js';
-import { describeRun } from '../support/fams.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { describeRun } from '../support/bed/fams.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const HOSTS = [1, 2, 3];
 const TIMEOUT_MS = 300_000;

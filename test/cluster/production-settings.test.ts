@@ -4,16 +4,16 @@ import { readFile, rename, writeFile, appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import type { DeployResult } from '../../src/flows/provision/result.js';
-import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
-import { CompanyCa } from '../support/company-ca.js';
-import { describeRun, type CliRun } from '../support/fams.js';
-import { BASE } from '../support/faults.js';
-import { clientCertificate } from '../support/kafka-4-client.js';
-import { KAFKA_4_SOFTWARE, softwareJars, streamsJar } from '../support/kafka-jars.js';
-import { fromManual, manualBlocks } from '../support/manual-page.js';
-import { SMALL_JVM, startSteadyProducer, steadyRecords } from '../support/steady-producer.js';
-import { KAFKA_4 } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeCluster, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { CompanyCa } from '../support/fixtures/company-ca.js';
+import { describeRun, type CliRun } from '../support/bed/fams.js';
+import { BASE } from '../support/faults/faults.js';
+import { clientCertificate } from '../support/clients/kafka-4-client.js';
+import { KAFKA_4_SOFTWARE, softwareJars, streamsJar } from '../support/clients/kafka-jars.js';
+import { fromManual, manualBlocks } from '../support/manual/manual-page.js';
+import { SMALL_JVM, startSteadyProducer, steadyRecords } from '../support/clients/steady-producer.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const HOSTS = [1, 2, 3];
 /** The operator's own address in the test bed. */

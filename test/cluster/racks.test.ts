@@ -1,9 +1,9 @@
 // Rack awareness on both Kafka generations: four brokers in racks a, b, c and a. Placement is read with kcat.
 import { beforeAll, expect, it } from 'vitest';
 import type { InventoryTopicEntry } from '../../src/inventory/schema/schema.js';
-import { describeGenerations } from '../support/cluster-fixture.js';
-import { inSyncReplicas } from '../support/in-sync-replicas.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeGenerations } from '../support/bed/cluster-fixture.js';
+import { inSyncReplicas } from '../support/clients/in-sync-replicas.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const HOSTS = [1, 2, 3, 4];
 const RACK_A = [1, 4];

@@ -1,6 +1,6 @@
 // Power loss on a host with systemd and cron. Either one starts the services at boot, and cron hands over to systemd without a restart.
 import { expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
 
 const HOST = 1;
 const POLL_OPTIONS = { timeout: 120_000, interval: 2000 };

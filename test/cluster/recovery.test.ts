@@ -1,8 +1,8 @@
 // Diagnosis and recovery after a broker crash, a killed supervisor, a failed start and a lost host, followed by destroy.
 import { expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun } from '../support/fams.js';
-import { BASE } from '../support/faults.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { describeRun } from '../support/bed/fams.js';
+import { BASE } from '../support/faults/faults.js';
 
 const HOSTS = [1, 2, 3];
 const TOPIC = 'user-behavior-topic';

@@ -1,7 +1,7 @@
 // Hosts that are down, frozen, untrusted or fail preflight checks: each has its own error and exit code, and nothing is changed.
 import { beforeEach, expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun } from '../support/fams.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { describeRun } from '../support/bed/fams.js';
 
 const HOSTS = [1, 2, 3];
 

@@ -2,10 +2,10 @@
 // finding to clear.
 import { it } from 'vitest';
 import { NO_REMEDY } from '../../src/model/checks/remedy.js';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { matchesFinding, waitForVerdict } from '../support/fault-table.js';
-import { REMEDIES } from '../support/remedies.js';
-import { applyRemedy } from '../support/remedy-runner.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { matchesFinding, waitForVerdict } from '../support/faults/fault-table.js';
+import { REMEDIES } from '../support/faults/remedies.js';
+import { applyRemedy } from '../support/faults/remedy-runner.js';
 
 describeCluster('remedies', { hosts: 3 }, ({ bed, fams, faults }) => {
   it.each(REMEDIES.map((remedyCase) => [remedyCase.name, remedyCase] as const))('%s', async (_name, remedyCase) => {

@@ -1,6 +1,6 @@
 // The only broker of a cluster recovers from a crash on its own, and reports what it is waiting for.
 import { expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
 
 const TOPIC = 'user-behavior-topic';
 /** Covers the ZooKeeper session timeout and the startup on a busy machine. */

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { describeCluster, type ClusterOptions } from '../support/cluster-fixture.js';
+import { describeCluster, type ClusterOptions } from '../support/bed/cluster-fixture.js';
 
 const HOSTS = [1, 2, 3];
 /** Prints the user's SSH files, which fams-ops must never change. */

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkAfterLoss } from '../soak/lose-records.js';
 import { FAULT_NAMES, OPERATION_NAMES } from '../soak/schedule.js';
 import { Soak } from '../soak/soak.js';
-import { bedAvailable } from '../support/bed.js';
+import { bedAvailable } from '../support/bed/bed.js';
 
 const available = bedAvailable();
 const SEED = 1;

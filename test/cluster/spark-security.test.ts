@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { spark13JavaOptions } from '../../src/streaming/spark/1.3/java.js';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { JAVA_17 } from '../support/cluster.js';
-import { describeRun, LATE_BATCHES } from '../support/fams.js';
-import { hostsWith, type TestInventory } from '../support/inventory.js';
-import { compileApplication, SUM_OF_SQUARES, unpackSpark } from '../support/spark-applications.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { JAVA_17 } from '../support/fixtures/cluster.js';
+import { describeRun, LATE_BATCHES } from '../support/bed/fams.js';
+import { hostsWith, type TestInventory } from '../support/bed/inventory.js';
+import { compileApplication, SUM_OF_SQUARES, unpackSpark } from '../support/clients/spark-applications.js';
 
 const CLUSTER_HOSTS = [1, 2, 3];
 const OUTSIDER = 4;

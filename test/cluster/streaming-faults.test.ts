@@ -1,14 +1,14 @@
 // Calculator failure scenarios. Each must produce a clear state and reason, have a remedy that works as printed, and keep the counts
 // correct.
 import { expect, it } from 'vitest';
-import { describeGenerations, type ClusterOptions } from '../support/cluster-fixture.js';
-import { describeRun, LATE_BATCHES } from '../support/fams.js';
-import { BASE } from '../support/faults.js';
-import { hostsWith, STREAMING_ROLES } from '../support/inventory.js';
-import { linesOf, listed, Recount, type RankingDocument } from '../support/recount.js';
-import { streamingFaults } from '../support/streaming-faults.js';
-import { TOPIC, type StreamingGeneration } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { describeRun, LATE_BATCHES } from '../support/bed/fams.js';
+import { BASE } from '../support/faults/faults.js';
+import { hostsWith, STREAMING_ROLES } from '../support/bed/inventory.js';
+import { linesOf, listed, Recount, type RankingDocument } from '../support/clients/recount.js';
+import { streamingFaults } from '../support/faults/streaming-faults.js';
+import { TOPIC, type StreamingGeneration } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const TOP = 200;
 const DETECTION_TIMEOUT_MS = 240_000;

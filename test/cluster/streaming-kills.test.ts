@@ -1,14 +1,14 @@
 // Kills, freezes or powers off each part of the streaming tier at 1,000 records per second. The per-page totals must match the topic.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, expect, it } from 'vitest';
-import type { Exit } from '../support/bed.js';
-import { describeGenerations, type ClusterOptions } from '../support/cluster-fixture.js';
-import { describeRun } from '../support/fams.js';
-import { BASE, type Faults } from '../support/faults.js';
-import { hostsWith } from '../support/inventory.js';
-import { listed, recount, type PageSum, type RankingDocument } from '../support/recount.js';
-import { TOPIC, type StreamingGeneration } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import type { Exit } from '../support/bed/bed.js';
+import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { describeRun } from '../support/bed/fams.js';
+import { BASE, type Faults } from '../support/faults/faults.js';
+import { hostsWith } from '../support/bed/inventory.js';
+import { listed, recount, type PageSum, type RankingDocument } from '../support/clients/recount.js';
+import { TOPIC, type StreamingGeneration } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const HOSTS = [1, 2, 3];
 /** Hosts that may lose power run neither the only producer nor the only master, and only one of the three quorum members. */

@@ -1,11 +1,11 @@
 // Runs a compressed day of the article's load across midnight. The new day must start at exactly the offsets where the old one ends.
 import { afterAll, expect, it } from 'vitest';
-import { describeGenerations, type ClusterOptions } from '../support/cluster-fixture.js';
-import { hostsWith, STREAMING_ROLES } from '../support/inventory.js';
-import { midnightIn, verifyDocuments, type DaySummary } from '../support/midnight.js';
-import type { RankingDocument } from '../support/recount.js';
-import { LIST, type StreamingGeneration } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { hostsWith, STREAMING_ROLES } from '../support/bed/inventory.js';
+import { midnightIn, verifyDocuments, type DaySummary } from '../support/runner/midnight.js';
+import type { RankingDocument } from '../support/clients/recount.js';
+import { LIST, type StreamingGeneration } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 /** The article's producer sends 0 to 50 records every 5 s, or 17,280 times a day. At 7 ms, a day takes two minutes. */
 const EVERY = '7ms';

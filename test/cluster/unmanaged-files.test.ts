@@ -1,7 +1,7 @@
 // Unmanaged software and data on real hosts: every command refuses to overwrite or delete them, before changing anything.
 import { expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun, Fams } from '../support/fams.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { describeRun, Fams } from '../support/bed/fams.js';
 
 const HOME = '/home/fams';
 const KAFKA = `${HOME}/kafka_2.10-0.8.2.1`;

@@ -1,11 +1,11 @@
 // A cluster of either Kafka generation that was built by fams-ops 0.4.0 keeps its brokers, records and calculator totals after an upgrade.
 import { beforeAll, expect, it } from 'vitest';
-import { describeGenerations, type ClusterOptions } from '../support/cluster-fixture.js';
-import { LATE_BATCHES } from '../support/fams.js';
-import { hostsWith, STREAMING_ROLES } from '../support/inventory.js';
-import { releaseAvailable, deployWithRelease } from '../support/previous-release.js';
-import { listed, recount } from '../support/recount.js';
-import { TOPIC, type StreamingGeneration } from '../support/streaming-generations.js';
+import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { LATE_BATCHES } from '../support/bed/fams.js';
+import { hostsWith, STREAMING_ROLES } from '../support/bed/inventory.js';
+import { releaseAvailable, deployWithRelease } from '../support/bed/previous-release.js';
+import { listed, recount } from '../support/clients/recount.js';
+import { TOPIC, type StreamingGeneration } from '../support/bed/streaming-generations.js';
 
 const RELEASE = 'ffba68f3b8dcd6055c48c757f65b8bff68d3276d';
 const HOSTS = [1, 2, 3];

@@ -2,11 +2,11 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { describeGenerations, type ClusterOptions } from '../support/cluster-fixture.js';
-import { describeRun, Fams } from '../support/fams.js';
-import { CONFIG } from '../support/faults.js';
-import { buildRelease, releaseAvailable } from '../support/previous-release.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { describeRun, Fams } from '../support/bed/fams.js';
+import { CONFIG } from '../support/faults/faults.js';
+import { buildRelease, releaseAvailable } from '../support/bed/previous-release.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const RELEASE = '6872b38e';
 /** With two brokers, producers stop when one is down. */

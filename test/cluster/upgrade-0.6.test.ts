@@ -3,12 +3,12 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { Fams } from '../support/fams.js';
-import { installLibrdkafka, Site } from '../support/mirror-pair.js';
-import { buildRelease, releaseAvailable } from '../support/previous-release.js';
-import { KAFKA_4 } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { Fams } from '../support/bed/fams.js';
+import { installLibrdkafka, Site } from '../support/connect/mirror-pair.js';
+import { buildRelease, releaseAvailable } from '../support/bed/previous-release.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const RELEASE = 'd13b2431';
 const options = { hosts: 2, generation: KAFKA_4, deploy: 'nothing', timeout: 900_000, needs: releaseAvailable(RELEASE) } as const;

@@ -2,15 +2,15 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { LATE_BATCHES } from '../support/fams.js';
-import type { TestInventory } from '../support/inventory.js';
-import { OffsetSamplers } from '../support/offset-samplers.js';
-import { releaseAvailable, deployWithRelease } from '../support/previous-release.js';
-import { listed, recount } from '../support/recount.js';
-import { compileApplication, unpackSpark, EXECUTOR_HOSTNAME } from '../support/spark-applications.js';
-import { TOPIC } from '../support/streaming-generations.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { LATE_BATCHES } from '../support/bed/fams.js';
+import type { TestInventory } from '../support/bed/inventory.js';
+import { OffsetSamplers } from '../support/bed/offset-samplers.js';
+import { releaseAvailable, deployWithRelease } from '../support/bed/previous-release.js';
+import { listed, recount } from '../support/clients/recount.js';
+import { compileApplication, unpackSpark, EXECUTOR_HOSTNAME } from '../support/clients/spark-applications.js';
+import { TOPIC } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const RELEASE = 'c56486b5c6bf06629aedfcd16492077d1eebeb26';
 const HOSTS = [1, 2, 3];

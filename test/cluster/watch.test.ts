@@ -1,8 +1,8 @@
 // `verify --watch` over real SSH: a host that goes down and comes back, and memory usage over time.
 import { expect, it } from 'vitest';
 import type { WatchResult } from '../../src/flows/watch.js';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { VerifyWatch } from '../support/verify-watch.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { VerifyWatch } from '../support/bed/verify-watch.js';
 
 // Nothing is installed on these hosts, because testing the connection handling needs no JVM.
 describeCluster('verify --watch', { hosts: 3, rootfs: 'bare', deploy: 'nothing' }, ({ bed, fams }) => {

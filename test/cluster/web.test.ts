@@ -4,11 +4,11 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { Bed } from '../support/bed.js';
-import { browse, findInPath, type Browsing } from '../support/browser.js';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { runPrinted } from '../support/printed-commands.js';
-import { waitUntil } from '../support/wait-until.js';
+import type { Bed } from '../support/bed/bed.js';
+import { browse, findInPath, type Browsing } from '../support/clients/browser.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { runPrinted } from '../support/manual/printed-commands.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const REPORTS = join(ROOT, 'reports');

@@ -1,9 +1,9 @@
 // Compares the predictions of `whatif` for each kind of loss with what clients can actually read and write.
 import { beforeAll, expect, it } from 'vitest';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun } from '../support/fams.js';
-import { hostsWith, type TestInventory } from '../support/inventory.js';
-import { waitUntil } from '../support/wait-until.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { describeRun } from '../support/bed/fams.js';
+import { hostsWith, type TestInventory } from '../support/bed/inventory.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const HOSTS = [1, 2, 3, 4, 5] as const;
 /** Replication factors by topic. min.insync.replicas is 1 for `single` and 2 for the others. */

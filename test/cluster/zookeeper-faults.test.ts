@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { WatchResult } from '../../src/flows/watch.js';
-import { describeCluster } from '../support/cluster-fixture.js';
-import type { CliRun } from '../support/fams.js';
-import { waitForVerdict } from '../support/fault-table.js';
-import { inSyncReplicas } from '../support/in-sync-replicas.js';
-import { VerifyWatch } from '../support/verify-watch.js';
-import { ZOOKEEPER_FAULTS, PROBE, TOPIC } from '../support/zookeeper-faults.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import type { CliRun } from '../support/bed/fams.js';
+import { waitForVerdict } from '../support/faults/fault-table.js';
+import { inSyncReplicas } from '../support/clients/in-sync-replicas.js';
+import { VerifyWatch } from '../support/bed/verify-watch.js';
+import { ZOOKEEPER_FAULTS, PROBE, TOPIC } from '../support/faults/zookeeper-faults.js';
 import { violations, type Schema } from '../unit/views/json-schema.js';
 import { parseExposition } from '../unit/views/parse-exposition.js';
 

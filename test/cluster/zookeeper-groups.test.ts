@@ -8,11 +8,11 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { createAdmin } from '../../src/kafka/live/generations.js';
 import { readGroupsWithOffsets } from '../../src/kafka/live/consumer-groups.js';
 import type { GroupWithOffsets, ConsumerGroup } from '../../src/model/observed.js';
-import { append } from '../support/append.js';
-import { topic } from '../support/evidence.js';
-import { LoopbackCluster } from '../support/loopback-cluster.js';
-import { loopbackLive, type LoopbackLive } from '../support/loopback-live.js';
-import { waitUntil } from '../support/wait-until.js';
+import { append } from '../support/clients/append.js';
+import { topic } from '../support/fixtures/evidence.js';
+import { LoopbackCluster } from '../support/bed/loopback-cluster.js';
+import { loopbackLive, type LoopbackLive } from '../support/bed/loopback-live.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const TIMEOUT_MS = 180_000;
 const EVENTS = 'events';

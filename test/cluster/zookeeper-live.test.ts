@@ -20,11 +20,11 @@ import type { ZooKeeperClient } from '../../src/wire/zookeeper/client.js';
 import { withZooKeeper } from '../../src/wire/zookeeper/with-zookeeper.js';
 import { gatherCheckEvidence } from '../../src/verify/gather.js';
 import { evaluateChecks } from '../../src/verify/judge.js';
-import { healthy, topic } from '../support/evidence.js';
-import { LoopbackCluster } from '../support/loopback-cluster.js';
-import { loopbackLive, withBrokers, type LoopbackLive } from '../support/loopback-live.js';
-import { readsOf } from '../support/reads.js';
-import { waitUntil } from '../support/wait-until.js';
+import { healthy, topic } from '../support/fixtures/evidence.js';
+import { LoopbackCluster } from '../support/bed/loopback-cluster.js';
+import { loopbackLive, withBrokers, type LoopbackLive } from '../support/bed/loopback-live.js';
+import { readsOf } from '../support/fixtures/reads.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const PROBE = topic('fams-ops-probe', 3, 3, { 'retention.ms': '3600000', 'min.insync.replicas': '2' });
 const EVENTS = topic('events', 2, 3);

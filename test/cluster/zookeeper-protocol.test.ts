@@ -13,11 +13,11 @@ import { zkProbeSender } from '../../src/kafka/zk/admin/probe.js';
 import { probePartitions } from '../../src/kafka/live/probe.js';
 import { ANY_ZNODE_VERSION, type ZooKeeperClient } from '../../src/wire/zookeeper/client.js';
 import { withZooKeeper } from '../../src/wire/zookeeper/with-zookeeper.js';
-import { append } from '../support/append.js';
-import { dialTcp } from '../support/fake-server.js';
-import { LoopbackCluster, type LoopbackNode } from '../support/loopback-cluster.js';
-import { loopbackLive, type LoopbackLive } from '../support/loopback-live.js';
-import { waitUntil } from '../support/wait-until.js';
+import { append } from '../support/clients/append.js';
+import { dialTcp } from '../support/fakes/fake-server.js';
+import { LoopbackCluster, type LoopbackNode } from '../support/bed/loopback-cluster.js';
+import { loopbackLive, type LoopbackLive } from '../support/bed/loopback-live.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const TOPIC = 'user-behavior-topic';
 const PARTITIONS = [0, 1, 2];

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import type { FeedResult } from '../../src/flows/feed.js';
 import { expectDocumented } from '../cli/documented.js';
-import { describeCluster } from '../support/cluster-fixture.js';
-import { describeRun } from '../support/fams.js';
-import { hostsWith, type TestInventory } from '../support/inventory.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { describeRun } from '../support/bed/fams.js';
+import { hostsWith, type TestInventory } from '../support/bed/inventory.js';
 import {
   ARTICLE,
   LOCAL_MASTER,
@@ -15,8 +15,8 @@ import {
   SUM_OF_SQUARES,
   unpackSpark,
   EXECUTOR_HOSTNAME,
-} from '../support/spark-applications.js';
-import { waitUntil } from '../support/wait-until.js';
+} from '../support/clients/spark-applications.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const HOSTS = [1, 2, 3];
 const TOPIC = 'user-behavior-topic';

@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import type { Host } from '../../src/model/cluster.js';
-import { JAVA_17, JAVA_25, JAVA_8, layoutOf, resolvedFor, type ClusterOptions, type HostOptions } from '../support/cluster.js';
+import { JAVA_17, JAVA_25, JAVA_8, layoutOf, resolvedFor, type ClusterOptions, type HostOptions } from '../support/fixtures/cluster.js';
 
 const ARTICLE = ['192.168.1.1', '192.168.1.2', '192.168.1.3'];
 

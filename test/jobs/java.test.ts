@@ -1,7 +1,7 @@
 // Runs the Java unit tests of the jobs and reports each one as a vitest test.
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { runJavaTests, type JavaRun } from '../support/java-tests.js';
+import { runJavaTests, type JavaRun } from '../support/clients/java-tests.js';
 
 // Run sequentially, because two Maven processes would wait for each other's locks.
 const runs: readonly (readonly [name: string, folders: readonly string[], run: JavaRun])[] = [

@@ -1,6 +1,6 @@
 // Runs the mirror's contract on the simulated workers. test/cluster/mirror-faults.test.ts runs it on real ones.
 import { beforeAll, describe } from 'vitest';
-import { CONTRACT_TOPICS, mirrorContract } from '../support/mirror-contract.js';
+import { CONTRACT_TOPICS, mirrorContract } from '../support/contracts/mirror-contract.js';
 import { marker, type Log } from './log.js';
 import { succeed, World } from './world.js';
 

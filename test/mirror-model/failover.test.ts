@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AppError } from '../../src/errors/app-error.js';
-import { IS_FULL_RUN } from '../support/full-run.js';
+import { IS_FULL_RUN } from '../support/runner/full-run.js';
 import type { SimulatedCluster } from './cluster.js';
 import { Log } from './log.js';
 import { GROUPS, mirroredWorld, succeed, World, type Fault } from './world.js';

@@ -16,7 +16,7 @@ import type { ClusterMetadata } from '../../src/model/observed.js';
 import type { RiskName } from '../../src/model/plan/risk.js';
 import type { ResolvedCluster } from '../../src/model/resolved.js';
 import { planTopics } from '../../src/plan/topics.js';
-import { kraftCluster } from '../support/kraft-facts.js';
+import { kraftCluster } from '../support/fixtures/kraft-facts.js';
 import type { SimulatedCluster } from './cluster.js';
 import { placeStages, inProvisionOrder } from '../../src/plan/provision-order.js';
 import { mirrorResourcesOf } from '../../src/mirror/model/claims.js';

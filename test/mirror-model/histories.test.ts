@@ -1,7 +1,7 @@
 // Runs provision, verify and failover in random histories with the events around them. MIRROR_MODEL_SEED and MIRROR_MODEL_RUNS extend it.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { IS_FULL_RUN } from '../support/full-run.js';
+import { IS_FULL_RUN } from '../support/runner/full-run.js';
 import { GROUPS, OUTAGES, TOPICS } from './events.js';
 import { History, type Step } from './history.js';
 

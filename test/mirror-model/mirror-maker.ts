@@ -1,4 +1,4 @@
-// MirrorMaker 2 on the simulated workers, with or without the task of jobs/connect. test/support/mirror-contract.ts keeps it true.
+// MirrorMaker 2 on the simulated workers, with or without the task of jobs/connect. test/support/contracts/mirror-contract.ts keeps it true.
 import { MIRROR_READER, MIRROR_WRITER } from '../../src/mirror/model/claims.js';
 import { CHECKPOINTS_CONNECTOR, RECORDS_CONNECTOR, SOURCE_ALIAS } from '../../src/mirror/model/names.js';
 import type { PairMember, MemberState } from '../../src/mirror/model/member.js';

@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 import { createInterface } from 'node:readline';
 import { z } from 'zod';
 import type { RemedyCommand } from '../../src/model/check.js';
-import type { Fams } from '../support/fams.js';
+import type { Fams } from '../support/bed/fams.js';
 
 const DEADLINE_MS = 20 * 60_000;
 const EXIT_BUG = 70;

@@ -1,9 +1,9 @@
 // The certificate files that the inventory's `tls` names, and what a new client connection sees of them.
 import { X509Certificate } from 'node:crypto';
 import { join } from 'node:path';
-import type { Bed } from '../support/bed.js';
-import { CompanyCa } from '../support/company-ca.js';
-import { waitUntil } from '../support/wait-until.js';
+import type { Bed } from '../support/bed/bed.js';
+import { CompanyCa } from '../support/fixtures/company-ca.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 import { ALL_HOSTS } from './inventory.js';
 import type { Canaries } from './canaries.js';
 

@@ -1,5 +1,5 @@
 // Destroys acknowledged records, to show that the checker notices.
-import { waitUntil } from '../support/wait-until.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 import { checkHistory, type Anomaly } from './checker.js';
 import { readLog } from './clients.js';
 import type { SoakCluster } from './cluster.js';

@@ -3,7 +3,7 @@ import { randomInt } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { bedAvailable } from '../support/bed.js';
+import { bedAvailable } from '../support/bed/bed.js';
 import { describeAnomaly } from './checker.js';
 import { checkAfterLoss } from './lose-records.js';
 import { describeStep, type SoakRun } from './run.js';

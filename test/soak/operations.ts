@@ -1,6 +1,6 @@
 // The operations of the soak. Each is planned from the seed alone, as the commands that the manual gives for it.
 import { z } from 'zod';
-import { BASE } from '../support/faults.js';
+import { BASE } from '../support/faults/faults.js';
 import type { Random } from '../world/random.js';
 import type { CommandResult } from './cli.js';
 import type { SoakCluster } from './cluster.js';

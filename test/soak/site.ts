@@ -1,12 +1,12 @@
 // One cluster on the soak's test bed: its hosts, its inventory file, and the files that a run leaves for the checker and for debugging.
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startBed, type Bed } from '../support/bed.js';
-import { downloadSoftware } from '../support/connect-example.js';
-import { Fams } from '../support/fams.js';
-import { Faults } from '../support/faults.js';
-import { KAFKA_4_SOFTWARE, kafkaBundle } from '../support/kafka-jars.js';
-import { waitUntil } from '../support/wait-until.js';
+import { startBed, type Bed } from '../support/bed/bed.js';
+import { downloadSoftware } from '../support/connect/connect-example.js';
+import { Fams } from '../support/bed/fams.js';
+import { Faults } from '../support/faults/faults.js';
+import { KAFKA_4_SOFTWARE, kafkaBundle } from '../support/clients/kafka-jars.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 import { Canaries } from './canaries.js';
 import { Cli } from './cli.js';
 import { RELEASES, SSH_PASSWORD_ENV } from './inventory.js';

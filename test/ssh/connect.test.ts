@@ -5,8 +5,8 @@ import { connect, createServer, Socket, type AddressInfo } from 'node:net';
 import { describe, expect, it, vi } from 'vitest';
 import { connectHosts } from '../../src/hosts/open-sessions.js';
 import type { Host } from '../../src/model/cluster.js';
-import { localHost, nonInteractive, sshHost } from '../support/operator.js';
-import { onCleanup, as, failure, login, start } from '../support/ssh-fixtures.js';
+import { localHost, nonInteractive, sshHost } from '../support/bed/operator.js';
+import { onCleanup, as, failure, login, start } from '../support/fakes/ssh-fixtures.js';
 
 /** Starts a TCP server with this connection handler and returns its port. */
 async function listener(onConnection: (socket: Socket) => void): Promise<number> {

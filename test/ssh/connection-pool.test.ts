@@ -6,9 +6,9 @@ import { afterEach, expect, it } from 'vitest';
 import { SshConnectionPool } from '../../src/run/connection-pool.js';
 import { loadInventory } from '../../src/inventory/load.js';
 import { requireScriptSuccess } from '../../src/hosts/session/script-outcome.js';
-import { operator, answering, nonInteractive } from '../support/operator.js';
-import { startSshServer, type ServerOptions, type TestServer } from '../support/ssh-server.js';
-import { waitUntil } from '../support/wait-until.js';
+import { operator, answering, nonInteractive } from '../support/bed/operator.js';
+import { startSshServer, type ServerOptions, type TestServer } from '../support/fakes/ssh-server.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const cleanups: (() => unknown)[] = [];
 afterEach(async () => {

@@ -1,8 +1,8 @@
 // The exit status and stdin of a followed script, over SSH and locally.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ScriptOutputChunk, HostSession } from '../../src/model/session.js';
-import { localHost, operator, sessionTo, sshHost, type Operator } from '../support/operator.js';
-import { startSshServer, type TestServer } from '../support/ssh-server.js';
+import { localHost, operator, sessionTo, sshHost, type Operator } from '../support/bed/operator.js';
+import { startSshServer, type TestServer } from '../support/fakes/ssh-server.js';
 
 const text = (chunks: readonly ScriptOutputChunk[], stream: ScriptOutputChunk['stream']): string =>
   Buffer.concat(chunks.filter((chunk) => chunk.stream === stream).map(({ bytes }) => bytes)).toString();

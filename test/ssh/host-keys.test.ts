@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { connectHosts } from '../../src/hosts/open-sessions.js';
 import { sshKeyFingerprint } from '../../src/hosts/ssh/host-keys/known-hosts.js';
-import { answering, sshHost, answeringInOrder } from '../support/operator.js';
-import { as, failure, login, start } from '../support/ssh-fixtures.js';
+import { answering, sshHost, answeringInOrder } from '../support/bed/operator.js';
+import { as, failure, login, start } from '../support/fakes/ssh-fixtures.js';
 
 describe('host key verification', () => {
   it('rejects an unknown key and shows its fingerprint, or saves it when accepted', async () => {

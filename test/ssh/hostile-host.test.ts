@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { gatherFacts } from '../../src/hosts/facts/gather.js';
 import { SCRIPT_BEGIN_MARKER, SHELL_READY_MARKER } from '../../src/hosts/session/shell-text.js';
 import type { HostSession } from '../../src/model/session.js';
-import { cpuTimer } from '../support/cpu-time.js';
-import { sessionTo, sshHost } from '../support/operator.js';
-import { onCleanup, as, start } from '../support/ssh-fixtures.js';
+import { cpuTimer } from '../support/runner/cpu-time.js';
+import { sessionTo, sshHost } from '../support/bed/operator.js';
+import { onCleanup, as, start } from '../support/fakes/ssh-fixtures.js';
 
 const REQUEST = { home: '/h', base: '/h/b', javaHome: null, files: [], dirs: [], dataDirs: [], bundles: [], services: [], names: [] };
 /** Longer than the test's timeout: a test fails if the session waits for it. */

@@ -6,9 +6,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { PrivateKeyCache } from '../../src/hosts/ssh/keys/private-keys.js';
-import { sshHost, type Operator } from '../support/operator.js';
-import { onCleanup, as, failure, login, start } from '../support/ssh-fixtures.js';
-import { newKey } from '../support/ssh-server.js';
+import { sshHost, type Operator } from '../support/bed/operator.js';
+import { onCleanup, as, failure, login, start } from '../support/fakes/ssh-fixtures.js';
+import { newKey } from '../support/fakes/ssh-server.js';
 
 const OPENSSH = spawnSync('ssh-add', ['-l']).error === undefined;
 

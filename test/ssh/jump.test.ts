@@ -1,8 +1,8 @@
 // Connecting through jump hosts.
 import { describe, expect, it } from 'vitest';
 import { connectHosts } from '../../src/hosts/open-sessions.js';
-import { nonInteractive, sshHost } from '../support/operator.js';
-import { as, failure, login, start } from '../support/ssh-fixtures.js';
+import { nonInteractive, sshHost } from '../support/bed/operator.js';
+import { as, failure, login, start } from '../support/fakes/ssh-fixtures.js';
 
 describe('jump hosts', () => {
   it('are verified hop by hop, and share one connection among all hosts behind them', async () => {

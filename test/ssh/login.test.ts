@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { connectHosts } from '../../src/hosts/open-sessions.js';
 import type { Prompter } from '../../src/model/prompter.js';
-import { answering, sessionTo, sshHost, answeringInOrder } from '../support/operator.js';
-import type { ServerOptions, TestServer } from '../support/ssh-server.js';
-import { onCleanup, as, failure, login, start } from '../support/ssh-fixtures.js';
+import { answering, sessionTo, sshHost, answeringInOrder } from '../support/bed/operator.js';
+import type { ServerOptions, TestServer } from '../support/fakes/ssh-server.js';
+import { onCleanup, as, failure, login, start } from '../support/fakes/ssh-fixtures.js';
 
 const password = (text: string): ServerOptions => ({ methods: ['password'], password: text });
 

@@ -3,8 +3,8 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { connectHosts } from '../../src/hosts/open-sessions.js';
 import type { Host } from '../../src/model/cluster.js';
 import type { HostSession } from '../../src/model/session.js';
-import { nonInteractive, sshHost, type Operator } from '../support/operator.js';
-import { as, start } from '../support/ssh-fixtures.js';
+import { nonInteractive, sshHost, type Operator } from '../support/bed/operator.js';
+import { as, start } from '../support/fakes/ssh-fixtures.js';
 
 const HOSTS = 12;
 const warnings: string[] = [];

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { fetchFromPeer, measurePeerSpeed, type PeerHost } from '../../src/hosts/session/peer.js';
 import type { FileUploadOptions } from '../../src/model/session.js';
-import { startSshServer, type ServerOptions, type TestServer } from '../support/ssh-server.js';
-import { SHELLS, TestHost } from '../support/test-shells.js';
-import { waitUntil } from '../support/wait-until.js';
+import { startSshServer, type ServerOptions, type TestServer } from '../support/fakes/ssh-server.js';
+import { SHELLS, TestHost } from '../support/fakes/test-shells.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const OPENSSH = '/usr/bin/ssh';
 const BYTES = randomBytes(3_000_000);

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { localHost, operator, sessionTo } from '../support/operator.js';
+import { localHost, operator, sessionTo } from '../support/bed/operator.js';
 
 it('reports the full file system and leaves no file', async () => {
   const user = operator();

@@ -3,9 +3,9 @@ import { createServer, type AddressInfo } from 'node:net';
 import { once } from 'node:events';
 import type { AuthContext, Prompt } from 'ssh2';
 import { describe, expect, it } from 'vitest';
-import { answering, sshHost } from '../support/operator.js';
-import { onCleanup, as, failure, login, start } from '../support/ssh-fixtures.js';
-import { sendBanner } from '../support/ssh-server.js';
+import { answering, sshHost } from '../support/bed/operator.js';
+import { onCleanup, as, failure, login, start } from '../support/fakes/ssh-fixtures.js';
+import { sendBanner } from '../support/fakes/ssh-server.js';
 
 const CONTROL = /\p{Cc}/u;
 

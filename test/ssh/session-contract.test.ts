@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { ScriptOutputChunk, HostSession } from '../../src/model/session.js';
-import { localHost, operator, sessionTo, sshHost, type Operator } from '../support/operator.js';
-import { startSshServer, type TestServer } from '../support/ssh-server.js';
-import { waitUntil } from '../support/wait-until.js';
+import { localHost, operator, sessionTo, sshHost, type Operator } from '../support/bed/operator.js';
+import { startSshServer, type TestServer } from '../support/fakes/ssh-server.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 const shortDeadline = { deadlineMs: 10_000 };
 const sha256 = (bytes: Buffer | string): string => createHash('sha256').update(bytes).digest('hex');

@@ -3,9 +3,9 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { SshAccess } from '../../src/model/cluster.js';
-import { sessionTo, sshHost, type Operator } from '../support/operator.js';
-import { as, failure, login, start } from '../support/ssh-fixtures.js';
-import { waitUntil } from '../support/wait-until.js';
+import { sessionTo, sshHost, type Operator } from '../support/bed/operator.js';
+import { as, failure, login, start } from '../support/fakes/ssh-fixtures.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 
 /** Returns a command that relays stdin and stdout to a TCP port, like nc. */
 const pipeTo = (user: Operator): string =>

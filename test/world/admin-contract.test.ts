@@ -1,6 +1,6 @@
 // Runs the admin contract against the simulated Kafka. test/cluster/topics.test.ts runs it against a real cluster.
 import { beforeAll, it } from 'vitest';
-import { ADMIN_CONTRACT, type ContractContext } from '../support/admin-contract.js';
+import { ADMIN_CONTRACT, type ContractContext } from '../support/contracts/admin-contract.js';
 import { simulatedAdmin } from './admin.js';
 import { runToEnd, LIMIT_MS } from './postconditions.js';
 import { Simulation } from './simulation.js';

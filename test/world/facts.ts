@@ -9,7 +9,7 @@ import type {
   SecretFileFacts,
   ServiceFacts,
 } from '../../src/model/facts.js';
-import { freshHost, DISK } from '../support/facts.js';
+import { freshHost, DISK } from '../support/fixtures/facts.js';
 import { sha256, type Machine } from './machine.js';
 
 interface Clocks {

@@ -1,6 +1,6 @@
 // Grows a cluster from one host, with random faults and with a kill at every step. `npm run world -- --chapter grow` runs more seeds.
 import { describe, expect, it } from 'vitest';
-import { IS_FULL_RUN } from '../support/full-run.js';
+import { IS_FULL_RUN } from '../support/runner/full-run.js';
 import { grow, GrowingSimulation, requireSurvivesAnyHost, shrink, startWithOneHost } from './growth.js';
 import { generatePki } from './pki.js';
 import { runScenario, runTrial, type Trial } from './trial.js';

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, statSync, utimesSync, writeFileS
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { SHELLS, TestHost, type ShellName } from '../support/test-shells.js';
+import { SHELLS, TestHost, type ShellName } from '../support/fakes/test-shells.js';
 import { runLockScript } from './lock-model.js';
 import { Machine } from './machine.js';
 

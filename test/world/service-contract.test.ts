@@ -1,9 +1,9 @@
 // Runs the same service scenarios against templates/service/service.sh and against its simulated model.
 import { describe, expect, it } from 'vitest';
 import type { ServiceDefinition } from '../../src/model/component.js';
-import { SHELLS, type ShellName } from '../support/test-shells.js';
-import { signal, TestService } from '../support/test-service.js';
-import { waitUntil } from '../support/wait-until.js';
+import { SHELLS, type ShellName } from '../support/fakes/test-shells.js';
+import { signal, TestService } from '../support/fakes/test-service.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 import { clusterOf } from './clusters.js';
 import { serviceScript } from './service-model.js';
 import { World } from './world.js';

@@ -1,6 +1,6 @@
 // Runs hundreds of seeds, each a full cluster lifecycle with faults. `npm run world` runs more.
 import { describe, expect, it } from 'vitest';
-import { IS_FULL_RUN } from '../support/full-run.js';
+import { IS_FULL_RUN } from '../support/runner/full-run.js';
 import { runTrial } from './trial.js';
 
 const SEEDS = Number(process.env['WORLD_SEEDS'] ?? (IS_FULL_RUN ? 400 : 200));

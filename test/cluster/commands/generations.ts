@@ -1,10 +1,10 @@
 // Everything that differs between the two shared clusters: the inventory, and how kcat and Kafka's own tools are invoked.
-import type { Bed } from '../../support/bed.js';
-import { BASE } from '../../support/faults.js';
-import type { TestInventory } from '../../support/inventory.js';
-import { adminKcatFlags } from '../../support/kafka-4-client.js';
-import { Kcat } from '../../support/kcat.js';
-import { DEFAULT_GENERATION, KAFKA_4, type StreamingGeneration } from '../../support/streaming-generations.js';
+import type { Bed } from '../../support/bed/bed.js';
+import { BASE } from '../../support/faults/faults.js';
+import type { TestInventory } from '../../support/bed/inventory.js';
+import { adminKcatFlags } from '../../support/clients/kafka-4-client.js';
+import { Kcat } from '../../support/clients/kcat.js';
+import { DEFAULT_GENERATION, KAFKA_4, type StreamingGeneration } from '../../support/bed/streaming-generations.js';
 import { GROUP_TOOL_TIMEOUT, nonEmptyLines, parseTable, type KafkaTools } from './kafka-tools.js';
 
 export const HOSTS = [1, 2, 3];

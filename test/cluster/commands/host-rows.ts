@@ -1,8 +1,8 @@
 // Rows in which hosts join, leave and lose their disks, and rows that tear down the cluster.
 import { expect } from 'vitest';
-import { Faults } from '../../support/faults.js';
-import type { Kcat } from '../../support/kcat.js';
-import { OffsetSamplers } from '../../support/offset-samplers.js';
+import { Faults } from '../../support/faults/faults.js';
+import type { Kcat } from '../../support/clients/kcat.js';
+import { OffsetSamplers } from '../../support/bed/offset-samplers.js';
 import { HOSTS } from './generations.js';
 import { FIRST_RECORD } from './provision-rows.js';
 import type { Row } from './row.js';

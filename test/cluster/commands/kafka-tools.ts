@@ -1,6 +1,6 @@
 // Runs Kafka's own command-line tools on a cluster host, as the manual describes.
-import type { Bed, Exit } from '../../support/bed.js';
-import { BASE } from '../../support/faults.js';
+import type { Bed, Exit } from '../../support/bed/bed.js';
+import { BASE } from '../../support/faults/faults.js';
 
 const HOST = 1;
 /** The timeout is enforced on the host, because a signal to `bed userx` would not reach the JVM. */

@@ -1,8 +1,8 @@
 // Rows that build the cluster and change its configuration.
 import { expect } from 'vitest';
-import { describeRun } from '../../support/fams.js';
-import { BASE } from '../../support/faults.js';
-import { unauthenticatedAccess } from '../../support/kafka-4-client.js';
+import { describeRun } from '../../support/bed/fams.js';
+import { BASE } from '../../support/faults/faults.js';
+import { unauthenticatedAccess } from '../../support/clients/kafka-4-client.js';
 import { HOSTS } from './generations.js';
 import type { Row } from './row.js';
 import { ORDERS, RETENTION } from './shared-cluster.js';

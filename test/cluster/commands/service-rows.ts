@@ -1,9 +1,9 @@
 // Rows that stop and start services, and the `history` row that covers all rows before it.
 import { expect } from 'vitest';
 import { expectDocumented } from '../../cli/documented.js';
-import { BASE, Faults } from '../../support/faults.js';
-import { OffsetSamplers } from '../../support/offset-samplers.js';
-import { waitUntil } from '../../support/wait-until.js';
+import { BASE, Faults } from '../../support/faults/faults.js';
+import { OffsetSamplers } from '../../support/bed/offset-samplers.js';
+import { waitUntil } from '../../support/runner/wait-until.js';
 import { backupDir } from './backup-rows.js';
 import { HOSTS } from './generations.js';
 import { stdoutOf } from './kafka-tools.js';

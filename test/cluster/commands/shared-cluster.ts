@@ -1,8 +1,8 @@
 // The three-host cluster that all rows of the command table share, with the independent clients that check them.
-import type { Bed } from '../../support/bed.js';
-import { Fams } from '../../support/fams.js';
-import type { Kcat, KcatTopic } from '../../support/kcat.js';
-import { TOPIC } from '../../support/streaming-generations.js';
+import type { Bed } from '../../support/bed/bed.js';
+import { Fams } from '../../support/bed/fams.js';
+import type { Kcat, KcatTopic } from '../../support/clients/kcat.js';
+import { TOPIC } from '../../support/bed/streaming-generations.js';
 import { HOSTS, type Generation } from './generations.js';
 import { KafkaTools, nonEmptyLines, stdoutOf } from './kafka-tools.js';
 

@@ -1,6 +1,6 @@
 // Runs the command table of one generation on a new test bed.
 import { expect, it } from 'vitest';
-import { describeCluster } from '../../support/cluster-fixture.js';
+import { describeCluster } from '../../support/bed/cluster-fixture.js';
 import { HOSTS, type Generation } from './generations.js';
 import { TEARDOWN_ROWS } from './host-rows.js';
 import type { Row } from './row.js';

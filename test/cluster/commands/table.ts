@@ -1,6 +1,6 @@
 // The command table: every command that reads or changes Kafka, run on both generations. The rows of one generation share a cluster and
 // run in this order. test/cli/command-table.test.ts fails for a command that is neither here nor in WITHOUT_KAFKA.
-import { IS_FULL_RUN } from '../../support/full-run.js';
+import { IS_FULL_RUN } from '../../support/runner/full-run.js';
 import type { Generation } from './generations.js';
 import { BACKUP_ROWS } from './backup-rows.js';
 import { CONNECTOR_ROWS, FAILOVER_ROW } from './connector-rows.js';

@@ -1,6 +1,6 @@
 // Rows for the `topics` commands.
 import { expect } from 'vitest';
-import { TOPIC } from '../../support/streaming-generations.js';
+import { TOPIC } from '../../support/bed/streaming-generations.js';
 import { HOSTS } from './generations.js';
 import type { Row } from './row.js';
 import { DEADLINE_MS, ORDERS, PARTITIONS, sum, type SharedCluster } from './shared-cluster.js';

@@ -1,7 +1,7 @@
 // Compares `groups` and `groups show` with Kafka's tools for consumer, streams and share groups.
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { GroupsResult } from '../../../src/flows/groups.js';
-import { describeRun } from '../../support/fams.js';
+import { describeRun } from '../../support/bed/fams.js';
 import { isConsoleGroup } from '../commands/generations.js';
 import { sum, type SharedCluster } from '../commands/shared-cluster.js';
 import { groups, type GroupPartition, type Groups } from './kafka-tool-output.js';

@@ -1,7 +1,7 @@
 // Compares `topics`, `topics show` and `topics tail` with kafka-get-offsets.sh, kafka-log-dirs.sh, kafka-configs.sh and kcat.
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { KcatRecord } from '../../support/kcat.js';
-import { waitUntil } from '../../support/wait-until.js';
+import type { KcatRecord } from '../../support/clients/kcat.js';
+import { waitUntil } from '../../support/runner/wait-until.js';
 import { DEADLINE_MS, ORDERS, sum, type SharedCluster, type TailedRecord } from '../commands/shared-cluster.js';
 import { logDirs, offsets, topicConfigs, type ConfigEntry, type LogDir, type Offset } from './kafka-tool-output.js';
 

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { VerifyResult } from '../../../src/flows/verify.js';
 import type { CheckReport } from '../../../src/model/check.js';
-import { describeRun, type CliRun } from '../../support/fams.js';
+import { describeRun, type CliRun } from '../../support/bed/fams.js';
 import { HOSTS } from '../commands/generations.js';
 import { parseTable } from '../commands/kafka-tools.js';
 import { DEADLINE_MS, type SharedCluster } from '../commands/shared-cluster.js';

@@ -4,9 +4,9 @@ import { mkdtemp, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import type { Bed } from '../../support/bed.js';
-import { clientCertificate } from '../../support/kafka-4-client.js';
-import { KAFKA_4_SOFTWARE, softwareJars, streamsJar } from '../../support/kafka-jars.js';
+import type { Bed } from '../../support/bed/bed.js';
+import { clientCertificate } from '../../support/clients/kafka-4-client.js';
+import { KAFKA_4_SOFTWARE, softwareJars, streamsJar } from '../../support/clients/kafka-jars.js';
 
 const PROGRAM = fileURLToPath(new URL('../../support/java/UsedCluster.java', import.meta.url));
 const JVM_FLAGS = ['-Xmx384m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];

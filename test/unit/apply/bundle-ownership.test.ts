@@ -8,10 +8,10 @@ import { hostActionExecutors } from '../../../src/apply/executors/executors.js';
 import { gatherFacts } from '../../../src/hosts/facts/gather.js';
 import type { SoftwareInstallPaths } from '../../../src/model/component.js';
 import type { HostFacts, SoftwareDirUsage } from '../../../src/model/facts.js';
-import { bundle, identity, record } from '../../support/actions.js';
-import { testBundle } from '../../support/test-bundle.js';
-import { SHELLS, TestHost } from '../../support/test-shells.js';
-import { treeOf } from '../../support/tree.js';
+import { bundle, identity, record } from '../../support/fixtures/actions.js';
+import { testBundle } from '../../support/fakes/test-bundle.js';
+import { SHELLS, TestHost } from '../../support/fakes/test-shells.js';
+import { treeOf } from '../../support/fixtures/tree.js';
 
 const LONG = 180_000;
 const cleanups: (() => unknown)[] = [];

@@ -4,7 +4,7 @@ import { preferredElectionExecutor } from '../../../src/apply/executors/elect.js
 import type { ClusterExecutorContext } from '../../../src/apply/executors/executor.js';
 import type { KafkaAdmin } from '../../../src/model/kafka-admin.js';
 import { partitionName } from '../../../src/model/plan/replicas.js';
-import { topic } from '../../support/evidence.js';
+import { topic } from '../../support/fixtures/evidence.js';
 
 const TAKEOVER_MS = 400;
 

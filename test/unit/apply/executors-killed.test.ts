@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import type { ExecutorResult, ExecutorContext } from '../../../src/apply/executors/executor.js';
 import { hostActionExecutors } from '../../../src/apply/executors/executors.js';
-import { bundle, dir, file, identity, record, remove } from '../../support/actions.js';
-import { IS_FULL_RUN } from '../../support/full-run.js';
-import { KillPoints } from '../../support/kill-points.js';
-import { testBundle, testUse } from '../../support/test-bundle.js';
-import { treeOf } from '../../support/tree.js';
+import { bundle, dir, file, identity, record, remove } from '../../support/fixtures/actions.js';
+import { IS_FULL_RUN } from '../../support/runner/full-run.js';
+import { KillPoints } from '../../support/faults/kill-points.js';
+import { testBundle, testUse } from '../../support/fakes/test-bundle.js';
+import { treeOf } from '../../support/fixtures/tree.js';
 
 /** After this many, the quick run tries only every third kill point. */
 const EXHAUSTIVE_KILL_POINTS = IS_FULL_RUN ? Infinity : 15;

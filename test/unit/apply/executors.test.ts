@@ -7,10 +7,10 @@ import { hostActionExecutors } from '../../../src/apply/executors/executors.js';
 import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service-files/paths.js';
 import type { AppError } from '../../../src/errors/app-error.js';
 import { gatherFacts } from '../../../src/hosts/facts/gather.js';
-import { bundle, dir, file, identity, record, remove } from '../../support/actions.js';
-import { testBundle } from '../../support/test-bundle.js';
-import { SHELLS, TestHost } from '../../support/test-shells.js';
-import { treeOf } from '../../support/tree.js';
+import { bundle, dir, file, identity, record, remove } from '../../support/fixtures/actions.js';
+import { testBundle } from '../../support/fakes/test-bundle.js';
+import { SHELLS, TestHost } from '../../support/fakes/test-shells.js';
+import { treeOf } from '../../support/fixtures/tree.js';
 
 const LONG = 180_000;
 const hosts: TestHost[] = [];

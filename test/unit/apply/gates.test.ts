@@ -19,10 +19,10 @@ import type { Risk } from '../../../src/model/plan/risk.js';
 import type { Stage } from '../../../src/model/plan/stage.js';
 import type { HostSession } from '../../../src/model/session.js';
 import { restartAction } from '../../../src/service-files/restart.js';
-import { instantClock } from '../../support/instant-clock.js';
+import { instantClock } from '../../support/fakes/instant-clock.js';
 import { createAdmin } from '../../../src/kafka/live/generations.js';
 import { runtimeOf } from '../../../src/registry/live.js';
-import { resolvedCluster } from '../../support/evidence.js';
+import { resolvedCluster } from '../../support/fixtures/evidence.js';
 
 const { signal } = new AbortController();
 const live: LiveCluster = {

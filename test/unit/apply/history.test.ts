@@ -7,7 +7,7 @@ import { parseHistory, type HistoryLine } from '../../../src/apply/history/lines
 import type { MetadataSnapshot } from '../../../src/kafka/metadata-diff.js';
 import { currentProcessAsLockHolder } from '../../../src/apply/lock/holder.js';
 import type { LockHost } from '../../../src/apply/lock.js';
-import { SHELLS, TestHost } from '../../support/test-shells.js';
+import { SHELLS, TestHost } from '../../support/fakes/test-shells.js';
 
 const LONG = 60_000;
 const made: TestHost[] = [];

@@ -7,8 +7,8 @@ import { currentProcessAsLockHolder, type LockHolder } from '../../../src/apply/
 import { acquireLock, type LockOptions } from '../../../src/apply/lock.js';
 import type { ClusterLock } from '../../../src/apply/lock/heartbeat.js';
 import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service-files/paths.js';
-import { remove } from '../../support/actions.js';
-import { SHELLS, TestHost } from '../../support/test-shells.js';
+import { remove } from '../../support/fixtures/actions.js';
+import { SHELLS, TestHost } from '../../support/fakes/test-shells.js';
 
 const LONG = 180_000;
 const signal = new AbortController().signal;

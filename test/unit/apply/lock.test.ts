@@ -6,8 +6,8 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { currentProcessAsLockHolder, type LockHolder } from '../../../src/apply/lock/holder.js';
 import { acquireLock, breakLocks, readLocks, type LockOptions, type LockHost } from '../../../src/apply/lock.js';
 import type { ClusterLock } from '../../../src/apply/lock/heartbeat.js';
-import { SHELLS, TestHost } from '../../support/test-shells.js';
-import { waitUntil } from '../../support/wait-until.js';
+import { SHELLS, TestHost } from '../../support/fakes/test-shells.js';
+import { waitUntil } from '../../support/runner/wait-until.js';
 
 const LONG = 180_000;
 const signal = new AbortController().signal;

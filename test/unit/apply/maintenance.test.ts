@@ -8,9 +8,9 @@ import { createAdmin } from '../../../src/kafka/live/generations.js';
 import type { LiveCluster } from '../../../src/model/live.js';
 import type { ActionOfKind } from '../../../src/model/plan/action.js';
 import type { RiskName } from '../../../src/model/plan/risk.js';
-import { clusterFor } from '../../support/facts.js';
-import { TestService } from '../../support/test-service.js';
-import { waitUntil } from '../../support/wait-until.js';
+import { clusterFor } from '../../support/fixtures/facts.js';
+import { TestService } from '../../support/fakes/test-service.js';
+import { waitUntil } from '../../support/runner/wait-until.js';
 
 const LONG = 180_000;
 

@@ -1,7 +1,7 @@
 // The relay chooses between uploading an archive and copying it between hosts, based on measured transfer speeds.
 import { describe, expect, it, test } from 'vitest';
 import { isSlowUpload, shouldFetchFromPeer, ArchiveDistributor, type ArchiveReceiver } from '../../../src/apply/relay.js';
-import { instantClock } from '../../support/instant-clock.js';
+import { instantClock } from '../../support/fakes/instant-clock.js';
 
 const KAFKA = 12_228_377;
 const SPARK = 81_933_884;

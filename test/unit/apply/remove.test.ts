@@ -8,10 +8,10 @@ import { hostActionExecutors } from '../../../src/apply/executors/executors.js';
 import { dryRunDirRemovals } from '../../../src/apply/executors/remove.js';
 import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service-files/paths.js';
 import type { ActionOfKind } from '../../../src/model/plan/action.js';
-import { bundle, record, remove } from '../../support/actions.js';
-import { testBundle } from '../../support/test-bundle.js';
-import { SHELLS, TestHost } from '../../support/test-shells.js';
-import { treeOf } from '../../support/tree.js';
+import { bundle, record, remove } from '../../support/fixtures/actions.js';
+import { testBundle } from '../../support/fakes/test-bundle.js';
+import { SHELLS, TestHost } from '../../support/fakes/test-shells.js';
+import { treeOf } from '../../support/fixtures/tree.js';
 
 const LONG = 180_000;
 const OWN_NAMES = '^(.+-[0-9]+|[.]lock)$';

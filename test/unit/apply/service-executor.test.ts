@@ -6,9 +6,9 @@ import type { ExecutorResult, ExecutorContext } from '../../../src/apply/executo
 import { hostActionExecutors } from '../../../src/apply/executors/executors.js';
 import type { AppError } from '../../../src/errors/app-error.js';
 import type { ServiceDefinition } from '../../../src/model/component.js';
-import { restart, start, stop } from '../../support/actions.js';
-import { signal, TestService } from '../../support/test-service.js';
-import { waitUntil } from '../../support/wait-until.js';
+import { restart, start, stop } from '../../support/fixtures/actions.js';
+import { signal, TestService } from '../../support/fakes/test-service.js';
+import { waitUntil } from '../../support/runner/wait-until.js';
 
 const LONG = 180_000;
 const open: TestService[] = [];

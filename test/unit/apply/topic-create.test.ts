@@ -4,7 +4,7 @@ import type { ClusterActionContext } from '../../../src/apply/executors/executor
 import { topicCreateExecutor } from '../../../src/apply/executors/topic-create.js';
 import type { KafkaAdmin } from '../../../src/model/kafka-admin.js';
 import type { ClusterMetadata } from '../../../src/model/observed.js';
-import { resolvedCluster, topic } from '../../support/evidence.js';
+import { resolvedCluster, topic } from '../../support/fixtures/evidence.js';
 
 const PARTITIONS = 1000;
 const bulkTopic = topic('bulk', PARTITIONS, 3);

@@ -1,7 +1,7 @@
 // The deadline of a wait resets on progress, because the amount of work depends on the user.
 import { describe, expect, it } from 'vitest';
 import { waitUntil } from '../../../src/apply/wait.js';
-import { instantClock } from '../../support/instant-clock.js';
+import { instantClock } from '../../support/fakes/instant-clock.js';
 
 /** Waits with a one-minute deadline for `things` items. Each poll completes one, until `stuckAt` are left. */
 function wait(things: number, stuckAt: number): Promise<string> {

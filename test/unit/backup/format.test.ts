@@ -13,7 +13,7 @@ import { producibleBatches } from '../../../src/backup/live/rebatch.js';
 import { SegmentWriter } from '../../../src/backup/live/segments.js';
 import { buildBatch, encodeContent } from '../../../src/wire/kafka-4/batch-builder.js';
 import { batchHeaderOf, hasValidCrc, rawRecordsOf, setProducer, type RawRecord } from '../../../src/wire/kafka-4/raw-batch.js';
-import { corrupted, fuzzBinaryParser } from '../../support/fuzz-bytes.js';
+import { corrupted, fuzzBinaryParser } from '../../support/fuzz/fuzz-bytes.js';
 
 const root = mkdtempSync(join(tmpdir(), 'fams-backup-'));
 const newDir = (): string => mkdtempSync(join(root, 'case-'));

@@ -6,8 +6,8 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseJavaClassFile, javaReleaseOf } from '../../../src/bundle/archive/class-file.js';
 import { inspectApplicationJar } from '../../../src/bundle/application-jar.js';
-import { FUZZ_TIMEOUT_MS } from '../../support/fuzz-limits.js';
-import { fuzzTextParser } from '../../support/fuzz-text.js';
+import { FUZZ_TIMEOUT_MS } from '../../support/fuzz/fuzz-limits.js';
+import { fuzzTextParser } from '../../support/fuzz/fuzz-text.js';
 
 const SOURCES = {
   'org/apache/spark/streaming/kafka/KafkaUtils.java':

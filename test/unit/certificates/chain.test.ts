@@ -9,8 +9,8 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { loadListenerCertificate } from '../../../src/certificates/tls-files.js';
 import { proveCertificate } from '../../../src/kafka/kraft/admin/listener-reload.js';
 import type { ListenerCertificate, ListenerCertificateState } from '../../../src/model/pki.js';
-import { CA_EXTENSIONS, CertificateMaker, ecKey, rsaKey, type CertificateOptions } from '../../support/certificate-maker.js';
-import { startFakeServer } from '../../support/fake-server.js';
+import { CA_EXTENSIONS, CertificateMaker, ecKey, rsaKey, type CertificateOptions } from '../../support/fixtures/certificate-maker.js';
+import { startFakeServer } from '../../support/fakes/fake-server.js';
 
 const NAME = 'kafka.test';
 const SERVER = `subjectAltName=DNS:${NAME}`;

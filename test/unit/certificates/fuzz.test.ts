@@ -8,10 +8,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { buildChain } from '../../../src/certificates/chain.js';
 import { CertificateError, readPrivateKey, requireUsableCertificate, type PemFile } from '../../../src/certificates/listener.js';
 import { commonNamesIn, isoDate, parseCertificate, privateKeyIn, verifyCertificate } from '../../../src/certificates/parse.js';
-import { CompanyCa } from '../../support/company-ca.js';
-import { corrupted, fuzzBinaryParser } from '../../support/fuzz-bytes.js';
-import { FUZZ_TIMEOUT_MS } from '../../support/fuzz-limits.js';
-import { fuzzTextParser } from '../../support/fuzz-text.js';
+import { CompanyCa } from '../../support/fixtures/company-ca.js';
+import { corrupted, fuzzBinaryParser } from '../../support/fuzz/fuzz-bytes.js';
+import { FUZZ_TIMEOUT_MS } from '../../support/fuzz/fuzz-limits.js';
+import { fuzzTextParser } from '../../support/fuzz/fuzz-text.js';
 
 const NAME = 'kafka.test';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { loadListenerCertificate } from '../../../src/certificates/tls-files.js';
-import { CompanyCa } from '../../support/company-ca.js';
+import { CompanyCa } from '../../support/fixtures/company-ca.js';
 
 let pki: CompanyCa;
 const load = (

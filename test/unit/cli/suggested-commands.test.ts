@@ -1,8 +1,8 @@
 // The CLI accepts every fams-ops command that a check, an error, a refusal or a note suggests.
 import { describe, expect, it } from 'vitest';
 import { errorMessageOf } from '../../../src/errors/reason.js';
-import { remediesIn, sourceFiles } from '../../support/remedy-texts.js';
-import { commandLinesIn, parseCommand } from '../../support/suggested-commands.js';
+import { remediesIn, sourceFiles } from '../../support/faults/remedy-texts.js';
+import { commandLinesIn, parseCommand } from '../../support/manual/suggested-commands.js';
 
 const files = sourceFiles((name) => name !== 'evidence/remedy.ts');
 

@@ -5,7 +5,7 @@ import { activitySchema } from '../../../src/connect/live/responses.js';
 import { UNFINISHED_OFFSET_PATTERN } from '../../../src/connect/model/plugins/registry.js';
 import type { ConnectState, DeployedConnector, TaskActivity } from '../../../src/connect/model/admin.js';
 import type { ConsumerGroup } from '../../../src/model/observed.js';
-import { connectorNamed, resolvedWith } from '../../support/connect-model.js';
+import { connectorNamed, resolvedWith } from '../../support/connect/connect-model.js';
 import { rootCauseOf } from '../../../src/connect/model/root-cause.js';
 import { summarizeConnectors, withDeclaredState } from '../../../src/connect/checks/health/summary.js';
 import type { ConnectorConfig } from '../../../src/connect/model/settings.js';

@@ -1,7 +1,7 @@
 // The simulated Connect keeps the contract that test/cluster/connect-health.test.ts checks against a real worker.
 import { expect, it } from 'vitest';
-import { CONNECT_CONTRACT, type ConnectContractContext } from '../../support/connect-contract.js';
-import { ConnectModel } from '../../support/connect-model.js';
+import { CONNECT_CONTRACT, type ConnectContractContext } from '../../support/contracts/connect-contract.js';
+import { ConnectModel } from '../../support/connect/connect-model.js';
 
 const model = new ConnectModel();
 const context: ConnectContractContext = {

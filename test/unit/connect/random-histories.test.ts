@@ -3,7 +3,7 @@
 // No task runs with a config that has been replaced.
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
-import { ConnectModel, connectorNamed, resolvedWith } from '../../support/connect-model.js';
+import { ConnectModel, connectorNamed, resolvedWith } from '../../support/connect/connect-model.js';
 import { renderConnectorConfig } from '../../../src/connect/model/connector-config.js';
 
 /** One name is a prefix of another. */

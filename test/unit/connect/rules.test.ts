@@ -12,9 +12,9 @@ import {
   sink,
   textWith,
   type ConnectorEntry,
-} from '../../support/connect-inventory.js';
-import type { TestInventory } from '../../support/inventory.js';
-import { manualBlocks } from '../../support/manual-page.js';
+} from '../../support/connect/connect-inventory.js';
+import type { TestInventory } from '../../support/bed/inventory.js';
+import { manualBlocks } from '../../support/manual/manual-page.js';
 import { parse } from '../inventory/read.js';
 
 const NOTHING = { refusals: [], notes: [] };

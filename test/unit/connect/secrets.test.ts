@@ -7,8 +7,8 @@ import { formatConfigDiff } from '../../../src/connect/model/connector-config.js
 import { hideSecretProperties, looksLikeSecret, withoutSecretsInTraces } from '../../../src/connect/model/plain-secrets.js';
 import { readSecretFileChecksums } from '../../../src/connect/flows/secret-files.js';
 import { secretValuesOf } from '../../../src/run/secrets.js';
-import { clusterWith, otherSource, textWith } from '../../support/connect-inventory.js';
-import { connectorNamed } from '../../support/connect-model.js';
+import { clusterWith, otherSource, textWith } from '../../support/connect/connect-inventory.js';
+import { connectorNamed } from '../../support/connect/connect-model.js';
 import { warningsOf } from '../inventory/read.js';
 import { planConnectors } from '../../../src/connect/plan/connectors.js';
 import { validationError } from '../../../src/connect/plan/config-errors.js';

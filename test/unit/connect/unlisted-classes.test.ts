@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parseClassHeader } from '../../../src/connect/live/software/class-file.js';
 import { pluginClassesIn } from '../../../src/connect/live/software/classes.js';
-import { corrupted, fuzzBinaryParser } from '../../support/fuzz-bytes.js';
+import { corrupted, fuzzBinaryParser } from '../../support/fuzz/fuzz-bytes.js';
 
 const API = 'org.apache.kafka.connect.transforms';
 const SOURCES = {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { connectRestApi } from '../../../src/connect/live/admin.js';
 import type { DeployedConnector } from '../../../src/connect/model/admin.js';
 import type { HttpResponse } from '../../../src/wire/http-json.js';
-import { ConnectModel, connectorNamed, resolvedWith } from '../../support/connect-model.js';
+import { ConnectModel, connectorNamed, resolvedWith } from '../../support/connect/connect-model.js';
 import { planHalts, pluginVersionNotes } from '../../../src/connect/plan/workers.js';
 
 const error = (status: number, message: string): HttpResponse => ({ status, text: JSON.stringify({ error_code: status, message }) });

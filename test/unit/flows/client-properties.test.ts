@@ -8,9 +8,9 @@ import { createServer } from 'node:tls';
 import { expect, it, onTestFinished } from 'vitest';
 import { readClientSecurity } from '../../../src/backup/flows/backup/client-properties.js';
 import { BrokerConnectionPool } from '../../../src/wire/kafka-4/broker.js';
-import { CompanyCa } from '../../support/company-ca.js';
-import { dialTcp } from '../../support/fake-server.js';
-import { freePort } from '../../support/ports.js';
+import { CompanyCa } from '../../support/fixtures/company-ca.js';
+import { dialTcp } from '../../support/fakes/fake-server.js';
+import { freePort } from '../../support/runner/ports.js';
 
 it('trusts an issuing CA without its root, as Java does, but no other CA', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'fams-ops-truststore-'));

@@ -6,7 +6,7 @@ import type { ClusterMetadata } from '../../../src/model/observed.js';
 import type { Stage } from '../../../src/model/plan/stage.js';
 import type { ReadResult } from '../../../src/model/read-result.js';
 import type { FactsByHost } from '../../../src/model/facts.js';
-import { clusterFor, provisioned, runningService } from '../../support/facts.js';
+import { clusterFor, provisioned, runningService } from '../../support/fixtures/facts.js';
 
 const ROLES: readonly ComponentName[] = ['zookeeper', 'kafka'];
 const DEPARTING_HOST = '10.0.0.4';

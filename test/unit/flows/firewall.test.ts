@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { firewallRulesOf } from '../../../src/flows/firewall.js';
 import { renderIptablesScript, renderNftablesScript } from '../../../src/flows/firewall/rules.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';
-import { clusterFor } from '../../support/facts.js';
+import { clusterFor } from '../../support/fixtures/facts.js';
 
 const cluster: ResolvedCluster = clusterFor({
   hosts: [

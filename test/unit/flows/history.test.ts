@@ -21,7 +21,7 @@ import { runsFromHistoryLines } from '../../../src/flows/history/runs.js';
 import { parseSinceFlag } from '../../../src/flows/history/since.js';
 import type { ClusterChange, HistoryEvent } from '../../../src/model/history.js';
 import { formatClusterHistory } from '../../../src/views/history.js';
-import { metadata, resolvedCluster } from '../../support/evidence.js';
+import { metadata, resolvedCluster } from '../../support/fixtures/evidence.js';
 
 const NINE = Date.UTC(2026, 11, 20, 9);
 const ms = (minute: number): number => NINE + minute * 60_000;

@@ -7,8 +7,8 @@ import { parseHostDiagOutput } from '../../../src/flows/diag/host-blocks.js';
 import { loadRemoteScript } from '../../../src/hosts/session/scripts.js';
 import type { ScriptOutcome } from '../../../src/model/session.js';
 import { parseHostOsLimits } from '../../../src/verify/preflight/parse-limits.js';
-import { SHELLS } from '../../support/test-shells.js';
-import { signal, suspend, TestService } from '../../support/test-service.js';
+import { SHELLS } from '../../support/fakes/test-shells.js';
+import { signal, suspend, TestService } from '../../support/fakes/test-service.js';
 
 const TIMEOUT_MS = 30_000;
 /** Handles SIGQUIT like a JVM. A shell trap cannot do this, because background processes start with the signal ignored. */

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { FlowOptions } from '../../../src/run/options.js';
-import { freePort } from '../../support/ports.js';
+import { freePort } from '../../support/runner/ports.js';
 
 export const ADDRESSES = ['127.0.0.1', '127.0.0.2'];
 

@@ -1,7 +1,7 @@
 // Plan notes for running services whose role was removed from the inventory.
 import { expect, it } from 'vitest';
 import { decideProvision } from '../../../src/flows/provision.js';
-import { clusterFor, provisioned } from '../../support/facts.js';
+import { clusterFor, provisioned } from '../../support/fixtures/facts.js';
 
 const KAFKA_ROLES = ['zookeeper', 'kafka'] as const;
 

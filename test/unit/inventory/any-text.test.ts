@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AppError } from '../../../src/errors/app-error.js';
 import type { Cluster } from '../../../src/model/cluster.js';
-import { IS_FULL_RUN } from '../../support/full-run.js';
+import { IS_FULL_RUN } from '../../support/runner/full-run.js';
 import { parse } from './read.js';
 
 const EFFORT = IS_FULL_RUN ? 3 : 1;

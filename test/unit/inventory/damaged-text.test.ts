@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { parseSshTargets } from '../../../src/inventory/targets.js';
 import { changeHostAddress } from '../../../src/inventory/text/change-address.js';
 import { parseListenAddress } from '../../../src/views/web/address.js';
-import { cpuTimer } from '../../support/cpu-time.js';
-import { FUZZ_TIMEOUT_MS } from '../../support/fuzz-limits.js';
-import { fuzzTextParser } from '../../support/fuzz-text.js';
+import { cpuTimer } from '../../support/runner/cpu-time.js';
+import { FUZZ_TIMEOUT_MS } from '../../support/fuzz/fuzz-limits.js';
+import { fuzzTextParser } from '../../support/fuzz/fuzz-text.js';
 import { parse } from './read.js';
 
 const INVENTORY = `# the cluster

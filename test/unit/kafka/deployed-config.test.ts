@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { zkBrokerSpec } from '../../../src/kafka/zk/broker-spec.js';
 import { zookeeperSpec } from '../../../src/kafka/zk/zookeeper/spec.js';
 import type { ComponentSpec, DeployedConfig } from '../../../src/model/component.js';
-import { layoutOf, resolvedFor, type ClusterOptions } from '../../support/cluster.js';
+import { layoutOf, resolvedFor, type ClusterOptions } from '../../support/fixtures/cluster.js';
 
 function readBack(spec: ComponentSpec, options: ClusterOptions, address: string): DeployedConfig | undefined {
   const layout = layoutOf(resolvedFor(options), spec.name, address);

@@ -6,8 +6,8 @@ import type { ResolvedCluster } from '../../../src/model/resolved.js';
 import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service-files/paths.js';
 import { peerServicesOf } from '../../../src/verify/neighbours.js';
 import { hostPortsFree } from '../../../src/verify/preflight/ports.js';
-import { freshHost, runningService } from '../../support/facts.js';
-import { findingsOf } from '../../support/preflight.js';
+import { freshHost, runningService } from '../../support/fixtures/facts.js';
+import { findingsOf } from '../../support/fixtures/preflight.js';
 import { parse } from '../inventory/read.js';
 
 const HOST = '10.0.0.1';

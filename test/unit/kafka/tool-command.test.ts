@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { kafkaToolCommand } from '../../../src/kafka/tool-command.js';
-import { resolvedCluster } from '../../support/evidence.js';
+import { resolvedCluster } from '../../support/fixtures/evidence.js';
 
 const brokers = resolvedCluster().placed.filter(({ instance }) => instance.component === 'kafka');
 

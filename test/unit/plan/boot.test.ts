@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { AutostartFacts, HostFacts, ServiceFacts } from '../../../src/model/facts.js';
 import { planProvision } from '../../../src/plan/plan.js';
-import { clusterFor, provisioned } from '../../support/facts.js';
+import { clusterFor, provisioned } from '../../support/fixtures/facts.js';
 
 const HOST = '10.0.0.1';
 const ONE = clusterFor({ hosts: [HOST] });

@@ -4,8 +4,8 @@ import { createRedactor } from '../../../src/run/redaction.js';
 import { redactChange } from '../../../src/run/reconcile/record-history.js';
 import { actionsToHistoryChanges } from '../../../src/plan/changes.js';
 import { planProvision } from '../../../src/plan/plan.js';
-import { metadata as metadataFor, topic } from '../../support/evidence.js';
-import { clusterFor, fileOf, fresh, provisioned, runningService } from '../../support/facts.js';
+import { metadata as metadataFor, topic } from '../../support/fixtures/evidence.js';
+import { clusterFor, fileOf, fresh, provisioned, runningService } from '../../support/fixtures/facts.js';
 
 const HOSTS = ['10.0.0.1', '10.0.0.2', '10.0.0.10'];
 const THREE = clusterFor({ hosts: HOSTS });

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterMetadata } from '../../../src/model/observed.js';
 import { planProvision } from '../../../src/plan/plan.js';
-import { clusterFor, provisioned } from '../../support/facts.js';
-import type { ClusterOptions } from '../../support/cluster.js';
+import { clusterFor, provisioned } from '../../support/fixtures/facts.js';
+import type { ClusterOptions } from '../../support/fixtures/cluster.js';
 import { parse } from '../inventory/read.js';
 
 const KEY = 'min.insync.replicas';

@@ -4,7 +4,7 @@ import type { ComponentName } from '../../../src/model/cluster.js';
 import type { FileFacts, HostFacts } from '../../../src/model/facts.js';
 import { planBootstrapServersUpdate } from '../../../src/plan/departure.js';
 import { planProvision } from '../../../src/plan/plan.js';
-import { clusterFor, fileOf, provisioned } from '../../support/facts.js';
+import { clusterFor, fileOf, provisioned } from '../../support/fixtures/facts.js';
 
 const BOTH: readonly ComponentName[] = ['zookeeper', 'kafka'];
 const REMAINING_HOSTS = ['10.0.0.1', '10.0.0.2', '10.0.0.3'].map((address) => ({ address, roles: BOTH }));

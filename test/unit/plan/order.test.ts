@@ -1,13 +1,13 @@
 // Merging the start stages of independent components.
 import { describe, expect, it } from 'vitest';
 import type { Stage } from '../../../src/model/plan/stage.js';
-import { specs } from '../../support/specs.js';
+import { specs } from '../../support/fixtures/specs.js';
 import { filterComponents, componentTierFilter } from '../../../src/plan/component-filter.js';
 import { applyHostLimit } from '../../../src/run/scope.js';
 import { mergeStartStages } from '../../../src/plan/order.js';
 import { planLaunch } from '../../../src/plan/plan.js';
 import { planStart } from '../../../src/plan/services.js';
-import { clusterFor, fresh, provisioned, runningService } from '../../support/facts.js';
+import { clusterFor, fresh, provisioned, runningService } from '../../support/fixtures/facts.js';
 
 const resolved = clusterFor({
   hosts: [

@@ -7,8 +7,8 @@ import type { Stage } from '../../../src/model/plan/stage.js';
 import { planLaunch, planProvision } from '../../../src/plan/plan.js';
 import { planRestart, planStart, planStop } from '../../../src/plan/services.js';
 import { filterComponents, componentTierFilter } from '../../../src/plan/component-filter.js';
-import { specs } from '../../support/specs.js';
-import { clusterFor, fileOf, fresh, provisioned, runningService } from '../../support/facts.js';
+import { specs } from '../../support/fixtures/specs.js';
+import { clusterFor, fileOf, fresh, provisioned, runningService } from '../../support/fixtures/facts.js';
 
 const THREE = clusterFor({ hosts: ['10.0.0.1', '10.0.0.2', '10.0.0.3'] });
 const EMPTY_METADATA: ReadResult<ClusterMetadata> = {

@@ -8,9 +8,9 @@ import { hostLogout } from '../../../src/verify/preflight/logout.js';
 import { hostNativeCode } from '../../../src/verify/preflight/native-code.js';
 import { hostOwnName } from '../../../src/verify/preflight/own-name.js';
 import { hostReach } from '../../../src/verify/preflight/reach.js';
-import { clusterFor, DISK, freshHost } from '../../support/facts.js';
-import { limitsOf as limits } from '../../support/limits.js';
-import { findingsOf } from '../../support/preflight.js';
+import { clusterFor, DISK, freshHost } from '../../support/fixtures/facts.js';
+import { limitsOf as limits } from '../../support/runner/limits.js';
+import { findingsOf } from '../../support/fixtures/preflight.js';
 
 const HOST = '10.0.0.1';
 const ONE = clusterFor({ hosts: [HOST] });

@@ -5,8 +5,8 @@ import type { HostFacts } from '../../../src/model/facts.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';
 import { hostLoopback } from '../../../src/verify/preflight/loopback.js';
 import { hostNamesKnown } from '../../../src/verify/preflight/names.js';
-import { findingsOf } from '../../support/preflight.js';
-import { clusterFor, freshHost } from '../../support/facts.js';
+import { findingsOf } from '../../support/fixtures/preflight.js';
+import { clusterFor, freshHost } from '../../support/fixtures/facts.js';
 
 type Facts = ReadonlyMap<string, HostFacts>;
 

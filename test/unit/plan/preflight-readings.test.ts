@@ -13,9 +13,9 @@ import { parseHostOsLimits } from '../../../src/verify/preflight/parse-limits.js
 import { hostReach } from '../../../src/verify/preflight/reach.js';
 import { hostSwap } from '../../../src/verify/preflight/swap.js';
 import { preflightSummary, preflightStatus } from '../../../src/verify/preflight/verdict.js';
-import { clusterFor, DISK, freshHost } from '../../support/facts.js';
-import { limitsOf as limits, JAVA_VERSION_OUTPUT } from '../../support/limits.js';
-import { preflightEvidence, findingsOf, type Readings } from '../../support/preflight.js';
+import { clusterFor, DISK, freshHost } from '../../support/fixtures/facts.js';
+import { limitsOf as limits, JAVA_VERSION_OUTPUT } from '../../support/runner/limits.js';
+import { preflightEvidence, findingsOf, type Readings } from '../../support/fixtures/preflight.js';
 
 const TWO = clusterFor({ hosts: ['10.0.0.1', '10.0.0.2'] });
 const ONE = clusterFor({ hosts: ['10.0.0.1'] });

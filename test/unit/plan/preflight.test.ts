@@ -22,8 +22,8 @@ import { hostCores } from '../../../src/verify/preflight/cores.js';
 import { hostPortsFree } from '../../../src/verify/preflight/ports.js';
 import { hostDiskSpace } from '../../../src/verify/preflight/space.js';
 import { hostTools } from '../../../src/verify/preflight/tools.js';
-import { preflightEvidence, findingsOf, type Readings } from '../../support/preflight.js';
-import { clusterFor, DISK, dirOf, fresh, freshHost, provisioned, runningService } from '../../support/facts.js';
+import { preflightEvidence, findingsOf, type Readings } from '../../support/fixtures/preflight.js';
+import { clusterFor, DISK, dirOf, fresh, freshHost, provisioned, runningService } from '../../support/fixtures/facts.js';
 
 const THREE = clusterFor({ hosts: ['10.0.0.1', '10.0.0.2', '10.0.0.3'] });
 const ZK = '/home/fams/zk_data';

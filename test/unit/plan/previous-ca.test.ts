@@ -4,8 +4,8 @@ import { issueCertificate, createCa, type IssuedCertificate } from '../../../src
 import { parseCertificate } from '../../../src/certificates/parse.js';
 import { securityNotes } from '../../../src/kafka/kraft/plan/security-notes.js';
 import { planPki } from '../../../src/kafka/kraft/security/pki.js';
-import type { ClusterOptions } from '../../support/cluster.js';
-import { clusterFor, fileOf, freshHost } from '../../support/facts.js';
+import type { ClusterOptions } from '../../support/fixtures/cluster.js';
+import { clusterFor, fileOf, freshHost } from '../../support/fixtures/facts.js';
 
 const NOW = Date.parse('2026-12-24T12:00:00Z');
 const VALIDITY = { from: new Date(NOW), until: new Date(Date.parse('2036-12-24')) };

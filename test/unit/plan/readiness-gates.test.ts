@@ -5,7 +5,7 @@ import type { ClusterMetadata } from '../../../src/model/observed.js';
 import type { Stage } from '../../../src/model/plan/stage.js';
 import type { ReadResult } from '../../../src/model/read-result.js';
 import { anyServiceStartedRecently, gatesForStartingServices, withDependencyGates } from '../../../src/plan/readiness-gates.js';
-import { clusterFor, provisioned } from '../../support/facts.js';
+import { clusterFor, provisioned } from '../../support/fixtures/facts.js';
 
 const resolved = clusterFor({ hosts: ['a', 'b', 'c'].map((address) => ({ address, roles: ['zookeeper', 'kafka'] })) });
 const NOW = Date.parse('2026-01-02T00:00:00Z');

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { HostFacts } from '../../../src/model/facts.js';
 import { planProvision } from '../../../src/plan/plan.js';
 import { famsOpsUpgradeNotes, famsOpsDowngradeRefusal, famsOpsVersionPath } from '../../../src/plan/release.js';
-import { clusterFor, fileOf, provisioned } from '../../support/facts.js';
+import { clusterFor, fileOf, provisioned } from '../../support/fixtures/facts.js';
 
 const THREE = clusterFor({ hosts: ['h1', 'h2', 'h3'] });
 const { cluster } = THREE;

@@ -1,10 +1,10 @@
 // The files that destroy removes and keeps.
 import { describe, expect, it } from 'vitest';
 import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service-files/paths.js';
-import { specs } from '../../support/specs.js';
+import { specs } from '../../support/fixtures/specs.js';
 import type { HostFacts } from '../../../src/model/facts.js';
 import { planDirectoryRemoval } from '../../../src/plan/removal.js';
-import { clusterFor, dirOf, provisioned } from '../../support/facts.js';
+import { clusterFor, dirOf, provisioned } from '../../support/fixtures/facts.js';
 
 const HOST = '10.0.0.1';
 const ALL = specs.map(({ name }) => name);

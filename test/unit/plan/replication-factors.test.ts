@@ -8,7 +8,7 @@ import type { Stage } from '../../../src/model/plan/stage.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';
 import { planProvision } from '../../../src/plan/plan.js';
 import { planTopics } from '../../../src/plan/topics.js';
-import { kraftCluster, kraftFacts } from '../../support/kraft-facts.js';
+import { kraftCluster, kraftFacts } from '../../support/fixtures/kraft-facts.js';
 
 const MIN_ISR = 'min.insync.replicas';
 const ORDERS = { name: 'orders', partitions: 1, replicationFactor: 3, config: { [MIN_ISR]: '2' }, internal: false };

@@ -1,14 +1,14 @@
 // Choosing, distributing and protecting the cluster secret.
 import { describe, expect, it } from 'vitest';
-import { specs } from '../../support/specs.js';
+import { specs } from '../../support/fixtures/specs.js';
 import type { HostFacts, SecretFileFacts } from '../../../src/model/facts.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';
 import { filterComponents, componentTierFilter } from '../../../src/plan/component-filter.js';
 import { planLaunch } from '../../../src/plan/plan.js';
 import { resolveCluster } from '../../../src/plan/resolve/resolve.js';
 import { deployedSecretHash, exposedSecretRefusals } from '../../../src/plan/secret.js';
-import { resolvedFor } from '../../support/cluster.js';
-import { provisioned, runningService } from '../../support/facts.js';
+import { resolvedFor } from '../../support/fixtures/cluster.js';
+import { provisioned, runningService } from '../../support/fixtures/facts.js';
 
 const HOSTS = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 const PATH = '/home/fams/.fams-ops/fams/conf/spark.secret';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { ClientAccessMode } from '../../../src/model/cluster.js';
 import { securityNotes } from '../../../src/kafka/kraft/plan/security-notes.js';
 import { planPki } from '../../../src/kafka/kraft/security/pki.js';
-import { clusterFor, dirOf, freshHost } from '../../support/facts.js';
+import { clusterFor, dirOf, freshHost } from '../../support/fixtures/facts.js';
 
 it.each<[string, ClientAccessMode, readonly string[], number]>([
   ['a TLS cluster with data', 'closed', ['meta.properties', 'orders-0'], 1],

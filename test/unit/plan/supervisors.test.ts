@@ -5,7 +5,7 @@ import type { Stage } from '../../../src/model/plan/stage.js';
 import { planProvision } from '../../../src/plan/plan.js';
 import { gatesForStartingServices } from '../../../src/plan/readiness-gates.js';
 import { planRestart, planStop } from '../../../src/plan/services.js';
-import { clusterFor, dirOf, provisioned } from '../../support/facts.js';
+import { clusterFor, dirOf, provisioned } from '../../support/fixtures/facts.js';
 
 const HOST = '10.0.0.1';
 const ONE = clusterFor({ hosts: [HOST] });

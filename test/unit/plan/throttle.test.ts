@@ -5,7 +5,7 @@ import { parseReassignmentPace } from '../../../src/cli/reassignment-flags.js';
 import type { ClusterMetadata, TopicState } from '../../../src/model/observed.js';
 import { unthrottleStages } from '../../../src/plan/throttle.js';
 import { NO_TOPIC_CHANGES, planTopics } from '../../../src/plan/topics.js';
-import { hostFacts, metadata, read, resolvedCluster, topic } from '../../support/evidence.js';
+import { hostFacts, metadata, read, resolvedCluster, topic } from '../../support/fixtures/evidence.js';
 
 const declared = topic('t', 1, 2);
 const resolved = resolvedCluster({ topics: [declared] });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Topic } from '../../../src/model/cluster.js';
 import type { ClusterMetadata, TopicState } from '../../../src/model/observed.js';
 import { planTopics } from '../../../src/plan/topics.js';
-import { clusterFor } from '../../support/facts.js';
+import { clusterFor } from '../../support/fixtures/facts.js';
 
 const DECLARED: Topic = { name: 'clicks', partitions: 3, replicationFactor: 3, config: { 'retention.ms': '1000' }, internal: false };
 const base = clusterFor({ hosts: ['a', 'b', 'c'] });

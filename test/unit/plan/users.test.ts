@@ -8,8 +8,8 @@ import { parseInventory } from '../../../src/inventory/parse.js';
 import type { KafkaUser } from '../../../src/model/cluster.js';
 import type { ManagedAcl, CredentialsAndAcls } from '../../../src/model/acls.js';
 import { planUsers } from '../../../src/plan/users.js';
-import { resolvedFor } from '../../support/cluster.js';
-import { clusterFor } from '../../support/facts.js';
+import { resolvedFor } from '../../support/fixtures/cluster.js';
+import { clusterFor } from '../../support/fixtures/facts.js';
 
 const base = clusterFor({ hosts: ['a', 'b', 'c'] });
 const user = (name: string, more: Partial<KafkaUser> = {}): KafkaUser => ({

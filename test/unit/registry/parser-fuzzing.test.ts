@@ -8,8 +8,8 @@ import { parseOffsetSamples } from '../../../src/model/queries/offset-samples/ri
 import { parseReplicaBytes } from '../../../src/kafka/live/replica-sizes.js';
 import { parseMasterStatus } from '../../../src/streaming/spark/master-status.js';
 import { parseIdentityRecord } from '../../../src/plan/resolve/ids.js';
-import { FUZZ_TIMEOUT_MS } from '../../support/fuzz-limits.js';
-import { fuzzTextParser } from '../../support/fuzz-text.js';
+import { FUZZ_TIMEOUT_MS } from '../../support/fuzz/fuzz-limits.js';
+import { fuzzTextParser } from '../../support/fuzz/fuzz-text.js';
 
 const properties = fc
   .array(fc.constantFrom('key', ' ', '\t', '\f', '=', ':', '#', '!', '\\', '\\u', '00e9', 'd800', '\n', '\r', '\r\n', '\u2028', 'é'), {

@@ -1,10 +1,10 @@
 // Component spec behaviour that the golden files in test/golden do not cover.
 import { describe, expect, it } from 'vitest';
 import { componentSpecOf, componentSpecs as all } from '../../../src/registry/specs.js';
-import { specs } from '../../support/specs.js';
+import { specs } from '../../support/fixtures/specs.js';
 import type { ComponentName } from '../../../src/model/cluster.js';
-import { layoutOf, resolvedFor } from '../../support/cluster.js';
-import { topic } from '../../support/evidence.js';
+import { layoutOf, resolvedFor } from '../../support/fixtures/cluster.js';
+import { topic } from '../../support/fixtures/evidence.js';
 
 const hosts = (n: number): readonly string[] => [...Array(n).keys()].map((i) => `10.0.0.${i + 1}`);
 const fileOf = (

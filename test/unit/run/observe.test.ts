@@ -11,9 +11,9 @@ import type { KafkaAdminFactory } from '../../../src/model/kafka-admin.js';
 import type { LiveCluster } from '../../../src/model/live.js';
 import type { ClusterMetadata } from '../../../src/model/observed.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';
-import { read } from '../../support/evidence-answers.js';
-import { clusterFor, fresh, provisioned } from '../../support/facts.js';
-import { readsOf } from '../../support/reads.js';
+import { read } from '../../support/fixtures/evidence-answers.js';
+import { clusterFor, fresh, provisioned } from '../../support/fixtures/facts.js';
+import { readsOf } from '../../support/fixtures/reads.js';
 
 const NO_LIVE: LiveCluster = {
   signal: new AbortController().signal,

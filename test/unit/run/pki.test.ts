@@ -11,8 +11,8 @@ import { planProvision } from '../../../src/plan/plan.js';
 import { resolveCluster } from '../../../src/plan/resolve/resolve.js';
 import { isSecurityChangeInProgress } from '../../../src/kafka/kraft/security/pki.js';
 import type { CaRotationPolicy } from '../../../src/run/pki.js';
-import { resolvedFor, type ClusterOptions } from '../../support/cluster.js';
-import { clusterFor, dirOf, fileOf, freshHost, runningService } from '../../support/facts.js';
+import { resolvedFor, type ClusterOptions } from '../../support/fixtures/cluster.js';
+import { clusterFor, dirOf, fileOf, freshHost, runningService } from '../../support/fixtures/facts.js';
 
 const OPTIONS: ClusterOptions = { kafka: '4.4.0', hosts: ['10.0.0.1', '10.0.0.2', '10.0.0.3'], access: 'closed' };
 const CA = '/home/fams/.fams-ops/fams/conf/ca.crt';

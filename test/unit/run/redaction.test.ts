@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { REDACTED, createRedactor } from '../../../src/run/redaction.js';
-import { cpuTimer } from '../../support/cpu-time.js';
+import { cpuTimer } from '../../support/runner/cpu-time.js';
 
 const TIMEOUT_MS = 60_000;
 const { text, value } = createRedactor([]);

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { applyHostLimit } from '../../../src/run/scope.js';
 import type { Stage } from '../../../src/model/plan/stage.js';
 import { startAction } from '../../../src/service-files/actions.js';
-import { resolvedCluster } from '../../support/evidence.js';
+import { resolvedCluster } from '../../support/fixtures/evidence.js';
 
 const brokers = resolvedCluster().placed.filter(({ instance }) => instance.component === 'kafka');
 const hosts = brokers.map(({ instance }) => instance.host.name);

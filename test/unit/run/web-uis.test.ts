@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { webUisOf } from '../../../src/run/web-uis.js';
 import type { HostFacts } from '../../../src/model/facts.js';
-import { COUNTING, STANDBY, streamingCluster } from '../../support/evidence-streaming.js';
-import { fileOf, freshHost } from '../../support/facts.js';
-import { service } from '../../support/service-facts.js';
+import { COUNTING, STANDBY, streamingCluster } from '../../support/fixtures/evidence-streaming.js';
+import { fileOf, freshHost } from '../../support/fixtures/facts.js';
+import { service } from '../../support/fixtures/service-facts.js';
 
 const host = (name: string, state: object, services: HostFacts['services']): HostFacts =>
   freshHost(name, { files: { '/home/fams/.fams-ops/fams/run/calculator.state': fileOf(JSON.stringify(state), 0o600) }, services });

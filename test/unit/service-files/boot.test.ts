@@ -2,8 +2,8 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
-import { SHELLS } from '../../support/test-shells.js';
-import { terminate, TestService } from '../../support/test-service.js';
+import { SHELLS } from '../../support/fakes/test-shells.js';
+import { terminate, TestService } from '../../support/fakes/test-service.js';
 
 const LONG = 180_000;
 const open: TestService[] = [];

@@ -10,8 +10,8 @@ import { planProvision } from '../../../src/plan/plan.js';
 import { withoutComments } from '../../../src/service-files/formats/comments.js';
 import { readTemplate } from '../../../src/service-files/formats/templates.js';
 import { digestFileOf, fingerprintFiles } from '../../../src/service-files/fingerprint.js';
-import { clusterFor, fileOf, provisioned, runningService } from '../../support/facts.js';
-import { releaseAvailable } from '../../support/previous-release.js';
+import { clusterFor, fileOf, provisioned, runningService } from '../../support/fixtures/facts.js';
+import { releaseAvailable } from '../../support/bed/previous-release.js';
 
 describe('withoutComments', () => {
   it.each([

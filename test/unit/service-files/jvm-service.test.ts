@@ -10,7 +10,7 @@ import { withoutComments } from '../../../src/service-files/formats/comments.js'
 import { fingerprintFiles } from '../../../src/service-files/fingerprint.js';
 import { fileUrl } from '../../../src/service-files/jvm-service.js';
 import type { Layout } from '../../../src/model/component.js';
-import { JAVA_17, KAFKA_BUNDLE, layoutOf, resolvedFor } from '../../support/cluster.js';
+import { JAVA_17, KAFKA_BUNDLE, layoutOf, resolvedFor } from '../../support/fixtures/cluster.js';
 
 const root = mkdtempSync(join(tmpdir(), 'fams-ops-service-'));
 afterAll(() => {

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { concatRemoteScripts } from '../../../src/hosts/session/scripts.js';
 import { parsePendingReboot } from '../../../src/apply/executors/pending-reboots.js';
-import { signal, terminate, TestService } from '../../support/test-service.js';
-import { SHELLS } from '../../support/test-shells.js';
-import { waitUntil } from '../../support/wait-until.js';
+import { signal, terminate, TestService } from '../../support/fakes/test-service.js';
+import { SHELLS } from '../../support/fakes/test-shells.js';
+import { waitUntil } from '../../support/runner/wait-until.js';
 
 describe.each(SHELLS)('%s', (shell) => {
   let service: TestService;

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parseOffsetSamples, type HostOffsetSamples } from '../../../src/model/queries/offset-samples/ring-parser.js';
 import { loadRemoteScript } from '../../../src/hosts/session/scripts.js';
-import { isAlive, terminate, TestService } from '../../support/test-service.js';
-import { SHELLS, type ShellName } from '../../support/test-shells.js';
-import { waitUntil } from '../../support/wait-until.js';
+import { isAlive, terminate, TestService } from '../../support/fakes/test-service.js';
+import { SHELLS, type ShellName } from '../../support/fakes/test-shells.js';
+import { waitUntil } from '../../support/runner/wait-until.js';
 
 const LONG = 120_000;
 

@@ -3,9 +3,9 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
-import { SHELLS } from '../../support/test-shells.js';
-import { isAlive, signal, TestService } from '../../support/test-service.js';
-import { waitUntil } from '../../support/wait-until.js';
+import { SHELLS } from '../../support/fakes/test-shells.js';
+import { isAlive, signal, TestService } from '../../support/fakes/test-service.js';
+import { waitUntil } from '../../support/runner/wait-until.js';
 
 const LONG = 180_000;
 const open: TestService[] = [];

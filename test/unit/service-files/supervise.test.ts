@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
-import { SHELLS } from '../../support/test-shells.js';
-import { isAlive, signal, suspend, terminate, TestService } from '../../support/test-service.js';
-import { waitUntil } from '../../support/wait-until.js';
+import { SHELLS } from '../../support/fakes/test-shells.js';
+import { isAlive, signal, suspend, terminate, TestService } from '../../support/fakes/test-service.js';
+import { waitUntil } from '../../support/runner/wait-until.js';
 
 const LONG = 180_000;
 const FOREVER = 'exec sleep 1000';

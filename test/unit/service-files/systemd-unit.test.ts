@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { hostDirsOf } from '../../../src/service-files/paths.js';
 import { systemdUnitFile } from '../../../src/service-files/systemd-unit.js';
-import { clusterFor } from '../../support/facts.js';
+import { clusterFor } from '../../support/fixtures/facts.js';
 
 it('starts the supervisor from a path with characters that are special to systemd', () => {
   const { cluster } = clusterFor({ hosts: [{ address: '10.0.0.1', home: '/srv/100% "a\\b" $HOME' }] });

@@ -6,7 +6,7 @@ import { calculatorLag } from '../../../src/streaming/calculator/checks/lag.js';
 import { calculatorSnapshot } from '../../../src/streaming/calculator/checks/snapshot.js';
 import { producerSends } from '../../../src/streaming/producer/checks/sends.js';
 import type { ServiceFacts } from '../../../src/model/facts.js';
-import { COUNTING, PRODUCING, reportLines, STANDBY, streamingCluster } from '../../support/evidence-streaming.js';
+import { COUNTING, PRODUCING, reportLines, STANDBY, streamingCluster } from '../../support/fixtures/evidence-streaming.js';
 
 const STOPPED: Partial<ServiceFacts> = { state: 'stopped', pid: null };
 

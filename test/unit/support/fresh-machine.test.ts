@@ -52,7 +52,7 @@ describe('missing programs', () => {
 it('an unavailable test bed is a skip, but a failure with CI=true', async () => {
   vi.stubEnv('PATH', bin);
   vi.stubEnv('CI', undefined);
-  const { bedAvailable } = await import('../../support/bed.js');
+  const { bedAvailable } = await import('../../support/bed/bed.js');
   expect(bedAvailable().ok).toBe(false);
   vi.stubEnv('CI', 'true');
   expect(bedAvailable).toThrow(/^CI=true, but the test bed cannot start: the test bed needs (mmdebstrap|Linux)/);

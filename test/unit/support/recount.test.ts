@@ -1,7 +1,7 @@
 // Tests the recount that the streaming suites rely on.
 import { describe, expect, it } from 'vitest';
-import { midnightIn, verifyDocuments } from '../../support/midnight.js';
-import { linesOf, recount, Recount, type RankingDocument } from '../../support/recount.js';
+import { midnightIn, verifyDocuments } from '../../support/runner/midnight.js';
+import { linesOf, recount, Recount, type RankingDocument } from '../../support/clients/recount.js';
 
 const LOG = [
   ['page1|5|1.5|-1', 'page2|1|0.0000005|1', 'nonsense'],

@@ -1,7 +1,7 @@
 // The shards of `npm run test:full -- --shard K/N`.
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { durationOf, DURATIONS, splitIntoShards } from '../../support/durations.js';
+import { durationOf, DURATIONS, splitIntoShards } from '../../support/runner/durations.js';
 
 const FILES = readdirSync(new URL('../..', import.meta.url), { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.test.ts'))

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/model/checks/check.js';
 import { preflightChecks } from '../../../src/verify/preflight/checks.js';
 import { allChecks } from '../../../src/verify/select-checks.js';
-import { brief, healthy, reportsOf, resolvedCluster, SOURCES } from '../../support/evidence.js';
+import { brief, healthy, reportsOf, resolvedCluster, SOURCES } from '../../support/fixtures/evidence.js';
 
 const { facts, metadata } = SOURCES;
 const HEAD = { id: 'test.check', title: 'A check', phase: 'running', explain: '' } as const;

@@ -1,7 +1,7 @@
 // The impact of losing hosts, and how many host failures a cluster tolerates.
 import { describe, expect, it } from 'vitest';
 import { impactOfLosingHosts, tolerableHostFailures, type ClusterAvailability } from '../../../src/verify/fault-tolerance.js';
-import { metadata, resolvedCluster, topic, withPartition } from '../../support/evidence.js';
+import { metadata, resolvedCluster, topic, withPartition } from '../../support/fixtures/evidence.js';
 
 const availability = (hosts = 3, topics = [topic('t')], serving?: readonly string[]): ClusterAvailability => {
   const resolved = resolvedCluster({ hosts, topics });

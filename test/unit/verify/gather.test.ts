@@ -12,8 +12,8 @@ import type { LiveCluster } from '../../../src/model/live.js';
 import { hostSsh } from '../../../src/verify/checks/ssh.js';
 import { gatherCheckEvidence } from '../../../src/verify/gather.js';
 import { evaluateChecks } from '../../../src/verify/judge.js';
-import { readsOf } from '../../support/reads.js';
-import { brief, type Answers, healthy, resolvedCluster, SOURCES, withoutHost } from '../../support/evidence.js';
+import { readsOf } from '../../support/fixtures/reads.js';
+import { brief, type Answers, healthy, resolvedCluster, SOURCES, withoutHost } from '../../support/fixtures/evidence.js';
 
 const resolved = resolvedCluster();
 const { signal } = new AbortController();

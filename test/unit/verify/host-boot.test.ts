@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import type { AutostartFacts, ServiceFacts } from '../../../src/model/facts.js';
 import { hostBoot } from '../../../src/verify/checks/boot.js';
-import { healthy, hostFacts, read, reportsOf, resolvedCluster, withHost } from '../../support/evidence.js';
-import { service } from '../../support/service-facts.js';
+import { healthy, hostFacts, read, reportsOf, resolvedCluster, withHost } from '../../support/fixtures/evidence.js';
+import { service } from '../../support/fixtures/service-facts.js';
 
 const resolved = resolvedCluster();
 const CRON: AutostartFacts = { way: 'cron', lingers: false, mayLinger: false };

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { HostFacts } from '../../../src/model/facts.js';
 import { hostBundle } from '../../../src/verify/checks/bundle.js';
-import { healthy, hostFacts, read, reportsOf, resolvedCluster, withHost } from '../../support/evidence.js';
+import { healthy, hostFacts, read, reportsOf, resolvedCluster, withHost } from '../../support/fixtures/evidence.js';
 
 const DIR = '/home/fams/kafka_2.10-0.8.2.1';
 const resolved = resolvedCluster();

@@ -22,9 +22,9 @@ import {
   failedRead,
   withHost,
   withoutHost,
-} from '../../support/evidence.js';
-import { service } from '../../support/service-facts.js';
-import { resolvedWith } from '../../support/connect-model.js';
+} from '../../support/fixtures/evidence.js';
+import { service } from '../../support/fixtures/service-facts.js';
+import { resolvedWith } from '../../support/connect/connect-model.js';
 
 const resolved = resolvedCluster();
 

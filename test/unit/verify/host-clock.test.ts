@@ -1,7 +1,7 @@
 // host.clock: clock skew, measurement error and outliers.
 import { describe, expect, it } from 'vitest';
 import { hostClock } from '../../../src/verify/checks/clock.js';
-import { type Answers, brief, healthy, hostFacts, read, reportsOf, resolvedCluster, withHost } from '../../support/evidence.js';
+import { type Answers, brief, healthy, hostFacts, read, reportsOf, resolvedCluster, withHost } from '../../support/fixtures/evidence.js';
 
 const resolved = resolvedCluster();
 

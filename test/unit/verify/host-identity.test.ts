@@ -5,7 +5,7 @@ import type { DeployedConfig } from '../../../src/model/component.js';
 import type { DirFacts, HostFacts } from '../../../src/model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../src/model/resolved.js';
 import { hostIdentity } from '../../../src/verify/checks/identity.js';
-import { type Answers, brief, healthy, hostFacts, read, reportsOf, resolvedCluster, withHost } from '../../support/evidence.js';
+import { type Answers, brief, healthy, hostFacts, read, reportsOf, resolvedCluster, withHost } from '../../support/fixtures/evidence.js';
 
 const resolved = resolvedCluster();
 

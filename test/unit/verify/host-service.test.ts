@@ -6,7 +6,7 @@ import { hostConfig } from '../../../src/verify/checks/config.js';
 import { hostJava } from '../../../src/verify/checks/java.js';
 import { hostOpenFiles } from '../../../src/verify/checks/open-files.js';
 import { hostService } from '../../../src/verify/checks/service.js';
-import { type Answers, brief, healthy, hostFacts, read, reportsOf, resolvedCluster, withHost } from '../../support/evidence.js';
+import { type Answers, brief, healthy, hostFacts, read, reportsOf, resolvedCluster, withHost } from '../../support/fixtures/evidence.js';
 
 const resolved = resolvedCluster();
 

@@ -18,7 +18,7 @@ import {
   withCluster,
   withHost,
   withoutHost,
-} from '../../support/evidence.js';
+} from '../../support/fixtures/evidence.js';
 
 const resolved = resolvedCluster();
 const HOSTS = ['n1', 'n2', 'n3'];

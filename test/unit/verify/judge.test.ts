@@ -21,7 +21,7 @@ import {
   withCluster,
   withHost,
   withoutHost,
-} from '../../support/evidence.js';
+} from '../../support/fixtures/evidence.js';
 
 const resolved = resolvedCluster();
 const all: readonly Check[] = [...hostChecks, ...zookeeperRuntime.checks, ...componentRuntimes.kafka.checks];

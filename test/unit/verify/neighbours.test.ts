@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { ComponentName } from '../../../src/model/cluster.js';
 import { peerServicesOf } from '../../../src/verify/neighbours.js';
-import { clusterFor } from '../../support/facts.js';
+import { clusterFor } from '../../support/fixtures/facts.js';
 
 const host = (number: number, ...roles: ComponentName[]) => ({ address: `10.0.0.${number}`, roles });
 

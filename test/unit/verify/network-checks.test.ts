@@ -17,9 +17,9 @@ import {
   failedRead,
   withHost,
   withoutHost,
-} from '../../support/evidence.js';
-import { service } from '../../support/service-facts.js';
-import { dials } from '../../support/evidence-parts.js';
+} from '../../support/fixtures/evidence.js';
+import { service } from '../../support/fixtures/service-facts.js';
+import { dials } from '../../support/fixtures/evidence-parts.js';
 
 const resolved = resolvedCluster();
 

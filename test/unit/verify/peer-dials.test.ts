@@ -9,8 +9,8 @@ import type { LiveCluster } from '../../../src/model/live.js';
 import type { HostSession } from '../../../src/model/session.js';
 import { probeAdvertisedListeners } from '../../../src/kafka/live/advertised-listeners.js';
 import { probePeerPorts, samplePeerHosts } from '../../../src/verify/peer-dials.js';
-import { resolvedCluster } from '../../support/evidence.js';
-import { waitUntil } from '../../support/wait-until.js';
+import { resolvedCluster } from '../../support/fixtures/evidence.js';
+import { waitUntil } from '../../support/runner/wait-until.js';
 
 const resolved = resolvedCluster();
 const { signal } = new AbortController();

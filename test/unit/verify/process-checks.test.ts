@@ -5,8 +5,8 @@ import type { LogErrors, HostFacts, RunningJvmFacts, ServiceFacts } from '../../
 import { hostJava } from '../../../src/verify/checks/java.js';
 import { hostLogs } from '../../../src/verify/checks/logs.js';
 import { hostMemory } from '../../../src/verify/checks/memory.js';
-import { healthy, hostFacts, read, reportsOf, resolvedCluster, withHost } from '../../support/evidence.js';
-import { service } from '../../support/service-facts.js';
+import { healthy, hostFacts, read, reportsOf, resolvedCluster, withHost } from '../../support/fixtures/evidence.js';
+import { service } from '../../support/fixtures/service-facts.js';
 
 const resolved = resolvedCluster();
 const runtime = (change: Partial<RunningJvmFacts> = {}): RunningJvmFacts => ({

@@ -1,6 +1,6 @@
 // ReadCache: each source is read once until it is invalidated, and only facts survive a new resolution of the cluster.
 import { expect, it } from 'vitest';
-import { sshHost } from '../../support/operator.js';
+import { sshHost } from '../../support/bed/operator.js';
 import { ConnectionFailure } from '../../../src/hosts/ssh/socket-failure.js';
 import { hostUnreachable } from '../../../src/hosts/ssh/login/errors.js';
 import { DEFAULT_CONNECT_TIMEOUTS } from '../../../src/hosts/timing.js';
@@ -8,8 +8,8 @@ import { resolveSshRoute } from '../../../src/hosts/ssh/route.js';
 import { readSshConfig } from '../../../src/hosts/ssh/config/config.js';
 import { defineClusterDataSource, facts, defineHostDataSource, sshLoginTimeSource } from '../../../src/model/checks/sources.js';
 import type { LiveCluster } from '../../../src/model/live.js';
-import { healthy, resolvedCluster, withoutHost } from '../../support/evidence.js';
-import { readsOf } from '../../support/reads.js';
+import { healthy, resolvedCluster, withoutHost } from '../../support/fixtures/evidence.js';
+import { readsOf } from '../../support/fixtures/reads.js';
 
 const resolved = resolvedCluster();
 const LIVE: LiveCluster = {

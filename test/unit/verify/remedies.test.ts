@@ -1,9 +1,9 @@
 // Every remedy that a check prints is tested by a fault on the test bed, or is listed with the reason why it is not.
 import { describe, expect, it } from 'vitest';
-import { ZOOKEEPER_FAULTS } from '../../support/zookeeper-faults.js';
-import { REMEDIES } from '../../support/remedies.js';
-import { REMEDY_PROOFS } from '../../support/remedy-proofs.js';
-import { remedyTexts } from '../../support/remedy-texts.js';
+import { ZOOKEEPER_FAULTS } from '../../support/faults/zookeeper-faults.js';
+import { REMEDIES } from '../../support/faults/remedies.js';
+import { REMEDY_PROOFS } from '../../support/faults/remedy-proofs.js';
+import { remedyTexts } from '../../support/faults/remedy-texts.js';
 
 describe('remedies', () => {
   const printed = [...new Set(remedyTexts())];

@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { changes, commandLine, firstSafeStep, inSequence, reads, remedy } from '../../../src/model/checks/remedy.js';
 import type { Remedy } from '../../../src/model/check.js';
-import { remediesIn, sourceFiles } from '../../support/remedy-texts.js';
+import { remediesIn, sourceFiles } from '../../support/faults/remedy-texts.js';
 
 describe.each(['a b', "it's", '"; echo b', '$(echo c)', '*', '', 'a | b', '\\'])('the name %j', (name) => {
   const output = ([program = '', ...args]: readonly string[]): string => execFileSync(program, args, { encoding: 'utf8' });

@@ -1,7 +1,7 @@
 // The check catalogue, and selection by --fast, --only and --skip.
 import { describe, expect, it } from 'vitest';
 import { allChecks, checksMatching, selectChecks, thresholdNamesByCheck } from '../../../src/verify/select-checks.js';
-import { SOURCES } from '../../support/evidence.js';
+import { SOURCES } from '../../support/fixtures/evidence.js';
 
 const ids = (checks: readonly { readonly id: string }[]): readonly string[] => checks.map(({ id }) => id);
 

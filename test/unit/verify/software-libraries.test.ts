@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import type { Finding } from '../../../src/model/check.js';
 import { resolveClusterOffline } from '../../../src/plan/resolve/resolve.js';
 import { softwareLibraries } from '../../../src/verify/preflight/libraries.js';
-import { findingsOf } from '../../support/preflight.js';
-import { KAFKA_BUNDLE, resolvedFor } from '../../support/cluster.js';
+import { findingsOf } from '../../support/fixtures/preflight.js';
+import { KAFKA_BUNDLE, resolvedFor } from '../../support/fixtures/cluster.js';
 
 function findings(oldLibraries?: readonly string[]): readonly Finding[] {
   const { cluster, bundles } = resolvedFor({ hosts: ['10.0.0.1', '10.0.0.2'] });

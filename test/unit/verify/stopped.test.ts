@@ -7,8 +7,8 @@ import type { Check, HealthVerdict } from '../../../src/model/check.js';
 import { hostService } from '../../../src/verify/checks/service.js';
 import { problemsInVerdict } from '../../../src/verify/tier.js';
 import { healthVerdictOf } from '../../../src/verify/verdict.js';
-import { COUNTING, hostOf, masterStatus, streamingCluster, type Changes } from '../../support/evidence-streaming.js';
-import { healthy, judge, metadata, read, resolvedCluster, failedRead, withPartition } from '../../support/evidence.js';
+import { COUNTING, hostOf, masterStatus, streamingCluster, type Changes } from '../../support/fixtures/evidence-streaming.js';
+import { healthy, judge, metadata, read, resolvedCluster, failedRead, withPartition } from '../../support/fixtures/evidence.js';
 
 const STREAMING = Object.values(componentRuntimes)
   .filter(({ name }) => componentSpecs.some((spec) => spec.name === name && spec.tier === 'streaming'))

@@ -12,8 +12,8 @@ import { healthVerdictOf } from '../../../src/verify/verdict.js';
 import { formatPreflightResult } from '../../../src/views/check.js';
 import { verdictText } from '../../../src/views/verdict.js';
 import { splitRemedyAtCommands } from '../../../src/views/web/remedy.js';
-import { hostOf, streamingCluster } from '../../support/evidence-streaming.js';
-import { healthy, judge, read, resolvedCluster, withoutHost } from '../../support/evidence.js';
+import { hostOf, streamingCluster } from '../../support/fixtures/evidence-streaming.js';
+import { healthy, judge, read, resolvedCluster, withoutHost } from '../../support/fixtures/evidence.js';
 
 /** Keeps only the commands, between words that once had a meaning. */
 const reword = (report: CheckReport): CheckReport => ({

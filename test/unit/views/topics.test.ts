@@ -6,8 +6,8 @@ import type { ClusterMetadata } from '../../../src/model/observed.js';
 import type { ReadResult } from '../../../src/model/read-result.js';
 import { formatTopicList } from '../../../src/views/topics.js';
 import { exactDurationText } from '../../../src/views/topics/format.js';
-import { resolvedCluster } from '../../support/evidence.js';
-import { inheriting } from '../../support/node-config.js';
+import { resolvedCluster } from '../../support/fixtures/evidence.js';
+import { inheriting } from '../../support/fixtures/node-config.js';
 
 const partition = (id: number, isr: readonly number[], leader = isr[0] ?? -1) => ({ partition: id, leader, replicas: [0, 1], isr });
 const metadata = (...topics: ClusterMetadata['topics']): ClusterMetadata => ({

@@ -7,7 +7,7 @@ import { displayWidth } from '../../../src/views/terminal/table.js';
 import { verdictText } from '../../../src/views/verdict.js';
 import { allChecks } from '../../../src/verify/select-checks.js';
 import { healthVerdictOf } from '../../../src/verify/verdict.js';
-import { healthy, judge, withoutHost } from '../../support/evidence.js';
+import { healthy, judge, withoutHost } from '../../support/fixtures/evidence.js';
 import { allUnreachable, brokerOutOfSync, hostUnreachable, OUTCOMES, report, resolved } from './verify-outcomes.js';
 
 const text = (name: keyof typeof OUTCOMES, columns: number, everything = false): string => {

@@ -20,8 +20,8 @@ import {
   failedRead,
   withCluster,
   withoutHost,
-} from '../../support/evidence.js';
-import { consumer } from '../../support/evidence-parts.js';
+} from '../../support/fixtures/evidence.js';
+import { consumer } from '../../support/fixtures/evidence-parts.js';
 
 export const resolved = resolvedCluster({ topics: [topic('user-behavior-topic', 2, 3), topic('fams-ops-probe', 3, 3)] });
 const HOSTS = ['n1', 'n2', 'n3'];

@@ -16,10 +16,10 @@ import {
   splitBatches,
 } from '../../../src/wire/kafka-4/raw-batch.js';
 import { decodeRecordBatches } from '../../../src/wire/kafka-4/record-batch.js';
-import { lz4, snappy, xerial, zstd } from '../../support/compressors.js';
-import { corrupted, countValues, fuzzBinaryParser } from '../../support/fuzz-bytes.js';
-import { FUZZ_SEED } from '../../support/fuzz-limits.js';
-import { messageBytes, messageSet } from '../../support/message-set.js';
+import { lz4, snappy, xerial, zstd } from '../../support/clients/compressors.js';
+import { corrupted, countValues, fuzzBinaryParser } from '../../support/fuzz/fuzz-bytes.js';
+import { FUZZ_SEED } from '../../support/fuzz/fuzz-limits.js';
+import { messageBytes, messageSet } from '../../support/fakes/message-set.js';
 
 const CODECS: readonly (readonly [string, number, (bytes: Buffer) => Buffer])[] = [
   ['no compression', 0, (bytes) => bytes],

@@ -4,9 +4,9 @@ import type { Socket } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
 import { BrokerConnectionPool, type BrokerClient, type BrokerConnectionOptions } from '../../../src/wire/kafka-4/broker.js';
 import { apiVersionsCall } from '../../../src/wire/kafka-4/handshake.js';
-import { startFakeServer, type FakeServer } from '../../support/fake-server.js';
-import { answerVersions } from '../../support/versions-only.js';
-import { waitUntil } from '../../support/wait-until.js';
+import { startFakeServer, type FakeServer } from '../../support/fakes/fake-server.js';
+import { answerVersions } from '../../support/fakes/versions-only.js';
+import { waitUntil } from '../../support/runner/wait-until.js';
 
 /** Connections are shared only between requests with the same object. */
 const PLAINTEXT = { tls: null };

@@ -11,8 +11,8 @@ import { verifyCredentials } from '../../../src/wire/kafka-4/verify-credentials.
 import { messageCodecOf } from '../../../src/wire/kafka-4/codec.js';
 import { probeKafkaListener } from '../../../src/wire/kafka-4/listener-probe.js';
 import { protocolSchemaOf } from '../../../src/wire/kafka-4/schema.js';
-import { startFakeServer, type FakeServer } from '../../support/fake-server.js';
-import { waitUntil } from '../../support/wait-until.js';
+import { startFakeServer, type FakeServer } from '../../support/fakes/fake-server.js';
+import { waitUntil } from '../../support/runner/wait-until.js';
 
 const ADDRESS = '127.0.0.1';
 const MECHANISM = 'SCRAM-SHA-512';

@@ -4,7 +4,7 @@ import { crc32 } from 'node:zlib';
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { crc32c, messageCrc, viewOf } from '../../../src/wire/crc.js';
-import { fuzzBinaryParser } from '../../support/fuzz-bytes.js';
+import { fuzzBinaryParser } from '../../support/fuzz/fuzz-bytes.js';
 
 const kafkajsCrc32c = createRequire(import.meta.url)('kafkajs/src/protocol/recordBatch/crc32C') as (bytes: Buffer) => number;
 

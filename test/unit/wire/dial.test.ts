@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect } from 'node:tls';
 import { expect, it } from 'vitest';
 import { describeConnectionError } from '../../../src/wire/dial.js';
-import { startFakeServer } from '../../support/fake-server.js';
+import { startFakeServer } from '../../support/fakes/fake-server.js';
 
 /** The TLS alert that a node sends when it rejects the client certificate. */
 const CERTIFICATE_UNKNOWN = Buffer.of(0x15, 0x03, 0x03, 0x00, 0x02, 0x02, 46);

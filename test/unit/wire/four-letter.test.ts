@@ -2,8 +2,8 @@ import { afterEach, expect, test } from 'vitest';
 import type { Socket } from 'node:net';
 import { PassThrough, type Duplex } from 'node:stream';
 import { sendFourLetterWord, fetchZooKeeperStatus } from '../../../src/wire/zookeeper/four-letter.js';
-import { startFakeServer, type FakeServer } from '../../support/fake-server.js';
-import { waitUntil } from '../../support/wait-until.js';
+import { startFakeServer, type FakeServer } from '../../support/fakes/fake-server.js';
+import { waitUntil } from '../../support/runner/wait-until.js';
 import { responseOf } from './fixture.js';
 
 const LIMITS = { host: 'zk1', deadlineMs: 5000 };

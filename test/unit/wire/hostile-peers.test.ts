@@ -5,7 +5,7 @@ import { sendFourLetterWord } from '../../../src/wire/zookeeper/four-letter.js';
 import { getJson } from '../../../src/wire/http-json.js';
 import { fetchBrokerMetadata, fetchMessages } from '../../../src/wire/kafka-0.8/queries.js';
 import { ZooKeeperClient } from '../../../src/wire/zookeeper/client.js';
-import { startFakeServer, type FakeServer } from '../../support/fake-server.js';
+import { startFakeServer, type FakeServer } from '../../support/fakes/fake-server.js';
 
 const HALF_GIB = Buffer.from([0x1f, 0xff, 0xff, 0xff]);
 const DEADLINE_MS = 400;

@@ -12,8 +12,8 @@ import {
   type ProtocolMessageSchema,
   type ProtocolSchemaField,
 } from '../../../src/wire/kafka-4/schema.js';
-import { corrupted, countValues, fuzzBinaryParser } from '../../support/fuzz-bytes.js';
-import { FUZZ_SEED, RUN_FACTOR } from '../../support/fuzz-limits.js';
+import { corrupted, countValues, fuzzBinaryParser } from '../../support/fuzz/fuzz-bytes.js';
+import { FUZZ_SEED, RUN_FACTOR } from '../../support/fuzz/fuzz-limits.js';
 
 const bytes = (minLength: number, maxLength: number): fc.Arbitrary<Buffer> =>
   fc.uint8Array({ minLength, maxLength }).map((array) => Buffer.from(array));

@@ -35,8 +35,8 @@ import {
   zookeeperMultiRequest,
   setZNodeDataRequest,
 } from '../../../src/wire/zookeeper/requests.js';
-import { corrupted, countValues, fuzzBinaryParser } from '../../support/fuzz-bytes.js';
-import { messageBytes } from '../../support/message-set.js';
+import { corrupted, countValues, fuzzBinaryParser } from '../../support/fuzz/fuzz-bytes.js';
+import { messageBytes } from '../../support/fakes/message-set.js';
 import { responseOf, bytesOf } from './fixture.js';
 
 function fuzz(parse: (bytes: Buffer) => unknown, responses: readonly Buffer[], isClear: (error: unknown) => boolean): void {

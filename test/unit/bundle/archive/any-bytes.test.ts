@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { inspectArchive } from '../../../../src/bundle/archive/inspection.js';
 import { kafkaProduct } from '../../../../src/bundle/products/kafka.js';
-import { FUZZ_TIMEOUT_MS } from '../../../support/fuzz-limits.js';
-import { fuzzTextParser } from '../../../support/fuzz-text.js';
+import { FUZZ_TIMEOUT_MS } from '../../../support/fuzz/fuzz-limits.js';
+import { fuzzTextParser } from '../../../support/fuzz/fuzz-text.js';
 import { BYTES, EXPECTED, GOOD, scratch, tarOf } from '../archives.js';
 
 it.each([

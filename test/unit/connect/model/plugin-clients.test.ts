@@ -14,7 +14,7 @@ import {
   review,
   sink,
   textWith,
-} from '../../../support/connect-inventory.js';
+} from '../../../support/connect/connect-inventory.js';
 import { problemsOf } from '../../inventory/read.js';
 import type { ConnectorConfig } from '../../../../src/connect/model/settings.js';
 

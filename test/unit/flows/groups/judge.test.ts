@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { timeLagMs, assessGroupLag, type TimeLagInputs } from '../../../../src/flows/groups/judge.js';
 import type { OffsetSamples } from '../../../../src/model/offset-samples.js';
 import type { ConsumerGroup, GroupPartitionOffsets } from '../../../../src/model/observed.js';
-import { consumer } from '../../../support/evidence-parts.js';
+import { consumer } from '../../../support/fixtures/evidence-parts.js';
 
 const NOW = Date.parse('2026-12-24T14:30:00Z');
 const ago = (minutes: number): number => NOW - minutes * 60_000;

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { requireGroup, resolveGroupTopic } from '../../../../src/flows/groups/lookup.js';
 import { partitionOwnerLookup } from '../../../../src/flows/groups/owners.js';
 import type { ObservedGroup } from '../../../../src/flows/groups/summary.js';
-import { consumer } from '../../../support/evidence-parts.js';
+import { consumer } from '../../../support/fixtures/evidence-parts.js';
 
 const groupConsuming = (...topics: readonly string[]): ObservedGroup => ({
   name: 'billing',

@@ -5,7 +5,7 @@ import type { CheckReport, CheckStatus } from '../../../../src/model/check.js';
 import type { RunEvent } from '../../../../src/model/event.js';
 import { allChecks } from '../../../../src/verify/select-checks.js';
 import { healthVerdictOf } from '../../../../src/verify/verdict.js';
-import { instantClock } from '../../../support/instant-clock.js';
+import { instantClock } from '../../../support/fakes/instant-clock.js';
 
 const { signal } = new AbortController();
 const report = (status: CheckStatus, id = 'kafka.isr'): CheckReport => ({

@@ -8,7 +8,7 @@ import type { Run } from '../../../../src/run/run.js';
 import type { LiveCluster } from '../../../../src/model/live.js';
 import type { ResolvedCluster } from '../../../../src/model/resolved.js';
 import type { HostSession } from '../../../../src/model/session.js';
-import { clusterFor, dirOf, freshHost, provisioned } from '../../../support/facts.js';
+import { clusterFor, dirOf, freshHost, provisioned } from '../../../support/fixtures/facts.js';
 
 const HOSTS = ['10.0.0.1', '10.0.0.2', '10.0.0.3'] as const;
 const ZK_CLUSTER = clusterFor({ hosts: HOSTS });

@@ -5,8 +5,8 @@ import { chooseSparkCoreCount, chooseDriverHost, requireDriverMemory, requireJav
 import { OutputTail } from '../../../../src/run/output-tail.js';
 import type { ResolvedCluster } from '../../../../src/model/resolved.js';
 import type { SparkMasterStatus, SparkWorkerInfo } from '../../../../src/model/streaming.js';
-import { JAVA_8 } from '../../../support/cluster.js';
-import { clusterFor, fresh, freshHost, provisioned } from '../../../support/facts.js';
+import { JAVA_8 } from '../../../support/fixtures/cluster.js';
+import { clusterFor, fresh, freshHost, provisioned } from '../../../support/fixtures/facts.js';
 
 const refusal = (act: () => unknown): AppError => {
   try {

@@ -6,7 +6,7 @@ import type { Cluster } from '../../../../src/model/cluster.js';
 import type { ClusterMetadata } from '../../../../src/model/observed.js';
 import type { ReadResult } from '../../../../src/model/read-result.js';
 import { undeclaredTopicNotes } from '../../../../src/plan/topics.js';
-import { resolvedCluster, topic } from '../../../support/evidence.js';
+import { resolvedCluster, topic } from '../../../support/fixtures/evidence.js';
 
 const { cluster } = resolvedCluster({ topics: [topic('orders'), { ...topic('lists'), internal: true }] });
 const { calculator, producer } = cluster.streaming;

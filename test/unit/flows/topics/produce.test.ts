@@ -13,9 +13,9 @@ import type { RecordSelection } from '../../../../src/flows/topics/produce/recor
 import { buildBatch } from '../../../../src/wire/kafka-4/batch-builder.js';
 import { partitionOfKey } from '../../../../src/wire/kafka-4/partitioner.js';
 import { AT, setProducer } from '../../../../src/wire/kafka-4/raw-batch.js';
-import { FaultyLog, SEVERE_FAULTS, TOPIC, TRANSIENT_FAULTS, type Fault, type FaultyLogOptions } from '../../../support/faulty-log.js';
-import { IS_FULL_RUN } from '../../../support/full-run.js';
-import { instantClock } from '../../../support/instant-clock.js';
+import { FaultyLog, SEVERE_FAULTS, TOPIC, TRANSIENT_FAULTS, type Fault, type FaultyLogOptions } from '../../../support/fakes/faulty-log.js';
+import { IS_FULL_RUN } from '../../../support/runner/full-run.js';
+import { instantClock } from '../../../support/fakes/instant-clock.js';
 
 const PARTITIONS = 3;
 const MAX_BYTES = 400;

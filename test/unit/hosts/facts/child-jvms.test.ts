@@ -4,9 +4,9 @@ import { dirname, join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { gatherFacts } from '../../../../src/hosts/facts/gather.js';
 import type { ServiceFacts } from '../../../../src/model/facts.js';
-import { SHELLS } from '../../../support/test-shells.js';
-import { signal, TestService } from '../../../support/test-service.js';
-import { waitUntil } from '../../../support/wait-until.js';
+import { SHELLS } from '../../../support/fakes/test-shells.js';
+import { signal, TestService } from '../../../support/fakes/test-service.js';
+import { waitUntil } from '../../../support/runner/wait-until.js';
 
 const TIMEOUT_MS = 180_000;
 const cleanups: (() => unknown)[] = [];

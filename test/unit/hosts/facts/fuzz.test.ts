@@ -6,9 +6,9 @@ import { parseHostDiagOutput } from '../../../../src/flows/diag/host-blocks.js';
 import { parseFacts } from '../../../../src/hosts/facts/parse.js';
 import type { HostFactsRequest } from '../../../../src/model/facts.js';
 import { parseHostOsLimits } from '../../../../src/verify/preflight/parse-limits.js';
-import { FUZZ_TIMEOUT_MS } from '../../../support/fuzz-limits.js';
-import { fuzzTextParser } from '../../../support/fuzz-text.js';
-import { factsBlock as block } from '../../../support/facts-answer.js';
+import { FUZZ_TIMEOUT_MS } from '../../../support/fuzz/fuzz-limits.js';
+import { fuzzTextParser } from '../../../support/fuzz/fuzz-text.js';
+import { factsBlock as block } from '../../../support/fixtures/facts-answer.js';
 
 const REQUEST: HostFactsRequest = {
   home: '/h',

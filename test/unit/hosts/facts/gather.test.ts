@@ -7,9 +7,9 @@ import { dirname, join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { gatherFacts } from '../../../../src/hosts/facts/gather.js';
 import type { HostFactsRequest, HostFacts } from '../../../../src/model/facts.js';
-import { SHELLS, TestHost } from '../../../support/test-shells.js';
-import { signal, TestService } from '../../../support/test-service.js';
-import { waitUntil } from '../../../support/wait-until.js';
+import { SHELLS, TestHost } from '../../../support/fakes/test-shells.js';
+import { signal, TestService } from '../../../support/fakes/test-service.js';
+import { waitUntil } from '../../../support/runner/wait-until.js';
 
 const LONG = 180_000;
 const STRANGE = 'a b\n"quoted" $(x) \\ *end\ndir 0 absent 1';

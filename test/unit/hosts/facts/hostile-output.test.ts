@@ -2,8 +2,8 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { parseFacts } from '../../../../src/hosts/facts/parse.js';
-import { cpuTimer } from '../../../support/cpu-time.js';
-import { factsBlock as block } from '../../../support/facts-answer.js';
+import { cpuTimer } from '../../../support/runner/cpu-time.js';
+import { factsBlock as block } from '../../../support/fixtures/facts-answer.js';
 
 const HOST_LINES = ['uid 5000', 'user fams', 'system Linux 6.1.0 x86_64', 'hostname h1', 'boot b007', 'cpus 2', 'boot-way absent'];
 const REQUIRED_LINES = ['clock 1700000000', ...HOST_LINES];

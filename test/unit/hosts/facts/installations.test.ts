@@ -7,7 +7,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { fileUrl } from '../../../../src/service-files/jvm-service.js';
 import { gatherFacts } from '../../../../src/hosts/facts/gather.js';
 import type { ClusterInstallDir } from '../../../../src/model/facts.js';
-import { SHELLS, TestHost } from '../../../support/test-shells.js';
+import { SHELLS, TestHost } from '../../../support/fakes/test-shells.js';
 
 const TIMEOUT_MS = 180_000;
 const cleanups: (() => unknown)[] = [];

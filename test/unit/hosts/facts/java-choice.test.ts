@@ -1,5 +1,5 @@
 // Choosing among the Java installations of a host.
-import { specs } from '../../../support/specs.js';
+import { specs } from '../../../support/fixtures/specs.js';
 import { expect, it } from 'vitest';
 import { chooseJava } from '../../../../src/hosts/facts/java-choice.js';
 import { javaMajor } from '../../../../src/hosts/facts/java-version.js';

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { gatherFacts } from '../../../../src/hosts/facts/gather.js';
 import type { HostFactsRequest, HostFacts } from '../../../../src/model/facts.js';
-import { SHELLS, TestHost } from '../../../support/test-shells.js';
+import { SHELLS, TestHost } from '../../../support/fakes/test-shells.js';
 
 const TIMEOUT_MS = 180_000;
 const cleanups: (() => unknown)[] = [];

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { gatherFacts } from '../../../../src/hosts/facts/gather.js';
 import type { LogErrors, HostFacts } from '../../../../src/model/facts.js';
-import { SHELLS } from '../../../support/test-shells.js';
-import { TestService } from '../../../support/test-service.js';
-import { waitUntil } from '../../../support/wait-until.js';
+import { SHELLS } from '../../../support/fakes/test-shells.js';
+import { TestService } from '../../../support/fakes/test-service.js';
+import { waitUntil } from '../../../support/runner/wait-until.js';
 
 const TIMEOUT_MS = 60_000;
 const STARTED = Date.parse('2026-03-05T10:00:00Z');

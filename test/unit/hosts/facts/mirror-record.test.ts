@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { gatherFacts } from '../../../../src/hosts/facts/gather.js';
-import { SHELLS, TestHost } from '../../../support/test-shells.js';
+import { SHELLS, TestHost } from '../../../support/fakes/test-shells.js';
 
 it.each(SHELLS)('%s reports the whole mirror record', async (shell) => {
   const host = new TestHost(shell);

@@ -5,7 +5,7 @@ import { decodeProcNetAddress } from '../../../../src/hosts/facts/listeners.js';
 import { parseFacts } from '../../../../src/hosts/facts/parse.js';
 import { javaMajor } from '../../../../src/hosts/facts/java-version.js';
 import type { HostFacts } from '../../../../src/model/facts.js';
-import { factsBlock as block } from '../../../support/facts-answer.js';
+import { factsBlock as block } from '../../../support/fixtures/facts-answer.js';
 
 const HOST_LINES = ['uid 5000', 'user fams', 'system Linux 6.1.0 x86_64', 'hostname h1', 'boot b007', 'cpus 2', 'boot-way absent'];
 const REQUIRED_LINES = ['clock 1700000000', 'up 100.25', ...HOST_LINES];

@@ -5,7 +5,7 @@ import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { gatherFacts } from '../../../../src/hosts/facts/gather.js';
-import { SHELLS, TestHost } from '../../../support/test-shells.js';
+import { SHELLS, TestHost } from '../../../support/fakes/test-shells.js';
 
 const TIMEOUT_MS = 180_000;
 const TEXT = 'do not tell';

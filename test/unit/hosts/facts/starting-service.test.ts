@@ -6,9 +6,9 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { gatherFacts } from '../../../../src/hosts/facts/gather.js';
 import { loadRemoteScript } from '../../../../src/hosts/session/scripts.js';
 import type { HostFacts } from '../../../../src/model/facts.js';
-import { SHELLS } from '../../../support/test-shells.js';
-import { TestService } from '../../../support/test-service.js';
-import { waitUntil } from '../../../support/wait-until.js';
+import { SHELLS } from '../../../support/fakes/test-shells.js';
+import { TestService } from '../../../support/fakes/test-service.js';
+import { waitUntil } from '../../../support/runner/wait-until.js';
 
 const TIMEOUT_MS = 180_000;
 const cleanups: (() => unknown)[] = [];

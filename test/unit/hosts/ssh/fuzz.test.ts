@@ -13,11 +13,11 @@ import { hostKeyError } from '../../../../src/hosts/ssh/host-keys/host-key-failu
 import { checkHostKey, knownHostKeyTypes, parseKnownHosts } from '../../../../src/hosts/ssh/host-keys/known-hosts.js';
 import { PrivateKeyCache } from '../../../../src/hosts/ssh/keys/private-keys.js';
 import { resolveSshRoute } from '../../../../src/hosts/ssh/route.js';
-import { cpuTimer } from '../../../support/cpu-time.js';
-import { FUZZ_TIMEOUT_MS } from '../../../support/fuzz-limits.js';
-import { fuzzTextParser } from '../../../support/fuzz-text.js';
-import { sshHost } from '../../../support/operator.js';
-import { newKey } from '../../../support/ssh-server.js';
+import { cpuTimer } from '../../../support/runner/cpu-time.js';
+import { FUZZ_TIMEOUT_MS } from '../../../support/fuzz/fuzz-limits.js';
+import { fuzzTextParser } from '../../../support/fuzz/fuzz-text.js';
+import { sshHost } from '../../../support/bed/operator.js';
+import { newKey } from '../../../support/fakes/ssh-server.js';
 
 const CONFIG = `# all
 Host web* !web9 "*"

@@ -8,7 +8,7 @@ import { readSshConfig } from '../../../../src/hosts/ssh/config/config.js';
 import { localUser } from '../../../../src/hosts/paths.js';
 import type { SshHop } from '../../../../src/hosts/ssh/hop.js';
 import { resolveSshRoute } from '../../../../src/hosts/ssh/route.js';
-import { sshHost } from '../../../support/operator.js';
+import { sshHost } from '../../../support/bed/operator.js';
 
 const { error, stderr } = spawnSync('ssh', ['-V'], { encoding: 'utf8' });
 /** Null if ssh is not installed. */

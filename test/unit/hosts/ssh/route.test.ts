@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { formatSshHopAddress, knownHostsAddress, type SshHop } from '../../../../src/hosts/ssh/hop.js';
 import { resolveSshRoute } from '../../../../src/hosts/ssh/route.js';
 import type { SshConfigEntry } from '../../../../src/hosts/ssh/config/entry.js';
-import { sshHost } from '../../../support/operator.js';
+import { sshHost } from '../../../support/bed/operator.js';
 import type { SshAccess } from '../../../../src/model/cluster.js';
 
 const emptyEntry: SshConfigEntry = {

@@ -1,6 +1,6 @@
 // Default roles, compared with 0.1.0, where one host with `roles` removed the streaming tier from all hosts without.
 import { describe, expect, it } from 'vitest';
-import { specs } from '../../../support/specs.js';
+import { specs } from '../../../support/fixtures/specs.js';
 import { isPlacedOnHostByDefault, assignRoles } from '../../../../src/inventory/build/roles.js';
 import type { ComponentName } from '../../../../src/model/cluster.js';
 import { parse, problemsOf, warningsOf } from '../read.js';

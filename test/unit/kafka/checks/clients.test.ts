@@ -23,9 +23,9 @@ import {
   withCluster,
   withoutHost,
   withPartition,
-} from '../../../support/evidence.js';
-import { consumer, group, probe } from '../../../support/evidence-parts.js';
-import { connectorNamed, resolvedWith } from '../../../support/connect-model.js';
+} from '../../../support/fixtures/evidence.js';
+import { consumer, group, probe } from '../../../support/fixtures/evidence-parts.js';
+import { connectorNamed, resolvedWith } from '../../../support/connect/connect-model.js';
 
 const resolved = resolvedCluster();
 const clusterMetadata = metadata(resolved);

@@ -24,8 +24,8 @@ import {
   withHost,
   withoutHost,
   withPartition,
-} from '../../../support/evidence.js';
-import { roundTrip } from '../../../support/evidence-parts.js';
+} from '../../../support/fixtures/evidence.js';
+import { roundTrip } from '../../../support/fixtures/evidence-parts.js';
 
 const resolved = resolvedCluster();
 const clusterMetadata = metadata(resolved);

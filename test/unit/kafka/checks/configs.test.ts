@@ -21,8 +21,8 @@ import {
   withCluster,
   withHost,
   withPartition,
-} from '../../../support/evidence.js';
-import { service } from '../../../support/service-facts.js';
+} from '../../../support/fixtures/evidence.js';
+import { service } from '../../../support/fixtures/service-facts.js';
 
 const resolved = resolvedCluster();
 const clusterMetadata = metadata(resolved);

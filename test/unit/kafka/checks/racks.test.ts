@@ -6,8 +6,8 @@ import { kafkaRacks } from '../../../../src/kafka/checks/racks.js';
 import type { Host } from '../../../../src/model/cluster.js';
 import { resolveClusterOffline } from '../../../../src/plan/resolve/resolve.js';
 import { planTopics } from '../../../../src/plan/topics.js';
-import { KAFKA_BUNDLE } from '../../../support/cluster.js';
-import { failedRead, healthy, metadata, read, reportsOf, resolvedCluster, topic } from '../../../support/evidence.js';
+import { KAFKA_BUNDLE } from '../../../support/fixtures/cluster.js';
+import { failedRead, healthy, metadata, read, reportsOf, resolvedCluster, topic } from '../../../support/fixtures/evidence.js';
 
 /** One letter per broker, `-` for no rack; the first three hosts also run ZooKeeper. Each replica list is one partition of topic t. */
 function scene(letters: string, ...lists: readonly (readonly number[])[]) {

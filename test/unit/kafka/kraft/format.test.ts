@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { HostFacts } from '../../../../src/model/facts.js';
 import { planStorageFormat, needsQuorumBootstrap, checkSafeToBootstrap } from '../../../../src/kafka/kraft/plan/format.js';
-import { clusterFor, dirOf, freshHost } from '../../../support/facts.js';
+import { clusterFor, dirOf, freshHost } from '../../../support/fixtures/facts.js';
 
 const HOSTS = ['10.0.0.1', '10.0.0.2', '10.0.0.3'] as const;
 const cluster = clusterFor({ hosts: HOSTS, kafka: '4.4.0', access: 'closed' });

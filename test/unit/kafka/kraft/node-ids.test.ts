@@ -1,7 +1,7 @@
 // KRaft brokers and controllers share one id space; Kafka 0.8 brokers and ZooKeeper servers do not.
 import { expect, it } from 'vitest';
 import { deployRefusals } from '../../../../src/plan/refusals/refusals.js';
-import { clusterFor, fresh } from '../../../support/facts.js';
+import { clusterFor, fresh } from '../../../support/fixtures/facts.js';
 
 function refusals(kafka: string, brokerId: number): readonly string[] {
   const resolved = clusterFor({ kafka, hosts: ['10.0.0.1', '10.0.0.2', { address: '10.0.0.3', ids: { kafka: brokerId } }] });

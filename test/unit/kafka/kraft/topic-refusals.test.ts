@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { metadataOf } from '../../../../src/model/queries/topics.js';
 import { kafkaGenerationOf } from '../../../../src/kafka/index.js';
 import type { Topic } from '../../../../src/model/cluster.js';
-import { clusterFor, fresh } from '../../../support/facts.js';
+import { clusterFor, fresh } from '../../../support/fixtures/facts.js';
 
 const topic = (name: string, more: Partial<Topic> = {}): Topic => ({
   name,

@@ -6,7 +6,7 @@ import { instancesOf } from '../../../../src/model/queries/instances.js';
 import type { DeployedConfig } from '../../../../src/model/component.js';
 import type { ClusterMetadata } from '../../../../src/model/observed.js';
 import type { ResolvedCluster } from '../../../../src/model/resolved.js';
-import { metadataOf, metadata, resolvedCluster, topic, withPartition } from '../../../support/evidence.js';
+import { metadataOf, metadata, resolvedCluster, topic, withPartition } from '../../../support/fixtures/evidence.js';
 
 const resolved = resolvedCluster();
 const clusterMetadata = metadata(resolved);

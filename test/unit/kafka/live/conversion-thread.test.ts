@@ -4,7 +4,7 @@ import { expect, it, vi } from 'vitest';
 import { convertMessageSet } from '../../../../src/kafka/live/conversion-thread.js';
 import { MalformedDataError } from '../../../../src/wire/bytes.js';
 import { decodeRecordBatches } from '../../../../src/wire/kafka-4/record-batch.js';
-import { messageSet } from '../../../support/message-set.js';
+import { messageSet } from '../../../support/fakes/message-set.js';
 
 const COUNT = 3000;
 const textOf = (offset: number): string => `${offset} `.padEnd(offset % 1100, 'x');

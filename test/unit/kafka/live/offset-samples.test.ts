@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { readOffsetSamples } from '../../../../src/kafka/live/offset-samples.js';
 import type { LiveCluster } from '../../../../src/model/live.js';
 import type { HostSession } from '../../../../src/model/session.js';
-import { resolvedCluster } from '../../../support/evidence.js';
+import { resolvedCluster } from '../../../support/fixtures/evidence.js';
 
 const TEXT = 'until 1060\nring 60\nmarks 1000 2\nx-0 5 1\ny-0 7 2\n@0 .\n@60 1:6:1 2:8:2 .\n';
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { PROBE_TOPIC } from '../../../../src/model/queries/probe-topic.js';
 import { probePartitions, probePartitionsWithRetry, type ProbeRecordSender } from '../../../../src/kafka/live/probe.js';
 import type { BrokerMetadata } from '../../../../src/model/observed.js';
-import { metadata, metadataOf, resolvedCluster, topic } from '../../../support/evidence.js';
+import { metadata, metadataOf, resolvedCluster, topic } from '../../../support/fixtures/evidence.js';
 
 const resolved = resolvedCluster({ topics: [topic(PROBE_TOPIC)] });
 const [first = '', ...others] = resolved.cluster.hosts.map(({ name }) => name);

@@ -5,9 +5,9 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { toKafkaToolResult, runKafkaTool, toolOutputTail, type ConsoleToolScript } from '../../../../src/kafka/live/run-tool.js';
 import type { LiveCluster } from '../../../../src/model/live.js';
 import type { ScriptOutcome } from '../../../../src/model/session.js';
-import { resolvedCluster } from '../../../support/evidence.js';
-import { SHELLS, TestHost } from '../../../support/test-shells.js';
-import { waitUntil } from '../../../support/wait-until.js';
+import { resolvedCluster } from '../../../support/fixtures/evidence.js';
+import { SHELLS, TestHost } from '../../../support/fakes/test-shells.js';
+import { waitUntil } from '../../../support/runner/wait-until.js';
 
 const outcome = (stdout: string, stderr: string, code = 1): ScriptOutcome => ({ kind: 'exit', code, stdout, stderr, truncated: false });
 

@@ -10,8 +10,8 @@ import type { CheckReport } from '../../../../src/model/check.js';
 import type { GroupPartitionOffsets } from '../../../../src/model/observed.js';
 import type { OpenTransactions } from '../../../../src/model/transactions.js';
 import { evaluateChecks } from '../../../../src/verify/judge.js';
-import { read } from '../../../support/evidence-answers.js';
-import { clusterFor } from '../../../support/facts.js';
+import { read } from '../../../support/fixtures/evidence-answers.js';
+import { clusterFor } from '../../../support/fixtures/facts.js';
 
 describe('kafka.transactions', () => {
   const resolved = clusterFor({ kafka: '4.4.0', hosts: ['a', 'b', 'c'] });

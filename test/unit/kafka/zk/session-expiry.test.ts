@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
-import { layoutOf, resolvedFor } from '../../../support/cluster.js';
-import { SHELLS } from '../../../support/test-shells.js';
-import { waitUntil } from '../../../support/wait-until.js';
+import { layoutOf, resolvedFor } from '../../../support/fixtures/cluster.js';
+import { SHELLS } from '../../../support/fakes/test-shells.js';
+import { waitUntil } from '../../../support/runner/wait-until.js';
 
 const LONG = 60_000;
 const root = mkdtempSync(join(tmpdir(), 'fams-ops-session-'));

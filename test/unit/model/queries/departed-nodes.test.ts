@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { nodesRemovedFromInventory, nodesToUnregister } from '../../../../src/model/queries/departed-nodes.js';
 import type { RegisteredNode } from '../../../../src/model/observed.js';
-import { metadata, resolvedCluster, topic, withPartition } from '../../../support/evidence.js';
+import { metadata, resolvedCluster, topic, withPartition } from '../../../support/fixtures/evidence.js';
 
 const resolved = resolvedCluster({ topics: [topic('t')] });
 const clusterMetadata = metadata(resolved);

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { majorityOf, quorumComponent, quorumMembersOf } from '../../../../src/model/queries/quorum-members.js';
 import { componentSpecsFor } from '../../../../src/registry/specs.js';
-import { clusterFor } from '../../../support/facts.js';
+import { clusterFor } from '../../../support/fixtures/facts.js';
 
 const resolved = clusterFor({
   hosts: [

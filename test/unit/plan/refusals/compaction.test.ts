@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import type { Action } from '../../../../src/model/plan/action.js';
 import { checkNoKeylessCompaction } from '../../../../src/plan/refusals/compaction.js';
-import { clusterFor } from '../../../support/facts.js';
-import { topic } from '../../../support/evidence.js';
+import { clusterFor } from '../../../support/fixtures/facts.js';
+import { topic } from '../../../support/fixtures/evidence.js';
 
 const VIEWS = 'user-behavior-topic';
 const HEAD = { id: 'x', host: '10.0.0.1', component: 'kafka', summary: '', risks: [] } as const;

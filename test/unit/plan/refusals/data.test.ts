@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { DirFacts, HostFacts } from '../../../../src/model/facts.js';
 import { emptyQuorumRefusals } from '../../../../src/plan/refusals/data.js';
 import { checkInstanceDirs } from '../../../../src/plan/refusals/directories.js';
-import { clusterFor, dirOf, fresh, provisioned } from '../../../support/facts.js';
-import { textOf } from '../../../support/moved-data.js';
+import { clusterFor, dirOf, fresh, provisioned } from '../../../support/fixtures/facts.js';
+import { textOf } from '../../../support/faults/moved-data.js';
 
 const THREE = clusterFor({ hosts: ['10.0.0.1', '10.0.0.2', '10.0.0.3'] });
 const ZK = '/home/fams/zk_data';

@@ -1,9 +1,9 @@
 // Setting explicit roles for one host must not remove the controller role from another.
 import { expect, it } from 'vitest';
 import { checkNoQuorumMemberDropped } from '../../../../src/plan/refusals/displaced-members.js';
-import type { HostOptions } from '../../../support/cluster.js';
-import { kraftCluster, kraftFacts } from '../../../support/kraft-facts.js';
-import { textOf } from '../../../support/moved-data.js';
+import type { HostOptions } from '../../../support/fixtures/cluster.js';
+import { kraftCluster, kraftFacts } from '../../../support/fixtures/kraft-facts.js';
+import { textOf } from '../../../support/faults/moved-data.js';
 
 const RUNNING = kraftFacts(kraftCluster({ hosts: ['10.0.0.1', '10.0.0.2', '10.0.0.3'] }).resolved);
 

@@ -5,8 +5,8 @@ import type { ClusterMetadata } from '../../../../src/model/observed.js';
 import type { ReadResult } from '../../../../src/model/read-result.js';
 import { planProvision } from '../../../../src/plan/plan.js';
 import { emptyBrokerRefusals, checkBrokerIdNotInUse } from '../../../../src/plan/refusals/empty-brokers.js';
-import { clusterFor, fresh, provisioned } from '../../../support/facts.js';
-import { textOf } from '../../../support/moved-data.js';
+import { clusterFor, fresh, provisioned } from '../../../support/fixtures/facts.js';
+import { textOf } from '../../../support/faults/moved-data.js';
 
 const THREE = clusterFor({ hosts: ['10.0.0.1', '10.0.0.2', '10.0.0.3'] });
 const LOST = '10.0.0.3';

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import type { HostFacts } from '../../../../src/model/facts.js';
 import { checkDataMatchesKafkaVersion } from '../../../../src/plan/refusals/generation.js';
-import { layoutOf, resolvedFor } from '../../../support/cluster.js';
-import { clusterFor, fileOf, freshHost } from '../../../support/facts.js';
+import { layoutOf, resolvedFor } from '../../../support/fixtures/cluster.js';
+import { clusterFor, fileOf, freshHost } from '../../../support/fixtures/facts.js';
 
 const HOST = '10.0.0.1';
 const PATH = '/home/fams/.fams-ops/fams/conf/server.properties';

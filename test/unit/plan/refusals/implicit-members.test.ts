@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { HostFacts } from '../../../../src/model/facts.js';
 import type { ResolvedCluster } from '../../../../src/model/resolved.js';
 import { checkImplicitQuorumMembers } from '../../../../src/plan/refusals/implicit-members.js';
-import { clusterFor, fresh, provisioned } from '../../../support/facts.js';
-import { textOf } from '../../../support/moved-data.js';
+import { clusterFor, fresh, provisioned } from '../../../support/fixtures/facts.js';
+import { textOf } from '../../../support/faults/moved-data.js';
 
 const hosts = (...numbers: readonly number[]): ResolvedCluster => clusterFor({ hosts: numbers.map((number) => `10.0.0.${number}`) });
 const THREE = hosts(1, 2, 3);

@@ -11,8 +11,8 @@ import {
   resolveCluster,
   dataDirsNotInInventory,
 } from '../../../../src/plan/resolve/resolve.js';
-import type { ClusterOptions } from '../../../support/cluster.js';
-import { clusterFor, dirOf, fileOf, fresh, provisioned } from '../../../support/facts.js';
+import type { ClusterOptions } from '../../../support/fixtures/cluster.js';
+import { clusterFor, dirOf, fileOf, fresh, provisioned } from '../../../support/fixtures/facts.js';
 import {
   absent,
   emptyDir,
@@ -30,8 +30,8 @@ import {
   originalCluster,
   ZK,
   type Facts,
-} from '../../../support/moved-data.js';
-import { findingsOf } from '../../../support/preflight.js';
+} from '../../../support/faults/moved-data.js';
+import { findingsOf } from '../../../support/fixtures/preflight.js';
 
 describe('log.dirs', () => {
   const other: ClusterOptions = { hosts: HOSTS, ...logDirs(['/disk1/kafka']) };

@@ -1,9 +1,19 @@
 // Refusals for inventories that change the ensemble or the home directory.
 import { describe, expect, it } from 'vitest';
 import type { HostFacts } from '../../../../src/model/facts.js';
-import type { ClusterOptions, HostOptions } from '../../../support/cluster.js';
-import { dirOf, freshHost } from '../../../support/facts.js';
-import { emptyDir, brokersStopped, changed, HOSTS, LOGS, outcome, record, running, type Facts } from '../../../support/moved-data.js';
+import type { ClusterOptions, HostOptions } from '../../../support/fixtures/cluster.js';
+import { dirOf, freshHost } from '../../../support/fixtures/facts.js';
+import {
+  emptyDir,
+  brokersStopped,
+  changed,
+  HOSTS,
+  LOGS,
+  outcome,
+  record,
+  running,
+  type Facts,
+} from '../../../support/faults/moved-data.js';
 
 describe('a change to the ensemble', () => {
   it('is refused for a new chroot if the brokers have data, running or not', () => {

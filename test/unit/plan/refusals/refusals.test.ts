@@ -1,13 +1,13 @@
 // Collecting all refusals of a run into a single error.
 import { describe, expect, it } from 'vitest';
 import { componentTierFilter, filterComponents } from '../../../../src/plan/component-filter.js';
-import { specs } from '../../../support/specs.js';
+import { specs } from '../../../support/fixtures/specs.js';
 import { AppError } from '../../../../src/errors/app-error.js';
 import { throwIfRefused } from '../../../../src/errors/refusal.js';
 import { deployRefusals } from '../../../../src/plan/refusals/refusals.js';
 import { resolveCluster } from '../../../../src/plan/resolve/resolve.js';
-import { clusterFor, dirOf, fresh } from '../../../support/facts.js';
-import { absent, emptyDir, brokersStopped, changed, HOSTS, LOGS, logDirs, ZK, type Facts } from '../../../support/moved-data.js';
+import { clusterFor, dirOf, fresh } from '../../../support/fixtures/facts.js';
+import { absent, emptyDir, brokersStopped, changed, HOSTS, LOGS, logDirs, ZK, type Facts } from '../../../support/faults/moved-data.js';
 
 const NEW = '/disk1/kafka';
 const unknown = { ok: false, reason: 'no ZooKeeper server is running' } as const;

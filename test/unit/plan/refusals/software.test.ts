@@ -4,9 +4,9 @@ import type { InstalledSoftwareFacts, HostFacts, SoftwareDirUsage } from '../../
 import { planProvision } from '../../../../src/plan/plan.js';
 import { hostSoftware } from '../../../../src/verify/preflight/software.js';
 import { checkNoUnmanagedSoftware, pathsNotInBundle } from '../../../../src/plan/refusals/software.js';
-import { KAFKA_BUNDLE } from '../../../support/cluster.js';
-import { clusterFor, provisioned } from '../../../support/facts.js';
-import { findingsOf } from '../../../support/preflight.js';
+import { KAFKA_BUNDLE } from '../../../support/fixtures/cluster.js';
+import { clusterFor, provisioned } from '../../../support/fixtures/facts.js';
+import { findingsOf } from '../../../support/fixtures/preflight.js';
 
 const HOST = '10.0.0.1';
 const ONE = clusterFor({ hosts: [HOST] });

@@ -4,8 +4,8 @@ import type { HostFacts } from '../../../../src/model/facts.js';
 import { unmanagedDataRefusals } from '../../../../src/plan/refusals/data.js';
 import { checkInstanceDirs } from '../../../../src/plan/refusals/directories.js';
 import { overlappingDirRefusals } from '../../../../src/plan/refusals/symlinks.js';
-import { clusterFor, dirOf, fresh, provisioned } from '../../../support/facts.js';
-import { textOf } from '../../../support/moved-data.js';
+import { clusterFor, dirOf, fresh, provisioned } from '../../../support/fixtures/facts.js';
+import { textOf } from '../../../support/faults/moved-data.js';
 
 const HOST = '10.0.0.1';
 const ONE = clusterFor({ hosts: [HOST] });

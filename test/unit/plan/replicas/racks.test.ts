@@ -6,7 +6,7 @@ import { NO_RACKS, type BrokerRacks } from '../../../../src/model/queries/racks.
 import { assignReplicas, partitionRange } from '../../../../src/kafka/zk/admin/replica-assignment.js';
 import type { Reassignment, ReplicaAssignment } from '../../../../src/model/plan/replicas.js';
 import { planReassignments, planReplicationFactor } from '../../../../src/plan/replicas/reassignments.js';
-import { cpuTimer } from '../../../support/cpu-time.js';
+import { cpuTimer } from '../../../support/runner/cpu-time.js';
 
 const MB = 1_000_000;
 const RUNS = { seed: 41, numRuns: 200 };

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import type { HostFacts } from '../../../../src/model/facts.js';
 import { resolveClusterOffline, resolveCluster } from '../../../../src/plan/resolve/resolve.js';
-import { KAFKA_BUNDLE, resolvedFor, type HostOptions } from '../../../support/cluster.js';
-import { dirOf, fileOf, freshHost } from '../../../support/facts.js';
+import { KAFKA_BUNDLE, resolvedFor, type HostOptions } from '../../../support/fixtures/cluster.js';
+import { dirOf, fileOf, freshHost } from '../../../support/fixtures/facts.js';
 
 /** Marks an unreachable host. */
 const UNREACHABLE = Symbol('unseen');

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { ops } from '../../../../src/model/checks/remedy.js';
 import { suggestNextCommand, commandToApplyPlan } from '../../../../src/run/reconcile/next-command.js';
 import type { ComponentName } from '../../../../src/model/cluster.js';
-import { resolvedFor } from '../../../support/cluster.js';
+import { resolvedFor } from '../../../support/fixtures/cluster.js';
 
 const KAFKA_ROLES: readonly ComponentName[] = ['zookeeper', 'kafka'];
 const clusterOf = (...more: readonly ComponentName[]) =>

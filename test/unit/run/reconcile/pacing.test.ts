@@ -8,8 +8,8 @@ import { AppError } from '../../../../src/errors/app-error.js';
 import { createRollingRestartPacer, type RollingRestartOptions } from '../../../../src/run/reconcile/pacing.js';
 import type { Run } from '../../../../src/run/run.js';
 import type { RollingRestartHooks } from '../../../../src/model/cluster.js';
-import { resolvedCluster } from '../../../support/evidence.js';
-import { restart } from '../../../support/actions.js';
+import { resolvedCluster } from '../../../support/fixtures/evidence.js';
+import { restart } from '../../../support/fixtures/actions.js';
 
 const service = {
   component: 'kafka',

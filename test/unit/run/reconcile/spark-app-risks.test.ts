@@ -6,7 +6,7 @@ import type { Action } from '../../../../src/model/plan/action.js';
 import type { LiveCluster } from '../../../../src/model/live.js';
 import { restartAction } from '../../../../src/service-files/restart.js';
 import { stopAction } from '../../../../src/service-files/actions.js';
-import { executor, hostOf, streamingCluster } from '../../../support/evidence-streaming.js';
+import { executor, hostOf, streamingCluster } from '../../../support/fixtures/evidence-streaming.js';
 
 const children = [executor(1, { app: 'app-2' })];
 const facts = new Map(['a', 'b', 'c'].map((host) => [host, hostOf(host, { services: { b: { 'spark-worker': { children } } } })]));

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import fc from 'fast-check';
 import { formatPropertyLines } from '../../../../src/service-files/formats/properties.js';
 import { readProperties } from '../../../../src/service-files/formats/properties-parser.js';
-import { cpuTimer } from '../../../support/cpu-time.js';
+import { cpuTimer } from '../../../support/runner/cpu-time.js';
 
 const read = (text: string): Readonly<Record<string, string>> => Object.fromEntries(readProperties(text));
 

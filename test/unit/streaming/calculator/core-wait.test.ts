@@ -8,7 +8,7 @@ import { SparkCoreWaitTimeout } from '../../../../src/streaming/calculator/live/
 import { querySparkMaster } from '../../../../src/streaming/live/spark-masters.js';
 import { openTcp } from '../../../../src/hosts/tcp.js';
 import type { LiveCluster } from '../../../../src/model/live.js';
-import { STANDBY, streamingCluster } from '../../../support/evidence-streaming.js';
+import { STANDBY, streamingCluster } from '../../../support/fixtures/evidence-streaming.js';
 
 const servers: Server[] = [];
 afterEach(() => {

@@ -4,8 +4,8 @@ import { probeLegacyClientSupport } from '../../../../src/streaming/live/client-
 import { openTcp } from '../../../../src/hosts/tcp.js';
 import { bytesOf } from '../../wire/fixture.js';
 import { respond, startFakeBroker } from '../../wire/kafka-0.8/fake-broker.js';
-import { metadata, resolvedCluster, topic } from '../../../support/evidence.js';
-import type { FakeServer } from '../../../support/fake-server.js';
+import { metadata, resolvedCluster, topic } from '../../../support/fixtures/evidence.js';
+import type { FakeServer } from '../../../support/fakes/fake-server.js';
 
 const NAME = 'user-behavior-topic';
 const resolved = resolvedCluster({ topics: [topic(NAME)] });

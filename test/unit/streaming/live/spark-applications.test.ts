@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { formatSparkApp, runningSparkApps } from '../../../../src/streaming/live/spark-applications.js';
 import type { ChildJvm } from '../../../../src/model/facts.js';
 import type { SparkAppInfo } from '../../../../src/model/streaming.js';
-import { APP, executor, hostOf, masterStatus, STANDBY, streamingCluster } from '../../../support/evidence-streaming.js';
+import { APP, executor, hostOf, masterStatus, STANDBY, streamingCluster } from '../../../support/fixtures/evidence-streaming.js';
 
 const NAME = 'Web Page Popularity Value Calculator';
 const app = (id: string, name: string): SparkAppInfo => ({ id, name, state: 'RUNNING', coresAsked: 1, since: '2026-12-24T00:45:10.000Z' });

@@ -9,9 +9,17 @@ import { sparkJavaOptions } from '../../../../src/streaming/spark/worker/checks/
 import { sparkSecret } from '../../../../src/streaming/spark/worker/checks/secret.js';
 import { sparkWorkers } from '../../../../src/streaming/spark/worker/checks/workers.js';
 import { parseMasterStatus } from '../../../../src/streaming/spark/master-status.js';
-import { JAVA_8 } from '../../../support/cluster.js';
-import { read, SOURCES, failedRead } from '../../../support/evidence.js';
-import { APP, COUNTING, executor, masterStatus, OPTIONS, reportLines, streamingCluster } from '../../../support/evidence-streaming.js';
+import { JAVA_8 } from '../../../support/fixtures/cluster.js';
+import { read, SOURCES, failedRead } from '../../../support/fixtures/evidence.js';
+import {
+  APP,
+  COUNTING,
+  executor,
+  masterStatus,
+  OPTIONS,
+  reportLines,
+  streamingCluster,
+} from '../../../support/fixtures/evidence-streaming.js';
 
 const CHECKS = [sparkMaster, sparkCores, sparkApplication, sparkWorkers, sparkExecutors, sparkJavaOptions, sparkSecret];
 const STANDBY = read(masterStatus({ status: 'STANDBY', workers: [], apps: [] }));

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { instancesOf } from '../../../../src/model/queries/instances.js';
 import { sparkDriverCommand, splitJavaOptions, type SubmittedApp } from '../../../../src/streaming/spark/driver-command.js';
 import type { ComponentName } from '../../../../src/model/cluster.js';
-import { JAVA_17, JAVA_8, resolvedFor } from '../../../support/cluster.js';
+import { JAVA_17, JAVA_8, resolvedFor } from '../../../support/fixtures/cluster.js';
 
 const APP: SubmittedApp = {
   jar: '/home/fams/.fams-ops/fams/submitted/jars/5f/app.jar',

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { hostDirsOf } from '../../../../src/service-files/paths.js';
 import { sparkEnvironment } from '../../../../src/streaming/spark/paths.js';
 import type { JavaFacts } from '../../../../src/model/facts.js';
-import { JAVA_17, JAVA_8, resolvedFor } from '../../../support/cluster.js';
+import { JAVA_17, JAVA_8, resolvedFor } from '../../../support/fixtures/cluster.js';
 
 const JAVA_21: JavaFacts = { home: '/usr/lib/jvm/java-21', version: '21.0.8', major: 21 };
 

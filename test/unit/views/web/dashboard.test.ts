@@ -8,7 +8,7 @@ import { HotListHistory } from '../../../../src/flows/web/hot-trend.js';
 import { EMPTY_DASHBOARD_SECTION, type DashboardOverview } from '../../../../src/flows/web/overview.js';
 import type { DashboardEvents, DashboardState, DashboardEventMessage } from '../../../../src/views/web/events.js';
 import { openDashboard, type RunningDashboard } from '../../../../src/views/web/dashboard.js';
-import { waitUntil } from '../../../support/wait-until.js';
+import { waitUntil } from '../../../support/runner/wait-until.js';
 import { report } from '../verify-outcomes.js';
 import { BEGIN, listAt } from './hot-lists.js';
 import { groupNamed, healthOverview } from './overviews.js';

@@ -3,8 +3,8 @@ import { summarizeGroup, type GroupSummary } from '../../../../src/flows/groups/
 import type { TopicOverview } from '../../../../src/flows/web/topics.js';
 import type { HealthOverview } from '../../../../src/flows/web/overview.js';
 import { healthVerdictOf } from '../../../../src/verify/verdict.js';
-import { group } from '../../../support/evidence-parts.js';
-import { metadata, resolvedCluster } from '../../../support/evidence.js';
+import { group } from '../../../support/fixtures/evidence-parts.js';
+import { metadata, resolvedCluster } from '../../../support/fixtures/evidence.js';
 
 const DISK = { mount: '/', sizeKb: 100, freeKb: 40, inodes: 0, freeInodes: 0 };
 

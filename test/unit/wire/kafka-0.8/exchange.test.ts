@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { fetchBrokerMetadata, fetchPartitionOffsets } from '../../../../src/wire/kafka-0.8/queries.js';
-import { startFakeServer, type FakeServer } from '../../../support/fake-server.js';
-import { waitUntil } from '../../../support/wait-until.js';
+import { startFakeServer, type FakeServer } from '../../../support/fakes/fake-server.js';
+import { waitUntil } from '../../../support/runner/wait-until.js';
 import { bytesOf } from '../fixture.js';
 import { respond, startFakeBroker } from './fake-broker.js';
 

@@ -2,7 +2,7 @@
 import type { Socket } from 'node:net';
 import { ByteReader, ByteWriter } from '../../../../src/wire/bytes.js';
 import { FrameDecoder, encodeFrame } from '../../../../src/wire/frames.js';
-import { startFakeServer, type FakeServer } from '../../../support/fake-server.js';
+import { startFakeServer, type FakeServer } from '../../../support/fakes/fake-server.js';
 
 export interface RequestHeader {
   readonly api: number;

@@ -14,10 +14,10 @@ import {
 } from '../../../../src/wire/kafka-0.8/messages/message-set.js';
 import { RecordCursor } from '../../../../src/wire/kafka-4/raw-batch.js';
 import { decodeRecordBatches } from '../../../../src/wire/kafka-4/record-batch.js';
-import { lz4, sized, snappy, xerial } from '../../../support/compressors.js';
-import { corrupted, fuzzBinaryParser } from '../../../support/fuzz-bytes.js';
+import { lz4, sized, snappy, xerial } from '../../../support/clients/compressors.js';
+import { corrupted, fuzzBinaryParser } from '../../../support/fuzz/fuzz-bytes.js';
 import { bytesOf } from '../fixture.js';
-import { compressedSet, messageBytes, messageSet } from '../../../support/message-set.js';
+import { compressedSet, messageBytes, messageSet } from '../../../support/fakes/message-set.js';
 
 const CODECS = [
   ['gzip', 1, gzipSync],

@@ -2,8 +2,8 @@ import { afterEach, expect, test } from 'vitest';
 import { ZooKeeperClient } from '../../../../src/wire/zookeeper/client.js';
 import { ZooKeeperError } from '../../../../src/wire/zookeeper/server-error.js';
 import { withZooKeeper } from '../../../../src/wire/zookeeper/with-zookeeper.js';
-import { startFakeServer, type FakeServer } from '../../../support/fake-server.js';
-import { waitUntil } from '../../../support/wait-until.js';
+import { startFakeServer, type FakeServer } from '../../../support/fakes/fake-server.js';
+import { waitUntil } from '../../../support/runner/wait-until.js';
 import { reply, startFakeZooKeeper } from './fake-zookeeper.js';
 
 const LIMITS = { host: 'zk1', deadlineMs: 5000 };

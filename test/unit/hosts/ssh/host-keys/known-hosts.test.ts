@@ -13,7 +13,7 @@ import {
   knownHostKeyTypes,
   parseKnownHosts,
 } from '../../../../../src/hosts/ssh/host-keys/known-hosts.js';
-import { newKey } from '../../../../support/ssh-server.js';
+import { newKey } from '../../../../support/fakes/ssh-server.js';
 
 const blobOf = (key: string): Buffer => Buffer.from(key.split(' ')[1] ?? '', 'base64');
 const key = newKey('ed25519').public;

@@ -4,7 +4,7 @@ import { issueCertificate, createCa } from '../../../../../src/certificates/issu
 import { loadAdminCredentials } from '../../../../../src/kafka/kraft/admin/admin-certificate.js';
 import type { LiveCluster } from '../../../../../src/model/live.js';
 import type { HostSession } from '../../../../../src/model/session.js';
-import { clusterFor } from '../../../../support/facts.js';
+import { clusterFor } from '../../../../support/fixtures/facts.js';
 
 afterEach(() => {
   vi.restoreAllMocks();

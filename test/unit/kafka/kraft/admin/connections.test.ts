@@ -5,9 +5,9 @@ import { expect, it } from 'vitest';
 import { issueCertificate, createCa } from '../../../../../src/certificates/issue.js';
 import { AppError } from '../../../../../src/errors/app-error.js';
 import { withNodeConnection, withAnyBroker, type AdminContext } from '../../../../../src/kafka/kraft/admin/connections.js';
-import { clusterFor } from '../../../../support/facts.js';
-import { startFakeServer } from '../../../../support/fake-server.js';
-import { answerVersions } from '../../../../support/versions-only.js';
+import { clusterFor } from '../../../../support/fixtures/facts.js';
+import { startFakeServer } from '../../../../support/fakes/fake-server.js';
+import { answerVersions } from '../../../../support/fakes/versions-only.js';
 
 /** Connections are shared only between requests with the same object. */
 const PLAINTEXT = { tls: null };

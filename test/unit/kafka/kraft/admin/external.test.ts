@@ -2,7 +2,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { readGroupsWithOffsets } from '../../../../../src/kafka/live/consumer-groups.js';
 import type { ProtocolStruct } from '../../../../../src/wire/kafka-4/codec.js';
-import { errorCodeOf, startFakeKafka4, type FakeKafka4, type Handlers } from '../../../../support/fake-kafka-4.js';
+import { errorCodeOf, startFakeKafka4, type FakeKafka4, type Handlers } from '../../../../support/fakes/fake-kafka-4.js';
 
 async function start(handlers: Handlers): Promise<FakeKafka4> {
   const broker = await startFakeKafka4(handlers);

@@ -8,7 +8,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { lastRecordEpoch, parseLeaderEpochs } from '../../../../../src/kafka/kraft/admin/leader-epochs.js';
 import { createUncleanLeaderChooser, type ReplicaLogEnd } from '../../../../../src/kafka/live/unclean-election.js';
 import type { LiveCluster } from '../../../../../src/model/live.js';
-import { resolvedCluster } from '../../../../support/evidence.js';
+import { resolvedCluster } from '../../../../support/fixtures/evidence.js';
 
 it('reads the checkpoints of live replicas from a log directory', () => {
   const dir = mkdtempSync(join(tmpdir(), 'fams log: '));

@@ -12,7 +12,7 @@ import { crc32c } from '../../../../../src/wire/crc.js';
 import { buildBatch, encodeContent } from '../../../../../src/wire/kafka-4/batch-builder.js';
 import type { ProtocolStruct } from '../../../../../src/wire/kafka-4/codec.js';
 import { AT } from '../../../../../src/wire/kafka-4/raw-batch.js';
-import { errorCodeOf, startFakeKafka4, type FakeKafka4, type Handlers } from '../../../../support/fake-kafka-4.js';
+import { errorCodeOf, startFakeKafka4, type FakeKafka4, type Handlers } from '../../../../support/fakes/fake-kafka-4.js';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 const REQUEST = { ...ORDERS, from: 0, maxBytes: 1 << 20 };

@@ -9,8 +9,8 @@ import { nodeCertificatesSource } from '../../../../../src/kafka/kraft/security/
 import { clusterEvidenceEntry, buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
 import { facts } from '../../../../../src/model/checks/sources.js';
 import type { HostFacts, SecretFileFacts } from '../../../../../src/model/facts.js';
-import { resolvedFor } from '../../../../support/cluster.js';
-import { clusterFor, fileOf, freshHost } from '../../../../support/facts.js';
+import { resolvedFor } from '../../../../support/fixtures/cluster.js';
+import { clusterFor, fileOf, freshHost } from '../../../../support/fixtures/facts.js';
 
 const DAY_MS = 86_400_000;
 const NOW = Date.parse('2026-12-24T12:00:00Z');

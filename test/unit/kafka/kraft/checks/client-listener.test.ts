@@ -17,7 +17,7 @@ import type { ReadResult } from '../../../../../src/model/read-result.js';
 import type { ResolvedCluster } from '../../../../../src/model/resolved.js';
 import { evaluateChecks } from '../../../../../src/verify/judge.js';
 import { selectChecks } from '../../../../../src/verify/select-checks.js';
-import { clusterFor } from '../../../../support/facts.js';
+import { clusterFor } from '../../../../support/fixtures/facts.js';
 
 describe('kafka.client-listener', () => {
   const cluster = clusterFor({ kafka: '4.4.0', access: 'closed', hosts: ['a'] });

@@ -15,8 +15,8 @@ import type { Check, CheckReport } from '../../../../../src/model/check.js';
 import type { ConfigValue, NodeConfig } from '../../../../../src/model/kafka-config.js';
 import type { ClusterMetadata, LogDirectory, PartitionState, TopicState } from '../../../../../src/model/observed.js';
 import { evaluateChecks } from '../../../../../src/verify/judge.js';
-import { metadata, read } from '../../../../support/evidence.js';
-import { clusterFor } from '../../../../support/facts.js';
+import { metadata, read } from '../../../../support/fixtures/evidence.js';
+import { clusterFor } from '../../../../support/fixtures/facts.js';
 
 type Entries = Readonly<Record<string, string>>;
 

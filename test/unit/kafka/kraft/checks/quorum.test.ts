@@ -9,7 +9,7 @@ import { voterHealthProblem, CONTROLLER_LABELS, toQuorumMembers } from '../../..
 import { isCaughtUpVoter, type Quorum, type QuorumNode } from '../../../../../src/kafka/kraft/admin/quorum.js';
 import { quorumStatus, quorumStopRisks, countVoters } from '../../../../../src/model/queries/quorum.js';
 import type { LiveCluster } from '../../../../../src/model/live.js';
-import { clusterFor } from '../../../../support/facts.js';
+import { clusterFor } from '../../../../support/fixtures/facts.js';
 
 const NOW = 1_798_000_000_000;
 const node = (id: number, change: Partial<QuorumNode> = {}): QuorumNode => ({

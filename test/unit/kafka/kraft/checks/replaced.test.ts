@@ -7,7 +7,7 @@ import { voterHealthProblem } from '../../../../../src/kafka/kraft/quorum/live/v
 import type { Quorum, QuorumNode } from '../../../../../src/kafka/kraft/admin/quorum.js';
 import { clusterEvidenceEntry, buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
 import { facts as factsSource } from '../../../../../src/model/checks/sources.js';
-import { directoryIdOf, kraftCluster, kraftFacts } from '../../../../support/kraft-facts.js';
+import { directoryIdOf, kraftCluster, kraftFacts } from '../../../../support/fixtures/kraft-facts.js';
 
 const HOSTS = ['10.0.0.1', '10.0.0.2', '10.0.0.4'];
 const OLD = '10.0.0.3';

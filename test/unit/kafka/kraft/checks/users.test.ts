@@ -11,7 +11,7 @@ import type { MirrorRecord } from '../../../../../src/mirror/model/state.js';
 import type { ReadResult } from '../../../../../src/model/read-result.js';
 import type { Acl, ClientQuota, ManagedAcl, ScramCredential, CredentialsAndAcls } from '../../../../../src/model/acls.js';
 import { evaluateChecks } from '../../../../../src/verify/judge.js';
-import { clusterFor } from '../../../../support/facts.js';
+import { clusterFor } from '../../../../support/fixtures/facts.js';
 import { mirrorResourcesOf } from '../../../../../src/mirror/model/claims.js';
 
 const base = clusterFor({ kafka: '4.4.0', access: 'closed', hosts: ['a', 'b', 'c'] });

@@ -4,7 +4,7 @@ import { NEWEST_RELEASE_CONFIG_KEYS, numericBrokerDefaults } from '../../../../.
 import { configDefsOf } from '../../../../../src/kafka/kraft/releases/settings.js';
 import { NEWEST_VERSION } from '../../../../../src/kafka/kraft/releases/versions.js';
 import { zkBrokerConfigKeys as keysOf08, zkTopicConfigKeys as topicKeysOf08 } from '../../../../../src/kafka/zk/config/keys.js';
-import { configProblems } from '../../../../support/config-problems.js';
+import { configProblems } from '../../../../support/fixtures/config-problems.js';
 
 const tables = [NEWEST_RELEASE_CONFIG_KEYS.broker, NEWEST_RELEASE_CONFIG_KEYS.controller, NEWEST_RELEASE_CONFIG_KEYS.topic];
 

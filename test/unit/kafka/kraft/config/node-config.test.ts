@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { staticNodeConfig, kraftTopicDeletionSetting } from '../../../../../src/kafka/kraft/config/node-config.js';
 import { deployedProperties } from '../../../../../src/kafka/static-config.js';
-import type { ClusterOptions } from '../../../../support/cluster.js';
-import { clusterFor, provisioned } from '../../../../support/facts.js';
-import { topicDefaultsOf } from '../../../../support/node-config.js';
+import type { ClusterOptions } from '../../../../support/fixtures/cluster.js';
+import { clusterFor, provisioned } from '../../../../support/fixtures/facts.js';
+import { topicDefaultsOf } from '../../../../support/fixtures/node-config.js';
 
 const defaults = (brokers: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
   topicDefaultsOf(staticNodeConfig, brokers);

@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { CA_EXTENSIONS, CertificateMaker, rsaKey } from '../../../../support/certificate-maker.js';
-import { IS_FULL_RUN } from '../../../../support/full-run.js';
-import { CONF, HOSTS, RenewalModel } from '../../../../support/renewal-model.js';
+import { CA_EXTENSIONS, CertificateMaker, rsaKey } from '../../../../support/fixtures/certificate-maker.js';
+import { IS_FULL_RUN } from '../../../../support/runner/full-run.js';
+import { CONF, HOSTS, RenewalModel } from '../../../../support/fakes/renewal-model.js';
 
 const [A, B, C] = HOSTS;
 const SERVER = `subjectAltName=${HOSTS.map((host) => `DNS:${host}`).join()}`;

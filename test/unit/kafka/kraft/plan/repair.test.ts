@@ -8,9 +8,9 @@ import { checkDirsBeforeStart } from '../../../../../src/plan/refusals/directori
 import { deployedPki } from '../../../../../src/kafka/kraft/security/pki.js';
 import { planRestart } from '../../../../../src/plan/services.js';
 import { hostIdentity } from '../../../../../src/verify/checks/identity.js';
-import { fileOf, runningService } from '../../../../support/facts.js';
-import { changeHost, kraftCluster, kraftFacts, stagesFor, type KraftOptions } from '../../../../support/kraft-facts.js';
-import { textOf } from '../../../../support/moved-data.js';
+import { fileOf, runningService } from '../../../../support/fixtures/facts.js';
+import { changeHost, kraftCluster, kraftFacts, stagesFor, type KraftOptions } from '../../../../support/fixtures/kraft-facts.js';
+import { textOf } from '../../../../support/faults/moved-data.js';
 
 const [A, B, C] = ['10.0.0.1', '10.0.0.2', '10.0.0.3'] as const;
 const [ONE, THREE] = [{ hosts: [A] }, { hosts: [A, B, C] }];

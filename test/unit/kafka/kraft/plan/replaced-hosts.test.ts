@@ -5,8 +5,8 @@ import type { FactsByHost } from '../../../../../src/model/facts.js';
 import type { ResolvedCluster } from '../../../../../src/model/resolved.js';
 import { replacedHostNotes } from '../../../../../src/kafka/kraft/plan/replaced-hosts.js';
 import { formerHostnames, replacedHostIps } from '../../../../../src/kafka/kraft/quorum/replaced-hosts.js';
-import { fileOf, freshHost } from '../../../../support/facts.js';
-import { changeHost, kraftCluster, kraftFacts, stagesFor, type KraftOptions } from '../../../../support/kraft-facts.js';
+import { fileOf, freshHost } from '../../../../support/fixtures/facts.js';
+import { changeHost, kraftCluster, kraftFacts, stagesFor, type KraftOptions } from '../../../../support/fixtures/kraft-facts.js';
 
 const KEY = 'max.connections.per.ip.overrides';
 const withThird = (address: string): KraftOptions => ({

@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { deployRefusals } from '../../../../../src/plan/refusals/refusals.js';
 import type { DeployedConfig } from '../../../../../src/model/component.js';
 import { checkVoterEndpointsUnchanged } from '../../../../../src/kafka/kraft/quorum/moved-voters.js';
-import { clusterFor, fresh, freshHost } from '../../../../support/facts.js';
-import { kraftCluster, kraftFacts } from '../../../../support/kraft-facts.js';
-import { textOf } from '../../../../support/moved-data.js';
+import { clusterFor, fresh, freshHost } from '../../../../support/fixtures/facts.js';
+import { kraftCluster, kraftFacts } from '../../../../support/fixtures/kraft-facts.js';
+import { textOf } from '../../../../support/faults/moved-data.js';
 
 const HOSTS = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 

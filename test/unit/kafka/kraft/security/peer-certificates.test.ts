@@ -8,10 +8,10 @@ import { withNodeConnection } from '../../../../../src/kafka/kraft/admin/connect
 import { nodeCertificatesSource } from '../../../../../src/kafka/kraft/security/live/peer-certificates.js';
 import type { LiveCluster } from '../../../../../src/model/live.js';
 import type { HostSession } from '../../../../../src/model/session.js';
-import { clusterFor } from '../../../../support/facts.js';
-import { startFakeServer, type FakeServer } from '../../../../support/fake-server.js';
-import { readsOf } from '../../../../support/reads.js';
-import { answerVersions } from '../../../../support/versions-only.js';
+import { clusterFor } from '../../../../support/fixtures/facts.js';
+import { startFakeServer, type FakeServer } from '../../../../support/fakes/fake-server.js';
+import { readsOf } from '../../../../support/fixtures/reads.js';
+import { answerVersions } from '../../../../support/fakes/versions-only.js';
 
 const DAY_MS = 86_400_000;
 const ADDRESS = '127.0.0.1';

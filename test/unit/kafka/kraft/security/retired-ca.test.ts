@@ -9,8 +9,8 @@ import { facts } from '../../../../../src/model/checks/sources.js';
 import type { LiveCluster } from '../../../../../src/model/live.js';
 import type { ResolvedCluster } from '../../../../../src/model/resolved.js';
 import { hostService } from '../../../../../src/verify/checks/service.js';
-import { resolvedFor } from '../../../../support/cluster.js';
-import { clusterFor, freshHost, runningService } from '../../../../support/facts.js';
+import { resolvedFor } from '../../../../support/fixtures/cluster.js';
+import { clusterFor, freshHost, runningService } from '../../../../support/fixtures/facts.js';
 
 const HOSTS = ['a', 'b', 'c'];
 const OPTIONS = { kafka: '4.4.0', hosts: HOSTS };

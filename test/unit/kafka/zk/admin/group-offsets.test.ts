@@ -7,9 +7,9 @@ import { ByteWriter } from '../../../../../src/wire/bytes.js';
 import type { ZooKeeperConsumerGroup } from '../../../../../src/wire/kafka-0.8/consumer-znodes.js';
 import { KAFKA_API_KEYS } from '../../../../../src/wire/kafka-0.8/api.js';
 import { KAFKA_ERROR } from '../../../../../src/wire/kafka-0.8/error-names.js';
-import { metadata, resolvedCluster, topic } from '../../../../support/evidence.js';
-import { consumer } from '../../../../support/evidence-parts.js';
-import type { FakeServer } from '../../../../support/fake-server.js';
+import { metadata, resolvedCluster, topic } from '../../../../support/fixtures/evidence.js';
+import { consumer } from '../../../../support/fixtures/evidence-parts.js';
+import type { FakeServer } from '../../../../support/fakes/fake-server.js';
 import { respond, startFakeBroker, type RequestHeader } from '../../../wire/kafka-0.8/fake-broker.js';
 
 const group: Omit<ZooKeeperConsumerGroup, 'topics'> = {

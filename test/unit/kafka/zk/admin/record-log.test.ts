@@ -13,7 +13,7 @@ import {
 import { ByteWriter, MalformedDataError } from '../../../../../src/wire/bytes.js';
 import { KAFKA_ERROR } from '../../../../../src/wire/kafka-0.8/error-names.js';
 import { encodeRecordBatch } from '../../../../../src/wire/kafka-4/batch-builder.js';
-import { messageSet } from '../../../../support/message-set.js';
+import { messageSet } from '../../../../support/fakes/message-set.js';
 import { respond, startFakeBroker } from '../../../wire/kafka-0.8/fake-broker.js';
 
 const ORDERS = { topic: 'orders', partition: 0 };

@@ -4,8 +4,8 @@ import { chooseZkUncleanLeaders } from '../../../../../src/kafka/zk/admin/unclea
 import { openTcp } from '../../../../../src/hosts/tcp.js';
 import { ByteWriter } from '../../../../../src/wire/bytes.js';
 import { KAFKA_ERROR } from '../../../../../src/wire/kafka-0.8/error-names.js';
-import { resolvedCluster } from '../../../../support/evidence.js';
-import type { FakeServer } from '../../../../support/fake-server.js';
+import { resolvedCluster } from '../../../../support/fixtures/evidence.js';
+import type { FakeServer } from '../../../../support/fakes/fake-server.js';
 import { respond, startFakeBroker } from '../../../wire/kafka-0.8/fake-broker.js';
 
 const running: FakeServer[] = [];

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { serverProperties } from '../../../../../src/kafka/zk/config/properties.js';
 import { logCleanerConfig, maxCompactedSegmentBytes } from '../../../../../src/kafka/zk/config/compaction.js';
 import type { ComponentSettings } from '../../../../../src/model/cluster.js';
-import { resolvedFor } from '../../../../support/cluster.js';
+import { resolvedFor } from '../../../../support/fixtures/cluster.js';
 
 const broker = (heap: string, config: Readonly<Record<string, string>> = {}): ComponentSettings => ({ heap, ports: {}, dirs: {}, config });
 const MIB = 1024 * 1024;

@@ -1,8 +1,8 @@
 // Topic defaults derived from a Kafka 0.8 server.properties.
 import { expect, it } from 'vitest';
 import { parseZkBrokerConfig, zkTopicDeletionSetting } from '../../../../../src/kafka/zk/config/node-config.js';
-import { clusterFor, provisioned } from '../../../../support/facts.js';
-import { topicDefaultsOf } from '../../../../support/node-config.js';
+import { clusterFor, provisioned } from '../../../../support/fixtures/facts.js';
+import { topicDefaultsOf } from '../../../../support/fixtures/node-config.js';
 
 const defaults = (brokers: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
   topicDefaultsOf(parseZkBrokerConfig, brokers);

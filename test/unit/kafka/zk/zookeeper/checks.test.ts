@@ -16,7 +16,7 @@ import {
   failedRead,
   withHost,
   withoutHost,
-} from '../../../../support/evidence.js';
+} from '../../../../support/fixtures/evidence.js';
 
 const resolved = resolvedCluster();
 

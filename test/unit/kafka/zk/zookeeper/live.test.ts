@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ensembleReadiness, ensembleStopRisks } from '../../../../../src/kafka/zk/zookeeper/live/ensemble.js';
 import type { ZkServerReply } from '../../../../../src/kafka/zk/zookeeper/live/servers.js';
 import type { ZooKeeperStatus } from '../../../../../src/model/observed.js';
-import { member, notServing, resolvedCluster } from '../../../../support/evidence.js';
+import { member, notServing, resolvedCluster } from '../../../../support/fixtures/evidence.js';
 
 type Change = Readonly<Record<string, Partial<ZooKeeperStatus> | null>>;
 

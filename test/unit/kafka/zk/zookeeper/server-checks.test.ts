@@ -24,8 +24,8 @@ import {
   failedRead,
   withHost,
   withoutHost,
-} from '../../../../support/evidence.js';
-import { dirOf } from '../../../../support/facts.js';
+} from '../../../../support/fixtures/evidence.js';
+import { dirOf } from '../../../../support/fixtures/facts.js';
 
 const resolved = resolvedCluster();
 const HOSTS = ['n1', 'n2', 'n3'];

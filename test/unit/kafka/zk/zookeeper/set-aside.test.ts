@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { readTemplate } from '../../../../../src/service-files/formats/templates.js';
-import { SHELLS, TestHost } from '../../../../support/test-shells.js';
+import { SHELLS, TestHost } from '../../../../support/fakes/test-shells.js';
 
 it.each(SHELLS)('renames only the empty transaction logs (%s)', async (shell) => {
   const host = new TestHost(shell);

@@ -4,8 +4,8 @@ import { parseOffsetSamples } from '../../../../../src/model/queries/offset-samp
 import { mergeOffsetSamples } from '../../../../../src/model/queries/offset-samples/merge.js';
 import { DailyWriteRates, forecastDiskUsage } from '../../../../../src/model/queries/offset-samples/disk-forecast.js';
 import { parseZkBrokerConfig } from '../../../../../src/kafka/zk/config/node-config.js';
-import { clusterFor, provisioned } from '../../../../support/facts.js';
-import { topicDefaultsOf } from '../../../../support/node-config.js';
+import { clusterFor, provisioned } from '../../../../support/fixtures/facts.js';
+import { topicDefaultsOf } from '../../../../support/fixtures/node-config.js';
 
 const HOST = '10.0.0.1';
 const ONE = clusterFor({ hosts: [HOST] });

@@ -1,0 +1,68 @@
+// The mirror's contract on two real clusters, with independent clients and Kafka's tools.
+import { z } from 'zod';
+import { RECORDS_CONNECTOR } from '../../../src/mirror/model/names.js';
+import type { Bed } from '../bed/bed.js';
+import type { ContractPair } from '../contracts/mirror-contract.js';
+import type { Site } from './mirror-pair.js';
+import { waitUntil } from '../runner/wait-until.js';
+
+/** Arguments: topic, records as JSON, and how the transaction ends, if there is one. */
+const PRODUCE = `
+import json, os
+from confluent_kafka import Producer
+topic, records, end = sys.argv[1:]
+producer = Producer({**config, 'compression.type': 'zstd', 'message.max.bytes': 10000000, **({'transactional.id': 'shop-contract'} if end else {})})
+if end: producer.init_transactions(); producer.begin_transaction()
+failures = []
+for record in json.loads(records):
+    value = None if record['value'] is None else f"{record['value']} {os.urandom(record.get('bytes', 0) // 2).hex()}"
+    producer.produce(topic, value, str(record['key']) if 'key' in record else None, on_delivery=lambda error, _: error and failures.append(error))
+if producer.flush(60) or failures: sys.exit(str(failures))
+if end: producer.commit_transaction() if end == 'committed' else producer.abort_transaction()
+`;
+
+/** Arguments: topic, and the offset before which to delete. Without it, the topic is deleted and created again. */
+const DELETE = `
+from confluent_kafka import TopicPartition
+from confluent_kafka.admin import AdminClient, NewTopic
+admin, topic = AdminClient(config), sys.argv[1]
+if len(sys.argv) > 2: [one.result() for one in admin.delete_records([TopicPartition(topic, 0, int(sys.argv[2]))]).values()]
+else:
+    admin.delete_topics([topic])[topic].result()
+    admin.create_topics([NewTopic(topic, 1)])[topic].result()
+`;
+
+const offsetsSchema = z.object({
+  offsets: z.array(z.object({ partition: z.object({ topic: z.string() }), offset: z.object({ offset: z.number() }).catchall(z.number()) })),
+});
+
+export const EVENTUALLY_MS = 240_000;
+
+/** The user `shop` needs `manage` on the topics. */
+export function realMirror(bed: Bed, east: Site, west: Site): ContractPair {
+  const read = (site: Site, topic: string, format: string): Promise<readonly string[]> =>
+    site.kcat(['-C', '-t', topic, '-o', 'beginning', '-e', '-q', '-Z', '-f', format]);
+  const produce: ContractPair['produce'] = (topic, records, transaction) =>
+    east.python(PRODUCE, topic, JSON.stringify(records), transaction ?? '');
+  return {
+    produce,
+    deleteRecords: (topic, before) => east.python(DELETE, topic, String(before)),
+    truncate: (topic) => east.python(DELETE, topic),
+    compactAway: (topic, key, filler) =>
+      waitUntil(`key ${key} to be compacted away`, EVENTUALLY_MS, async () => {
+        await produce(topic, [{ key: filler, value: filler }]);
+        return !(await read(east, topic, '%k\n')).includes(String(key)) || 'it is still there';
+      }),
+    setStandbyLimit: (topic, bytes) => west.tool('configs', ['--alter', '--topic', topic, '--add-config', `max.message.bytes=${bytes}`]),
+    setWorkers: (state) => west.fams.run(state === 'running' ? 'start' : 'stop', 'connect', '--yes'),
+    copies: async (topic) => (await read(west, topic, '%s\n')).map((value) => (value === 'NULL' ? null : parseInt(value))),
+    async position(topic) {
+      const { stdout: pem } = await bed.exec(west.host, ['cat', '/home/fams/.fams-ops/west/run/connect-rest.pem']);
+      const url = `https://${bed.address(west.host)}:8083/connectors/${RECORDS_CONNECTOR}/offsets`;
+      const script = 'cat > rest.pem && curl -sS --fail-with-body --cert rest.pem --cacert rest.pem "$1"';
+      const { stdout } = await bed.operator(['sh', '-c', script, 'sh', url], { cwd: bed.home, input: pem });
+      return offsetsSchema.parse(JSON.parse(stdout)).offsets.find(({ partition }) => partition.topic === topic)?.offset;
+    },
+    eventually: (assertions) => waitUntil('the mirror', EVENTUALLY_MS, () => assertions().then(() => true)),
+  };
+}

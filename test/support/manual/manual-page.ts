@@ -1,0 +1,22 @@
+// Ties a test to a manual page: the test takes its commands from the page, so it fails when they no longer work or no longer appear.
+import { readFileSync } from 'node:fs';
+
+export function manualBlocks(page: string, language: string): readonly string[] {
+  const text = readFileSync(new URL(`../../../docs/${page}`, import.meta.url), 'utf8');
+  return [...text.matchAll(new RegExp(`^ *\`{3}${language}\\n(.*?)\`{3}`, 'gms'))].map(([, block = '']) => block);
+}
+
+/** The `fams-ops` commands in the page's shell blocks, without comments. */
+export function manualCommands(page: string): readonly string[] {
+  const lines = manualBlocks(page, 'sh').flatMap((block) => block.split('\n'));
+  return lines.map((line) => line.replace(/\s+#.*/, '').trim()).filter((line) => line.startsWith('fams-ops '));
+}
+
+type FirstWord<Text extends string> = Text extends `${infer Word} ${string}` ? Word : Text;
+
+/** The arguments of a command that must be on the page. */
+export function fromManual<Command extends string>(page: string, command: Command): readonly [FirstWord<Command>, ...string[]];
+export function fromManual(page: string, command: string): readonly string[] {
+  if (!manualCommands(page).includes(`fams-ops ${command}`)) throw new Error(`docs/${page} does not contain "fams-ops ${command}"`);
+  return command.match(/'[^']*'|\S+/g)?.map((word) => word.replace(/^'|'$/g, '')) ?? [];
+}
