@@ -56,7 +56,7 @@ it('builds the jar once, and again if a source or the jar has changed', async ()
   expect(first).toEqual({ path: join(jobs.dir, 'spark-1.3/target/fams-jobs.jar'), sha256, bytes: 40 });
   expect(readFileSync(first.path, 'utf8')).toBe('<project/>\nclass Shared {}\nclass Job {}\n');
   expect(await obtainJobsJar(jobs.options(true), 'spark-1.3', jobs.dir)).toEqual(first);
-  expect([jobs.builtOf().length, jobs.said]).toEqual([1, ['Building the jobs jar']]);
+  expect([jobs.builtOf().length, jobs.said]).toEqual([1, ['Building the jar of jobs/spark-1.3']]);
 
   jobs.write('class Job { int a; }\n');
   expect((await obtainJobsJar(jobs.options(), 'spark-1.3', jobs.dir)).sha256).not.toBe(sha256);

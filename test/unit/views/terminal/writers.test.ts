@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 
 const SOURCES = fileURLToPath(new URL('../../../../src/', import.meta.url));
-const WRITER = 'terminal/terminal.ts';
+const WRITER = 'views/terminal/terminal.ts';
 /** Patterns for every way to access stdout or stderr. */
 const ACCESS_PATTERNS = [
   /\bprocess\s*(\?\.|\.)\s*(stdout|stderr|_rawDebug)\b/,
