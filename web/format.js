@@ -61,8 +61,8 @@ export class Format {
 
   /** @param {number} bytes */
   bytes(bytes) {
-    const power = Math.min(SIZES.length - 1, Math.max(0, Math.floor(Math.log2(Math.max(1, bytes)) / 10)));
-    const value = bytes / 1024 ** power;
+    const power = Math.min(SIZES.length - 1, Math.max(0, Math.floor(Math.log10(Math.max(1, bytes)) / 3)));
+    const value = bytes / 1000 ** power;
     return this.#unit(value, SIZES[power] ?? 'byte', value < 10 && power > 0 ? 1 : 0);
   }
 

@@ -1,7 +1,7 @@
 // Gates: wait until a component is ready, or until one of its instances can be stopped safely.
 import { placedInstancesOf } from '../model/queries/instances.js';
 import { AppError } from '../errors/app-error.js';
-import { formatList } from '../errors/format.js';
+import { formatList } from '../util/text.js';
 import { errorMessageOf } from '../errors/reason.js';
 import { componentsRestartedBy, type Action } from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';

@@ -1,8 +1,9 @@
 // Generates a new cluster id and a new CA. The CA key exists only in this process until it is written to the hosts.
-import { createHash, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import type { IssuedCertificate } from '../certificates/issue.js';
 import { caName, certificatesIn } from '../certificates/parse.js';
 import type { CertificateAuthority } from '../model/pki.js';
+import { sha256 } from '../util/sha256.js';
 
 interface GeneratedCa extends CertificateAuthority {
   readonly text: string;
@@ -37,7 +38,7 @@ async function createCa({ from, until }: ValidityPeriod, loadPrevious: () => Pro
   const previous = await loadPrevious();
   const ca = await issuer.createCa(new Date(from), new Date(until));
   const crossSigned = previous === null ? [] : [await issuer.crossSign(ca, previous), ...certificatesIn(previous.certificate).slice(1)];
-  const key = createHash('sha256').update(ca.key).digest('hex');
+  const key = sha256(ca.key);
   return { name: caName(key), certificates: [ca.certificate, ...crossSigned].join(''), key, text: ca.key };
 }
 

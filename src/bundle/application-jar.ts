@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import { AppError } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
 import { errorReasonOf } from '../errors/reason.js';
-import { parseJavaClassFile, type ClassFile } from './archive/class-file.js';
+import { parseJavaClassFile, type ClassFile } from '../util/class-file.js';
 import { findNewerScalaSymbol } from './archive/scala-release.js';
 import { hashFile } from './file-hash.js';
 import { InvalidZipError, ZipReader } from './archive/zip-reader.js';

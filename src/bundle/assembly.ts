@@ -1,5 +1,4 @@
 // Assembles a bundle from the locked jars and the scripts and config files that ship with fams-ops.
-import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,6 +7,7 @@ import { bundleDigestOf, type UnpackedFile } from './identity.js';
 import { bundleTemplateDirOf, type BundleLockFile } from './lock.js';
 import type { SoftwareProduct } from './product.js';
 import type { TarFile } from './archive/tarball.js';
+import { sha256 } from '../util/sha256.js';
 
 const JAR_MODE = 0o644;
 
@@ -15,8 +15,7 @@ const JAR_MODE = 0o644;
 export function assembledBundleIdentity(product: SoftwareProduct, lock: BundleLockFile): SoftwareArchiveIdentity {
   const folder = product.foldersOf(lock).jars;
   const jars: UnpackedFile[] = lock.jars.map(({ file, sha256 }) => ({ path: `${folder}/${file}`, mode: JAR_MODE, content: sha256 }));
-  const sha256Of = (content: Buffer): string => createHash('sha256').update(content).digest('hex');
-  const templates = templateFiles(product, lock).map(({ path, mode, content }) => ({ path, mode, content: sha256Of(content) }));
+  const templates = templateFiles(product, lock).map(({ path, mode, content }) => ({ path, mode, content: sha256(content) }));
   const directory = product.directoryOf(lock);
   const files = [...jars, ...templates];
   return { name: product.name, version: lock.version, directory, digest: bundleDigestOf(files), files: files.map(({ path }) => path) };

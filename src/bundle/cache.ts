@@ -1,5 +1,4 @@
 // The local cache directory. Any file in it may be deleted, corrupted or written by two runs at once.
-import { createHash } from 'node:crypto';
 import { mkdir, mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -8,6 +7,7 @@ import { writeFileAtomically } from '../util/atomic-write.js';
 import type { ArchiveInspection } from './archive/inspection.js';
 import type { FileStatFingerprint } from './file-hash.js';
 import { bundleMissingError } from './errors.js';
+import { sha256 } from '../util/sha256.js';
 
 /** Increment this whenever inspection rejects or reports more than before, to invalidate cached results. */
 const RULES_VERSION = 4;
@@ -90,4 +90,4 @@ export async function saveArchiveInspection(
 const inspectionPathOf = (cacheDir: string, archive: string): string =>
   join(cacheDir, 'inspections', `${shortHash(resolve(archive))}.json`);
 
-export const shortHash = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 32);
+export const shortHash = (text: string): string => sha256(text).slice(0, 32);

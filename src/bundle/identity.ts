@@ -1,5 +1,5 @@
 // A bundle is identified by the digest of its extracted files, not of the compressed bytes.
-import { createHash } from 'node:crypto';
+import { sha256 } from '../util/sha256.js';
 
 /** A file or symlink; directories are not part of the digest. */
 export interface UnpackedFile {
@@ -13,7 +13,5 @@ export interface UnpackedFile {
 /** SHA-256 over one line `path mode content` per file, with octal modes, sorted bytewise by path. */
 export function bundleDigestOf(files: Iterable<UnpackedFile>): string {
   const lines = [...files].map(({ path, mode, content }) => ({ key: Buffer.from(path), line: `${path} ${mode.toString(8)} ${content}\n` }));
-  const hash = createHash('sha256');
-  for (const { line } of lines.sort((a, b) => Buffer.compare(a.key, b.key))) hash.update(line);
-  return hash.digest('hex');
+  return sha256(lines.sort((a, b) => Buffer.compare(a.key, b.key)).map(({ line }) => Buffer.from(line)));
 }

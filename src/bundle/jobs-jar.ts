@@ -1,5 +1,4 @@
 // Builds the jar of a module in jobs/ with Maven when its sources change, and packages it as a bundle.
-import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { cp, mkdir, readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
@@ -14,6 +13,7 @@ import { bundleDigestOf } from './identity.js';
 import { runMaven } from './maven/maven.js';
 import type { Bundle, ObtainBundleOptions, SoftwareSource } from './obtain.js';
 import { bundleMissingError } from './errors.js';
+import { sha256 } from '../util/sha256.js';
 
 /** Folder in jobs/ for one Spark generation. Shared sources are in jobs/common. */
 export type SparkJobsModule = 'spark-1.3' | 'spark-4';
@@ -65,7 +65,7 @@ async function packJar({ path }: JobsJar, identity: SoftwareArchiveIdentity, opt
   return {
     ...identity,
     archive,
-    sha256: hashOf(packed),
+    sha256: sha256(packed),
     bytes: packed.length,
     source: path,
     official: false,
@@ -90,8 +90,8 @@ export async function obtainJobsJar(options: ObtainBundleOptions, module: JavaMo
   const path = jarPathOf(module, jobsDir, sources, options.cacheDir);
   const savedStamp = await readFile(stampPathOf(path), 'utf8').catch(() => '');
   const existing = await readFile(path).catch(() => null);
-  if (existing !== null && savedStamp === stampText(sources, hashOf(existing)))
-    return { path, sha256: hashOf(existing), bytes: existing.length };
+  if (existing !== null && savedStamp === stampText(sources, sha256(existing)))
+    return { path, sha256: sha256(existing), bytes: existing.length };
   if (options.offline)
     throw bundleMissingError(
       `The jobs jar (${path}) is missing or out of date, and --offline prevents the downloads needed to build it`,
@@ -102,12 +102,12 @@ export async function obtainJobsJar(options: ObtainBundleOptions, module: JavaMo
   try {
     await mkdir(join(path, '..'), { recursive: true });
     await writeFileAtomically(path, built);
-    await writeFileAtomically(stampPathOf(path), stampText(sources, hashOf(built)));
+    await writeFileAtomically(stampPathOf(path), stampText(sources, sha256(built)));
   } catch (error) {
     const todo = ['Run the command once as the owner of that directory.'];
     throw bundleMissingError(`Could not save the jobs jar: ${errorMessageOf(error)}`, { file: path }, todo, error);
   }
-  return { path, sha256: hashOf(built), bytes: built.length };
+  return { path, sha256: sha256(built), bytes: built.length };
 }
 
 /**
@@ -164,7 +164,7 @@ const buildInputsOf = (module: JavaModule): readonly string[] => [
 function digestOfSources(module: JavaModule, jobsDir: string): string {
   try {
     const paths = buildInputsOf(module).flatMap((part) => filesOf(jobsDir, part));
-    return bundleDigestOf(paths.map((path) => ({ path, mode: MODE, content: hashOf(readFileSync(join(jobsDir, path))) })));
+    return bundleDigestOf(paths.map((path) => ({ path, mode: MODE, content: sha256(readFileSync(join(jobsDir, path))) })));
   } catch (error) {
     throw bundleMissingError(`Could not read the job sources: ${errorMessageOf(error)}`, { file: jobsDir }, ['Reinstall fams-ops.'], error);
   }
@@ -179,4 +179,3 @@ function filesOf(jobsDir: string, part: string): readonly string[] {
 
 const stampPathOf = (jar: string): string => `${jar}.built-from`;
 const stampText = (sources: string, jar: string): string => `sources ${sources}\njar ${jar}\n`;
-const hashOf = (content: Buffer): string => createHash('sha256').update(content).digest('hex');

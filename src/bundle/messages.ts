@@ -1,5 +1,4 @@
 // Extracts the Kafka protocol schemas, with their licence, from the locked kafka-clients jar at build time.
-import { createHash } from 'node:crypto';
 import { mkdir, open, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -11,6 +10,7 @@ import type { BundleCacheOptions } from './from-cache.js';
 import { readBundleLockFile, type PinnedJar } from './lock.js';
 import { fetchJars } from './maven/maven.js';
 import { kafkaProduct } from './products/kafka.js';
+import { sha256 } from '../util/sha256.js';
 
 const FOLDER = fileURLToPath(packageFileUrl('protocol/'));
 const RELEASE = { version: '4.4.0', scala: '2.13', sha256: null };
@@ -38,10 +38,7 @@ export async function extractProtocolSchemas(names: readonly string[], options: 
   });
 }
 
-const stampOf = ({ sha256 }: PinnedJar, names: readonly string[]): string =>
-  createHash('sha256')
-    .update([sha256, ...names].join('\n'))
-    .digest('hex');
+const stampOf = (jar: PinnedJar, names: readonly string[]): string => sha256([jar.sha256, ...names].join('\n'));
 const jsonPrefixOf = (source: string): string => `{"source":"${source}","schemas":`;
 
 async function readZipEntries(path: string, names: readonly string[]): Promise<readonly string[]> {

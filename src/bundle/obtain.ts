@@ -2,7 +2,7 @@
 import { rename } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import type { AppError } from '../errors/app-error.js';
-import { pluralize } from '../errors/format.js';
+import { pluralize } from '../util/text.js';
 import type { SoftwareArchiveIdentity } from '../model/component.js';
 import { officialChecksumOf } from '../model/official-archives.js';
 import { requireMatchingRelease, inspectArchive, type ArchiveInspection } from './archive/inspection.js';

@@ -8,6 +8,7 @@ import { writeFileAtomically } from '../util/atomic-write.js';
 import type { BundleCacheOptions } from './from-cache.js';
 import { readBundleLockFile, type BundleLockFile } from './lock.js';
 import type { RequiredRelease, SoftwareProduct } from './product.js';
+import { isObject } from '../util/json.js';
 
 const lockPathOf = (product: SoftwareProduct, wanted: RequiredRelease, dir: string): string =>
   join(dir, `${product.directoryOf(wanted)}.lock.json`);
@@ -75,8 +76,6 @@ export async function writeProjectLock(file: string, lock: BundleLockFile, what:
     `fams-ops ships no checksums for ${what}, so ${trusted} trusted on first use. Wrote ${file}: commit it with the inventory. From now on every jar is verified against it.`,
   );
 }
-
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null;
 
 /** Names end up in a POM, in file names and in shell scripts. */
 const isName = (value: unknown): boolean => typeof value === 'string' && /^\w[\w.-]{0,200}$/.test(value);

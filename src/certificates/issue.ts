@@ -1,6 +1,6 @@
 // Creates the cluster's CA and issues certificates for the nodes and for fams-ops. Node.js can parse X.509 but cannot generate it.
 import 'reflect-metadata';
-import { createECDH, createHash, createPrivateKey, createPublicKey, hkdfSync, randomBytes, webcrypto } from 'node:crypto';
+import { createECDH, createPrivateKey, createPublicKey, hkdfSync, randomBytes, webcrypto } from 'node:crypto';
 import { isIP } from 'node:net';
 import {
   AuthorityKeyIdentifierExtension,
@@ -17,6 +17,7 @@ import {
   type Extension,
 } from '@peculiar/x509';
 import { caName } from './parse.js';
+import { sha256 } from '../util/sha256.js';
 
 /** Certificate and private key in PEM format. The key is PKCS #8, the only format that Kafka reads. */
 export interface IssuedCertificate {
@@ -42,7 +43,7 @@ const SIGNING_ALGORITHM = { name: 'ECDSA', hash: 'SHA-256' } as const;
 export async function createCa(from: Date, until: Date): Promise<IssuedCertificate> {
   const keys = await generateKeys();
   const key = await privateKeyPem(keys.privateKey);
-  return { certificate: await selfSigned(caName(createHash('sha256').update(key).digest('hex')), keys, from, until), key };
+  return { certificate: await selfSigned(caName(sha256(key)), keys, from, until), key };
 }
 
 /**
@@ -66,7 +67,7 @@ export async function deriveCa(parent: IssuedCertificate, purpose: string): Prom
     publicKey: await webcrypto.subtle.importKey('spki', spki, KEY_ALGORITHM, true, ['verify']),
   };
   const { notBefore, notAfter } = new X509Certificate(parent.certificate);
-  const name = `fams-ops ${purpose} CA ${createHash('sha256').update(spki).digest('hex').slice(0, 16)}`;
+  const name = `fams-ops ${purpose} CA ${sha256(spki).slice(0, 16)}`;
   return { certificate: await selfSigned(name, keys, notBefore, notAfter), key };
 }
 

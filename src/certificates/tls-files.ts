@@ -1,5 +1,5 @@
 // Reads the files that the inventory's `tls` names. They may be missing on this machine: only installing a certificate needs them.
-import { createHash, X509Certificate, type KeyObject } from 'node:crypto';
+import { X509Certificate, type KeyObject } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
 import { errorMessageOf } from '../errors/reason.js';
 import type { TlsFiles } from '../model/cluster.js';
@@ -15,6 +15,7 @@ import {
 } from './listener.js';
 import { certificatesIn, parseCertificate } from './parse.js';
 import { trialHandshake } from './trial-handshake.js';
+import { sha256 } from '../util/sha256.js';
 
 const MAX_FILE_BYTES = 1 << 20;
 
@@ -76,8 +77,6 @@ export async function loadListenerCertificate(
     return { kind: 'invalid', reason: error.message, remedy: [...new Set([error.remedy, ...conversions])].join(' ') };
   }
 }
-
-const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 /** Clients written in Go ignore the common name. If the deployed certificate has no other name either, there are no such clients. */
 function missingAltName(wanted: ListenerCertificate, deployed: ListenerCertificate | null): CertificateDefect | null {

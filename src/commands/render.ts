@@ -1,4 +1,4 @@
-import { formatList } from '../errors/format.js';
+import { formatList } from '../util/text.js';
 import * as Flags from '@oclif/core/flags';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import type { RenderResult } from '../flows/render.js';

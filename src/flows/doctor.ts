@@ -13,6 +13,7 @@ import { checkMavenProxy, checkSoftwareAvailable } from './doctor/software.js';
 import type { DoctorFinding } from './doctor/finding.js';
 import { findMissingSoftware } from '../run/software.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
+import { pluralize } from '../util/text.js';
 
 export interface DoctorResult {
   readonly status: Exclude<HealthVerdict['status'], 'unknown'>;
@@ -48,7 +49,7 @@ async function inventoryOf(file: string): Promise<{ readonly cluster: Cluster | 
   try {
     const { cluster } = await loadInventory(file);
     const hosts = cluster.hosts.length;
-    return { cluster, finding: { ...base, message: `${file}: cluster "${cluster.name}" on ${hosts} host${hosts === 1 ? '' : 's'}` } };
+    return { cluster, finding: { ...base, message: `${file}: cluster "${cluster.name}" on ${pluralize(hosts, 'host')}` } };
   } catch (error) {
     if (!(error instanceof AppError)) throw error;
     if (isFileNotFound(error))

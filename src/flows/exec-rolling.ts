@@ -4,7 +4,7 @@ import { maintenanceExecutor } from '../apply/executors/maintenance.js';
 import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
 import { quorumComponent } from '../model/queries/quorum-members.js';
 import { AppError, toAppError } from '../errors/app-error.js';
-import { formatList } from '../errors/format.js';
+import { formatList } from '../util/text.js';
 import { refusal } from '../errors/refusal.js';
 import type { HostName } from '../model/cluster.js';
 import type { EventSink } from '../model/event.js';

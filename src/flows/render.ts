@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { groupBy } from '../util/collections.js';
-import { sha256 } from '../service-files/formats/sha256.js';
+import { sha256 } from '../util/sha256.js';
 import { componentSpecOf } from '../registry/specs.js';
 import { AppError } from '../errors/app-error.js';
 import { errorReasonOf } from '../errors/reason.js';

@@ -1,8 +1,8 @@
 // submit: runs a user's Spark application, attached to its driver. Takes no lock: it may run for days and leaves the cluster unchanged.
 import { randomUUID } from 'node:crypto';
 import { inspectApplicationJar, type ApplicationJar } from '../bundle/application-jar.js';
-import { javaReleaseOf } from '../bundle/archive/class-file.js';
-import { pluralize } from '../errors/format.js';
+import { javaReleaseOf } from '../util/class-file.js';
+import { pluralize } from '../util/text.js';
 import { RESERVED_SPARK_CONF, sparkDriverCommand, sparkGenerationOf, submittedAppsDir } from '../streaming/index.js';
 import { querySparkMasters, summarizeSparkMasters } from '../streaming/live.js';
 import { AppError } from '../errors/app-error.js';

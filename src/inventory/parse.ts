@@ -27,6 +27,7 @@ import { inventorySchema, type Inventory } from './schema/schema.js';
 import { kafkaSectionOf } from './text/accessors.js';
 import { YamlSource } from './text/source.js';
 import { FEATURE_RULES } from '../registry/inventory.js';
+import { pluralize } from '../util/text.js';
 
 interface ParseOptions extends ClusterModelOptions {
   /** Valid threshold names by check id. If omitted, the inventory's `verify:` section is not validated. */
@@ -148,7 +149,7 @@ const affectsHostsOrRoles = ({ path }: SchemaIssue): boolean =>
   path.length === 0 || (path[0] === 'hosts' && (path.length <= 2 || path[2] === 'roles'));
 
 function invalidInventoryError(file: string, problems: readonly InventoryProblem[]): AppError {
-  const count = problems.length === 1 ? '1 problem' : `${problems.length} problems`;
+  const count = pluralize(problems.length, 'problem');
   const [first] = problems;
   return new AppError('INVENTORY_INVALID', `The inventory has ${count}. Nothing was changed.`, {
     where: { file, ...(first && { line: first.line, column: first.column }) },

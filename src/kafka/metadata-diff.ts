@@ -1,5 +1,5 @@
 // Cluster metadata snapshots and their diffs. Snapshots are needed because Kafka 0.8 stores only the time of the last change.
-import { pluralize } from '../errors/format.js';
+import { pluralize } from '../util/text.js';
 import { KAFKA_INTERNAL_TOPICS } from '../model/queries/internal-topics.js';
 import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
 import { THROTTLED_REPLICAS_KEYS } from '../model/queries/throttle.js';
@@ -7,7 +7,7 @@ import { activeTopics } from '../model/queries/topics.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { ClusterChange } from '../model/history.js';
 import type { ClusterMetadata, TopicState, TopicChangeTimes } from '../model/observed.js';
-import { isJsonObject, isString, type JsonObject } from '../service-files/formats/json.js';
+import { isObject, isString, type JsonObject } from '../util/json.js';
 
 /** Snapshots in any other format are ignored. */
 const SNAPSHOT_FORMAT = 1;
@@ -199,14 +199,14 @@ function controllerChanges(before: MetadataSnapshot, now: MetadataSnapshot): rea
 const isTime = (value: unknown): boolean => typeof value === 'number' && Math.abs(value) < 8e15;
 
 function isSnapshot(value: unknown): value is MetadataSnapshot {
-  if (!isJsonObject(value) || value['format'] !== SNAPSHOT_FORMAT) return false;
+  if (!isObject(value) || value['format'] !== SNAPSHOT_FORMAT) return false;
   const { at, controller, brokers, topics } = value;
   const isListOf = (list: unknown, isValid: (item: JsonObject) => boolean): boolean =>
-    Array.isArray(list) && list.every((item: unknown) => isJsonObject(item) && isValid(item));
+    Array.isArray(list) && list.every((item: unknown) => isObject(item) && isValid(item));
   return (
     isString(at) &&
     !Number.isNaN(Date.parse(at)) &&
-    (controller === null || (isJsonObject(controller) && typeof controller['id'] === 'number' && isTime(controller['since']))) &&
+    (controller === null || (isObject(controller) && typeof controller['id'] === 'number' && isTime(controller['since']))) &&
     isListOf(brokers, ({ id, host, since }) => typeof id === 'number' && isString(host) && isTime(since)) &&
     isListOf(topics, isTopicSnapshot)
   );
@@ -217,7 +217,7 @@ const isTopicSnapshot = ({ name, created, assigned, configured, config, replicas
   isTime(created) &&
   isTime(assigned) &&
   (configured === null || isTime(configured)) &&
-  isJsonObject(config) &&
+  isObject(config) &&
   Object.values(config).every(isString) &&
   Array.isArray(replicas) &&
   replicas.every(Array.isArray);

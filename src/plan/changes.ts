@@ -1,5 +1,5 @@
 // Describes actions as history entries with old and new values. Entries contain config keys and values, never whole files.
-import { pluralize } from '../errors/format.js';
+import { pluralize } from '../util/text.js';
 import { describeQuota } from '../model/queries/quotas.js';
 import { readProperties } from '../service-files/formats/properties-parser.js';
 import { describeAcls } from '../model/queries/acls.js';

@@ -1,6 +1,6 @@
 import { formatBrokerIds, KAFKA_COMPONENT, runningBrokerId } from '../model/queries/brokers.js';
 import { partitionsInSyncOnlyOn } from '../model/queries/partition-losses.js';
-import { pluralize, formatList } from '../errors/format.js';
+import { pluralize, formatList } from '../util/text.js';
 import { majorityOf, quorumComponent, quorumMembersOf } from '../model/queries/quorum-members.js';
 import { placedInstancesOf } from '../model/queries/instances.js';
 import type { FactsByHost } from '../model/facts.js';

@@ -1,7 +1,7 @@
 // Plans exec --rolling: on one host at a time, stop the services, run the command, start them, and wait until the cluster has recovered.
 import { KAFKA_COMPONENT, runningBrokerId } from '../model/queries/brokers.js';
 import { placedInstancesOf } from '../model/queries/instances.js';
-import { formatList } from '../errors/format.js';
+import { formatList } from '../util/text.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { Action } from '../model/plan/action.js';

@@ -1,5 +1,5 @@
 // Finds orphaned services: those still running on a host whose role for them was removed or moved.
-import { pluralize } from '../errors/format.js';
+import { pluralize } from '../util/text.js';
 import { hostDirsOf } from '../service-files/paths.js';
 import { componentSpecs } from '../registry/specs.js';
 import type { Action } from '../model/plan/action.js';

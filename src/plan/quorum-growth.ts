@@ -3,7 +3,7 @@
 import { instanceHoldsData, placedInstancesOf } from '../model/queries/instances.js';
 import { majorityOf } from '../model/queries/quorum-members.js';
 import type { AppError } from '../errors/app-error.js';
-import { formatList } from '../errors/format.js';
+import { formatList } from '../util/text.js';
 import { refusal } from '../errors/refusal.js';
 import type { HostName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';

@@ -1,7 +1,7 @@
 // Tracks which fams-ops release wrote a host's files, so that an older release does not silently revert them.
 import gt from 'semver/functions/gt.js';
 import valid from 'semver/functions/valid.js';
-import { formatList } from '../errors/format.js';
+import { formatList } from '../util/text.js';
 import { baseDirOf } from '../service-files/paths.js';
 import { AppError } from '../errors/app-error.js';
 import type { Cluster, Host } from '../model/cluster.js';

@@ -6,7 +6,7 @@ import { indexByName, activeTopics, afterReassignments } from '../model/queries/
 import { driftedTopicConfigKeys, hasExtraPartitions, isReassigning } from '../model/queries/topic-drift.js';
 import { internalTopicTargets, KAFKA_INTERNAL_TOPICS } from '../model/queries/internal-topics.js';
 import { MIN_ISR_KEY, minIsr } from '../model/queries/min-insync-replicas.js';
-import { pluralize, formatList } from '../errors/format.js';
+import { pluralize, formatList } from '../util/text.js';
 import { placedInstancesOf } from '../model/queries/instances.js';
 import type { Action } from '../model/plan/action.js';
 import type { Cluster, HostName, Topic } from '../model/cluster.js';

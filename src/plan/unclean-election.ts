@@ -1,6 +1,6 @@
 // Recovers partitions that lost all in-sync replicas, by unclean leader election or starting empty. Both lose records and need --allow.
 import { formatBrokerIds, KAFKA_COMPONENT } from '../model/queries/brokers.js';
-import { pluralize, formatList } from '../errors/format.js';
+import { pluralize, formatList } from '../util/text.js';
 import type { LeaderlessPartition } from '../model/queries/unclean-election.js';
 import { AppError } from '../errors/app-error.js';
 import type { Action } from '../model/plan/action.js';

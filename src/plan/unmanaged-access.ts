@@ -1,6 +1,6 @@
 // Plan notes on ACLs and SCRAM credentials that fams-ops did not create.
 import { describeUnmanagedPrincipal, findUnmanagedPrincipals } from '../model/queries/unmanaged-access.js';
-import { pluralize } from '../errors/format.js';
+import { pluralize } from '../util/text.js';
 import type { ReadResult } from '../model/read-result.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import type { CredentialsAndAcls } from '../model/acls.js';

@@ -1,5 +1,5 @@
 import { runningKafkaVersions } from '../model/queries/features.js';
-import { formatList } from '../errors/format.js';
+import { formatList } from '../util/text.js';
 import { plannerOf } from '../kafka/index.js';
 import type { ObservedCluster } from '../model/resolved.js';
 

@@ -3,7 +3,7 @@ import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
 import { componentUsers } from '../model/queries/component-users.js';
 import { diffUserAcls, usersRemovedFromInventory, describeAcls } from '../model/queries/acls.js';
 import { describeQuota, hasQuotaDrift } from '../model/queries/quotas.js';
-import { formatList } from '../errors/format.js';
+import { formatList } from '../util/text.js';
 import type { HostName, KafkaUser } from '../model/cluster.js';
 import type { DeploymentTier } from '../model/component.js';
 import type { Action } from '../model/plan/action.js';

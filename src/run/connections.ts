@@ -7,6 +7,7 @@ import type { LiveCluster } from '../model/live.js';
 import type { HostSession } from '../model/session.js';
 import { withProgressMessage } from './phase.js';
 import type { FlowOptions } from './options.js';
+import { pluralize } from '../util/text.js';
 
 export interface HostConnections {
   readonly live: LiveCluster;
@@ -24,7 +25,7 @@ export async function connectToCluster(
   options: FlowOptions & { readonly timing?: Partial<ConnectTimeouts> },
 ): Promise<HostConnections> {
   const { questions, acceptNewHostKeys, replacedHosts = [], signal, env, timing = {} } = options;
-  const count = `${cluster.hosts.length} host${cluster.hosts.length === 1 ? '' : 's'}`;
+  const count = pluralize(cluster.hosts.length, 'host');
   const settings = { questions, acceptNewHostKeys, replacedHosts, signal, env, timing, secrets: {} };
   const outcomes = [...(await withProgressMessage(options.sink, `Connecting to ${count}`, () => connectHosts(cluster.hosts, settings)))];
   const sessions = new Map(outcomes.flatMap(([host, outcome]) => (outcome.ok ? [[host, outcome.session] as const] : [])));

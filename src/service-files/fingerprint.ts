@@ -4,14 +4,23 @@
 import type { Layout, PlannedFile, ServiceDefinition } from '../model/component.js';
 import type { HostFacts } from '../model/facts.js';
 import { withoutComments } from './formats/comments.js';
-import { sha256 } from './formats/sha256.js';
+import { sha256 } from '../util/sha256.js';
 
 type WatchedFile = Pick<PlannedFile, 'path' | 'text'>;
 type ServiceFiles = Pick<Layout, 'service' | 'files' | 'bundles'>;
 
+const hashes = new Map<string, string>();
+
+/** Cached, because most files are identical on all hosts. */
+function hashOf(text: string): string {
+  const hash = hashes.get(text) ?? sha256(text);
+  hashes.set(text, hash);
+  return hash;
+}
+
 /** Hashes the files like `sha256sum FILE... | sha256sum`, which the supervisor runs on the host at each start. */
 export const fingerprintFiles = (files: readonly WatchedFile[]): string =>
-  sha256(files.map(({ path, text }) => `${sha256(text)}  ${path}\n`).join(''));
+  sha256(files.map(({ path, text }) => `${hashOf(text)}  ${path}\n`).join(''));
 
 const fingerprintWithoutComments = (files: readonly WatchedFile[]): string =>
   fingerprintFiles(files.map(({ path, text }) => ({ path, text: withoutComments(path, text) })));

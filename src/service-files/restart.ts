@@ -1,5 +1,5 @@
 import { basename } from 'node:path/posix';
-import { formatList } from '../errors/format.js';
+import { formatList } from '../util/text.js';
 import type { Layout, PlannedFile } from '../model/component.js';
 import type { FactsByHost, HostFacts, ServiceFacts } from '../model/facts.js';
 import type { Action } from '../model/plan/action.js';

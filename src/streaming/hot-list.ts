@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import type { HotList } from '../model/streaming.js';
 import { DAY_MS } from '../util/units.js';
+import { pluralize } from '../util/text.js';
 
 /** Tolerated clock difference between two machines. */
 export const CLOCK_SKEW_TOLERANCE_MS = 5000;
@@ -72,4 +73,4 @@ export function parseCalculatorEpoch(text: string): number | null {
   return Number.isSafeInteger(epoch) ? epoch : null;
 }
 
-export const formatInvalidHotListCount = (number: number): string => `${number} foreign document${number === 1 ? '' : 's'}`;
+export const formatInvalidHotListCount = (number: number): string => pluralize(number, 'foreign document');

@@ -1,5 +1,6 @@
 // Reads and rewrites the input offsets in a calculator snapshot. See SnapshotCodec.java for the format.
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { sumOf } from '../util/collections.js';
 
 const MAX_TEXT_BYTES = 256 << 20;
 const RANGE_LINE = /^O (\d+) (\d+) (\d+)$/;
@@ -26,11 +27,8 @@ export const countedRangesOf = (snapshot: Buffer): readonly CountedRange[] =>
 /** Null if the ranges hold fewer records than the snapshot has counted; the calculator would reject it as corrupt. */
 export function withCountedRanges(snapshot: Buffer, ranges: readonly CountedRange[]): Buffer | null {
   const [header = '', ...rest] = linesOf(snapshot).filter((line) => !RANGE_LINE.test(line));
-  const counted = rest.reduce(
-    (sum, line) => sum + (line.startsWith('P ') ? Number(line.split(' ', 2)[1]) : 0),
-    Number(header.split(' ')[3]),
-  );
-  if (counted > ranges.reduce((sum, { from, next }) => sum + next - from, 0)) return null;
+  const counted = Number(header.split(' ')[3]) + sumOf(rest, (line) => (line.startsWith('P ') ? Number(line.split(' ', 2)[1]) : 0));
+  if (counted > sumOf(ranges, ({ from, next }) => next - from)) return null;
   const lines = [header, ...ranges.map(({ partition, from, next }) => `O ${partition} ${from} ${next}`), ...rest];
   return gzipSync(Buffer.from(lines.join('\n'), 'latin1'));
 }

@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { open, rename, rm, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { sumOf } from './collections.js';
 
 /** Hidden, and with its own extension, because metrics collectors read every *.prom file. */
 export const temporaryPathFor = (path: string): string => join(dirname(path), `.fams-ops-${randomUUID()}.tmp`);
@@ -22,7 +23,7 @@ export class PartialFile {
     return this.attempt(async (handle) => {
       const { bytesWritten } = await handle.writev([...chunks]);
       // writev reports a full disk as a short write.
-      if (bytesWritten < chunks.reduce((sum, { length }) => sum + length, 0)) throw new Error('no space left on device');
+      if (bytesWritten < sumOf(chunks, ({ length }) => length)) throw new Error('no space left on device');
     });
   }
 

@@ -1,3 +1,7 @@
+export const sumOf = <T>(items: readonly T[], valueOf: (item: T) => number): number => items.reduce((all, item) => all + valueOf(item), 0);
+
+export const sum = (numbers: readonly number[]): number => sumOf(numbers, (number) => number);
+
 /** Map.groupBy needs Node.js 21. */
 export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMap<string, readonly [T, ...T[]]> {
   const groups = new Map<string, [T, ...T[]]>();

@@ -31,3 +31,6 @@ export function formatDecimalBytes(bytes: number): string {
   const value = bytes / 1000 ** unit;
   return `${value < 10 && unit > 0 ? value.toFixed(1) : String(Math.round(value))} ${SIZE_NAMES[unit] ?? 'B'}`;
 }
+
+/** Formats memory or disk space, which Linux and the JVM count in KiB: `2,304 MiB`. "MB" always means 10^6 bytes. */
+export const formatMebibytes = (kib: number): string => `${String(Math.round(kib / 1024)).replaceAll(/\B(?=(\d{3})+$)/g, ',')} MiB`;

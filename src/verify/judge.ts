@@ -5,7 +5,7 @@ import { errorMessageOf } from '../errors/reason.js';
 import { facts, sshLoginTimeSource } from '../model/checks/sources.js';
 import { CLUSTER_FINDING_TARGET, appendRootCause, toRemedy } from '../model/checks/findings.js';
 import { isCheckForKafkaVersion } from '../kafka/index.js';
-import { formatList } from '../errors/format.js';
+import { formatList } from '../util/text.js';
 import type { Check, CheckReport, Finding, CheckContext, CheckStatus, RemedyOrText } from '../model/check.js';
 import type { ReadResult } from '../model/read-result.js';
 import type { CheckEvidence, EvidenceSource } from '../model/source.js';

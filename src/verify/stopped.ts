@@ -1,7 +1,7 @@
 // Downgrades findings caused by stopping a service on purpose, which is not an outage. The host.service check reports the stop.
 import { appendRootCause, NO_REMEDY } from '../model/checks/findings.js';
 import { instancesOf } from '../model/queries/instances.js';
-import { formatList } from '../errors/format.js';
+import { formatList } from '../util/text.js';
 import type { Check, CheckReport } from '../model/check.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
 import type { HostFacts, ServiceFacts } from '../model/facts.js';

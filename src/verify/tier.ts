@@ -1,7 +1,7 @@
 // Selects the findings that determine the exit code of a command that changes the cluster. Other findings are only displayed.
 import { remedy, ops, conditional } from '../model/checks/remedy.js';
 import { componentRuntimes } from '../registry/live.js';
-import { formatList } from '../errors/format.js';
+import { formatList } from '../util/text.js';
 import { componentSpecs } from '../registry/specs.js';
 import type { CheckReport, HealthVerdict, Remedy, RemedyCommand } from '../model/check.js';
 import type { DeploymentTier } from '../model/component.js';

@@ -1,5 +1,5 @@
 import { CLUSTER_FINDING_TARGET } from '../model/checks/findings.js';
-import { pluralize } from '../errors/format.js';
+import { pluralize } from '../util/text.js';
 import type { CheckReport, CheckStatus, HealthVerdict } from '../model/check.js';
 import type { HostName } from '../model/cluster.js';
 import type { ReadResult } from '../model/read-result.js';

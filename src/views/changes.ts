@@ -1,4 +1,6 @@
-export const changeCountText = (count: number): string => `${count} change${count === 1 ? '' : 's'}`;
+import { pluralize } from '../util/text.js';
+
+export const changeCountText = (count: number): string => pluralize(count, 'change');
 
 export const formatChangesApplied = (changes: number): string =>
   changes === 0 ? 'No changes needed.' : `${changeCountText(changes)} applied.`;

@@ -1,4 +1,4 @@
-import { pluralize } from '../errors/format.js';
+import { pluralize } from '../util/text.js';
 import type { ExecResult } from '../flows/exec.js';
 
 export function formatExecResult({ hosts, mostBytes, remaining }: ExecResult): string {

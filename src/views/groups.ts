@@ -3,7 +3,7 @@ import { formatOpenTransactions } from '../model/queries/transactions.js';
 import { escapeInvisibleChars } from '../errors/visible-name.js';
 import type { GroupsResult } from '../flows/groups.js';
 import type { GroupSummary } from '../flows/groups/summary.js';
-import { pluralize, formatList } from '../errors/format.js';
+import { pluralize, formatList } from '../util/text.js';
 import { formatTableWithLongNames } from './terminal/table.js';
 import { colorize } from './terminal/terminal.js';
 import { wrapWithHangingIndent } from './terminal/wrap.js';

@@ -5,6 +5,7 @@ import { toSingleLine } from './terminal/sanitize.js';
 import { formatTable } from './terminal/table.js';
 import { terminalWidthOf } from './terminal/terminal.js';
 import { wrapWithHangingIndent } from './terminal/wrap.js';
+import { pluralize } from '../util/text.js';
 
 /** Changes shown per event; `--json` has more. */
 const MAX_CHANGES = 8;
@@ -22,7 +23,7 @@ export function formatClusterHistory({ events, older, since, unread }: HistoryRe
   }
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const footer = [
-    ...(older === 0 ? [] : [`${older} older event${older === 1 ? '' : 's'} not shown. Use -n ${events.length + older} or --since 2d.`]),
+    ...(older === 0 ? [] : [`${pluralize(older, 'older event')} not shown. Use -n ${events.length + older} or --since 2d.`]),
     `Times are in ${zone}. The history starts at ${localTime(since)}.`,
   ];
   const shown = events.length === 0 ? ['No events.'] : rows(events, columns);

@@ -3,6 +3,7 @@ import { compareHotListRanks, type HotListRankChange } from '../flows/hot/list-c
 import type { HotListResult } from '../flows/hot/reader.js';
 import { sanitizeLine } from './terminal/sanitize.js';
 import { formatTable } from './terminal/table.js';
+import { pluralize } from '../util/text.js';
 
 export function formatHotList(list: HotListResult, previous: HotListResult | null, failure: string | null = null): string {
   const { foreign } = list;
@@ -15,7 +16,7 @@ export function formatHotList(list: HotListResult, previous: HotListResult | nul
     rankChangeText(changes[i] ?? null),
   ]);
   const malformed = list.malformed === 0 ? '' : `, ${list.malformed} malformed`;
-  const foreignNote = `Ignored ${foreign} unrecognized record${foreign === 1 ? '' : 's'}: another application writes to this topic.`;
+  const foreignNote = `Ignored ${pluralize(foreign, 'unrecognized record')}: another application writes to this topic.`;
   return [
     `Today's hot topics  ${list.day}  batch ${list.batchTime}  ${list.records} records${malformed}`,
     '',

@@ -1,6 +1,7 @@
 // Collapses repeated findings into one line for text output. JSON output keeps every finding.
 import { abbreviateRootCause } from '../model/checks/findings.js';
 import type { CheckReport, CheckStatus } from '../model/check.js';
+import { pluralize } from '../util/text.js';
 
 export interface MergedFinding {
   readonly report: CheckReport;
@@ -59,7 +60,7 @@ const duplicateKeysOf = ({ status, id, target, message }: CheckReport): readonly
 function consequencesText(consequences: readonly CheckReport[]): string {
   const countOf = (status: CheckStatus): number => consequences.filter((report) => report.status === status).length;
   const parts = [
-    ...(countOf('warn') > 0 ? [`${countOf('warn')} warning${countOf('warn') === 1 ? '' : 's'}`] : []),
+    ...(countOf('warn') > 0 ? [pluralize(countOf('warn'), 'warning')] : []),
     ...(countOf('unknown') > 0 ? [`${countOf('unknown')} unknown`] : []),
   ];
   return parts.length === 0 ? '' : `+ ${parts.join(' and ')} on this host`;

@@ -8,6 +8,7 @@ import { majorityOf, quorumComponent, quorumMembersOf } from '../model/queries/q
 import type { AppError } from '../errors/app-error.js';
 import type { VerifyOutcome } from '../flows/verify.js';
 import type { CheckStatus } from '../model/check.js';
+import { sumOf } from '../util/collections.js';
 
 export interface NagiosOutput {
   readonly text: string;
@@ -105,6 +106,6 @@ function groupPerfValues({ evidence }: VerifyOutcome): readonly PerfValue[] {
   if (!observed.ok) return [];
   return withoutConsoleGroups(observed.value.groups).map(({ name, partitions }) => ({
     label: `lag ${escapeInvisibleChars(name).replaceAll('|', '_')}`,
-    value: partitions.reduce((sum, partition) => sum + (lagOf(partition) ?? 0), 0),
+    value: sumOf(partitions, (partition) => lagOf(partition) ?? 0),
   }));
 }

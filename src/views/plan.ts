@@ -7,6 +7,7 @@ import { formatTable } from './terminal/table.js';
 import { colorize as painted } from './terminal/terminal.js';
 import { formatRunNotes } from './notes.js';
 import { FEATURE_ACTION_LABELS } from '../registry/views.js';
+import { pluralize } from '../util/text.js';
 
 /** A plan with more actions than this would not fit on a screen, so it is summarized. */
 const MAX_LISTED = 15;
@@ -57,8 +58,6 @@ function summary(actions: readonly ActionReport[]): string {
     }),
   );
 }
-
-const pluralize = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
 function actionLines(action: ActionReport): readonly string[] {
   const outcome = action.outcome === undefined || action.outcome === 'changed' ? '' : `  (${action.outcome})`;

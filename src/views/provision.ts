@@ -1,7 +1,7 @@
 // Output of `provision`: either the plan, or the result (health, endpoints, topics, skipped work and the suggested next command).
 import { labelledBootstrapAddresses } from '../kafka/index.js';
 import type { DeployResult } from '../flows/provision/result.js';
-import { pluralize } from '../errors/format.js';
+import { pluralize } from '../util/text.js';
 import type { HealthVerdict } from '../model/check.js';
 import { formatTable } from './terminal/table.js';
 import { verdictForTier, verdictWithoutStreaming } from '../verify/tier.js';

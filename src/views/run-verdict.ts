@@ -1,5 +1,5 @@
 // Verdict printed after a command that changes the cluster: all findings, and a summary that matches the exit code.
-import { pluralize } from '../errors/format.js';
+import { pluralize } from '../util/text.js';
 import type { HealthVerdict } from '../model/check.js';
 import { problemsInVerdict } from '../verify/tier.js';
 import { verdictSummary } from '../verify/verdict.js';

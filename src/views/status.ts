@@ -1,5 +1,5 @@
 // Output of `status`: the role in a pair, a table of services that fits 80 columns, then Spark, the jobs and the web UIs.
-import { pluralize } from '../errors/format.js';
+import { pluralize } from '../util/text.js';
 import type { SparkStatus } from '../streaming/live.js';
 import type { StreamingJobStatus, ServiceStatus, StatusResult } from '../flows/status.js';
 import { formatTable, displayWidth } from './terminal/table.js';
@@ -9,6 +9,7 @@ import { wrapWithHangingIndent } from './terminal/wrap.js';
 import { webUiLines } from './web-uis.js';
 import { featureStatusLines } from '../registry/views.js';
 import { durationText } from './duration.js';
+import { sum } from '../util/collections.js';
 
 /** @param columns terminal width; 0 disables wrapping */
 export function formatClusterStatus(result: StatusResult, columns = terminalWidthOf('stdout')): string {
@@ -76,7 +77,7 @@ const stateText = (id: string, state: string, job: StreamingJobStatus | null): s
 
 function calculatorLines(job: StreamingJobStatus): readonly string[] {
   const { batchTime, batchMs, intervalMs, delayMs, lag, records, malformed, pages, snapshotAt, snapshotOffset, epoch, at } = job;
-  const totalLag = lag && Object.values(lag).reduce((sum, records) => sum + records, 0);
+  const totalLag = lag && sum(Object.values(lag));
   const staleSuffix = job.state === 'counting' ? '' : ' at that time';
   return [
     head('Calculator', job),

@@ -8,6 +8,7 @@ import type { TextStyle } from './terminal/style.js';
 import { formatTable, displayWidth } from './terminal/table.js';
 import { terminalWidthOf, colorize as painted } from './terminal/terminal.js';
 import { wrapWithHangingIndent } from './terminal/wrap.js';
+import { pluralize } from '../util/text.js';
 
 export const STATUS_COLOURS: Readonly<Record<CheckStatus, TextStyle>> = {
   crit: 'red',
@@ -98,7 +99,7 @@ const selected = (checks: readonly CheckReport[]): readonly CheckReport[] =>
 function countsText(checks: readonly CheckReport[]): string {
   const ok = checks.filter(({ status }) => status === 'ok').length;
   const skipped = checks.filter(({ status }) => status === 'skip').length;
-  const left = skipped === 0 ? '' : `; ${skipped} check${skipped === 1 ? '' : 's'} skipped`;
+  const left = skipped === 0 ? '' : `; ${pluralize(skipped, 'check')} skipped`;
   return `${ok} of ${checks.length - skipped} findings are ok${left}.`;
 }
 

@@ -1,5 +1,6 @@
 import type { HostLossImpact, WhatifResult } from '../flows/whatif.js';
 import { formatTable } from './terminal/table.js';
+import { pluralize } from '../util/text.js';
 
 export function formatHostFailureImpact({ canLose, hosts, unreachable }: WhatifResult): string {
   const rows = hosts.map((loss) => [lostText(loss), clientsText(loss), streamingText(loss)]);
@@ -22,7 +23,7 @@ function clientsText({ serves, offline, belowMinIsr, quorum }: HostLossImpact): 
 const streamingText = ({ streaming }: HostLossImpact): string =>
   streaming === null ? '-' : { 'goes on': 'continues', moves: 'fails over', stops: 'stops' }[streaming];
 
-const partitions = (names: readonly string[]): string => `${names.length} partition${names.length === 1 ? '' : 's'}`;
+const partitions = (names: readonly string[]): string => pluralize(names.length, 'partition');
 
 function summaryText(canLose: number, hosts: readonly HostLossImpact[]): string {
   const critical = hosts.filter(({ serves }) => !serves).map(lostText);

@@ -15,6 +15,7 @@ import {
   type ExecutorResult,
   type ExecutorsByKind,
 } from './executor.js';
+import { sumOf } from '../../util/collections.js';
 
 const CATCH_UP_MS = 7 * 86_400_000;
 /** Replication counts as stalled after this long without progress. */
@@ -36,11 +37,11 @@ async function waitForCatchUp(
       if (lagging.length === 0) {
         // Replica sizes are only informational, so a failure to read them must not prolong the wait.
         const sizes = (await readReplicaBytes(resolved, live).catch(() => undefined))?.get(host);
-        const size = sizes === undefined ? '' : `, ${megabytes(sum(assigned, sizes))} MB`;
+        const size = sizes === undefined ? '' : `, ${megabytes(totalBytes(assigned, sizes))} MB`;
         return { done: true, detail: `all ${assigned.length} replicas are in sync${size}` };
       }
       const sizes = await readReplicaBytes(resolved, live);
-      const [copied, all] = [sum(assigned, sizes.get(host)), sum(assigned, largestReplicaBytes(sizes))];
+      const [copied, all] = [totalBytes(assigned, sizes.get(host)), totalBytes(assigned, largestReplicaBytes(sizes))];
       sink({ kind: 'bytes', host, what: `the replicas of ${KAFKA_COMPONENT} ${broker}`, sent: Math.min(copied, all), total: all });
       const detail = `${lagging.length} of ${assigned.length} replicas are catching up, ${megabytes(copied)} of ${megabytes(all)} MB copied`;
       const mark = [lagging.length, assigned.length, megabytes(copied), megabytes(all)].join();
@@ -77,7 +78,7 @@ function replicasOf(id: number, metadata: ClusterMetadata): { readonly assigned:
   return { assigned: all.map(({ name }) => name), lagging: all.filter(({ isr }) => !isr.includes(id)).map(({ name }) => name) };
 }
 
-const sum = (names: readonly string[], sizes: ReadonlyMap<string, number> = new Map()): number =>
-  names.reduce((total, name) => total + (sizes.get(name) ?? 0), 0);
+const totalBytes = (names: readonly string[], sizes: ReadonlyMap<string, number> = new Map()): number =>
+  sumOf(names, (name) => sizes.get(name) ?? 0);
 
 const megabytes = (bytes: number): string => (bytes / 1e6).toFixed(bytes < 1e7 ? 1 : 0);

@@ -16,6 +16,7 @@ import {
 import { controlMaintenance, MAX_MAINTENANCE_OUTPUT_BYTES } from './maintenance-control.js';
 import { requireNoNewReboot, requireNoPendingReboots } from './pending-reboots.js';
 import { serviceStartExecutor } from './service.js';
+import { sumOf } from '../../util/collections.js';
 
 export interface MaintenanceResult {
   readonly host: HostName;
@@ -126,7 +127,7 @@ async function followUntilEnded(action: Maintenance, bootBefore: string, context
     // Ctrl-C must not abandon a host whose services are stopped.
     signal: new AbortController().signal,
     waitsFor: reboot ? `the command on ${host} and its reboot` : `the command on ${host}`,
-    deadlineMs: services.reduce((total, { stopMs }) => total + stopMs, 2 * deadlineMs + SLACK_MS),
+    deadlineMs: 2 * deadlineMs + SLACK_MS + sumOf(services, ({ stopMs }) => stopMs),
     todo: [`Check the host, then start its services with "fams-ops start --limit ${host}".`],
     poll,
   });

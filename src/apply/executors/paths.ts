@@ -1,7 +1,7 @@
 // Creates directories and writes files, with one script per batch of consecutive actions on a host.
-import { createHash } from 'node:crypto';
 import { runBatchScript } from './script-results.js';
 import type { ActionExecutor } from './executor.js';
+import { sha256 } from '../../util/sha256.js';
 
 const PER_PATH_MS = 1000;
 const BASE_TIMEOUT_MS = 60_000;
@@ -22,7 +22,7 @@ export const fileExecutor: ActionExecutor<'file'> = {
       scripts: ['placing', 'file'],
       args: actions.flatMap(({ path, mode, text }) => {
         const bytes = Buffer.from(text, 'utf8');
-        return [path, mode.toString(8), createHash('sha256').update(bytes).digest('hex'), bytes.toString('base64')];
+        return [path, mode.toString(8), sha256(bytes), bytes.toString('base64')];
       }),
       deadlineMs: BASE_TIMEOUT_MS + PER_PATH_MS * actions.length,
       steps: actions.map(({ path }) => `write ${path}`),

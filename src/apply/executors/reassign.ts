@@ -1,6 +1,6 @@
 // Submits a batch of partition reassignments and waits. If killed, the controller continues and the next run replans from the result.
 import { registeredBrokerIds } from '../../model/queries/topics.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import type { PartitionState, ClusterMetadata } from '../../model/observed.js';

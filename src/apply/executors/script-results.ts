@@ -1,9 +1,9 @@
 // Runs a script that performs several operations of one kind. It prints one result line for each, in order, and stops at the first failure.
-import { createHash } from 'node:crypto';
 import { AppError, toAppError } from '../../errors/app-error.js';
 import { loadRemoteScript } from '../../hosts/session/scripts.js';
 import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
 import type { ExecutorResult, ExecutorContext } from './executor.js';
+import { sha256 } from '../../util/sha256.js';
 
 interface BatchScript {
   readonly scripts: readonly string[];
@@ -42,7 +42,6 @@ const WRITE_MS = 60_000;
 
 /** Writes the files in order, as a single action. */
 export async function writeFiles(context: ExecutorContext, files: readonly AnyFile[]): Promise<ExecutorResult> {
-  const sha256 = (text: string | Buffer): string => createHash('sha256').update(text).digest('hex');
   const results = await runBatchScript(context, {
     scripts: ['placing', 'file'],
     args: files.flatMap(({ path, mode, text }) => [path, mode, sha256(text), Buffer.from(text).toString('base64')]),

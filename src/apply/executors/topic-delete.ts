@@ -1,6 +1,6 @@
 // Deletes a topic and waits for its replicas to go. Polls the cluster metadata, since a client request could auto-create the topic.
 import { KAFKA_COMPONENT, runningBrokerId } from '../../model/queries/brokers.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { readBrokerReplicaBytes } from '../../kafka/live.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError, toAppError } from '../../errors/app-error.js';

@@ -1,6 +1,6 @@
 // Shared by topic-create and topic-alter: applies all changes of a stage at once, then confirms them with every broker.
 import { KAFKA_COMPONENT, desiredBrokerRegistration, sameBrokerRegistration } from '../../model/queries/brokers.js';
-import { pluralize, formatList } from '../../errors/format.js';
+import { pluralize, formatList } from '../../util/text.js';
 import { indexByName, isPartitionOffline, registeredBrokerIds, topicCreationMs } from '../../model/queries/topics.js';
 import { instancesOf } from '../../model/queries/instances.js';
 import { toAppError, type AppError } from '../../errors/app-error.js';
@@ -12,6 +12,7 @@ import type { GatePollResult } from '../../model/live.js';
 import { waitUntil } from '../wait.js';
 import type { ClusterActionContext, ExecutorResult } from './executor.js';
 import { errorsByTopic, type TopicProblem } from './topic-problems.js';
+import { sumOf } from '../../util/collections.js';
 
 type TopicAction = ActionOfKind<'topic-create'> | ActionOfKind<'topic-alter'>;
 
@@ -126,9 +127,10 @@ async function pollLeaders(names: readonly string[], { admin, resolved }: Cluste
     );
     const waiting = topicsWithoutLeaders(names, responses, metadata);
     const wanted = new Set(waiting);
-    const leaderless = metadata.topics
-      .filter(({ name }) => wanted.has(name))
-      .reduce((sum, { partitions }) => sum + partitions.filter((state) => isPartitionOffline(metadata, state)).length, 0);
+    const leaderless = sumOf(
+      metadata.topics.filter(({ name }) => wanted.has(name)),
+      ({ partitions }) => partitions.filter((state) => isPartitionOffline(metadata, state)).length,
+    );
     const detail =
       waiting.length === 0
         ? `confirmed by ${pluralize(responses.length, 'broker')}`

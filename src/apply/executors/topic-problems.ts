@@ -1,5 +1,5 @@
 // Combines topics that failed for the same reason into one error.
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { AppError } from '../../errors/app-error.js';
 import type { HostName } from '../../model/cluster.js';
 

@@ -1,7 +1,7 @@
 // Changes ACLs and removes users through the admin client.
 import { sameAcl } from '../../model/queries/acls.js';
 import { quotaChangesFor } from '../../model/queries/quotas.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import type { ManagedAcl } from '../../model/acls.js';
 import type { UserAdmin } from '../../model/kafka-admin.js';
 import type { ActionOfKind } from '../../model/plan/action.js';

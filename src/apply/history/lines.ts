@@ -1,6 +1,6 @@
 // The history file format: one JSON document per line. Each run writes a begin line and an end line.
 import type { ClusterChange, CommandRunEvent } from '../../model/history.js';
-import { isJsonObject, isString, type JsonObject } from '../../service-files/formats/json.js';
+import { isObject, isString, type JsonObject } from '../../util/json.js';
 
 /** Format version of each line. Readers skip lines with a higher version. */
 const FORMAT = 1;
@@ -86,7 +86,7 @@ const keyOf = ({ id, kind, number }: JsonObject): string => JSON.stringify([id, 
 function fieldsOf(text: string): JsonObject | null {
   try {
     const value: unknown = JSON.parse(text);
-    return isJsonObject(value) ? value : null;
+    return isObject(value) ? value : null;
   } catch {
     return null;
   }
@@ -96,7 +96,7 @@ const isTextOrNull = (value: unknown): value is string | null => value === null 
 const isTime = (value: unknown): value is string => isString(value) && !Number.isNaN(Date.parse(value));
 
 function isLine(value: unknown): value is HistoryLine {
-  if (!isJsonObject(value) || value['format'] !== FORMAT) return false;
+  if (!isObject(value) || value['format'] !== FORMAT) return false;
   const { id, at, changes, more } = value;
   if (!isString(id) || !isTime(at) || !Array.isArray(changes) || !changes.every(isChange) || typeof more !== 'number') return false;
   switch (value['kind']) {
@@ -112,7 +112,7 @@ function isLine(value: unknown): value is HistoryLine {
 }
 
 function isChange(value: unknown): value is ClusterChange {
-  if (!isJsonObject(value)) return false;
+  if (!isObject(value)) return false;
   const { of, what, from, to, hosts } = value;
   const isValue = (given: unknown): boolean => given === undefined || isTextOrNull(given);
   return isString(of) && isString(what) && isValue(from) && isValue(to) && Array.isArray(hosts) && hosts.every(isString);

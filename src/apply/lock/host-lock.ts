@@ -4,6 +4,7 @@ import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
 import type { HostName } from '../../model/cluster.js';
 import type { HostSession } from '../../model/session.js';
 import type { LockHolder } from './holder.js';
+import { isObject } from '../../util/json.js';
 
 export interface LockHost {
   readonly session: HostSession;
@@ -82,7 +83,7 @@ export function parseHolder(base64: string): LockHolder {
   let fields: Partial<Record<keyof LockHolder, unknown>> = {};
   try {
     const value: unknown = JSON.parse(Buffer.from(base64, 'base64').toString('utf8'));
-    if (typeof value === 'object' && value !== null) fields = value;
+    if (isObject(value)) fields = value;
   } catch {
     // The lock holder record is corrupt, so every field gets its default value below.
   }

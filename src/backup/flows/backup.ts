@@ -5,7 +5,7 @@ import { damagedBackupError } from '../live/files.js';
 import { describeDamage } from '../live/partition-files.js';
 import { BackupPartition, firstRecordsOf, timeRangeOf, type TimeRange } from '../live/partition-reader.js';
 import { AppError } from '../../errors/app-error.js';
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import { errorReasonOf } from '../../errors/reason.js';
 import { writeFileAtomically } from '../../util/atomic-write.js';
 import { HOUR_MS, parseDurationMs } from '../../util/units.js';

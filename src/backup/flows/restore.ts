@@ -1,11 +1,11 @@
 // restore: writes the topics of a backup into the cluster, proves the result by reading it back, and restores the group offsets.
 import { resolve } from 'node:path';
 import type { Backup } from '../live/directory.js';
-import { sumOf, sumOver } from '../model/manifest.js';
+import { sumOver } from '../model/manifest.js';
 import type { TimeRange } from '../live/partition-reader.js';
 import { openBackupForRestore } from '../live/rebuild.js';
 import { AppError } from '../../errors/app-error.js';
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import { applyAndRecordChange, type ChangeRecord } from '../../run/reconcile/recorded-change.js';
 import { findUnmanagedAccess, restoreAccess, type UnmanagedAccess } from './restore/access.js';
 import { restoredPartitionsOf, RestoreLedger, restoreRecords, type RestoredPartition } from './restore/apply.js';
@@ -22,6 +22,7 @@ import { withProgressMessage } from '../../run/phase.js';
 import { withCommandRun } from '../../run/run.js';
 import { SKIP_UNREACHABLE } from '../../run/unreachable-hosts.js';
 import { parseTime } from '../../util/local-time.js';
+import { sumOf } from '../../util/collections.js';
 
 export interface RestoreOptions extends FlowOptions, RestoreRequest {
   readonly dir: string;

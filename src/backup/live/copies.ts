@@ -2,8 +2,8 @@
 import { isStaging } from '../../model/queries/staging.js';
 import { isCompacted } from '../../model/queries/topics.js';
 import { groupBy } from '../../util/collections.js';
-import { sha256Of } from './files.js';
 import type { PartitionCopy, TopicCopy } from '../model/manifest.js';
+import { sha256 } from '../../util/sha256.js';
 
 export const EMPTY_PARTITION: PartitionCopy = {
   first: 0,
@@ -19,7 +19,7 @@ export const EMPTY_PARTITION: PartitionCopy = {
 
 /** Depends only on the previous copy and the topic id, so that the next run finds the files of a killed one. */
 export const copyIdOf = (topic: string, topicId: string | null, previousId: string | undefined): string =>
-  sha256Of([Buffer.from(JSON.stringify([topic, topicId, previousId]))]).slice(0, 16);
+  sha256(JSON.stringify([topic, topicId, previousId])).slice(0, 16);
 
 export const newCopy = (topic: string, topicId: string | null, previous: TopicCopy | undefined, now: number): TopicCopy => ({
   topic,

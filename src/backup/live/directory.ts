@@ -5,18 +5,18 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { AppError } from '../../errors/app-error.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import {
   damagedBackupError,
   listDirectory,
   orIfDamaged,
   readBackupFile,
   readVerifiedFile,
-  sha256Of,
   UnreadableFileError,
   writeImmutableFile,
 } from './files.js';
 import { BACKUP_FORMAT, backupIdentitySchema, manifestSchema, type BackupIdentity, type Manifest } from '../model/manifest.js';
+import { sha256 } from '../../util/sha256.js';
 
 const IDENTITY_FILE = 'backup.json';
 const MANIFEST_FILE = /^manifest-(\d{10})-([0-9a-f]{64})\.json$/;
@@ -153,6 +153,6 @@ export async function commitManifest(dir: string, manifest: Manifest): Promise<v
   const earlier = await manifestNames(dir);
   const sequence = Number(MANIFEST_FILE.exec(earlier.at(-1) ?? '')?.[1] ?? 0) + 1;
   const bytes = [Buffer.from(`${JSON.stringify(manifest)}\n`)];
-  await writeImmutableFile(join(dir, `manifest-${String(sequence).padStart(10, '0')}-${sha256Of(bytes)}.json`), bytes);
+  await writeImmutableFile(join(dir, `manifest-${String(sequence).padStart(10, '0')}-${sha256(bytes)}.json`), bytes);
   for (const name of earlier) await rm(join(dir, name), { force: true });
 }

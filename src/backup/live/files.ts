@@ -5,9 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { AppError } from '../../errors/app-error.js';
 import { errorMessageOf, errorReasonOf, hasErrorCode } from '../../errors/reason.js';
 import { PartialFile } from '../../util/atomic-write.js';
-
-export const sha256Of = (chunks: readonly Buffer[]): string =>
-  chunks.reduce((hash, chunk) => hash.update(chunk), createHash('sha256')).digest('hex');
+import { sha256 } from '../../util/sha256.js';
 
 const DATA_FILE_REMEDY = [
   'Copy the file from another copy of the backup.',
@@ -119,9 +117,9 @@ export const readBackupFile = (path: string, todo?: string[]): Promise<Buffer> =
   });
 
 /** @throws AppError BACKUP_INVALID */
-export async function readVerifiedFile(path: string, sha256: string, todo?: string[]): Promise<Buffer> {
+export async function readVerifiedFile(path: string, checksum: string, todo?: string[]): Promise<Buffer> {
   const bytes = await readBackupFile(path, todo);
-  if (sha256Of([bytes]) !== sha256) throw damagedBackupError(path, WRONG_CHECKSUM, undefined, todo);
+  if (sha256(bytes) !== checksum) throw damagedBackupError(path, WRONG_CHECKSUM, undefined, todo);
   return bytes;
 }
 

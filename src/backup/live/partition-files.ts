@@ -1,10 +1,11 @@
 // Compares the files of a partition with what the manifest promises.
 import { rename, rm, stat } from 'node:fs/promises';
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import { hasErrorCode } from '../../errors/reason.js';
 import { backupReadError, damagedBackupError, listDirectory } from './files.js';
-import { sumOf, type OffsetRange, type PartitionCopy } from '../model/manifest.js';
+import type { OffsetRange, PartitionCopy } from '../model/manifest.js';
 import { listSegments, type Segment } from './segments.js';
+import { sumOf } from '../../util/collections.js';
 
 export interface PartitionFiles {
   /** The files that are present and have the right size, in order and without overlap. */

@@ -3,6 +3,7 @@ import { errorReasonOf } from '../../errors/reason.js';
 import { batchHeaderOf, rawRecordsOf, type BatchHeader, type RawRecord } from '../../wire/kafka-4/raw-batch.js';
 import { damagedBackupError } from './files.js';
 import { batchesIn, readFirstBatch, readSegment, type Segment } from './segments.js';
+import { sumOf } from '../../util/collections.js';
 
 export interface BatchSlice {
   readonly batch: Buffer;
@@ -32,7 +33,7 @@ export class BackupPartition {
 
   constructor(segments: readonly Segment[]) {
     this.segments = segments;
-    this.records = segments.reduce((sum, { records }) => sum + records, 0);
+    this.records = sumOf(segments, ({ records }) => records);
   }
 
   /** @throws AppError BACKUP_INVALID */

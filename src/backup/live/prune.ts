@@ -1,8 +1,9 @@
 // backup --keep: removes old files. The manifest is committed first, so a killed run never leaves it pointing at a deleted file.
 import { compactionOf, copiesByTopic, usableCopy } from './copies.js';
-import { sumOf, sumOver, type PartitionCopy, type TopicCopy } from '../model/manifest.js';
+import { sumOver, type PartitionCopy, type TopicCopy } from '../model/manifest.js';
 import { inspectPartition } from './partition-files.js';
 import { copyDirOf, listSegments, partitionDirOf } from './segments.js';
+import { sumOf } from '../../util/collections.js';
 
 export interface PrunedBackup {
   readonly copies: readonly TopicCopy[];

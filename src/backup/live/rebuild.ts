@@ -4,9 +4,10 @@ import type { AppError } from '../../errors/app-error.js';
 import { copyIdOf, EMPTY_PARTITION, newCopy } from './copies.js';
 import { openBackup, readIdentity, type Backup } from './directory.js';
 import { isDamage, listDirectory } from './files.js';
-import { directorySchema, sumOf, topicNameSchema, type PartitionCopy, type TopicCopy } from '../model/manifest.js';
+import { directorySchema, topicNameSchema, type PartitionCopy, type TopicCopy } from '../model/manifest.js';
 import { inspectPartition } from './partition-files.js';
 import { copyDirOf, listSegments, type Segment } from './segments.js';
+import { sumOf } from '../../util/collections.js';
 
 export const REBUILT_MANIFEST =
   'The manifest was missing or damaged, and was rebuilt from the data files. They do not hold topic configs, group offsets or empty partitions.';

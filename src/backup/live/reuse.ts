@@ -4,10 +4,11 @@ import { batchHeaderOf, rawRecordsOf } from '../../wire/kafka-4/raw-batch.js';
 import { markOf } from './checksum.js';
 import { EMPTY_PARTITION } from './copies.js';
 import { isDamage, shareImmutableFile } from './files.js';
-import { sumOf, type PartitionCopy, type RecordMark } from '../model/manifest.js';
+import type { PartitionCopy, RecordMark } from '../model/manifest.js';
 import { inspectPartition } from './partition-files.js';
 import { BackupPartition, recordsOfSlice, type BatchSlice } from './partition-reader.js';
 import { readSegment, segmentIn, withSegment, writeSegment, type Segment } from './segments.js';
+import { sumOf } from '../../util/collections.js';
 
 /** The part of the batches before an offset. */
 export const batchesBefore = (batches: readonly Buffer[], offset: number): readonly Buffer[] =>

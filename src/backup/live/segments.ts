@@ -13,7 +13,8 @@ import {
   splitBatches,
 } from '../../wire/kafka-4/raw-batch.js';
 import { damagedBackupError, listDirectory, PartialBackupFile, readFirstBytes, VerifiedFile } from './files.js';
-import { sumOf, type PartitionCopy, type TopicCopy } from '../model/manifest.js';
+import type { PartitionCopy, TopicCopy } from '../model/manifest.js';
+import { sumOf } from '../../util/collections.js';
 
 export interface Segment {
   readonly path: string;

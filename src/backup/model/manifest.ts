@@ -1,5 +1,6 @@
 // The JSON files of a backup directory, format 1. docs/backup-format.md describes them. fams-ops 0.5.0 writes no optional field.
 import { z } from 'zod';
+import { sumOf } from '../../util/collections.js';
 
 export const BACKUP_FORMAT = 1;
 
@@ -141,8 +142,6 @@ export type SavedConnector = z.output<typeof connectorSchema>;
 export type RecordMark = z.output<typeof markSchema>;
 /** The offsets from `from` up to, but not including, `next`. */
 export type OffsetRange = z.output<typeof rangeSchema>;
-
-export const sumOf = <T>(items: readonly T[], valueOf: (item: T) => number): number => items.reduce((sum, item) => sum + valueOf(item), 0);
 
 export const sumOver = ({ partitions }: TopicCopy, key: 'records' | 'bytes' | 'pruned' | 'lost' | 'heldBack'): number =>
   sumOf(partitions, (partition) => partition[key]);

@@ -1,9 +1,10 @@
 // Output of `backup`.
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import { lostRecordLines, type BackupResult } from '../flows/backup/summary.js';
 import { formatDecimalBytes } from '../../util/units.js';
 import { formatTable } from '../../views/terminal/table.js';
 import { formatLocalTime } from '../../util/local-time.js';
+import { sumOf } from '../../util/collections.js';
 
 export const backupProblemLines = (result: BackupResult): readonly string[] => [
   ...result.missing.map((reason) => `The backup is partial. ${reason}`),
@@ -37,7 +38,7 @@ export function formatBackupResult(result: BackupResult): string {
     'GROUPS',
     ...(isCheck ? ['COPY', 'FIRST RECORD', 'LAST RECORD', 'LAST BACKUP'] : []),
   ];
-  const total = (key: 'newRecords' | 'newBytes'): number => topics.reduce((sum, topic) => sum + topic[key], 0);
+  const total = (key: 'newRecords' | 'newBytes'): number => sumOf(topics, (topic) => topic[key]);
   const closing =
     checkedFiles === null
       ? `Added ${pluralize(total('newRecords'), 'record')} (${formatDecimalBytes(total('newBytes'))}) to ${directory}${prunedBytes === 0 ? '' : ` and pruned ${formatDecimalBytes(prunedBytes)}`}.`

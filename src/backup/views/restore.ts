@@ -1,12 +1,13 @@
 // Output of `restore`: the plan, and the result with the count and checksum of each partition.
 import { quotaEntityName } from '../../model/queries/quotas.js';
-import { formatList, pluralize } from '../../errors/format.js';
+import { formatList, pluralize } from '../../util/text.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { RestoreResult } from '../flows/restore.js';
 import { formatAcl } from '../flows/restore/access.js';
 import { formatDecimalBytes } from '../../util/units.js';
 import { formatTable } from '../../views/terminal/table.js';
 import { formatIsoTime } from './backup.js';
+import { sumOf } from '../../util/collections.js';
 
 const MAX_LISTED = 20;
 
@@ -59,7 +60,7 @@ export function restoreResultLines(result: RestoreResult): readonly string[] {
     formatTable([['PARTITION', 'RECORDS', 'CRC-32'], ...rows]),
     '',
     `Wrote ${pluralize(
-      topics.reduce((sum, { newRecords }) => sum + newRecords, 0),
+      sumOf(topics, ({ newRecords }) => newRecords),
       'record',
     )}. Every partition was read back and matches the backup.`,
     ...(restored === '' ? [] : [`Restored the offsets of ${restored}.`]),

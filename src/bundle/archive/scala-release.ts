@@ -1,5 +1,5 @@
 // Detects classes compiled with a Scala newer than 2.10, which refer to names that Spark 1.3.1's Scala library lacks.
-import type { ClassFile } from './class-file.js';
+import type { ClassFile } from '../../util/class-file.js';
 
 /** Library classes of Scala 2.11, 2.12, 2.13 and 3 that almost every application refers to. Scala 2.10 has none of them. */
 const POST_2_10_CLASSES =

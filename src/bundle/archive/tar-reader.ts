@@ -8,19 +8,19 @@ import type { Parser, ReadEntry } from 'tar';
 import { TarEntryError, MAX_UNPACKED_BYTES } from './entry-rules.js';
 import { VulnerabilityScanner } from './vulnerable-libraries.js';
 import { ArchiveTree } from './tree.js';
+import { fileFormatOf, SIGNATURE_BYTES } from '../../util/file-signatures.js';
 
 export class ArchiveError extends Error {
   override readonly name = 'ArchiveError';
 }
 
 const CHUNK_BYTES = 1 << 18;
-const GZIP_MAGIC = Buffer.from([0x1f, 0x8b]);
 const TOO_LARGE = `it extracts to more than ${MAX_UNPACKED_BYTES / 1024 ** 3} GiB`;
 
 /** Throws ArchiveError, TarEntryError, or a zlib or file system error. @param bytes size of the archive file */
 export async function readArchiveTree(path: string, bytes: number, signal?: AbortSignal): Promise<ArchiveTree> {
   const tree = new ArchiveTree();
-  const gunzip = (await hasMagic(path, GZIP_MAGIC)) ? createGunzip({ chunkSize: CHUNK_BYTES }) : undefined;
+  const gunzip = (await isGzipFile(path)) ? createGunzip({ chunkSize: CHUNK_BYTES }) : undefined;
   const source = createReadStream(path, { highWaterMark: CHUNK_BYTES });
   let outcome: { readonly failure?: unknown } | undefined;
   const sink = async (chunks: AsyncIterable<Buffer>): Promise<void> => {
@@ -45,11 +45,11 @@ export async function readArchiveTree(path: string, bytes: number, signal?: Abor
   return tree;
 }
 
-async function hasMagic(path: string, magic: Buffer): Promise<boolean> {
+async function isGzipFile(path: string): Promise<boolean> {
   const file = await open(path);
   try {
-    const { buffer } = await file.read(Buffer.alloc(magic.length), 0, magic.length, 0);
-    return buffer.equals(magic);
+    const { buffer } = await file.read(Buffer.alloc(SIGNATURE_BYTES), 0, SIGNATURE_BYTES, 0);
+    return fileFormatOf(buffer) === 'gzip';
   } finally {
     await file.close();
   }
@@ -61,7 +61,7 @@ async function readTar(chunks: AsyncIterable<Buffer>, tree: ArchiveTree): Promis
   let total = 0;
   for await (const chunk of chunks) {
     // Reject nested gzip: the tar parser would decompress it and bypass the size limit, whereas tar on a host would not.
-    if (total === 0 && chunk.subarray(0, GZIP_MAGIC.length).equals(GZIP_MAGIC)) throw new ArchiveError('it is compressed twice');
+    if (total === 0 && fileFormatOf(chunk) === 'gzip') throw new ArchiveError('it is compressed twice');
     total += chunk.length;
     if (total > MAX_UNPACKED_BYTES) throw new ArchiveError(TOO_LARGE);
     tar.write(chunk);

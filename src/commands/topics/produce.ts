@@ -1,6 +1,6 @@
 import { Args, Flags } from '@oclif/core';
 import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import { parseHeaderFlag } from '../../flows/topics/produce/input.js';
 import type { ProduceResult } from '../../flows/topics/produce.js';

@@ -1,5 +1,5 @@
 // connect.connectors: the connectors on the workers match the inventory.
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import { CLUSTER_FINDING_TARGET, conditional, destroys, ok, okFindingWithAdvice, ops, remedy, warn } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';

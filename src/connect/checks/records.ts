@@ -1,5 +1,5 @@
 // connect.records: no connector has lost a record.
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import { CLUSTER_FINDING_TARGET, ok, okFindingWithAdvice, ops, remedy, warn } from '../../model/checks/findings.js';
 import { activitiesOf, countRejections, judgeRejections, REJECTION_LIMITS } from './health/rejections.js';

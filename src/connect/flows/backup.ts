@@ -3,7 +3,7 @@
 // Invariant: every record that a connector wrote before its saved offsets is in the same backup. So the offsets are read before the
 // topics, and replace the earlier ones only if this run has saved all topics of the connector.
 import type { SavedConnector } from '../../backup/model/manifest.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { ConnectAdmin } from '../model/admin.js';

@@ -1,9 +1,9 @@
 // Reads the local files that the inventory lists under `secretFiles`.
-import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
 import { AppError } from '../../errors/app-error.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import type { Cluster } from '../../model/cluster.js';
+import { sha256 } from '../../util/sha256.js';
 
 /** A file travels in the arguments of a script, and in its output when it is copied from another worker. */
 const MAX_BYTES = 512 << 10;
@@ -17,9 +17,7 @@ async function checksumOf(path: string): Promise<string | null> {
   if (stats === null) return null;
   if (!stats.isFile()) throw new Error('it is not a regular file');
   if (stats.size === 0 || stats.size > MAX_BYTES) throw new Error(stats.size === 0 ? 'it is empty' : `it exceeds ${MAX_BYTES >> 10} KiB`);
-  return createHash('sha256')
-    .update(await readFile(path))
-    .digest('hex');
+  return sha256(await readFile(path));
 }
 
 /** The SHA-256 of each file that exists, by path. @throws AppError INVENTORY_INVALID for one that cannot be used */

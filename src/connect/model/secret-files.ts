@@ -5,7 +5,7 @@ import { extname } from 'node:path';
 import type { HostName } from '../../model/cluster.js';
 import { mostFrequent } from '../../util/collections.js';
 import type { ConnectorFiles } from './admin.js';
-import { sha256 } from '../../service-files/formats/sha256.js';
+import { sha256 } from '../../util/sha256.js';
 import { referencedSecret } from './connector-config.js';
 import type { Connector, ConnectorConfig } from './settings.js';
 

@@ -1,6 +1,6 @@
 // Errors in a connector's config, each at its line in the inventory.
 import { AppError, type InventoryProblem } from '../../errors/app-error.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { nearestName } from '../../errors/nearest.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { ConfigValidation, DeployedConnector } from '../model/admin.js';

@@ -1,6 +1,6 @@
 // Compares the connectors in the inventory with those on the workers.
 import { AppError } from '../../errors/app-error.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
 import { reportedTargetState, type ConnectorFiles, type DeployedConnector } from '../model/admin.js';
 import type { Action, ActionOfKind } from '../../model/plan/action.js';

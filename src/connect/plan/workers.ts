@@ -1,5 +1,5 @@
 // The parts of a plan that concern the workers as a whole: workers that keep crashing, and new plugin versions.
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { DeployedConnector } from '../model/admin.js';
 import type { Action } from '../../model/plan/action.js';

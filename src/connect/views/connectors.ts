@@ -1,5 +1,5 @@
 // Output of `connectors` and its subcommands.
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { ConnectorDetails, ConnectorsResult } from '../flows/connectors.js';
 import { formatTable } from '../../views/terminal/table.js';
@@ -8,6 +8,7 @@ import { ageText } from '../../views/groups/times.js';
 import { formatAbbreviatedCount } from '../../views/topics/format.js';
 import { STATUS_COLOURS } from '../../views/verdict.js';
 import type { ConnectorSummary } from '../checks/health/summary.js';
+import { sum } from '../../util/collections.js';
 
 const countText = (count: number | null): string => (count === null ? '-' : formatAbbreviatedCount(count));
 
@@ -27,7 +28,7 @@ function rowOf(connector: ConnectorSummary): readonly string[] {
     state,
     statusText(connector),
     `${tasks.filter((task) => task.state === 'running').length}/${tasks.length}`,
-    countText(counts.length === 0 ? null : counts.reduce((sum, count) => sum + count)),
+    countText(counts.length === 0 ? null : sum(counts)),
     countText(lag),
     countText(dropped),
     countText(deadLettered),

@@ -6,6 +6,7 @@ import type { ConnectHealth } from '../checks/overview.js';
 import type { ConnectorSummary } from '../checks/health/summary.js';
 import type { DashboardSectionState } from '../../flows/web/overview.js';
 import { toSection, worstStatus } from '../../views/web/sections.js';
+import { sum } from '../../util/collections.js';
 
 const CONNECTOR_TARGET = 'connector ';
 
@@ -28,7 +29,7 @@ export function toConnectorsView(connectors: readonly ConnectorSummary[]): Conne
       message: sanitizeDisplayText(message),
       tasks: tasks.length,
       running: tasks.filter(({ state }) => state === 'running').length,
-      ...(counts.length > 0 && { records: counts.reduce((sum, count) => sum + count) }),
+      ...(counts.length > 0 && { records: sum(counts) }),
       ...(lag !== null && { lag }),
       ...(dropped !== null && { dropped }),
       ...(deadLettered !== null && { deadLettered }),

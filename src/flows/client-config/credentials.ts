@@ -8,7 +8,7 @@ import { placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
 import { nearestName } from '../../errors/nearest.js';
 import { errorMessageOf } from '../../errors/reason.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import type { Cluster, KafkaUser } from '../../model/cluster.js';
 import type { KafkaAdmin, UserAdmin } from '../../model/kafka-admin.js';
 import { clientCaCertificates, deployedPki, missingCaWarnings } from '../../kafka/index.js';

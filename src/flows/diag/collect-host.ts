@@ -1,4 +1,4 @@
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { baseDirOf } from '../../service-files/paths.js';
 import { loadRemoteScript } from '../../hosts/session/scripts.js';
 import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';

@@ -4,6 +4,7 @@ import type { AvailableCredentials } from '../../hosts/ssh/login/available-crede
 import type { Cluster, HostName } from '../../model/cluster.js';
 import type { FlowOptions } from '../../run/options.js';
 import type { DoctorFinding } from './finding.js';
+import { pluralize } from '../../util/text.js';
 
 type AuthMethodsByHost = ReadonlyMap<HostName, AvailableCredentials>;
 
@@ -43,7 +44,7 @@ function judgeAuthMethods({ user, keys, keysAreNamed, agent, password }: Availab
   const ready = present.filter(({ state }) => state === 'open' || state === 'signed').map(({ file }) => file);
   const methods = [
     ...ready,
-    ...(agent !== null && agent.keys > 0 ? [`an agent with ${agent.keys} key${agent.keys === 1 ? '' : 's'}`] : []),
+    ...(agent !== null && agent.keys > 0 ? [`an agent with ${pluralize(agent.keys, 'key')}`] : []),
     ...(password?.isSet === true ? [`the password in $${password.variable}`] : []),
   ];
   const unusable = keys.find(({ state }) => state === 'unusable' || (keysAreNamed && state === 'absent'));

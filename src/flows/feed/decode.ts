@@ -2,32 +2,29 @@
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { AppError } from '../../errors/app-error.js';
+import { fileFormatOf, SIGNATURE_BYTES, type FileFormat } from '../../util/file-signatures.js';
 
 type Bytes = AsyncIterable<Uint8Array>;
 
 const NEWLINE = 0x0a;
-/** Enough bytes to recognize every file signature below. */
-const MAX_SIGNATURE_BYTES = 10;
 
 const EXPORT_CSV_HINT = 'Export the page views as CSV ("CSV UTF-8" in a spreadsheet), then feed that file.';
-const decompressHint = (program: string): string => `Decompress it through a pipe: ${program} -dc FILE | fams-ops feed -`;
 
-/** Signatures of unsupported formats, matched against the first bytes decoded as Latin-1. */
-const BINARY_FORMATS: readonly { readonly sign: RegExp; readonly what: string; readonly todo: string }[] = [
-  { sign: /^PK\u0003\u0004/, what: 'a workbook (.xlsx, .ods) or a zip archive', todo: EXPORT_CSV_HINT },
-  { sign: /^\u00d0\u00cf\u0011\u00e0/, what: 'an Excel workbook (.xls)', todo: EXPORT_CSV_HINT },
-  { sign: /^BZh[1-9]1AY&SY/, what: 'compressed with bzip2', todo: decompressHint('bzip2') },
-  { sign: /^\u00fd7zXZ/, what: 'compressed with xz', todo: decompressHint('xz') },
-  { sign: /^\u0028\u00b5\u002f\u00fd/, what: 'compressed with zstd', todo: decompressHint('zstd') },
-];
+function binaryInputError(format: FileFormat | undefined): AppError | null {
+  const error = (what: string, todo: string): AppError =>
+    new AppError('USAGE', `The input is not a text file: it is ${what}.`, { todo: [todo] });
+  if (format === 'zip') return error('a workbook (.xlsx, .ods) or a zip archive', EXPORT_CSV_HINT);
+  if (format === 'xls') return error('an Excel workbook (.xls)', EXPORT_CSV_HINT);
+  if (format !== 'bzip2' && format !== 'xz' && format !== 'zstd') return null;
+  return error(`compressed with ${format}`, `Decompress it through a pipe: ${format} -dc FILE | fams-ops feed -`);
+}
 
 /** @throws AppError USAGE for a binary file */
 export async function* decodeToUtf8(source: Bytes): AsyncGenerator<Uint8Array> {
   const file = await peek(source);
-  const isGzip = file.head[0] === 0x1f && file.head[1] === 0x8b;
-  const { head, all } = isGzip ? await peek(gunzip(file.all)) : file;
-  const binary = BINARY_FORMATS.find(({ sign }) => sign.test(head.toString('latin1')));
-  if (binary !== undefined) throw new AppError('USAGE', `The input is not a text file: it is ${binary.what}.`, { todo: [binary.todo] });
+  const { head, all } = fileFormatOf(file.head) === 'gzip' ? await peek(gunzip(file.all)) : file;
+  const refusal = binaryInputError(fileFormatOf(head));
+  if (refusal !== null) throw refusal;
   const encoding = encodingOf(head);
   if (encoding === 'utf-8') yield* stripBom(all);
   else yield* transcode(all, encoding);
@@ -43,7 +40,7 @@ interface PeekedStream {
 async function peek(source: Bytes): Promise<PeekedStream> {
   const rest = source[Symbol.asyncIterator]();
   let head = Buffer.alloc(0);
-  while (head.length < MAX_SIGNATURE_BYTES && !head.includes(NEWLINE)) {
+  while (head.length < SIGNATURE_BYTES && !head.includes(NEWLINE)) {
     const next = await rest.next();
     if (next.done === true) break;
     head = Buffer.concat([head, next.value]);

@@ -1,6 +1,7 @@
 // Converts the rows of a spreadsheet export to the pipe-delimited lines that the producer reads.
 import { CsvError } from 'csv-parse/sync';
 import { parseCsvRows, normalizeInteger, type CsvLayout } from './format.js';
+import { sumOf } from '../../util/collections.js';
 
 export type RejectedLineHandler = (line: number, fault: string, text: string) => void;
 
@@ -59,7 +60,7 @@ export class CsvToPageViewConverter {
   private rejectUnclosedQuote(error: CsvError): void {
     // The error's `records` field is the number of rows parsed before the row with the unclosed quote.
     const before = error['records'] === 0 ? [] : parseCsvRows(this.buffered, this.layout.delimiter, Number(error['records']));
-    const at = before.reduce((sum, row) => sum + 1 + countLineBreaks(row), 0);
+    const at = sumOf(before, (row) => 1 + countLineBreaks(row));
     const lines = this.buffered.split('\n');
     const open = lines[at] ?? '';
     if (open === '') throw error;

@@ -1,6 +1,6 @@
 // Pure: renders the firewall rules of one host as an nftables or iptables script. Rerunning a script replaces its earlier rules.
-import { createHash } from 'node:crypto';
 import type { HostName } from '../../model/cluster.js';
+import { sha256 } from '../../util/sha256.js';
 
 /** An inclusive range. */
 export type PortInterval = readonly [number, number];
@@ -53,7 +53,7 @@ const tableNameOf = ({ cluster }: FirewallRules): string => `fams_${cluster.repl
 /** Chain names are limited to 28 characters. The hash keeps clusters with a common name prefix from flushing each other's chain. */
 function chainNameOf(rules: FirewallRules): string {
   const name = tableNameOf(rules);
-  return name.length <= 28 ? name : `${name.slice(0, 19)}_${createHash('sha256').update(name).digest('hex').slice(0, 8)}`;
+  return name.length <= 28 ? name : `${name.slice(0, 19)}_${sha256(name).slice(0, 8)}`;
 }
 
 export function renderIptablesScript(rules: FirewallRules): string {

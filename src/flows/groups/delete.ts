@@ -1,7 +1,7 @@
 // groups delete: deletes an inactive consumer group, or its offsets for one topic, and verifies the deletion.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { reads } from '../../model/checks/remedy.js';
-import { pluralize, formatList } from '../../errors/format.js';
+import { pluralize, formatList } from '../../util/text.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { ConsumerGroupType } from '../../model/groups.js';
 import { groupNameArgs } from '../../kafka/live.js';

@@ -1,7 +1,7 @@
 // Pure: decides whether a consumer group is keeping up. Kafka 0.8 consumers commit once a minute and may skip unchanged offsets, so two
 // observations within a minute prove nothing, and an old commit does not mean that the consumer is dead.
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
-import { pluralize, formatList } from '../../errors/format.js';
+import { pluralize, formatList } from '../../util/text.js';
 import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
 import { lagExcludingMarkers } from '../../model/queries/consumer-lag.js';
 import { hasMembers, isGroupActive, lastOffsetCommitTime, RECENT_COMMIT_MS } from '../../model/queries/group-activity.js';
@@ -9,6 +9,7 @@ import type { CheckStatus } from '../../model/check.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import type { ConsumerGroup, GroupPartitionOffsets } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
+import { sumOf } from '../../util/collections.js';
 
 export type GroupLagState =
   | 'keeps-up'
@@ -133,13 +134,12 @@ function hasAdvanced({ partitions }: ConsumerGroup, { now, earlier }: TimeLagInp
 
 /** Records in partitions without a committed offset. Whether the group will read them depends on its `auto.offset.reset`. */
 export const countRecordsWithoutOffset = ({ partitions }: ConsumerGroup): number =>
-  partitions.reduce(
-    (sum, { committed, reason, earliest, latest }) => sum + (committed === null && reason === '' ? (latest ?? 0) - (earliest ?? 0) : 0),
-    0,
+  sumOf(partitions, ({ committed, reason, earliest, latest }) =>
+    committed === null && reason === '' ? (latest ?? 0) - (earliest ?? 0) : 0,
   );
 
 export const countExpiredUnreadRecords = (partitions: readonly GroupPartitionOffsets[]): number =>
-  partitions.reduce((sum, { committed, earliest }) => sum + Math.max(0, (earliest ?? 0) - (committed ?? Infinity)), 0);
+  sumOf(partitions, ({ committed, earliest }) => Math.max(0, (earliest ?? 0) - (committed ?? Infinity)));
 
 /** Time since which the partition's committed offset has not advanced; null unless it and the oldest unconsumed record are both old. */
 function stalledSince(partition: GroupPartitionOffsets, context: TimeLagInputs): number | null {

@@ -7,6 +7,7 @@ import { writeFileAtomically } from '../../util/atomic-write.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { timeLagMs, LAG_GRACE_MS, type LagSnapshot, type TimeLagInputs } from './judge.js';
 import type { ObservedGroup } from './summary.js';
+import { isObject } from '../../util/json.js';
 
 const MIN_INTERVAL_MS = 60_000;
 const MAX_SNAPSHOTS = 10;
@@ -26,14 +27,13 @@ interface GroupLag {
 
 type Snapshots = readonly Snapshot[];
 
-const isRecord = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null && !Array.isArray(value);
 const isGroupLag = (value: unknown): value is GroupLag =>
-  isRecord(value) &&
+  isObject(value) &&
   (value['behindMs'] === null || typeof value['behindMs'] === 'number') &&
-  isRecord(value['committed']) &&
+  isObject(value['committed']) &&
   Object.values(value['committed']).every((offset) => typeof offset === 'number');
 const isSnapshot = (value: unknown): value is Snapshot =>
-  isRecord(value) && typeof value['at'] === 'number' && isRecord(value['groups']) && Object.values(value['groups']).every(isGroupLag);
+  isObject(value) && typeof value['at'] === 'number' && isObject(value['groups']) && Object.values(value['groups']).every(isGroupLag);
 
 const fileOf = (cluster: string, env: NodeJS.ProcessEnv): string => join(dirname(journalDirOf(cluster, env)), 'groups.json');
 

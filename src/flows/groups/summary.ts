@@ -11,6 +11,7 @@ import {
   type GroupLagVerdict,
   type TimeLagInputs,
 } from './judge.js';
+import { sum } from '../../util/collections.js';
 
 export type ObservedGroup = GroupsWithOffsets['groups'][number];
 
@@ -73,5 +74,4 @@ export function summarizeGroup(group: ObservedGroup, context: TimeLagInputs): Gr
 }
 
 const isoOf = (at: number | null): string | null => (at === null ? null : new Date(at).toISOString());
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, number) => all + number, 0);
 const topicsOf = (entries: readonly { readonly topic: string }[]): readonly string[] => [...new Set(entries.map(({ topic }) => topic))];

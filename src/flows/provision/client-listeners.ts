@@ -2,7 +2,7 @@
 import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { plannerOf } from '../../kafka/index.js';
 import { clientListenersSource, summarizeClientListeners } from '../../kafka/live.js';
 import type { ProvisionScope } from '../../model/pki.js';

@@ -2,7 +2,7 @@
 import { nodesRemovedFromInventory } from '../../model/queries/departed-nodes.js';
 import { formatLevels, levelsAbove, runningKafkaVersions } from '../../model/queries/features.js';
 import { AppError } from '../../errors/app-error.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { refusal } from '../../errors/refusal.js';
 import { deployedVersions, plannerOf } from '../../kafka/index.js';
 import type { RegisteredNode } from '../../model/observed.js';

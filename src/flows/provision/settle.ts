@@ -1,6 +1,6 @@
 // Waits for transient health problems, such as under-replicated partitions, to clear after a change. Others are reported at once.
 import { waitUntil } from '../../apply/wait.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { AppError } from '../../errors/app-error.js';
 import type { HealthVerdict } from '../../model/check.js';
 import type { Clock } from '../../util/clock.js';

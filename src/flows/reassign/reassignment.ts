@@ -1,7 +1,7 @@
 // Partition reassignment for drain and rebalance, which differ only in the set of target brokers.
 import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
 import { brokerRacksOf, maxReplicasPerRack, type BrokerRacks } from '../../model/queries/racks.js';
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import { largestReplicaBytes, readReplicaBytes } from '../../kafka/live.js';
 import { brokersWithReplicas, registeredBrokerIds, activeTopics } from '../../model/queries/topics.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
@@ -28,6 +28,7 @@ import { successOutcome, type Outcome } from '../../run/options.js';
 import { reconcile, type ApplyResult, type ReconcileDecision } from '../../run/reconcile/reconcile.js';
 import type { Run } from '../../run/run.js';
 import { checkHealthAfterSettling, waitForClusterToSettle } from '../provision/settle.js';
+import { sumOf } from '../../util/collections.js';
 
 export interface ReassignOptions extends ClusterChangeOptions, ReassignmentLimits {
   readonly planOnly: boolean;
@@ -170,7 +171,7 @@ function rackNotes(moves: readonly Reassignment[], racks: BrokerRacks): readonly
   return notes;
 }
 
-const totalBytes = (moves: readonly Reassignment[]): number => moves.reduce((total, { bytes }) => total + bytes, 0);
+const totalBytes = (moves: readonly Reassignment[]): number => sumOf(moves, ({ bytes }) => bytes);
 
 async function verifyReassignment(applied: ApplyResult, run: Run, plan: ReassignmentPlan): Promise<Outcome<ReassignResult>> {
   const { kind, actions, notes } = applied;

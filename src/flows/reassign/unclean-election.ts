@@ -1,5 +1,5 @@
 // Plans unclean leader elections for partitions whose in-sync replicas were all on lost brokers.
-import { pluralize, formatList } from '../../errors/format.js';
+import { pluralize, formatList } from '../../util/text.js';
 import { instancesOf } from '../../model/queries/instances.js';
 import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
 import { chooseUncleanLeaders } from '../../kafka/live.js';

@@ -1,7 +1,7 @@
 import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
 import { brokerRacksOf, unevenlySpreadPartitionsOn } from '../../model/queries/racks.js';
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ClusterObservation } from '../../run/observe.js';
 

@@ -1,5 +1,6 @@
 // Pure: computes the worker resources available to a new Spark application.
 import type { SparkMasterStatus, SparkWorkerInfo } from '../../model/streaming.js';
+import { sumOf } from '../../util/collections.js';
 
 export interface AvailableSparkResources {
   /** Free cores on the workers that have enough memory for an executor. */
@@ -18,8 +19,8 @@ export function availableSparkResources(master: SparkMasterStatus, executorMb: n
   const workers = liveWorkers(master);
   const withMemory = workers.filter((worker) => freeMb(worker) >= executorMb);
   return {
-    cores: withMemory.reduce((sum, { cores, coresUsed }) => sum + Math.max(0, cores - coresUsed), 0),
-    allCores: workers.reduce((sum, { cores }) => sum + cores, 0),
+    cores: sumOf(withMemory, ({ cores, coresUsed }) => Math.max(0, cores - coresUsed)),
+    allCores: sumOf(workers, ({ cores }) => cores),
     fits: { now: withMemory.length > 0, ever: workers.some(({ memoryMb }) => memoryMb >= executorMb) },
   };
 }
@@ -27,7 +28,7 @@ export function availableSparkResources(master: SparkMasterStatus, executorMb: n
 export function formatSparkWorkerCapacity(master: SparkMasterStatus): string {
   const parts = liveWorkers(master).map(
     (worker) =>
-      `${worker.host}: ${worker.cores - worker.coresUsed} of ${worker.cores} cores and ${freeMb(worker)} of ${worker.memoryMb} MB free`,
+      `${worker.host}: ${worker.cores - worker.coresUsed} of ${worker.cores} cores and ${freeMb(worker)} of ${worker.memoryMb} MiB free`,
   );
   return parts.length === 0 ? 'no live workers' : parts.join('; ');
 }

@@ -8,6 +8,7 @@ import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import type { SparkMasterStatus } from '../../model/streaming.js';
 import { heapSizeToKb } from '../../service-files/heap.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
+import { pluralize } from '../../util/text.js';
 
 /** Roles whose hosts have Spark and the jobs installed, in order of preference for the driver. */
 const DRIVER_ROLES = ['calculator', 'spark-worker', 'spark-master'];
@@ -99,11 +100,11 @@ export function requireDriverMemory(facts: HostFacts, driverMemory: string): voi
   const { availableKb } = facts.memory;
   if (heapSizeToKb(driverMemory) <= availableKb) return;
   const availableMb = Math.floor(availableKb / 1024);
-  throw new AppError('HOST_UNFIT', `${facts.host} has ${availableMb} MB of memory available, but the driver needs ${driverMemory}.`, {
+  throw new AppError('HOST_UNFIT', `${facts.host} has ${availableMb} MiB of memory available, but the driver needs ${driverMemory}.`, {
     where: { host: facts.host },
     todo: ['Lower --driver-memory, or choose another host with --on HOST.'],
   });
 }
 
-const coresText = (cores: number): string => `${cores} core${cores === 1 ? '' : 's'}`;
+const coresText = (cores: number): string => pluralize(cores, 'core');
 const notReady = (problem: string, todo: readonly string[]): AppError => new AppError('NOT_READY', problem, { todo });

@@ -4,7 +4,7 @@ import { formatBrokerIds, KAFKA_COMPONENT } from '../../model/queries/brokers.js
 import { registeredBrokerIds } from '../../model/queries/topics.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { TopicDeletionPolicy } from '../../model/kafka-config.js';

@@ -9,6 +9,7 @@ import type { ClusterMetadata, TopicState } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { HOUR_MS } from '../../util/units.js';
 import type { BrokerLogDirUsage } from './sizes.js';
+import { sum } from '../../util/collections.js';
 
 /** Growth of all replicas in the last hour, in bytes; negative if the topic shrank. Null if a partition has no samples. */
 export function topicGrowthBytesPerHour({ name, partitions }: TopicState, samples: OffsetSamples): number | null {
@@ -17,7 +18,7 @@ export function topicGrowthBytesPerHour({ name, partitions }: TopicState, sample
     const rate = writeRateOf(samples, { topic: name, partition }, to - HOUR_MS, to);
     return rate === null ? [] : [rate.growth * replicas.length];
   });
-  return rates.length === partitions.length ? Math.round(rates.reduce((sum, rate) => sum + rate, 0)) : null;
+  return rates.length === partitions.length ? Math.round(sum(rates)) : null;
 }
 
 interface ForecastInput {

@@ -10,6 +10,7 @@ import { partitionName } from '../../model/plan/replicas.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import type { ReadResult } from '../../model/read-result.js';
 import type { BrokerReplicaSizes } from './sizes.js';
+import { sum } from '../../util/collections.js';
 
 export interface TopicSummary {
   readonly name: string;
@@ -127,5 +128,3 @@ export function summarizeBrokerStorage(
     };
   });
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, number) => all + number, 0);

@@ -22,6 +22,7 @@ import {
 } from './tail/read-records.js';
 import { listOpenTransactions } from './transactions.js';
 import { formatLocalTime } from '../../util/local-time.js';
+import { sumOf } from '../../util/collections.js';
 
 export interface TopicTailOptions extends FlowOptions {
   readonly topic: string;
@@ -144,7 +145,7 @@ class TopicTail {
     const open = await listOpenTransactions(this.kafka, partitions, this.options.sink);
     // The last stable offset and the high watermark are read at different times, so they can differ with no open transaction.
     if (open.length === 0) return;
-    const hidden = blocked.reduce((sum, { end, highWatermark }) => sum + highWatermark - end, 0);
+    const hidden = sumOf(blocked, ({ end, highWatermark }) => highWatermark - end);
     this.note(`The last ${hidden === 1 ? 'offset is' : `${hidden} offsets are`} not shown because a transaction is still open.`);
     for (const note of formatOpenTransactions(open)) this.note(note);
   }
@@ -214,7 +215,7 @@ class TopicTail {
   /** Searches all partitions backwards in rounds, the same number of offsets each, until there are enough matches. */
   private async search(logs: readonly PartitionLog[]): Promise<void> {
     const searched = logs.map((log): PartitionSearchState => ({ ...log, from: log.end, found: [] }));
-    const found = (): number => searched.reduce((sum, log) => sum + log.found.length, 0);
+    const found = (): number => sumOf(searched, (log) => log.found.length);
     const hasMore = ({ from, first }: PartitionSearchState): boolean => from > first;
     const isDone = (): boolean => found() >= this.query.count || !searched.some(hasMore);
     for (let size = INITIAL_SEARCH_WINDOW; !isDone(); size = Math.min(2 * size, MAX_SEARCH_WINDOW)) {
@@ -226,8 +227,8 @@ class TopicTail {
     const matches = searched.flatMap((log) => log.found.map(({ offset, line }) => ({ line, age: log.end - offset })));
     const newest = matches.toSorted((a, b) => b.age - a.age).slice(-this.query.count);
     for (const { line } of newest) this.print(line);
-    const scanned = searched.reduce((sum, { from, end }) => sum + end - from, 0);
-    const all = searched.reduce((sum, { first, end }) => sum + end - first, 0);
+    const scanned = sumOf(searched, ({ from, end }) => end - from);
+    const all = sumOf(searched, ({ first, end }) => end - first);
     const caveat = newest.length > 0 && logs.length > 1 ? ' The order across partitions is approximate.' : '';
     this.note(`${newest.length === 1 ? '1 match' : `${newest.length} matches`} in the last ${scanned} of ${all} records.${caveat}`);
   }

@@ -22,6 +22,7 @@ import {
   type ProduceRatePoint,
 } from './produce-rates.js';
 import { INTERNAL_FEATURE_TOPICS } from '../../registry/plan.js';
+import { sum } from '../../util/collections.js';
 
 export interface TopicOverview extends TopicSummary {
   /** Records per second since the previous poll or, on the first poll, over the last minute; null if unknown. */
@@ -143,6 +144,6 @@ export function produceRateOf(
     const [was, is] = [before.end.get(key), now.end.get(key)];
     return was?.ok === true && is?.ok === true ? is.value - was.value : Number.NaN;
   });
-  const all = produced.reduce((sum, one) => sum + one, 0);
+  const all = sum(produced);
   return produced.every((one) => one >= 0) && now.at > before.at ? all / ((now.at - before.at) / 1000) : null;
 }

@@ -11,6 +11,7 @@ import { parseServiceFacts } from './services.js';
 import { MEMINFO_PATH, parseProcFileNumber, splitConcatenatedFiles, UPTIME_PATH } from './file-contents.js';
 import { chooseJava } from './java-choice.js';
 import { javaMajor } from './java-version.js';
+import { sum } from '../../util/collections.js';
 
 /** Local times at which the script was sent and its output arrived, in epoch ms. */
 interface RoundTripTimes {
@@ -96,7 +97,7 @@ function parseCpus(records: ParsedScriptOutput): number {
   const common = parseCpuRanges(allowed, records).flatMap((a) =>
     parseCpuRanges(online, records).map((b) => Math.max(0, Math.min(a.last, b.last) - Math.max(a.first, b.first) + 1)),
   );
-  return common.reduce((sum, cpus) => sum + cpus, 0);
+  return sum(common);
 }
 
 /** Limit on the ranges parsed from a CPU list; far more than any real host has. */

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import type {
   DirFacts,
   DiskFacts,
@@ -11,6 +10,7 @@ import type {
 import { parseUserNamesByUid } from './listeners.js';
 import type { ParsedScriptOutput } from './records.js';
 import { dataDirIdentityPath } from './file-contents.js';
+import { sha256 } from '../../util/sha256.js';
 
 export const UNREADABLE_FILE = { kind: 'other', what: 'a file that cannot be read' } as const;
 
@@ -183,8 +183,6 @@ export function parsePreviousSoftware(records: ParsedScriptOutput, { bundles }: 
   });
   return previousSoftware.length === 0 ? {} : { previousSoftware };
 }
-
-const sha256 = (bytes: Buffer): string => createHash('sha256').update(bytes).digest('hex');
 
 /** Some file systems do not report inode counts. */
 const parseInodeCount = (word: string): number => (/^\d+$/.test(word) ? Number(word) : 0);

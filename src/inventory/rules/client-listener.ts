@@ -1,5 +1,5 @@
 // Rules for `advertise` and `tls`, which configure the client listener.
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { advertisedClientEndpoints, kafkaGenerationOf } from '../../kafka/index.js';
 import { formatKeyPath, type KeyPath } from '../text/path.js';
 import { hostEntryLabel, type InventoryRuleContext } from './context.js';

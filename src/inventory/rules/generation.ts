@@ -3,7 +3,7 @@ import { isManagedByUser } from '../../model/queries/acls.js';
 import { kafkaGenerationOf, kafkaReleaseOf } from '../../kafka/index.js';
 import { sparkGenerationOf } from '../../streaming/index.js';
 import { componentSpecs as allSpecs } from '../../registry/specs.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { locateInventorySections } from '../text/accessors.js';
 import { inventorySectionSpecs } from '../sections.js';
 import type { KeyPath } from '../text/path.js';

@@ -1,5 +1,5 @@
 // Rules for the streaming tier: its topics must be declared, and its settings must be feasible.
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import type { ComponentName } from '../../model/cluster.js';
 import { heapSizeToKb } from '../../service-files/heap.js';
 import { validateHeap } from '../schema/fields.js';

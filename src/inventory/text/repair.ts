@@ -1,15 +1,14 @@
 // Replaces or drops values that fail the schema, so that the remaining validation rules can still run and report their problems too.
 import type { SchemaIssue } from './explain.js';
 import { valueAtKeyPath, type KeyPath } from './path.js';
+import { isObject } from '../../util/json.js';
 
 type Mapping = Record<string, unknown>;
 
-const isMapping = (value: unknown): value is Mapping => typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** Returns undefined if the value is not a mapping. */
 export function repairInventory(value: unknown, issues: readonly SchemaIssue[]): unknown {
-  const copy: unknown = structuredClone(value);
-  if (!isMapping(copy)) return undefined;
+  if (!isObject(value)) return undefined;
+  const copy: Mapping = structuredClone(value);
   for (const issue of issues) {
     const paths = issue.code === 'unrecognized_keys' ? issue.keys.map((key) => [...issue.path, key]) : [issue.path];
     for (const path of paths) drop(copy, path);
@@ -44,4 +43,4 @@ function compact(value: object): void {
 
 /** Fills in a missing `required` key with a unique placeholder, so that the list item passes validation. */
 const withPlaceholders = (list: unknown, required: string): unknown =>
-  Array.isArray(list) ? list.map((item: unknown, i) => (isMapping(item) ? { [required]: `unnamed-${i}`, ...item } : item)) : list;
+  Array.isArray(list) ? list.map((item: unknown, i) => (isObject(item) ? { [required]: `unnamed-${i}`, ...item } : item)) : list;

@@ -1,5 +1,5 @@
 import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional, reads } from '../../model/checks/findings.js';
-import { pluralize, formatList } from '../../errors/format.js';
+import { pluralize, formatList } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import { brokerAddress, brokerHosts } from '../../model/queries/brokers.js';
 import { listenerReachabilitySource } from '../live/sources.js';

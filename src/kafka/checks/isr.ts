@@ -1,6 +1,6 @@
 // kafka.isr: no partition is under-replicated or below min.insync.replicas.
 import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
-import { pluralize, formatList } from '../../errors/format.js';
+import { pluralize, formatList } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';

@@ -1,6 +1,6 @@
 // kafka.lag: consumer groups keep up with the producers.
 import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, conditional, destroys, reads } from '../../model/checks/findings.js';
-import { pluralize, formatList } from '../../errors/format.js';
+import { pluralize, formatList } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { ConsumerGroup, GroupPartitionOffsets } from '../../model/observed.js';
@@ -11,6 +11,7 @@ import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { groupNameArgs } from '../live/consumer-groups.js';
 import { consumerGroupsSource } from '../live/sources.js';
 import { featureResourcesOf } from '../../model/feature-resources.js';
+import { sumOf } from '../../util/collections.js';
 
 export const kafkaLag = check({
   id: 'kafka.lag',
@@ -74,7 +75,7 @@ function judgeTopic(
   const truncated = partitions.filter(({ committed, earliest }) => earliest !== null && committed !== null && committed < earliest);
   // An unknown lag counts as 0. That is safe because the code below checks for unknown lags before it uses `total`.
   const lag = (partition: GroupPartitionOffsets): number => lagOf(partition) ?? 0;
-  const total = partitions.reduce((sum, partition) => sum + lag(partition), 0);
+  const total = sumOf(partitions, lag);
   if (truncated.length > 0) {
     const knownLag = partitions.every((partition) => lagOf(partition) !== null) ? total : null;
     const message = `records were deleted before the group read them in ${pluralize(truncated.length, 'partition')} (${formatPartitions(truncated)})`;

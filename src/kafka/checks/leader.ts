@@ -1,6 +1,6 @@
 // kafka.leader: no partition is offline.
 import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, remedy, ops } from '../../model/checks/findings.js';
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import { brokerHosts } from '../../model/queries/brokers.js';
 import { replicasWithAllRecords } from '../../model/queries/partition-losses.js';

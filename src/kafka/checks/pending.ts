@@ -1,5 +1,5 @@
 import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional, destroys } from '../../model/checks/findings.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import type { Finding, RemedyOrText } from '../../model/check.js';
 import type { RegisteredBroker, TopicState } from '../../model/observed.js';

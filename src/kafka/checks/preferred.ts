@@ -1,5 +1,5 @@
 import { CLUSTER_FINDING_TARGET, ok, warn, remedy } from '../../model/checks/findings.js';
-import { pluralize, formatList } from '../../errors/format.js';
+import { pluralize, formatList } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import { facts } from '../../model/checks/sources.js';
 import type { HostFacts } from '../../model/facts.js';

@@ -3,7 +3,7 @@ import { minIsr } from '../../model/queries/min-insync-replicas.js';
 import { majorityOf, quorumMembersOf } from '../../model/queries/quorum-members.js';
 import { bestRackSpread, brokerRacksOf, maxReplicasPerRack, replicasInRackOf, type BrokerRacks } from '../../model/queries/racks.js';
 import { activeTopics } from '../../model/queries/topics.js';
-import { formatList, pluralize } from '../../errors/format.js';
+import { formatList, pluralize } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';

@@ -1,5 +1,5 @@
 import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import {

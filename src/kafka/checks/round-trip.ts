@@ -1,6 +1,6 @@
 import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../model/checks/findings.js';
 import { conditional, forHost, ops, reads, remedy } from '../../model/checks/remedy.js';
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import { sshLoginTimeSource } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';

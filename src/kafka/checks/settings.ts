@@ -1,6 +1,6 @@
 // kafka.settings: no broker or KRaft controller has a config that risks data loss.
 import { ok, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { Instance } from '../../model/component.js';

@@ -1,6 +1,7 @@
 // Detects a KRaft node's meta.properties or quorum-state left empty or truncated by a power loss. Either stops Kafka from starting.
 import type { Layout } from '../../model/component.js';
 import type { FileFacts, HostFacts } from '../../model/facts.js';
+import { isObject } from '../../util/json.js';
 
 export interface DamagedKraftFile {
   readonly file: 'meta.properties' | 'quorum-state';
@@ -57,7 +58,7 @@ function isForeign(text: string, lines: readonly string[]): boolean {
 function isQuorumState(text: string): boolean {
   try {
     const state: unknown = JSON.parse(text);
-    return typeof state === 'object' && state !== null && 'data_version' in state;
+    return isObject(state) && 'data_version' in state;
   } catch {
     return false;
   }

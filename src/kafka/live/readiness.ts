@@ -1,7 +1,7 @@
 // Broker readiness: registered at the inventory address, aware of the other brokers, and back in every ISR.
 import type { BrokerMetadata, RegisteredBroker, ClusterMetadata } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
-import { pluralize, formatList } from '../../errors/format.js';
+import { pluralize, formatList } from '../../util/text.js';
 import { brokerAddress, sameBrokerRegistration } from '../../model/queries/brokers.js';
 import { brokersWithReplicas, registeredBrokerIds, activeTopics } from '../../model/queries/topics.js';
 

@@ -1,7 +1,7 @@
 import type { HostName } from '../../model/cluster.js';
 import type { PartitionState, ClusterMetadata, TopicState } from '../../model/observed.js';
 import type { Risk } from '../../model/plan/risk.js';
-import { pluralize, formatList } from '../../errors/format.js';
+import { pluralize, formatList } from '../../util/text.js';
 import { predictPartitionOutage } from '../../model/queries/partition-losses.js';
 import { minIsr } from '../../model/queries/min-insync-replicas.js';
 import { outOfSyncReplicas } from './readiness.js';

@@ -1,13 +1,13 @@
 // mirror.groups: where each group would continue after --source-lost.
-import { formatList, pluralize } from '../../errors/format.js';
+import { formatList, pluralize } from '../../util/text.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { check } from '../../model/checks/check.js';
 import { conditional, destroys, ok, okFindingWithAdvice, ops, reads, remedy, warn } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { hasCheckpoints, STALE_GROUP_LIMITS, type GroupStatus } from '../model/groups.js';
-import { sumOf } from '../model/member.js';
 import { COMMON, judgeFlow, NOT_RUNNING, standbyFileOf } from './source.js';
+import { sumOf } from '../../util/collections.js';
 
 const targetOf = (group: string): string => `group ${escapeInvisibleChars(group)}`;
 

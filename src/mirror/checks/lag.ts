@@ -1,13 +1,12 @@
 // mirror.lag: the acknowledged records that the standby does not have yet.
-import { formatList, pluralize } from '../../errors/format.js';
+import { formatList, pluralize } from '../../util/text.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { check } from '../../model/checks/check.js';
 import { CLUSTER_FINDING_TARGET as CLUSTER, conditional, crit, ok, ops, reads, remedy, warn } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
-import { groupBy } from '../../util/collections.js';
+import { groupBy, sumOf } from '../../util/collections.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import type { PartitionLag } from '../model/lag.js';
-import { sumOf } from '../model/member.js';
 import type { MirrorFlow, MirrorStatus } from './status.js';
 import { COMMON, judgeFlow, standbyFileOf } from './source.js';
 

@@ -1,5 +1,5 @@
 // mirror.*: the two clusters agree on their roles, and what a failover would lose or repeat now.
-import { formatList, pluralize } from '../../errors/format.js';
+import { formatList, pluralize } from '../../util/text.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { check } from '../../model/checks/check.js';
 import {

@@ -1,5 +1,5 @@
 // mirror.records: both clusters hold the same records, up to the mirror's position.
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import { conditional, crit, ok, ops, reads, remedy, restarts, warn } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';

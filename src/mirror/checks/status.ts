@@ -1,6 +1,6 @@
 // Reads what the mirror checks judge: the roles, and what a failover would lose or repeat now.
 import { isCompacted } from '../../model/queries/topics.js';
-import { mapInParallel } from '../../util/collections.js';
+import { mapInParallel, sumOf } from '../../util/collections.js';
 import type { MirrorRecord } from '../model/state.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import type { Remedy } from '../../model/remedy.js';
@@ -19,7 +19,6 @@ import {
   activeRecordOf,
   offsetOf,
   partitionsOf,
-  sumOf,
   type PairMember,
   type MirrorTopic,
   type ObservedMember,

@@ -7,7 +7,7 @@ import {
 } from '../../apply/executors/executor.js';
 import { instancesOf } from '../../model/queries/instances.js';
 import { mirrorRecordOf } from '../model/claims.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { errorReasonOf } from '../../errors/reason.js';
 import type { Action, ActionOfKind } from '../../model/plan/action.js';
 import type { Stage } from '../../model/plan/stage.js';

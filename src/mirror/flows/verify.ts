@@ -1,7 +1,7 @@
 // Reads both clusters for the mirror checks.
 import { mirrorRecordOf } from '../model/claims.js';
 import { AppError } from '../../errors/app-error.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { facts as factsSource } from '../../model/checks/sources.js';
 import type { EventSink } from '../../model/event.js';
 import type { ClusterReadCache } from '../../verify/reads.js';

@@ -3,7 +3,8 @@ import { partitionName } from '../../model/plan/replicas.js';
 import { measureLag } from '../model/lag.js';
 import { topicFilterOf } from '../plan/plan.js';
 import { copiedOffsets } from '../model/positions.js';
-import { activeRecordOf, partitionsOf, sumOf, type PairMember } from '../model/member.js';
+import { activeRecordOf, partitionsOf, type PairMember } from '../model/member.js';
+import { sumOf } from '../../util/collections.js';
 
 export interface StandbyLag {
   /** Offsets from the first record that is not copied, over all selected topics. */

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { isMirrorAcl } from '../model/claims.js';
 import { AppError } from '../../errors/app-error.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import type { MirrorStep, TopicStart } from '../model/state.js';
 import type { TopicPartitionOffset } from '../../model/observed.js';

@@ -1,6 +1,6 @@
 // The ACLs of the mirror's two principals, and the write block.
 import { belongsToMirror, isMirrorAcl, isWriteDenial, MIRROR_READER, MIRROR_WRITER } from './claims.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import type { Acl } from '../../model/acls.js';
 import type { MirrorRecord } from './state.js';
 import { CONNECT_TOPICS, WORKER_GROUP } from '../../connect/model/names.js';

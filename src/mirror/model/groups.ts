@@ -1,13 +1,13 @@
 // Compares where each group would continue on the standby with where it is on the primary, by the records at both offsets.
 import { isCompacted } from '../../model/queries/topics.js';
-import { groupBy, mapInParallel } from '../../util/collections.js';
+import { groupBy, mapInParallel, sumOf } from '../../util/collections.js';
 import type { ConsumerGroupType } from '../../model/groups.js';
 import type { GroupWithOffsets } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { BackwardLog, readForward, survivingRecordsIn } from './compare/reader.js';
 import type { PartitionSnapshot } from './compare/snapshot.js';
 import { CHECKPOINTS_CONNECTOR, isThrowawayGroup } from './names.js';
-import { PARALLEL_PARTITIONS, sumOf, type MirrorTopic, type ObservedMember, type Pair, type RecordDigest } from './member.js';
+import { PARALLEL_PARTITIONS, type MirrorTopic, type ObservedMember, type Pair, type RecordDigest } from './member.js';
 
 /** The groups that have offsets in these topics, with only those offsets. A sink of the standby keeps its own position. */
 export function groupsOn(

@@ -1,5 +1,5 @@
 // Measures how far the standby is behind, and which partitions the mirror does not copy.
-import { mapInParallel } from '../../util/collections.js';
+import { mapInParallel, sumOf } from '../../util/collections.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import type { OpenTransaction } from '../../model/transactions.js';
 import { readForward } from './compare/reader.js';
@@ -71,7 +71,7 @@ export async function stalledPartitions(
     const copied = await copiedOffsets(standby);
     const progressOf = (lag: PartitionLag): number => Math.max(0, (copied.get(partitionName(lag)) ?? 0) - (lag.next?.offset ?? Infinity));
     waiting = waiting.filter((lag) => progressOf(lag) === 0);
-    const left = lags.reduce((sum, lag) => sum + Math.max(0, lag.records - progressOf(lag)), 0);
+    const left = sumOf(lags, (lag) => Math.max(0, lag.records - progressOf(lag)));
     [backlog, quietPolls] = [left, left < backlog ? 0 : quietPolls + 1];
   }
   return quietPolls < BUSY_POLLS ? [] : waiting;

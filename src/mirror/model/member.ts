@@ -169,8 +169,6 @@ export const LARGE_FETCH = 4 << 20;
 /** Requests for different partitions that run at once. */
 export const PARALLEL_PARTITIONS = 8;
 
-export const sumOf = <T>(items: readonly T[], value: (item: T) => number): number => items.reduce((sum, item) => sum + value(item), 0);
-
 /** The committed records in `[from, until)`, a fetch at a time. `until` must not exceed the last stable offset. */
 export async function* recordsIn(
   member: PairMember,

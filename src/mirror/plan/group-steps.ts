@@ -1,6 +1,6 @@
 // The offsets that `provision` commits on the standby, where MirrorMaker 2 sets none or cannot correct them.
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
-import { mapInParallel } from '../../util/collections.js';
+import { mapInParallel, sumOf } from '../../util/collections.js';
 import type { GroupWithOffsets, TopicPartitionOffset } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { takeSnapshots } from '../model/compare/snapshot.js';
@@ -16,7 +16,7 @@ import {
 } from '../model/groups.js';
 import { linkedTopicsOf, type MirrorPlan } from './plan.js';
 import type { PlannedStep } from './steps.js';
-import { PARALLEL_PARTITIONS, partitionsOf, sumOf, type PairMember, type Pause } from '../model/member.js';
+import { PARALLEL_PARTITIONS, partitionsOf, type PairMember, type Pause } from '../model/member.js';
 
 type Planned = NonNullable<MirrorPlan['pair']>;
 

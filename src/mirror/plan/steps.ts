@@ -1,7 +1,7 @@
 // Compares one cluster with what its role needs, and returns the steps that are missing.
 import { isDeepStrictEqual } from 'node:util';
 import { isMirrorAcl } from '../model/claims.js';
-import { formatList, pluralize } from '../../errors/format.js';
+import { formatList, pluralize } from '../../util/text.js';
 import type { Acl } from '../../model/acls.js';
 import type { MirrorRecord, MirrorStep } from '../model/state.js';
 import type { TopicAlteration } from '../../model/topic-change.js';

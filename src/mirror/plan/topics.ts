@@ -1,6 +1,6 @@
 // Decides for each topic whether the mirror can copy it, and from where. It never appends to records that it has not copied itself.
 import { isCompacted } from '../../model/queries/topics.js';
-import { formatList, pluralize } from '../../errors/format.js';
+import { formatList, pluralize } from '../../util/text.js';
 import { remedy, toRemedy } from '../../model/checks/remedy.js';
 import type { Topic } from '../../model/cluster.js';
 import { mapInParallel } from '../../util/collections.js';

@@ -2,7 +2,7 @@
 import { sanitizeDisplayText, sanitizeDisplayName } from '../../views/web/text.js';
 import type { MirrorSummary } from '../flows/summary.js';
 import type { DashboardSectionState } from '../../flows/web/overview.js';
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import type { DashboardSectionData, MirrorView } from '../../views/web/events.js';
 import { toSection } from '../../views/web/sections.js';
 import { toSingleLine } from '../../views/terminal/sanitize.js';

@@ -1,5 +1,5 @@
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { partitionName } from '../plan/replicas.js';
 import type { OpenTransaction } from '../transactions.js';
 

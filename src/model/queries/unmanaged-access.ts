@@ -1,5 +1,5 @@
 // The ACLs and SCRAM credentials that fams-ops did not create, by principal.
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { groupBy } from '../../util/collections.js';
 import type { ResolvedCluster } from '../resolved.js';
 import type { Acl, ManagedAcl, AclResourceType, ScramCredential, CredentialsAndAcls } from '../acls.js';

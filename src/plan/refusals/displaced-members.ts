@@ -2,7 +2,7 @@
 // so setting the roles of one host, or removing a host, can change those of another.
 import { quorumComponent, quorumMemberTitle, quorumMembersOf } from '../../model/queries/quorum-members.js';
 import type { AppError } from '../../errors/app-error.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import type { Host } from '../../model/cluster.js';
 import type { FactsByHost } from '../../model/facts.js';
 import type { ResolvedCluster } from '../../model/resolved.js';

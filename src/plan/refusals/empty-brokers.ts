@@ -2,7 +2,7 @@
 import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
 import { partitionsInSyncOnlyOn } from '../../model/queries/partition-losses.js';
 import { activeTopics } from '../../model/queries/topics.js';
-import { pluralize, formatList } from '../../errors/format.js';
+import { pluralize, formatList } from '../../util/text.js';
 import { instanceHoldsData, placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
 import type { HostName } from '../../model/cluster.js';

@@ -1,5 +1,5 @@
 // Refuses quorum members that result only from default roles: needless ones in an existing quorum (exit 5), too many in a new one (exit 2).
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { instanceHoldsData, placedInstancesOf } from '../../model/queries/instances.js';
 import type { AppError } from '../../errors/app-error.js';
 import type { HostName } from '../../model/cluster.js';

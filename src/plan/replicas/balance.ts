@@ -2,6 +2,7 @@
 import { brokersInLeastUsedRacks, NO_RACKS, type BrokerRacks } from '../../model/queries/racks.js';
 import { partitionName, type PartitionId, type ReplicaAssignment } from '../../model/plan/replicas.js';
 import { SortedPartitionsByBroker } from './rank-index.js';
+import { sumOf } from '../../util/collections.js';
 
 /** How far a broker's bytes may deviate from the mean, as a fraction. Applies when balancing both disk usage and replica counts. */
 export const BALANCE_TOLERANCE = 0.1;
@@ -87,7 +88,7 @@ export class ReplicaPlacement {
 
   /** Mean over the brokers that may hold replicas. */
   mean(of: keyof Load): number {
-    const sum = this.brokers.reduce((total, id) => total + this.loadOf(id)[of], 0);
+    const sum = sumOf(this.brokers, (id) => this.loadOf(id)[of]);
     return this.brokers.length === 0 ? 0 : sum / this.brokers.length;
   }
 

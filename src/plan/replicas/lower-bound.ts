@@ -1,9 +1,10 @@
 // Lower bound on the bytes that any plan must copy to reach the same balance as a given plan.
 import type { ReplicaAssignment } from '../../model/plan/replicas.js';
 import { ReplicaPlacement, BALANCE_TOLERANCE } from './balance.js';
+import { sumOf, sum } from '../../util/collections.js';
 
 export const bytesToEvacuate = (partitions: readonly ReplicaAssignment[], brokers: readonly number[]): number =>
-  partitions.reduce((sum, { replicas, bytes }) => sum + bytes * replicas.filter((id) => !brokers.includes(id)).length, 0);
+  sumOf(partitions, ({ replicas, bytes }) => bytes * replicas.filter((id) => !brokers.includes(id)).length);
 
 /**
  * A broker below the tolerated range must receive the missing bytes, and one that gains N replicas at least the N smallest. A broker above
@@ -36,5 +37,3 @@ function smallestWithout(id: number, limit: number, bySize: readonly ReplicaAssi
   }
   return bytes;
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);

@@ -2,6 +2,7 @@
 // hold a replica of every partition with replication factor 3.
 import { bestRackSpread, keepsRackSpread, replicasInRackOf } from '../../model/queries/racks.js';
 import type { ReplicaPlacement } from './balance.js';
+import { sumOf } from '../../util/collections.js';
 
 const BISECTION_STEPS = 60;
 
@@ -27,7 +28,7 @@ export function fairByteShares(placement: ReplicaPlacement): ReadonlyMap<number,
   let [low, high] = [0, total];
   for (let step = 0; step < BISECTION_STEPS; step++) {
     const level = (low + high) / 2;
-    if (sharesAt(level).reduce((sum, [, share]) => sum + share, 0) < total) low = level;
+    if (sumOf(sharesAt(level), ([, share]) => share) < total) low = level;
     else high = level;
   }
   return new Map(sharesAt(high).map(([id, share]) => [id, Math.round(share)]));

@@ -2,12 +2,13 @@
 import { PROBE_TOPIC } from '../../model/queries/probe-topic.js';
 import { maxReplicasPerRack, NO_RACKS, replicasInRackOf, type BrokerRacks } from '../../model/queries/racks.js';
 import { AppError } from '../../errors/app-error.js';
-import { pluralize, formatList } from '../../errors/format.js';
+import { pluralize, formatList } from '../../util/text.js';
 import { partitionName, type Reassignment, type ReplicaAssignment } from '../../model/plan/replicas.js';
 import { evacuateBrokers, balanceBrokerDiskUsage, balanceReplicaCounts, ReplicaPlacement } from './balance.js';
 import { balanceLeaders } from './leaders.js';
 import { bytesToEvacuate, minBytesToBalance } from './lower-bound.js';
 import { balanceWithinRackSpread, repairRackSpread } from './rack-balance.js';
+import { sumOf } from '../../util/collections.js';
 
 export interface ReassignmentPlan {
   readonly moves: readonly Reassignment[];
@@ -44,7 +45,7 @@ export function planReassignments(
   let minBytes = bytesToEvacuate(partitions, brokers);
   if (balance && racks.size > 0) {
     repairRackSpread(placement);
-    minBytes = diffAssignments(partitions, placement.partitions).reduce((sum, { bytes }) => sum + bytes, 0);
+    minBytes = sumOf(diffAssignments(partitions, placement.partitions), ({ bytes }) => bytes);
     balanceWithinRackSpread(placement);
   } else if (balance) balanceWithoutRacks(placement);
   balanceLeaders(placement);

@@ -3,6 +3,7 @@ import type { PlacedInstance } from '../../model/resolved.js';
 import type { StreamingJobState } from '../../model/streaming.js';
 import { ageByHostClockMs, jobStateOf } from '../job-state.js';
 import { HOT_LIST_JOB } from '../../model/queries/jobs.js';
+import { sum } from '../../util/collections.js';
 
 export interface ActiveCalculator {
   readonly host: HostFacts;
@@ -30,5 +31,4 @@ export const msSinceLastBatch = ({ batchTime, delayMs }: StreamingJobState, host
   batchTime === undefined || delayMs === undefined ? null : Math.max(0, ageByHostClockMs(batchTime, host) - delayMs);
 
 /** Unprocessed records across all partitions; null if not reported yet. */
-export const totalCalculatorLag = ({ lag }: StreamingJobState): number | null =>
-  lag === undefined ? null : Object.values(lag).reduce((sum, records) => sum + records, 0);
+export const totalCalculatorLag = ({ lag }: StreamingJobState): number | null => (lag === undefined ? null : sum(Object.values(lag)));

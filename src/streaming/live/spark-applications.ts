@@ -5,10 +5,11 @@ import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import type { SparkMasterStatus, SparkAppInfo } from '../../model/streaming.js';
 import { jobStateOf } from '../job-state.js';
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import { querySparkMasters, summarizeSparkMasters } from './spark-masters.js';
 import { sparkExecutorsOnHost, type SparkExecutor } from '../spark/executors.js';
 import { DRIVER_UI_PORT } from '../spark/section.js';
+import { sumOf } from '../../util/collections.js';
 
 export interface RunningSparkApp {
   readonly id: string;
@@ -38,7 +39,7 @@ export function sparkAppFromExecutors(
   const address = found.map(({ executor }) => executor.driver).find((driver) => driver !== null);
   return {
     id,
-    cores: found.reduce((sum, { executor }) => sum + executor.cores, 0),
+    cores: sumOf(found, ({ executor }) => executor.cores),
     driver: cluster.hosts.find((host) => host.address === address)?.name ?? null,
     workers: [...new Set(found.map(({ host }) => host))],
   };

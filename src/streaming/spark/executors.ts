@@ -1,6 +1,7 @@
 // Finds the executors on a host among the child JVMs of its Spark worker.
 import type { ChildJvm, HostFacts } from '../../model/facts.js';
 import { SPARK_WORKER } from './paths.js';
+import { sumOf } from '../../util/collections.js';
 
 export interface SparkExecutor extends ChildJvm {
   readonly appId: string | null;
@@ -24,10 +25,10 @@ export const sparkExecutorsOnHost = ({ services }: Pick<HostFacts, 'services'>):
     }));
 
 export const coresOfApp = (hosts: Iterable<HostFacts>, appId: string): number =>
-  [...hosts]
-    .flatMap(sparkExecutorsOnHost)
-    .filter((executor) => executor.appId === appId)
-    .reduce((sum, { cores }) => sum + cores, 0);
+  sumOf(
+    [...hosts].flatMap(sparkExecutorsOnHost).filter((executor) => executor.appId === appId),
+    ({ cores }) => cores,
+  );
 
 function uiPortOf({ arguments: args }: ChildJvm): number | null {
   const property = '-Dspark.ui.port=';

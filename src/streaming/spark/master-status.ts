@@ -1,6 +1,7 @@
 // Parses the `/json/` endpoint of a Spark master's web UI.
 import { z } from 'zod';
 import type { SparkMasterStatus } from '../../model/streaming.js';
+import { sumOf } from '../../util/collections.js';
 
 const statusSchema = z.object({
   url: z.string(),
@@ -56,6 +57,5 @@ export const activeMasterOf = (statuses: Iterable<SparkMasterStatus>): SparkMast
 /** Total and allocated cores of the ALIVE workers. */
 export function coreUsageOf({ workers }: SparkMasterStatus): { readonly offered: number; readonly used: number } {
   const alive = workers.filter(({ state }) => state === 'ALIVE');
-  const sum = (of: (worker: (typeof alive)[number]) => number): number => alive.reduce((all, worker) => all + of(worker), 0);
-  return { offered: sum(({ cores }) => cores), used: sum(({ coresUsed }) => coresUsed) };
+  return { offered: sumOf(alive, ({ cores }) => cores), used: sumOf(alive, ({ coresUsed }) => coresUsed) };
 }

@@ -1,7 +1,6 @@
-import { createHash } from 'node:crypto';
 import { UNREADABLE_FILE } from '../../hosts/facts/paths.js';
 import { ok, unknown, warn, remedy, ops, on, reads } from '../../model/checks/findings.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { deployCommandOf } from '../../registry/specs.js';
 import { check } from '../../model/checks/check.js';
 import { facts } from '../../model/checks/sources.js';
@@ -10,6 +9,7 @@ import type { PlannedFile } from '../../model/component.js';
 import type { FileFacts, HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { runsPlannedFiles } from '../../service-files/fingerprint.js';
+import { sha256 } from '../../util/sha256.js';
 
 export const hostConfig = check({
   id: 'host.config',
@@ -59,6 +59,6 @@ function describeDrift(file: PlannedFile, host: HostFacts): string | null {
   if (actual === undefined || actual.kind === 'absent') return 'is missing';
   if (isUnreadable(actual)) return null;
   if (actual.kind === 'other') return `is ${actual.what}, not a file`;
-  if (actual.sha256 !== createHash('sha256').update(file.text).digest('hex')) return 'differs';
+  if (actual.sha256 !== sha256(file.text)) return 'differs';
   return actual.mode === file.mode ? null : `has mode ${actual.mode.toString(8)}, not ${file.mode.toString(8)}`;
 }

@@ -1,6 +1,6 @@
 // When a data directory is full, a broker halts and a quorum member stops serving.
 import { crit, ok, unknown, warn, remedy, conditional, on, forHost, reads, changes } from '../../model/checks/findings.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
@@ -16,7 +16,7 @@ export const hostDisk = check({
   limits: LIMITS,
   explain:
     'Checks the free space and free inodes of each file system that contains data. A broker halts as soon as a write fails, so the ' +
-    'check is critical before the disk is completely full. It warns below warnPercent or warnMegabytes of free space and is critical ' +
+    'check is critical before the disk is completely full. It warns below warnPercent or warnMegabytes (in MiB) of free space and is critical ' +
     'below critPercent. It is also critical if a file system that fams-ops or its services write to is mounted read-only, which Linux ' +
     'does after disk errors.',
   judge: ({ facts }, { cluster }, placed, limits) =>
@@ -81,4 +81,5 @@ function judgeDisk(target: string, path: string, disk: DiskFacts, limits: typeof
   return isLow ? warn(target, value, message, fix) : ok(target, value, message);
 }
 
-const formatSize = (kb: number): string => (kb >= 10 * 1024 * 1024 ? `${Math.round(kb / 1024 / 1024)} GB` : `${Math.round(kb / 1024)} MB`);
+const formatSize = (kb: number): string =>
+  kb >= 10 * 1024 * 1024 ? `${Math.round(kb / 1024 / 1024)} GiB` : `${Math.round(kb / 1024)} MiB`;

@@ -1,5 +1,5 @@
 import { CLUSTER_FINDING_TARGET, crit, ok, remedy, ops } from '../../model/checks/findings.js';
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';

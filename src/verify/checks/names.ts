@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, conditional, forHost, reads } from '../../model/checks/findings.js';
-import { pluralize, formatList } from '../../errors/format.js';
+import { pluralize, formatList } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';

@@ -1,5 +1,5 @@
 import { ok, warn, remedy, reads } from '../../model/checks/findings.js';
-import { formatList } from '../../errors/format.js';
+import { formatList } from '../../util/text.js';
 import { check } from '../../model/checks/check.js';
 import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';

@@ -7,7 +7,7 @@ import { minIsr } from '../../model/queries/min-insync-replicas.js';
 import { availableMemberHosts, metadata, quorumMembers } from '../../kafka/live.js';
 import { componentSpecs } from '../../registry/specs.js';
 import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops, reads } from '../../model/checks/findings.js';
-import { pluralize, formatList } from '../../errors/format.js';
+import { pluralize, formatList } from '../../util/text.js';
 import { countVoters } from '../../model/queries/quorum.js';
 import { quorumComponent } from '../../model/queries/quorum-members.js';
 import { impactOfLosingHosts, tolerableHostFailures, type ClusterAvailability } from '../fault-tolerance.js';

@@ -2,12 +2,13 @@ import { check } from '../../model/checks/check.js';
 import { facts } from '../../model/checks/sources.js';
 import { componentSpecOf } from '../../registry/specs.js';
 import { CLUSTER_FINDING_TARGET, ok, warn } from '../../model/checks/findings.js';
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
+import { sumOf } from '../../util/collections.js';
 
 export const hostCores = check({
   id: 'host.cores',
@@ -35,7 +36,7 @@ const hostsOf = ({ placed }: ResolvedCluster, component: ComponentName): readonl
 function judgeCores(workers: readonly HostFacts[], calculators: number, { cluster }: ResolvedCluster): Finding {
   const { workerCores } = cluster.spark;
   const { cores: requested } = cluster.streaming.calculator;
-  const offered = workers.reduce((sum, { cpus }) => sum + (workerCores ?? cpus), 0);
+  const offered = sumOf(workers, ({ cpus }) => workerCores ?? cpus);
   const message = `${pluralize(workers.length, 'worker')} will offer ${pluralize(offered, 'core')}`;
   const fix = 'Lower streaming.calculator.cores, increase spark.workerCores, or add the spark-worker role to more hosts.';
   if (offered < requested) return warn(CLUSTER_FINDING_TARGET, offered, `${message}, but the calculator requests ${requested}`, fix);

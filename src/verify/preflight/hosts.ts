@@ -16,9 +16,6 @@ export const evaluateEachHost = (
 /** Returns the same key for inventory hosts that share a machine. */
 export const machineIdOf = ({ hostname, bootId }: HostFacts): string => `${hostname} ${bootId}`;
 
-/** Adds thousands separators by hand, because the first call of `toLocaleString` takes 40 ms. */
-export const formatMegabytes = (kb: number): string => `${String(Math.round(kb / 1024)).replaceAll(/\B(?=(\d{3})+$)/g, ',')} MB`;
-
 export const isLoopback = (address: string): boolean => address.startsWith('127.') || address === '::1';
 
 /** Needs root. */

@@ -2,11 +2,12 @@ import { check } from '../../model/checks/check.js';
 import { facts } from '../../model/checks/sources.js';
 import { crit, ok, warn } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
-import { groupBy } from '../../util/collections.js';
+import { groupBy, sumOf } from '../../util/collections.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { heapSizeToKb } from '../../service-files/heap.js';
-import { machineIdOf, formatMegabytes, instancesPlacedOnHost } from './hosts.js';
+import { machineIdOf, instancesPlacedOnHost } from './hosts.js';
+import { formatMebibytes } from '../../util/units.js';
 
 const WARN_PERCENT = 75;
 
@@ -26,14 +27,14 @@ function judgeMachine(hosts: readonly HostFacts[], resolved: ResolvedCluster): r
   const [first] = hosts;
   if (first === undefined) return [];
   const names = hosts.map((host) => host.host);
-  const heaps = names
-    .flatMap((name) => instancesPlacedOnHost(resolved, name))
-    .flatMap(({ layout }) => layout.heaps)
-    .reduce((sum, heap) => sum + heapSizeToKb(heap), 0);
+  const heaps = sumOf(
+    names.flatMap((name) => instancesPlacedOnHost(resolved, name)).flatMap(({ layout }) => layout.heaps),
+    (heap) => heapSizeToKb(heap),
+  );
   const { totalKb } = first.memory;
   const percent = Math.round((heaps / Math.max(1, totalKb)) * 100);
   const subject = hosts.length > 1 ? `the JVM heaps of ${names.join(', ')}` : 'the JVM heaps';
-  const message = `${subject} total ${formatMegabytes(heaps)}, and the machine has ${formatMegabytes(totalKb)} of memory`;
+  const message = `${subject} total ${formatMebibytes(heaps)}, and the machine has ${formatMebibytes(totalKb)} of memory`;
   if (heaps > totalKb) return [crit(first.host, percent, message, 'Configure smaller heaps, or give the host fewer roles.')];
   if (percent > WARN_PERCENT) {
     const fix = 'Configure smaller heaps, or use a host with more memory.';

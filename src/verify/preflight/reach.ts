@@ -4,7 +4,7 @@ import { check } from '../../model/checks/check.js';
 import { peerServicesOf } from '../neighbours.js';
 import { portProbeSource } from './sources.js';
 import { crit, ok, warn } from '../../model/checks/findings.js';
-import { pluralize, formatList } from '../../errors/format.js';
+import { pluralize, formatList } from '../../util/text.js';
 import type { Finding } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
 import type { PortProbeResult } from './host-limits.js';

@@ -4,7 +4,8 @@ import { crit, ok } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
-import { evaluateEachHost, formatMegabytes } from './hosts.js';
+import { evaluateEachHost } from './hosts.js';
+import { formatMebibytes } from '../../util/units.js';
 
 /** Disk space for one software bundle: the archive plus its extracted files, which briefly coexist. */
 const BUNDLE_KB = 60 * 1024;
@@ -35,7 +36,7 @@ function judgeSpace(host: HostFacts, placed: readonly PlacedInstance[]): readonl
     // File systems without a fixed inode count report 0.
     if (!noSpace && (disk.inodes === 0 || disk.freeInodes >= MIN_FREE_INODES)) continue;
     const free = noSpace
-      ? `${formatMegabytes(disk.freeKb)} of ${formatMegabytes(disk.sizeKb)} free, ${formatMegabytes(kb)} required`
+      ? `${formatMebibytes(disk.freeKb)} of ${formatMebibytes(disk.sizeKb)} free, ${formatMebibytes(kb)} required`
       : `only ${disk.freeInodes} inodes left`;
     const fix = `Free up space in ${disk.mount} on ${host.host}, or choose another directory.`;
     full.set(disk.mount, crit(host.host, disk.freeKb, `not enough disk space for ${path} (${disk.mount}): ${free}`, fix));

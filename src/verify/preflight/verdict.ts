@@ -1,4 +1,4 @@
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import type { CheckReport, CheckStatus, HealthVerdict } from '../../model/check.js';
 
 /** `unknown` outranks a warning, because it may hide a problem that makes provisioning fail. */

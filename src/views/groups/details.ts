@@ -3,7 +3,7 @@ import { formatOpenTransactions } from '../../model/queries/transactions.js';
 import { componentSpecOf } from '../../registry/specs.js';
 import { partitionOwnerLookup } from '../../flows/groups/owners.js';
 import type { GroupDetails } from '../../flows/groups/show.js';
-import { pluralize } from '../../errors/format.js';
+import { pluralize } from '../../util/text.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { GroupMember } from '../../model/observed.js';
 import { formatTable } from '../terminal/table.js';

@@ -6,12 +6,13 @@ import { formatDecimalBytes } from '../../util/units.js';
 import { formatTable } from '../terminal/table.js';
 import { colorize } from '../terminal/terminal.js';
 import { formatByteTotal, formatAbbreviatedCount, formatTopicRecordCount, retentionText, exactDurationText } from './format.js';
+import { pluralize } from '../../util/text.js';
 
 export function formatTopicDetails(topic: TopicDetails): string {
   const { name, partitions, readers, retention, perSecond } = topic;
   const records = formatTopicRecordCount(topic);
   const stats = [
-    `${partitions.length} partition${partitions.length === 1 ? '' : 's'}`,
+    pluralize(partitions.length, 'partition'),
     records === '-' ? 'record count unknown' : `${records} records`,
     topic.bytes === null ? 'size unknown' : `${formatByteTotal(topic.bytes, topic.copiesUnread)} across all replicas`,
     `retention: ${retentionText(retention)}`,

@@ -1,4 +1,5 @@
 // Computes a JSON merge patch (RFC 7396) for the dashboard. web/merge.js applies it.
+import { isObject } from '../../util/json.js';
 
 /** Returns null if nothing changed. Arrays are replaced whole. Null marks a removed key, so inputs may have null only in arrays. */
 export function createMergePatch(before: object, after: object): object | null {
@@ -17,5 +18,3 @@ export function createMergePatch(before: object, after: object): object | null {
   // fromEntries creates an ordinary key even for `__proto__`, which is a valid topic name.
   return changes.length + removed.length === 0 ? null : Object.fromEntries([...changes, ...removed]);
 }
-
-const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -11,6 +11,7 @@ import { formatUnreadablePartitions } from '../groups.js';
 import type { FindingView, GroupView, GroupsView, HostView, HostsView, TopicView, TopicsView, DisplayStatus } from './events.js';
 import { roundToHundredths, sanitizeDisplayName, sanitizeDisplayText } from './text.js';
 import { worstStatus } from './sections.js';
+import { sum } from '../../util/collections.js';
 
 type RowRef = NonNullable<FindingView['place']>;
 
@@ -124,7 +125,7 @@ function polledGroup(group: GroupSummary): GroupView {
 /** @param reports the group's findings, one per topic, worst first */
 function checkedGroup(reports: readonly CheckReport[], members: number | undefined, polled: GroupView | undefined): GroupView {
   const lags = reports.flatMap(({ value }) => (typeof value === 'number' ? [value] : []));
-  const lag = lags.reduce((sum, records) => sum + records, 0);
+  const lag = sum(lags);
   // The lag check counts only records, so take the time lag from the polled consumer group data, if that also shows lag.
   const behindMs = lag > 0 && (polled?.lag ?? 0) > 0 ? polled?.behindMs : undefined;
   return {

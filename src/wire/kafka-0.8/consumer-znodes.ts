@@ -3,6 +3,7 @@ import type { GroupMember } from '../../model/observed.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
 import { ZNodeReader } from '../zookeeper/znodes.js';
 import type { ZooKeeperClient } from '../zookeeper/client.js';
+import { isObject } from '../../util/json.js';
 
 export interface ZooKeeperOffset extends PartitionId {
   readonly owner: string | null;
@@ -63,7 +64,7 @@ async function readMember(znodes: ZNodeReader, group: string, id: string): Promi
 function parseSubscription(text: string): readonly string[] | null {
   try {
     const value: unknown = JSON.parse(text);
-    if (typeof value !== 'object' || value === null || !('subscription' in value) || !('pattern' in value)) return null;
+    if (!isObject(value) || !('subscription' in value) || !('pattern' in value)) return null;
     const { subscription, pattern } = value;
     return pattern === 'static' && typeof subscription === 'object' && subscription !== null ? Object.keys(subscription) : null;
   } catch {

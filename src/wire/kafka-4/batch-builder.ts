@@ -5,6 +5,7 @@ import { copyBytes } from '../bytes.js';
 import { crc32c, viewOf } from '../crc.js';
 import type { StoredMessage } from '../kafka-0.8/messages/message-set.js';
 import { AT, BATCH_HEADER_BYTES, LOG_OVERHEAD, type RawRecord, type RecordContent } from './raw-batch.js';
+import { sumOf } from '../../util/collections.js';
 
 const GZIP = 1;
 const MAX_OFFSET_DELTA = 2 ** 31 - 1;
@@ -110,7 +111,7 @@ export class BatchBuilder {
 
 /** @param records one or more, with ascending offsets */
 export function buildBatch(records: readonly RawRecord[], compress = false): Buffer {
-  const builder = new BatchBuilder(records.reduce((size, { content }) => size + content.length + RECORD_OVERHEAD_BYTES, 0));
+  const builder = new BatchBuilder(sumOf(records, ({ content }) => content.length + RECORD_OVERHEAD_BYTES));
   for (const record of records) builder.addRecord(record);
   return builder.finish(compress);
 }

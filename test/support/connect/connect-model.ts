@@ -9,7 +9,7 @@ import type { Action } from '../../../src/model/plan/action.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';
 import type { HostSession } from '../../../src/model/session.js';
 import { resolveCluster } from '../../../src/plan/resolve/resolve.js';
-import { sha256 } from '../../../src/service-files/formats/sha256.js';
+import { sha256 } from '../../../src/util/sha256.js';
 import { KAFKA_BUNDLE, resolvedFor } from '../fixtures/cluster.js';
 import { freshHost } from '../fixtures/facts.js';
 import { instantClock } from '../fakes/instant-clock.js';

@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { parseClassHeader } from '../../../src/connect/live/software/class-file.js';
+import { parseJavaClassFile } from '../../../src/util/class-file.js';
 import { pluginClassesIn } from '../../../src/connect/live/software/classes.js';
 import { corrupted, fuzzBinaryParser } from '../../support/fuzz/fuzz-bytes.js';
 
@@ -39,7 +39,12 @@ it('finds the classes that Connect can instantiate, and no others', async () => 
 
 it('survives corrupt class files', () => {
   const bytes = readFileSync(join(dir, 'example/Mask.class'));
-  const parents = ['java.lang.Object', 'java.lang.Cloneable', `${API}.Transformation`];
-  expect(parseClassHeader(bytes)).toEqual({ name: 'example.Mask', parents, isInstantiable: false });
-  fuzzBinaryParser(corrupted([bytes]), parseClassHeader);
+  const interfaces = ['java/lang/Cloneable', `${API}.Transformation`.replaceAll('.', '/')];
+  expect(parseJavaClassFile(bytes)).toMatchObject({
+    name: 'example/Mask',
+    superclass: 'java/lang/Object',
+    interfaces,
+    isInstantiable: false,
+  });
+  fuzzBinaryParser(corrupted([bytes]), parseJavaClassFile);
 });

@@ -139,7 +139,7 @@ describe('checks based on host facts', () => {
     const disk = (changes: Partial<typeof DISK>) => ({ kind: 'absent' as const, disk: { ...DISK, mount: '/data', ...changes } });
     const both = (one: DirFacts) => withFirstHost({ dirs: { [LOGS]: one, [ZK]: one } });
     expect(problemsOf(hostDiskSpace, both(disk({ freeKb: 1000 })))).toEqual([
-      expect.stringMatching(/^crit 10\.0\.0\.1: not enough disk space for .* \(\/data\): 1 MB of .* free, 128 MB required$/),
+      expect.stringMatching(/^crit 10\.0\.0\.1: not enough disk space for .* \(\/data\): 1 MiB of .* free, 128 MiB required$/),
     ]);
     expect(problemsOf(hostDiskSpace, both(disk({ freeInodes: 12 })))).toEqual([expect.stringMatching(/only 12 inodes left/)]);
     expect(problemsOf(hostDiskSpace, both(disk({ inodes: 0, freeInodes: 0 })))).toEqual([]);
@@ -158,13 +158,13 @@ describe('checks based on host facts', () => {
     const memory = (totalKb: number) => ({ totalKb, availableKb: 1, swapTotalKb: 0, swapFreeKb: 0 });
     const heaps = 768 * 1024;
     expect(problemsOf(hostMemoryFits, withFirstHost({ memory: memory(heaps - 1) }))).toEqual([
-      expect.stringMatching(/^crit .*the JVM heaps total 768 MB, and the machine has 768 MB/),
+      expect.stringMatching(/^crit .*the JVM heaps total 768 MiB, and the machine has 768 MiB/),
     ]);
     expect(problemsOf(hostMemoryFits, withFirstHost({ memory: memory(heaps) }))).toEqual([expect.stringMatching(/^warn .*page cache/)]);
     expect(problemsOf(hostMemoryFits, withFirstHost({ memory: memory(heaps * 1.34) }))).toEqual([]);
     const local = new Map([...fresh(THREE)].map(([name, one]) => [name, { ...one, hostname: 'here', memory: memory(heaps * 2) }]));
     expect(problemsOf(hostMemoryFits, local)).toEqual([
-      expect.stringMatching(/^crit 10\.0\.0\.1: the JVM heaps of 10\.0\.0\.1, 10\.0\.0\.2, 10\.0\.0\.3 total 2,304 MB/),
+      expect.stringMatching(/^crit 10\.0\.0\.1: the JVM heaps of 10\.0\.0\.1, 10\.0\.0\.2, 10\.0\.0\.3 total 2,304 MiB/),
     ]);
   });
 });

@@ -54,12 +54,12 @@ describe('host.memory', () => {
     expect(onN2({ ...hostFacts(resolved, 'n2'), memory })).toMatchObject({
       status: 'warn',
       value: 150,
-      message: '150 MB of 1953 MB available',
+      message: '150 MiB of 1953 MiB available',
     });
   });
 
   it('warns about a swapped-out service, but not about other swap usage', () => {
-    expect(onN2(withKafka('n2', { swapKb: 20 * 1024 }))?.message).toContain('swapped out: kafka 20 MB');
+    expect(onN2(withKafka('n2', { swapKb: 20 * 1024 }))?.message).toContain('swapped out: kafka 20 MiB');
     const used = { totalKb: 8_000_000, availableKb: 4_000_000, swapTotalKb: 1_000_000, swapFreeKb: 10 };
     expect(onN2({ ...hostFacts(resolved, 'n2'), memory: used })?.status).toBe('ok');
     expect(onN2(withKafka('n2', { swapKb: null }))?.status).toBe('ok');

@@ -9,7 +9,7 @@ import { isStaging } from '../../../model/queries/staging.js';
 import { THROTTLED_REPLICAS_KEYS } from '../../../model/queries/throttle.js';
 import { activeTopics, isCompacted } from '../../../model/queries/topics.js';
 import { AppError } from '../../../errors/app-error.js';
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import { errorMessageOf } from '../../../errors/reason.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
 import type { TopicConfigs } from '../../../model/kafka-admin.js';

@@ -1,10 +1,11 @@
 // Reports the files that are still missing at the end of a run, or records them as gaps once the user accepts their loss.
-import { sumOf, type TopicCopy } from '../../model/manifest.js';
+import type { TopicCopy } from '../../model/manifest.js';
 import { describeDamage, formatOffsetRanges, withGaps } from '../../live/partition-files.js';
 import { isSelected, type TopicSelection } from '../../model/topic-patterns.js';
-import { formatList, pluralize } from '../../../errors/format.js';
+import { formatList, pluralize } from '../../../util/text.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import { inspectCopies, type InspectedPartition } from './repair.js';
+import { sumOf } from '../../../util/collections.js';
 
 const MAX_LISTED = 10;
 

@@ -1,10 +1,10 @@
 // Fetches from one partition of the source, with retries, while retention and truncation move its ends.
-import { sumOf } from '../../model/manifest.js';
 import type { PartitionId } from '../../../model/plan/replicas.js';
 import type { FetchedBatches, SubstituteTimes } from '../../../model/record-log.js';
 import { rawRecordsOf, type RawRecord } from '../../../wire/kafka-4/raw-batch.js';
 import type { BackupSource } from './source.js';
 import { FETCH_BYTES, readOffset, type Retrier } from '../../../run/transfer.js';
+import { sumOf } from '../../../util/collections.js';
 
 /** A 0.8 broker scans its log message by message to find where a fetch starts, so fewer and larger fetches halve its work. */
 const LEGACY_FETCH_BYTES = 8 << 20;

@@ -2,7 +2,7 @@
 import { rm } from 'node:fs/promises';
 import { isDamage } from '../../live/files.js';
 import { batchesBefore } from '../../live/reuse.js';
-import { sumOf, sumOver, type OffsetRange, type PartitionCopy, type TopicCopy } from '../../model/manifest.js';
+import { sumOver, type OffsetRange, type PartitionCopy, type TopicCopy } from '../../model/manifest.js';
 import { inspectPartition, removeDamagedFiles, setAside, withGaps, type PartitionFiles } from '../../live/partition-files.js';
 import { partitionDirOf, readSegment, SEGMENT_BYTES, SegmentWriter, type Segment } from '../../live/segments.js';
 import type { AppError } from '../../../errors/app-error.js';
@@ -14,6 +14,7 @@ import { compareTail, knownEndOf } from './continuity.js';
 import type { CopyContext } from './copy-partition.js';
 import { PartitionLog } from './partition-log.js';
 import { forEachInParallel, progressReporter } from '../../../run/transfer.js';
+import { sumOf } from '../../../util/collections.js';
 
 export interface InspectedPartition extends PartitionId {
   readonly copy: TopicCopy;

@@ -3,14 +3,14 @@ import { rm } from 'node:fs/promises';
 import { compactionOf, copiesByTopic } from '../../live/copies.js';
 import { claimDirectory, commitManifest } from '../../live/directory.js';
 import { listDirectory } from '../../live/files.js';
-import { sumOf, type Manifest, type TopicCopy } from '../../model/manifest.js';
+import type { Manifest, TopicCopy } from '../../model/manifest.js';
 import { planPruning, type PrunedBackup } from '../../live/prune.js';
 import { rebuildCopies, REBUILT_MANIFEST } from '../../live/rebuild.js';
 import { isVerified, restoreIdOf, type RestoreRecords } from '../../live/restore-record.js';
 import { isSelected, matchesAnyPattern, type TopicSelection } from '../../model/topic-patterns.js';
 import { isRepartitionTopic } from '../../../model/queries/topics.js';
 import { AppError } from '../../../errors/app-error.js';
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import { errorMessageOf } from '../../../errors/reason.js';
 import type { FlowOptions } from '../../../run/options.js';
 import { withProgressMessage } from '../../../run/phase.js';
@@ -24,6 +24,7 @@ import { lostRecordLines, summarizeBackup, type BackupResult, type TopicAddition
 import { TopicBackup, type TopicContext } from './topic-backup.js';
 import { forEachInParallel, progressReporter, Retrier } from '../../../run/transfer.js';
 import { NO_BACKUP_PARTICIPANT, savedTopicsOf } from '../participants.js';
+import { sumOf } from '../../../util/collections.js';
 
 export interface BackupRequest extends TopicSelection {
   readonly dir: string;

@@ -3,7 +3,7 @@ import { copiesByTopic, usableCopy } from '../../live/copies.js';
 import type { Backup } from '../../live/directory.js';
 import { sumOver, type TopicCopy } from '../../model/manifest.js';
 import type { TimeRange } from '../../live/partition-reader.js';
-import { pluralize } from '../../../errors/format.js';
+import { pluralize } from '../../../util/text.js';
 
 export interface TopicAdditions {
   readonly newRecords: number;

@@ -2,12 +2,12 @@
 import { rm } from 'node:fs/promises';
 import { compactionOf, EMPTY_PARTITION, hasEverHadRecords, newCopy } from '../../live/copies.js';
 import { reusePrefix } from '../../live/reuse.js';
-import { sumOf, type PartitionCopy, type SavedGroup, type TopicCopy } from '../../model/manifest.js';
+import type { PartitionCopy, SavedGroup, TopicCopy } from '../../model/manifest.js';
 import { removeSegmentsAfter } from '../../live/partition-files.js';
 import { restoreIdOf, startOffsetOf } from '../../live/restore-record.js';
 import { copyDirOf, partitionDirOf } from '../../live/segments.js';
 import { AppError } from '../../../errors/app-error.js';
-import { formatList, pluralize } from '../../../errors/format.js';
+import { formatList, pluralize } from '../../../util/text.js';
 import { errorMessageOf } from '../../../errors/reason.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import { couldNotRead, readBounds, type SourceTopic } from './cluster-state.js';
@@ -19,6 +19,7 @@ import { inspectCopies, repairPartition } from './repair.js';
 import { restoreStatusOf, withRestoredRecords, type RestoreOrigin } from './restored-topic.js';
 import { lostOf, markMovedGroups, withEarlierOffsets } from './saved-groups.js';
 import type { TopicAdditions } from './summary.js';
+import { sumOf } from '../../../util/collections.js';
 
 export interface TopicContext extends CopyContext, RunTime {
   readonly dir: string;

@@ -1,7 +1,6 @@
 // Carries out a restore under the cluster lock: stage the topics, record the restore, write, read back, and finish.
 import { randomUUID } from 'node:crypto';
 import type { Backup } from '../../live/directory.js';
-import { sumOf } from '../../model/manifest.js';
 import { restoreIdOf, type RecordedPartition, type RestoreRecord } from '../../live/restore-record.js';
 import { isStaging } from '../../../model/queries/staging.js';
 import { AppError } from '../../../errors/app-error.js';
@@ -14,6 +13,7 @@ import { formatCrc, readBack } from './read-back.js';
 import type { RestoreTarget } from './target.js';
 import { stageTopics } from './topic-setup.js';
 import { writePartition } from './write-partition.js';
+import { sumOf } from '../../../util/collections.js';
 
 export interface RestoredPartition {
   readonly partition: number;

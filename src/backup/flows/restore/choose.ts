@@ -5,7 +5,7 @@ import type { Backup } from '../../live/directory.js';
 import { sumOver, type TopicCopy } from '../../model/manifest.js';
 import { isSelected, unmatchedPatterns, type TopicSelection } from '../../model/topic-patterns.js';
 import { AppError } from '../../../errors/app-error.js';
-import { formatList, pluralize } from '../../../errors/format.js';
+import { formatList, pluralize } from '../../../util/text.js';
 import { validateTopicName } from '../../../inventory/schema/fields.js';
 import { formatLocalTime } from '../../../util/local-time.js';
 

@@ -1,11 +1,12 @@
 // Pure: what the plan of a restore says about the records that consumer groups will skip or read again.
-import { sumOf, type PartitionCopy, type SavedGroup } from '../../model/manifest.js';
-import { formatList, pluralize } from '../../../errors/format.js';
+import type { PartitionCopy, SavedGroup } from '../../model/manifest.js';
+import { formatList, pluralize } from '../../../util/text.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
 import type { GroupWithOffsets } from '../../../model/observed.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import { decideGroup, groupsOf, wasInUse, type TranslatedGroup } from './groups.js';
 import type { TopicRestore } from './plan-topic.js';
+import { sumOf } from '../../../util/collections.js';
 
 const MAX_LISTED = 10;
 

@@ -1,6 +1,6 @@
 // Plans the restore of one topic: which copy it continues, and where each partition does.
 import type { Backup } from '../../live/directory.js';
-import { sumOf, type PartitionCopy, type TopicCopy } from '../../model/manifest.js';
+import type { PartitionCopy, TopicCopy } from '../../model/manifest.js';
 import { inspectPartition, segmentsOf, withGaps } from '../../live/partition-files.js';
 import { BackupPartition } from '../../live/partition-reader.js';
 import { isVerified, linesUp, startOffsetOf, type RecordedPartition, type RestoreRecord } from '../../live/restore-record.js';
@@ -9,7 +9,7 @@ import { isStaging } from '../../../model/queries/staging.js';
 import { retentionOf } from '../../../model/queries/topic-settings.js';
 import { isRepartitionTopic } from '../../../model/queries/topics.js';
 import { AppError } from '../../../errors/app-error.js';
-import { pluralize } from '../../../errors/format.js';
+import { pluralize } from '../../../util/text.js';
 import type { Topic } from '../../../model/cluster.js';
 import type { TopicState } from '../../../model/observed.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
@@ -17,6 +17,7 @@ import { otherCopyNotes, type RestoreSelection, type TopicCopies } from './choos
 import { finalConfigOf, finalSettingsOf, type RestoredTopicName } from './final-config.js';
 import type { RestoreTarget } from './target.js';
 import { formatLocalTime } from '../../../util/local-time.js';
+import { sumOf } from '../../../util/collections.js';
 
 export interface RestoreRequest extends RestoreSelection {
   /** Restore what is left if files of the backup are missing. */

@@ -2,12 +2,13 @@
 import { addToChecksum, markOf, type RecordChecksum } from '../../live/checksum.js';
 import { decodeSlice, recordsOfSlice, type BatchSlice } from '../../live/partition-reader.js';
 import type { RecordedPartition } from '../../live/restore-record.js';
-import { pluralize } from '../../../errors/format.js';
+import { pluralize } from '../../../util/text.js';
 import type { FetchedBatches } from '../../../model/record-log.js';
 import { FETCH_BYTES } from '../../../run/transfer.js';
 import { foreignDataError, type PartitionRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
 import { writeError } from './write-partition.js';
+import { sumOf } from '../../../util/collections.js';
 
 /** Continues from where an earlier run has verified. @throws AppError DATA_REFUSED if the records differ */
 export async function readBack(
@@ -39,7 +40,7 @@ export async function readBack(
     for (const batch of batches) found = addToChecksum(found, batch, hasHeadersAndTimes);
     progress(
       next - from,
-      batches.reduce((sum, { length }) => sum + length, 0),
+      sumOf(batches, ({ length }) => length),
     );
     from = next;
   }

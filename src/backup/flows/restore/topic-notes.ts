@@ -1,16 +1,17 @@
 // The notes on a topic in the restore plan: missing records, and configs that will differ from the source.
 import { compactionOf, effectiveConfigOf } from '../../live/copies.js';
-import { sumOf, sumOver, type TopicCopy } from '../../model/manifest.js';
+import { sumOver, type TopicCopy } from '../../model/manifest.js';
 import { startOffsetOf } from '../../live/restore-record.js';
 import { isStaging } from '../../../model/queries/staging.js';
 import { retentionOf } from '../../../model/queries/topic-settings.js';
-import { pluralize } from '../../../errors/format.js';
+import { pluralize } from '../../../util/text.js';
 import { decodeContent, type RawRecord } from '../../../wire/kafka-4/raw-batch.js';
 import { gapNotes } from '../backup/gaps.js';
 import { finalSettingsOf, layoutOf } from './final-config.js';
 import type { TopicRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
 import { formatLocalTime } from '../../../util/local-time.js';
+import { sumOf } from '../../../util/collections.js';
 
 type Notes = readonly (string | false)[];
 const present = (notes: Notes): readonly string[] => notes.filter((note) => note !== false);

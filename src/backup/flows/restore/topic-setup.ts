@@ -3,7 +3,7 @@ import { waitUntil } from '../../../apply/wait.js';
 import { isStaging, STAGING_CONFIGS } from '../../../model/queries/staging.js';
 import { indexByName, isPartitionOffline, topicCreationMs } from '../../../model/queries/topics.js';
 import { AppError } from '../../../errors/app-error.js';
-import { formatList, pluralize } from '../../../errors/format.js';
+import { formatList, pluralize } from '../../../util/text.js';
 import { errorMessageOf } from '../../../errors/reason.js';
 import { kafkaReleaseOf } from '../../../kafka/index.js';
 import type { Topic } from '../../../model/cluster.js';

@@ -1,10 +1,11 @@
 // Counts and judges the records that a connector has skipped. Its offsets advance past them, so no other sign shows the loss.
-import { pluralize } from '../../../errors/format.js';
+import { pluralize } from '../../../util/text.js';
 import { conditional, ops, remedy } from '../../../model/checks/remedy.js';
 import type { ConnectState, DeployedConnector, TaskActivity } from '../../model/admin.js';
 import { CONNECT } from '../../model/names.js';
 import { rootCauseOf } from '../../model/root-cause.js';
 import { warning, type Problem } from './problem.js';
+import { sumOf } from '../../../util/collections.js';
 
 export const REJECTION_LIMITS = { droppedSeconds: 86_400, deadLettersInARow: 100 };
 
@@ -22,8 +23,8 @@ export const activitiesOf = (name: string, { activity }: ConnectState): readonly
 
 export function countRejections(activities: readonly TaskActivity[]): Rejections {
   if (activities.some(({ committed }) => committed === null)) return { dropped: null, deadLettered: null };
-  const sumOf = (key: keyof Rejections): number => activities.reduce((sum, { rejected }) => sum + (rejected?.[key] ?? 0), 0);
-  return { dropped: sumOf('dropped'), deadLettered: sumOf('deadLettered') };
+  const total = (key: keyof Rejections): number => sumOf(activities, ({ rejected }) => rejected?.[key] ?? 0);
+  return { dropped: total('dropped'), deadLettered: total('deadLettered') };
 }
 
 export function judgeRejections(
@@ -37,7 +38,7 @@ export function judgeRejections(
   const drops = activities.flatMap(({ rejected }) => (rejected !== null && rejected.dropped > 0 ? [rejected] : []));
   const ageMs = Math.min(...drops.map(({ droppedAgeMs }) => droppedAgeMs));
   if (ageMs < limits.droppedSeconds * 1000) {
-    const count = drops.reduce((sum, { dropped }) => sum + dropped, 0);
+    const count = sumOf(drops, ({ dropped }) => dropped);
     const keep = connector.type === 'sink' ? `Set ${DEAD_LETTER_TOPIC} to keep such records, and` : 'Set';
     const fix =
       topic === ''

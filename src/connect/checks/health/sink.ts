@@ -1,12 +1,13 @@
 // Judges a sink by the offsets that its consumer group has committed.
 import { lagExcludingMarkers } from '../../../model/queries/consumer-lag.js';
-import { formatList, pluralize } from '../../../errors/format.js';
+import { formatList, pluralize } from '../../../util/text.js';
 import { conditional, ops, remedy } from '../../../model/checks/remedy.js';
 import type { DeployedConnector, TaskActivity } from '../../model/admin.js';
 import type { GroupPartitionOffsets } from '../../../model/observed.js';
 import { isReservedTopic } from '../../model/connector-topics.js';
 import { selectedTopics } from '../../model/connector-type.js';
 import { checkAndRestart, secondsText, warning, type Limits, type Problem, type Unit } from './problem.js';
+import { sum } from '../../../util/collections.js';
 
 type Partitions = readonly GroupPartitionOffsets[];
 
@@ -25,7 +26,7 @@ export function lagOfPartitions(partitions: Partitions): number | null {
   const lags = partitions.map((one) =>
     one.committed === null && one.reason === '' ? (one.latest ?? NaN) - (one.earliest ?? NaN) : (lagExcludingMarkers(one) ?? NaN),
   );
-  const total = lags.reduce((sum, lag) => sum + lag, 0);
+  const total = sum(lags);
   return Number.isNaN(total) ? null : total;
 }
 

@@ -1,6 +1,6 @@
 // Judges connectors by their tasks and progress. Connect also reports RUNNING for a task on a dead worker, or one that waits or retries.
 import { instanceEndpoint, instancesOf } from '../../../model/queries/instances.js';
-import { pluralize } from '../../../errors/format.js';
+import { pluralize } from '../../../util/text.js';
 import { NO_REMEDY, ops, remedy } from '../../../model/checks/remedy.js';
 import type { Finding, Remedy } from '../../../model/check.js';
 import type { Cluster, HostName } from '../../../model/cluster.js';

@@ -2,7 +2,7 @@
 import { open } from 'node:fs/promises';
 import { errorMessageOf } from '../../../errors/reason.js';
 import { ZipReader } from '../../../bundle/archive/zip-reader.js';
-import { parseClassHeader, type ClassHeader } from './class-file.js';
+import { parseJavaClassFile } from '../../../util/class-file.js';
 
 const MANIFEST_PREFIX = 'META-INF/services/org.apache.kafka.connect.';
 const CONNECTOR_MANIFEST = /^META-INF\/services\/org\.apache\.kafka\.connect\.(source|sink)\./;
@@ -49,6 +49,15 @@ export async function pluginClassesIn(jars: ReadonlyMap<string, string>, areList
   return { classes: [...new Set([...listed, ...candidates])].toSorted(), unlisted };
 }
 
+interface ClassHeader {
+  readonly name: string;
+  /** The superclass and the interfaces. */
+  readonly parents: readonly string[];
+  readonly isInstantiable: boolean;
+}
+
+const dotted = (name: string): string => name.replaceAll('/', '.');
+
 const PLUGIN_TYPES = [
   ...['transforms.Transformation', 'transforms.predicates.Predicate', 'storage.Converter', 'storage.HeaderConverter'],
   ...['source.SourceConnector', 'sink.SinkConnector'],
@@ -60,8 +69,10 @@ async function headersWithoutManifest(zip: ZipReader): Promise<readonly ClassHea
   if (names.some((name) => name.startsWith(MANIFEST_PREFIX))) return [];
   const headers: ClassHeader[] = [];
   for (const name of names.filter((one) => one.endsWith('.class') && !one.startsWith('org/apache/kafka/'))) {
-    const header = parseClassHeader((await zip.read(name)) ?? Buffer.alloc(0));
-    if (header !== null) headers.push(header);
+    const parsed = parseJavaClassFile((await zip.read(name)) ?? Buffer.alloc(0));
+    if (parsed === null) continue;
+    const parents = [parsed.superclass, ...parsed.interfaces].map(dotted);
+    headers.push({ name: dotted(parsed.name), parents, isInstantiable: parsed.isInstantiable });
   }
   return headers;
 }
@@ -83,5 +94,5 @@ async function candidatesIn(zip: ZipReader): Promise<readonly string[]> {
   const using: string[] = [];
   for (const name of classes) if ((await zip.read(name))?.includes('org/apache/kafka/connect/') === true) using.push(name);
   const subclasses = using.length === 0 ? [] : classes.filter((name) => /(Connector|Converter|\$Key|\$Value)\.class$/.test(name));
-  return [...using, ...subclasses].map((name) => name.slice(0, -'.class'.length).replaceAll('/', '.'));
+  return [...using, ...subclasses].map((name) => dotted(name.slice(0, -'.class'.length)));
 }

@@ -1,5 +1,4 @@
 // Packs a Connect plugin as a bundle with all its jars in one directory, which gets a class loader of its own.
-import { createHash } from 'node:crypto';
 import { mkdtemp, readFile, rename, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
@@ -14,6 +13,8 @@ import { bundleDigestOf } from '../../../bundle/identity.js';
 import type { Bundle, ObtainBundleOptions, SoftwareSource } from '../../../bundle/obtain.js';
 import type { Jar } from './jars.js';
 import type { ConnectPlugin, PluginSource } from '../../model/settings.js';
+import { sumOf } from '../../../util/collections.js';
+import { sha256 } from '../../../util/sha256.js';
 
 const KEY = 'connect.plugins';
 const MODE = 0o644;
@@ -137,8 +138,8 @@ async function pack(
   const jars = new Map<string, Jar>();
   for (const source of sources)
     for (const { path, name } of await source.files(await mkdtemp(join(dir, 'source-')))) {
-      for (const jar of await readJars(path, name)) jars.set(hashOf(jar.content), jar);
-      if ([...jars.values()].reduce((sum, { content }) => sum + content.length, 0) > MAX_PLUGIN_BYTES)
+      for (const jar of await readJars(path, name)) jars.set(sha256(jar.content), jar);
+      if (sumOf([...jars.values()], ({ content }) => content.length) > MAX_PLUGIN_BYTES)
         throw rejected(`its jars exceed ${MAX_PLUGIN_BYTES >> 20} MiB`);
     }
   // Hosts list the files with basic shell tools, and two different jars can have the same name.
@@ -160,16 +161,14 @@ async function pack(
   });
   if (classes.length === 0) throw rejected(files.length === 0 ? 'it has no jars' : 'it has no connector, converter or transformation');
   const list = Buffer.from(unlisted.join('\n'));
-  if (unlisted.length > 0) files.push({ hash: hashOf(list), content: list, mode: MODE, path: UNLISTED_FILE });
+  if (unlisted.length > 0) files.push({ hash: sha256(list), content: list, mode: MODE, path: UNLISTED_FILE });
   await writeTarball(join(dir, 'archive.tgz'), top, files);
-  const { sha256, bytes } = await hashFile(join(dir, 'archive.tgz'), { todo: [] });
+  const archive = await hashFile(join(dir, 'archive.tgz'), { todo: [] });
   return {
-    sha256,
-    bytes,
+    sha256: archive.sha256,
+    bytes: archive.bytes,
     classes: [...classes],
     unlisted: [...unlisted],
     digest: bundleDigestOf(files.map(({ path, mode, hash }) => ({ path, mode, content: hash }))),
   };
 }
-
-const hashOf = (content: Buffer): string => createHash('sha256').update(content).digest('hex');

@@ -1,5 +1,5 @@
 // Rules for the values in a connector's config.
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import { listIn, withSecretKeys } from '../../model/config-values.js';
 import { looksLikeSecret } from '../../model/plain-secrets.js';
 import { BROKERS_REFERENCE, knownClientsOf, listenersIn, serverKeysOf, TRUSTSTORE_REFERENCE } from '../../model/plugin-clients.js';

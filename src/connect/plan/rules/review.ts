@@ -1,6 +1,6 @@
 // Applies every rule to the connectors of the inventory.
 import { AppError, type InventoryProblem } from '../../../errors/app-error.js';
-import { pluralize } from '../../../errors/format.js';
+import { pluralize } from '../../../util/text.js';
 import { sharedResources } from './claims.js';
 import { clientsWithoutTls, replacedConnections, secretsUnderConfig, unknownProviders } from './config.js';
 import type { ConnectorRule, RuleInputs } from './rule.js';

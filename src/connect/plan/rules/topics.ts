@@ -1,5 +1,5 @@
 // Rules for the topics that a connector reads and writes.
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import type { Cluster } from '../../../model/cluster.js';
 import { listIn } from '../../model/config-values.js';
 import {

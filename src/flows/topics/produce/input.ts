@@ -5,6 +5,7 @@ import { errorReasonOf } from '../../../errors/reason.js';
 import type { RecordHeader } from '../../../model/kafka-admin.js';
 import type { RecordContent } from '../../../wire/kafka-4/raw-batch.js';
 import { requirePlainLines } from './encoding.js';
+import { isObject } from '../../../util/json.js';
 
 export interface InputRecord extends RecordContent {
   /** Epoch ms; null for the current time. */
@@ -62,8 +63,6 @@ export function parseInputLine(line: Buffer, { keySeparator, json, headers }: In
 }
 
 const isBlank = (line: Buffer): boolean => line.toString().trim() === '';
-
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null;
 
 function parseJson(text: string): unknown {
   try {

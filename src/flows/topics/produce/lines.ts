@@ -7,6 +7,7 @@ import { PartitionWriter } from './partition.js';
 import type { ProduceContext } from './read-back.js';
 import { recordsOf, UnusableLineError, type LineRecord, type RecordSelection } from './records.js';
 import { roundsOf, splitByPartition } from './rounds.js';
+import { sumOf } from '../../../util/collections.js';
 
 /** An acks=all request mostly waits for replication. */
 const PARALLEL_PARTITIONS = 24;
@@ -77,7 +78,7 @@ function reportOf(writers: readonly PartitionWriter[], unread: LineRanges, failu
   const linesOf = (select: (writer: PartitionWriter) => readonly LineRecord[]): LineRanges =>
     rangesOf(writers.flatMap(select).map(({ line }) => line));
   return {
-    acknowledged: writers.reduce((sum, { acknowledged }) => sum + acknowledged, 0),
+    acknowledged: sumOf(writers, ({ acknowledged }) => acknowledged),
     failures,
     unwritten: mergeRanges([...linesOf(({ pending, inDoubt }) => pending.slice(inDoubt)), ...unread]),
     unknown: linesOf(({ pending, inDoubt }) => pending.slice(0, inDoubt)),

@@ -15,6 +15,7 @@ import { BATCH_HEADER_BYTES, batchHeaderOf, setProducer } from '../../../wire/ka
 import { readOffset } from '../../../run/transfer.js';
 import { findBatch, isLost, POLL_MS, type Checkpoint, type ProduceContext } from './read-back.js';
 import { tooLargeError, UnusableLineError, type LineRecord } from './records.js';
+import { sumOf } from '../../../util/collections.js';
 
 const MAX_BATCH_BYTES = 512 << 10;
 /** Brokers expire a producer's state by the timestamps of its records, so they may not recognize a retry of older ones. */
@@ -191,4 +192,4 @@ export class PartitionWriter {
 }
 
 const sizeOf = (records: readonly LineRecord[]): number =>
-  records.reduce((sum, { content }) => sum + content.length + RECORD_OVERHEAD_BYTES, BATCH_HEADER_BYTES);
+  BATCH_HEADER_BYTES + sumOf(records, ({ content }) => content.length + RECORD_OVERHEAD_BYTES);

@@ -5,6 +5,7 @@ import { encodeContent } from '../../../wire/kafka-4/batch-builder.js';
 import { partitionOfKey } from '../../../wire/kafka-4/partitioner.js';
 import { linesOf, parseInputLine, type InputFormat, type InputRecord } from './input.js';
 import { lineFilter, type LineRanges } from './line-ranges.js';
+import { sumOf } from '../../../util/collections.js';
 
 export interface TargetTopic {
   readonly name: string;
@@ -82,6 +83,6 @@ function requireStorable({ key, value, headers = [] }: InputRecord, line: number
   if (!supportsHeaders && headers.length > 0)
     throw new UnusableLineError(line, 'Kafka 0.8 cannot store record headers', 'TOPIC_FAILED', 'Remove the headers');
   // The overhead depends on the message format and the topic's compression, so the broker decides the cases near the limit.
-  const bytes = headers.reduce((sum, header) => sum + (header.value?.length ?? 0), (key?.length ?? 0) + (value?.length ?? 0));
+  const bytes = (key?.length ?? 0) + (value?.length ?? 0) + sumOf(headers, (header) => header.value?.length ?? 0);
   if (bytes > topic.maxBytes) throw tooLargeError(line, `it has ${bytes} bytes, but max.message.bytes is ${topic.maxBytes}`, topic.name);
 }

@@ -2,6 +2,7 @@
 import { EventEmitter, once } from 'node:events';
 import { BATCH_HEADER_BYTES } from '../../../wire/kafka-4/raw-batch.js';
 import type { LineRecord, TargetTopic } from './records.js';
+import { sumOf } from '../../../util/collections.js';
 
 /** A round costs one request per partition, so it grows with their number. */
 const ROUND_BYTES = { perPartition: 256 << 10, min: 2 << 20, max: 16 << 20 };
@@ -22,7 +23,7 @@ export async function* roundsOf(source: AsyncIterable<readonly LineRecord[]>, to
   const readAhead = async (): Promise<void> => {
     for await (const records of source) {
       waiting.push(records);
-      state.bytes += records.reduce((sum, { content }) => sum + content.length + RECORD_OBJECT_BYTES, 0);
+      state.bytes += sumOf(records, ({ content }) => content.length + RECORD_OBJECT_BYTES);
       events.emit('read');
       if (state.bytes >= maxBytes) await once(events, 'taken');
     }

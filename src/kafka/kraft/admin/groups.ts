@@ -2,7 +2,7 @@
 import { OFFSETS_TOPIC } from '../../../model/queries/internal-topics.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
 import { errorMessageOf, errorReasonOf } from '../../../errors/reason.js';
-import { pluralize, formatList } from '../../../errors/format.js';
+import { pluralize, formatList } from '../../../util/text.js';
 import type { ConsumerGroupType } from '../../../model/groups.js';
 import type {
   BrokerMetadata,

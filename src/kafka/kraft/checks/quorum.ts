@@ -9,7 +9,7 @@ import {
   remedy,
   ops,
 } from '../../../model/checks/findings.js';
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import { check } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import { countVoters } from '../../../model/queries/quorum.js';

@@ -1,4 +1,4 @@
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import { check } from '../../../model/checks/check.js';
 import { facts } from '../../../model/checks/sources.js';
 import type { Finding } from '../../../model/check.js';

@@ -5,7 +5,7 @@ import {
   type TransactionSummary,
 } from '../../../model/queries/transactions.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
-import { pluralize, formatList } from '../../../errors/format.js';
+import { pluralize, formatList } from '../../../util/text.js';
 import { check } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import { partitionName } from '../../../model/plan/replicas.js';

@@ -3,7 +3,7 @@ import { hasPassword } from '../../../model/queries/credentials.js';
 import { competingQuotasOf, currentQuotaOf, describeQuota, hasQuotaDrift, quotaEntityName } from '../../../model/queries/quotas.js';
 import { describeUnmanagedPrincipal, findUnmanagedPrincipals, type UnmanagedPrincipal } from '../../../model/queries/unmanaged-access.js';
 import { diffUserAcls, usersRemovedFromInventory, describeAcls, isOptionalAcl } from '../../../model/queries/acls.js';
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import { check } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { KafkaUser } from '../../../model/cluster.js';
@@ -13,6 +13,7 @@ import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, crit, ok, warn } from '../
 import { changes, conditional, destroys, ops, remedy } from '../../../model/checks/remedy.js';
 import { removeQuotaCommand, revokeUserAccessCommand } from '../security/removal-commands.js';
 import { usersAndAclsSource } from '../../live/sources.js';
+import { sumOf } from '../../../util/collections.js';
 
 export const kafkaUsers = check({
   id: 'kafka.users',
@@ -49,7 +50,7 @@ export const kafkaUsers = check({
 
 function judgeUnmanaged(found: UnmanagedPrincipal, resolved: ResolvedCluster): Finding {
   const { principal, credentials, acls, risk } = found;
-  const count = acls.reduce((sum, { operations }) => sum + operations.length, credentials.length);
+  const count = credentials.length + sumOf(acls, ({ operations }) => operations.length);
   const report = risk === null ? okFindingWithAdvice : { crit, warn }[risk.status];
   const fix = remedy`Unless this is intended, remove it ${revokeUserAccessCommand(resolved, found)}.`;
   return report(principal, count, describeUnmanagedPrincipal(found), fix);

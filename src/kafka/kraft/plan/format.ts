@@ -1,6 +1,6 @@
 // Plans the formatting of KRaft data directories, and decides whether it bootstraps a new cluster.
 import { majorityOf, quorumMembersOf } from '../../../model/queries/quorum-members.js';
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import type { AppError } from '../../../errors/app-error.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { InitialQuorum } from '../../../model/membership.js';

@@ -2,7 +2,7 @@
 import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
 import { placedInstancesOf } from '../../../model/queries/instances.js';
 import type { AppError } from '../../../errors/app-error.js';
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import { refusal } from '../../../errors/refusal.js';
 import type { FactsByHost, HostFacts } from '../../../model/facts.js';
 import type { CertificateDefect, ClusterPki, ListenerCertificate, LoadedListenerCertificate, ProvisionScope } from '../../../model/pki.js';

@@ -4,7 +4,7 @@
 // vote twice in an epoch or under a directory id that is not its own, so it rejoins with a new directory id once the other controllers have
 // a quorum without it. If they cannot form one, it recovers its directory id from its own metadata log.
 import { majorityOf, quorumComponent } from '../../../model/queries/quorum-members.js';
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import type { ComponentName, HostName } from '../../../model/cluster.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { Action } from '../../../model/plan/action.js';

@@ -1,6 +1,6 @@
 // Notes and stages for the addresses of replaced hosts, which the controllers block. See ../quorum/replaced-hosts.ts.
 import { majorityOf, quorumMembersOf } from '../../../model/queries/quorum-members.js';
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { Action } from '../../../model/plan/action.js';
 import type { Risk } from '../../../model/plan/risk.js';

@@ -3,7 +3,7 @@ import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
 import { placedInstancesOf } from '../../../model/queries/instances.js';
 import { certificatesIn, parseCertificate, isoDate } from '../../../certificates/parse.js';
 import { quorumWasInService } from '../../../model/queries/quorum-members.js';
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { CertificateAuthority } from '../../../model/pki.js';

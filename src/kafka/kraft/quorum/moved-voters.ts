@@ -4,7 +4,7 @@ import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
 import { placedInstancesOf } from '../../../model/queries/instances.js';
 import { majorityOf, quorumComponent, quorumMembersOf } from '../../../model/queries/quorum-members.js';
 import type { AppError } from '../../../errors/app-error.js';
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
 import { refusal } from '../../../errors/refusal.js';
 

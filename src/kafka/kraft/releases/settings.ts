@@ -2,6 +2,7 @@
 import type { ConfigKey } from '../../../model/component.js';
 import { readTemplate } from '../../../service-files/formats/templates.js';
 import { isKnownMinor, minorOf, NEWEST_VERSION } from './versions.js';
+import { isObject } from '../../../util/json.js';
 
 interface Setting extends ConfigKey {
   /** In properties file syntax; absent if Kafka has no default. */
@@ -20,7 +21,6 @@ export interface ConfigDefs {
 
 const TYPES: ReadonlySet<unknown> = new Set<ConfigKey['type']>(['string', 'int', 'long', 'double', 'boolean', 'list', 'enum']);
 
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null;
 const isTable = (value: unknown): boolean =>
   isObject(value) && Object.values(value).every((key) => isObject(key) && TYPES.has(key['type']));
 const isConfigDefs = (value: unknown): value is ConfigDefs => isObject(value) && isTable(value['server']) && isTable(value['topic']);

@@ -23,6 +23,7 @@ import { parseZkBrokerConfig, zkTopicDeletionSetting } from '../config/node-conf
 import { readZkClusterIds, readZkLeaderEpochs, kafka08RecordLog } from './record-log.js';
 import { fetchRecords, readStartOrEndOffsets, readOffsetBoundsAtTime } from './records.js';
 import { alterTopicZnodes, markTopicForDeletion, createTopicZnodes } from './topic-znodes.js';
+import { sumOf } from '../../../util/collections.js';
 
 const REQUEST_TIMEOUT_MS = 6000;
 /** Znode, relative to the chroot, that asks a running fams-ops to stop its reassignments. Exists until that run has read it. */
@@ -98,7 +99,7 @@ const idOf = ({ topic, partition }: PartitionId): PartitionId => ({ topic, parti
 /** Continues the round-robin replica assignment across topics: each starts at the broker after the previous topic's last partition. */
 function planAssignments(topics: readonly Topic[], metadata: ClusterMetadata, racks: BrokerRacks) {
   const brokers = [...registeredBrokerIds(metadata)];
-  let partitions = metadata.topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
+  let partitions = sumOf(metadata.topics, (topic) => topic.partitions.length);
   return topics.map((topic) => {
     const room = { brokers, racks, partitions };
     partitions += topic.partitions;

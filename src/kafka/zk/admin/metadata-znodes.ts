@@ -1,6 +1,6 @@
 // Parsers for the JSON in Kafka 0.8's znodes. They throw an Error that describes any malformed content.
 import type { PartitionState, RegisteredBroker } from '../../../model/observed.js';
-import { isJsonObject, type JsonObject } from '../../../service-files/formats/json.js';
+import { isObject, type JsonObject } from '../../../util/json.js';
 
 /** /brokers/ids/N: {"host":"10.0.0.1","port":9092,"version":1,...} */
 export function parseBrokerZnode(name: string, json: string): RegisteredBroker {
@@ -13,7 +13,7 @@ export function parseBrokerZnode(name: string, json: string): RegisteredBroker {
 /** /brokers/topics/T: {"version":1,"partitions":{"0":[1,2,0],...}}. The result is sorted by partition. */
 export function parseReplicaAssignment(json: string): readonly { readonly partition: number; readonly replicas: readonly number[] }[] {
   const { partitions } = parseObject(json) as { partitions?: unknown };
-  if (!isJsonObject(partitions)) throw new Error('the field partitions is missing');
+  if (!isObject(partitions)) throw new Error('the field partitions is missing');
   return Object.entries(partitions)
     .map(([partition, ids]) => ({ partition: parseId(partition, 'partition'), replicas: integerList(ids, `replicas of ${partition}`) }))
     .sort((a, b) => a.partition - b.partition);
@@ -37,7 +37,7 @@ export function withSoleIsrMember(json: string, lost: readonly number[], leader:
 /** /config/topics/T: {"version":1,"config":{"retention.ms":"3600000"}} */
 export function parseTopicConfig(json: string): Readonly<Record<string, string>> {
   const { config } = parseObject(json) as { config?: unknown };
-  if (!isJsonObject(config)) throw new Error('the field config is missing');
+  if (!isObject(config)) throw new Error('the field config is missing');
   return Object.fromEntries(Object.entries(config).map(([key, value]) => [key, String(value)]));
 }
 
@@ -69,7 +69,7 @@ export function parseReassignmentTargets(json: string): ReadonlyMap<string, read
     const { partitions } = parseObject(json) as { partitions?: unknown };
     if (!Array.isArray(partitions)) return new Map();
     return new Map(
-      partitions.filter(isJsonObject).flatMap(({ topic, partition, replicas }) => {
+      partitions.filter(isObject).flatMap(({ topic, partition, replicas }) => {
         const valid = Array.isArray(replicas) && replicas.length > 0 && replicas.every((id) => Number.isSafeInteger(id));
         return valid ? [[`${String(topic)}/${String(partition)}`, replicas as number[]] as const] : [];
       }),
@@ -81,7 +81,7 @@ export function parseReassignmentTargets(json: string): ReadonlyMap<string, read
 
 function parseObject(json: string): JsonObject {
   const value: unknown = JSON.parse(json);
-  if (!isJsonObject(value)) throw new Error('the content is not a JSON object');
+  if (!isObject(value)) throw new Error('the content is not a JSON object');
   return value;
 }
 

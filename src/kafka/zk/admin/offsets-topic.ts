@@ -1,5 +1,5 @@
 // Finds the groups that exist only in __consumer_offsets by reading that topic, because Kafka 0.8.2.1 has no API to list groups.
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import type { ReadResult } from '../../../model/read-result.js';
 import { kafkaErrorName } from '../../../wire/kafka-0.8/error-names.js';

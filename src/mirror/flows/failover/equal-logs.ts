@@ -1,9 +1,9 @@
 // A planned failover requires that the standby holds what the primary holds, and every record that a group has not read.
 import { AppError } from '../../../errors/app-error.js';
-import { pluralize } from '../../../errors/format.js';
+import { pluralize } from '../../../util/text.js';
 import { throwIfRefused } from '../../../errors/refusal.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
-import { groupBy, mapInParallel } from '../../../util/collections.js';
+import { groupBy, mapInParallel, sumOf } from '../../../util/collections.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import { compareTopics, ENDS_ALLOWANCE, type TopicComparison } from '../../model/compare/compare.js';
 import { UNWATCHED } from '../../model/compare/doubts.js';
@@ -12,7 +12,7 @@ import { lowerSettingsOf } from '../../model/configs.js';
 import { conflictRemedy } from '../../plan/conflicts.js';
 import type { FailoverRequest, TopicDifference } from './decision.js';
 import { examinePosition, positionsOf, readGroups, type GroupPair } from '../../model/groups.js';
-import { PARALLEL_PARTITIONS, partitionsOf, sumOf, type MirrorTopic, type Pair, type Pause } from '../../model/member.js';
+import { PARALLEL_PARTITIONS, partitionsOf, type MirrorTopic, type Pair, type Pause } from '../../model/member.js';
 
 interface Mirrored extends Pair {
   readonly topics: readonly MirrorTopic[];

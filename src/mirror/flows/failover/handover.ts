@@ -8,7 +8,7 @@
 //    since the block, and starts again. From then on it only removes the block, for which it does not need the old primary.
 import { isDeepStrictEqual } from 'node:util';
 import { AppError } from '../../../errors/app-error.js';
-import { formatList, pluralize } from '../../../errors/format.js';
+import { formatList, pluralize } from '../../../util/text.js';
 import { throwIfRefused } from '../../../errors/refusal.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
 import type { TranslatedGroup } from '../../model/state.js';
@@ -28,7 +28,6 @@ import {
   offsetOf,
   partitionsOf,
   recordOf,
-  sumOf,
   type PairMember,
   type MirrorTopic,
   type Offsets,
@@ -46,6 +45,7 @@ import {
   waitUntilStable,
 } from '../../live/steps.js';
 import { translateGroups, type Translation } from '../../live/translate.js';
+import { sumOf } from '../../../util/collections.js';
 
 export interface Handover extends Pair {
   /** As the old primary has them. */

@@ -1,7 +1,7 @@
 // Decides whether a planned failover can run, and refuses what it can know before it blocks writes.
 import { HEADROOM_KEYS } from '../../model/claims.js';
 import { AppError } from '../../../errors/app-error.js';
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import { throwIfRefused } from '../../../errors/refusal.js';
 import type { MirrorRecord } from '../../model/state.js';
 import type { TopicAlteration } from '../../../model/topic-change.js';

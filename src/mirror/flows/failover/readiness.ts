@@ -1,6 +1,6 @@
 // Finds the reasons not to start a planned failover.
 import { AppError } from '../../../errors/app-error.js';
-import { formatList, pluralize } from '../../../errors/format.js';
+import { formatList, pluralize } from '../../../util/text.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
 import type { GroupWithOffsets } from '../../../model/observed.js';
 import { partitionName } from '../../../model/plan/replicas.js';
@@ -9,16 +9,8 @@ import { missingAccess, unblockableWriters } from '../../model/acls.js';
 import { groupsOn } from '../../model/groups.js';
 import { longTransactions, measureLag, stalledPartitions, type PartitionLag } from '../../model/lag.js';
 import { isThrowawayGroup } from '../../model/names.js';
-import {
-  offsetOf,
-  partitionsOf,
-  sumOf,
-  type PairMember,
-  type MirrorTopic,
-  type Offsets,
-  type Pair,
-  type Pause,
-} from '../../model/member.js';
+import { offsetOf, partitionsOf, type PairMember, type MirrorTopic, type Offsets, type Pair, type Pause } from '../../model/member.js';
+import { sumOf } from '../../../util/collections.js';
 
 /** A member with a pattern subscription shows its topics only by its assignment. */
 export function activeGroupErrors(

@@ -1,7 +1,7 @@
 // failover --source-lost: takes over without the primary, and says what that costs as far as the standby alone shows it.
 import { AppError, toAppError } from '../../../errors/app-error.js';
-import { formatList } from '../../../errors/format.js';
-import { mapInParallel } from '../../../util/collections.js';
+import { formatList } from '../../../util/text.js';
+import { mapInParallel, sumOf } from '../../../util/collections.js';
 import type { MirrorRecord, TopicTakeover } from '../../model/state.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import { gapOf, incidentsOf } from '../../model/compare/doubts.js';
@@ -30,7 +30,6 @@ import {
   offsetOf,
   PARALLEL_PARTITIONS,
   partitionsOf,
-  sumOf,
   type PairMember,
   type ObservedMember,
   type Offsets,

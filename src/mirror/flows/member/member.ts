@@ -1,7 +1,7 @@
 // A real cluster as a member of a pair.
 import { waitUntil } from '../../../apply/wait.js';
 import { AppError } from '../../../errors/app-error.js';
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import { errorMessageOf } from '../../../errors/reason.js';
 import { medianHostTime } from '../../../model/checks/cluster-clock.js';
 import type { KafkaAdmin, UserAdmin, WriteBlockAdmin } from '../../../model/kafka-admin.js';

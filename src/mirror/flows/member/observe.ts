@@ -8,7 +8,7 @@ import { topicDefaults, withTopicDefaults } from '../../../model/queries/topic-s
 import { isPartitionOffline, isUnderReplicated } from '../../../model/queries/topics.js';
 import { namedAclOf, superUsersOf } from '../../../model/queries/unmanaged-access.js';
 import { AppError } from '../../../errors/app-error.js';
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import { bootstrapInfoOf, clientCaCertificates } from '../../../kafka/index.js';
 import type { KafkaAdmin, UserAdmin } from '../../../model/kafka-admin.js';
 import type { ClusterMetadata } from '../../../model/observed.js';

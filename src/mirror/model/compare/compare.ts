@@ -1,12 +1,12 @@
 // Compares what both clusters hold of each mirrored topic. The mirror's position only tells where the standby's log should end.
 import { isCompacted } from '../../../model/queries/topics.js';
-import { formatList, pluralize } from '../../../errors/format.js';
-import { groupBy, mapInParallel } from '../../../util/collections.js';
+import { formatList, pluralize } from '../../../util/text.js';
+import { groupBy, mapInParallel, sumOf } from '../../../util/collections.js';
 import type { MirrorLink, SavedComparison } from '../state.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import { DAY_MS } from '../../../util/units.js';
 import { retentionOfTopic } from '../configs.js';
-import { offsetOf, PARALLEL_PARTITIONS, sumOf, type MirrorTopic, type Pair } from '../member.js';
+import { offsetOf, PARALLEL_PARTITIONS, type MirrorTopic, type Pair } from '../member.js';
 import { gapOf, incidentsOf, logStartDoubts, UNWATCHED, type Doubt } from './doubts.js';
 import { compareKeys } from './keys.js';
 import { shortenedMember } from './oldest.js';

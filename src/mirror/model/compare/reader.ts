@@ -1,7 +1,8 @@
 // Reads part of a log within an allowance of bytes, while retention may delete its start.
 import type { PartitionId } from '../../../model/plan/replicas.js';
-import { LARGE_FETCH, offsetOf, recordsIn, SMALL_FETCH, sumOf, type RecordDigest } from '../member.js';
+import { LARGE_FETCH, offsetOf, recordsIn, SMALL_FETCH, type RecordDigest } from '../member.js';
 import type { LogRange } from './snapshot.js';
+import { sumOf } from '../../../util/collections.js';
 
 /** The memory size of a digest. It counts as bytes read, so that an allowance also limits tiny records. */
 const DIGEST_BYTES = 100;

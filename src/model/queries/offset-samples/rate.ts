@@ -2,6 +2,7 @@
 import type { OffsetSample, OffsetSamples } from '../../offset-samples.js';
 import type { PartitionId } from '../../plan/replicas.js';
 import { HOUR_MS, DAY_MS } from '../../../util/units.js';
+import { sumOf } from '../../../util/collections.js';
 
 /** A rate measured over a shorter period is useless for a forecast. */
 const MIN_PERIOD_MS = 600_000;
@@ -67,11 +68,11 @@ export function totalWriteRate(
 ): TotalWriteRate | null {
   const rates = partitions.flatMap((partition) => writeRateOf(samples, partition, from, to) ?? []);
   if (rates.length === 0) return null;
-  const sum = (key: 'records' | 'written' | 'growth'): number => rates.reduce((all, rate) => all + rate[key], 0);
+  const total = (key: 'records' | 'written' | 'growth'): number => sumOf(rates, (rate) => rate[key]);
   return {
-    records: sum('records'),
-    written: sum('written'),
-    growth: sum('growth'),
+    records: total('records'),
+    written: total('written'),
+    growth: total('growth'),
     from: Math.min(...rates.map((rate) => rate.from)),
     to: Math.max(...rates.map((rate) => rate.to)),
     unknown: partitions.length - rates.length,

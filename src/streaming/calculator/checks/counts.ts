@@ -4,7 +4,7 @@ import type { Finding } from '../../../model/check.js';
 import type { HostFacts } from '../../../model/facts.js';
 import type { StreamingJobState } from '../../../model/streaming.js';
 import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, ops } from '../../../model/checks/findings.js';
-import { formatList } from '../../../errors/format.js';
+import { formatList } from '../../../util/text.js';
 import { isFinding, recentJobStateOrFinding } from '../../checks/job-state.js';
 import { msSinceLastBatch } from '../active-calculators.js';
 import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';

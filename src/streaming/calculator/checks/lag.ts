@@ -5,7 +5,7 @@ import type { Finding } from '../../../model/check.js';
 import type { PageRankingJobSettings } from '../../../model/cluster.js';
 import type { StreamingJobState } from '../../../model/streaming.js';
 import { CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../model/checks/findings.js';
-import { pluralize } from '../../../errors/format.js';
+import { pluralize } from '../../../util/text.js';
 import { activeCalculators, NO_ACTIVE_CALCULATOR, totalCalculatorLag } from '../active-calculators.js';
 import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../spark/paths.js';

@@ -44,7 +44,7 @@ async function describeCoreUsage(resolved: ResolvedCluster, live: LiveCluster, m
   if (active === null) return `no Spark master is active (${detail})`;
   const { offered, used } = coreUsageOf(active);
   const memory = active.workers.filter(({ state }) => state === 'ALIVE').map(({ memoryMb, memoryUsedMb }) => memoryMb - memoryUsedMb);
-  const free = memory.length === 0 ? 'no worker is alive' : `no worker has more than ${Math.max(...memory)} MB free`;
+  const free = memory.length === 0 ? 'no worker is alive' : `no worker has more than ${Math.max(...memory)} MiB free`;
   const apps = active.apps.map(({ id, name, state }) => `${id} (${name}) ${state}`).join(', ');
   const { cores, executorMemory } = resolved.cluster.streaming.calculator;
   return `it requests ${cores} (with ${executorMemory} of memory per executor); ${used} of ${offered} cores are in use and ${free}; applications: ${apps === '' ? 'none' : apps}`;

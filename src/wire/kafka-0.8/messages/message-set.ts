@@ -10,6 +10,7 @@ import { copyBytes, MalformedDataError } from '../../bytes.js';
 import { messageCrc, viewOf } from '../../crc.js';
 import { describeConnectionError } from '../../dial.js';
 import { decompress } from '../../compression/decompress.js';
+import { sumOf } from '../../../util/collections.js';
 
 export interface KafkaMessage {
   readonly offset: number;
@@ -185,7 +186,7 @@ export function writeMessageSet(messages: readonly Omit<KafkaMessage, 'offset'>[
   const contents = messages.map(storedContentOf);
   const writer = new MessageSetWriter(
     contents.length,
-    contents.reduce((sum, { view }) => sum + view.byteLength, 0),
+    sumOf(contents, ({ view }) => view.byteLength),
   );
   for (const content of contents) writer.add(content);
   return writer.toBuffer();

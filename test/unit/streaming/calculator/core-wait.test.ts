@@ -49,6 +49,6 @@ it('expires after 45 s of waiting, and resets whenever a calculator is active', 
     code: 'NOT_READY',
     message:
       'The calculator on n0 is waiting for cores: it requests 2 (with 512m of memory per executor); 2 of 2 cores are in use and no ' +
-      'worker has more than 512 MB free; applications: app-20261127134531-0000 (Web Page Popularity Value Calculator) RUNNING.',
+      'worker has more than 512 MiB free; applications: app-20261127134531-0000 (Web Page Popularity Value Calculator) RUNNING.',
   });
 });

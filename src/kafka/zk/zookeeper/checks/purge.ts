@@ -1,5 +1,5 @@
 import { ok, unknown, warn, remedy, ops, conditional, on, reads, destroys } from '../../../../model/checks/findings.js';
-import { pluralize } from '../../../../errors/format.js';
+import { pluralize } from '../../../../util/text.js';
 import { instanceDirOf } from '../../../../model/queries/instances.js';
 import { check } from '../../../../model/checks/check.js';
 import { facts } from '../../../../model/checks/sources.js';

@@ -1,6 +1,6 @@
 import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn } from '../../../../model/checks/findings.js';
 import { conditional, ops, remedy } from '../../../../model/checks/remedy.js';
-import { formatList } from '../../../../errors/format.js';
+import { formatList } from '../../../../util/text.js';
 import { check } from '../../../../model/checks/check.js';
 import { sshLoginTimeSource } from '../../../../model/checks/sources.js';
 import type { Finding } from '../../../../model/check.js';

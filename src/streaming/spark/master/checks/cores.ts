@@ -4,7 +4,7 @@ import type { ResolvedCluster } from '../../../../model/resolved.js';
 import type { SparkMasterStatus } from '../../../../model/streaming.js';
 import { HOT_LIST_JOB } from '../../../../model/queries/jobs.js';
 import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional } from '../../../../model/checks/findings.js';
-import { pluralize } from '../../../../errors/format.js';
+import { pluralize } from '../../../../util/text.js';
 import { instancesOf } from '../../../../model/queries/instances.js';
 import { coreUsageOf, activeMasterOf } from '../../master-status.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';

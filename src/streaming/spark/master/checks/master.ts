@@ -5,7 +5,7 @@ import type { HostFacts } from '../../../../model/facts.js';
 import type { PlacedInstance } from '../../../../model/resolved.js';
 import type { SparkMasterStatus } from '../../../../model/streaming.js';
 import { crit, ok, unknown, warn, remedy, ops, conditional } from '../../../../model/checks/findings.js';
-import { formatList } from '../../../../errors/format.js';
+import { formatList } from '../../../../util/text.js';
 import { instanceEndpoint } from '../../../../model/queries/instances.js';
 import { SPARK_MASTER } from '../../paths.js';
 import { sparkMasterStatusSource } from '../../live/sources.js';

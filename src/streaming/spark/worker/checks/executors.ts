@@ -8,6 +8,7 @@ import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, unknown, warn } from
 import { placedInstancesOf } from '../../../../model/queries/instances.js';
 import { sparkExecutorsOnHost } from '../../executors.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
+import { sumOf, sum } from '../../../../util/collections.js';
 
 export const sparkExecutors = check({
   id: 'spark.executors',
@@ -35,9 +36,9 @@ function judgeJob(job: ActiveCalculator, hosts: readonly HostFacts[], unreachabl
   const { target, state } = job;
   const coresByHost = hosts.flatMap((host) => {
     const cores = sparkExecutorsOnHost(host).flatMap((executor) => (executor.appId === state.appId ? [executor.cores] : []));
-    return cores.length === 0 ? [] : [{ host: host.host, cores: cores.reduce((sum, count) => sum + count, 0) }];
+    return cores.length === 0 ? [] : [{ host: host.host, cores: sum(cores) }];
   });
-  const cores = coresByHost.reduce((sum, share) => sum + share.cores, 0);
+  const cores = sumOf(coresByHost, (share) => share.cores);
   const breakdown = coresByHost.length === 0 ? 'none' : coresByHost.map((share) => `${share.host} ${share.cores}`).join(', ');
   const message = `has ${cores} of ${requested} requested cores (${breakdown})`;
   if (cores >= requested) return ok(target, cores, message);

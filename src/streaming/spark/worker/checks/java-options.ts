@@ -7,7 +7,7 @@ import type { PlacedInstance } from '../../../../model/resolved.js';
 import type { SparkGeneration } from '../../../../model/spark-generation.js';
 import { HOT_LIST_JOB } from '../../../../model/queries/jobs.js';
 import { crit, ok, unknown, remedy, ops, conditional, on, reads } from '../../../../model/checks/findings.js';
-import { formatList } from '../../../../errors/format.js';
+import { formatList } from '../../../../util/text.js';
 import { sparkGenerationOf } from '../../generations.js';
 import { sparkExecutorsOnHost } from '../../executors.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';

@@ -1,10 +1,14 @@
-// Parses a compiled Java class, using only its constant pool.
+// Parses a compiled Java class, using only its constant pool and header (JVMS 4.1).
 
 export interface ClassFile {
   /** Class file version: 52 is Java 8, 61 is Java 17. */
   readonly version: number;
   /** For example `java/lang/Object`. */
+  readonly name: string;
   readonly superclass: string;
+  readonly interfaces: readonly string[];
+  /** Public, and neither abstract nor an interface. */
+  readonly isInstantiable: boolean;
   /** All referenced classes, as `a/b/C`. */
   readonly classes: readonly string[];
   readonly calls: readonly { readonly owner: string; readonly method: string }[];
@@ -15,9 +19,10 @@ export interface ClassFile {
 export const javaReleaseOf = (version: number): number => version - 44;
 
 const MAGIC = 0xcafebabe;
+const ACCESS = { public: 0x1, abstract: 0x400 } as const;
 const TAG = { utf8: 1, long: 5, double: 6, class: 7, method: 10, interfaceMethod: 11, nameAndType: 12 } as const;
 /** Size in bytes of each fixed-size constant, by tag and excluding the tag. */
-export const CONSTANT_SIZES: Readonly<Record<number, number>> = {
+const CONSTANT_SIZES: Readonly<Record<number, number>> = {
   3: 4,
   4: 4,
   5: 8,
@@ -71,7 +76,10 @@ function parse(bytes: Buffer): ClassFile | null {
   const allStrings = new Set(strings.values());
   return {
     version: bytes.readUInt16BE(6),
+    name: classOf(bytes.readUInt16BE(at + 2)),
     superclass: classOf(bytes.readUInt16BE(at + 4)),
+    interfaces: Array.from({ length: bytes.readUInt16BE(at + 6) }, (_, i) => classOf(bytes.readUInt16BE(at + 8 + 2 * i))),
+    isInstantiable: (bytes.readUInt16BE(at) & (ACCESS.public | ACCESS.abstract)) === ACCESS.public,
     classes: [...new Set([...classNames.keys()].map(classOf))],
     calls: methods.map(({ owner, nameAndType }) => ({ owner: classOf(owner), method: text(nameAndTypes.get(nameAndType)) })),
     mayHaveMain: allStrings.has('main') && allStrings.has('([Ljava/lang/String;)V'),
