@@ -19,6 +19,7 @@ export const TOOLS = {
   nft: 'nftables',
   openssl: 'openssl',
   pg_createcluster: 'postgresql',
+  pip3: 'python3-pip',
   prometheus: 'prometheus',
   promtool: 'prometheus',
   ps: 'procps',

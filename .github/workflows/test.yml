@@ -1,0 +1,59 @@
+# Runs `npm test` on each push and pull request, and the shards of `npm run test:full` each night or on request.
+name: test
+
+on:
+  push:
+  pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  quick:
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container:
+      image: node:20-bookworm
+      # The test bed needs root and namespaces. Its overlay file systems cannot be written to the container's own overlay, hence the volume.
+      options: --privileged --init --volume /tmp
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # Tests build earlier releases from the history.
+          fetch-depth: 0
+      # The runner's user owns the clone, so git would refuse it to root.
+      - run: git config --global --add safe.directory '*'
+      - run: .ci/run
+
+  full:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      # For MySQL and MinIO, without which their tests are skipped.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          micromamba-binary-path: /usr/local/bin/micromamba
+      - run: .ci/run --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+        env:
+          FAMS_OPS_FULL: '1'
