@@ -3,7 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { format, resolveConfig } from 'prettier';
 import { commandUsageLines } from '../dist/cli/command-help.js';
-import { HELP_COMMAND_GROUPS } from '../dist/cli/help-groups.js';
+import { COMMANDS_WITH_LIMIT, HELP_COMMAND_GROUPS } from '../dist/cli/help-groups.js';
 import { CHECK_LIST, RESULTS } from './results.mjs';
 
 const MANIFEST = new URL('../oclif.manifest.json', import.meta.url);
@@ -17,6 +17,7 @@ const commandsIntro = (globals) => `# Command reference
 ${flagTable(globals)}
 
 - The inventory is taken from \`-i\`, then \`$FAMS_OPS_INVENTORY\`, then \`inventory/fams.yaml\`.
+- \`--limit\` applies to ${COMMANDS_WITH_LIMIT.map((name) => `\`${name}\``).join(', ')}.
 - Write a list as \`--limit a,b\` or \`--limit a --limit b\`.
 - Results go to stdout. Progress, prompts and errors go to stderr. With \`--quiet\`, a command that changes the cluster prints only errors and
   the findings that determined its exit code.

@@ -41,7 +41,7 @@ export abstract class BaseCommand<T extends typeof Command, R extends object> ex
       // oclif appends "..." to the value of a repeatable flag.
       helpValue: 'HOST,',
       ...commaSeparated,
-      summary: 'Change only these hosts. All hosts are still read.',
+      summary: 'Act only on these hosts. Safety checks still read all hosts.',
     }),
     'accept-new-host-keys': Flags.boolean({ helpGroup: 'GLOBAL', summary: 'Trust and save unknown SSH host keys without prompting.' }),
     offline: Flags.boolean({ helpGroup: 'GLOBAL', summary: 'Do not download anything.' }),

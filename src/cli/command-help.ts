@@ -1,5 +1,6 @@
 import type { Command } from '@oclif/core/command';
 import { CommandHelp } from '@oclif/core/help';
+import { COMMANDS_WITH_LIMIT } from './help-groups.js';
 
 type UsageSource = Pick<Command.Loadable, 'args' | 'flags' | 'strict' | 'usage'>;
 
@@ -33,8 +34,12 @@ export class GlobalFlagsLastHelp extends CommandHelp {
     const flags = sections.find(({ header }) => header === 'FLAGS');
     const ordered = order.flatMap((name) => sections.filter(({ header }) => header === name));
     if (flags === undefined) return ordered;
+    const applies = (name: string): boolean => name !== 'limit' || COMMANDS_WITH_LIMIT.includes(this.command.id);
     const flagsGenerator = (global: boolean) => (input: Parameters<typeof flags.generate>[0], header: string) =>
-      flags.generate({ ...input, flags: input.flags.filter(({ helpGroup }) => (helpGroup === 'GLOBAL') === global) }, header);
+      flags.generate(
+        { ...input, flags: input.flags.filter(({ name, helpGroup }) => applies(name) && (helpGroup === 'GLOBAL') === global) },
+        header,
+      );
     return [
       ...ordered.map((section) => (section === flags ? { ...flags, generate: flagsGenerator(false) } : section)),
       { ...flags, generate: flagsGenerator(true) },

@@ -9,3 +9,9 @@ export const HELP_COMMAND_GROUPS: readonly { readonly title: string; readonly co
   { title: 'Streaming commands', commands: ['launch', 'hot', 'feed', 'submit'] },
   { title: 'Recovery commands', commands: ['backup', 'restore', 'failover', 'whatif', 'replace', 'diag', 'unlock'] },
 ];
+
+/** Every command parses --limit, but only these restrict their work to those hosts, so only their help lists it. */
+export const COMMANDS_WITH_LIMIT: readonly string[] = [
+  ...['firewall', 'plan', 'provision', 'render', 'history', 'logs'],
+  ...['start', 'stop', 'restart', 'exec', 'destroy', 'launch', 'feed', 'submit'],
+];

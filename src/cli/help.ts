@@ -1,4 +1,5 @@
 import { fileURLToPath } from 'node:url';
+import type { Interfaces } from '@oclif/core';
 import type { Command } from '@oclif/core/command';
 import { Help } from '@oclif/core/help';
 import { packageFileUrl } from '../util/package-files.js';
@@ -6,14 +7,20 @@ import { GlobalFlagsLastHelp } from './command-help.js';
 import { HELP_COMMAND_GROUPS } from './help-groups.js';
 
 const EXAMPLES = [
-  ['Create and verify a cluster on three hosts', 'init 192.168.1.{1,2,3} && fams-ops provision'],
-  ['Start the streaming job and watch the hot list', 'launch && fams-ops hot'],
+  ['Create a Kafka 4 cluster on three hosts', 'init --kafka 4 192.168.1.{1,2,3} && fams-ops provision'],
+  ['Apply an edit of the inventory', 'plan && fams-ops provision'],
+  ['Start the example Spark job and watch its ranking', 'launch && fams-ops hot'],
   ['Diagnose problems and get suggested fixes', 'verify'],
   ['Replace a lost host', 'replace 192.168.1.3 --with 192.168.1.9'],
 ] as const;
 
 export default class GroupedCommandsHelp extends Help {
   protected override CommandHelpClass = GlobalFlagsLastHelp;
+
+  /** oclif calls a command with subcommands a topic, and would list it a second time under that heading. */
+  protected override get sortedTopics(): Interfaces.Topic[] {
+    return [];
+  }
 
   override formatRoot(): string {
     const description: unknown = this.config.pjson['description'];
@@ -34,6 +41,7 @@ export default class GroupedCommandsHelp extends Help {
     const examples = EXAMPLES.map(([purpose, command]) => `${purpose}\n  $ ${bin} ${command}`).join('\n');
     const learnMore = [
       `Run "${bin} COMMAND --help" for the usage, flags and examples of a command.`,
+      `Tutorial: ${fileURLToPath(packageFileUrl('docs/tutorial.md'))}`,
       `Documentation: ${fileURLToPath(packageFileUrl('docs/'))}`,
     ];
     return [...sections, this.section('EXAMPLES', examples), this.section('LEARN MORE', learnMore.join('\n'))].join('\n\n');

@@ -8,7 +8,7 @@ import { backupProblemLines, formatBackupResult } from '../backup/views/backup.j
 export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
   static override summary = 'Back up topics, group offsets and ACLs while the cluster runs';
   static override description =
-    'Saves committed records, topic configs, consumer group offsets, the hot list, ACLs and quotas to a local directory. Each further run adds only what is new, and fetches missing files again. Exits with 3 if something could not be saved.';
+    'Saves committed records, topic configs, consumer group offsets, the totals of the example streaming job, ACLs and quotas to a local directory. Each further run adds only what is new, and fetches missing files again. Exits with 3 if something could not be saved.';
   static override examples = [
     { command: '<%= config.bin %> <%= command.id %> /backups/shop --keep 30d', description: 'Back up all topics and prune old files' },
     { command: '<%= config.bin %> <%= command.id %> /backups/shop --check', description: 'Verify the files; needs no cluster' },

@@ -11,7 +11,8 @@ import { streamHotList } from '../cli/hot-list-output.js';
 export default class Demo extends BaseCommand<typeof Demo, DemoResult> {
   static override summary = 'Run a three-node demo cluster on this machine';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %>', description: 'Create or resume the demo cluster' },
+    { command: '<%= config.bin %> <%= command.id %> --kafka 4', description: 'Create a demo cluster with Kafka 4' },
+    { command: '<%= config.bin %> <%= command.id %>', description: 'Resume the demo cluster, or create one with Kafka 0.8.2.1' },
     { command: '<%= config.bin %> <%= command.id %> --down', description: 'Remove the demo cluster' },
   ];
   static override flags = {

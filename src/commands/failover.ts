@@ -8,11 +8,12 @@ import { failoverLines } from '../mirror/views/failover.js';
 export default class Failover extends BaseCommand<typeof Failover, FailoverResult> {
   static override summary = 'Make this standby cluster the primary';
   static override description =
-    'Shows its plan and asks. Compares both logs, blocks writes on the primary, copies the last records, translates the group offsets, reverses the mirror and allows writes here. Stop the consumers first. Run it again to continue after an interruption, and with the other inventory to fail back.';
+    'The inventory selects the new primary. Shows its plan and asks. Compares both logs, blocks writes on the primary, copies the last records, translates the group offsets, reverses the mirror and allows writes here. Stop the consumers first. Run it again to continue after an interruption, and with the other inventory to fail back.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> --plan', description: 'Check that a failover is possible' },
+    { command: '<%= config.bin %> <%= command.id %> -i west.yaml --plan', description: 'Check that west can become the primary' },
+    { command: '<%= config.bin %> <%= command.id %> -i west.yaml', description: 'Make west the primary, without losing a record' },
     {
-      command: '<%= config.bin %> <%= command.id %> --source-lost --allow data-loss',
+      command: '<%= config.bin %> <%= command.id %> -i west.yaml --source-lost --allow data-loss',
       description: 'Take over from a primary that is gone',
     },
   ];

@@ -10,8 +10,15 @@ import { kafkaVersionFlag, nonDefaultInventoryPath } from '../cli/flags.js';
 export default class Init extends BaseCommand<typeof Init, InitResult> {
   static override summary = 'Create an inventory file for your hosts';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> 192.168.1.{1,2,3}', description: 'Create an inventory for three hosts' },
-    { command: '<%= config.bin %> <%= command.id %> --kafka 4 192.168.1.{1,2,3}', description: 'Use Kafka 4 with KRaft' },
+    {
+      command: '<%= config.bin %> <%= command.id %> --kafka 4 192.168.1.{1,2,3}',
+      description: 'Kafka 4 with TLS and ACLs, and the example Spark job',
+    },
+    { command: '<%= config.bin %> <%= command.id %> --kafka 4 --no-streaming 192.168.1.{1,2,3}', description: 'Kafka 4 alone' },
+    {
+      command: '<%= config.bin %> <%= command.id %> 192.168.1.{1,2,3}',
+      description: 'Kafka 0.8.2.1, without encryption or authentication',
+    },
   ];
   static override strict = false;
   static override usage = 'ADDRESS... [FLAGS]';
@@ -31,7 +38,7 @@ export default class Init extends BaseCommand<typeof Init, InitResult> {
   protected override async act({ flags, argv }: CommandInput<typeof Init>, flow: FlowOptions): Promise<Outcome<InitResult>> {
     if (argv.length === 0)
       throw new AppError('USAGE', 'No host addresses given.', {
-        todo: ['Pass the address of each host, for example: fams-ops init 192.168.1.{1,2,3}'],
+        todo: ['Pass the address of each host, for example: fams-ops init --kafka 4 192.168.1.{1,2,3}'],
       });
     const { init } = await import('../flows/init.js');
     return init(argv, flow.inventory, flags);

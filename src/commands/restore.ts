@@ -11,6 +11,7 @@ export default class Restore extends BaseCommand<typeof Restore, RestoreResult> 
     'Shows its plan and asks, creates missing topics, writes each partition in order, and reads the records back. Refuses a topic that has other records. Run it again to continue after an interruption or a newer backup.';
   static override examples = [
     { command: '<%= config.bin %> <%= command.id %> /backups/shop', description: 'Restore all topics' },
+    { command: '<%= config.bin %> <%= command.id %> /backups/shop --topics orders', description: 'Recover a deleted topic' },
     {
       command: "<%= config.bin %> <%= command.id %> /backups/shop --topics orders --as orders-restored --until '2026-12-24 09:00'",
       description: 'Restore one topic to a point in time',
@@ -24,7 +25,7 @@ export default class Restore extends BaseCommand<typeof Restore, RestoreResult> 
     as: Flags.string({ helpValue: 'NAME', summary: 'Restore the one selected topic under this name, without group offsets.' }),
     until: Flags.string({ helpValue: 'TIME', summary: 'In each partition, stop before the first record that is newer than this.' }),
     staging: Flags.boolean({
-      summary: 'Leave retention and compaction off, and skip group offsets and the hot list, because more rounds follow.',
+      summary: 'Restore only the records, and leave retention and compaction off. For each round of a migration but the last.',
     }),
     acls: Flags.boolean({ summary: 'Also restore the ACLs and quotas that the inventory does not manage.' }),
     allow: allowLostFilesFlag('Restore the remaining records if files of the backup are missing.'),

@@ -22,11 +22,19 @@ describe('help', () => {
   }
   const { commands } = JSON.parse(readFileSync(fileURLToPath(new URL('../../oclif.manifest.json', import.meta.url)), 'utf8')) as Manifest;
 
-  it('lists every command', async () => {
+  it('lists every command once', async () => {
     const { code, stdout } = await sandbox.run('--help');
     expect(code).toBe(0);
     const listed = stdout.split('\n').flatMap((line) => /^ {2}([a-z-]+) {2,}\S/.exec(line)?.slice(1) ?? []);
     expect(listed).toEqual(expect.arrayContaining(Object.keys(commands).filter((name) => !name.includes(':'))));
+    expect(listed).toEqual([...new Set(listed)]);
+  });
+
+  it.each([
+    ['restart', true],
+    ['failover', false],
+  ])('lists --limit for %s: %s', async (name, isListed) => {
+    expect((await sandbox.run(name, '--help')).stdout.includes('--limit=')).toBe(isListed);
   });
 
   it('has a summary and an example for every command', () => {
