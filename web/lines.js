@@ -109,7 +109,10 @@ export class Lines {
         { ...axis, grid: { show: false }, incrs: TICKS, values: (_, times) => times.map((at) => this.#format.time(at * 1000, at * 1000)) },
         { ...axis, size: 44, values: (_, values) => values.map((value) => this.#format.short(value)) },
       ],
-      series: [{}, ...names.map((name) => ({ label: name, width: 2, stroke: () => strokeOf(name), points: { show: false } }))],
+      series: [
+        {},
+        ...names.map((name) => ({ label: name, width: 2, stroke: () => strokeOf(name), points: { show: false, filter: isolatedPoints } })),
+      ],
       hooks: {
         draw: [
           (plot) => {
@@ -120,6 +123,16 @@ export class Lines {
     };
     return new uPlot(options, data, this.#canvas);
   }
+}
+
+/**
+ * A value between two gaps has no line, so it is drawn as a point.
+ * @param {uPlot} plot
+ * @param {number} series
+ */
+function isolatedPoints({ data }, series) {
+  const isKnown = Array.from(data[series] ?? []).map((value) => typeof value === 'number');
+  return isKnown.flatMap((known, i) => (known && isKnown[i - 1] !== true && isKnown[i + 1] !== true ? [i] : []));
 }
 
 /**

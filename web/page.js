@@ -73,7 +73,7 @@ function show() {
     hiddenRows(connectors.show(rows, maxRows('connectors')), current && read),
   );
   part('history', shown.history, failures, (seen) => {
-    const left = timeline.show(seen, maxRows('history'), now);
+    const left = timeline.show(seen, maxRows('history'), now, section === '');
     return left === 0 ? '' : words.more(left);
   });
   const hasHot = seenHot?.seen !== undefined || seenHot?.failure !== undefined;

@@ -5,6 +5,12 @@ import { byId, element } from './elements.js';
 /** @import { Words } from './words.js' */
 /** @import { HistoryView } from '../src/views/web/events.js' */
 
+/** About two lines in the overview. The History view shows long entries, such as the first provision, in full. */
+const OVERVIEW_LENGTH = 110;
+
+/** @param {string} text */
+const shortened = (text) => (text.length <= OVERVIEW_LENGTH ? text : `${text.slice(0, OVERVIEW_LENGTH).replace(/ [^ ]*$/, '')} …`);
+
 export class Timeline {
   #words;
   #format;
@@ -23,9 +29,10 @@ export class Timeline {
    * @param {HistoryView} history
    * @param {number} most
    * @param {number} now
+   * @param {boolean} isOverview
    */
-  show({ events }, most, now) {
-    const shown = events.slice(0, most);
+  show({ events }, most, now, isOverview) {
+    const shown = events.slice(0, most).map((event) => (isOverview ? { ...event, what: shortened(event.what) } : event));
     const key = JSON.stringify(shown);
     if (key !== this.#shown) {
       this.#shown = key;

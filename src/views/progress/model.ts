@@ -7,6 +7,8 @@ import { formatTable } from '../terminal/table.js';
 
 /** Maximum number of hosts listed in the progress display; the rest are only counted. */
 const MAX_HOSTS = 6;
+/** The status of a service that is starting normally reads like a fault, so it is shown only once the wait is long. */
+const STATUS_AFTER_MS = 20_000;
 
 interface StageProgress {
   stage: Stage;
@@ -118,7 +120,8 @@ export class ProgressModel {
   private waitLines(): readonly string[] {
     if (this.wait === null) return [];
     const { text, detail, began } = this.wait;
-    return [`        waiting for ${text}, ${this.elapsedText(began)}`, `        status: ${detail}`];
+    const status = this.now() - began < STATUS_AFTER_MS ? [] : [`        status: ${detail}`];
+    return [`        waiting for ${text}, ${this.elapsedText(began)}`, ...status];
   }
 
   private elapsedText(began: number): string {

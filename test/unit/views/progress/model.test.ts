@@ -40,6 +40,7 @@ it("shows the stages, each host's action and the pending wait, with elapsed time
   expect(model.lines()).toEqual(['now  Prepare            0 of 3, 2 s', '        a  one', '     Create the topics']);
   for (const action of [a1, a2, b1]) model.apply({ kind: 'action-ends', action, result: 'changed', ms: 1 });
   model.apply({ kind: 'waiting', waitsFor: 'a quorum', saw: 'one server', elapsedMs: 1000, deadlineMs: 9000 });
+  expect(model.lines().slice(1, 3)).toEqual(['        waiting for a quorum, 1 s', '     Create the topics']);
   now = 68_000;
   // The elapsed time advances between polls.
   expect(model.lines().slice(1, 3)).toEqual(['        waiting for a quorum, 1 min 4 s', '        status: one server']);

@@ -1,5 +1,5 @@
 // Runs commands in a terminal in the test bed's operator network, and records each screen with its duration.
-import type { Bed } from '../test/support/bed/bed.js';
+import type { Bed } from '../../test/support/bed/bed.js';
 import type { Frame } from './animation.js';
 import { COLUMNS, ROWS, Screen } from './screen.js';
 
@@ -19,11 +19,11 @@ sys.exit(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]))
 `;
 
 /** Playback speed-up for command output. Typing and reading pauses have fixed durations. */
-const SPEED = 5;
+const SPEED = 12;
 /** Minimum duration of a frame; faster changes are merged into one frame. */
 const FRAME_MS = 120;
 const MAX_FRAME_MS = 400;
-const READ_MS = 3_000;
+const READ_MS = 2_500;
 
 export class Recording {
   readonly frames: Frame[] = [];

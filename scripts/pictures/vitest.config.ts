@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 
 export default defineConfig({
   test: {
-    include: ['pictures/**/*.picture.ts'],
+    include: ['scripts/pictures/**/*.picture.ts'],
     pool: 'forks',
     disableConsoleIntercept: true,
     reporters: ['default'],

@@ -1,21 +1,37 @@
 // Generates the README's pictures: a terminal session, and the dashboard's cluster view and hot list.
-import { chmod, copyFile, mkdir, symlink, writeFile } from 'node:fs/promises';
+import { chmod, copyFile, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startBed, type Bed } from '../test/support/bed/bed.js';
-import { browse, findInPath } from '../test/support/clients/browser.js';
-import { fillCache } from '../test/support/clients/kafka-jars.js';
-import { KAFKA_4 } from '../test/support/bed/streaming-generations.js';
-import { waitUntil } from '../test/support/runner/wait-until.js';
+import { parseDocument, type Document } from 'yaml';
+import { DEFAULT_CONNECT_VERSION } from '../../src/connect/model/names.js';
+import { startBed, type Bed } from '../../test/support/bed/bed.js';
+import { browse, findInPath } from '../../test/support/clients/browser.js';
+import { adminKcatFlags } from '../../test/support/clients/kafka-4-client.js';
+import { fillCache } from '../../test/support/clients/kafka-jars.js';
+import { KAFKA_4 } from '../../test/support/bed/streaming-generations.js';
+import { waitUntil } from '../../test/support/runner/wait-until.js';
 import { animation } from './animation.js';
 import { Recording } from './recording.js';
 
-const ROOT = fileURLToPath(new URL('..', import.meta.url));
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const PICTURES = join(ROOT, 'docs', 'pictures');
 const PROGRAM = join(ROOT, 'bin', 'run.js');
 const PAGE = 'http://127.0.0.1:8090/';
+
+const TOPIC = 'user-behavior-topic';
+
+const ARCHIVE = {
+  name: 'archive',
+  user: 'reports',
+  config: {
+    'connector.class': 'org.apache.kafka.connect.file.FileStreamSinkConnector',
+    'value.converter': 'org.apache.kafka.connect.storage.StringConverter',
+    topics: TOPIC,
+    file: '/home/fams/page-views.txt',
+  },
+};
 
 let bed: Bed;
 /** A directory for PATH that contains the fams-ops command. */
@@ -23,7 +39,7 @@ let commands: string;
 
 beforeAll(async () => {
   await fillCache(KAFKA_4);
-  bed = await startBed({ hosts: 3, rootfs: 'systemd', jvm: 'untuned' });
+  bed = await startBed({ hosts: 4, rootfs: 'systemd', jvm: 'untuned' });
   const key = join(bed.home, '.ssh', 'id_ed25519');
   await mkdir(dirname(key), { recursive: true, mode: 0o700 });
   await copyFile(bed.keyFile, key);
@@ -35,14 +51,38 @@ beforeAll(async () => {
 });
 afterAll(() => bed.stop());
 
+async function editInventory(edit: (inventory: Document) => void): Promise<void> {
+  const file = join(bed.home, 'inventory', 'fams.yaml');
+  const inventory = parseDocument(await readFile(file, 'utf8'));
+  edit(inventory);
+  await writeFile(file, inventory.toString());
+}
+
 it('records a session from three empty hosts to a hot list', async () => {
   const recording = new Recording(bed, commands);
   await recording.run('fams-ops init --kafka 4 192.168.1.{1,2,3}');
+  // With no more pages than the hot list has places, each page has an exact gain and an unbroken line.
+  await editInventory((inventory) => inventory.set('streaming', { producer: { pages: 10 } }));
   await recording.run('fams-ops check --accept-new-host-keys');
   await recording.run('fams-ops provision');
   await recording.run('fams-ops launch');
   await recording.run('fams-ops hot --once');
   await writeFile(join(PICTURES, 'session.svg'), animation('From three hosts to a ranking of pages', recording.frames));
+});
+
+it('adds a connector and a consumer group', async () => {
+  await editInventory((inventory) => {
+    inventory.addIn(['hosts'], { address: bed.address(4), roles: ['connect'] });
+    inventory.set('users', [{ name: 'reports', read: [TOPIC] }]);
+    inventory.set('connect', { plugins: [`org.apache.kafka:connect-file:${DEFAULT_CONNECT_VERSION}`], connectors: [ARCHIVE] });
+  });
+  // The test bed cannot reach a Maven repository.
+  await execa(process.execPath, [PROGRAM, 'bundle'], { cwd: bed.home });
+  const { code, stdout, stderr } = await bed.operator([process.execPath, PROGRAM, 'provision'], { cwd: bed.home });
+  expect(code, stdout + stderr).toBe(0);
+  const consumer = bed.spawnOperator(['kcat', '-b', `${bed.address(1)}:9094`, ...(await adminKcatFlags(bed)), '-G', 'reports', TOPIC]);
+  consumer.stdout.resume();
+  consumer.stderr.resume();
 });
 
 it('takes screenshots of the dashboard', async () => {
@@ -64,10 +104,10 @@ it('takes screenshots of the dashboard', async () => {
     // Tall enough to include the chart, which appears after the first minute of hot lists.
     await page.setViewportSize({ width: 1280, height: 950 });
     await page.waitForTimeout(180_000);
-    await page.screenshot({ path: join(PICTURES, 'hot-list.png') });
+    await page.screenshot({ path: join(PICTURES, 'hot-list.png'), fullPage: true });
     await page.locator('#cluster').click();
     await page.locator('#topics-title').waitFor();
-    await page.screenshot({ path: join(PICTURES, 'cluster.png') });
+    await page.screenshot({ path: join(PICTURES, 'cluster.png'), fullPage: true });
     await browsing.close();
   } finally {
     serving.kill('SIGTERM');
