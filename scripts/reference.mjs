@@ -24,7 +24,7 @@ kafka: { version: 4.4.0 } # omit for Kafka 0.8.2.1 with ZooKeeper
 - \`<home>\` stands for the host's \`paths.home\`.
 - For completion and validation in an editor, add \`# yaml-language-server: $schema=schema.json\`, with the path of [schema.json](../inventory/schema.json) relative to the inventory.
 
-Examples: [Kafka 4](../inventory/kafka-4.yaml), [Kafka 0.8](../inventory/article.yaml), [three nodes on one machine](../inventory/local.yaml).`;
+Examples: [Kafka 4](../inventory/kafka-4.yaml), [production](../inventory/production.yaml), [Kafka Connect](../inventory/connect.yaml), a [primary](../inventory/east.yaml) and its [standby](../inventory/west.yaml), [Kafka 0.8](../inventory/article.yaml), [three nodes on one machine](../inventory/local.yaml).`;
 
 const CONFIGS_INTRO = `# Kafka, ZooKeeper and Spark configs
 

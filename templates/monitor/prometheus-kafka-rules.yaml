@@ -34,7 +34,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: '{{ $value }} partitions in cluster ${cluster} have no leader and are unavailable to producers and consumers'
+          summary: '{{ $value }} partitions in cluster ${cluster} have no leader and are unavailable to producers and consumers, according to the active controller'
           remedy: 'Find the stopped brokers or offline log directories with "fams-ops verify --fast -i ${inventory}".'
       - alert: KafkaProduceLatencyHigh
         expr: >-

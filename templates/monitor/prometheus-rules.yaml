@@ -45,7 +45,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: '{{ $value }} partitions in cluster {{ $labels.cluster }} have no leader and are unavailable to producers and consumers'
+          summary: '{{ $value }} partitions in cluster {{ $labels.cluster }} have no leader and are unavailable to producers and consumers, as last seen by fams-ops verify'
           remedy: 'Start the stopped brokers with "fams-ops start kafka -i ${inventory}". Replace a lost host with "fams-ops replace HOST -i ${inventory}".'
       - alert: KafkaUnderReplicated
         expr: sum by (cluster) (kafka_topic_partition_under_replicated_partition) > 0

@@ -30,7 +30,7 @@ const pages = [
 
 /** Extracts the fams-ops commands from the `sh` blocks of a Markdown page. */
 function commandsOf(text: string): readonly string[] {
-  const blocks = [...text.matchAll(/^```sh\n([^]*?)^```/gm)].map(([, block = '']) => block);
+  const blocks = [...text.matchAll(/^ *```sh\n([^]*?)^ *```/gm)].map(([, block = '']) => block);
   return blocks
     .flatMap((block) => block.split('\n'))
     .flatMap((line) => line.replace(/\s#\s.*$/, '').split(/\s(?:&&|\|\|?|>)\s/))

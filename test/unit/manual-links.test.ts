@@ -12,7 +12,7 @@ const pagesIn = (dir: string, recursive: boolean): readonly string[] =>
     .map((name) => join(dir, name));
 const pages = [...pagesIn('.', false), ...pagesIn('docs', true), ...pagesIn('test', true)];
 
-const proseOf = (page: string): string => readFileSync(join(ROOT, page), 'utf8').replace(/^```[^]*?^```/gm, '');
+const proseOf = (page: string): string => readFileSync(join(ROOT, page), 'utf8').replace(/^ *```[^]*?^ *```/gm, '');
 
 /** As GitHub derives them: lower case, no punctuation, and a number for each repetition. */
 function anchorsOf(page: string): readonly string[] {

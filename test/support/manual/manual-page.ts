@@ -1,9 +1,14 @@
 // Ties a test to a manual page: the test takes its commands from the page, so it fails when they no longer work or no longer appear.
 import { readFileSync } from 'node:fs';
 
-export function manualBlocks(page: string, language: string): readonly string[] {
-  const text = readFileSync(new URL(`../../../docs/${page}`, import.meta.url), 'utf8');
-  return [...text.matchAll(new RegExp(`^ *\`{3}${language}\\n(.*?)\`{3}`, 'gms'))].map(([, block = '']) => block);
+/** The code blocks of a page, or of its section with this second-level heading. Those in a list lose their indentation. */
+export function manualBlocks(page: string, language: string, heading?: string): readonly string[] {
+  const whole = readFileSync(new URL(`../../../docs/${page}`, import.meta.url), 'utf8');
+  const text = heading === undefined ? whole : whole.split(/^## /m).find((section) => section.startsWith(`${heading}\n`));
+  if (text === undefined) throw new Error(`docs/${page} has no section "${heading ?? ''}"`);
+  return [...text.matchAll(new RegExp(`^( *)\`{3}${language}\\n(.*?)^ *\`{3}`, 'gms'))].map(([, indent = '', block = '']) =>
+    block.replace(new RegExp(`^${indent}`, 'gm'), ''),
+  );
 }
 
 /** The `fams-ops` commands in the page's shell blocks, without comments. */

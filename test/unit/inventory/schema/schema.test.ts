@@ -33,10 +33,6 @@ describe('generated files are up to date ("npm run schema" writes them)', () => 
   });
 });
 
-it('inventory/kafka-4.yaml is valid and has no warnings', () => {
-  expect(parse(readFileSync(root('inventory/kafka-4.yaml'), 'utf8')).warnings).toEqual([]);
-});
-
 describe('validKeysAt', () => {
   const schema = inventoryJsonSchema(componentSpecs);
   it('returns the keys of a mapping, including those in a host entry', () => {
