@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # Builds the root file system NAME for test bed hosts, unless it is cached, and prints its directory.
 #
-#   rootfs.sh java      Debian with sshd and a headless Java 17
-#   rootfs.sh bare      Debian with sshd: no Java
-#   rootfs.sh systemd   java, systemd as init with user sessions, and cron
+#   rootfs.sh java          Debian with sshd and a headless Java 17
+#   rootfs.sh bare          Debian with sshd: no Java
+#   rootfs.sh systemd       java, systemd as init with user sessions, and cron
+#   rootfs.sh workstation   bare, systemd as init, and the packages that the manual installs on the operator's machine
 #
 # None includes Python, ps or pgrep, because fams-ops must not need them on a host.
 # Every JVM reads default options from /etc/jvm-options, which is empty unless the bed has a CDS archive.
@@ -18,14 +19,15 @@ die() {
   exit "$code"
 }
 
-[ $# -eq 1 ] || die 2 "usage: rootfs.sh java|bare|systemd"
+[ $# -eq 1 ] || die 2 "usage: rootfs.sh java|bare|systemd|workstation"
 name=$1
 packages=openssh-server,libfaketime
 case $name in
   bare) ;;
   java) packages+=,openjdk-17-jre-headless ;;
   systemd) packages+=,openjdk-17-jre-headless,systemd-sysv,libpam-systemd,dbus-user-session,cron ;;
-  *) die 2 "no root file system called '$name': java, bare or systemd" ;;
+  workstation) packages+=,systemd-sysv,dbus,sudo,curl,prometheus,prometheus-node-exporter,restic ;;
+  *) die 2 "no root file system called '$name': java, bare, systemd or workstation" ;;
 esac
 suite=$(. /etc/os-release && echo "${VERSION_CODENAME:-}")
 

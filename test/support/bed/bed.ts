@@ -15,8 +15,8 @@ const bedScript = join(testbed, 'bed');
 const rootfsScript = join(testbed, 'rootfs.sh');
 const cdsScript = join(testbed, 'cds.sh');
 
-/** `bare` has no Java. `systemd` is `java` with systemd as init and user sessions; the others use a shell as init. */
-export type Rootfs = 'java' | 'bare' | 'systemd';
+/** `java` and `bare`, which has no Java, use a shell as init. `systemd` is `java` with systemd. `workstation` has systemd and no Java. */
+export type Rootfs = 'java' | 'bare' | 'systemd' | 'workstation';
 
 export interface BedOptions {
   readonly hosts: number;
@@ -88,10 +88,10 @@ async function rootfsSettings(rootfs: Rootfs, jvm: BedOptions['jvm']): Promise<R
   const build = async (script: string, ...args: readonly string[]): Promise<string> =>
     (await execa(script, args, { stderr: 'inherit' })).stdout;
   const dir = await build(rootfsScript, rootfs);
-  const isTuned = rootfs !== 'bare' && jvm !== 'untuned';
+  const isTuned = (rootfs === 'java' || rootfs === 'systemd') && jvm !== 'untuned';
   return {
     ROOTFS: dir,
-    INIT: rootfs === 'systemd' ? 'systemd' : 'bash',
+    INIT: rootfs === 'systemd' || rootfs === 'workstation' ? 'systemd' : 'bash',
     ...(isTuned && { CDS: await build(cdsScript, dir, (await kafkaBundle(KAFKA_4_SOFTWARE)).archive) }),
   };
 }

@@ -1,0 +1,125 @@
+// Follows the tutorial, the guides for an offline install, CI and an off-site backup, and the runbooks of docs/backup.md, as a new user
+// would: in a shell on a machine of its own, with the packed release, and with systemd, Prometheus, restic and an S3 server.
+// @module-tag mvn
+import { beforeAll, describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { z } from 'zod';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { isMinioAvailable, S3, startMinio } from '../support/clients/minio.js';
+import { manualBlocks } from '../support/manual/manual-page.js';
+import { REMOVE_APT_SOURCES, Workstation } from '../support/manual/workstation.js';
+import { waitUntil } from '../support/runner/wait-until.js';
+
+const HOSTS = [1, 2, 3];
+const RECORD = 'two coffees';
+
+const step = (heading: string, language = 'sh'): readonly string[] => manualBlocks('tutorial.md', language, heading);
+
+/** Answers the prompt of `restore`, and accepts warnings of `check`, which depend on the machine that runs the test. */
+const unattended = (script: string): string =>
+  script.replace(/^fams-ops restore [^#\n]*/gm, '$& --yes ').replace(/^fams-ops check .*/gm, '$& || test $? = 3');
+
+const workflowSchema = z.object({ jobs: z.object({ kafka: z.object({ steps: z.array(z.object({ run: z.string().optional() })) }) }) });
+
+const options = { hosts: 3, rootfs: 'systemd', generation: KAFKA_4, deploy: 'nothing', timeout: 1_200_000 } as const;
+
+describeCluster('a new user', options, ({ bed }) => {
+  const workstation = new Workstation(bed, 4);
+  const follow = (...blocks: readonly string[]): Promise<string> => workstation.run(unattended(blocks.join('')));
+  const waitForAlert = (name: string, isActive: boolean): Promise<void> =>
+    waitUntil(`${name} to be ${isActive ? 'active' : 'inactive'}`, 400_000, async () => {
+      const alerts = await workstation.alerts();
+      return alerts.includes(name) === isActive || `active: ${alerts.join()}`;
+    });
+
+  async function prepareHosts(): Promise<void> {
+    const [printKey = '', prepare = ''] = step('1. Prepare the hosts');
+    const key = (await follow(printKey)).trim().split('\n').at(-1) ?? '';
+    for (const host of HOSTS) {
+      const script = `${REMOVE_APT_SOURCES}\nuserdel --remove fams\n${prepare.replace('PUBLIC_KEY', key)}`;
+      const { code, stderr } = await bed.exec(host, ['bash', '-ec', script]);
+      expect(code, stderr).toBe(0);
+    }
+  }
+
+  beforeAll(() => workstation.install(manualBlocks('../README.md', 'yaml')[0] ?? ''), 1_800_000);
+
+  it('gets from hosts without the SSH user to a record from an application', async () => {
+    await prepareHosts();
+    await follow(...step('2. Create the cluster'));
+    await workstation.run('cat >>inventory/fams.yaml', 'kafka', step('3. Add a topic and a user', 'yaml').join(''));
+    await follow(...step('3. Add a topic and a user'));
+    await workstation.run('cat >app.cjs', 'kafka', step('4. Write a record from an application', 'js').join(''));
+    // The machine has no npm, so the application gets the copy of kafkajs that fams-ops depends on.
+    const install = 'mkdir node_modules && cp -r ~/offline-kit/lib/node_modules/fams-ops/node_modules/kafkajs node_modules/';
+    expect(await follow(step('4. Write a record from an application').join('').replace('npm install kafkajs', install))).toContain(RECORD);
+  });
+
+  it('recovers a deleted topic, also after it was created again', async () => {
+    expect(await follow(...step('5. Back up and restore'))).toContain(RECORD);
+    const [restore = '', listAndRestore = ''] = manualBlocks('backup.md', 'sh', 'Recover a deleted topic');
+    await follow('fams-ops topics delete orders --confirm orders\nfams-ops provision\necho tea | fams-ops topics produce orders');
+    await expect(follow(restore)).rejects.toThrow('exit code 5');
+    const id = (await workstation.run('ls /backups/shop/topics/orders')).trim();
+    expect(await follow(listAndRestore.replace('--copy ID', `--copy ${id}`))).toContain(id);
+    expect(await follow('fams-ops topics tail orders-restored')).toContain(RECORD);
+  });
+
+  it('gets an alert for a stopped broker', async () => {
+    const [install = '', stop = '', start = ''] = step('6. Get an alert');
+    await follow(install, stop);
+    await waitForAlert('KafkaUnderReplicated', true);
+    await waitForAlert('FamsOpsBackupTooOld', false);
+    await follow(start);
+  });
+
+  it('plans and provisions from CI', async () => {
+    await follow(...manualBlocks('ci.md', 'sh'));
+    const job = workflowSchema.parse(parse(manualBlocks('ci.md', 'yaml').join(''))).jobs.kafka.steps.at(-1)?.run ?? '';
+    const runner = 'SSH_KEY=$(cat ~/.ssh/id_ed25519) XDG_CACHE_HOME=~/.cache HOME=$(mktemp -d)';
+    const on = (event: string): Promise<string> => workstation.run(`export ${runner} GITHUB_EVENT_NAME=${event}\n${job}`);
+    await workstation.run("sed -i 's/partitions: 6/&, config: { retention.ms: 2592000000 }/' inventory/fams.yaml");
+    expect(await on('pull_request')).toContain('retention.ms');
+    await expect(on('schedule')).rejects.toThrow('exit code 10');
+    await on('push');
+    await on('schedule');
+  });
+
+  describe.skipIf(!isMinioAvailable())('with an off-site backup', () => {
+    const PAGE = 'off-site-backup.md';
+    const [settings = '', script = '', setUp = '', fetch = ''] = manualBlocks(PAGE, 'sh');
+    const ownSettings = (secretKey: string): string =>
+      settings.replace('https://s3.example.com', S3.url).replace('=ACCESS_KEY', `=${S3.accessKey}`).replace('=SECRET_KEY', `=${secretKey}`);
+
+    it('stores no readable record in S3, and gets an alert if the copy fails', async () => {
+      const objects = await startMinio(bed);
+      await workstation.saveAsRoot('/etc/off-site.env', ownSettings(S3.secretKey));
+      await workstation.saveAsRoot('/usr/local/bin/off-site-copy', script);
+      await workstation.saveAsRoot('/etc/systemd/system/fams-ops-backup.service.d/off-site.conf', manualBlocks(PAGE, 'ini').join(''));
+      await workstation.saveAsRoot('/etc/prometheus/off-site-rules.yaml', manualBlocks(PAGE, 'yaml').join(''));
+      expect(await follow(setUp)).toMatch(/^[1-9] snapshots/m);
+      await workstation.run(`grep -rq '${RECORD}' /backups/shop`);
+      expect((await bed.operator(['grep', '-r', RECORD, objects])).code).toBe(1);
+
+      await workstation.saveAsRoot('/etc/off-site.env', ownSettings('revoked'));
+      await expect(workstation.run('sudo systemctl start fams-ops-backup.service')).rejects.toThrow('exit code 1');
+      await waitForAlert('OffSiteCopyFailed', true);
+      await workstation.saveAsRoot('/etc/off-site.env', ownSettings(S3.secretKey));
+      await workstation.run('sudo systemctl start fams-ops-backup.service');
+      await waitForAlert('OffSiteCopyFailed', false);
+    });
+
+    it('rebuilds the cluster after the loss of all hosts and the local backup', async () => {
+      await workstation.run('sudo systemctl stop fams-ops.timer fams-ops-backup.timer fams-ops-backup.service && sudo rm -r /backups');
+      await Promise.all(HOSTS.map((host) => bed.reinstall(host)));
+      await follow(fetch);
+      await prepareHosts();
+      const rebuild = manualBlocks('backup.md', 'sh', 'Rebuild a lost cluster').join('');
+      await follow(rebuild.replaceAll('/backups/shop', '/backups/shop-restored').replace('--user shop', '$& --format kafkajs'));
+      expect(await follow('fams-ops topics tail orders-restored')).toContain(RECORD);
+      const records = await follow('node app.cjs\nfams-ops topics tail orders');
+      expect([records.includes('tea'), records.includes(RECORD)]).toEqual([true, true]);
+    });
+  });
+});

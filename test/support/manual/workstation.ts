@@ -1,0 +1,68 @@
+// The machine of a new user: a test bed host with systemd and sudo, but without Java, Maven or a route to the internet.
+import { mkdtemp, readFile, mkdir, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { execa } from 'execa';
+import { z } from 'zod';
+import type { Bed } from '../bed/bed.js';
+import { manualBlocks } from './manual-page.js';
+
+const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
+const TIMEOUT_MS = 900_000;
+
+/** The packages of the manual are in the root file systems, so without sources apt succeeds only if their names are right. */
+export const REMOVE_APT_SOURCES = 'rm -rf /etc/apt/sources.list /etc/apt/sources.list.d';
+
+const alertsSchema = z.object({ data: z.object({ alerts: z.array(z.object({ labels: z.object({ alertname: z.string() }) })) }) });
+
+export class Workstation {
+  private readonly bed: Bed;
+  private readonly host: number;
+
+  constructor(bed: Bed, host: number) {
+    [this.bed, this.host] = [bed, host];
+  }
+
+  /** Boots the machine, and installs the package as docs/offline.md describes. */
+  async install(inventory: string): Promise<void> {
+    const [whileConnected = '', whileOffline = ''] = manualBlocks('offline.md', 'sh');
+    const [kit] = await Promise.all([this.buildKit(whileConnected, inventory), this.bed.boot(this.host, { rootfs: 'workstation' })]);
+    const setUp = `${REMOVE_APT_SOURCES}; echo 'fams ALL=NOPASSWD: ALL' >/etc/sudoers.d/fams; cd /usr/local/bin; cat >node; chmod +x node`;
+    await this.bed.exec(this.host, ['sh', '-ec', setUp], { input: await readFile(process.execPath) });
+    await this.run('mkdir kafka && cat >offline-kit.tgz', '.', kit);
+    await this.run(whileOffline, '.');
+  }
+
+  /** Runs a script as the user, and rejects at the first command that fails. @returns its output */
+  async run(script: string, dir = 'kafka', input: string | Uint8Array = ''): Promise<string> {
+    const argv = ['bash', '-ec', `cd ${dir}\n${script}`];
+    const { code, stdout, stderr } = await this.bed.user(this.host, argv, { input, timeoutMs: TIMEOUT_MS });
+    if (code !== 0) throw new Error(`exit code ${code}:\n${script}\n${stdout}${stderr}`);
+    return stdout;
+  }
+
+  async saveAsRoot(path: string, text: string): Promise<void> {
+    await this.run(`sudo mkdir -p ${dirname(path)} && sudo tee ${path} >/dev/null`, '.', text);
+  }
+
+  /** The names of the pending and firing alerts of the machine's Prometheus. */
+  async alerts(): Promise<readonly string[]> {
+    const { stdout } = await this.bed.user(this.host, ['curl', '-sf', 'http://localhost:9090/api/v1/alerts']);
+    return alertsSchema.parse(JSON.parse(stdout)).data.alerts.map(({ labels }) => labels.alertname);
+  }
+
+  private async buildKit(script: string, inventory: string): Promise<Uint8Array> {
+    const cwd = await mkdtemp(join(this.bed.dir, 'connected-'));
+    await mkdir(join(cwd, 'inventory'));
+    await writeFile(join(cwd, 'inventory', 'fams.yaml'), inventory);
+    await execa('npm', ['pack', '--ignore-scripts', '--pack-destination', cwd], { cwd: ROOT });
+    const env = {
+      // scripts/suites.mjs renames this variable.
+      NODE_EXTRA_CA_CERTS: process.env['NODE_EXTRA_CA_CERTS'] ?? process.env['FAMS_OPS_NPM_CA_CERTS'],
+      // The optional addons of ssh2 would download Node's headers.
+      npm_config_ignore_scripts: 'true',
+    };
+    await execa('bash', ['-ec', script], { cwd, env, timeout: TIMEOUT_MS });
+    return readFile(join(cwd, 'offline-kit.tgz'));
+  }
+}
