@@ -8,13 +8,15 @@ import { LATE_BATCHES, Fams } from './fams.js';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 
-/** A shallow clone or a source archive lacks the commit. */
+/** A shallow clone or a source archive lacks the commit. @throws with CI=true in that case: CI must not pass without the upgrade suites */
 export function releaseAvailable(commit: string): Availability {
   try {
     execFileSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: ROOT, stdio: 'ignore' });
     return { ok: true };
   } catch {
-    return { ok: false, reason: `the history of this clone does not have ${commit.slice(0, 7)}` };
+    const reason = `the history of this clone does not have ${commit.slice(0, 7)}`;
+    if (process.env['CI'] === 'true') throw new Error(`CI=true, but ${reason}. Run "git fetch --unshallow".`);
+    return { ok: false, reason };
   }
 }
 
