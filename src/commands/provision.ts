@@ -38,13 +38,16 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
     'new-certificates': Flags.boolean({
       summary: 'Rotate the CA and all certificates without downtime, for example after a host is compromised (Kafka 4).',
     }),
+    'new-mirror-password': Flags.boolean({
+      summary: 'Replace the passwords with which the mirror reads the primary and the standby (Kafka 4).',
+    }),
     finalize: Flags.boolean({
       summary: 'After an upgrade, raise metadata.version and the other feature levels (Kafka 4). This rules out a rollback.',
     }),
     only: Flags.option({
       options: ['certificates'] as const,
       helpValue: 'certificates',
-      exclusive: ['new-certificates', 'finalize', 'remove-user', 'remove-connector'],
+      exclusive: ['new-certificates', 'new-mirror-password', 'finalize', 'remove-user', 'remove-connector'],
       summary: 'Only load the files in tls into the running brokers, without a restart. For a renewal hook (Kafka 4).',
     })(),
     all: listAllChangesFlag,
@@ -77,6 +80,7 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
       planOnly: flags.plan,
       finalize: flags.finalize,
       ...(flags['new-certificates'] && { caRotation: 'new' }),
+      newMirrorPassword: flags['new-mirror-password'],
       allow: toRiskNames(flags.allow),
       without: flags.without ?? [],
       removeUsers: flags['remove-user'] ?? [],

@@ -4,7 +4,7 @@ import { connectBackupOf } from '../connect/flows/backup.js';
 import { abandonedByConnectors } from '../connect/flows/destroy.js';
 import { connectFlagsOf, connectParticipant, requireConnectFlags } from '../connect/flows/provision.js';
 import { connectRestoreOf } from '../connect/flows/restore.js';
-import { mirrorParticipant } from '../mirror/flows/provision.js';
+import { mirrorParticipant, mirrorFlagsOf } from '../mirror/flows/provision.js';
 import { readMirrorSummary, type MirrorSummary } from '../mirror/flows/summary.js';
 import { supplyMirrorStatus } from '../mirror/flows/verify.js';
 import type { ProvisionParticipant, ProvisionRequest } from '../run/participants.js';
@@ -12,11 +12,11 @@ import type { ProvisionParticipant, ProvisionRequest } from '../run/participants
 /** Each sees the stages of those before it. */
 export const provisionParticipantsOf = (request: ProvisionRequest): readonly ProvisionParticipant[] => [
   connectParticipant(request),
-  mirrorParticipant(),
+  mirrorParticipant(request),
 ];
 
 /** The features' flags of `provision`, for the history. */
-export const featureFlagsOf = connectFlagsOf;
+export const featureFlagsOf = (request: ProvisionRequest): readonly string[] => [...connectFlagsOf(request), ...mirrorFlagsOf(request)];
 
 /** Refuses those flags before any host is contacted, if they do not apply to the cluster. */
 export const requireFeatureFlags = requireConnectFlags;

@@ -75,12 +75,14 @@ describeCluster('a standby cluster', { hosts: 2, generation: KAFKA_4, deploy: 'n
   });
 
   it("replaces the mirror's password, and goes on copying", async () => {
-    const removal = manual('exec -i west.yaml -- rm -f .fams-ops/west/conf/connect-secrets/fams-ops-mirror@password@1');
-    const password = async (): Promise<string> => (await bed.user(west.host, ['cat', removal.at(-1) ?? ''])).stdout;
-    const old = await password();
-    await west.fams.succeed(...removal);
-    await west.fams.succeed('provision');
-    expect([old, await password()]).toEqual([expect.stringMatching(/^\S{32}$/), expect.not.stringContaining(old)]);
+    const password = async ({ host, name }: Site): Promise<string> =>
+      (await bed.user(host, ['cat', `.fams-ops/${name}/conf/connect-secrets/fams-ops-mirror@password@1`])).stdout;
+    const logIn = (site: Site, secret: string) =>
+      site.tryKcat(['-L', '-X', 'sasl.username=fams-ops-mirror', '-X', `sasl.password=${secret}`]);
+    const [ofWest, ofEast] = await Promise.all([password(west), password(east)]);
+    expect([(await logIn(east, ofWest)).code, (await logIn(west, ofEast)).code]).toEqual([0, 0]);
+    await west.fams.succeed(...manual('provision -i west.yaml --new-mirror-password'));
+    for (const { stderr } of await Promise.all([logIn(east, ofWest), logIn(west, ofEast)])) expect(stderr).toMatch(/invalid credentials/i);
     await produce(east, 20);
     await expectEqualLogs();
     await west.fams.succeed('verify', '--only', 'mirror,kafka.users');

@@ -22,8 +22,19 @@ import { CONNECT } from '../model/connect.js';
 import { groupSteps } from '../plan/group-steps.js';
 import { NO_MIRROR_PLAN, observePair, planMirror, previewMirror, type MirrorPlan } from '../plan/plan.js';
 import { planMirrorRemoval, type PlannedStep } from '../plan/steps.js';
-import type { ProvisionDecision, ProvisionParticipant } from '../../run/participants.js';
+import type { ProvisionDecision, ProvisionParticipant, ProvisionRequest } from '../../run/participants.js';
 import { placeStages } from '../../plan/provision-order.js';
+import { AppError } from '../../errors/app-error.js';
+import { withNewPasswords } from '../plan/password.js';
+
+declare module '../../run/participants.js' {
+  interface ProvisionRequest {
+    readonly newMirrorPassword?: boolean;
+  }
+}
+
+export const mirrorFlagsOf = ({ newMirrorPassword }: ProvisionRequest): readonly string[] =>
+  newMirrorPassword === true ? ['--new-mirror-password'] : [];
 
 type Observation = Pick<ClusterObservation, 'resolved' | 'facts'>;
 
@@ -36,6 +47,12 @@ interface PlanningRun extends Pick<Run, 'cluster' | 'hasChanged'> {
 export class MirrorProvisioner {
   /** The clusters as the latest plan has read them. */
   #pair: ReadPair | undefined;
+  /** Until the new passwords are applied, so that a later round of the run does not replace them again. */
+  #needsNewPasswords: boolean;
+
+  constructor({ newMirrorPassword = false }: ProvisionRequest = {}) {
+    this.#needsNewPasswords = newMirrorPassword;
+  }
 
   async add(
     decision: ProvisionDecision,
@@ -44,13 +61,18 @@ export class MirrorProvisioner {
     read: () => Promise<ReadPair>,
   ): Promise<ProvisionDecision> {
     const { resolved } = observation;
-    if (!isInPair(resolved)) return decision;
     const { options } = run;
+    if (this.#needsNewPasswords && (mirrorRecordOf(resolved) === null || options.limit.length > 0))
+      throw new AppError('USAGE', '--new-mirror-password applies to all hosts of a primary and its standby.', {
+        todo: [options.limit.length > 0 ? 'Omit --limit.' : 'Omit the flag: this cluster is in no pair.'],
+      });
+    if (!isInPair(resolved)) return decision;
     if (options.limit.length > 0 && mirrorRecordOf(resolved)?.role !== 'standby')
       return { ...decision, notes: [...decision.notes, 'The mirror is not compared with --limit.'] };
     const pair = (this.#pair = await read());
     const isUp = pair.own !== null;
-    const plan = await planOf(pair, run);
+    const planned = await planOf(pair, run);
+    const plan = this.#needsNewPasswords && isUp ? withNewPasswords(planned) : planned;
     const block = {
       ...stageOf('mirror-block', 'Record the roles and block writes on the standby', plan.block, pair, observation),
       ...(!isUp && { late: 'the brokers do not respond' }),
@@ -123,6 +145,7 @@ export class MirrorProvisioner {
           lost.throwIfAborted();
           const wait = waitOf({ options: { sink, signal }, dependencies: { clock } });
           await (onPeer && other !== null ? applyMirrorStep(step, other, own, wait) : applyMirrorStep(step, own, other, wait));
+          if (step.kind === 'credentials' && step.isRotation) this.#needsNewPasswords = false;
           return { result: 'changed' };
         }),
       );
@@ -130,8 +153,8 @@ export class MirrorProvisioner {
   }
 }
 
-export function mirrorParticipant(): ProvisionParticipant {
-  const [mirror, reader] = [new MirrorProvisioner(), new PairReader()];
+export function mirrorParticipant(request: ProvisionRequest): ProvisionParticipant {
+  const [mirror, reader] = [new MirrorProvisioner(request), new PairReader()];
   return {
     executors: { mirror: { run: (actions, { cluster }) => mirror.apply(actions, cluster) } },
     // `replace` changes only its own cluster.

@@ -41,7 +41,7 @@ export async function applyMirrorStep(step: MirrorStep, member: PairMember, peer
       return member.changeTopics([CHECKPOINTS_TOPIC], mirrorInternalTopics(step.brokers), []);
     case 'credentials':
       if (peer === null) throw new Error('the credentials of the mirror need both clusters');
-      return installCredentials(member, peer);
+      return installCredentials(member, peer, step.isRotation === true);
     case 'link':
       return linkTopics(member, step.topics, step.configs, wait);
     case 'run':
@@ -58,8 +58,8 @@ export async function applyMirrorStep(step: MirrorStep, member: PairMember, peer
   }
 }
 
-async function installCredentials(member: PairMember, peer: PairMember): Promise<void> {
-  const password = (await member.credentials()).password ?? randomBytes(24).toString('base64url');
+async function installCredentials(member: PairMember, peer: PairMember, isRotation: boolean): Promise<void> {
+  const password = (isRotation ? null : (await member.credentials()).password) ?? randomBytes(24).toString('base64url');
   await member.installCredentials(password);
   await peer.setPassword(password);
   // A task reads its credentials only when it starts.

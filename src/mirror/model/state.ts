@@ -126,8 +126,8 @@ export type MirrorStep =
   | { readonly kind: 'reset-headroom'; readonly topics: readonly string[] }
   /** Stops the mirror and discards its checkpoints, which would move a group forward again. */
   | { readonly kind: 'reset-checkpoints'; readonly brokers: number }
-  /** Gives the workers their certificate, and a password for the peer. */
-  | { readonly kind: 'credentials' }
+  /** Gives the workers their certificate, and a password for the peer. `isRotation`: a new password, even if they have one. */
+  | { readonly kind: 'credentials'; readonly isRotation?: true }
   /** Sets the offsets from which the mirror copies these topics, and records their links. Leaves the connectors stopped. */
   | { readonly kind: 'link'; readonly topics: readonly TopicStart[]; readonly configs: readonly ConnectorConfig[] }
   | { readonly kind: 'run'; readonly configs: readonly ConnectorConfig[] }
