@@ -28,7 +28,7 @@ function judgeSkip({ name, positions, isActiveOnStandby }: GroupStatus): Finding
 }
 
 function judgeGroup(group: GroupStatus, { warnRecords, warnSeconds }: typeof STALE_GROUP_LIMITS): Finding {
-  const { name, type, missing, lag, positions, acknowledged } = group;
+  const { name, type, missing, lag, positions, acknowledged, unexamined } = group;
   const [target, isCurrent] = [targetOf(name), hasCheckpoints(type)];
   const update = remedy`MirrorMaker 2 does not copy the offsets of a ${type ?? ''} group. ${conditional(ops.provision)} sets them if they are missing or outdated.`;
   if (missing.length > 0) {
@@ -42,7 +42,8 @@ function judgeGroup(group: GroupStatus, { warnRecords, warnSeconds }: typeof STA
   }
   const reread = sumOf(positions, (one) => one.reread);
   const seconds = Math.round(positions.reduce((most, { ageMs }) => Math.max(most, ageMs), 0) / 1000);
-  const message = `its offsets on the standby are ${seconds} s old; it would read about ${pluralize(reread + acknowledged, 'record')} again`;
+  const estimated = unexamined === 0 ? '' : ` (estimated from the offsets in ${pluralize(unexamined, 'partition')})`;
+  const message = `its offsets on the standby are ${seconds} s old; it would read about ${pluralize(reread + acknowledged, 'record')} again${estimated}`;
   const isStale = reread > Math.max(isCurrent ? lag : 0, warnRecords) && seconds > warnSeconds;
   if (!isCurrent) return (isStale ? warn : okFindingWithAdvice)(target, seconds, message, update);
   const fix = remedy`Check ${conditional(reads('fams-ops connectors'))} with the standby's inventory, and that the group has no members there.`;
@@ -68,7 +69,8 @@ export const mirrorGroups = check({
     'as after a reset to an earlier offset. So are a group without offsets on the standby, and one that was deleted only on the primary. ' +
     'It reports how many records each group would read again, and how old its offsets are by the timestamps of those records. ' +
     "MirrorMaker 2 translates less exactly the more a group lags, so that is a warning only above the group's own lag, warnRecords and " +
-    'warnSeconds. Share and streams groups get their offsets from "fams-ops provision". A planned failover does not use these offsets.',
+    'warnSeconds. Share and streams groups get their offsets from "fams-ops provision". A planned failover does not use these offsets. ' +
+    'Beyond 600 pairs of a group and a partition, it reads those that seem furthest ahead and estimates the rest.',
   judge: ({ status }, _resolved, _placed, limits) =>
     judgeFlow(
       status,

@@ -133,6 +133,8 @@ export interface GroupStatus {
   /** The partitions for which the standby has no offset. `copyAt` is the log start. */
   readonly missing: readonly GroupPosition[];
   readonly positions: readonly PositionStatus[];
+  /** The partitions with unread records that were not read, so that a skip in them would go unnoticed. */
+  readonly unexamined: number;
   /** The group's lag on the primary. */
   readonly lag: number;
   /** The records after its start offsets that a share group has acknowledged. No offset on the standby can leave them out. */
@@ -179,9 +181,11 @@ export async function examineGroups(
   return mapInParallel(source, 2, async (group) => {
     const copy = byName.get(group.name)?.[0];
     const all = positionsOf(group, copy, primary.topics, byPartition);
-    const sorted = all.filter(({ isMissing }) => !isMissing).toSorted((a, b) => lead(b) - lead(a));
+    // A group can skip only where it has unread records.
+    const sorted = all.filter(({ isMissing }) => !isMissing).toSorted((a, b) => Math.sign(unreadOffsets(b)) - Math.sign(unreadOffsets(a)) || lead(b) - lead(a));
+    const isExamined = (i: number): boolean => i < most || i === sorted.length - 1;
     const positions = await mapInParallel([...sorted.entries()], PARALLEL_PARTITIONS, ([i, one]) =>
-      i < most || i === sorted.length - 1 ? examinePosition(one) : Promise.resolve(estimate(one)),
+      isExamined(i) ? examinePosition(one) : Promise.resolve(estimate(one)),
     );
     return {
       name: group.name,
@@ -189,6 +193,7 @@ export async function examineGroups(
       isActiveOnStandby: (copy?.members ?? []).length > 0,
       missing: all.filter(({ isMissing }) => isMissing),
       positions,
+      unexamined: sorted.filter((one, i) => !isExamined(i) && unreadOffsets(one) > 0).length,
       acknowledged: sumOf(group.partitions, (one) => {
         const end = byPartition.get(partitionName(one))?.stable ?? 0;
         return one.lag === undefined ? 0 : Math.max(0, end - (one.committed ?? end) - one.lag);
