@@ -113,7 +113,9 @@ function nextCommand([worst]: readonly CheckReport[], inventory: string | null):
 /** The command line, with -i for a fams-ops command. The flag goes before `--`, after which it would be an argument. */
 export function withInventory(argv: RemedyCommand['argv'], inventory: string | null): string {
   if (inventory === null || argv[0] !== 'fams-ops') return commandLine({ argv });
-  return commandLine({ argv: argv.toSpliced(argv.includes('--') ? argv.indexOf('--') : argv.length, 0, '-i', inventory) });
+  const end = argv.includes('--') ? argv.indexOf('--') : argv.length;
+  // A remedy may name the inventory of another cluster.
+  return commandLine({ argv: argv.slice(0, end).includes('-i') ? argv : argv.toSpliced(end, 0, '-i', inventory) });
 }
 
 export const withInventoryFlag = (command: string, inventory: string | null): string =>

@@ -147,9 +147,15 @@ describeCluster('faults around a standby', { hosts: 2, generation: KAFKA_4, depl
     await expectHealthy();
   });
 
-  it('refuses --source-lost while only SSH to the primary is down', async () => {
+  it('refuses --source-lost while the broker of the primary is frozen, or only SSH to it is down', async () => {
+    const { pid } = (await east.fams.succeed('status')).result.services.find(({ component }) => component === 'kafka') ?? {};
+    const signal = (name: string) => bed.exec(east.host, ['sh', '-c', `kill -${name} ${pid ?? ''}`]);
+    await signal('STOP');
+    expect(await refusal('--source-lost', '--allow', 'data-loss')).toMatch(/its broker still runs.*fams-ops stop kafka/);
     await bed.exec(east.host, ['sh', '-c', 'mv /usr/sbin/sshd /usr/sbin/sshd.away && kill "$(cat /run/sshd.pid)"']);
     expect(await refusal('--source-lost', '--allow', 'data-loss')).toMatch(/west reaches its brokers.*--allow split-brain/);
+    await signal('CONT');
+    expect(await refusal('--source-lost', '--allow', 'data-loss')).toMatch(/west reaches its brokers/);
     await bed.exec(east.host, ['mv', '/usr/sbin/sshd.away', '/usr/sbin/sshd']);
   });
 

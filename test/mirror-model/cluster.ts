@@ -62,6 +62,9 @@ export class SimulatedCluster {
   hasMirrorConnector = true;
   /** Whether its workers cannot reach the peer. */
   isCutOff = false;
+  /** While it is not up: its brokers hang, and its hosts respond. */
+  isFrozen = false;
+  fetchQuota: number | null = null;
   peer: SimulatedCluster | null = null;
   stored: MirrorRecord | null = null;
   acls: Acl[] = [grant(APPLICATION, 'Write'), grant(APPLICATION, 'Read')];
@@ -168,6 +171,7 @@ export class SimulatedCluster {
       name: this.name,
       cluster: { name: this.name, file: `${this.name}.yaml`, topics: this.declared, ...(this.mirror && { mirror: this.mirror }) },
       clusterId: this.name,
+      brokerHosts: this.isUp || this.isFrozen ? [this.name] : [],
       now: this.now,
       record: () => known,
       isRecordComplete: () => true,
@@ -269,6 +273,7 @@ export class SimulatedCluster {
       acls: [...this.acls],
       declaredAcls: [],
       passwords: [],
+      fetchQuota: this.fetchQuota,
       bypasses: [],
       problems: [],
       connectors: this.hasWorkers ? this.workers.deployed() : null,

@@ -26,7 +26,7 @@ const weighted: readonly (readonly [weight: number, step: fc.Arbitrary<Step>])[]
   [6, fc.record({ kind: kind('verify', 'verify', 'compare') })],
   [3, fc.record({ kind: kind('provision'), onStandby: fc.boolean(), fault })],
   [4, fc.record({ kind: kind('failover'), fault })],
-  [1, fc.record({ kind: kind('source-lost'), lost: kind('primary', 'ssh', 'network') })],
+  [1, fc.record({ kind: kind('source-lost'), lost: kind('primary', 'ssh', 'network', 'frozen') })],
   [1, fc.record({ kind: kind('move-key'), removesOnStandby: fc.boolean(), addsOnStandby: fc.boolean() })],
 ];
 const step = fc.oneof(...weighted.map(([weight, arbitrary]) => ({ weight, arbitrary })));

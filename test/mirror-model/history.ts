@@ -14,7 +14,7 @@ export type Step =
   | WorldEvent
   | { readonly kind: 'verify' | 'compare' }
   /** The primary is down, or only SSH to it, or SSH and the link to the standby. */
-  | { readonly kind: 'source-lost'; readonly lost: 'primary' | 'ssh' | 'network' }
+  | { readonly kind: 'source-lost'; readonly lost: 'primary' | 'ssh' | 'network' | 'frozen' }
   | { readonly kind: 'provision'; readonly onStandby: boolean; readonly fault: Fault | null }
   | { readonly kind: 'failover'; readonly fault: Fault | null }
   /** Removes the key and provisions one cluster, then puts the key into one inventory and provisions that. */
@@ -218,15 +218,21 @@ export class History extends Oracle {
     }
   }
 
-  private async takeOver(lost: 'primary' | 'ssh' | 'network'): Promise<void> {
+  private async takeOver(lost: 'primary' | 'ssh' | 'network' | 'frozen'): Promise<void> {
     const { world, live: old, standby: target } = this;
     if (target.stored?.role !== 'standby') return;
-    [old.hasSsh, old.isUp, target.isCutOff] = [false, old.isUp && lost !== 'primary', target.isCutOff || lost === 'network'];
-    const isCopying = old.isUp && !target.isCutOff && target.workers.connectors.size > 0;
+    [old.hasSsh, old.isUp, target.isCutOff] = [
+      lost === 'frozen',
+      old.isUp && (lost === 'ssh' || lost === 'network'),
+      target.isCutOff || lost === 'network',
+    ];
+    old.isFrozen = lost === 'frozen';
+    const isRunning = old.isFrozen || (old.isUp && !target.isCutOff && target.workers.connectors.size > 0);
     const result = await world.failover(target, 'source-lost');
+    old.isFrozen = false;
     this.count(result instanceof Error ? 'takeover refused' : 'takeover');
     if (result instanceof Error) return;
-    assert.ok(!isCopying, '--source-lost is accepted while the standby reaches the brokers of the primary');
+    assert.ok(!isRunning, '--source-lost is accepted although the brokers of the primary can be seen to run');
     for (const [group, offsets] of target.groups)
       if (offsets.size > 0) assert.ok(JSON.stringify(result).includes(`"${group}"`), `--source-lost does not name group ${group}`);
     this.live = world.producesOn = target;

@@ -157,7 +157,7 @@ export class World {
     };
     const pairMembers: flows.Command['pairMembers'] = () => [
       cluster.member(tick),
-      peer.isUp && peer.hasSsh ? peer.member(tick) : 'it is down',
+      (peer.isUp || peer.isFrozen) && peer.hasSsh ? peer.member(tick) : 'it is down',
     ];
     // A wait that retries a killed command's requests ends at once.
     const pause: Pause = (seconds) => this.pause(seconds).then(() => void (this.time += run.isOver ? 600_000 : 0));

@@ -2,7 +2,7 @@
 import { formatList, pluralize } from '../../util/text.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { check } from '../../model/checks/check.js';
-import { conditional, destroys, ok, okFindingWithAdvice, ops, reads, remedy, warn } from '../../model/checks/findings.js';
+import { conditional, destroys, ok, okFindingWithAdvice, ops, reads, remedy, warn, CLUSTER_FINDING_TARGET } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { hasCheckpoints, STALE_GROUP_LIMITS, type GroupStatus } from '../model/groups.js';
@@ -58,6 +58,15 @@ const judgeDeleted = (name: string, file: string): Finding =>
     remedy`Start it on the primary, or run ${conditional(destroys('fams-ops groups delete', name, '-i', file))}.`,
   );
 
+/** No warning, because every run of kafka-console-consumer.sh can leave such a group. */
+const noteUncopied = (groups: readonly string[]): Finding =>
+  okFindingWithAdvice(
+    CLUSTER_FINDING_TARGET,
+    groups.length,
+    `the offsets of ${formatList(groups.map(escapeInvisibleChars), 3)} are not copied, so only a planned failover keeps them`,
+    'If an application uses such a group, give it a group id that does not start with console-consumer-.',
+  );
+
 export const mirrorGroups = check({
   ...COMMON,
   id: 'mirror.groups',
@@ -74,12 +83,13 @@ export const mirrorGroups = check({
   judge: ({ status }, _resolved, _placed, limits) =>
     judgeFlow(
       status,
-      ({ groups, deletedGroups }, all) =>
+      ({ groups, deletedGroups, uncopiedGroups }, all) =>
         groups === null
           ? NOT_RUNNING
           : [
               ...groups.map((group) => judgeSkip(group) ?? judgeGroup(group, limits)),
               ...deletedGroups.map((name) => judgeDeleted(name, standbyFileOf(all))),
+              ...(uncopiedGroups.length === 0 ? [] : [noteUncopied(uncopiedGroups)]),
             ],
       'no group reads a mirrored topic',
     ),

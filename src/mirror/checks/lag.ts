@@ -9,11 +9,21 @@ import { partitionName } from '../../model/plan/replicas.js';
 import type { PartitionLag } from '../model/lag.js';
 import type { MirrorFlow, MirrorStatus } from './status.js';
 import { COMMON, judgeFlow, standbyFileOf } from './source.js';
+import { changes } from '../../model/checks/remedy.js';
+import { MIRROR_NAME, RECORDS_CONNECTOR } from '../model/names.js';
+import { formatDecimalBytes } from '../../util/units.js';
 
 const LIMITS = { warnRecords: 100_000, warnSeconds: 60 };
 
 const mirrorRemedy = (file: string) =>
   remedy`Check ${reads('fams-ops connectors -i', file)} and ${reads('fams-ops logs connect -i', file)}. The standby's workers must reach the primary's brokers.`;
+
+/** A throttled consumer waits out its delay even after the quota is gone. */
+function lagRemedy({ fetchQuota }: MirrorFlow, file: string) {
+  const restart = conditional(changes('fams-ops connectors restart', RECORDS_CONNECTOR, '-i', file));
+  if (fetchQuota === null) return remedy`${mirrorRemedy(file)} If they do and it stays stalled, run ${restart}.`;
+  return remedy`A quota on the primary limits user ${MIRROR_NAME} to ${formatDecimalBytes(fetchQuota)}/s. If that is too little, give that user a higher consumer_byte_rate with kafka-configs.sh, then run ${restart}. ${mirrorRemedy(file)}`;
+}
 
 function judgeTopic(
   topic: string,
@@ -25,7 +35,7 @@ function judgeTopic(
   const [{ at }, file] = [status, standbyFileOf(status)];
   const records = sumOf(partitions, (one) => one.records);
   const seconds = Math.round(partitions.reduce((most, { time }) => Math.max(most, at - (time ?? at)), 0) / 1000);
-  const [target, lag, fix] = [`topic ${topic}`, `${pluralize(records, 'record')} and ${seconds} s behind`, mirrorRemedy(file)];
+  const [target, lag, fix] = [`topic ${topic}`, `${pluralize(records, 'record')} and ${seconds} s behind`, lagRemedy(flow, file)];
   // One offset is usually a transaction marker.
   const deleted = sumOf(partitions, (one) => (one.deleted > 1 ? one.deleted : 0));
   if (deleted > 0 && records > 0)

@@ -143,13 +143,15 @@ const mirrorUsers = check({
   judge: ({ status }) =>
     judgeFlow(
       status,
-      ({ access }) =>
-        access.map(({ principal, lacks }) =>
+      ({ access }, all) =>
+        access.map(({ principal, lacks, isDenied }) =>
           warn(
             escapeInvisibleChars(principal),
             lacks.length,
             `lacks ${formatList(lacks)} on the standby`,
-            remedy`Add the user to the standby's inventory, provision it, and run ${conditional(changes('fams-ops client-config --user NAME'))} with it.`,
+            isDenied
+              ? remedy`Remove the DENY ACL that ${reads('fams-ops verify --only kafka.users -i', standbyFileOf(all))} lists.`
+              : remedy`Add the user to the standby's inventory, provision it, and run ${conditional(changes('fams-ops client-config --user NAME'))} with it.`,
           ),
         ),
       'the standby has every user of the mirrored topics',

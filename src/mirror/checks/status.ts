@@ -24,6 +24,7 @@ import {
   type ObservedMember,
   type Offsets,
   type Pause,
+  type MemberState,
 } from '../model/member.js';
 import type { HeldTopic } from '../plan/topics.js';
 
@@ -56,6 +57,8 @@ export interface MirrorFlow {
   readonly shortfalls: ReturnType<typeof shortfallsOf>;
   /** False if the standby's workers are those of 0.6.0. */
   readonly hasMirrorConnector: boolean;
+  /** On the primary. */
+  readonly fetchQuota: MemberState['fetchQuota'];
   /** Null if the mirror's offsets cannot be read. So are `comparisons` and `groups`. */
   readonly lags: readonly PartitionLag[] | null;
   /** The partitions that the mirror does not copy, by name, with the cause if their next record shows it. */
@@ -65,6 +68,7 @@ export interface MirrorFlow {
   readonly groups: readonly GroupStatus[] | null;
   /** Groups whose offsets the mirror has copied, and that the primary no longer has. */
   readonly deletedGroups: readonly string[];
+  readonly uncopiedGroups: readonly string[];
   readonly access: ReturnType<typeof missingAccess>;
 }
 
@@ -120,10 +124,12 @@ async function readFlow(pair: Planned, { pause, isCompared = () => false, onProg
   const [names, groupNames] = [topics.mirrored.map(({ name }) => name), groups.source.map(({ name }) => name)];
   const common = {
     held: topics.held,
+    fetchQuota: primary.fetchQuota,
     orphans: await readOrphans(pair),
     shortfalls: shortfallsOf(topics.mirrored, standby),
     hasMirrorConnector: standby.hasMirrorConnector || standby.connectors === null,
     deletedGroups: pair.hasOffsets ? await readDeletedGroups(pair, groups, linked) : [],
+    uncopiedGroups: groups.uncopied,
     access: missingAccess(primary, standby, names, groupNames),
   };
   if (!isReadable) return { ...common, lags: null, stalled: new Map(), comparisons: null, groups: null };

@@ -1,4 +1,5 @@
 // Finds the other cluster of a pair, through the inventory's `mirror` key or through the record on the hosts, and connects to it.
+import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { mirrorRecordOf } from '../model/claims.js';
 import { AppError } from '../../errors/app-error.js';
@@ -38,7 +39,12 @@ export async function connectToPeer(
   const { questions, offline, acceptNewHostKeys, sink, signal, env } = own;
   const options = { inventory, limit: [], questions, offline, acceptNewHostKeys, sink, signal, env };
   const loaded = await loadInventory(inventory).catch((error: unknown) => {
-    if (isNew) throw error;
+    if (isNew && existsSync(inventory)) throw error;
+    if (isNew)
+      throw new AppError('INVENTORY_INVALID', `mirror.from names ${inventory}, which does not exist.`, {
+        where: { file },
+        todo: ["Set mirror.from to the path of the other cluster's inventory, relative to this one. It is not a broker address."],
+      });
     return `${inventory}: ${errorMessageOf(error)}`;
   });
   if (typeof loaded === 'string') return { cluster: null, run: null, reason: loaded };

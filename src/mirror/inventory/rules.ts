@@ -29,7 +29,13 @@ export function checkMirror({ cluster, problems, hostsValid }: FeatureRuleContex
     problems.error(['mirror', 'from'], 'is this inventory', 'Name the inventory of the cluster to copy.');
   for (const [i, topic] of mirror.topics.entries())
     if (!isSelectedTopic(topic.replace(/\*$/, 'x'), [topic]))
-      problems.error(['mirror', 'topics', i], 'selects only internal topics, which are never mirrored', 'Remove this entry.');
+      problems.error(
+        ['mirror', 'topics', i],
+        'selects only internal topics, which are never mirrored',
+        topic.startsWith('.')
+          ? "An entry is a topic name or a prefix, not a regular expression. Use '*' for all topics."
+          : 'Remove this entry.',
+      );
   for (const [i, { name }] of users.entries())
     if (name === MIRROR_NAME)
       problems.error(['users', i, 'name'], 'is the name of the user that the mirror creates', 'Choose another name.');

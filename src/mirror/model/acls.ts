@@ -129,17 +129,19 @@ export function missingAccess(
   standby: Access,
   topics: readonly string[],
   groups: readonly string[],
-): readonly { readonly principal: string; readonly lacks: readonly string[] }[] {
+): readonly { readonly principal: string; readonly lacks: readonly string[]; readonly isDenied: boolean }[] {
   const unblocked = ({ acls, member }: Access): readonly Acl[] => acls.filter((acl) => !belongsToMirror(acl, member.record()));
   const [source, target] = [unblocked(primary), unblocked(standby)];
   const uses = (operation: string, type: string, names: readonly string[]) =>
     names.flatMap((name) => {
       const there = allowedTo(target, operation, type, name);
+      const denied = principalsWith('Deny', target, operation, type, name);
       const what = `${operation} on ${type.toLowerCase()} ${name}`;
       return allowedTo(source, operation, type, name).map((principal) => ({
         principal,
         what,
-        has: there.includes(principal) || there.includes(WILDCARD),
+        has: there.includes(principal) || (there.includes(WILDCARD) && !denied.includes(principal)),
+        isDenied: denied.includes(principal) || denied.includes(WILDCARD),
       }));
     });
   const onTopics = [...uses('Read', 'Topic', topics), ...uses('Write', 'Topic', topics)];
@@ -151,11 +153,12 @@ export function missingAccess(
   // A certificate belongs to a connector or a component, which runs on one cluster only.
   const principals = [...new Set(onTopics.map(({ principal }) => principal))].filter((one) => !one.startsWith('User:CN=')).toSorted();
   return principals.flatMap((principal) => {
+    const missing = all.filter((use) => use.principal === principal && !use.has);
     const lacks = [
-      ...all.filter((use) => use.principal === principal && !use.has).map(({ what }) => what),
+      ...missing.map(({ what }) => what),
       ...(isTransactional(source, principal) && !isTransactional(target, principal) ? ['a transactional id'] : []),
       ...(primary.passwords.includes(principal) && !standby.passwords.includes(principal) ? ['a password'] : []),
     ];
-    return lacks.length === 0 ? [] : [{ principal, lacks }];
+    return lacks.length === 0 ? [] : [{ principal, lacks, isDenied: missing.some(({ isDenied }) => isDenied) }];
   });
 }

@@ -34,13 +34,19 @@ export async function checkpointedGroups({ member, connectors }: ObservedMember)
 export interface GroupPair {
   readonly source: readonly GroupWithOffsets[];
   readonly copies: readonly GroupWithOffsets[];
+  /** The groups of the primary that are left out of `source`, because MirrorMaker 2 does not copy their offsets. */
+  readonly uncopied: readonly string[];
 }
 
 /** The standby comes first, so that a group that moves on meanwhile does not seem to be ahead there. */
 export async function readGroups({ primary, standby }: Pair, topics: readonly MirrorTopic[]): Promise<GroupPair> {
   const copies = await standby.member.groups();
-  const source = groupsOn(await primary.member.groups(), topics, standby).filter(({ name }) => !isThrowawayGroup(name));
-  return { source, copies };
+  const all = groupsOn(await primary.member.groups(), topics, standby);
+  return {
+    source: all.filter(({ name }) => !isThrowawayGroup(name)),
+    copies,
+    uncopied: all.map(({ name }) => name).filter(isThrowawayGroup),
+  };
 }
 
 export interface GroupPosition {
@@ -182,7 +188,9 @@ export async function examineGroups(
     const copy = byName.get(group.name)?.[0];
     const all = positionsOf(group, copy, primary.topics, byPartition);
     // A group can skip only where it has unread records.
-    const sorted = all.filter(({ isMissing }) => !isMissing).toSorted((a, b) => Math.sign(unreadOffsets(b)) - Math.sign(unreadOffsets(a)) || lead(b) - lead(a));
+    const sorted = all
+      .filter(({ isMissing }) => !isMissing)
+      .toSorted((a, b) => Math.sign(unreadOffsets(b)) - Math.sign(unreadOffsets(a)) || lead(b) - lead(a));
     const isExamined = (i: number): boolean => i < most || i === sorted.length - 1;
     const positions = await mapInParallel([...sorted.entries()], PARALLEL_PARTITIONS, ([i, one]) =>
       isExamined(i) ? examinePosition(one) : Promise.resolve(estimate(one)),

@@ -15,6 +15,8 @@ export interface PairMember {
   readonly name: string;
   readonly cluster: Pick<Cluster, 'name' | 'file' | 'mirror' | 'topics'>;
   readonly clusterId: string;
+  /** The hosts on which a broker runs or is being restarted, whether or not it responds. */
+  readonly brokerHosts: readonly string[];
   /** The record that was last read or saved; null if there has never been one. */
   record(): MirrorRecord | null;
   /** False if a reachable host lacks that record. */
@@ -46,7 +48,7 @@ export interface PairMember {
   takeoverDigest(partition: PartitionId, offset: number): Promise<number>;
   logBytes(partitions: readonly PartitionId[]): Promise<Offsets>;
   openTransactions(partitions: readonly PartitionId[]): Promise<readonly OpenTransaction[]>;
-  /** The brokers of another cluster's listener that respond to this cluster's hosts. Never throws. */
+  /** The brokers of another cluster's listener that respond to this cluster's hosts, or accept their connections and hang. Never throws. */
   respondingBrokers(listener: Listener): Promise<readonly string[]>;
   groups(): Promise<readonly GroupWithOffsets[]>;
   commit(group: Pick<GroupWithOffsets, 'name' | 'type'>, offsets: readonly OffsetToCommit[]): Promise<void>;
@@ -86,6 +88,8 @@ export interface MemberState {
   readonly declaredAcls: readonly Acl[];
   /** The principals that have a SCRAM credential. */
   readonly passwords: readonly string[];
+  /** The lowest fetch quota that applies to the mirror's user, in bytes per second; null if there is none. */
+  readonly fetchQuota: number | null;
   /** Ways to write that no ACL can block, each as a clause. */
   readonly bypasses: readonly string[];
   /** Why the cluster is unfit to become the primary, each as a clause. */

@@ -38,7 +38,11 @@ export async function conflictRemedy(name: string, pair: Pair, isUnlinked: boole
   const [backup, { file }] = [backupOn(standby, name), standby.member.cluster];
   if (wasLastPrimary || (isNewer && isNewPair)) {
     const end = activeRecordOf(primary.member) === null ? '' : `remove the mirror key and provision ${primary.member.name}. Then `;
-    return remedy`${standby.member.name} ${wasLastPrimary ? 'was the last primary' : 'has the newer records'}, and the copy on a standby must start empty. To keep those records, make it the primary: ${end}put the mirror key in ${primary.member.cluster.file} only.`;
+    const swap = remedy`${standby.member.name} ${wasLastPrimary ? 'was the last primary' : 'has the newer records'}, and the copy on a standby must start empty. To keep those records, make it the primary: ${end}put the mirror key in ${primary.member.cluster.file} only.`;
+    // Each cluster may have the newer records of some topic, so swapping the roles cannot be the only way.
+    return wasLastPrimary
+      ? swap
+      : remedy`${swap} If ${primary.member.name} must be the primary, leave the topic out of mirror.topics, or save it with ${backup}: it is copied once it is gone from ${standby.member.name}.`;
   }
   if (isNewer) {
     const takeOver = conditional(changes('fams-ops failover --source-lost -i', file));

@@ -41,7 +41,10 @@ export interface CompetingQuota extends ClientQuota {
  * Finds the rates that apply instead of the inventory's, separately for produce and consume as Kafka does. A quota for the user with a
  * client id, named or default, takes precedence over the user's own. One for the default user or a client id alone only fills a gap.
  */
-export function competingQuotasOf({ name, quota }: KafkaUser, { quotas = [] }: CredentialsAndAcls): readonly CompetingQuota[] {
+export function competingQuotasOf(
+  { name, quota }: Pick<KafkaUser, 'name' | 'quota'>,
+  { quotas = [] }: CredentialsAndAcls,
+): readonly CompetingQuota[] {
   if (quota === undefined) return [];
   const declared: Readonly<Record<string, number | undefined>> = { [PRODUCE]: quota.produce, [CONSUME]: quota.consume };
   const candidates = quotas.filter(({ entity }) => precedenceOf(entity, name) !== null);
@@ -58,6 +61,15 @@ export function competingQuotasOf({ name, quota }: KafkaUser, { quotas = [] }: C
     const values = Object.fromEntries(Object.entries(candidate.values).filter(([key]) => keys.includes(key)));
     return keys.length === 0 ? [] : [{ entity: candidate.entity, values, overrides: keys.some((key) => declared[key] !== undefined) }];
   });
+}
+
+/** The lowest consume rate that applies to a client of the user; null if there is none. */
+export function fetchQuotaOf(name: string, security: CredentialsAndAcls): number | null {
+  const quota = currentQuotaOf(name, security);
+  const rates = [quota.consume, ...competingQuotasOf({ name, quota }, security).map(({ values }) => values[CONSUME])].flatMap(
+    (rate) => rate ?? [],
+  );
+  return rates.length === 0 ? null : Math.min(...rates);
 }
 
 const OWN_PRECEDENCE = 2;

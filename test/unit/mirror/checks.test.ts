@@ -1,5 +1,6 @@
 // Tests what verify reports of a pair, and that its remedies help, on the clusters of test/mirror-model.
 import { describe, expect, it } from 'vitest';
+import { APPLICATION, grant } from '../../mirror-model/cluster.js';
 import { expectRefusal, idleWorld, ORDERS, RECORD } from '../../mirror-model/fixtures.js';
 import { mirroredWorld, succeed, World } from '../../mirror-model/world.js';
 
@@ -18,6 +19,28 @@ describe('verify', () => {
     world.west.topics.delete('orders');
     await succeed(world.provision(world.west));
     expect(await findings(world, 'mirror.topics')).toBe('');
+  });
+
+  it("names a quota of the mirror's user when the mirror stalls", async () => {
+    const world = await idleWorld();
+    [world.west.isCutOff, world.east.fetchQuota] = [true, 2048];
+    world.east.log(ORDERS).push(world.newRecord(world.east, ORDERS));
+    expect(await findings(world, 'mirror.lag')).toMatch(/stalled.* limits user fams-ops-mirror to 2.* kB\/s.*connectors restart/);
+  });
+
+  it('names the groups of console consumers, whose offsets are not copied', async () => {
+    const world = await idleWorld();
+    await world.east.member(() => undefined).commit({ name: 'console-consumer-7' }, [{ ...ORDERS, offset: 1 }]);
+    const reports = await succeed(world.verify(world.west, false));
+    expect(reports.map(({ message }) => message).join()).toMatch(/console-consumer-7 are not copied/);
+  });
+
+  it('advises removing a DENY ACL that only the standby has', async () => {
+    const world = await idleWorld();
+    world.west.acls.push({ ...grant(APPLICATION, 'Read', 'ord'), permission: 'Deny' });
+    expect(await findings(world, 'mirror.users')).toMatch(/lacks Read on topic orders .* Remove the DENY ACL/);
+    world.west.acls.pop();
+    expect(await findings(world, 'mirror.users')).toBe('');
   });
 
   it('has no lag while both clusters are primaries', async () => {

@@ -140,7 +140,9 @@ describe('a planned failover', () => {
     world.east.groups.delete('fast');
     world.west.commit('console-consumer-1', ORDERS, 0);
     const report = await succeed(world.failover(world.west));
-    expect(failoverLines({ ...report, outcome: 'changed' }).join()).toContain('on west that east lacks, and continue from them: fast.');
+    expect(failoverLines({ ...report, outcome: 'changed' }).join()).toContain(
+      'on west that east lacks, and continue from them: console-consumer-1, fast.',
+    );
     expect(world.west.groups.get('fast')).toEqual(offsets);
     world.west.isUp = false;
     expect((await succeed(world.failover(world.east, 'source-lost'))).keptGroups).toBeNull();
@@ -153,6 +155,14 @@ describe('a planned failover', () => {
     await succeed(world.provision(world.west));
     await succeed(world.failover(world.west));
     expect(world.west.acls.filter(({ permission }) => permission === 'Deny')).toEqual([denial]);
+  });
+
+  it('is refused while the brokers of the primary hang, until they are stopped', async () => {
+    const world = await idleWorld();
+    [world.east.isUp, world.east.isFrozen] = [false, true];
+    await expectRefusal(world, () => world.failover(world.west, 'source-lost'), /its broker still runs on east/);
+    world.east.isFrozen = false;
+    await succeed(world.failover(world.west, 'source-lost'));
   });
 
   it('is the only way while the primary responds', async () => {

@@ -8,7 +8,6 @@ import type { RiskName } from '../../../model/plan/risk.js';
 import { missingAccess, unblockableWriters } from '../../model/acls.js';
 import { groupsOn } from '../../model/groups.js';
 import { longTransactions, measureLag, stalledPartitions, type PartitionLag } from '../../model/lag.js';
-import { isThrowawayGroup } from '../../model/names.js';
 import { offsetOf, partitionsOf, type PairMember, type MirrorTopic, type Offsets, type Pair, type Pause } from '../../model/member.js';
 import { sumOf } from '../../../util/collections.js';
 
@@ -72,7 +71,7 @@ async function transactionErrors(member: PairMember, topics: readonly MirrorTopi
 function keptGroupsOf(source: readonly GroupWithOffsets[], target: readonly GroupWithOffsets[]): readonly string[] {
   const known = new Map(source.map(({ name, partitions }) => [name, new Set(partitions.map(partitionName))]));
   const kept = target.filter(({ name, partitions }) => partitions.some((one) => known.get(name)?.has(partitionName(one)) !== true));
-  return kept.map(({ name }) => name).filter((name) => !isThrowawayGroup(name));
+  return kept.map(({ name }) => name);
 }
 
 const accessErrors = ({ primary, standby }: Pair, names: readonly string[], moved: readonly string[]): readonly AppError[] => [
@@ -81,10 +80,12 @@ const accessErrors = ({ primary, standby }: Pair, names: readonly string[], move
       refuse(`Writes cannot be blocked on ${one.member.name}: ${problem}`, 'Remove that access.'),
     ),
   ),
-  ...missingAccess(primary, standby, names, moved).map(({ principal, lacks }) =>
+  ...missingAccess(primary, standby, names, moved).map(({ principal, lacks, isDenied }) =>
     refuse(
       `${escapeInvisibleChars(principal)} lacks ${formatList(lacks)} on ${standby.member.name}`,
-      `Add the user to ${standby.member.cluster.file}, then run "fams-ops provision" and "fams-ops client-config --user NAME" with that inventory.`,
+      isDenied
+        ? `Remove the DENY ACL that "fams-ops verify --only kafka.users -i ${standby.member.cluster.file}" lists.`
+        : `Add the user to ${standby.member.cluster.file}, then run "fams-ops provision" and "fams-ops client-config --user NAME" with that inventory.`,
     ),
   ),
 ];

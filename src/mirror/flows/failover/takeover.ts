@@ -7,34 +7,13 @@ import { partitionName } from '../../../model/plan/replicas.js';
 import { gapOf, incidentsOf } from '../../model/compare/doubts.js';
 import { observeMember } from '../../model/configs.js';
 import { primaryListenerIn, topicsIn } from '../../model/connectors.js';
-import {
-  failoverCommand,
-  refuse,
-  topicsOf,
-  type FailoverContext,
-  type FailoverDecision,
-  type FailoverReport,
-  type GroupResumption,
-  type TopicDifference,
-  type FailoverSituation,
-} from './decision.js';
+import { failoverCommand, refuse, topicsOf, type FailoverContext, type FailoverDecision, type FailoverReport, type GroupResumption, type TopicDifference, type FailoverSituation } from './decision.js';
 import { finishOpening } from './handover.js';
 import { checkpointedGroups, groupsOn } from '../../model/groups.js';
-import { isThrowawayGroup, RECORDS_CONNECTOR } from '../../model/names.js';
+import { RECORDS_CONNECTOR } from '../../model/names.js';
 import { topicFilterOf } from '../../plan/plan.js';
 import { copiedOffsets, readPositions } from '../../model/positions.js';
-import {
-  amendRecord,
-  firstRecordIn,
-  lastRecordIn,
-  offsetOf,
-  PARALLEL_PARTITIONS,
-  partitionsOf,
-  type PairMember,
-  type ObservedMember,
-  type Offsets,
-  type Pause,
-} from '../../model/member.js';
+import { amendRecord, firstRecordIn, lastRecordIn, offsetOf, PARALLEL_PARTITIONS, partitionsOf, type PairMember, type ObservedMember, type Offsets, type Pause } from '../../model/member.js';
 import { deleteConnectors, fenceMirror, waitUntilStable } from '../../live/steps.js';
 
 const COPYING_POLLS = 3;
@@ -84,7 +63,7 @@ async function resumptionsOf(observed: ObservedMember, ends: Offsets): Promise<r
     member.offsets(partitionsOf([...topics.values()]), 'first'),
     checkpointedGroups(observed),
   ]);
-  const own = groupsOn(groups, [...topics.values()], observed).filter(({ name }) => !isThrowawayGroup(name));
+  const own = groupsOn(groups, [...topics.values()], observed);
   return mapInParallel(own, PARALLEL_PARTITIONS, async ({ name, type, partitions }) => {
     const ranges = partitions.map((one) => ({
       one,
@@ -107,7 +86,7 @@ async function resumptionsOf(observed: ObservedMember, ends: Offsets): Promise<r
 }
 
 export async function decideTakeover({ pair, record, peerRecord, plan: base, request }: FailoverSituation): Promise<FailoverDecision> {
-  const [{ own, observed }, { allow, pause }] = [pair, request];
+  const [{ own, peer, observed }, { allow, pause }] = [pair, request];
   const epoch = Math.max(record.epoch, peerRecord?.epoch ?? 0) + 1;
   const { member } = own;
   if (observed !== null)
@@ -121,6 +100,12 @@ export async function decideTakeover({ pair, record, peerRecord, plan: base, req
       `No Connect worker of ${member.name} responds, so it is unknown where the mirror has stopped and whether ${base.standby} still runs.`,
       `Run "fams-ops start connect -i ${member.cluster.file}".`,
       `If no worker can start, add --allow split-brain. ${base.standby} must then copy every topic anew when it returns.`,
+    );
+  if (peer !== null && peer.brokerHosts.length > 0 && !allow.includes('split-brain'))
+    throw refuse(
+      `${peer.name} does not respond, but its broker still runs on ${formatList(peer.brokerHosts)}. Both clusters would accept writes if it recovered.`,
+      `Run "fams-ops stop kafka -i ${peer.cluster.file}", then run the same command again.`,
+      `If it cannot be stopped, stop its producers and run ${failoverCommand(member, ' --source-lost --allow data-loss --allow split-brain')}.`,
     );
   const signs = allow.includes('split-brain') ? [] : await signsOfLife(own, pause);
   if (signs.length > 0)

@@ -15,6 +15,8 @@ import { respondingBrokers } from './reach.js';
 import { aclsWithout } from '../../model/acls.js';
 import type { PairMember, Pause, Wait } from '../../model/member.js';
 import { createConnectAdmin } from '../../../connect/live/admin.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { isServiceActive } from '../../../service-files/actions.js';
 
 /** A fetch of several megabytes over a slow link takes longer than an admin request. */
 const REQUEST_MS = 30_000;
@@ -110,6 +112,9 @@ export function createPairMember(name: string, context: MemberContext): PairMemb
     name,
     cluster: resolved.cluster,
     clusterId: resolved.trust?.clusterId ?? '',
+    brokerHosts: [...context.facts].flatMap(([host, { services }]) =>
+      services[KAFKA_COMPONENT] !== undefined && isServiceActive(services[KAFKA_COMPONENT]) ? [host] : [],
+    ),
     connect,
     now: () => Date.now() + clockOffsetMs,
     observe: (isSelected) => observe(isSelected, admin, connect, context),

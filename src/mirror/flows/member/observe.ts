@@ -16,8 +16,9 @@ import { partitionName } from '../../../model/plan/replicas.js';
 import { readBrokerConfigs } from '../../../run/broker-configs.js';
 import type { MemberContext } from './host-state.js';
 import { CONNECT, sinkGroupsOf, type ConnectAdmin } from '../../model/connect.js';
-import { MIRROR_CONNECTOR_CLASS, MIRROR_TOPICS } from '../../model/names.js';
+import { MIRROR_CONNECTOR_CLASS, MIRROR_TOPICS, MIRROR_NAME } from '../../model/names.js';
 import type { MemberState } from '../../model/member.js';
+import { fetchQuotaOf } from '../../../model/queries/quotas.js';
 
 export async function observe(
   isSelected: (topic: string) => boolean,
@@ -57,6 +58,7 @@ export async function observe(
     acls,
     declaredAcls: [...cluster.users, ...componentUsers(resolved)].flatMap(requiredAclsOf).map(namedAclOf),
     passwords: users.map((user) => `User:${user}`),
+    fetchQuota: fetchQuotaOf(MIRROR_NAME, security),
     bypasses: [
       ...(isOpen ? ['it has a listener without authentication'] : []),
       ...users.filter((user) => superUsersOf(resolved).includes(user)).map((user) => `the super user ${user} has a password`),
