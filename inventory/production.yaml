@@ -19,7 +19,7 @@ controller:
   heap: 1g
   dataDir: /data/controller
 
-# The networks of the applications and of Prometheus, for "fams-ops firewall".
+# The networks of the applications, Prometheus and the machine that runs fams-ops, for "fams-ops firewall".
 clients: [10.20.0.0/16]
 metrics: true
 # To present your own certificate to clients:
