@@ -4,7 +4,7 @@ import type { RecordHeader } from '../../model/kafka-admin.js';
 import { copyBytes } from '../bytes.js';
 import { crc32c, viewOf } from '../crc.js';
 import type { StoredMessage } from '../kafka-0.8/messages/message-set.js';
-import { AT, BATCH_HEADER_BYTES, LOG_OVERHEAD, type RawRecord, type RecordContent } from './raw-batch.js';
+import { AT, BATCH_HEADER_BYTES, LOG_OVERHEAD, isSmallTime, type RawRecord, type RecordContent } from './raw-batch.js';
 import { sumOf } from '../../util/collections.js';
 
 const GZIP = 1;
@@ -27,6 +27,16 @@ function varintSize(value: number): number {
   let size = 1;
   for (let limit = 0x80, rest = zigzag(value); rest >= limit; limit *= 0x80) size += 1;
   return size;
+}
+
+/** The largest INT64 values round up to 2^63 as a number. */
+const int64Of = (time: number): bigint => (time >= 2 ** 63 ? 2n ** 63n - 1n : BigInt(time));
+
+function encodeVarlong(value: bigint): Buffer {
+  const bytes: number[] = [];
+  let rest = value < 0n ? -2n * value - 1n : 2n * value;
+  for (; rest >= 0x80n; rest >>= 7n) bytes.push(Number(rest & 0x7fn) | 0x80);
+  return Buffer.from([...bytes, Number(rest)]);
 }
 
 /** @param length -1 for null */
@@ -80,8 +90,8 @@ export class BatchBuilder {
     batch.writeInt8(2, AT.magic);
     batch.writeInt16BE(compress ? GZIP : 0, AT.attributes);
     batch.writeInt32BE(this.lastOffset - this.baseOffset, AT.lastDelta);
-    batch.writeBigInt64BE(BigInt(this.baseTime), AT.baseTime);
-    batch.writeBigInt64BE(BigInt(this.maxTime), AT.maxTime);
+    batch.writeBigInt64BE(int64Of(this.baseTime), AT.baseTime);
+    batch.writeBigInt64BE(int64Of(this.maxTime), AT.maxTime);
     batch.writeInt32BE(this.count, AT.count);
     batch.writeBigInt64BE(BigInt(this.baseOffset), 0);
     batch.writeInt32BE(-1, AT.epoch);
@@ -97,10 +107,12 @@ export class BatchBuilder {
     const { out } = this;
     const timeDelta = time - this.baseTime;
     const offsetDelta = offset - this.baseOffset;
-    const attributesAt = writeVarint(out, this.at, 1 + varintSize(timeDelta) + varintSize(offsetDelta) + contentSize);
+    const large = isSmallTime(time) && isSmallTime(this.baseTime) ? null : encodeVarlong(int64Of(time) - int64Of(this.baseTime));
+    const attributesAt = writeVarint(out, this.at, 1 + (large?.length ?? varintSize(timeDelta)) + varintSize(offsetDelta) + contentSize);
     // Records have no attributes.
     out[attributesAt] = 0;
-    const keyAt = writeVarint(out, writeVarint(out, attributesAt + 1, timeDelta), offsetDelta);
+    const timeEnd = large === null ? writeVarint(out, attributesAt + 1, timeDelta) : attributesAt + 1 + large.copy(out, attributesAt + 1);
+    const keyAt = writeVarint(out, timeEnd, offsetDelta);
     this.at = keyAt + contentSize;
     this.count += 1;
     this.lastOffset = offset;

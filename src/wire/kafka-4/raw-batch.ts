@@ -103,6 +103,9 @@ interface LocatedContent extends StoredContent {
 }
 
 /** Reads the fields of records. It avoids ByteReader, which is too slow for millions of them. */
+/** A number holds sums and zigzag codes of these exactly. A larger timestamp, such as one in ns, must not shift the others in its batch. */
+export const isSmallTime = (time: number): boolean => Math.abs(time) < 2 ** 51;
+
 class FieldReader {
   protected readonly bytes: Buffer;
   protected at = 0;
@@ -119,6 +122,12 @@ class FieldReader {
       if (byte < 0x80) return (value & 1) === 0 ? value / 2 : -(value + 1) / 2;
     }
     throw new MalformedDataError('invalid varint in a record');
+  }
+
+  /** The varint that `varint` has just read from `from`, without rounding. */
+  protected exactVarint(from: number): bigint {
+    const value = this.bytes.subarray(from, this.at).reduceRight((high, byte) => (high << 7n) | BigInt(byte & 0x7f), 0n);
+    return (value >> 1n) ^ -(value & 1n);
   }
 
   nullableBytes(): Buffer | null {
@@ -140,6 +149,7 @@ export class RecordCursor extends FieldReader {
   contentEnd = 0;
   private readonly baseOffset: number;
   private readonly baseTime: number;
+  private readonly exactBaseTime: bigint;
   /** The timestamp of every record, if the broker has set it. */
   private readonly appendTime: number | null;
   private seen = 0;
@@ -155,7 +165,8 @@ export class RecordCursor extends FieldReader {
     this.count = count;
     this.view = viewOf(bytes);
     this.baseOffset = baseOffset;
-    this.baseTime = Number(batch.readBigInt64BE(AT.baseTime));
+    this.exactBaseTime = batch.readBigInt64BE(AT.baseTime);
+    this.baseTime = Number(this.exactBaseTime);
     this.appendTime = (attributes & LOG_APPEND_TIME) === 0 ? null : maxTime;
   }
 
@@ -166,7 +177,10 @@ export class RecordCursor extends FieldReader {
     this.at = this.contentEnd;
     this.contentEnd = this.varint() + this.at;
     this.at += 1;
-    const time = this.baseTime + this.varint();
+    const deltaAt = this.at;
+    const delta = this.varint();
+    const time =
+      isSmallTime(this.baseTime) && isSmallTime(delta) ? this.baseTime + delta : Number(this.exactBaseTime + this.exactVarint(deltaAt));
     this.time = this.appendTime ?? time;
     this.offset = this.baseOffset + this.varint();
     this.contentStart = this.at;
