@@ -3,7 +3,6 @@
 // @module-tag javac
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { connectRestApi } from '../../src/connect/live/admin.js';
@@ -124,9 +123,7 @@ describeCluster('the health of connectors', { ...options, deploy: 'nothing' }, (
     waitUntil(`${query} to be ${expected}`, DEADLINE_MS, async () => (await count(query)) === expected || String(await count(query)));
 
   beforeAll(async () => {
-    const [node = '', ...args] = fams.argv('bundle');
-    const archive = /"([^"]*\/connect-4\.[^"]*\.tgz)"/.exec((await execa(node, args)).stdout)?.[1] ?? 'the archive of Connect';
-    fams.baseInventory = [...fams.baseInventory, { connect: { plugins: [...PLUGINS, await buildFaultyPlugin(archive, bed.home)] } }];
+    fams.baseInventory = [...fams.baseInventory, { connect: { plugins: [...PLUGINS, await buildFaultyPlugin(fams, bed.home)] } }];
     fams.env = { DB_PASSWORD: PASSWORD };
     await postgres.create('shop');
     await sql(`CREATE ROLE cdc SUPERUSER LOGIN PASSWORD '${PASSWORD}'`);

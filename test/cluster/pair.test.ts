@@ -5,18 +5,16 @@ import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { installLibrdkafka, Site } from '../support/connect/mirror-pair.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 import { waitUntil } from '../support/runner/wait-until.js';
-import { DEFAULT_CONNECT_VERSION } from '../../src/connect/model/names.js';
+import { buildFaultyPlugin, FAULTY_CLASS } from '../support/connect/faulty-plugin.js';
 
-const FILE = '/home/fams/lines.txt';
 const GROUP = 'shop-reader';
 
 const SOURCE = {
-  name: 'lines',
+  name: 'greeting',
   user: 'shop',
   config: {
-    'connector.class': 'org.apache.kafka.connect.file.FileStreamSourceConnector',
+    'connector.class': FAULTY_CLASS,
     'value.converter': 'org.apache.kafka.connect.storage.StringConverter',
-    file: FILE,
     topic: 'local',
   },
 };
@@ -27,7 +25,6 @@ describeCluster('a pair with a connector', { hosts: 2, generation: KAFKA_4, depl
   const west = new Site(bed, 'west', 2, small, {
     topics: [{ name: 'local', partitions: 1 }],
     users: [{ name: 'shop', read: ['orders*', 'local'], write: ['orders*', 'local'] }],
-    connect: { plugins: [`org.apache.kafka:connect-file:${DEFAULT_CONNECT_VERSION}`], connectors: [SOURCE] },
     mirror: { from: 'east.yaml', topics: ['orders*'] },
   });
   const [written, read]: [string[], string[]] = [[], []];
@@ -49,8 +46,9 @@ describeCluster('a pair with a connector', { hosts: 2, generation: KAFKA_4, depl
   }
 
   beforeAll(async () => {
-    await Promise.all([installLibrdkafka(bed), east.fams.writeInventory(), west.fams.writeInventory()]);
-    await Promise.all([west.downloadSoftware(), bed.user(west.host, ['tee', FILE], { input: 'one\ntwo\n' })]);
+    await east.fams.writeInventory();
+    const [plugin] = await Promise.all([buildFaultyPlugin(east.fams, bed.home), installLibrdkafka(bed)]);
+    await west.fams.writeInventory({ connect: { plugins: [plugin], connectors: [SOURCE] } });
     for (const site of [east, west]) {
       await site.fams.succeed('provision');
       await site.issuePassword();
@@ -58,9 +56,9 @@ describeCluster('a pair with a connector', { hosts: 2, generation: KAFKA_4, depl
   }, 900_000);
 
   it('runs the connector', async () => {
-    await waitUntil('the lines of the file', 120_000, async () => {
+    await waitUntil("the connector's record", 120_000, async () => {
       const lines = (await west.kcat(['-C', '-t', 'local', '-e', '-q'])).join();
-      return lines === 'one,two' || lines;
+      return lines === 'hello' || lines;
     });
     await west.fams.succeed('verify', '--only', 'connect');
   });

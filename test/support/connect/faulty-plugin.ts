@@ -3,11 +3,14 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
+import type { Fams } from '../bed/fams.js';
 
 export const FAULTY_CLASS = 'FaultySource';
 
-/** @param connectArchive the bundle of Kafka Connect, to compile against @returns the path of the jar */
-export async function buildFaultyPlugin(connectArchive: string, dir: string): Promise<string> {
+/** Downloads the software of the inventory, and compiles against its Kafka Connect. @returns the path of the jar */
+export async function buildFaultyPlugin(fams: Fams, dir: string): Promise<string> {
+  const [node = '', ...args] = fams.argv('bundle');
+  const connectArchive = /"([^"]*\/connect-4\.[^"]*\.tgz)"/.exec((await execa(node, args)).stdout)?.[1] ?? 'the archive of Connect';
   const [libs, classes, jar] = [join(dir, 'connect-libs'), join(dir, 'faulty-classes'), join(dir, 'faulty.jar')];
   const services = join(classes, 'META-INF', 'services');
   for (const path of [libs, services]) await mkdir(path, { recursive: true });

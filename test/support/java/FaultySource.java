@@ -7,17 +7,21 @@ import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 
-/** A Connect plugin for the tests. It writes nothing. With the config `fault`, its task ends the worker: `memory` or `exit`. */
+/** A Connect plugin for the tests. With the config `topic` it writes one record, and with `fault` it ends the worker: `memory` or `exit`. */
 public final class FaultySource extends SourceConnector {
+  private static final Map<String, String> PARTITION = Map.of("source", "greeting");
+
   private Map<String, String> config;
 
   public static final class FaultyTask extends SourceTask {
     private final List<byte[]> held = new ArrayList<>();
     private String fault;
+    private String topic;
 
     @Override
     public void start(Map<String, String> config) {
       fault = config.getOrDefault("fault", "none");
+      topic = config.containsKey("topic") && context.offsetStorageReader().offset(PARTITION) == null ? config.get("topic") : null;
     }
 
     @Override
@@ -25,7 +29,10 @@ public final class FaultySource extends SourceConnector {
       while (fault.equals("memory")) held.add(new byte[64 << 20]);
       if (fault.equals("exit")) System.exit(1);
       Thread.sleep(500);
-      return null;
+      if (topic == null) return null;
+      SourceRecord record = new SourceRecord(PARTITION, Map.of("written", true), topic, null, "hello");
+      topic = null;
+      return List.of(record);
     }
 
     @Override
@@ -57,7 +64,8 @@ public final class FaultySource extends SourceConnector {
 
   @Override
   public ConfigDef config() {
-    return new ConfigDef().define("fault", ConfigDef.Type.STRING, "none", ConfigDef.Importance.HIGH, "How the task ends its worker.");
+    return new ConfigDef().define("fault", ConfigDef.Type.STRING, "none", ConfigDef.Importance.HIGH, "How the task ends its worker.")
+        .define("topic", ConfigDef.Type.STRING, null, ConfigDef.Importance.HIGH, "The topic for its record.");
   }
 
   @Override
