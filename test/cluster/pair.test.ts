@@ -24,7 +24,7 @@ describeCluster('a pair with a connector', { hosts: 2, generation: KAFKA_4, depl
   const east = new Site(bed, 'east', 1, small, { topics: [{ name: 'orders', partitions: 3 }] });
   const west = new Site(bed, 'west', 2, small, {
     topics: [{ name: 'local', partitions: 1 }],
-    users: [{ name: 'shop', read: ['orders*', 'local'], write: ['orders*', 'local'] }],
+    users: [{ name: 'shop', read: ['orders*', 'local'], write: ['orders*', 'local'], transactions: ['shop-*'] }],
     mirror: { from: 'east.yaml', topics: ['orders*'] },
   });
   const [written, read]: [string[], string[]] = [[], []];
