@@ -98,6 +98,7 @@ export const SERVICE_ROWS: readonly Row[] = [
   {
     command: 'history',
     title: 'lists who changed what, including changes made outside fams-ops',
+    slow: true,
     test: async (cluster) => {
       const { bed, tools, generation } = cluster;
       const { voter, kafka, configure } = generation.software;
