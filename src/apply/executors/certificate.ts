@@ -2,7 +2,6 @@
 import type { IssuedCertificate } from '../../certificates/issue.js';
 import { certificatesIn } from '../../certificates/parse.js';
 import { AppError } from '../../errors/app-error.js';
-import type { ActionOfKind } from '../../model/plan/action.js';
 import { findGeneratedCaKey } from '../new-pki.js';
 import { writeFiles } from './script-results.js';
 import {
@@ -12,15 +11,22 @@ import {
   type ClusterExecutorContext,
   type ActionExecutor,
   type ExecutorResult,
+  type ExecutorContext,
 } from './executor.js';
 import { readSecretFromHosts } from './read-secret.js';
+import type { PlannedCertificate } from '../../model/membership.js';
 
 export const certificateExecutor: ActionExecutor<'certificate', ClusterExecutorContext> = {
   run: (actions, context) => runUntilFirstFailure(actions, (action) => catchAsFailedResult(() => writeCertificate(action, context))),
 };
 
-async function writeCertificate(action: ActionOfKind<'certificate'>, context: ClusterExecutorContext): Promise<ExecutorResult> {
-  const { path, publicPath, name, address, advertised, formerName, since, until, derived } = action;
+type CaSource = Pick<ClusterActionContext, 'resolved' | 'live'>;
+
+export async function writeCertificate(
+  planned: PlannedCertificate,
+  context: ExecutorContext & { readonly cluster: CaSource },
+): Promise<ExecutorResult> {
+  const { path, publicPath, name, address, advertised, formerName, since, until, derived } = planned;
   const { deriveCa, issueCertificate } = await import('../../certificates/issue.js');
   const ca = await loadCa(context.cluster);
   const request = { name, address, advertised, formerName, from: new Date(since), until: new Date(until) };
@@ -39,7 +45,7 @@ async function writeCertificate(action: ActionOfKind<'certificate'>, context: Cl
   ]);
 }
 
-async function loadCa({ resolved, live }: ClusterActionContext): Promise<IssuedCertificate> {
+async function loadCa({ resolved, live }: CaSource): Promise<IssuedCertificate> {
   const { certificates = '', key: sha256 = null } = resolved.trust?.authority ?? {};
   const key = sha256 === null ? null : ((await findGeneratedCaKey(sha256)) ?? (await readSecretFromHosts(sha256, { ...resolved, live })));
   if (key === null)

@@ -31,13 +31,13 @@ const headSchema = z.looseObject({ format: count, revision: count });
 export const formatMirrorRecord = (record: MirrorRecord, revision: number): string =>
   `${JSON.stringify({ format: FORMAT, revision, ...record })}\n`;
 
-/** A file of a later release has a revision but no record, so that it is not taken for a damaged one and replaced. */
-export function parseMirrorRecord(text: string): Pick<RecordedMirror, 'record' | 'revision'> {
+/** Null if the file is damaged. A file of a later release has a revision but no record, so that it is not replaced. */
+export function parseMirrorRecord(text: string): Pick<RecordedMirror, 'record' | 'revision'> | null {
   try {
     const head = headSchema.parse(JSON.parse(text));
     return { revision: head.revision, record: head.format === FORMAT ? recordSchema.parse(head) : null };
   } catch {
-    return { revision: 0, record: null };
+    return null;
   }
 }
 
@@ -65,10 +65,13 @@ export function recordedMirrorOf(cluster: Cluster, facts: FactsByHost): Recorded
   const copies = cluster.hosts.flatMap((host) => {
     const file = facts.get(host.name)?.files[mirrorRecordPath(cluster, host)];
     if (file === undefined) return [];
-    return [{ host: host.name, exists: file.kind !== 'absent', ...parseMirrorRecord(file.kind === 'file' ? (file.text ?? '') : '') }];
+    const parsed = parseMirrorRecord(file.kind === 'file' ? (file.text ?? '') : '');
+    const exists = file.kind !== 'absent';
+    return [{ host: host.name, exists, isDamaged: exists && parsed === null, record: null, revision: 0, ...parsed }];
   });
   const [latest] = copies.filter(({ exists }) => exists).toSorted((a, b) => b.revision - a.revision);
   if (latest === undefined) return undefined;
   const { record, revision } = latest;
-  return { record, revision, outdated: copies.filter((copy) => copy.revision !== revision).map(({ host }) => host) };
+  const outdated = copies.filter((copy) => copy.revision !== revision).map(({ host }) => host);
+  return { record, revision, outdated, damaged: copies.filter(({ isDamaged }) => isDamaged).map(({ host }) => host) };
 }

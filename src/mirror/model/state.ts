@@ -115,6 +115,8 @@ export interface RecordedMirror {
   readonly revision: number;
   /** Hosts with an older or damaged record, or none. */
   readonly outdated: readonly HostName[];
+  /** Hosts with a damaged record. They do not count towards the majority of a read. */
+  readonly damaged?: readonly HostName[];
 }
 
 /** One change to one cluster of the pair. Every step can be repeated. */

@@ -228,7 +228,7 @@ describe('the mirror record', () => {
     expect([text, text.replace('"format":1', '"format":2'), text.slice(0, -9)].map(parseMirrorRecord)).toEqual([
       { record: stored, revision: 7 },
       { record: null, revision: 7 },
-      { record: null, revision: 0 },
+      null,
     ]);
   });
 });

@@ -1,16 +1,16 @@
 // The mirror's files on a cluster's hosts: the record, the results of comparisons, and the credentials of the workers.
 import { isDeepStrictEqual } from 'node:util';
 import type { ApplyDependencies } from '../../../apply/context.js';
-import type { ClusterExecutorContext, ExecutorResult } from '../../../apply/executors/executor.js';
-import { writeFiles, type FileToWrite } from '../../../apply/executors/script-results.js';
+import type { ExecutorResult } from '../../../apply/executors/executor.js';
+import { writeFiles } from '../../../apply/executors/script-results.js';
 import { certificatesIn, isoDate, verifyCertificate } from '../../../certificates/parse.js';
 import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
 import { instancesOf, placedInstancesOf } from '../../../model/queries/instances.js';
-import { majorityOf, quorumMembersOf } from '../../../model/queries/quorum-members.js';
+import { quorumMembersOf } from '../../../model/queries/quorum-members.js';
 import { AppError } from '../../../errors/app-error.js';
 import { loadRemoteScript } from '../../../hosts/session/scripts.js';
 import { mtlsClientConfig } from '../../../kafka/index.js';
-import type { Host } from '../../../model/cluster.js';
+import type { Host, HostName } from '../../../model/cluster.js';
 import { mostFrequent } from '../../../util/collections.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { UserAdmin } from '../../../model/kafka-admin.js';
@@ -22,6 +22,8 @@ import { MIRROR_NAME, comparisonsPath, MIRROR_PASSWORD_FILE, mirrorRecordPath } 
 import { CONNECT, secretsDirOf, type ConnectAdmin } from '../../model/connect.js';
 import { formatComparisons, formatMirrorRecord, parseComparisons, parseMirrorRecord } from '../../model/record.js';
 import type { PairMember } from '../../model/member.js';
+import { isMajority, writeMajorityFile, readMajorityFile, type MajorityFile } from '../../../run/majority-file.js';
+import { writeCertificate } from '../../../apply/executors/certificate.js';
 
 export interface MemberContext {
   readonly resolved: ResolvedCluster;
@@ -31,6 +33,7 @@ export interface MemberContext {
   readonly dependencies: ApplyDependencies;
 }
 
+type HostContext = Pick<MemberContext, 'resolved' | 'facts'> & { readonly live: Pick<LiveCluster, 'session'> };
 type RecordStore = Pick<PairMember, 'record' | 'isRecordComplete' | 'save'>;
 type ComparisonStore = Pick<PairMember, 'comparisons' | 'saveComparisons'>;
 type CredentialStore = Pick<PairMember, 'credentials' | 'installCredentials' | 'acceptsPassword' | 'setPassword' | 'removeCredentials'>;
@@ -50,47 +53,54 @@ export const hostStateOf = (
   ...credentialStore(context, users, connect),
 });
 
-const executorContext = ({ resolved, live }: MemberContext, host: Host) => ({
-  session: live.session(host.name),
-  base: baseDirOf(resolved.cluster, host),
-  bundles: {},
-});
-
-function throwIfFailed(results: readonly ExecutorResult[]): void {
-  for (const one of results) if (one.result === 'failed') throw one.error;
+function throwIfFailed(one: ExecutorResult): void {
+  if (one.result === 'failed') throw one.error;
 }
-
-const write = async (context: MemberContext, host: Host, file: FileToWrite): Promise<void> =>
-  throwIfFailed([await writeFiles(executorContext(context, host), [file])]);
 
 /** Empty if the file is missing. */
 const read = async ({ live }: MemberContext, host: Host, path: string): Promise<string> =>
-  (await live.session(host.name).run(loadRemoteScript('secret'), [path], { deadlineMs: READ_MS, maxOutput: MAX_RECORD_BYTES })).stdout;
+  (await live.session(host.name).run(loadRemoteScript('secret'), [path], { deadlineMs: READ_MS })).stdout;
 
-const hasDir = ({ facts }: MemberContext, host: Host, path: string): boolean => facts.get(host.name)?.dirs[path]?.kind === 'dir';
+const hasDir = ({ facts }: HostContext, host: Host, path: string): boolean => facts.get(host.name)?.dirs[path]?.kind === 'dir';
 
-/** A majority for reads and for writes, so that every read sees the last complete write. */
-function requireMajority(name: string, hosts: readonly Host[], { resolved }: MemberContext, verb: string): void {
+const configuredHosts = (context: HostContext): readonly Host[] =>
+  context.resolved.cluster.hosts.filter((host) => hasDir(context, host, hostDirsOf(context.resolved.cluster, host).conf));
+
+const reachedHosts = ({ resolved, facts }: HostContext): readonly Host[] => resolved.cluster.hosts.filter(({ name }) => facts.has(name));
+
+function fileOn(hosts: readonly Host[], pathOf: typeof mirrorRecordPath, { resolved, live }: HostContext): MajorityFile {
   const members = quorumMembersOf(resolved);
-  if (members.filter(({ instance }) => hosts.includes(instance.host)).length >= majorityOf(members.length)) return;
-  throw new AppError('NOT_READY', `Could not ${verb} the mirror record on a majority of the controller hosts of ${name}.`, {
-    todo: ['Bring the controller hosts back online, then run the same command again.'],
-  });
+  const copies = hosts.map((host) => ({
+    session: () => live.session(host.name),
+    base: baseDirOf(resolved.cluster, host),
+    path: pathOf(resolved.cluster, host),
+    votes: members.some(({ instance }) => instance.host.name === host.name),
+  }));
+  return { copies, members: members.length, maxBytes: MAX_RECORD_BYTES };
 }
 
-function recordStore(name: string, context: MemberContext): RecordStore {
-  const { cluster, mirror } = context.resolved;
-  requireMajority(
-    name,
-    cluster.hosts.filter((host) => context.facts.has(host.name)),
-    context,
-    'read',
-  );
+const noMajorityError = (verb: 'read' | 'write', name: string, damaged: readonly HostName[] = []): AppError =>
+  new AppError('NOT_READY', `Could not ${verb} the mirror record on a majority of the controller hosts of ${name}.`, {
+    todo: [
+      'Bring the controller hosts back online, then run the same command again.',
+      ...damaged.map((host) => `conf/mirror.json is damaged on ${host}. Replace it with the copy that has the highest revision.`),
+    ],
+  });
+
+export function recordStore(name: string, context: HostContext): RecordStore {
+  const { mirror } = context.resolved;
   if (mirror?.record === null)
     throw new AppError('DATA_REFUSED', `The mirror record of ${name} is damaged, or was written by a later fams-ops.`, {
       todo: ['Update fams-ops, or restore conf/mirror.json on the hosts.'],
     });
-  const hosts = cluster.hosts.filter((host) => hasDir(context, host, hostDirsOf(cluster, host).conf));
+  // The record was read with the facts of the hosts.
+  const intact = fileOn(
+    reachedHosts(context).filter((host) => mirror?.damaged?.includes(host.name) !== true),
+    mirrorRecordPath,
+    context,
+  );
+  if (!isMajority(intact.copies, intact.members)) throw noMajorityError('read', name, mirror?.damaged);
+  const hosts = configuredHosts(context);
   let current = mirror ?? { record: null, revision: 0, outdated: [] };
   return {
     record: () => current.record,
@@ -103,42 +113,34 @@ function recordStore(name: string, context: MemberContext): RecordStore {
         throw new AppError('DATA_REFUSED', `The mirror record of ${name} would exceed 4 MiB with ${record.topics.length} topics.`, {
           todo: ['Select fewer topics in mirror.topics.'],
         });
-      const results = await Promise.allSettled(
-        hosts.map((host) => write(context, host, { path: mirrorRecordPath(cluster, host), mode: '644', text })),
-      );
-      const written = hosts.filter((_, i) => results[i]?.status === 'fulfilled');
-      requireMajority(name, written, context, 'write');
-      current = { record, revision, outdated: hosts.filter((host) => !written.includes(host)).map((host) => host.name) };
+      const { errors, hasMajority } = await writeMajorityFile(fileOn(hosts, mirrorRecordPath, context), text);
+      if (!hasMajority) throw noMajorityError('write', name);
+      current = { record, revision, outdated: hosts.filter((_, i) => errors[i] !== null).map((host) => host.name) };
     },
   };
 }
 
+/** The results of comparisons need no majority: a lost one only causes another comparison. */
 function comparisonStore(context: MemberContext): ComparisonStore {
-  const { cluster } = context.resolved;
-  const hosts = cluster.hosts.filter((host) => hasDir(context, host, hostDirsOf(cluster, host).conf));
+  const file = fileOn(configuredHosts(context), comparisonsPath, context);
   return {
-    comparisons: async () =>
-      parseComparisons(await Promise.all(hosts.map((host) => read(context, host, comparisonsPath(cluster, host)).catch(() => '')))),
+    comparisons: async () => parseComparisons((await readMajorityFile(file, (text) => text, context.options.signal)).values),
     async saveComparisons(all) {
-      const text = formatComparisons(all);
-      const results = await Promise.allSettled(
-        hosts.map((host) => write(context, host, { path: comparisonsPath(cluster, host), mode: '644', text })),
-      );
-      const [first] = results;
-      if (first?.status === 'rejected' && results.every(({ status }) => status === 'rejected')) throw first.reason;
+      const { errors } = await writeMajorityFile(file, formatComparisons(all));
+      if (errors[0] && !errors.includes(null)) throw errors[0];
     },
   };
 }
 
-/** For a plan that was made before the cluster's lock was taken. @throws AppError LOCK_HELD */
+/** For a plan that was made before the cluster's lock was taken. @throws AppError LOCK_HELD, NOT_READY */
 export async function requireUnchangedRecord(member: RecordStore, context: MemberContext): Promise<void> {
-  const { cluster } = context.resolved;
-  const texts = cluster.hosts
-    .filter(({ name }) => context.facts.has(name))
-    .map((host) => read(context, host, mirrorRecordPath(cluster, host)));
-  const [latest] = (await Promise.all(texts)).map(parseMirrorRecord).toSorted((a, b) => b.revision - a.revision);
+  const { name } = context.resolved.cluster;
+  const file = fileOn(reachedHosts(context), mirrorRecordPath, context);
+  const { values, hasMajority } = await readMajorityFile(file, parseMirrorRecord, context.options.signal);
+  if (!hasMajority) throw noMajorityError('read', name);
+  const [latest] = values.toSorted((a, b) => b.revision - a.revision);
   if (isDeepStrictEqual(latest?.record ?? null, member.record())) return;
-  throw new AppError('LOCK_HELD', `Another run has just changed the mirror on ${cluster.name}.`, { todo: ['Run the same command again.'] });
+  throw new AppError('LOCK_HELD', `Another run has just changed the mirror on ${name}.`, { todo: ['Run the same command again.'] });
 }
 
 function workerFilesOf(context: MemberContext) {
@@ -156,7 +158,7 @@ function workerFilesOf(context: MemberContext) {
 }
 
 function credentialStore(context: MemberContext, users: UserAdmin, connect: ConnectAdmin): CredentialStore {
-  const { resolved, facts, live, options, dependencies } = context;
+  const { resolved, facts, live } = context;
   const { trust } = resolved;
   const workers = workerFilesOf(context);
   const [signer = ''] = certificatesIn(trust?.authority.certificates ?? '');
@@ -173,23 +175,10 @@ function credentialStore(context: MemberContext, users: UserAdmin, connect: Conn
       return { password, isComplete: found.every((one) => one.hasCertificate && one.password === password) };
     },
     async installCredentials(password) {
-      const admin = dependencies.createAdmin(resolved, live);
       for (const { host, certificate, passwordPath } of workers) {
-        const action = {
-          ...certificate,
-          kind: 'certificate',
-          id: '',
-          host: host.name,
-          component: CONNECT,
-          summary: '',
-          risks: [],
-        } as const;
-        const onHost: ClusterExecutorContext = {
-          ...executorContext(context, host),
-          cluster: { ...options, resolved, live, admin, clock: dependencies.clock },
-        };
-        throwIfFailed(await dependencies.executors.certificate.run([action], onHost));
-        await write(context, host, { path: passwordPath, mode: '600', text: password });
+        const onHost = { session: live.session(host.name), base: baseDirOf(resolved.cluster, host), bundles: {}, cluster: context };
+        throwIfFailed(await writeCertificate(certificate, onHost));
+        throwIfFailed(await writeFiles(onHost, [{ path: passwordPath, mode: '600', text: password }]));
       }
     },
     async acceptsPassword(password) {
