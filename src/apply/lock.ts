@@ -1,10 +1,9 @@
 // Cluster lock: a majority of per-host locks, renewed by a heartbeat. It keeps two runs from changing the cluster at the same time.
 import { randomBytes } from 'node:crypto';
 import { AppError, toAppError } from '../errors/app-error.js';
-import type { Clock } from '../util/clock.js';
+import { systemClock, type Clock } from '../util/clock.js';
 import { isLockHolderDead, type LockHolder } from './lock/holder.js';
 import { HeartbeatLock, type ClusterLock } from './lock/heartbeat.js';
-import { systemClock } from '../util/system-clock.js';
 import { readHostLock, releaseHostLock, acquireHostLock, type LockClaim, type HeldLock, type LockHost } from './lock/host-lock.js';
 
 export type { HeldLock, LockHost } from './lock/host-lock.js';

@@ -1,5 +1,4 @@
 // hot: follows the hot list (the calculator's ranking of the most popular pages), or prints the latest one. Read-only.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { formatInvalidHotListCount } from '../streaming/index.js';
 import { AppError, toAppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
@@ -15,6 +14,7 @@ import {
 } from './hot/reader.js';
 import { SshConnectionPool } from '../run/connection-pool.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
+import { systemClock } from '../util/clock.js';
 
 export interface HotListOptions extends FlowOptions {
   /** Print only the latest list instead of following until aborted. */
@@ -63,7 +63,7 @@ async function follow(cluster: Cluster, reader: HotListReader, options: HotListO
     const waited = performance.now() - startedAt;
     if (once && last !== null && (!toHotListResult(last, cluster, reader.foreign).stale || waited > REQUEST_TIMEOUT_MS)) break;
     if (last === null && waited > FIRST_LIST_TIMEOUT_MS) throw noHotListError(reason);
-    await sleep(hotListPollIntervalMs(cluster), undefined, { signal }).catch(() => undefined);
+    await systemClock.sleep(hotListPollIntervalMs(cluster), signal);
   }
   if (last === null) throw new AppError('INTERRUPTED', 'Interrupted before the first hot list arrived.', { todo: [] });
   const result = toHotListResult(last, cluster, reader.foreign);

@@ -1,5 +1,4 @@
 // verify --watch: polls the cluster over persistent connections. Polls never overlap or queue up.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { AppError } from '../errors/app-error.js';
 import type { Cluster } from '../model/cluster.js';
 import { diffCheckReports, type FindingChange } from '../verify/changes.js';
@@ -14,6 +13,7 @@ import {
   type VerifyOptions,
   type VerifyResult,
 } from './verify.js';
+import { systemClock } from '../util/clock.js';
 
 export type WatchResult = VerifyResult & {
   /** Poll number, starting at 1. */
@@ -45,7 +45,7 @@ export async function watch(options: WatchOptions): Promise<Outcome<WatchResult>
       if (polled === null) break;
       last = withChanges(last?.result ?? null, polled);
       onPoll(last);
-      await sleep(Math.max(0, everyMs - (performance.now() - startTime)), undefined, { signal }).catch(() => undefined);
+      await systemClock.sleep(Math.max(0, everyMs - (performance.now() - startTime)), signal);
     }
   } finally {
     pool.close();

@@ -1,5 +1,4 @@
 // web: serves the read-only dashboard until Ctrl-C. Each section is polled at its own interval, for all viewers and only if there are any.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { toAppError } from '../errors/app-error.js';
 import type { Cluster } from '../model/cluster.js';
 import { readHistory } from './history.js';
@@ -14,6 +13,7 @@ import { HealthPoller } from './web/health-poller.js';
 import { TopicPoller } from './web/topics.js';
 import { EMPTY_DASHBOARD_SECTION, type DashboardOverview, type DashboardSectionState, type DashboardSections } from './web/overview.js';
 import { readFeatureStatus } from '../registry/flows.js';
+import { systemClock } from '../util/clock.js';
 
 export interface DashboardInfo {
   readonly cluster: string;
@@ -149,7 +149,7 @@ class OverviewPoller {
       } catch (error) {
         if (!isAborted()) this.update(name, { ...this.overview[name], failure: toAppError(error).message });
       }
-      await sleep(delayMs, undefined, { signal: this.signal }).catch(() => undefined);
+      await systemClock.sleep(delayMs, this.signal);
     }
   }
 

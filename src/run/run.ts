@@ -5,7 +5,6 @@ import { recordRun } from '../apply/history.js';
 import { isLockHolderDead, currentProcessAsLockHolder } from '../apply/lock/holder.js';
 import { openJournal } from '../apply/journal.js';
 import { detectServiceFailure } from '../apply/service-watch.js';
-import { systemClock } from '../util/system-clock.js';
 import { createAdmin } from '../kafka/live.js';
 import { runtimeOf } from '../registry/live.js';
 import { formatWarning, loadInventory } from '../inventory/load.js';
@@ -19,6 +18,7 @@ import type { FlowOptions } from './options.js';
 import { requireReachableHosts, type UnreachableHostPolicy } from './unreachable-hosts.js';
 import { requireHostsInInventory } from './scope.js';
 import { obtainSoftware, type SoftwareBundles } from './software.js';
+import { systemClock } from '../util/clock.js';
 
 export interface Run {
   /** Command name, as recorded in the lock and the journal. */

@@ -4,7 +4,6 @@ import { setMaxListeners } from 'node:events';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { topicAlterExecutor } from '../../src/apply/executors/topic-alter.js';
-import { systemClock } from '../../src/util/system-clock.js';
 import { kafkaCleaner } from '../../src/kafka/zk/checks/cleaner.js';
 import { createAdmin } from '../../src/kafka/live/generations.js';
 import { CLEANER_LOG } from '../../src/kafka/live/log-cleaner.js';
@@ -18,6 +17,7 @@ import { LoopbackCluster } from '../support/bed/loopback-cluster.js';
 import { loopbackLive, withBrokers, type LoopbackLive } from '../support/bed/loopback-live.js';
 import { readsOf } from '../support/fixtures/reads.js';
 import { waitUntil } from '../support/runner/wait-until.js';
+import { systemClock } from '../../src/util/clock.js';
 
 const TIMEOUT_MS = 180_000;
 const BUFFER = 'log.cleaner.dedupe.buffer.size';

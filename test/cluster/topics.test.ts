@@ -4,7 +4,6 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { topicAlterExecutor } from '../../src/apply/executors/topic-alter.js';
 import { topicCreateExecutor } from '../../src/apply/executors/topic-create.js';
 import type { ClusterActionContext } from '../../src/apply/executors/executor.js';
-import { systemClock } from '../../src/util/system-clock.js';
 import { assignReplicas, partitionRange, type ReplicasByPartition } from '../../src/kafka/zk/admin/replica-assignment.js';
 import { ensembleEndpoints } from '../../src/kafka/zk/admin/ensemble.js';
 import { createAdmin } from '../../src/kafka/live/generations.js';
@@ -20,6 +19,7 @@ import { LoopbackCluster } from '../support/bed/loopback-cluster.js';
 import { loopbackLive, type LoopbackLive } from '../support/bed/loopback-live.js';
 import { RECORD_LOG_CONTRACT } from '../support/contracts/record-log-contract.js';
 import { waitUntil } from '../support/runner/wait-until.js';
+import { systemClock } from '../../src/util/clock.js';
 
 const controller = new AbortController();
 let cluster: LoopbackCluster;

@@ -5,7 +5,6 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { topicAlterExecutor } from '../../src/apply/executors/topic-alter.js';
 import { topicCreateExecutor } from '../../src/apply/executors/topic-create.js';
 import type { ClusterActionContext } from '../../src/apply/executors/executor.js';
-import { systemClock } from '../../src/util/system-clock.js';
 import { consoleRoundTrip, createAdmin } from '../../src/kafka/live/generations.js';
 import { readGroupsWithOffsets } from '../../src/kafka/live/consumer-groups.js';
 import { componentRuntimes } from '../../src/registry/live.js';
@@ -25,6 +24,7 @@ import { LoopbackCluster } from '../support/bed/loopback-cluster.js';
 import { loopbackLive, withBrokers, type LoopbackLive } from '../support/bed/loopback-live.js';
 import { readsOf } from '../support/fixtures/reads.js';
 import { waitUntil } from '../support/runner/wait-until.js';
+import { systemClock } from '../../src/util/clock.js';
 
 const PROBE = topic('fams-ops-probe', 3, 3, { 'retention.ms': '3600000', 'min.insync.replicas': '2' });
 const EVENTS = topic('events', 2, 3);

@@ -21,6 +21,7 @@ import type { ConnectorConfig } from '../model/settings.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
 import { createConnectAdmin } from '../live/admin.js';
 import { featureConnectorOf } from '../../registry/plan.js';
+import { poll } from '../../util/poll.js';
 
 export interface ConnectorsResult {
   readonly connectors: readonly ConnectorSummary[];
@@ -143,17 +144,17 @@ export const showConnector = (options: ConnectorOptions): Promise<Outcome<Connec
 
 /** A task that has just started needs a moment to copy a record, or to fail. */
 const SETTLE_MS = 20_000;
+const POLL_MS = 2000;
 
 /** Exits as `verify` would for this connector. */
 async function outcomeAfterChange(name: string, context: Context): Promise<Outcome<ConnectorSummary>> {
-  const { dependencies, options } = context.run;
-  const deadline = dependencies.clock.now() + SETTLE_MS;
-  for (;;) {
-    await dependencies.clock.sleep(2000, options.signal);
-    const { summary } = await readOne(name, context);
-    if (summary.status === 'ok' || summary.status === 'crit') return outcomeOf(context, summary, summary.status === 'ok' ? 0 : 1);
-    if (dependencies.clock.now() >= deadline) return outcomeOf(context, summary, 3);
-  }
+  const { clock } = context.run.dependencies;
+  const { signal } = context.run.options;
+  const exitCodeOf = ({ status }: ConnectorSummary) => (status === 'ok' ? 0 : status === 'crit' ? 1 : 3);
+  const read = async (): Promise<ConnectorSummary> => (await readOne(name, context)).summary;
+  await clock.sleep(POLL_MS, signal);
+  const summary = await poll(read, (one) => exitCodeOf(one) !== 3, { timeoutMs: SETTLE_MS - POLL_MS, intervalMs: POLL_MS, clock, signal });
+  return outcomeOf(context, summary, exitCodeOf(summary));
 }
 
 export const restartConnector = (options: ConnectorOptions): Promise<Outcome<ConnectorSummary>> =>

@@ -1,5 +1,4 @@
 // The client for a cluster's Connect workers.
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
 import { instancesOf } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
@@ -27,6 +26,7 @@ import {
   validationSchema,
 } from './responses.js';
 import { WorkerClient } from './worker.js';
+import { poll } from '../../util/poll.js';
 
 /** For requests that a worker answers from memory. */
 export const READ_MS = 8000;
@@ -106,14 +106,13 @@ function senderFor(workers: readonly Sender[], signal: AbortSignal): (request: R
       return sendOnce(request, deadlineMs);
     }
   }
-  return async (request, deadlineMs = CHANGE_MS) => {
-    const deadline = performance.now() + REBALANCE_MS;
-    for (;;) {
-      const response = await sendOnce(request, deadlineMs);
-      if (!isTransient(response) || performance.now() > deadline) return response;
-      await sleep(RETRY_MS, undefined, { signal });
-    }
-  };
+  const options = { timeoutMs: REBALANCE_MS, intervalMs: RETRY_MS, signal };
+  return (request, deadlineMs = CHANGE_MS) =>
+    poll(
+      () => sendOnce(request, deadlineMs),
+      (response) => !isTransient(response),
+      options,
+    );
 }
 
 async function allWorkersHave(connectorClass: string, workers: readonly Sender[]): Promise<boolean> {
@@ -186,8 +185,7 @@ export function connectRestApi(
     const listed = await connectors().catch(() => []);
     if (!listed.some((one) => one.name === name && one.state === 'STOPPED' && one.tasks.length === 0))
       await change(`stop connector ${name}`, { method: 'PUT', path: pathOf(name, '/stop') }, [404]);
-    for (const deadline = performance.now() + STOP_MS; performance.now() < deadline && (await isStopping());)
-      await sleep(RETRY_MS, undefined, { signal });
+    await poll(isStopping, (stopping) => !stopping, { timeoutMs: STOP_MS, intervalMs: RETRY_MS, signal });
     await change(`delete connector ${name}`, { method: 'DELETE', path: pathOf(name) }, [404]);
   }
 

@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { systemClock } from '../../util/clock.js';
 
 const NEWLINE = 0x0a;
 const RETURN = 0x0d;
@@ -77,7 +77,7 @@ export async function* limitLineRate(blocks: AsyncIterable<Uint8Array>, { perSec
         sent += end.lines;
         at = end.at;
       }
-      if (at < block.length) await sleep(TICK_MS, undefined, { signal }).catch(() => undefined);
+      if (at < block.length) await systemClock.sleep(TICK_MS, signal);
     }
   }
 }

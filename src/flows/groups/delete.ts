@@ -1,5 +1,4 @@
 // groups delete: deletes an inactive consumer group, or its offsets for one topic, and verifies the deletion.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { reads } from '../../model/checks/remedy.js';
 import { pluralize, formatList } from '../../util/text.js';
 import type { ComponentName } from '../../model/cluster.js';
@@ -13,6 +12,7 @@ import { withGroupChangeContext, type GroupChangeContext } from './change-contex
 import { refuseActiveConsumers, resolveGroupTopic } from './lookup.js';
 import { requireNoNewCommits, requireNoStandaloneConsumer } from './standalone.js';
 import type { ObservedGroup } from './summary.js';
+import { poll } from '../../util/poll.js';
 
 export interface GroupDeleteResult {
   readonly group: string;
@@ -77,19 +77,13 @@ const offsetsOf = ({ partitions, left }: ObservedGroup, topic: string | null) =>
   );
 
 async function waitUntilDeleted(reload: GroupChangeContext['reload'], name: string, topic: string | null): Promise<void> {
-  const deadline = performance.now() + DELETE_TIMEOUT_MS;
-  for (;;) {
-    const group = await reload();
-    const offsets = group === null ? [] : offsetsOf(group, topic);
-    if (group === null || (topic !== null && offsets.length === 0)) return;
-    if (performance.now() > deadline) {
-      const message = `Group ${name} still exists ${DELETE_TIMEOUT_MS / 1000} s after deletion, with ${pluralize(offsets.length, 'offset')}.`;
-      throw new AppError('COMMAND_FAILED', message, {
-        todo: [
-          `Run ${reads('fams-ops groups show', ...groupNameArgs(name)).fix} to find the client that still commits. Stop it, then try again.`,
-        ],
-      });
-    }
-    await sleep(POLL_MS);
-  }
+  const isDeleted = (group: ObservedGroup | null): boolean => group === null || (topic !== null && offsetsOf(group, topic).length === 0);
+  const group = await poll(reload, isDeleted, { timeoutMs: DELETE_TIMEOUT_MS, intervalMs: POLL_MS });
+  if (group === null || isDeleted(group)) return;
+  const left = pluralize(offsetsOf(group, topic).length, 'offset');
+  throw new AppError('COMMAND_FAILED', `Group ${name} still exists ${DELETE_TIMEOUT_MS / 1000} s after deletion, with ${left}.`, {
+    todo: [
+      `Run ${reads('fams-ops groups show', ...groupNameArgs(name)).fix} to find the client that still commits. Stop it, then try again.`,
+    ],
+  });
 }

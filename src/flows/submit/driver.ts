@@ -1,10 +1,10 @@
 // Runs the driver of a submitted Spark application: streams its output, sends heartbeats and waits for it to exit.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { combineAbortSignals, whenAborted } from '../../util/signals.js';
 import { loadRemoteScript } from '../../hosts/session/scripts.js';
 import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
 import type { ScriptOutputChunk, StreamedScriptOutcome, HostSession } from '../../model/session.js';
 import { OutputTail } from '../../run/output-tail.js';
+import { systemClock } from '../../util/clock.js';
 
 /** The driver exits after one minute without a heartbeat. */
 const HEARTBEAT_MS = 5000;
@@ -64,7 +64,7 @@ export async function runSparkDriver(session: HostSession, driver: SparkDriverSp
 async function* heartbeats(signal: AbortSignal): AsyncGenerator<Uint8Array> {
   while (!signal.aborted) {
     yield Buffer.from('\n');
-    await sleep(HEARTBEAT_MS, undefined, { signal }).catch(() => undefined);
+    await systemClock.sleep(HEARTBEAT_MS, signal);
   }
 }
 

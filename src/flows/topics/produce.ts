@@ -2,7 +2,6 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { addAbortSignal } from 'node:stream';
-import { systemClock } from '../../util/system-clock.js';
 import { KAFKA_INTERNAL_TOPICS } from '../../model/queries/internal-topics.js';
 import { isStaging } from '../../model/queries/staging.js';
 import { effectiveTopicSetting, withTopicDefaults } from '../../model/queries/topic-settings.js';
@@ -21,6 +20,7 @@ import { ALL_LINES, parseLinesFlag } from './produce/line-ranges.js';
 import { produceLines } from './produce/lines.js';
 import type { ProduceContext } from './produce/read-back.js';
 import { featureResourcesOf } from '../../model/feature-resources.js';
+import { systemClock } from '../../util/clock.js';
 
 export interface ProduceOptions extends FlowOptions, InputFormat {
   readonly topic: string;

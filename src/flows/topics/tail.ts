@@ -1,5 +1,4 @@
 // topics tail: prints the newest records of a topic, or reads from a given position. Read-only; commits no offsets.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { formatOpenTransactions } from '../../model/queries/transactions.js';
 import { readFetchableEndOffsets } from '../../kafka/live.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
@@ -23,6 +22,7 @@ import {
 import { listOpenTransactions } from './transactions.js';
 import { formatLocalTime } from '../../util/local-time.js';
 import { sumOf } from '../../util/collections.js';
+import { systemClock } from '../../util/clock.js';
 
 export interface TopicTailOptions extends FlowOptions {
   readonly topic: string;
@@ -194,7 +194,7 @@ class TopicTail {
     const isAborted = (): boolean => signal.aborted;
     let lastError = '';
     while (!isAborted()) {
-      await sleep(POLL_MS, undefined, { signal }).catch(() => undefined);
+      await systemClock.sleep(POLL_MS, signal);
       try {
         const ends = await readFetchableEndOffsets(this.kafka.admin, [...positions.keys()]);
         for (const [partition, at] of positions) {

@@ -1,9 +1,9 @@
 // Routes requests to partition leaders, one request per broker. Retries the partitions whose leader has changed or is not ready yet.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { errorMessageOf } from '../../errors/reason.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import type { ReadResult } from '../../model/read-result.js';
+import { systemClock } from '../../util/clock.js';
 
 /** `retriable`: the broker has responded with an error that passes, as it does while it becomes the leader. */
 export type LeaderResult<T> = ReadResult<T> & { readonly retriable?: true };
@@ -68,7 +68,7 @@ export class LeaderRouter {
       const waits = performance.now() - progressAt < stallMs && failed.some(isRetriable);
       if (!waits && !isFirst) break;
       // After Ctrl-C, the next request reports the interruption.
-      if (waits) await sleep(pauseMs, undefined, { signal }).catch(() => undefined);
+      if (waits) await systemClock.sleep(pauseMs, signal);
       const [old, now] = [leadersIn(used), await this.metadataNewerThan(MIN_REFRESH_INTERVAL_MS)];
       const hasMoved = (partition: PartitionId): boolean =>
         leadersIn(now).get(partitionName(partition)) !== old.get(partitionName(partition));

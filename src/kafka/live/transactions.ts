@@ -7,6 +7,7 @@ import type { ReadResult } from '../../model/read-result.js';
 import type { EvidenceReadContext } from '../../model/source.js';
 import type { OpenTransactions } from '../../model/transactions.js';
 import { readClusterTime } from '../../model/checks/cluster-clock.js';
+import { readRange } from '../../model/read-range.js';
 
 export interface OpenTransactionsReport extends Pick<OpenTransactions, 'unread'> {
   readonly open: readonly TransactionSummary[];
@@ -78,13 +79,11 @@ export async function findOffsetsWithTxnMarkerLag(
   return lowest;
 }
 
+/** Throws at an open transaction, whose records may still be committed. */
 async function hasRecords(admin: LogReader, partition: PartitionId, from: number, to: number): Promise<boolean> {
-  let at = from;
-  for (let fetches = 0; fetches < MAX_FETCHES && at < to; fetches += 1) {
-    const { records, unreadable, next } = await admin.fetch(partition, at, fetches === 0 ? FIRST_FETCH_BYTES : FETCH_BYTES);
-    // If the fetch did not advance, it stopped at an open transaction, whose records may still be committed.
-    if (next <= at || unreadable.length > 0 || records.some(({ offset }) => offset < to)) return true;
-    at = next;
-  }
-  return at < to;
+  let fetches = 0;
+  const fetch = (at: number) => admin.fetch(partition, at, fetches++ === 0 ? FIRST_FETCH_BYTES : FETCH_BYTES);
+  for await (const { records, unreadable, next } of readRange({ name: partitionName(partition), from, to, fetch }))
+    if (unreadable.length > 0 || records.some(({ offset }) => offset < to) || (fetches === MAX_FETCHES && next < to)) return true;
+  return false;
 }

@@ -8,6 +8,7 @@ import type { GroupWithOffsets, OffsetToCommit } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import type { OpenTransaction } from '../../model/transactions.js';
 import type { ConnectAdmin, DeployedConnector } from './connect.js';
+import { readRange } from '../../model/read-range.js';
 
 /** Every method throws unless it gets a complete answer, and returns only once its change has taken effect. */
 export interface PairMember {
@@ -180,12 +181,9 @@ export async function* recordsIn(
   [from, until]: readonly [number, number],
   maxBytes = LARGE_FETCH,
 ): AsyncGenerator<readonly RecordDigest[]> {
-  for (let at = from; at < until;) {
-    const { records, next } = await member.fetch(partition, at, maxBytes);
-    if (next <= at) throw new Error(`${partitionName(partition)} on ${member.name} ends at offset ${at} instead of ${until}`);
+  const name = `${partitionName(partition)} on ${member.name}`;
+  for await (const { records } of readRange({ name, from, to: until, fetch: (at) => member.fetch(partition, at, maxBytes) }))
     yield records.filter(({ offset }) => offset < until);
-    at = next;
-  }
 }
 
 export async function firstRecordIn(

@@ -11,6 +11,7 @@ import { snapshotEpochOf } from '../snapshot-text.js';
 import { calculatorZnodePath } from '../spark/1.3/commit.js';
 import { spark13Generation } from '../spark/1.3/generation.js';
 import { sparkGenerationOf } from '../spark/generations.js';
+import { readRange } from '../../model/read-range.js';
 
 interface SnapshotContext {
   readonly resolved: ResolvedCluster;
@@ -38,13 +39,11 @@ async function offsetAt({ admin }: SnapshotContext, at: 'first' | 'end'): Promis
   return result.value;
 }
 
-async function readRange({ admin }: SnapshotContext, from: number, to: number): Promise<readonly FetchedRecord[]> {
+async function readRecords({ admin }: SnapshotContext, from: number, to: number): Promise<readonly FetchedRecord[]> {
   const records: FetchedRecord[] = [];
-  for (let at = from; at < to;) {
-    const fetched = await admin.fetch(PARTITION, at, FETCH_BYTES);
+  const fetch = (at: number) => admin.fetch(PARTITION, at, FETCH_BYTES);
+  for await (const fetched of readRange({ name: HOT_LIST_SNAPSHOT_TOPIC, from, to, fetch, mayEndEarly: true }))
     records.push(...fetched.records.filter(({ offset }) => offset < to));
-    at = fetched.next > at ? fetched.next : to;
-  }
   return records;
 }
 
@@ -57,7 +56,7 @@ async function committedOffset(context: SnapshotContext): Promise<number | null>
     });
   const first = await offsetAt(context, 'first');
   for (let to = await offsetAt(context, 'end'); to > first; to -= 16)
-    for (const { offset, key, value } of (await readRange(context, Math.max(first, to - 16), to)).toReversed()) {
+    for (const { offset, key, value } of (await readRecords(context, Math.max(first, to - 16), to)).toReversed()) {
       const commit = COMMIT_KEY.exec(key?.toString() ?? '');
       if (commit !== null) return Number(commit[2] ?? offset);
       if (value?.toString().trim() === 'begin-anew') return null;
@@ -67,7 +66,7 @@ async function committedOffset(context: SnapshotContext): Promise<number | null>
 
 async function committedRecord(context: SnapshotContext): Promise<FetchedRecord | null> {
   const offset = await committedOffset(context);
-  return offset === null ? null : ((await readRange(context, offset, offset + 1))[0] ?? null);
+  return offset === null ? null : ((await readRecords(context, offset, offset + 1))[0] ?? null);
 }
 
 /** Null if the calculator has never committed. Throws if the snapshot cannot be read. */

@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { maintenanceExecutor, type MaintenanceResult } from '../../../src/apply/executors/maintenance.js';
-import { systemClock } from '../../../src/util/system-clock.js';
 import { createAdmin } from '../../../src/kafka/live/generations.js';
 import type { LiveCluster } from '../../../src/model/live.js';
 import type { ActionOfKind } from '../../../src/model/plan/action.js';
@@ -11,6 +10,7 @@ import type { RiskName } from '../../../src/model/plan/risk.js';
 import { clusterFor } from '../../support/fixtures/facts.js';
 import { TestService } from '../../support/fakes/test-service.js';
 import { waitUntil } from '../../support/runner/wait-until.js';
+import { systemClock } from '../../../src/util/clock.js';
 
 const LONG = 180_000;
 

@@ -1,5 +1,4 @@
 // The source of backup --bootstrap-server: a cluster that fams-ops does not manage, reached directly and only read.
-import { systemClock } from '../../../util/system-clock.js';
 import { brokerAddress } from '../../../model/queries/brokers.js';
 import { AppError } from '../../../errors/app-error.js';
 import { errorMessageOf } from '../../../errors/reason.js';
@@ -10,6 +9,7 @@ import type { RegisteredBroker } from '../../../model/observed.js';
 import { readClientSecurity } from './client-properties.js';
 import type { BackupSource } from './source.js';
 import { DATA_REQUEST_MS } from '../../../run/transfer.js';
+import { systemClock } from '../../../util/clock.js';
 
 export interface ExternalSourceOptions {
   /** `HOST:PORT,HOST:PORT` */

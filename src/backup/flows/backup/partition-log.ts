@@ -1,10 +1,11 @@
 // Fetches from one partition of the source, with retries, while retention and truncation move its ends.
-import type { PartitionId } from '../../../model/plan/replicas.js';
+import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import type { FetchedBatches, SubstituteTimes } from '../../../model/record-log.js';
 import { rawRecordsOf, type RawRecord } from '../../../wire/kafka-4/raw-batch.js';
 import type { BackupSource } from './source.js';
 import { FETCH_BYTES, readOffset, type Retrier } from '../../../run/transfer.js';
 import { sumOf } from '../../../util/collections.js';
+import { requireAdvance, readRange } from '../../../model/read-range.js';
 
 /** A 0.8 broker scans its log message by message to find where a fetch starts, so fewer and larger fetches halve its work. */
 const LEGACY_FETCH_BYTES = 8 << 20;
@@ -32,7 +33,7 @@ export interface LogExcerpt {
 export class PartitionLog {
   /** The number of requests that have failed so far. */
   errors = 0;
-  private readonly partition: PartitionId;
+  readonly partition: PartitionId;
   private readonly access: LogAccess;
   private fetchBytes = FETCH_BYTES;
 
@@ -57,20 +58,23 @@ export class PartitionLog {
 
   /** Yields the records from `from` up to `to`, one fetch at a time. Stops early at the end of the readable log. */
   async *excerpts(from: number, to: number): AsyncGenerator<LogExcerpt, void> {
-    for (let position = from, maxBytes = PROBE_BYTES; position < to; maxBytes = FETCH_BYTES) {
-      const range = await this.access.retrier.run(() => this.attempt(position, maxBytes, []));
-      if (range.next === position) return;
+    const fetch = (at: number): Promise<FetchedRange> => this.attempt(at, at === from ? PROBE_BYTES : FETCH_BYTES, []);
+    for await (const range of readRange({
+      name: partitionName(this.partition),
+      from,
+      to,
+      fetch,
+      mayEndEarly: true,
+      retrier: this.access.retrier,
+    }))
       yield { ...range, records: range.batches.flatMap(rawRecordsOf).filter(({ offset }) => offset < to) };
-      position = range.next;
-    }
   }
 
   private async attempt(position: number, maxBytes: number, substituteTimes: SubstituteTimes): Promise<FetchedRange> {
     const { source } = this.access;
     const fetchAt = async (from: number): Promise<FetchedRange> => {
       const fetched = await source.log.fetchBatches({ ...this.partition, from, maxBytes, substituteTimes });
-      if (fetched.next === from && fetched.end > from) throw new Error(`its leader returned no records at offset ${from}`);
-      return { ...fetched, from };
+      return { ...requireAdvance(partitionName(this.partition), from, fetched, true), from };
     };
     try {
       return await fetchAt(position);

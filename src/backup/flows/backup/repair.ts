@@ -6,7 +6,7 @@ import { sumOver, type OffsetRange, type PartitionCopy, type TopicCopy } from '.
 import { inspectPartition, removeDamagedFiles, setAside, withGaps, type PartitionFiles } from '../../live/partition-files.js';
 import { partitionDirOf, readSegment, SEGMENT_BYTES, SegmentWriter, type Segment } from '../../live/segments.js';
 import type { AppError } from '../../../errors/app-error.js';
-import type { PartitionId } from '../../../model/plan/replicas.js';
+import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import type { SubstituteTimes } from '../../../model/record-log.js';
 import type { FlowOptions } from '../../../run/options.js';
 import { withProgressMessage } from '../../../run/phase.js';
@@ -15,6 +15,7 @@ import type { CopyContext } from './copy-partition.js';
 import { PartitionLog } from './partition-log.js';
 import { forEachInParallel, progressReporter } from '../../../run/transfer.js';
 import { sumOf } from '../../../util/collections.js';
+import { readRange } from '../../../model/read-range.js';
 
 export interface InspectedPartition extends PartitionId {
   readonly copy: TopicCopy;
@@ -117,16 +118,16 @@ async function* fetchRange(
     const writer = new SegmentWriter(dir);
     let from: number | undefined;
     try {
-      do {
-        const fetched = await log.fetch(position, substituteTimes);
-        if (fetched.next === position) throw new Error(`its leader returned no records at offset ${position}`);
+      const fetch = (at: number) => log.fetch(at, substituteTimes);
+      for await (const fetched of readRange({ name: partitionName(log.partition), from: position, to: range.next, fetch })) {
         // Retention has overtaken the repair. A file must not claim the offsets in between.
         if (from !== undefined && fetched.from > position) break;
         from ??= fetched.from;
         await writer.append(batchesBefore(fetched.batches, range.next));
         position = Math.min(fetched.next, range.next);
-      } while (position < range.next && writer.bytes < SEGMENT_BYTES);
-      if (from < position) yield await writer.commit({ from, next: position, writtenAt });
+        if (writer.bytes >= SEGMENT_BYTES) break;
+      }
+      if (from !== undefined && from < position) yield await writer.commit({ from, next: position, writtenAt });
     } finally {
       await writer.discard();
     }

@@ -1,6 +1,5 @@
 // The cluster that a backup reads: the one in the inventory.
 import { crc32 } from 'node:zlib';
-import { systemClock } from '../../../util/system-clock.js';
 import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
 import { currentSeriesOf } from '../../../model/queries/offset-samples/rate.js';
 import { HOT_LIST_SNAPSHOT_TOPIC } from '../../../model/queries/snapshot-topic.js';
@@ -8,7 +7,7 @@ import { withTopicDefaults } from '../../../model/queries/topic-settings.js';
 import { medianHostTime } from '../../../model/checks/cluster-clock.js';
 import { kafkaGenerationOf } from '../../../kafka/index.js';
 import { createAdmin, readOffsetSamples } from '../../../kafka/live.js';
-import type { Clock } from '../../../util/clock.js';
+import { systemClock, type Clock } from '../../../util/clock.js';
 import type { ReadOnlyCluster } from '../../../model/kafka-admin.js';
 import type { OffsetSamples } from '../../../model/offset-samples.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';

@@ -3,12 +3,13 @@ import { addToChecksum, markOf, type RecordChecksum } from '../../live/checksum.
 import { decodeSlice, recordsOfSlice, type BatchSlice } from '../../live/partition-reader.js';
 import type { RecordedPartition } from '../../live/restore-record.js';
 import { pluralize } from '../../../util/text.js';
-import type { FetchedBatches } from '../../../model/record-log.js';
 import { FETCH_BYTES } from '../../../run/transfer.js';
 import { foreignDataError, type PartitionRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
 import { writeError } from './write-partition.js';
 import { sumOf } from '../../../util/collections.js';
+import { readRange } from '../../../model/read-range.js';
+import { partitionName } from '../../../model/plan/replicas.js';
 
 /** Continues from where an earlier run has verified. @throws AppError DATA_REFUSED if the records differ */
 export async function readBack(
@@ -27,22 +28,20 @@ export async function readBack(
   }
   const [lastCrc = earlier.lastCrc] =
     lastSlice === undefined ? [] : recordsOfSlice({ ...lastSlice, from: lastSlice.to - 1 }).map((one) => markOf(one).crc);
-  for (let from = start; from < to;) {
-    const request = { topic, partition: partition.partition, from, maxBytes: FETCH_BYTES };
-    const fetch = async (): Promise<FetchedBatches> => {
-      const fetched = await admin.log.fetchBatches(request);
-      if (fetched.next === request.from) throw new Error(`its leader returned no records at offset ${request.from}`);
-      return fetched;
-    };
-    const { batches, next } = await retrier.run(fetch).catch((error: unknown) => {
-      throw target.live.signal.aborted ? error : writeError(partition, error);
-    });
-    for (const batch of batches) found = addToChecksum(found, batch, hasHeadersAndTimes);
-    progress(
-      next - from,
-      sumOf(batches, ({ length }) => length),
-    );
-    from = next;
+  const fetch = async (from: number) => ({
+    from,
+    ...(await admin.log.fetchBatches({ topic, partition: partition.partition, from, maxBytes: FETCH_BYTES })),
+  });
+  try {
+    for await (const { from, batches, next } of readRange({ name: partitionName(partition), from: start, to, fetch, retrier })) {
+      for (const batch of batches) found = addToChecksum(found, batch, hasHeadersAndTimes);
+      progress(
+        next - from,
+        sumOf(batches, ({ length }) => length),
+      );
+    }
+  } catch (error) {
+    throw target.live.signal.aborted ? error : writeError(partition, error);
   }
   if (found.records !== expected.records || found.crc !== expected.crc)
     throw foreignDataError(

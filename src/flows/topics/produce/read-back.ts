@@ -1,11 +1,13 @@
 // Reads a partition to find out whether records of `topics produce` are stored.
 import type { Clock } from '../../../util/clock.js';
 import type { KafkaAdmin } from '../../../model/kafka-admin.js';
-import type { PartitionId } from '../../../model/plan/replicas.js';
+import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import { crc32c } from '../../../wire/crc.js';
 import { AT, rawRecordsOf, type RawRecord } from '../../../wire/kafka-4/raw-batch.js';
 import { FETCH_BYTES, readOffset, type Retrier } from '../../../run/transfer.js';
 import type { LineRecord, TargetTopic } from './records.js';
+import { readRange } from '../../../model/read-range.js';
+import { poll } from '../../../util/poll.js';
 
 export interface ProduceContext {
   readonly topic: TargetTopic;
@@ -30,11 +32,9 @@ const CHECKPOINT_FETCH_BYTES = 4096;
 /** False also if the log cannot tell: after retention or compaction, or behind an open transaction. */
 export async function isLost(partition: PartitionId, { offset, checksum }: Checkpoint, context: ProduceContext): Promise<boolean> {
   const { admin, retrier, clock, signal, topic } = context;
-  const deadline = clock.now() + HIGH_WATERMARK_MS;
-  while ((await retrier.run(() => readOffset(admin, partition, 'end'))) <= offset) {
-    if (clock.now() > deadline) return true;
-    await clock.sleep(POLL_MS, signal);
-  }
+  const readEnd = (): Promise<number> => retrier.run(() => readOffset(admin, partition, 'end'));
+  if ((await poll(readEnd, (end) => end > offset, { timeoutMs: HIGH_WATERMARK_MS, intervalMs: POLL_MS, clock, signal })) <= offset)
+    return true;
   return retrier.run(async () => {
     if ((await readOffset(admin, partition, 'first')) > offset) return false;
     const { batches, next } = await admin.log.fetchBatches({ ...partition, from: offset, maxBytes: CHECKPOINT_FETCH_BYTES });
@@ -76,12 +76,10 @@ async function* recordsOfProducer(
   { admin, retrier }: ProduceContext,
 ): AsyncGenerator<readonly RawRecord[]> {
   const end = to ?? (await retrier.run(() => readOffset(admin, partition, 'end')));
-  for (let at = Math.max(from, await retrier.run(() => readOffset(admin, partition, 'first'))); at < end;) {
-    const request = { ...partition, from: at, maxBytes: FETCH_BYTES };
-    const { batches, next } = await retrier.run(() => admin.log.fetchBatches(request));
-    if (next === at) return;
+  const start = Math.max(from, await retrier.run(() => readOffset(admin, partition, 'first')));
+  const fetch = (at: number) => admin.log.fetchBatches({ ...partition, from: at, maxBytes: FETCH_BYTES });
+  for await (const { batches } of readRange({ name: partitionName(partition), from: start, to: end, fetch, mayEndEarly: true, retrier })) {
     const own = batches.filter((batch) => Number(batch.readBigInt64BE(AT.producer)) === producerId);
     yield own.flatMap(rawRecordsOf).filter(({ offset }) => offset < end);
-    at = next;
   }
 }

@@ -1,6 +1,7 @@
 // Reads a partition forwards, or searches it backwards for the newest matches. Unreadable records are reported and skipped.
 import type { FetchedRecord, KafkaAdmin } from '../../../model/kafka-admin.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
+import { readRange } from '../../../model/read-range.js';
 
 export interface PartitionReader {
   readonly admin: Pick<KafkaAdmin, 'fetch'>;
@@ -21,16 +22,16 @@ export async function readOffsetRange(
   to: number,
   onRecords: (records: readonly FetchedRecord[]) => boolean,
 ): Promise<number> {
-  for (let at = from; at < to;) {
-    const { records, unreadable, next } = await admin.fetch(partition, at, FETCH_MAX_BYTES);
+  const name = partitionName(partition);
+  const fetch = (at: number) => admin.fetch(partition, at, FETCH_MAX_BYTES);
+  let reached = from;
+  for await (const { records, unreadable, next } of readRange({ name, from, to, fetch, mayEndEarly: true })) {
     for (const { offset, reason } of unreadable)
-      if (offset < to) onUnreadable(`${partitionName(partition)}: could not read the batch ending at offset ${offset}: ${reason}`);
-    if (!onRecords(records.filter(({ offset }) => offset < to))) return next;
-    // Transaction markers or compaction can leave the last offsets without records.
-    if (next <= at) return to;
-    at = next;
+      if (offset < to) onUnreadable(`${name}: could not read the batch ending at offset ${offset}: ${reason}`);
+    reached = Math.min(next, to);
+    if (!onRecords(records.filter(({ offset }) => offset < to))) break;
   }
-  return to;
+  return reached;
 }
 
 export interface PartitionSearchState {

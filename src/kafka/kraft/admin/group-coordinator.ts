@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { ReadResult } from '../../../model/read-result.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
@@ -6,6 +5,7 @@ import { protocolErrorName, brokerErrorOf } from '../../../wire/kafka-4/errors.j
 import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import { throwOnErrorCode } from './throw-on-error.js';
 import { withBroker, withAnyBroker, type AdminContext } from './connections.js';
+import { poll } from '../../../util/poll.js';
 
 const findCoordinator = defineKafkaApiCall(
   'FindCoordinator',
@@ -15,33 +15,23 @@ const findCoordinator = defineKafkaApiCall(
   }),
 );
 const GROUP = 0;
-/** FindCoordinator needs retries, because `__consumer_offsets` is only created when the first group looks up its coordinator. */
-const RETRY_INTERVAL_MS = 200;
+/** The retries end when the connection is closed at its deadline. */
+const RETRIES = { timeoutMs: Infinity, intervalMs: 200 };
 
 /** Transient errors: a new coordinator can learn of its role later than other brokers, and must then load its groups. */
 const LOADING_ERRORS = ['NOT_COORDINATOR', 'COORDINATOR_LOAD_IN_PROGRESS'];
 
-/** Retries while the coordinator is loading. The loop ends when the connection is closed at its deadline. */
-export async function retryWhileCoordinatorLoads<A>(request: () => Promise<A>, codesIn: (response: A) => readonly number[]): Promise<A> {
-  for (;;) {
-    const response = await request();
-    if (!codesIn(response).some((code) => LOADING_ERRORS.includes(protocolErrorName(code)))) return response;
-    await sleep(RETRY_INTERVAL_MS);
-  }
-}
+export const retryWhileCoordinatorLoads = <A>(request: () => Promise<A>, codesIn: (response: A) => readonly number[]): Promise<A> =>
+  poll(request, (response) => !codesIn(response).some((code) => LOADING_ERRORS.includes(protocolErrorName(code))), RETRIES);
 
 export async function withCoordinator<T>(context: AdminContext, group: string, talk: (broker: BrokerClient) => Promise<T>): Promise<T> {
   const id = await withAnyBroker(context, async (broker) => {
-    for (;;) {
-      const { coordinators } = await broker.send(findCoordinator, { keyType: GROUP, coordinatorKeys: [group] });
-      const [found] = coordinators;
-      if (found === undefined) throw new Error(`FindCoordinator returned no coordinator for group ${group}`);
-      if (protocolErrorName(found.errorCode) === 'COORDINATOR_NOT_AVAILABLE') await sleep(RETRY_INTERVAL_MS);
-      else {
-        throwOnErrorCode(broker, `Could not find the coordinator of group ${group}`, found);
-        return found.nodeId;
-      }
-    }
+    const find = async () => (await broker.send(findCoordinator, { keyType: GROUP, coordinatorKeys: [group] })).coordinators[0];
+    // `__consumer_offsets` is only created when the first group looks up its coordinator.
+    const found = await poll(find, (one) => protocolErrorName(one?.errorCode ?? 0) !== 'COORDINATOR_NOT_AVAILABLE', RETRIES);
+    if (found === undefined) throw new Error(`FindCoordinator returned no coordinator for group ${group}`);
+    throwOnErrorCode(broker, `Could not find the coordinator of group ${group}`, found);
+    return found.nodeId;
   });
   return withBroker(context, id, talk);
 }

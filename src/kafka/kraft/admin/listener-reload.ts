@@ -1,5 +1,4 @@
 // Makes a running broker reload the keystore of its client listener, and proves the result with TLS handshakes.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { certificatesIn } from '../../../certificates/parse.js';
 import { KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/brokers.js';
 import { placedInstancesOf } from '../../../model/queries/instances.js';
@@ -15,6 +14,8 @@ import { alterConfigs, brokerResource, toAlterableConfig } from './configs.js';
 import { withBroker, type AdminContext } from './connections.js';
 import { readQuorum } from './quorum.js';
 import { throwOnErrorCode } from './throw-on-error.js';
+import { poll, retry } from '../../../util/poll.js';
+import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 
 const DEADLINE_MS = 60_000;
 const HANDSHAKE_MS = 8000;
@@ -45,9 +46,9 @@ export async function reloadListenerCertificate(
   const { id, keystore } = brokerOn(context, listener.host);
   const setOverride = async (value: string | null): Promise<void> => {
     const resources = [{ ...brokerResource(id), configs: [toAlterableConfig(LISTENER_KEYSTORE_KEY, value)] }];
-    const { client, responses } = await untilAnswered(() =>
-      withBroker(context, id, async (broker) => ({ client: broker, ...(await broker.send(alterConfigs, { resources })) })),
-    );
+    const send = async (broker: BrokerClient) => ({ client: broker, ...(await broker.send(alterConfigs, { resources })) });
+    // A broker that has just started can be too busy to respond in time, which says nothing about the certificate.
+    const { client, responses } = await retry(() => withBroker(context, id, send), { timeoutMs: DEADLINE_MS, intervalMs: RETRY_MS });
     for (const result of responses) throwOnErrorCode(client, 'Kafka rejected the keystore', result);
   };
   const wasServing = (await handshake(live, listener, null).catch(() => null)) !== null;
@@ -56,19 +57,6 @@ export async function reloadListenerCertificate(
   await setOverride(keystore);
   await proveCertificate(live, listener, certificate, wasServing);
   await setOverride(null);
-}
-
-/** A broker that has just started can be too busy to respond in time, which says nothing about the certificate. */
-export async function untilAnswered<T>(request: () => Promise<T>): Promise<T> {
-  const deadline = performance.now() + DEADLINE_MS;
-  for (;;) {
-    try {
-      return await request();
-    } catch (error) {
-      if (performance.now() > deadline) throw error;
-      await sleep(RETRY_MS);
-    }
-  }
 }
 
 const handshake = (live: Pick<LiveCluster, 'dial'>, { host, port, name }: ListenerEndpoint, ca: string | null): Promise<string> =>
@@ -81,22 +69,20 @@ export async function proveCertificate(
   { chain, ca }: ListenerCertificate,
   wasServing: boolean,
 ): Promise<void> {
-  const deadline = performance.now() + DEADLINE_MS;
   let failures = 0;
-  for (;;) {
-    let status = 'it still presents another certificate';
+  const findProblem = async (): Promise<string | null> => {
     try {
       const isLoaded = (await handshake(live, listener, null)) === chain;
       for (const root of isLoaded ? certificatesIn(ca) : []) await handshake(live, listener, root);
-      if (isLoaded) return;
       failures = 0;
+      return isLoaded ? null : 'it still presents another certificate';
     } catch (error) {
-      status = errorMessageOf(error);
       failures += 1;
       if (wasServing && failures === MAX_FAILURES) throw error;
+      return errorMessageOf(error);
     }
-    if (performance.now() > deadline)
-      throw new AppError('GATE_TIMEOUT', `${status} after ${DEADLINE_MS / 1000} s`, { where: { host: listener.host }, todo: [] });
-    await sleep(POLL_MS);
-  }
+  };
+  const problem = await poll(findProblem, (one) => one === null, { timeoutMs: DEADLINE_MS, intervalMs: POLL_MS });
+  if (problem !== null)
+    throw new AppError('GATE_TIMEOUT', `${problem} after ${DEADLINE_MS / 1000} s`, { where: { host: listener.host }, todo: [] });
 }

@@ -1,9 +1,9 @@
 // Read-your-writes for KRaft: the controller acknowledges a change before the brokers, which serve the reads, have applied it.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { AppError } from '../../../errors/app-error.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { withBroker, withAnyBroker, type AdminContext } from './connections.js';
 import { readRegisteredBrokers } from './nodes.js';
+import { poll } from '../../../util/poll.js';
 
 const POLL_MS = 25;
 /** Longer than the broker session timeout, so that by then a broker that is still behind has been fenced. */
@@ -15,16 +15,13 @@ export async function awaitMetadataPropagation(
   change: string,
   applied: (broker: BrokerClient) => Promise<boolean>,
 ): Promise<void> {
-  const deadline = performance.now() + DEADLINE_MS;
+  const options = { timeoutMs: DEADLINE_MS, intervalMs: POLL_MS, signal: context.live.signal };
   const { brokers } = await withAnyBroker(context, readRegisteredBrokers);
   const wait = async (id: number): Promise<void> => {
-    while (!(await withBroker(context, id, applied).catch(() => true))) {
-      if (performance.now() > deadline)
-        throw new AppError('WIRE_FAILED', `Broker ${id} has not applied ${change} after ${DEADLINE_MS / 1000} s`, {
-          todo: ['Run "fams-ops verify" to see why it lags behind the controllers, then run the same command again.'],
-        });
-      await sleep(POLL_MS, undefined, { signal: context.live.signal });
-    }
+    if (await poll(() => withBroker(context, id, applied).catch(() => true), Boolean, options)) return;
+    throw new AppError('WIRE_FAILED', `Broker ${id} has not applied ${change} after ${DEADLINE_MS / 1000} s`, {
+      todo: ['Run "fams-ops verify" to see why it lags behind the controllers, then run the same command again.'],
+    });
   };
   await Promise.all(brokers.filter(({ fenced }) => !fenced).map(({ id }) => wait(id)));
 }

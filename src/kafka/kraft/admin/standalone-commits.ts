@@ -8,6 +8,7 @@ import { ByteReader } from '../../../wire/bytes.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 import type { AdminContext } from './connections.js';
 import { fetchRecords, readOffsets } from './records.js';
+import { readRange } from '../../../model/read-range.js';
 
 /** Offsets to read in each pass backwards through __consumer_offsets. This limits the cost to about 300 kB per partition. */
 const WINDOWS = [200, 2800];
@@ -92,7 +93,7 @@ export async function searchOffsetCommits(
   for (const size of WINDOWS) {
     const to = from;
     from = Math.max(log.first, to - size);
-    for (const record of (await readRange(fetch, log, from, to)).toReversed()) {
+    for (const record of (await readRecords(fetch, log, from, to)).toReversed()) {
       oldest = Math.min(oldest, record.time ?? Infinity);
       addToHistory(record, histories);
     }
@@ -109,15 +110,16 @@ export async function searchOffsetCommits(
   });
 }
 
-async function readRange(fetch: KafkaAdmin['fetch'], log: Log, from: number, to: number): Promise<readonly FetchedRecord[]> {
+async function readRecords(fetch: KafkaAdmin['fetch'], log: Log, from: number, to: number): Promise<readonly FetchedRecord[]> {
   const parts: (readonly FetchedRecord[])[] = [];
-  for (let at = from; at < to;) {
-    const { records, unreadable, next } = await fetch(log, at, FETCH_BYTES);
-    const [damaged] = unreadable;
-    if (damaged !== undefined) throw new Error(damaged.reason);
+  for await (const { records, unreadable } of readRange({
+    name: partitionName(log),
+    from,
+    to,
+    fetch: (at) => fetch(log, at, FETCH_BYTES),
+  })) {
+    if (unreadable[0] !== undefined) throw new Error(unreadable[0].reason);
     parts.push(records.filter(({ offset }) => offset < to));
-    if (next <= at) break;
-    at = next;
   }
   return parts.flat();
 }

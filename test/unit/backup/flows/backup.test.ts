@@ -3,7 +3,6 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { systemClock } from '../../../../src/util/system-clock.js';
 import { openBackup } from '../../../../src/backup/live/directory.js';
 import { checkBackup } from '../../../../src/backup/flows/backup.js';
 import { readClientSecurity } from '../../../../src/backup/flows/backup/client-properties.js';
@@ -16,6 +15,7 @@ import type { FlowOptions } from '../../../../src/run/options.js';
 import { MalformedDataError } from '../../../../src/wire/bytes.js';
 import { buildBatch, encodeContent } from '../../../../src/wire/kafka-4/batch-builder.js';
 import { metadataOf } from '../../../../src/model/queries/topics.js';
+import { systemClock } from '../../../../src/util/clock.js';
 
 const DAY_MS = 86_400_000;
 const DEFAULTS = { exclude: [], checkEveryMs: null, allowDataLoss: false };

@@ -14,14 +14,14 @@ import type { FetchedRecord } from '../../../../src/model/kafka-admin.js';
 
 const PARTITION = { topic: 't', partition: 0 };
 
-/** A log with records at these offsets. Each fetch returns at most `atOnce` of them. */
+/** A log with records at these offsets. Each fetch returns at most `atOnce` of them. A marker or an empty batch has the last offset. */
 function readerOf(offsets: readonly number[], end: number, atOnce: number): PartitionReader {
   const fetch: PartitionReader['admin']['fetch'] = (_partition, from) => {
     const records = offsets
       .filter((offset) => offset >= from)
       .slice(0, atOnce)
       .map((offset): FetchedRecord => ({ offset, key: null, value: Buffer.from(String(offset)), time: null }));
-    return Promise.resolve({ records, unreadable: [], next: (records.at(-1)?.offset ?? from - 1) + 1, end });
+    return Promise.resolve({ records, unreadable: [], next: Math.max(from, (records.at(-1)?.offset ?? end - 1) + 1), end });
   };
   return { admin: { fetch }, onUnreadable: () => undefined };
 }
