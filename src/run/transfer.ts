@@ -1,4 +1,4 @@
-// Shared by backup and restore: parallelism, retries and progress.
+// Shared by backup, restore and topics produce: parallelism, retries and progress.
 import { AppError, toAppError } from '../errors/app-error.js';
 import type { Clock } from '../util/clock.js';
 import type { EventSink } from '../model/event.js';
@@ -19,9 +19,11 @@ const PARALLEL_READS = 3;
 export const PARALLEL_WRITES = 6;
 
 /** After a failure, no further item is started. Rejects once the running ones have ended. */
-export async function forEachInParallel<T>(items: readonly T[], work: (item: T) => Promise<void>, width = PARALLEL_READS): Promise<void> {
-  await mapInParallel(items, width, work).catch((error: unknown) => Promise.reject(toAppError(error)));
-}
+export const forEachInParallel = <T, R>(
+  items: readonly T[],
+  work: (item: T) => Promise<R>,
+  width = PARALLEL_READS,
+): Promise<readonly R[]> => mapInParallel(items, width, work).catch((error: unknown) => Promise.reject(toAppError(error)));
 
 /** Longer than a broker restart, during which a partition with one replica is offline. */
 const RETRY_MS = 90_000;

@@ -1,5 +1,5 @@
 // Reads and writes the record of restores. It is stored on the hosts of the cluster lock.
-import { mergeRestoreRecords, parseRestoreRecords, renderRestoreRecords, type RestoreRecords } from '../live/restore-record.js';
+import { mergeRestoreRecords, parseRestoreRecords, renderRestoreRecords, type RestoreRecords } from '../model/restore-record.js';
 import { AppError } from '../../errors/app-error.js';
 import type { Cluster } from '../../model/cluster.js';
 import { lockHostsOf } from '../../run/reconcile/locked-run.js';

@@ -27,7 +27,7 @@ import { sumOf } from '../../util/collections.js';
 export interface RestoreOptions extends FlowOptions, RestoreRequest {
   readonly dir: string;
   readonly planOnly: boolean;
-  /** Shows the plan before the question. */
+  /** Shows the plan before the confirmation prompt. */
   readonly showPlan: (plan: RestoreResult) => void;
 }
 
@@ -162,7 +162,7 @@ async function apply(
   const groups = await withProgressMessage(target.sink, 'Restoring the group offsets', () =>
     restoreGroups(plan.groups, plan.topics, ledger, target, target.now + target.clock.now() - began),
   );
-  // Before the final configs, because the connectors of a finished topic are left alone.
+  // Connector offsets are set before the final configs, because a rerun skips the connectors of a finished topic.
   await plan.feature.apply();
   const hotList = await restoreHotList(plan.topics, target);
   await applyFinalConfigs(

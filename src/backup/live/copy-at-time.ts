@@ -1,7 +1,7 @@
 // restore --until: finds the copy that holds a topic as it was at a given time.
 import { crc32 } from 'node:zlib';
 import { RecordCursor } from '../../wire/kafka-4/raw-batch.js';
-import { compactionOf, hasEverHadRecords, usableCopy } from './copies.js';
+import { compactionOf, hasEverHadRecords, usableCopy } from '../model/copies.js';
 import { orIfDamaged } from './files.js';
 import { sumOver, type TopicCopy } from '../model/manifest.js';
 import { inspectPartition } from './partition-files.js';

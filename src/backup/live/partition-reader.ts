@@ -4,6 +4,9 @@ import { batchHeaderOf, rawRecordsOf, type BatchHeader, type RawRecord } from '.
 import { damagedBackupError } from './files.js';
 import { batchesIn, readFirstBatch, readSegment, type Segment } from './segments.js';
 import { sumOf } from '../../util/collections.js';
+import type { RecordedPartition } from '../model/restore-record.js';
+import { markOf } from './checksum.js';
+import type { PartitionCopy } from '../model/manifest.js';
 
 export interface BatchSlice {
   readonly batch: Buffer;
@@ -192,4 +195,12 @@ function firstIndex(
     start += header.count;
   }
   return start;
+}
+
+/** Whether the verified records still have their indexes in the copy. They move if it loses a file before them, or gets one back. */
+export async function hasSameRecordIndexes(restored: RecordedPartition, saved: PartitionCopy, reader: BackupPartition): Promise<boolean> {
+  const index = restored.verifiedTo - 1 - restored.base - saved.pruned;
+  if (index < 0 || (restored.gapRecords ?? 0) === (saved.gaps?.records ?? 0)) return true;
+  const last = await reader.recordAt(index);
+  return last !== undefined && markOf(last).crc === restored.lastCrc;
 }

@@ -1,5 +1,5 @@
 // backup --keep: removes old files. The manifest is committed first, so a killed run never leaves it pointing at a deleted file.
-import { compactionOf, copiesByTopic, usableCopy } from './copies.js';
+import { compactionOf, copiesByTopic, usableCopy } from '../model/copies.js';
 import { sumOver, type PartitionCopy, type TopicCopy } from '../model/manifest.js';
 import { inspectPartition } from './partition-files.js';
 import { copyDirOf, listSegments, partitionDirOf } from './segments.js';

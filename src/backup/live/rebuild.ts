@@ -1,7 +1,7 @@
 // Lists the copies of a backup from its data files: after a first run was killed, or when the manifest is lost.
 import { join } from 'node:path';
 import type { AppError } from '../../errors/app-error.js';
-import { copyIdOf, EMPTY_PARTITION, newCopy } from './copies.js';
+import { copyIdOf, EMPTY_PARTITION, newCopy } from '../model/copies.js';
 import { openBackup, readIdentity, type Backup } from './directory.js';
 import { isDamage, listDirectory } from './files.js';
 import { directorySchema, topicNameSchema, type PartitionCopy, type TopicCopy } from '../model/manifest.js';

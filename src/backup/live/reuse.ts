@@ -2,7 +2,7 @@
 import { buildBatch } from '../../wire/kafka-4/batch-builder.js';
 import { batchHeaderOf, rawRecordsOf } from '../../wire/kafka-4/raw-batch.js';
 import { markOf } from './checksum.js';
-import { EMPTY_PARTITION } from './copies.js';
+import { EMPTY_PARTITION } from '../model/copies.js';
 import { isDamage, shareImmutableFile } from './files.js';
 import type { PartitionCopy, RecordMark } from '../model/manifest.js';
 import { inspectPartition } from './partition-files.js';

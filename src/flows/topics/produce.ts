@@ -18,7 +18,7 @@ import { produceError } from './produce/failure.js';
 import type { InputFormat } from './produce/input.js';
 import { ALL_LINES, parseLinesFlag } from './produce/line-ranges.js';
 import { produceLines } from './produce/lines.js';
-import type { ProduceContext } from './produce/read-back.js';
+import type { ProduceContext } from './produce/find-records.js';
 import { featureResourcesOf } from '../../model/feature-resources.js';
 import { systemClock } from '../../util/clock.js';
 

@@ -91,7 +91,7 @@ export async function deleteConnectors(member: PairMember): Promise<void> {
   for (const name of MIRROR_CONNECTORS) await member.connect.delete(name);
 }
 
-/** The connectors' offsets stay. */
+/** Keeps the connectors' offsets. */
 export async function stopMirror(member: PairMember): Promise<void> {
   await fenceMirror(member);
   await deleteConnectors(member);
@@ -106,7 +106,7 @@ async function putConnectors(member: PairMember, configs: readonly ConnectorConf
   }
 }
 
-/** Leaves stopped connectors whose offsets can be set. Offset syncs may describe a topic that was since created again, so they go. */
+/** Leaves stopped connectors whose offsets can be set. Offset syncs may describe a topic that was since created again, so they are deleted. */
 export async function prepareMirror(member: PairMember, brokers: number, configs: readonly ConnectorConfig[], wait: Wait): Promise<void> {
   await stopMirror(member);
   await member.changeTopics(MIRROR_TOPICS, mirrorInternalTopics(brokers), []);
@@ -131,7 +131,7 @@ const waitUntilStopped = (member: PairMember, wait: Wait): Promise<void> =>
 /** The mirror must be stopped and fenced. @param offsets the primary's next offsets to copy */
 export async function setMirrorOffsets(member: PairMember, offsets: readonly TopicPartitionOffset[], wait: Wait): Promise<void> {
   const stored = await readPositions(member);
-  // The checksum and the incidents of an earlier copy must go, even if the offset is the same.
+  // The checksum and the incidents of an earlier copy must be cleared, even if the offset is the same.
   const changed = offsets.filter((one) => one.offset > 0 || stored.has(partitionName(one)));
   if (changed.length === 0) return;
   const wanted = changed.map((one) => connectorOffsetFor(one, one.offset, member.now()));

@@ -30,7 +30,7 @@ export async function conflictRemedy(name: string, pair: Pair, isUnlinked: boole
   const [ofPrimary, ofStandby] = [primary.member.record(), standby.member.record()];
   const isPeer = ofStandby?.peer.clusterId === primary.member.clusterId;
   const lead = isPeer ? ofStandby.epoch - (ofPrimary?.epoch ?? 0) : null;
-  // The user has declared the standby lost, and so its later records stray ones.
+  // The user has declared the standby lost, so its later records do not count as the newer state.
   const wasGivenUp = isUnlinked && ((lead !== null && lead < 0) || ofPrimary?.takeover.some((topic) => topic.name === name) === true);
   const isNewPair = activeRecordOf(standby.member) === null;
   const wasLastPrimary = isNewPair && lead !== null && (lead > 0 || (lead === 0 && ofStandby?.endedAs === 'primary'));

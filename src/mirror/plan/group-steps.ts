@@ -58,7 +58,7 @@ const isOutdated = ({ type, positions }: GroupStatus): boolean =>
   sumOf(positions, ({ reread }) => reread) > STALE_GROUP_LIMITS.warnRecords &&
   positions.some(({ ageMs }) => ageMs > STALE_GROUP_LIMITS.warnSeconds * 1000);
 
-/** They follow the other steps of the plan. A group that has members on the standby is left alone. */
+/** These steps follow the other steps of the plan. A group that has members on the standby is left alone. */
 export async function groupSteps(pair: Planned, pause: Pause): Promise<readonly PlannedStep[]> {
   const { primary, standby, topics } = pair;
   const { member } = standby;

@@ -32,6 +32,6 @@ const reset = {
 
 export const MIRROR_FEATURE_CONNECTORS: readonly FeatureConnector[] = [
   { name: RECORDS_CONNECTOR, feature: 'mirror', className: MIRROR_CONNECTOR_CLASS, reset },
-  // It has a task only once a group reads a mirrored topic.
+  // The checkpoint connector has a task only once a group reads a mirrored topic.
   { name: CHECKPOINTS_CONNECTOR, feature: 'mirror', mayHaveNoTasks: true, reset },
 ];

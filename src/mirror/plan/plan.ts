@@ -11,7 +11,7 @@ import { blockSteps, copySteps, dropSteps, namesIn, type PlannedStep } from './s
 import { copiedOffsets } from '../model/positions.js';
 import { failoverTargetOf, isSuperseded, pairingError, wantedRecord } from '../model/roles.js';
 import { activeRecordOf, type PairMember, type MirrorTopic, type ObservedMember, type Pair } from '../model/member.js';
-import { planTopics, unsupportedSource, type HeldTopic, type TopicsPlan } from './topics.js';
+import { planTopics, holdIfUnsupported, type HeldTopic, type TopicsPlan } from './topics.js';
 
 export interface MirrorPlan {
   readonly block: readonly PlannedStep[];
@@ -226,7 +226,7 @@ export async function previewMirror({ mirror }: PairMember['cluster'], peer: Pai
   if (observed === null) return { ...NO_MIRROR_PLAN, notes: [`${later}.`] };
   const names = [...observed.topics.keys()];
   const changes = `On ${observed.member.name}, it records the roles on the hosts, gives the workers credentials for a failback, and creates the user ${MIRROR_NAME}, which may read ${formatList(names) || 'no topic'}`;
-  const held = [...observed.topics.values()].flatMap((topic) => unsupportedSource(topic) ?? []);
+  const held = [...observed.topics.values()].flatMap((topic) => holdIfUnsupported(topic) ?? []);
   return {
     ...NO_MIRROR_PLAN,
     notes: [`${later}. ${changes}.`],

@@ -79,8 +79,12 @@ export function dropSteps({ member, topics }: ObservedMember, record: MirrorReco
   ];
 }
 
-/** Both clusters get everything that either role needs, so that a failover has little to do. */
-async function standingSteps(observed: ObservedMember, peer: ObservedMember, topics: readonly string[]): Promise<readonly PlannedStep[]> {
+/** Both clusters get everything that either role needs, so that a failover needs few steps. */
+async function stepsForBothRoles(
+  observed: ObservedMember,
+  peer: ObservedMember,
+  topics: readonly string[],
+): Promise<readonly PlannedStep[]> {
   const { member, acls, connectors } = observed;
   const [wanted, actual] = [standingAcls(topics), aclsWithout(acls.filter(isMirrorAcl), copyingAclsIn(acls))];
   const summary = `give the workers a certificate, and the password of a new user ${MIRROR_NAME} on ${peer.member.name}`;
@@ -114,7 +118,7 @@ export async function copySteps(
   return [
     ...when(isRunning(primary), primary.member, { kind: 'stop' }, 'delete the mirror connectors, because it is the primary'),
     ...drop,
-    ...(await Promise.all([standingSteps(primary, standby, names), standingSteps(standby, primary, names)])).flat(),
+    ...(await Promise.all([stepsForBothRoles(primary, standby, names), stepsForBothRoles(standby, primary, names)])).flat(),
     ...when(
       create.length + internal.length > 0,
       member,
@@ -157,7 +161,7 @@ export const planMirrorRemoval = (pairMembers: readonly PairMember[]): readonly 
     if (record === null) return [];
     const unblocks = record.denied.map(({ topic }) => topic);
     const raised = topicsWithHeadroom(record);
-    // The takeover stays, in case the old primary returns.
+    // The record of the takeover is kept, in case the old primary returns.
     const ended: MirrorRecord = {
       ...withoutHeadroom(record, raised),
       role: 'none',

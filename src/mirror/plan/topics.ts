@@ -76,7 +76,7 @@ export async function planTopics(
 }
 
 /** Why MirrorMaker 2 cannot copy this topic unchanged, whatever the standby is like. */
-export function unsupportedSource({ name, effective }: MirrorTopic): HeldTopic | null {
+export function holdIfUnsupported({ name, effective }: MirrorTopic): HeldTopic | null {
   const held = (reason: string, fix: string): HeldTopic => ({ name, reason, fix: toRemedy(fix) });
   if (name.endsWith('heartbeats'))
     return held('MirrorMaker 2 renames every topic whose name ends in "heartbeats"', 'Leave it out of mirror.topics.');
@@ -98,14 +98,14 @@ async function mismatchOf(source: MirrorTopic, copy: MirrorTopic | undefined, is
     ...(isCompacted(config) && !isCompacted(source.effective) ? ['cleanup.policy=compact'] : []),
     ...(config['message.timestamp.type'] === 'LogAppendTime' ? ['message.timestamp.type=LogAppendTime'] : []),
   ];
-  if (difference === undefined) return unsupportedSource(source);
+  if (difference === undefined) return holdIfUnsupported(source);
   const fix = `Give it the same settings in ${primary.member.cluster.file} and ${standby.member.cluster.file}, and provision both.`;
   // Partitions cannot be removed, as from an old primary that had got more just before it was lost.
   const canBeRecreated = (copy?.partitions ?? 0) > source.partitions && (declared?.partitions ?? 0) <= source.partitions;
   const either = canBeRecreated
     ? remedy`Add the partitions on ${primary.member.name}, or copy the topic again. ${await conflictRemedy(name, pair, !isLinked)}`
     : toRemedy(fix);
-  return unsupportedSource(source) ?? { name, reason: `it has ${difference} on ${standby.member.name}`, fix: either };
+  return holdIfUnsupported(source) ?? { name, reason: `it has ${difference} on ${standby.member.name}`, fix: either };
 }
 
 const conflict = async (name: string, reason: string, pair: Pair, isUnlinked = false): Promise<HeldTopic> => ({

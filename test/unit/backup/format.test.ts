@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
-import { EMPTY_PARTITION, newCopy } from '../../../src/backup/live/copies.js';
+import { EMPTY_PARTITION, newCopy } from '../../../src/backup/model/copies.js';
 import { claimDirectory, commitManifest, openBackup } from '../../../src/backup/live/directory.js';
 import type { PartitionCopy, TopicCopy } from '../../../src/backup/model/manifest.js';
 import { segmentsOf } from '../../../src/backup/live/partition-files.js';

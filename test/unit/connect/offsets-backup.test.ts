@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Manifest, SavedConnector, TopicCopy } from '../../../src/backup/model/manifest.js';
-import { EMPTY_PARTITION } from '../../../src/backup/live/copies.js';
+import { EMPTY_PARTITION } from '../../../src/backup/model/copies.js';
 import { mergeConnectors } from '../../../src/connect/flows/backup.js';
 import { planConnectorRestore, type ConnectorWriter } from '../../../src/connect/flows/restore.js';
 import { savedTopicsOf } from '../../../src/backup/flows/participants.js';

@@ -1,6 +1,6 @@
 // Reads everything that a backup holds besides records: topics, group offsets, the hot list, ACLs and quotas.
 import type { Manifest, SavedGroup, TopicCopy } from '../../model/manifest.js';
-import type { RestoreRecord, RestoreRecords } from '../../live/restore-record.js';
+import type { RestoreRecord, RestoreRecords } from '../../model/restore-record.js';
 import { isSelected, unmatchedPatterns, type TopicSelection } from '../../model/topic-patterns.js';
 import { KAFKA_INTERNAL_TOPICS } from '../../../model/queries/internal-topics.js';
 import { PROBE_TOPIC } from '../../../model/queries/probe-topic.js';
@@ -16,17 +16,8 @@ import type { TopicConfigs } from '../../../model/kafka-admin.js';
 import type { ClusterMetadata, TopicState } from '../../../model/observed.js';
 import { groupByTopic, partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import type { ClusterIds } from '../../../model/record-log.js';
-import type { PartitionBounds } from './copy-partition.js';
 import { readLeaderships, type BackupSource } from './source.js';
-
-export interface SourceTopic extends Pick<TopicCopy, 'topic' | 'topicId' | 'replicationFactor' | 'groups' | 'hotList'> {
-  /** Null if they could not be read. For a topic that is being restored, those that it will get afterwards. */
-  readonly configs: Required<TopicConfigs> | null;
-  readonly isStaging: boolean;
-  /** The restore that has written to the topic. */
-  readonly restore: RestoreRecord | undefined;
-  readonly partitions: readonly PartitionBounds[];
-}
+import type { PartitionBounds, SourceTopic } from '../../model/source-topic.js';
 
 export interface SourceState extends Pick<Manifest, 'acls' | 'quotas' | 'missing'> {
   readonly topics: readonly SourceTopic[];

@@ -9,16 +9,10 @@ import type { SubstituteTimes } from '../../../model/record-log.js';
 import { compareTail, knownEndOf, type KnownEnd } from './continuity.js';
 import { PartitionLog, type FetchedRange, type LogAccess } from './partition-log.js';
 import { readAhead } from './read-ahead.js';
+import type { PartitionBounds } from '../../model/source-topic.js';
 
 /** A compacted partition is given up if the backup has not come closer to its end for this long. */
 const CATCH_UP_MS = 600_000;
-
-/** A partition's offsets and leadership at the start of the run. Values that could not be read are null. */
-export interface PartitionBounds {
-  readonly first: number | null;
-  readonly end: number | null;
-  readonly leadership: string | null;
-}
 
 export interface PartitionJob extends PartitionId, PartitionBounds {
   readonly dir: string;

@@ -49,7 +49,7 @@ export async function reviewGaps(
     const isFinal = copy.closedAt !== null || (isSelected(copy.topic, request) && copy.failures.length === 0);
     const isAccepted = request.allowDataLoss && isFinal;
     if (!files.isIntact) (isAccepted ? notes : isFinal ? lost : untried).push(damageLine(inspected));
-    // An intact partition with gaps may have got a file back.
+    // The gaps of an intact partition are computed again, because the user may have put a lost file back.
     if (files.isIntact ? saved.gaps !== undefined : isAccepted) updated.get(copy)?.splice(partition, 1, withGaps(saved, files));
   }
   const listed = (lines: readonly string[], remedy: string): readonly string[] => {

@@ -27,16 +27,11 @@ export interface InspectedPartition extends PartitionId {
 const PARALLEL_LISTINGS = 16;
 
 /** Reads only names and sizes. */
-export async function inspectCopies(dir: string, copies: readonly TopicCopy[]): Promise<readonly InspectedPartition[]> {
+export function inspectCopies(dir: string, copies: readonly TopicCopy[]): Promise<readonly InspectedPartition[]> {
   const partitions = copies.flatMap((copy) =>
     copy.partitions.map((saved, partition) => ({ topic: copy.topic, partition, copy, saved, dir: partitionDirOf(dir, copy, partition) })),
   );
-  const inspected = new Array<InspectedPartition>(partitions.length);
-  const inspect = async ([i, one]: [number, (typeof partitions)[number]]): Promise<void> => {
-    inspected[i] = { ...one, files: await inspectPartition(one.dir, one.saved) };
-  };
-  await forEachInParallel([...partitions.entries()], inspect, PARALLEL_LISTINGS);
-  return inspected;
+  return forEachInParallel(partitions, async (one) => ({ ...one, files: await inspectPartition(one.dir, one.saved) }), PARALLEL_LISTINGS);
 }
 
 export interface ChecksumReport {
@@ -67,7 +62,7 @@ export async function verifyChecksums(
   return { checkedFiles: segments.length, damaged };
 }
 
-/** The files then count as missing. */
+/** Renames the files with a wrong checksum, so that the repair treats them as missing. */
 export async function setAsideDamagedFiles(dir: string, copies: readonly TopicCopy[], flow: FlowOptions): Promise<void> {
   for (const { segment } of (await verifyChecksums(await inspectCopies(dir, copies), flow)).damaged) await setAside(segment);
 }

@@ -1,12 +1,12 @@
 // One run of a backup: copies what is new, repairs, prunes, and commits the manifest.
 import { rm } from 'node:fs/promises';
-import { compactionOf, copiesByTopic } from '../../live/copies.js';
+import { compactionOf, copiesByTopic } from '../../model/copies.js';
 import { claimDirectory, commitManifest } from '../../live/directory.js';
 import { listDirectory } from '../../live/files.js';
 import type { Manifest, TopicCopy } from '../../model/manifest.js';
 import { planPruning, type PrunedBackup } from '../../live/prune.js';
 import { rebuildCopies, REBUILT_MANIFEST } from '../../live/rebuild.js';
-import { isVerified, restoreIdOf, type RestoreRecords } from '../../live/restore-record.js';
+import { isVerified, restoreIdOf, type RestoreRecords } from '../../model/restore-record.js';
 import { isSelected, matchesAnyPattern, type TopicSelection } from '../../model/topic-patterns.js';
 import { isRepartitionTopic } from '../../../model/queries/topics.js';
 import { AppError } from '../../../errors/app-error.js';
@@ -14,17 +14,29 @@ import { formatList } from '../../../util/text.js';
 import { errorMessageOf } from '../../../errors/reason.js';
 import type { FlowOptions } from '../../../run/options.js';
 import { withProgressMessage } from '../../../run/phase.js';
-import { couldNotRead, readGroups, readSourceState, restoreInto, isBackedUp, type SourceState, type SourceTopic } from './cluster-state.js';
+import { couldNotRead, readGroups, readSourceState, restoreInto, isBackedUp, type SourceState } from './cluster-state.js';
 import { reviewGaps } from './gaps.js';
 import type { LogAccess } from './partition-log.js';
 import { setAsideDamagedFiles } from './repair.js';
 import { requireMajority } from '../restore-record-store.js';
 import { readLeaderships, substituteTimesOf, type BackupSource } from './source.js';
-import { lostRecordLines, summarizeBackup, type BackupResult, type TopicAdditions } from './summary.js';
-import { TopicBackup, type TopicContext } from './topic-backup.js';
+import { lostRecordLines, summarizeBackup, type BackupResult } from './summary.js';
+import {
+  finishTopic,
+  discardTopic,
+  beginTopic,
+  partitionFailure,
+  copiersOf,
+  concludePass,
+  type TopicContext,
+  type TopicPass,
+} from './topic-backup.js';
 import { forEachInParallel, progressReporter, Retrier } from '../../../run/transfer.js';
 import { NO_BACKUP_PARTICIPANT, savedTopicsOf } from '../participants.js';
 import { sumOf } from '../../../util/collections.js';
+import type { SourceTopic } from '../../model/source-topic.js';
+import type { TopicAdditions } from '../../plan/topic-result.js';
+import type { TopicRun } from '../../plan/topic-run.js';
 
 export interface BackupRequest extends TopicSelection {
   readonly dir: string;
@@ -77,8 +89,8 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   if (previous === null && before.length > 0 && !hasLostDetails)
     report.notes.push('The directory had no intact manifest, so this run continued after its data files.');
   const [cutoff, { clockOffsetMs }] = [pruningCutoff(keepMs, now, source, report), source];
-  const context = { ...flow, source, dir, now, cutoff, clockOffsetMs, backupId: identity.id, readRestores };
-  const { copies, additions, restores } = await backUpTopics(state, before, previous?.at ?? 0, context, report);
+  const context = { ...flow, source, dir, now, cutoff, clockOffsetMs, backupId: identity.id, previousAt: previous?.at ?? 0, readRestores };
+  const { copies, additions, restores } = await backUpTopics(state, before, context, report);
   const pruned = await prune(copies, { ...state, restores: restoresInProgress(state, restores) }, request, context, report);
   report.notes.push(...deletionNotes(before, pruned.copies, state));
   const gaps = await reviewGaps(pruned.copies, request);
@@ -141,7 +153,7 @@ const incompleteBackupError = (failures: readonly string[], others: readonly str
     todo: ['The other partitions are saved. Run the same command again. If it fails again, "fams-ops verify" shows the cause.'],
   });
 
-type RunContext = Omit<TopicContext, 'retrier' | 'substituteTimes' | 'progress'> &
+type RunContext = Omit<TopicContext, 'retrier' | 'substituteTimes' | 'recentTimes' | 'progress'> &
   Pick<FlowOptions, 'sink'> & { readonly readRestores: () => Promise<RestoreRecords> };
 
 interface SavedTopics {
@@ -152,14 +164,8 @@ interface SavedTopics {
   readonly restores: RestoreRecords;
 }
 
-async function backUpTopics(
-  state: SourceState,
-  before: readonly TopicCopy[],
-  previousAt: number,
-  run: RunContext,
-  report: Report,
-): Promise<SavedTopics> {
-  const { source, sink, signal, now } = run;
+async function backUpTopics(state: SourceState, before: readonly TopicCopy[], run: RunContext, report: Report): Promise<SavedTopics> {
+  const { source, sink, signal, now, previousAt } = run;
   const known = new Map(copiesByTopic(before));
   // Kafka Streams purges its repartition topics within seconds, so they come first.
   const topics = state.topics
@@ -172,30 +178,25 @@ async function backUpTopics(
       Math.max(0, (end ?? 0) - Math.max(saved[i]?.position ?? 0, first ?? 0)),
     );
   });
-  const [recentTimes, allTimes] = [substituteTimesOf(source, previousAt, now), substituteTimesOf(source, 0, now)];
-  const context = { ...run, retrier: new Retrier(source, signal, source.clock), progress: progressReporter(sink, offsetsLeft) };
-  const backups = topics.map((topic) => {
-    const isUpToDate = (lastCopyOf(topic)?.lastBackup ?? -1) >= previousAt;
-    return new TopicBackup(
-      topic,
-      known.get(topic.topic) ?? [],
-      { ...context, substituteTimes: allTimes },
-      isUpToDate ? recentTimes : allTimes,
-    );
-  });
-  await withProgressMessage(sink, 'Backing up', () => runPasses(backups, context));
+  const times = { recentTimes: substituteTimesOf(source, previousAt, now), substituteTimes: substituteTimesOf(source, 0, now) };
+  const context = { ...run, ...times, retrier: new Retrier(source, signal, source.clock), progress: progressReporter(sink, offsetsLeft) };
+  const runs = await withProgressMessage(sink, 'Backing up', async () =>
+    runPasses(await forEachInParallel(topics, (topic) => beginTopic(topic, known.get(topic.topic) ?? [], context)), context),
+  );
   const { replaced, restores } = await findReplacedTopics(topics, context, report);
-  const later = backups.some(({ hasFetched }) => hasFetched)
-    ? (await readGroups(source, new Set(topics.map(({ topic }) => topic)))).groups
-    : undefined;
+  const hasFetched = runs.some(({ passes }) => passes.some((pass) => pass.after.position !== pass.before.position));
+  const later = hasFetched ? (await readGroups(source, new Set(topics.map(({ topic }) => topic)))).groups : undefined;
   const additions = new Map<string, TopicAdditions>();
-  for (const backup of backups) {
-    const { topic } = backup.topic;
-    const [reason, groups] = [replaced.get(topic), later?.get(topic) ?? backup.topic.groups];
-    known.set(topic, await (reason === undefined ? backup.finish(groups, state.hasAllOffsets) : backup.discard(reason)));
-    for (const [copy, added] of backup.additions(groups)) additions.set(copy, added);
-    report.failures.push(...backup.failures);
-    report.notes.push(...backup.notes);
+  for (const one of runs) {
+    const { topic, groups } = one.topic;
+    const reason = replaced.get(topic);
+    const outcome = await (reason === undefined
+      ? finishTopic(one, later?.get(topic) ?? groups, state.hasAllOffsets, context)
+      : discardTopic(one, reason, run.dir));
+    known.set(topic, outcome.copies);
+    for (const [copy, added] of outcome.additions) additions.set(copy, added);
+    report.failures.push(...outcome.failures);
+    report.notes.push(...outcome.notes);
   }
   const copies = [...known.values()]
     .flat()
@@ -211,23 +212,20 @@ function canBackUp({ topic, isStaging, restore, partitions }: SourceTopic, { mis
   return false;
 }
 
-async function runPasses(backups: readonly TopicBackup[], { source, retrier }: LogAccess): Promise<void> {
-  await forEachInParallel(backups, (backup) => backup.begin());
-  for (let pass = 1, pending = backups; pending.length > 0; pass += 1) {
-    const passes = pending.map((backup) => ({ backup, copiers: backup.nextPass() }));
-    await forEachInParallel(
-      passes.flatMap(({ backup, copiers }) => copiers.map((copier) => ({ backup, copier }))),
-      ({ backup, copier }) => backup.attempt(copier.job, () => copier.run()),
-    );
-    const unproven = passes.flatMap(({ copiers }) => copiers).filter(({ reliesOnLeadership }) => reliesOnLeadership);
-    const leadershipOf = unproven.length === 0 ? null : await retrier.run(() => readLeaderships(source)).catch(() => null);
-    for (const copier of unproven) copier.isTruncated ||= leadershipOf?.(copier.job) !== copier.job.leadership;
-    const again: TopicBackup[] = [];
-    await forEachInParallel(passes, async ({ backup, copiers }) => {
-      if (await backup.afterPass(copiers, pass < MAX_PASSES)) again.push(backup);
-    });
-    pending = again;
-  }
+/** Copies all partitions, and repeats that for the topics that got a new copy. Keeps the order of the topics. */
+async function runPasses(runs: readonly TopicRun[], context: TopicContext, count = 1): Promise<readonly TopicRun[]> {
+  const passes = runs.map((run): TopicPass => ({ run, copiers: copiersOf(run, context), failures: [] }));
+  await forEachInParallel(
+    passes.flatMap(({ copiers, failures }) => copiers.map((copier) => ({ copier, failures }))),
+    ({ copier, failures }) => copier.run().catch((error: unknown) => void failures.push(partitionFailure(copier.job, error, context))),
+  );
+  const unproven = passes.flatMap(({ copiers }) => copiers).filter(({ reliesOnLeadership }) => reliesOnLeadership);
+  const leadershipOf = unproven.length === 0 ? null : await context.retrier.run(() => readLeaderships(context.source)).catch(() => null);
+  for (const copier of unproven) copier.isTruncated ||= leadershipOf?.(copier.job) !== copier.job.leadership;
+  const concluded = await forEachInParallel(passes, (pass) => concludePass(pass, count < MAX_PASSES, context));
+  const pending = concluded.filter(({ copy }, i) => copy.directory !== runs[i]?.copy.directory);
+  const repeated = pending.length === 0 ? [] : await runPasses(pending, context, count + 1);
+  return concluded.map((run) => repeated[pending.indexOf(run)] ?? run);
 }
 
 /** Records are fetched by topic name, so they may have come from a topic that took its place during the run. @returns reasons by topic */

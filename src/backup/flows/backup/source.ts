@@ -27,7 +27,7 @@ export interface BackupSource extends ReadOnlyCluster {
   readonly isLegacy: boolean;
   /** The topics that fams-ops keeps for itself. */
   readonly internalTopics: readonly string[];
-  /** Times the retries. */
+  /** The clock for retries. */
   readonly clock: Clock;
   /** How far the hosts' clocks are ahead of the local one, in ms; null if unknown. */
   readonly clockOffsetMs: number | null;
@@ -88,7 +88,7 @@ export async function readLeaderships({ log, brokerStarts }: BackupSource): Prom
 }
 
 /**
- * Gives a record the time of the first sample that contains it. That is never too early, so retention never deletes it too soon.
+ * Gives a record the time of the first sample that contains it. That time is never too early, so retention cannot delete it too soon.
  * The samples are read when they are first needed.
  */
 export function substituteTimesOf(source: BackupSource, since: number, now: number): (partition: PartitionId) => Promise<SubstituteTimes> {

@@ -1,16 +1,10 @@
 // The result of backup and backup --check.
-import { copiesByTopic, usableCopy } from '../../live/copies.js';
+import { copiesByTopic, usableCopy } from '../../model/copies.js';
 import type { Backup } from '../../live/directory.js';
 import { sumOver, type TopicCopy } from '../../model/manifest.js';
 import type { TimeRange } from '../../live/partition-reader.js';
 import { pluralize } from '../../../util/text.js';
-
-export interface TopicAdditions {
-  readonly newRecords: number;
-  readonly newBytes: number;
-  /** Offsets that retention deleted between two backups. */
-  readonly lost: number;
-}
+import type { TopicAdditions } from '../../plan/topic-result.js';
 
 export interface BackedUpTopic extends TopicAdditions {
   readonly name: string;

@@ -1,7 +1,7 @@
 // Carries out a restore under the cluster lock: stage the topics, record the restore, write, read back, and finish.
 import { randomUUID } from 'node:crypto';
 import type { Backup } from '../../live/directory.js';
-import { restoreIdOf, type RecordedPartition, type RestoreRecord } from '../../live/restore-record.js';
+import { restoreIdOf, type RecordedPartition, type RestoreRecord } from '../../model/restore-record.js';
 import { isStaging } from '../../../model/queries/staging.js';
 import { AppError } from '../../../errors/app-error.js';
 import type { ClusterIds } from '../../../model/record-log.js';
@@ -9,7 +9,7 @@ import { forEachInParallel, PARALLEL_WRITES, progressReporter } from '../../../r
 import { withProgressMessage } from '../../../run/phase.js';
 import { maxBatchBytesOf } from './final-config.js';
 import { recordsToWrite, type PartitionRestore, type TopicRestore } from './plan-topic.js';
-import { formatCrc, readBack } from './read-back.js';
+import { formatCrc, verifyPartition } from './verify-partition.js';
 import type { RestoreTarget } from './target.js';
 import { stageTopics } from './topic-setup.js';
 import { writePartition } from './write-partition.js';
@@ -87,7 +87,7 @@ export async function restoreRecords(
   const verified = new Map<PartitionRestore, RecordedPartition>();
   await withProgressMessage(sink, 'Reading the records back', () =>
     forEachInParallel(partitions, async (partition) => {
-      verified.set(partition, await readBack(partition, target, read));
+      verified.set(partition, await verifyPartition(partition, target, read));
     }),
   );
   await ledger.update(open, (topic, record) => record && { ...record, partitions: recordedPartitionsOf(topic, verified) });

@@ -1,5 +1,5 @@
 // Chooses the topics of a restore, and the copy of each.
-import { copiesByTopic, hasEverHadRecords, usableCopy } from '../../live/copies.js';
+import { copiesByTopic, hasEverHadRecords, usableCopy } from '../../model/copies.js';
 import { copyAtTime } from '../../live/copy-at-time.js';
 import type { Backup } from '../../live/directory.js';
 import { sumOver, type TopicCopy } from '../../model/manifest.js';
@@ -68,7 +68,7 @@ export async function chooseCopy({ dir }: Backup, copies: TopicCopies, { copy: i
   const { copy, other } =
     until === null ? { copy: usableCopy(copies, copies.at(-1) ?? copies[0]), other: undefined } : await copyAtTime(dir, copies, until);
   if (topics.length === 0 || hasEverHadRecords(copy)) return { copy, other };
-  // Like a deleted topic, one that was only created again, as by provision, is restored as it was if the user names it.
+  // A topic that was recreated empty, as by provision, counts as deleted: if the user names it, its earlier copy is restored.
   const earlier = copies.slice(0, copies.indexOf(copy)).findLast(hasEverHadRecords);
   return earlier === undefined || earlier.topicId === copy.topicId
     ? { copy, other }

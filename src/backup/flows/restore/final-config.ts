@@ -1,5 +1,5 @@
 // Pure: the settings that a restored topic gets.
-import { effectiveConfigOf } from '../../live/copies.js';
+import { effectiveConfigOf } from '../../model/copies.js';
 import type { TopicCopy } from '../../model/manifest.js';
 import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
 import { instancesOf } from '../../../model/queries/instances.js';
@@ -71,7 +71,7 @@ export function finalSettingsOf({ finalConfig, state }: Configured, { defaults }
   return { config: { ...Object.fromEntries(kept), ...finalConfig }, inherited: { ...defaults, ...state?.inherited } };
 }
 
-/** The limit while the records are written. An existing topic gets its final configs only afterwards. */
+/** The max.message.bytes while the records are written. An existing topic gets its final configs only afterwards. */
 export function maxBatchBytesOf({ finalConfig, state }: Configured, { defaults }: RestoreTarget): number {
   return Number({ ...defaults, ...(state === undefined ? finalConfig : { ...state.inherited, ...state.config }) }['max.message.bytes']);
 }

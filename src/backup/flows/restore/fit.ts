@@ -1,5 +1,5 @@
 // Finds records that the target would reject, before anything is written.
-import { effectiveConfigOf } from '../../live/copies.js';
+import { effectiveConfigOf } from '../../model/copies.js';
 import { recordsOfSlice, type BatchSlice } from '../../live/partition-reader.js';
 import { producibleBatches } from '../../live/rebatch.js';
 import { AppError } from '../../../errors/app-error.js';
@@ -25,14 +25,15 @@ export async function requireRecordsFit(topic: TopicRestore, isLegacy: boolean, 
           todo: ['Restore into a Kafka 4 cluster, or leave the topic out with --exclude.'],
         });
       if (slice.batch.length > maxBytes)
-        await rebatch(slice, maxBytes).catch((error: unknown) => {
+        await requireSplittable(slice, maxBytes).catch((error: unknown) => {
           throw error instanceof BatchRejectedError ? writeError(restored, error) : error;
         });
     }
   }
 }
 
-async function rebatch(slice: BatchSlice, maxBytes: number): Promise<void> {
+/** @throws BatchRejectedError if a single record exceeds `maxBytes` */
+async function requireSplittable(slice: BatchSlice, maxBytes: number): Promise<void> {
   const batches = producibleBatches([slice], { maxBytes });
   while ((await batches.next()).done !== true);
 }

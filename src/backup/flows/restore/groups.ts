@@ -1,6 +1,6 @@
 // Translates the offsets of consumer groups, decides which of them to commit, and commits them.
 import type { SavedGroup } from '../../model/manifest.js';
-import type { RestoreRecord } from '../../live/restore-record.js';
+import type { RestoreRecord } from '../../model/restore-record.js';
 import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
 import {
   commitInterval,
@@ -36,7 +36,7 @@ export interface TranslatedGroup extends Pick<SavedGroup, 'name' | 'kind'> {
   readonly offsets: TranslatedOffset[];
 }
 
-/** Under another name, a topic has no groups: they belong to the original. */
+/** A topic that is restored under another name gets no group offsets, because the groups consume the original topic. */
 export const groupsOf = ({ name, copy }: TopicRestore): readonly SavedGroup[] => (name === copy.topic ? copy.groups : []);
 
 export const wasInUse = ({ record, state }: TopicRestore): boolean => record !== undefined && state !== undefined && !isStaging(state);
@@ -87,7 +87,7 @@ export interface GroupDecision {
 /** @param current the group in the target, if it exists */
 export function decideGroup(group: TranslatedGroup, current: GroupWithOffsets | undefined, now: number): GroupDecision {
   const committed = new Map(current?.partitions.map((entry) => [partitionName(entry), entry]));
-  // A group that has got its offsets and has consumed since is not moved back. Offsets from a trial on a staged topic do not count.
+  // A group that has consumed since its offsets were restored is not reset. Commits made while the topic was staged do not count.
   const isSettled = (entry: TranslatedOffset): boolean => {
     const offset = committed.get(partitionName(entry))?.committed ?? null;
     if (offset === null || entry.inUseUpTo === null) return false;
@@ -97,7 +97,7 @@ export function decideGroup(group: TranslatedGroup, current: GroupWithOffsets | 
   const offsets = group.offsets.filter((entry) => !isSettled(entry));
   if (current === undefined || offsets.length === 0) return { offsets, isRunning: false };
   if (hasMembers(current) || current.standalone === undefined) return { offsets, isRunning: hasMembers(current) };
-  // Only commits reveal a consumer that assigns its own partitions, and those of a restore look the same.
+  // A consumer with manually assigned partitions is no group member, so only its commits show it. Commits by a restore must not count.
   const foreign = offsets.flatMap((entry) => {
     const found = committed.get(partitionName(entry));
     return found === undefined || found.committed === entry.offset || found.committed === entry.earlier ? [] : [found];
@@ -136,7 +136,7 @@ export async function restoreGroups(
       }
     }
   } finally {
-    // fams-ops 0.5.0 did not record which groups it skipped, and one that is not listed would be moved back.
+    // fams-ops 0.5.0 did not record which groups it skipped, so an unlisted group would be reset by mistake.
     await ledger.update(topics, (topic, record) =>
       record === undefined || (record.commits === undefined && wasInUse(topic))
         ? undefined
@@ -156,7 +156,7 @@ const commit = (group: GroupWithOffsets, offsets: readonly OffsetToCommit[], { a
       throw new AppError('WIRE_FAILED', failure.message, { todo: ['Stop the consumers of that group, then run the same command again.'] });
   });
 
-/** On Kafka 0.8, `members` and `storage` select where the offsets go. The name becomes a znode only if it is a plain one. */
+/** On Kafka 0.8, `members` and `storage` select where the offsets go. Only a group name without special characters is used as a znode name. */
 function newGroup(name: string, kind: SavedGroup['kind'], offsets: readonly TopicPartitionOffset[]): GroupWithOffsets {
   if (kind === 'zookeeper' && /^(?!\.\.?$)[\w.-]+$/.test(name)) return { name, members: [], partitions: [] };
   const partitions = offsets.map(({ topic, partition }) => ({

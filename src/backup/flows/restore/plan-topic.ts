@@ -1,9 +1,9 @@
-// Plans the restore of one topic: which copy it continues, and where each partition does.
+// Plans the restore of one topic: which copy it uses, and the offset at which each partition resumes.
 import type { Backup } from '../../live/directory.js';
 import type { PartitionCopy, TopicCopy } from '../../model/manifest.js';
 import { inspectPartition, segmentsOf, withGaps } from '../../live/partition-files.js';
-import { BackupPartition } from '../../live/partition-reader.js';
-import { isVerified, linesUp, startOffsetOf, type RecordedPartition, type RestoreRecord } from '../../live/restore-record.js';
+import { BackupPartition, hasSameRecordIndexes } from '../../live/partition-reader.js';
+import { isVerified, startOffsetOf, type RecordedPartition, type RestoreRecord } from '../../model/restore-record.js';
 import { partitionDirOf } from '../../live/segments.js';
 import { isStaging } from '../../../model/queries/staging.js';
 import { retentionOf } from '../../../model/queries/topic-settings.js';
@@ -110,12 +110,12 @@ export async function planTopicRestore(copies: TopicCopies, chosen: TopicCopy, c
   return planFrom(chosen, undefined, existing, context);
 }
 
-/** Everything that was restored has been deleted since. It is written again, unless new records follow or retention would delete it at once. */
+/** Kafka has deleted all restored records. They are written again, unless newer records exist or retention would delete them at once. */
 function mustStartOver(topic: TopicRestore, chosen: TopicCopy, { request, target }: PlanContext): boolean {
   const { copy, partitions, state } = topic;
   if (partitions.every(({ first, verified }) => first <= startOffsetOf(verified))) return false;
   if (state !== undefined && isStaging(state)) return true;
-  // Kafka Streams empties such a topic by itself, and would process its records again.
+  // Kafka Streams purges a repartition topic by itself, and would process its records again.
   if (isRepartitionTopic(topic.name)) return false;
   if (recordsToWrite(topic) > 0) return chosen.directory !== copy.directory;
   const { ms } = retentionOf(finalSettingsOf(topic, target));
@@ -175,7 +175,7 @@ async function planPartition(
   const to = base + (until === null ? reader.records : await reader.indexAfter(until));
   const planned = { ...place, base, to, verified };
   if (from < base) throw refuse('still lacks records that --keep has since pruned');
-  if (!(await linesUp(verified, saved, reader)))
+  if (!(await hasSameRecordIndexes(verified, saved, reader)))
     throw refuse('was restored from files that have since been lost, or without files that are now there');
   if (to < verified.verifiedTo || (from > to && verified.verifiedTo < to && !wasVerified))
     throw refuse(`has ${pluralize(from - to, 'record')} more than this restore would write`);

@@ -89,7 +89,7 @@ function requireDistinctName(name: string, planned: readonly TopicRestore[], { r
     );
 }
 
-/** A run that has nothing to restore but records can only be meant to undo what producers have written since. */
+/** A restore cannot remove the records that producers have written since, so a run with no other work is refused. */
 function requireWork(topics: readonly TopicRestore[], groups: readonly TranslatedGroup[], { acls }: RestoreRequest): void {
   const resumed = topics.flatMap(({ partitions }) => partitions).find(({ from, to }) => from > to);
   const hasOtherWork = acls || groups.length > 0 || topics.some(({ isFinished, copy }) => !isFinished || copy.hotList !== null);

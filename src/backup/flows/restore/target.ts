@@ -1,5 +1,5 @@
 // The cluster that a restore writes to.
-import type { RestoreRecords } from '../../live/restore-record.js';
+import type { RestoreRecords } from '../../model/restore-record.js';
 import { withTopicDefaults } from '../../../model/queries/topic-settings.js';
 import { AppError } from '../../../errors/app-error.js';
 import { medianHostTime } from '../../../model/checks/cluster-clock.js';
@@ -22,7 +22,7 @@ import { restoreParticipantOf } from '../../../registry/flows.js';
 
 export interface RestoreTarget {
   readonly sink: EventSink;
-  /** Times the retries and waits. */
+  /** The clock for retries and waits. */
   readonly clock: Clock;
   readonly resolved: ResolvedCluster;
   readonly live: LiveCluster;
@@ -38,7 +38,7 @@ export interface RestoreTarget {
   readonly saveRecords: (records: RestoreRecords) => Promise<void>;
   /** False for Kafka 0.8. */
   readonly hasHeadersAndTimes: boolean;
-  /** By the hosts' clocks. */
+  /** The current time by the hosts' clocks. */
   readonly now: number;
 }
 

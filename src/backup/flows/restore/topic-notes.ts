@@ -1,7 +1,7 @@
 // The notes on a topic in the restore plan: missing records, and configs that will differ from the source.
-import { compactionOf, effectiveConfigOf } from '../../live/copies.js';
+import { compactionOf, effectiveConfigOf } from '../../model/copies.js';
 import { sumOver, type TopicCopy } from '../../model/manifest.js';
-import { startOffsetOf } from '../../live/restore-record.js';
+import { startOffsetOf } from '../../model/restore-record.js';
 import { isStaging } from '../../../model/queries/staging.js';
 import { retentionOf } from '../../../model/queries/topic-settings.js';
 import { pluralize } from '../../../util/text.js';

@@ -1,4 +1,4 @@
-// Writes the missing records of one partition, exactly once. The backup is a fixed sequence, so the target's end offset says how far it got.
+// Writes the missing records of one partition, exactly once. The backup is a fixed sequence, so the target's end offset is the progress.
 import { halved, producibleBatches, type BatchLimits } from '../../live/rebatch.js';
 import { isUnderReplicated } from '../../../model/queries/topics.js';
 import { AppError } from '../../../errors/app-error.js';
@@ -10,7 +10,7 @@ import { FETCH_BYTES, readOffset } from '../../../run/transfer.js';
 import { foreignDataError, type PartitionRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
 
-/** Without an idempotent producer, a write whose outcome is unknown must get this long to become visible. */
+/** Without an idempotent producer, a write whose outcome is unknown is given this long to appear in the log. */
 const QUIET_MS = 3000;
 
 export interface WriteContext {
@@ -19,7 +19,7 @@ export interface WriteContext {
   readonly maxBytes: number;
   /** Whether an earlier run may have left a write in flight. */
   readonly isResumed: boolean;
-  /** If not, compaction may have removed restored records. */
+  /** Whether retention and compaction are still off. Otherwise compaction may have removed restored records. */
   readonly isStaged: boolean;
   readonly progress: (records: number, bytes: number) => void;
 }

@@ -2,9 +2,9 @@
 import { partitionName } from '../../../model/plan/replicas.js';
 import { forEachInParallel } from '../../../run/transfer.js';
 import type { PartitionWriter } from './partition.js';
-import type { ProduceContext } from './read-back.js';
+import type { ProduceContext } from './find-records.js';
 
-/** Bounds the checkpoints in memory, and how long a run continues after a loss. */
+/** The audit interval limits the checkpoints in memory, and the time until a loss of records is noticed. */
 const AUDIT_INTERVAL_MS = 10_000;
 const PARALLEL_CHECKS = 8;
 

@@ -4,7 +4,7 @@ import { forEachInParallel } from '../../../run/transfer.js';
 import { TopicAudit } from './audit.js';
 import { mergeRanges, rangesFrom, rangesOf, type LineRanges } from './line-ranges.js';
 import { PartitionWriter } from './partition.js';
-import type { ProduceContext } from './read-back.js';
+import type { ProduceContext } from './find-records.js';
 import { recordsOf, UnusableLineError, type LineRecord, type RecordSelection } from './records.js';
 import { roundsOf, splitByPartition } from './rounds.js';
 import { sumOf } from '../../../util/collections.js';

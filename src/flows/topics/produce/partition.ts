@@ -13,7 +13,7 @@ import { crc32c } from '../../../wire/crc.js';
 import { buildBatch, RECORD_OVERHEAD_BYTES } from '../../../wire/kafka-4/batch-builder.js';
 import { BATCH_HEADER_BYTES, batchHeaderOf, setProducer } from '../../../wire/kafka-4/raw-batch.js';
 import { readOffset } from '../../../run/transfer.js';
-import { findBatch, isLost, POLL_MS, type Checkpoint, type ProduceContext } from './read-back.js';
+import { findBatch, isLost, POLL_MS, type Checkpoint, type ProduceContext } from './find-records.js';
 import { tooLargeError, UnusableLineError, type LineRecord } from './records.js';
 import { sumOf } from '../../../util/collections.js';
 
@@ -68,7 +68,7 @@ export class PartitionWriter {
         else if (!(error instanceof BatchRejectedError)) throw error;
         else if (records.length === 1) throw this.rejectedLineError(error);
         else {
-          // Halving also isolates a single invalid record, so that the error can name its line.
+          // Halving the batch also isolates a single invalid record, so that the error can name its line.
           maxCount = Math.ceil(records.length / 2);
           if (error instanceof BatchTooLargeError) this.batchBytes = sizeOf(records.slice(0, maxCount));
         }

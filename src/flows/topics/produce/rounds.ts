@@ -1,10 +1,10 @@
-// Groups records into rounds. A round is stored completely before the next begins, which bounds both memory and what a failure leaves open.
+// Groups records into rounds. A round is stored completely before the next begins, which limits memory and the lines in doubt after a failure.
 import { EventEmitter, once } from 'node:events';
 import { BATCH_HEADER_BYTES } from '../../../wire/kafka-4/raw-batch.js';
 import type { LineRecord, TargetTopic } from './records.js';
 import { sumOf } from '../../../util/collections.js';
 
-/** A round costs one request per partition, so it grows with their number. */
+/** A round costs one request per partition, so its size grows with the partition count. */
 const ROUND_BYTES = { perPartition: 256 << 10, min: 2 << 20, max: 16 << 20 };
 /** The approximate heap size of a record, without its content. */
 const RECORD_OBJECT_BYTES = 150;

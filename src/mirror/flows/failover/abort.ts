@@ -1,4 +1,4 @@
-// Takes back a planned failover whose new primary has not recorded its role.
+// Rolls back a planned failover whose new primary has not recorded its role.
 import { AppError } from '../../../errors/app-error.js';
 import {
   failoverCommand,

@@ -14,7 +14,7 @@ import {
   type FailoverRequest,
   type FailoverSituation,
 } from './decision.js';
-import { finishOpening } from './handover.js';
+import { unblockNewPrimary } from './handover.js';
 import { observePair } from '../../plan/plan.js';
 import { currentRecordOf, pairingError, failoverStateOf, type FailoverState } from '../../model/roles.js';
 import { activeRecordOf, type PairMember } from '../../model/member.js';
@@ -74,7 +74,7 @@ const finishWith =
   };
 
 const finishTakeover = finishWith((member, record, context) => takeOver(member, record, record.epoch, context));
-const unblockWrites = finishWith((member, _record, context) => finishOpening(member, context));
+const unblockWrites = finishWith((member, _record, context) => unblockNewPrimary(member, context));
 
 /** The table in docs/design.md. */
 const DECISIONS: Readonly<Record<FailoverState, Readonly<Record<FailoverMode, Decider>>>> = {

@@ -48,7 +48,7 @@ import { translateGroups, type Translation } from '../../live/translate.js';
 import { sumOf } from '../../../util/collections.js';
 
 export interface Handover extends Pair {
-  /** As the old primary has them. */
+  /** The topics as they are on the old primary. */
   readonly topics: readonly MirrorTopic[];
   /** The standby's epoch. */
   readonly epoch: number;
@@ -108,7 +108,7 @@ export async function handOver(
   return { groups, blockedMs: Math.round(context.now() - blockedAt) };
 }
 
-/** It changes something only after an interrupted run, or in a pair that 0.6.0 has set up. */
+/** This step changes something only after an interrupted run, or in a pair that 0.6.0 has set up. */
 async function runForwardMirror({ primary, standby, topics }: Handover, wait: Wait): Promise<void> {
   const { member } = standby;
   const configs = topics.map((topic) => configToCopy(topic, standby));
@@ -177,7 +177,7 @@ async function moveGroups({ primary, standby, topics }: Handover, { allow }: Fai
   return groups;
 }
 
-/** The last look before the roles change. Consumers can still read, and super users can still write. */
+/** The final check before the roles change. Consumers can still read, and super users can still write. */
 async function requireUnchanged({ primary, standby, topics }: Handover, ends: Offsets, moved: readonly Translation[]): Promise<void> {
   const { member } = primary;
   const [now, groups, state] = await Promise.all([
@@ -210,5 +210,5 @@ async function requireUnchanged({ primary, standby, topics }: Handover, ends: Of
 }
 
 /** Ends a failover whose new primary has recorded its role. */
-export const finishOpening = (member: PairMember, { step }: FailoverContext): Promise<void> =>
+export const unblockNewPrimary = (member: PairMember, { step }: FailoverContext): Promise<void> =>
   step(`Allowing writes on ${member.name}`, () => allowWrites(member));

@@ -38,7 +38,7 @@ export function activeGroupErrors(
   ];
 }
 
-/** Above these, writes would be blocked for minutes. */
+/** Above these limits, writes would be blocked for minutes. */
 const MAX_LAG_RECORDS = 100_000;
 const MAX_UNREAD_RECORDS = 1_000_000;
 

@@ -1,4 +1,4 @@
-// failover --source-lost: takes over without the primary, and says what that costs as far as the standby alone shows it.
+// failover --source-lost: takes over without the primary, and reports the data loss that can be determined from the standby.
 import { AppError, toAppError } from '../../../errors/app-error.js';
 import { formatList } from '../../../util/text.js';
 import { mapInParallel, sumOf } from '../../../util/collections.js';
@@ -7,13 +7,34 @@ import { partitionName } from '../../../model/plan/replicas.js';
 import { gapOf, incidentsOf } from '../../model/compare/doubts.js';
 import { observeMember } from '../../model/configs.js';
 import { primaryListenerIn, topicsIn } from '../../model/connectors.js';
-import { failoverCommand, refuse, topicsOf, type FailoverContext, type FailoverDecision, type FailoverReport, type GroupResumption, type TopicDifference, type FailoverSituation } from './decision.js';
-import { finishOpening } from './handover.js';
+import {
+  failoverCommand,
+  refuse,
+  topicsOf,
+  type FailoverContext,
+  type FailoverDecision,
+  type FailoverReport,
+  type GroupResumption,
+  type TopicDifference,
+  type FailoverSituation,
+} from './decision.js';
+import { unblockNewPrimary } from './handover.js';
 import { checkpointedGroups, groupsOn } from '../../model/groups.js';
 import { RECORDS_CONNECTOR } from '../../model/names.js';
 import { topicFilterOf } from '../../plan/plan.js';
 import { copiedOffsets, readPositions } from '../../model/positions.js';
-import { amendRecord, firstRecordIn, lastRecordIn, offsetOf, PARALLEL_PARTITIONS, partitionsOf, type PairMember, type ObservedMember, type Offsets, type Pause } from '../../model/member.js';
+import {
+  amendRecord,
+  firstRecordIn,
+  lastRecordIn,
+  offsetOf,
+  PARALLEL_PARTITIONS,
+  partitionsOf,
+  type PairMember,
+  type ObservedMember,
+  type Offsets,
+  type Pause,
+} from '../../model/member.js';
 import { deleteConnectors, fenceMirror, waitUntilStable } from '../../live/steps.js';
 
 const COPYING_POLLS = 3;
@@ -70,7 +91,7 @@ async function resumptionsOf(observed: ObservedMember, ends: Offsets): Promise<r
       from: Math.min(offsetOf(ends, one), Math.max(offsetOf(first, one), one.committed ?? 0)),
     }));
     const lagOf = ({ one, from }: (typeof ranges)[number]): number => offsetOf(ends, one) - from;
-    // The partitions with the most lag stand for the rest, because a disaster leaves no time to read them all.
+    // The partitions with the most lag serve as a sample, because reading all of them would delay the takeover.
     const furthest = ranges.toSorted((a, b) => lagOf(b) - lagOf(a)).slice(0, PARALLEL_PARTITIONS);
     const next = await Promise.all(furthest.map(({ one, from }) => firstRecordIn(member, one, [from, offsetOf(ends, one)])));
     const times = next.flatMap((record) => record?.time ?? []);
@@ -144,14 +165,14 @@ export async function takeOver(member: PairMember, record: MirrorRecord, epoch: 
       const ends = await waitUntilStable(member, partitionsOf([...observed.topics.values()]), wait);
       // Deleting the connectors hides their offsets, so they are recorded first.
       if (record.takeover.length === 0) await amendRecord(member, { takeover: await describeTakeover(observed, record, ends) });
-      // Without a worker they stay fenced, until `provision` deletes them.
+      // Without a worker, the connectors stay fenced until `provision` deletes them.
       if (observed.connectors !== null) await deleteConnectors(member);
       await amendRecord(member, { phase: 'opening', topics: record.topics.map(({ name }) => ({ name, link: null })) });
     });
-  await finishOpening(member, context);
+  await unblockNewPrimary(member, context);
 }
 
-/** Where the mirror has stopped. Without its offsets, the old primary's topics will count as diverged. */
+/** The offsets at which the mirror has stopped. Without them, the old primary's topics will count as diverged. */
 async function describeTakeover(
   { member, topics, connectors }: ObservedMember,
   record: MirrorRecord,

@@ -4,10 +4,10 @@ import { crc32 } from 'node:zlib';
 import type { FetchedRecord } from '../../../model/kafka-admin.js';
 import type { RecordDigest } from '../../model/member.js';
 
-/** A CRC-32 and this much more fill the integers that a number holds exactly. */
+/** The range of the bits that are added to a CRC-32, so that the checksum is still a safe integer. */
 const LOW = 2 ** 20;
 
-/** The length goes in too, so that bytes cannot move between fields, and null differs from empty. */
+/** The length is hashed too, so that bytes cannot move between fields, and null differs from empty. */
 const mix = (bytes: Buffer | string | null, seed: number): number => {
   const next = (Math.imul(seed, 0x9e3779b1) + Math.imul((bytes?.length ?? -1) + 2, 0x85ebca6b)) >>> 0;
   return bytes === null || bytes.length === 0 ? next : crc32(bytes, next);

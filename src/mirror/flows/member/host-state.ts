@@ -39,7 +39,7 @@ type ComparisonStore = Pick<PairMember, 'comparisons' | 'saveComparisons'>;
 type CredentialStore = Pick<PairMember, 'credentials' | 'installCredentials' | 'acceptsPassword' | 'setPassword' | 'removeCredentials'>;
 
 const READ_MS = 20_000;
-/** facts-paths.sh reads no more. It is enough for about 8,000 topics. */
+/** The limit of facts-paths.sh, which is enough for about 8,000 topics. */
 const MAX_RECORD_BYTES = 4 << 20;
 
 export const hostStateOf = (
@@ -106,7 +106,7 @@ export function recordStore(name: string, context: HostContext): RecordStore {
     record: () => current.record,
     isRecordComplete: () => !hosts.some((host) => current.outdated.includes(host.name)),
     async save(record) {
-      // By the clock, so that it also exceeds a revision that a killed run has left on a host that is down now.
+      // The revision is a timestamp, so that it also exceeds one that a killed run has left on a host that is down now.
       const revision = Math.max(current.revision + 1, Date.now());
       const text = formatMirrorRecord(record, revision);
       if (Buffer.byteLength(text) > MAX_RECORD_BYTES)
@@ -150,7 +150,7 @@ function workerFilesOf(context: MemberContext) {
     .filter(({ host }) => hasDir(context, host, secretsDirOf(cluster, host)))
     .map((instance) => {
       const { host } = instance;
-      // It lasts as long as the worker's own certificate, and is renewed with it.
+      // The mirror's certificate lasts as long as the worker's own certificate, and is renewed with it.
       const { since, until } = mtlsClientConfig(CONNECT, instance, resolved).certificate;
       const certificate = { ...mtlsClientConfig(`connector-${MIRROR_NAME}`, instance, resolved).certificate, since, until };
       return { host, certificate, passwordPath: `${secretsDirOf(cluster, host)}/${MIRROR_PASSWORD_FILE}` };

@@ -2,7 +2,7 @@
 import { isStaging } from '../../model/queries/staging.js';
 import { isCompacted } from '../../model/queries/topics.js';
 import { groupBy } from '../../util/collections.js';
-import type { PartitionCopy, TopicCopy } from '../model/manifest.js';
+import type { PartitionCopy, TopicCopy } from './manifest.js';
 import { sha256 } from '../../util/sha256.js';
 
 export const EMPTY_PARTITION: PartitionCopy = {

@@ -1,8 +1,5 @@
 // The record of a restore on the target's hosts. It ties a topic to the backup that fills it, so that a restore never continues on foreign data.
 import { z } from 'zod';
-import { markOf } from './checksum.js';
-import type { PartitionCopy } from '../model/manifest.js';
-import type { BackupPartition } from './partition-reader.js';
 
 /** fams-ops 0.5.0 writes no optional field. */
 const recordSchema = z.object({
@@ -50,14 +47,6 @@ export const startOffsetOf = ({ verifiedTo, records }: RecordedPartition): numbe
 
 export const isVerified = ({ partitions }: RestoreRecord): boolean =>
   partitions.every(({ verifiedTo, to = verifiedTo }) => verifiedTo >= to);
-
-/** Whether the verified records still have their indexes in the copy. They move if it loses a file before them, or gets one back. */
-export async function linesUp(restored: RecordedPartition, saved: PartitionCopy, reader: BackupPartition): Promise<boolean> {
-  const index = restored.verifiedTo - 1 - restored.base - saved.pruned;
-  if (index < 0 || (restored.gapRecords ?? 0) === (saved.gaps?.records ?? 0)) return true;
-  const last = await reader.recordAt(index);
-  return last !== undefined && markOf(last).crc === restored.lastCrc;
-}
 
 /** By target topic. */
 export type RestoreRecords = ReadonlyMap<string, RestoreRecord>;

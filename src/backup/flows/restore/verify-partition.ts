@@ -1,7 +1,7 @@
 // Reads the restored records back from the cluster and compares their checksum with that of the backup.
 import { addToChecksum, markOf, type RecordChecksum } from '../../live/checksum.js';
 import { decodeSlice, recordsOfSlice, type BatchSlice } from '../../live/partition-reader.js';
-import type { RecordedPartition } from '../../live/restore-record.js';
+import type { RecordedPartition } from '../../model/restore-record.js';
 import { pluralize } from '../../../util/text.js';
 import { FETCH_BYTES } from '../../../run/transfer.js';
 import { foreignDataError, type PartitionRestore } from './plan-topic.js';
@@ -11,8 +11,8 @@ import { sumOf } from '../../../util/collections.js';
 import { readRange } from '../../../model/read-range.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 
-/** Continues from where an earlier run has verified. @throws AppError DATA_REFUSED if the records differ */
-export async function readBack(
+/** Resumes after the offsets that an earlier run has verified. @throws AppError DATA_REFUSED if the records differ */
+export async function verifyPartition(
   partition: PartitionRestore,
   target: RestoreTarget,
   progress: (records: number, bytes: number) => void,

@@ -1,11 +1,11 @@
-// Pure: the rules for when a backup must stop adding to the last copy of a topic and begin a new one.
-import { compactionOf, effectiveConfigOf } from '../../live/copies.js';
-import type { TopicCopy } from '../../model/manifest.js';
-import type { SourceTopic } from './cluster-state.js';
-import { predatesRestore } from './restored-topic.js';
+// The rules for when a backup must stop adding to the last copy of a topic and begin a new one.
+import { compactionOf, effectiveConfigOf } from '../model/copies.js';
+import type { TopicCopy } from '../model/manifest.js';
+import type { SourceTopic } from '../model/source-topic.js';
+import { startOffsetOf, restoreIdOf, type RestoreRecord } from '../model/restore-record.js';
 
 const DEFAULT_TOMBSTONE_MS = 86_400_000;
-/** A daily backup must not miss the default of one day by seconds. A tombstone's time starts only when its segment is cleaned. */
+/** A daily backup must not miss the default of one day by seconds. delete.retention.ms counts only from when a segment is cleaned. */
 const SCHEDULE_TOLERANCE = 1.01;
 
 export const TOMBSTONES_EXPIRED = 'its last backup is older than delete.retention.ms, so compaction may have removed tombstones since then';
@@ -21,7 +21,7 @@ export interface RunTime {
 const bothConfigs = (copy: TopicCopy, { configs }: SourceTopic): readonly Pick<TopicCopy, 'config' | 'inherited'>[] =>
   configs === null ? [copy] : copy.partitions.length === 0 ? [configs] : [copy, configs];
 
-/** Null if it is unknown. */
+/** Whether the topic was compacted at the last run or is now; null if its cleanup.policy is unknown. */
 export function compactionSince(copy: TopicCopy, topic: SourceTopic): boolean | null {
   const answers = bothConfigs(copy, topic).map(compactionOf);
   return answers.includes(true) ? true : topic.configs && compactionOf(topic.configs);
@@ -39,6 +39,15 @@ export function mayHaveMissedTombstones(copy: TopicCopy, topic: SourceTopic, sin
 
 export const isSameTopic = (copy: TopicCopy, { topicId }: SourceTopic): boolean =>
   copy.topicId !== null && topicId !== null ? copy.topicId === topicId : copy.closedAt === null;
+
+/** Whether the copy holds records from before the restore. Continuing it would then save them twice. */
+function predatesRestore(copy: TopicCopy, record: RestoreRecord): boolean {
+  // A run that fails saves its failures, so an unfinished copy without any comes from a rebuilt manifest.
+  const isRebuilt = copy.isUnfinished === true && copy.failures.length === 0 && copy.restore === undefined;
+  if (copy.inherited !== undefined && !isRebuilt) return copy.restore?.id !== restoreIdOf(record);
+  // The manifest is rebuilt or from fams-ops 0.5.0, so only the offsets can tell.
+  return record.partitions.every((restored, i) => (copy.partitions[i]?.next ?? 0) <= startOffsetOf(restored));
+}
 
 /** Null if the copy can be continued, as far as that is known before any fetch. */
 export function reasonForNewCopy(copy: TopicCopy, topic: SourceTopic, time: RunTime): string | null {

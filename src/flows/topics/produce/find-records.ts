@@ -18,7 +18,7 @@ export interface ProduceContext {
   readonly signal: AbortSignal;
 }
 
-/** The last record of an acknowledged batch. A log is truncated only from its end, so this record vouches for the batch. */
+/** The last record of an acknowledged batch. A log is truncated only from its end, so if this record is stored, the whole batch is. */
 export interface Checkpoint {
   readonly offset: number;
   readonly checksum: number;
@@ -29,7 +29,7 @@ export const POLL_MS = 1000;
 const HIGH_WATERMARK_MS = 30_000;
 const CHECKPOINT_FETCH_BYTES = 4096;
 
-/** False also if the log cannot tell: after retention or compaction, or behind an open transaction. */
+/** Also false if a loss cannot be determined: after retention or compaction, or behind an open transaction. */
 export async function isLost(partition: PartitionId, { offset, checksum }: Checkpoint, context: ProduceContext): Promise<boolean> {
   const { admin, retrier, clock, signal, topic } = context;
   const readEnd = (): Promise<number> => retrier.run(() => readOffset(admin, partition, 'end'));
