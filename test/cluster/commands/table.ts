@@ -28,7 +28,8 @@ const ROWS = [
   ...TEARDOWN_ROWS,
 ];
 
-export const rowsOf = ({ id }: Generation): readonly Row[] => ROWS.filter(({ only = id, slow }) => only === id && (IS_FULL_RUN || !slow));
+export const rowsOf = ({ id }: Generation, withSlow = IS_FULL_RUN): readonly Row[] =>
+  ROWS.filter(({ only = id, slow }) => only === id && (withSlow || !slow));
 
 /** Commands that need no row, each with the reason. */
 export const WITHOUT_KAFKA: Readonly<Record<string, string>> = {
