@@ -5,8 +5,9 @@ import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parseDocument, type Document } from 'yaml';
-import { DEFAULT_CONNECT_VERSION } from '../../src/connect/model/names.js';
 import { startBed, type Bed } from '../../test/support/bed/bed.js';
+import { Fams } from '../../test/support/bed/fams.js';
+import { buildFaultyPlugin, FAULTY_CLASS } from '../../test/support/connect/faulty-plugin.js';
 import { browse, findInPath } from '../../test/support/clients/browser.js';
 import { adminKcatFlags } from '../../test/support/clients/kafka-4-client.js';
 import { fillCache } from '../../test/support/clients/kafka-jars.js';
@@ -22,16 +23,7 @@ const PAGE = 'http://127.0.0.1:8090/';
 
 const TOPIC = 'user-behavior-topic';
 
-const ARCHIVE = {
-  name: 'archive',
-  user: 'reports',
-  config: {
-    'connector.class': 'org.apache.kafka.connect.file.FileStreamSinkConnector',
-    'value.converter': 'org.apache.kafka.connect.storage.StringConverter',
-    topics: TOPIC,
-    file: '/home/fams/page-views.txt',
-  },
-};
+const CONNECTOR = { name: 'greeting', user: 'shop', config: { 'connector.class': FAULTY_CLASS, topic: 'greetings' } };
 
 let bed: Bed;
 /** A directory for PATH that contains the fams-ops command. */
@@ -71,15 +63,16 @@ it('records a session from three empty hosts to a hot list', async () => {
 });
 
 it('adds a connector and a consumer group', async () => {
+  const fams = new Fams(bed, 'inventory/fams');
+  await editInventory((inventory) => inventory.addIn(['hosts'], { address: bed.address(4), roles: ['connect'] }));
+  const plugin = await buildFaultyPlugin(fams, bed.home);
   await editInventory((inventory) => {
-    inventory.addIn(['hosts'], { address: bed.address(4), roles: ['connect'] });
-    inventory.set('users', [{ name: 'reports', read: [TOPIC] }]);
-    inventory.set('connect', { plugins: [`org.apache.kafka:connect-file:${DEFAULT_CONNECT_VERSION}`], connectors: [ARCHIVE] });
+    inventory.addIn(['topics'], { name: 'greetings' });
+    inventory.set('users', [{ name: 'shop', write: ['greetings'] }]);
+    inventory.set('connect', { plugins: [plugin], connectors: [CONNECTOR] });
   });
-  // The test bed cannot reach a Maven repository.
-  await execa(process.execPath, [PROGRAM, 'bundle'], { cwd: bed.home });
-  const { code, stdout, stderr } = await bed.operator([process.execPath, PROGRAM, 'provision'], { cwd: bed.home });
-  expect(code, stdout + stderr).toBe(0);
+  await fams.succeed('provision');
+  await fams.succeed('client-config', '--user', 'shop', '--output', join(bed.home, 'shop.properties'));
   const consumer = bed.spawnOperator(['kcat', '-b', `${bed.address(1)}:9094`, ...(await adminKcatFlags(bed)), '-G', 'reports', TOPIC]);
   consumer.stdout.resume();
   consumer.stderr.resume();
