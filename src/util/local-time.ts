@@ -1,4 +1,4 @@
-// Parses and formats times in the local time zone.
+// Parses and formats times in the local time zone, and the timestamps of records.
 import { DAY_MS, parseDurationMs } from './units.js';
 
 /** @returns ms since the epoch, or null if `text` is not a time */
@@ -31,3 +31,8 @@ export function formatLocalTime(at: number): string {
   const pad = (number: number): string => String(number).padStart(2, '0');
   return `${local} ${minutes < 0 ? '-' : '+'}${pad(Math.floor(Math.abs(minutes) / 60))}:${pad(Math.abs(minutes) % 60)}`;
 }
+
+const MAX_DATE = 8.64e15;
+
+/** ISO 8601. A producer can set a timestamp beyond the last date, as with nanoseconds, which is then shown as that date. */
+export const formatRecordTime = (time: number): string => new Date(Math.min(MAX_DATE, time)).toISOString();

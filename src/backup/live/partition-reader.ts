@@ -7,6 +7,7 @@ import { sumOf } from '../../util/collections.js';
 import type { RecordedPartition } from '../model/restore-record.js';
 import { markOf } from './checksum.js';
 import type { PartitionCopy } from '../model/manifest.js';
+import { formatRecordTime } from '../../util/local-time.js';
 
 export interface BatchSlice {
   readonly batch: Buffer;
@@ -160,15 +161,11 @@ export interface TimeRange {
   readonly to: string;
 }
 
-const MAX_DATE = 8.64e15;
-
 /** Null if there is no record with a timestamp. */
 export function timeRangeOf(firstRecords: readonly RawRecord[], readers: readonly BackupPartition[]): TimeRange | null {
   const from = firstRecords.reduce((min, { time }) => (time < 0 ? min : Math.min(min, time)), Infinity);
   const to = readers.reduce((max, { maxTime }) => Math.max(max, maxTime), from);
-  // A producer can set any timestamp, such as one in nanoseconds.
-  const format = (time: number): string => new Date(Math.min(MAX_DATE, time)).toISOString();
-  return from === Infinity ? null : { from: format(from), to: format(to) };
+  return from === Infinity ? null : { from: formatRecordTime(from), to: formatRecordTime(to) };
 }
 
 export async function firstRecordsOf(readers: readonly BackupPartition[]): Promise<readonly RawRecord[]> {

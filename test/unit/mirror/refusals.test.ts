@@ -90,6 +90,25 @@ describe('a planned failover', () => {
     await expectRefusal(world, () => world.failover(world.west), message);
   });
 
+  it('is taken back if a topic is created while it runs, and the mirror copies the other topics again', async () => {
+    const world = await idleWorld();
+    const { west, east } = world;
+    let { acls } = east;
+    Object.defineProperty(east, 'acls', {
+      get: () => acls,
+      set: (value: typeof acls) => {
+        acls = value;
+        if (!world.isWritable(east) && !east.topics.has('orders-eu')) east.createTopic('orders-eu', 1);
+      },
+    });
+    expect(await world.failover(west)).toMatchObject({ code: 'RISK_REFUSED' });
+    east.log(ORDERS).push(world.newRecord(east, ORDERS));
+    world.drain();
+    expect(west.readable(ORDERS).length).toBe(east.readable(ORDERS).length);
+    await succeed(world.provision(west));
+    await succeed(world.failover(west));
+  });
+
   it('is taken back if the standby loses records while it runs', async () => {
     const world = await idleWorld();
     const { west, east } = world;
@@ -155,6 +174,15 @@ describe('a planned failover', () => {
     await succeed(world.provision(world.west));
     await succeed(world.failover(world.west));
     expect(world.west.acls.filter(({ permission }) => permission === 'Deny')).toEqual([denial]);
+  });
+
+  it('takes over although the last records have timestamps in nanoseconds', async () => {
+    const world = await idleWorld();
+    for (const { entries } of [world.east.log(ORDERS), world.west.log(ORDERS)])
+      for (const entry of entries) Object.assign(entry, { time: 1.8e18 });
+    world.east.isUp = false;
+    expect(failoverLines({ ...(await succeed(world.failover(world.west, 'source-lost'))), outcome: 'changed' }).join()).toContain('275760');
+    expect(world.isWritable(world.west)).toBe(true);
   });
 
   it('is refused while the brokers of the primary hang, until they are stopped', async () => {

@@ -8,10 +8,12 @@ import {
   type FailoverReport,
   type FailoverSituation,
 } from './decision.js';
-import { observePair, planMirror } from '../../plan/plan.js';
+import { observePair, planMirror, linkedTopicsOf, type MirrorPlan } from '../../plan/plan.js';
 import { failoverTargetOf, wantedRecord } from '../../model/roles.js';
 import { activeRecordOf, amendRecord, recordOf, type PairMember, type Pair } from '../../model/member.js';
 import { allowWrites, applyMirrorStep, fenceMirror } from '../../live/steps.js';
+import { mirrorConfigs } from '../../model/connectors.js';
+import type { PlannedStep } from '../../plan/steps.js';
 
 /** @param target null if it is unreachable, which the caller accepts only while `source` is still recorded as the primary */
 async function abortHandover(source: PairMember, target: PairMember | null, epoch: number, { step }: FailoverContext): Promise<void> {
@@ -24,17 +26,28 @@ async function abortHandover(source: PairMember, target: PairMember | null, epoc
   });
 }
 
+/** The steps that restart the mirror as it ran before. New topics and all other changes are left to `provision`. */
+function resumptionOf({ pair, rest }: MirrorPlan): { readonly steps: readonly PlannedStep[]; readonly isComplete: boolean } {
+  const isResumption = ({ step }: PlannedStep): boolean => step.kind === 'stop' || step.kind === 'run';
+  if (rest.every((one) => isResumption(one) || (one.step.kind === 'topics' && one.step.create.length === 0)))
+    return { steps: rest.filter(isResumption), isComplete: true };
+  const configs = pair === undefined ? [] : mirrorConfigs(pair.primary, pair.standby, linkedTopicsOf(pair));
+  if (pair === undefined || configs.length === 0 || pair.standby.connectors === null) return { steps: [], isComplete: false };
+  const stopReverse = rest.filter(({ step, member }) => step.kind === 'stop' && member === pair.primary.member);
+  return {
+    steps: [...stopReverse, { member: pair.standby.member, step: { kind: 'run', configs }, summary: 'run the mirror' }],
+    isComplete: false,
+  };
+}
+
 /** @returns the problems that remain */
 const resumeMirror = (primary: PairMember, standby: PairMember, context: FailoverContext): Promise<readonly string[]> =>
   context.step(`Starting the mirror on ${standby.name}`, async () => {
-    const { block, rest, problems } = await planMirror(await observePair(standby, primary));
-    // Everything else is left to provision. The standby's phase is cleared last, so that a killed abort is repeated.
-    const isPlain = rest.every(
-      ({ step }) => step.kind === 'stop' || step.kind === 'run' || (step.kind === 'topics' && step.create.length === 0),
-    );
-    for (const one of isPlain ? [...rest.filter(({ step }) => step.kind !== 'topics'), ...block] : block)
-      await applyMirrorStep(one.step, one.member, null, context.wait);
-    return isPlain ? problems : ['The mirror needs changes. Run "fams-ops provision" to start it.'];
+    const plan = await planMirror(await observePair(standby, primary));
+    const { steps, isComplete } = resumptionOf(plan);
+    // The standby's phase is cleared last, so that a killed abort is repeated.
+    for (const { step, member } of [...steps, ...plan.block]) await applyMirrorStep(step, member, null, context.wait);
+    return isComplete ? plan.problems : ['The mirror needs changes. Run "fams-ops provision".'];
   });
 
 /** Repeating the command would fail in the same way, so these do not leave writes blocked. */

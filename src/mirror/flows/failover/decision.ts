@@ -5,6 +5,7 @@ import type { RiskName } from '../../../model/plan/risk.js';
 import type { PairMember, Pause, Wait } from '../../model/member.js';
 import type { FailoverState } from '../../model/roles.js';
 import type { ObservedPair } from '../../plan/plan.js';
+import { formatRecordTime } from '../../../util/local-time.js';
 
 export type FailoverMode = 'planned' | 'source-lost' | 'abort';
 
@@ -80,7 +81,7 @@ export const refuse = (problem: string, ...todo: readonly string[]): AppError =>
 export const failoverCommand = ({ cluster }: PairMember, flag = ''): string => `"fams-ops failover -i ${cluster.file}${flag}"`;
 
 export const topicsOf = (takeover: readonly TopicTakeover[]): FailoverReport['topics'] =>
-  takeover.map(({ name, lastTime }) => ({ name, lastCopied: lastTime === null ? null : new Date(lastTime).toISOString() }));
+  takeover.map(({ name, lastTime }) => ({ name, lastCopied: lastTime === null ? null : formatRecordTime(lastTime) }));
 
 /** What `failover` has read before it decides. */
 export interface FailoverSituation {

@@ -47,6 +47,8 @@ import {
 import { translateGroups, type Translation } from '../../live/translate.js';
 import { sumOf } from '../../../util/collections.js';
 
+const TOPICS_CHANGED = 'topics have changed';
+
 export interface Handover extends Pair {
   /** The topics as they are on the old primary. */
   readonly topics: readonly MirrorTopic[];
@@ -198,14 +200,16 @@ async function requireUnchanged({ primary, standby, topics }: Handover, ends: Of
   const shape = ({ topics: all }: typeof state) => new Set([...all.values()].map(({ id, partitions }) => `${id} ${partitions}`));
   const changed = [
     ...(isDeepStrictEqual(now, ends) ? [] : ['records were written']),
-    ...(isDeepStrictEqual(shape(state), shape(primary)) ? [] : ['topics have changed']),
+    ...(isDeepStrictEqual(shape(state), shape(primary)) ? [] : [TOPICS_CHANGED]),
     ...(isDeepStrictEqual(positions(groupsOn(groups, topics, standby)), positions(moved.map(({ group }) => group)))
       ? []
       : ['a group has committed offsets']),
   ];
   if (changed.length > 0)
     throw new AppError('RISK_REFUSED', `During the failover, ${changed.join(' and ')} on ${member.name}.`, {
-      todo: ['Stop the client that did this, then run the same command again.'],
+      todo: [
+        `Stop the client that did this, ${changed.includes(TOPICS_CHANGED) ? 'run "fams-ops provision", ' : ''}then run the same command again.`,
+      ],
     });
 }
 

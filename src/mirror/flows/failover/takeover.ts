@@ -36,6 +36,7 @@ import {
   type Pause,
 } from '../../model/member.js';
 import { deleteConnectors, fenceMirror, waitUntilStable } from '../../live/steps.js';
+import { formatRecordTime } from '../../../util/local-time.js';
 
 const COPYING_POLLS = 3;
 
@@ -98,7 +99,7 @@ async function resumptionsOf(observed: ObservedMember, ends: Offsets): Promise<r
     return {
       name,
       lag: times.length === 0 ? 0 : sumOf(ranges, lagOf),
-      from: times.length === 0 ? null : new Date(Math.min(...times)).toISOString(),
+      from: times.length === 0 ? null : formatRecordTime(Math.min(...times)),
       withoutOffsets:
         sumOf([...new Set(partitions.map(({ topic }) => topic))], (topic) => topics.get(topic)?.partitions ?? 0) - partitions.length,
       isCheckpointed: type !== 'share' && checkpointed.has(name),
@@ -125,7 +126,7 @@ export async function decideTakeover({ pair, record, peerRecord, plan: base, req
   if (peer !== null && peer.brokerHosts.length > 0 && !allow.includes('split-brain'))
     throw refuse(
       `${peer.name} does not respond, but its broker still runs on ${formatList(peer.brokerHosts)}. Both clusters would accept writes if it recovered.`,
-      `Run "fams-ops stop kafka -i ${peer.cluster.file}", then run the same command again.`,
+      `Run "fams-ops stop kafka -i ${peer.cluster.file}". If the process is suspended and does not exit, end it with kill -9. Then run the same command again.`,
       `If it cannot be stopped, stop its producers and run ${failoverCommand(member, ' --source-lost --allow data-loss --allow split-brain')}.`,
     );
   const signs = allow.includes('split-brain') ? [] : await signsOfLife(own, pause);
