@@ -8,7 +8,7 @@ import type { ComponentRuntime } from '../model/component-runtime.js';
 import type { KafkaAdminFactory, KafkaAdmin } from '../model/kafka-admin.js';
 import type { LiveCluster } from '../model/live.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import type { RiskName } from '../model/plan/risk.js';
+import type { RiskName } from '../model/plan/action.js';
 import type { Stage } from '../model/plan/stage.js';
 import type { ExecutorsByKind, CoreExecutors } from './executors/executor.js';
 import type { isLockHolderDead, currentProcessAsLockHolder } from './lock/holder.js';

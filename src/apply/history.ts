@@ -3,8 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { AppError } from '../errors/app-error.js';
 import { errorMessageOf } from '../errors/reason.js';
-import { concatRemoteScripts } from '../hosts/session/scripts.js';
-import { requireScriptSuccess } from '../hosts/session/script-outcome.js';
+import { concatRemoteScripts, requireScriptSuccess } from '../hosts/session/scripts.js';
 import type { HostName } from '../model/cluster.js';
 import type { ClusterChange } from '../model/history.js';
 import {
@@ -15,7 +14,7 @@ import {
   type HistoryBeginLine,
   type HistoryEndLine,
   type HistoryLine,
-} from './history/lines.js';
+} from './history-lines.js';
 import { diffMetadataSnapshots, parseMetadataSnapshot, type MetadataSnapshot } from '../kafka/index.js';
 import type { LockHolder } from './lock/holder.js';
 import type { LockHost } from './lock/host-lock.js';

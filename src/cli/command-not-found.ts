@@ -3,7 +3,6 @@ import type { Hook } from '@oclif/core';
 import { AppError } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
 import { withoutSecretValues } from '../errors/usage-text.js';
-import { commandHintFor } from './suggestions.js';
 
 const hook: Hook<'command_not_found'> = ({ id, config }) => {
   const names = config.commands.filter((command) => !command.hidden).map((command) => command.id.replaceAll(':', ' '));
@@ -20,3 +19,39 @@ const hook: Hook<'command_not_found'> = ({ id, config }) => {
 };
 
 export default hook;
+
+// Hints for command names that users know from other tools. A real command with the same name takes precedence.
+
+const GROUPS_HINT = 'Run "fams-ops groups" to list the consumer groups and their lag.';
+const TAIL_HINT = 'Run "fams-ops topics tail NAME" to print the latest records of a topic.';
+const TOPICS_HINT =
+  'Run "fams-ops topics" to list the topics. To create or change one, edit topics: in the inventory and run "fams-ops provision".';
+const PROVISION_HINT = 'Run "fams-ops provision" to apply the inventory to the cluster.';
+const UPGRADE_HINT =
+  'To upgrade Kafka 4, change kafka.version in the inventory and run "fams-ops provision". To upgrade fams-ops, install the new version and run "fams-ops plan".';
+
+export const UNKNOWN_COMMAND_HINTS: Readonly<Record<string, string>> = {
+  topic: TOPICS_HINT,
+  group: GROUPS_HINT,
+  consumers: GROUPS_HINT,
+  lag: GROUPS_HINT,
+  offsets: GROUPS_HINT,
+  consume: TAIL_HINT,
+  consumer: TAIL_HINT,
+  tail: TAIL_HINT,
+  messages: TAIL_HINT,
+  produce: 'Run "fams-ops topics produce TOPIC" to write lines to a topic, or "fams-ops feed FILE" to send page views.',
+  apply: PROVISION_HINT,
+  deploy: PROVISION_HINT,
+  install: PROVISION_HINT,
+  up: PROVISION_HINT,
+  down: 'Run "fams-ops stop" to stop the services, or "fams-ops destroy" to remove the cluster.',
+  upgrade: UPGRADE_HINT,
+  update: UPGRADE_HINT,
+};
+
+/** @param typed the unknown command and its arguments */
+export const commandHintFor = (typed: string): string | undefined => {
+  const [name = ''] = typed.split(' ');
+  return Object.hasOwn(UNKNOWN_COMMAND_HINTS, name) ? UNKNOWN_COMMAND_HINTS[name] : undefined;
+};

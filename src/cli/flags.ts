@@ -1,7 +1,7 @@
 import * as Flags from '@oclif/core/flags';
 import { DEFAULT_KAFKA_RELEASE } from '../kafka/index.js';
 import type { RollingRestartOptions } from '../run/reconcile/pacing.js';
-import type { RiskName } from '../model/plan/risk.js';
+import type { RiskName } from '../model/plan/action.js';
 
 const RISKS: readonly RiskName[] = ['downtime', 'min-isr', 'quorum', 'data-loss', 'programs', 'older-release'];
 const PROVISION_RISKS: readonly RiskName[] = [...RISKS, 'unblock-writes'];

@@ -70,7 +70,5 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
 
   protected override readonly errors = backupProblemLines;
 
-  protected override show(result: BackupResult): string {
-    return formatBackupResult(result);
-  }
+  protected override readonly show = formatBackupResult;
 }

@@ -20,7 +20,5 @@ export default class Bundle extends BaseCommand<typeof Bundle, BundleResult> {
     return bundle({ ...flow, sbom: flags.sbom ?? null });
   }
 
-  protected override show(result: BundleResult): string {
-    return formatSoftwareBundles(result);
-  }
+  protected override readonly show = formatSoftwareBundles;
 }

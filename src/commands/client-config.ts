@@ -45,7 +45,5 @@ export default class ClientConfig extends BaseCommand<typeof ClientConfig, Clien
     return clientConfig({ ...flow, user, format, output, newPassword, keepPassword: flags['keep-password'] });
   }
 
-  protected override show(result: ClientConfigOutput): string {
-    return clientConfigText(result);
-  }
+  protected override readonly show = clientConfigText;
 }

@@ -27,7 +27,5 @@ export default class Destroy extends BaseCommand<typeof Destroy, DestroyResult> 
     return destroy({ ...flow, withData: flags.data, confirm: flags.confirm ?? null, allow: toRiskNames(flags.allow) });
   }
 
-  protected override show(result: DestroyResult): string {
-    return formatDestroyResult(result);
-  }
+  protected override readonly show = formatDestroyResult;
 }

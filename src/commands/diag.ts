@@ -25,7 +25,5 @@ export default class Diag extends BaseCommand<typeof Diag, DiagResult> {
     return diag({ ...flow, output: flags.output ?? null, threads: flags.threads, program: this.config.userAgent });
   }
 
-  protected override show(result: DiagResult): string {
-    return formatDiagnosticsResult(result);
-  }
+  protected override readonly show = formatDiagnosticsResult;
 }

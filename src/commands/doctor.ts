@@ -16,7 +16,5 @@ export default class Doctor extends BaseCommand<typeof Doctor, DoctorResult> {
 
   protected override readonly resultIsErrors = true;
 
-  protected override show(result: DoctorResult): string {
-    return formatDoctorResult(result);
-  }
+  protected override readonly show = formatDoctorResult;
 }

@@ -26,7 +26,5 @@ export default class Drain extends BaseCommand<typeof Drain, ReassignResult> {
 
   protected override readonly errors = reassignmentErrorLines;
 
-  protected override show(result: ReassignResult): string {
-    return reassignmentsText(result);
-  }
+  protected override readonly show = reassignmentsText;
 }

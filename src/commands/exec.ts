@@ -48,7 +48,5 @@ export default class Exec extends BaseCommand<typeof Exec, ExecResult> {
 
   protected override readonly resultIsErrors = true;
 
-  protected override show(result: ExecResult): string {
-    return formatExecResult(result);
-  }
+  protected override readonly show = formatExecResult;
 }

@@ -39,9 +39,7 @@ export default class Feed extends BaseCommand<typeof Feed, FeedResult> {
 
   protected override readonly resultIsErrors = true;
 
-  protected override show(result: FeedResult): string {
-    return formatFeedResult(result);
-  }
+  protected override readonly show = formatFeedResult;
 }
 
 /** @throws AppError USAGE if the file is unreadable, before any prompt or connection */

@@ -24,7 +24,5 @@ export default class History extends BaseCommand<typeof History, HistoryResult> 
     return history({ ...flow, from: flags.since ?? null, hosts: flags.host ?? [], maxEvents: flags.lines });
   }
 
-  protected override show(result: HistoryResult): string {
-    return formatClusterHistory(result);
-  }
+  protected override readonly show = formatClusterHistory;
 }

@@ -24,7 +24,5 @@ export default class Rebalance extends BaseCommand<typeof Rebalance, ReassignRes
 
   protected override readonly errors = reassignmentErrorLines;
 
-  protected override show(result: ReassignResult): string {
-    return reassignmentsText(result);
-  }
+  protected override readonly show = reassignmentsText;
 }

@@ -31,7 +31,5 @@ export default class Restart extends BaseCommand<typeof Restart, ServiceControlR
 
   protected override readonly errors = unreachableHostErrorLines;
 
-  protected override show(result: ServiceControlResult): string {
-    return formatActionResults(result);
-  }
+  protected override readonly show = formatActionResults;
 }

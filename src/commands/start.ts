@@ -26,7 +26,5 @@ export default class Start extends BaseCommand<typeof Start, ServiceControlResul
 
   protected override readonly errors = unreachableHostErrorLines;
 
-  protected override show(result: ServiceControlResult): string {
-    return formatActionResults(result);
-  }
+  protected override readonly show = formatActionResults;
 }

@@ -18,7 +18,5 @@ export default class Status extends BaseCommand<typeof Status, StatusResult> {
 
   protected override readonly errors = serviceStatusErrorLines;
 
-  protected override show(result: StatusResult): string {
-    return formatClusterStatus(result);
-  }
+  protected override readonly show = formatClusterStatus;
 }

@@ -35,7 +35,5 @@ export default class Stop extends BaseCommand<typeof Stop, ServiceControlResult>
 
   protected override readonly errors = unreachableHostErrorLines;
 
-  protected override show(result: ServiceControlResult): string {
-    return formatActionResults(result);
-  }
+  protected override readonly show = formatActionResults;
 }

@@ -30,7 +30,5 @@ export default class Whatif extends BaseCommand<typeof Whatif, WhatifResult> {
     return whatif({ ...flow, lose: flags.lose ?? [] });
   }
 
-  protected override show(result: WhatifResult): string {
-    return formatHostFailureImpact(result);
-  }
+  protected override readonly show = formatHostFailureImpact;
 }

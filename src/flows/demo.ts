@@ -1,7 +1,7 @@
 // demo: runs a complete cluster on the local machine, using the same code that provisions remote hosts over SSH.
-import { readdir, rm, rmdir, stat, writeFile } from 'node:fs/promises';
+import { readdir, rm, rmdir, stat, writeFile, lstat, mkdir } from 'node:fs/promises';
 import { createServer } from 'node:net';
-import { platform } from 'node:os';
+import { platform, homedir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { hasErrorCode } from '../errors/reason.js';
 import { resolveKafkaVersion } from '../kafka/index.js';
@@ -9,14 +9,14 @@ import { componentSpecsFor } from '../registry/specs.js';
 import { AppError } from '../errors/app-error.js';
 import { INVENTORY_DEFAULTS } from '../inventory/build/defaults.js';
 import { loadInventory } from '../inventory/load.js';
-import { renderDemoInventory } from '../inventory/local.js';
+import { renderDemoInventory, DEMO_NODE_COUNT } from '../inventory/local.js';
 import type { ComponentSpec } from '../model/component.js';
-import { demoDirectory, createDemoDirectory, ownsDemoDirectory, type DemoDirectory } from './demo/directory.js';
 import { destroy } from './destroy.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
 import type { DeployResult } from './provision/result.js';
 import { launch } from './launch.js';
 import { provision } from './provision.js';
+import { validateHostPath, quoteForMessage } from '../inventory/schema/fields.js';
 
 const CLUSTER = 'demo';
 
@@ -109,4 +109,52 @@ function canBind(address: string, port: number): Promise<boolean> {
     server.once('error', () => resolve(false));
     server.listen(port, address, () => server.close(() => resolve(true)));
   });
+}
+
+// Chooses the demo directory: under XDG_DATA_HOME, or /var/tmp if the Kafka and Spark start scripts cannot handle that path.
+
+export interface DemoDirectory {
+  readonly root: string;
+  /** Explains why the fallback directory is used; null for the default directory. */
+  readonly note: string | null;
+}
+
+/** /var/tmp exists on every Linux system and, unlike /tmp, survives a reboot. */
+const FALLBACK_PARENT = '/var/tmp';
+
+/** Only computes the path; creates nothing. @param fallbackParent a world-writable directory for the fallback */
+export function demoDirectory(env: NodeJS.ProcessEnv, fallbackParent = FALLBACK_PARENT): DemoDirectory {
+  const home = nonEmpty(env['HOME']) ?? homedir();
+  const dataHome = nonEmpty(env['XDG_DATA_HOME']) ?? join(home, '.local', 'share');
+  const root = join(dataHome, 'fams-ops', 'demo');
+  const problem = validateHostPath(`${root}/n${DEMO_NODE_COUNT}`);
+  if (problem === undefined) return { root, note: null };
+  const fallback = join(fallbackParent, `fams-ops-demo-${userInfo().uid}`);
+  const reason = `${quoteForMessage(root)} ${problem.message}, which the Kafka and Spark start scripts do not support`;
+  return { root: fallback, note: `Using ${fallback} for the demo: ${reason}. Set XDG_DATA_HOME to use another directory.` };
+}
+
+const nonEmpty = (value: string | undefined): string | undefined => (value === '' ? undefined : value);
+
+/** @throws AppError HOST_UNFIT if another user can write to the directory, and so could replace the programs that the demo runs */
+export async function createDemoDirectory({ root, note }: DemoDirectory): Promise<void> {
+  if (note === null) {
+    await mkdir(root, { recursive: true });
+    return;
+  }
+  await mkdir(root, { mode: 0o700 }).catch((error: unknown) => {
+    if (!hasErrorCode(error, 'EEXIST')) throw error;
+  });
+  if (await ownsDemoDirectory({ root, note })) return;
+  throw new AppError('HOST_UNFIT', `Cannot use ${root} for the demo: it must be a directory that only you can write to.`, {
+    where: { file: root },
+    todo: ['Set XDG_DATA_HOME to a directory that you own. Its path may contain only letters, digits and . _ - + @ (no spaces).'],
+  });
+}
+
+/** Anyone can create the fallback directory, so check its owner and mode instead of trusting its name. */
+export async function ownsDemoDirectory({ root, note }: DemoDirectory): Promise<boolean> {
+  if (note === null) return true;
+  const stats = await lstat(root).catch(() => null);
+  return stats !== null && stats.isDirectory() && stats.uid === userInfo().uid && (stats.mode & 0o022) === 0;
 }

@@ -2,7 +2,7 @@
 import { AppError } from '../errors/app-error.js';
 import { KAFKA_COMPONENT, runningBrokerId } from '../model/queries/brokers.js';
 import { placedInstancesOf } from '../model/queries/instances.js';
-import type { ActionReport } from '../model/plan/action.js';
+import type { ActionReport, Action, ActionOfKind } from '../model/plan/action.js';
 import type { Cluster } from '../model/cluster.js';
 import type { ClusterMetadata } from '../model/observed.js';
 import type { ResolvedCluster } from '../model/resolved.js';
@@ -13,17 +13,18 @@ import { unregisterNodesStage } from '../plan/unregister.js';
 import { withDataLossRisks } from '../plan/data-loss.js';
 import { unmanagedDataRefusals } from '../plan/refusals/data.js';
 import { overlappingDirRefusals } from '../plan/refusals/symlinks.js';
-import { firstNonEmptyRefusals } from '../errors/refusal.js';
+import { firstNonEmptyRefusals, refusal } from '../errors/refusal.js';
 import { planDirectoryRemoval } from '../plan/removal.js';
 import { planStop } from '../plan/services.js';
 import type { ClusterChangeOptions } from '../run/reconcile/locked-run.js';
 import { assignedBrokerIds, type ClusterObservation } from '../run/observe.js';
 import { successOutcome, type Outcome } from '../run/options.js';
 import type { UnreachableHostPolicy } from '../run/unreachable-hosts.js';
-import { checkPathsRemovable } from './destroy/removals.js';
 import { reconcile, type ApplyResult, type ReconcileDecision } from '../run/reconcile/reconcile.js';
 import { withCommandRun, type Run } from '../run/run.js';
 import { featureLeftoversOf } from '../registry/flows.js';
+import { dryRunDirRemovals } from '../apply/executors/remove.js';
+import { baseDirOf } from '../service-files/paths.js';
 
 export interface DestroyResult {
   readonly changes: number;
@@ -138,3 +139,27 @@ async function confirmName(name: string, { confirm, questions, withData }: Destr
     todo: [`Check that this is the right inventory, then pass: ${flag}`],
   });
 }
+
+/** Has each host validate the paths that "destroy" would delete, before any change. Returns an error for each unsafe path. */
+async function checkPathsRemovable(actions: readonly Action[], { cluster, connections, options }: Run): Promise<readonly AppError[]> {
+  const removals = actions.filter((action): action is ActionOfKind<'remove'> => action.kind === 'remove');
+  const refusals = await Promise.all(
+    cluster.hosts.map(async (host): Promise<readonly AppError[]> => {
+      const onHost = removals.filter((action) => action.host === host.name);
+      if (onHost.length === 0) return [];
+      const at = { session: connections.live.session(host.name), base: baseDirOf(cluster, host), signal: options.signal };
+      const verdicts = await dryRunDirRemovals(onHost, at);
+      return onHost.flatMap(({ path }, i) => {
+        const verdict = verdicts[i];
+        return verdict?.kind === 'refused' ? removalError(host.name, path, verdict.reason) : [];
+      });
+    }),
+  );
+  return refusals.flat();
+}
+
+const removalError = (host: string, path: string, reason: string): readonly AppError[] =>
+  refusal('DATA_REFUSED', `Cannot remove ${path} on ${host}: ${reason.trim()}.`, {
+    where: { host, file: path },
+    todo: ['Check who owns the path. Move it elsewhere or grant its owner the missing permissions, then run the same command again.'],
+  });

@@ -1,12 +1,12 @@
 // diag: writes a support archive with state and logs, with secrets redacted. The archive lists the items that could not be collected.
 import { constants } from 'node:fs';
-import { access, lstat } from 'node:fs/promises';
-import { dirname, resolve as absolute } from 'node:path';
+import { access, lstat, readdir, readFile } from 'node:fs/promises';
+import { dirname, resolve as absolute, join } from 'node:path';
 import { writeArchive } from '../bundle/archive/text-archive.js';
 import { metadata, quorumMembers } from '../kafka/live.js';
 import { componentSpecs } from '../registry/specs.js';
 import { AppError } from '../errors/app-error.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { errorMessageOf, hasErrorCode } from '../errors/reason.js';
 import { facts as factsSource } from '../model/checks/sources.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster, HostName } from '../model/cluster.js';
@@ -15,7 +15,6 @@ import { connectToCluster, type HostConnections } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import { DiagArchiveBuilder, type MissingDiagItem } from './diag/collection.js';
 import { collectHostDiagnostics } from './diag/collect-host.js';
-import { collectRunJournals } from './diag/journals.js';
 import { renderDiagReadme } from './diag/readme.js';
 import { createRedactor } from '../run/redaction.js';
 import { readHistory } from './history.js';
@@ -26,6 +25,7 @@ import { requireHostsInInventory } from '../run/scope.js';
 import { secretValuesOf } from '../run/secrets.js';
 import { resolveClusterFromInventory } from '../run/assumed.js';
 import { checkClusterWithCache } from './verify.js';
+import { journalDirOf } from '../apply/journal.js';
 
 export interface DiagResult {
   readonly path: string;
@@ -154,3 +154,19 @@ const writeError = (path: string, cause: unknown): AppError =>
     todo: [`Check that ${dirname(path)} exists, is writable and has free space, or choose another file with --output.`],
     cause,
   });
+
+const MAX_JOURNALS = 10;
+
+/** Never rejects. */
+async function collectRunJournals(archive: DiagArchiveBuilder, cluster: string, env: NodeJS.ProcessEnv): Promise<void> {
+  const dir = journalDirOf(cluster, env);
+  await archive.attempt(null, 'journals', async () => {
+    const names = await readdir(dir).catch((error: unknown) => {
+      // There are no journals until a command that makes changes has run on this machine.
+      if (hasErrorCode(error, 'ENOENT')) return [];
+      throw error;
+    });
+    const runs = names.filter((name) => name.endsWith('.jsonl')).toSorted();
+    for (const name of runs.slice(-MAX_JOURNALS)) archive.addJsonLines(`runs/${name}`, await readFile(join(dir, name), 'utf8'));
+  });
+}

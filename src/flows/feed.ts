@@ -11,10 +11,8 @@ import type { HostName } from '../model/cluster.js';
 import type { PlacedInstance } from '../model/resolved.js';
 import type { ScriptOutputChunk, StreamedScriptOutcome, HostSession } from '../model/session.js';
 import { connectToCluster } from '../run/connections.js';
-import { parseProducerSummary, type FeedCounts } from './feed/counts.js';
 import { toPageViewLines } from './feed/events.js';
 import { limitLineRate, normalizeNewlines, chunkAtLineEnds } from './feed/lines.js';
-import { RejectedInputLines } from './feed/rejected-lines.js';
 import { decodeToUtf8 } from './feed/decode.js';
 import { observeCluster, type ClusterObservation } from '../run/observe.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
@@ -168,4 +166,52 @@ function countsOf(
     where: { host },
     todo: ['Fix the cause before you retry. Some records from this run may already be in the topic.'],
   });
+}
+
+export interface FeedCounts {
+  readonly sent: number;
+  /** Acknowledged by all in-sync replicas. */
+  readonly acknowledged: number;
+  readonly failed: number;
+  /** Sent without a response; these records may or may not be in the topic. */
+  readonly unanswered: number;
+  /** Lines that are not valid page views and were not sent. */
+  readonly malformed: number;
+  /** Total lines read, including malformed and blank ones. */
+  readonly lines: number;
+}
+
+const COUNTS = /sent (\d+), acknowledged (\d+), failed (\d+)(?:, unanswered (\d+))?, malformed (\d+), blank (\d+)/;
+
+/** Parses the producer's last output line; null if it is not a summary. */
+export function parseProducerSummary(stdout: string): FeedCounts | null {
+  const match = COUNTS.exec(stdout.trimEnd().split('\n').at(-1) ?? '');
+  if (match === null) return null;
+  const number = (group: number): number => Number(match[group] ?? 0);
+  const [sent, malformed] = [number(1), number(5)];
+  return { sent, acknowledged: number(2), failed: number(3), unanswered: number(4), malformed, lines: sent + malformed + number(6) };
+}
+
+const MAX_REPORTED_LINES = 20;
+const MAX_EXCERPT_LENGTH = 120;
+
+/** Reports lines rejected locally. The wording matches the producer's own messages in EventFeed.java. */
+class RejectedInputLines {
+  count = 0;
+  private messages = '';
+
+  readonly add = (line: number, reason: string, text: string): void => {
+    this.count += 1;
+    if (this.count > MAX_REPORTED_LINES) return;
+    const excerpt = text.length > MAX_EXCERPT_LENGTH ? `${text.slice(0, MAX_EXCERPT_LENGTH)}...` : text;
+    this.messages += `line ${line} is not a valid page view and was not sent: ${reason}: ${JSON.stringify(excerpt)}\n`;
+    if (this.count === MAX_REPORTED_LINES) this.messages += 'further malformed lines are counted but not shown\n';
+  };
+
+  /** Returns the messages added since the last call. */
+  take(): Uint8Array {
+    const bytes = Buffer.from(this.messages);
+    this.messages = '';
+    return bytes;
+  }
 }

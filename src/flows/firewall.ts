@@ -3,7 +3,7 @@ import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import { renderIptablesScript, renderNftablesScript, type PortInterval, type FirewallRules } from './firewall/rules.js';
+import { renderIptablesScript, renderNftablesScript, type PortInterval, type FirewallRules } from './firewall-rules.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
 import { requireHostsInInventory } from '../run/scope.js';
 import { resolveClusterFromInventory } from '../run/assumed.js';

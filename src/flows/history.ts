@@ -1,6 +1,6 @@
 // history: lists cluster events, newest first. fams-ops runs are stored on the hosts; other events come from services and Kafka metadata.
 import { readLocks, type HeldLock } from '../apply/lock.js';
-import { mergeRunHistories, parseHistory, type HistoryBeginLine } from '../apply/history/lines.js';
+import { mergeRunHistories, parseHistory, type HistoryBeginLine } from '../apply/history-lines.js';
 import {
   diffMetadataSnapshots,
   parseMetadataSnapshot,
@@ -17,12 +17,13 @@ import { resolveClusterFromInventory } from '../run/assumed.js';
 import { readHostHistory, type HostHistory } from './history/host.js';
 import { deriveExternalEvents } from './history/external-events.js';
 import { runsFromHistoryLines } from './history/runs.js';
-import { parseSinceFlag } from './history/since.js';
 import { lockHostsOf } from '../run/reconcile/locked-run.js';
 import { connectToCluster, type HostConnections } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { requireHostsInInventory } from '../run/scope.js';
+import { AppError } from '../errors/app-error.js';
+import { parseTime } from '../util/local-time.js';
 
 export interface HistoryResult extends ClusterHistory {
   /** Number of older matching events that were omitted. */
@@ -120,3 +121,13 @@ const isHeldByRun = ({ holder, secondsSinceBeat }: HeldLock, begin: HistoryBegin
   holder.machine === begin.machine &&
   holder.user === begin.user &&
   secondsSinceBeat <= HEARTBEAT_TIMEOUT_SECONDS;
+
+/** Parses --since to epoch ms: a time, or a duration such as `2d` with or without a leading minus. @throws AppError USAGE */
+export function parseSinceFlag(input: string, now: number): number {
+  const text = input.trim();
+  const at = parseTime(/^\d+[a-z]+$/.test(text) ? `-${text}` : text, now);
+  if (at !== null) return at;
+  throw new AppError('USAGE', `"${input}" is not a valid time.`, {
+    todo: ['Use one of these formats: 1w, 2d, 12h, 30m, 09:00, 2026-12-20, 2026-12-20T09:00.'],
+  });
+}

@@ -7,7 +7,7 @@ import { activeTopics } from '../model/queries/topics.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { ClusterChange } from '../model/history.js';
 import type { ClusterMetadata, TopicState, TopicChangeTimes } from '../model/observed.js';
-import { isObject, isString, type JsonObject } from '../util/json.js';
+import { isObject, isString, tryParseJson, type JsonObject } from '../util/json.js';
 
 /** Snapshots in any other format are ignored. */
 const SNAPSHOT_FORMAT = 1;
@@ -88,12 +88,8 @@ const topicSnapshot = ({ name, config, partitions }: TopicState, times: TopicCha
 
 /** @returns null if the text is not a snapshot in the supported format */
 export function parseMetadataSnapshot(text: string): MetadataSnapshot | null {
-  try {
-    const value: unknown = JSON.parse(text);
-    return isSnapshot(value) ? value : null;
-  } catch {
-    return null;
-  }
+  const value = tryParseJson(text);
+  return isSnapshot(value) ? value : null;
 }
 
 /** Oldest change first. */

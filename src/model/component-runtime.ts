@@ -4,7 +4,7 @@ import type { Instance } from './component.js';
 import type { ReadinessGate, LiveCluster } from './live.js';
 import type { ResolvedCluster } from './resolved.js';
 import type { Reassignment } from './plan/replicas.js';
-import type { Risk } from './plan/risk.js';
+import type { Risk } from './plan/action.js';
 
 export interface ComponentRuntime {
   readonly name: ComponentName;

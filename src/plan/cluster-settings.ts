@@ -5,7 +5,7 @@ import { MIN_ISR_KEY } from '../model/queries/min-insync-replicas.js';
 import { kafkaGenerationOf } from '../kafka/index.js';
 import type { Cluster } from '../model/cluster.js';
 import type { ClusterMetadata } from '../model/observed.js';
-import type { Action } from '../model/plan/action.js';
+import { actionHead, type Action } from '../model/plan/action.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 
 /**
@@ -25,11 +25,7 @@ export function planClusterSettings(
     .filter(([key, value]) => current[key] !== value)
     .filter(([key, value]) => !(lacksReplicas && key === MIN_ISR_KEY && Number(value) > Number(current[key] ?? 1)))
     .map(([key, value]) => ({
-      id: `${host}/kafka/cluster-setting/${key}`,
-      host,
-      component: KAFKA_COMPONENT,
-      kind: 'cluster-setting',
-      risks: [],
+      ...actionHead(host, KAFKA_COMPONENT, 'cluster-setting', key),
       summary: `change the cluster-wide topic default ${key}: ${current[key] ?? '(default)'} -> ${value}`,
       key,
       value,

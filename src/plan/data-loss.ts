@@ -5,11 +5,10 @@ import { majorityOf, quorumComponent, quorumMembersOf } from '../model/queries/q
 import { placedInstancesOf } from '../model/queries/instances.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { HostName } from '../model/cluster.js';
-import type { Action } from '../model/plan/action.js';
+import type { Action, Risk } from '../model/plan/action.js';
 import type { ClusterMetadata } from '../model/observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import { partitionName } from '../model/plan/replicas.js';
-import type { Risk } from '../model/plan/risk.js';
 import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
 import type { ReadResult } from '../model/read-result.js';
 import { isServiceActive } from '../service-files/actions.js';

@@ -3,7 +3,7 @@ import { quorumComponent } from '../model/queries/quorum-members.js';
 import type { ComponentName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
-import type { Risk } from '../model/plan/risk.js';
+import type { Risk } from '../model/plan/action.js';
 import type { ReadinessGateRef } from '../model/plan/stage.js';
 import { instanceHasNoData } from './refusals/empty-brokers.js';
 import { instanceHoldsData } from '../model/queries/instances.js';

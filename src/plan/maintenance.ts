@@ -4,7 +4,7 @@ import { placedInstancesOf } from '../model/queries/instances.js';
 import { formatList } from '../util/text.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
-import type { Action } from '../model/plan/action.js';
+import { actionHead, type Action } from '../model/plan/action.js';
 import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { isServiceActive } from '../service-files/actions.js';
@@ -68,16 +68,7 @@ export function planMaintenance(
 
 function recoveryStages(host: HostName, broker: number): readonly Stage[] {
   const summary = `wait until the replicas of broker ${broker} are in sync`;
-  const catchUp: Action = {
-    id: `${host}/kafka/catch-up`,
-    host,
-    component: KAFKA_COMPONENT,
-    kind: 'catch-up',
-    summary,
-    risks: [],
-    broker,
-    failsIfStalled: true,
-  };
+  const catchUp: Action = { ...actionHead(host, KAFKA_COMPONENT, 'catch-up'), summary, broker, failsIfStalled: true };
   return [
     { id: `catch-up:${host}`, title: `Wait for the replicas on ${host}`, actions: [catchUp], width: 'one', after: [] },
     { ...preferredElectionStage(host), id: `leaders:${host}` },

@@ -1,7 +1,7 @@
 // The preferred leader election after a plan that starts or restarts brokers or reassigns partitions, since leaders have moved.
 import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
 import { instanceHoldsData, placedInstancesOf } from '../model/queries/instances.js';
-import type { Action } from '../model/plan/action.js';
+import { actionHead, type Action } from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { ResolvedCluster } from '../model/resolved.js';
@@ -9,7 +9,7 @@ import type { Stage } from '../model/plan/stage.js';
 
 export const preferredElectionStage = (host: HostName): Stage => {
   const summary = 'run a preferred leader election';
-  const action: Action = { id: `${host}/kafka/elect`, host, component: KAFKA_COMPONENT, kind: 'elect', summary, risks: [] };
+  const action: Action = { ...actionHead(host, KAFKA_COMPONENT, 'elect'), summary };
   return { id: 'leaders', title: 'Preferred leader election', actions: [action], width: 'one', after: [] };
 };
 

@@ -1,6 +1,6 @@
 import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
 import { placedInstancesOf } from '../model/queries/instances.js';
-import type { Action } from '../model/plan/action.js';
+import { actionHead, type Action } from '../model/plan/action.js';
 import type { Stage } from '../model/plan/stage.js';
 import type { ObservedCluster } from '../model/resolved.js';
 
@@ -10,6 +10,6 @@ export function unthrottleStages({ resolved, facts, metadata }: ObservedCluster)
   const host = placedInstancesOf(resolved, KAFKA_COMPONENT).find(({ instance }) => facts.has(instance.host.name))?.instance.host.name;
   if (host === undefined) return [];
   const summary = 'remove the replication throttle of an interrupted reassignment';
-  const action: Action = { id: `${host}/kafka/unthrottle`, host, component: KAFKA_COMPONENT, kind: 'unthrottle', summary, risks: [] };
+  const action: Action = { ...actionHead(host, KAFKA_COMPONENT, 'unthrottle'), summary };
   return [{ id: 'unthrottle', title: 'Remove the replication throttle', actions: [action], width: 'all', ignoresLimit: true, after: [] }];
 }

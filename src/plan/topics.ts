@@ -8,7 +8,7 @@ import { internalTopicTargets, KAFKA_INTERNAL_TOPICS } from '../model/queries/in
 import { MIN_ISR_KEY, minIsr } from '../model/queries/min-insync-replicas.js';
 import { pluralize, formatList } from '../util/text.js';
 import { placedInstancesOf } from '../model/queries/instances.js';
-import type { Action } from '../model/plan/action.js';
+import { actionHead, type Action } from '../model/plan/action.js';
 import type { Cluster, HostName, Topic } from '../model/cluster.js';
 import type { ClusterMetadata, TopicState } from '../model/observed.js';
 import type { Reassignment } from '../model/plan/replicas.js';
@@ -154,12 +154,8 @@ const describeTopic = ({ partitions, replicationFactor }: Topic): string =>
   `${pluralize(partitions, 'partition')}, replication factor ${replicationFactor}`;
 
 const createAction = (host: HostName, topic: Topic): Action => ({
-  id: `${host}/kafka/topic-create/${topic.name}`,
-  host,
-  component: 'kafka',
-  kind: 'topic-create',
+  ...actionHead(host, 'kafka', 'topic-create', topic.name),
   summary: `create topic ${topic.name} (${describeTopic(topic)})`,
-  risks: [],
   topic,
 });
 
@@ -186,12 +182,8 @@ function diffTopic(host: HostName, topic: Topic, current: TopicState): Changes {
     ...unset.map((key) => `${key}: ${current.config[key] ?? ''} -> (default)`),
   ];
   const action: Action = {
-    id: `${host}/kafka/topic-alter/${topic.name}`,
-    host,
-    component: 'kafka',
-    kind: 'topic-alter',
+    ...actionHead(host, 'kafka', 'topic-alter', topic.name),
     summary: `alter topic ${topic.name}: ${parts.join('; ')}`,
-    risks: [],
     topic,
     change: { partitions, set, unset },
   };

@@ -3,10 +3,9 @@ import { formatBrokerIds, KAFKA_COMPONENT } from '../model/queries/brokers.js';
 import { pluralize, formatList } from '../util/text.js';
 import type { LeaderlessPartition } from '../model/queries/unclean-election.js';
 import { AppError } from '../errors/app-error.js';
-import type { Action } from '../model/plan/action.js';
+import type { Action, Risk } from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';
 import { partitionName, type UncleanElection } from '../model/plan/replicas.js';
-import type { Risk } from '../model/plan/risk.js';
 import type { Stage } from '../model/plan/stage.js';
 
 /** Maximum number of partitions to list. Generous, so that the user can review them before accepting the data loss. */

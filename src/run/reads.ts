@@ -1,9 +1,13 @@
 import { createAdmin } from '../kafka/live.js';
-import type { Cluster } from '../model/cluster.js';
+import type { Cluster, HostName } from '../model/cluster.js';
 import { ClusterReadCache } from '../verify/reads.js';
 import { resolveClusterFromInventory } from './assumed.js';
 import type { HostConnections } from './connections.js';
-import { inspectHost } from './host-facts.js';
+import { gatherFacts } from '../hosts/facts/gather.js';
+import type { HostFactsRequest, HostFacts } from '../model/facts.js';
+import type { HostSession } from '../model/session.js';
+import { formerHostnames } from '../kafka/index.js';
+import { buildHostFactsRequest, dataDirsNotInInventory } from '../plan/resolve/resolve.js';
 
 interface ReadsOptions {
   readonly signal: AbortSignal;
@@ -19,4 +23,25 @@ export function createReadCache(
   const readFacts: ClusterReadCache['readFacts'] = (host) => inspectHost(live.session(host), cluster, signal);
   const resolved = resolveClusterFromInventory(cluster);
   return new ClusterReadCache({ resolved, live: { ...live, signal }, failures, loginMs, createAdmin, readFacts, topic });
+}
+
+const FACTS_TIMEOUT_MS = 60_000;
+
+/** Gathers the facts of one host (files and processes) with a single read-only script. */
+const inspectHost = (session: HostSession, cluster: Cluster, signal: AbortSignal): Promise<HostFacts> =>
+  queryHostFacts((request) => gatherFacts(session, request, { deadlineMs: FACTS_TIMEOUT_MS, signal }), cluster, session.host);
+
+/** Gathers a host's facts, with a second query if its deployed config names directories or hosts that are not in the inventory. */
+export async function queryHostFacts(
+  query: (request: HostFactsRequest) => Promise<HostFacts>,
+  cluster: Cluster,
+  name: HostName,
+): Promise<HostFacts> {
+  const assumed = resolveClusterFromInventory(cluster);
+  const host = cluster.hosts.find((other) => other.name === name);
+  if (host === undefined) throw new Error(`${name} is not in the inventory`);
+  const first = await query(buildHostFactsRequest(assumed, host));
+  const formerDirs = dataDirsNotInInventory(assumed, host, first);
+  const names = formerHostnames(assumed, first);
+  return formerDirs.length + names.length === 0 ? first : query(buildHostFactsRequest(assumed, host, formerDirs, names));
 }

@@ -10,7 +10,7 @@ import { runtimeOf } from '../registry/live.js';
 import { formatWarning, loadInventory } from '../inventory/load.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { DeploymentTier } from '../model/component.js';
-import { packageVersion } from '../util/package-version.js';
+import { packageVersion } from '../util/package-files.js';
 import { connectToCluster, type HostConnections } from './connections.js';
 import { withProgressMessage } from './phase.js';
 import { observeCluster, type ObservationWithReadCache } from './observe.js';

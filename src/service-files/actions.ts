@@ -1,17 +1,13 @@
 // Actions on services and their software that every planner builds.
 import type { ServiceFacts, PreviousSoftware } from '../model/facts.js';
-import type { Action, DirectoryRemoval } from '../model/plan/action.js';
+import { actionHead, type Action, type DirectoryRemoval } from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';
 import type { ServiceDefinition } from '../model/component.js';
 import type { PlacedInstance } from '../model/resolved.js';
 
 export const stopAction = (host: HostName, service: ServiceDefinition, kill: boolean): Action => ({
-  id: `${host}/${service.component}/service-stop`,
-  host,
-  component: service.component,
-  kind: 'service-stop',
+  ...actionHead(host, service.component, 'service-stop'),
   summary: `stop ${service.component}`,
-  risks: [],
   service,
   kill,
 });

@@ -3,12 +3,10 @@ import { basename } from 'node:path/posix';
 import { quoteShellArg } from '../errors/shell-quote.js';
 import type { ComponentName } from '../model/cluster.js';
 import type { SoftwareInstallPaths, DataDir, Instance, PlannedFile, ServiceDefinition } from '../model/component.js';
-import { fillTemplate } from './formats/placeholders.js';
+import { fillTemplate, readTemplate } from './formats/templates.js';
 import { serviceJvmFlags, tmpDirFlag, withUserOptions } from './jvm.js';
 import type { HostDirs } from './paths.js';
 import { digestFileOf, fingerprintFiles } from './fingerprint.js';
-import { readTemplate } from './formats/templates.js';
-import { systemdUnitFile } from './systemd-unit.js';
 
 export interface JvmService {
   readonly mainClass: string;
@@ -158,3 +156,20 @@ function startScript(instance: Instance, dirs: HostDirs, jvm: JvmService): strin
 
 /** log4j expects a URL. */
 export const fileUrl = (path: string): string => `file:${path.split('/').map(encodeURIComponent).join('/')}`;
+
+/** The unit file is written to every host, but used only where systemd lingering is enabled for the user. */
+export function systemdUnitFile(component: ComponentName, { base, bin }: HostDirs, stopMs: number): PlannedFile {
+  const cluster = basename(base);
+  const text = fillTemplate(readTemplate('service/unit.service'), {
+    component,
+    cluster,
+    supervisor: unitArg(`${bin}/supervise.sh`),
+    base: unitArg(base),
+    stopSeconds: String(Math.ceil(stopMs / 1000)),
+  });
+  return { path: `${bin}/fams-ops-${cluster}-${component}.service`, text, mode: 0o644 };
+}
+
+/** Quotes a command argument for a unit file, where quotes, backslashes, `%` and `$` are special. */
+const unitArg = (arg: string): string =>
+  `"${arg.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('%', '%%').replaceAll('$', '$$$$')}"`;

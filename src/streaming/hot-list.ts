@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { HotList } from '../model/streaming.js';
 import { DAY_MS } from '../util/units.js';
 import { pluralize } from '../util/text.js';
+import { tryParseJson } from '../util/json.js';
 
 /** Tolerated clock difference between two machines. */
 export const CLOCK_SKEW_TOLERANCE_MS = 5000;
@@ -38,12 +39,8 @@ const schema = z.object({
 
 /** Returns null for an invalid or implausible document, such as one whose batch time exceeds `now` (epoch ms) plus the clock tolerance. */
 export function parseHotList(text: string, now = Date.now()): HotList | null {
-  try {
-    const { data } = schema.safeParse(JSON.parse(text));
-    return data !== undefined && isPlausible(data, now) ? data : null;
-  } catch {
-    return null;
-  }
+  const { data } = schema.safeParse(tryParseJson(text));
+  return data !== undefined && isPlausible(data, now) ? data : null;
 }
 
 function isPlausible({ batchTime, day, top }: HotList, now: number): boolean {

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { HostFacts } from '../model/facts.js';
 import type { PlacedInstance } from '../model/resolved.js';
 import type { StreamingJobState } from '../model/streaming.js';
+import { tryParseJson } from '../util/json.js';
 
 const amount = z.number().nonnegative().optional();
 
@@ -32,14 +33,10 @@ const schema = z.object({
 });
 
 export function parseJobState(text: string): StreamingJobState | null {
-  try {
-    const parsed = schema.safeParse(JSON.parse(text));
-    return parsed.success
-      ? (Object.fromEntries(Object.entries(parsed.data).filter(([, value]) => value !== undefined)) as unknown as StreamingJobState)
-      : null;
-  } catch {
-    return null;
-  }
+  const parsed = schema.safeParse(tryParseJson(text));
+  return parsed.success
+    ? (Object.fromEntries(Object.entries(parsed.data).filter(([, value]) => value !== undefined)) as unknown as StreamingJobState)
+    : null;
 }
 
 /** The state written by the running process or, if the service is stopped, by the last one. Null if there is none. */

@@ -1,5 +1,5 @@
 // Locates the files that ship with the code: templates, the dashboard and the jobs. The code may run from src/ or from dist/.
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 
 const ROOT_MARKER = 'templates/';
 
@@ -14,3 +14,8 @@ const ROOT = rootOf(new URL(import.meta.url));
 
 /** @param path relative to the package root; a directory ends with a slash */
 export const packageFileUrl = (path: string): URL => new URL(path, ROOT);
+
+export function packageVersion(): string {
+  const { version } = JSON.parse(readFileSync(packageFileUrl('package.json'), 'utf8')) as { version: string };
+  return version;
+}

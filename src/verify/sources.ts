@@ -1,6 +1,13 @@
 // Data sources for the host checks, which apply to every host regardless of its roles.
 import { defineHostDataSource } from '../model/checks/sources.js';
-import { probePeerPorts } from './peer-dials.js';
+import { ConnectionFailure } from '../hosts/ssh/socket-failure.js';
+import type { HostName } from '../model/cluster.js';
+import type { LiveCluster } from '../model/live.js';
+import type { PeerConnectionTest } from '../model/observed.js';
+import type { ResolvedCluster } from '../model/resolved.js';
+import { isInconclusiveError } from '../hosts/session/inconclusive.js';
+import { closeTestConnection } from './close-connection.js';
+import { peerServicesOf } from './neighbours.js';
 
 const PEER_TIMEOUT_MS = 4000;
 /** Added to the read deadline so that the connection's own timeout, which has a more specific error, fires first. */
@@ -15,3 +22,55 @@ export const peerReachabilitySource = defineHostDataSource({
   deadlineMs: PEER_TIMEOUT_MS + GRACE_MS,
   read: (host, { resolved, live, reachable }) => probePeerPorts(host, reachable, { resolved, live, deadlineMs: PEER_TIMEOUT_MS }),
 });
+
+// Tests which ports a host can reach on its peers. The host opens each connection itself and closes it immediately.
+
+/** A host tests all peers of a component if there are at most this many. A full mesh of 60 hosts needs thousands of connections. */
+const FULL_MESH_MAX_PEERS = 8;
+/** Number of peers that each host tests in a larger cluster. Each host is in turn tested by this many others. */
+const SAMPLED_PEERS = 4;
+
+/** Tests connections from a host to its peers' ports. Throws if SSH itself fails. @param others the other reachable hosts */
+export async function probePeerPorts(
+  from: HostName,
+  others: readonly HostName[],
+  { resolved, live, deadlineMs }: { readonly resolved: ResolvedCluster; readonly live: LiveCluster; readonly deadlineMs: number },
+): Promise<readonly PeerConnectionTest[]> {
+  const session = live.session(from);
+  const hostIndex = resolved.cluster.hosts.findIndex(({ name }) => name === from);
+  const neighbours = peerServicesOf(from, resolved).filter(({ instance }) => others.includes(instance.host.name));
+  const targets = resolved.components.flatMap((component) => {
+    const peers = neighbours.filter(({ instance }) => instance.component === component);
+    return samplePeerHosts(peers, hostIndex).flatMap(({ instance, ports }) =>
+      // Skip ports on which only the quorum leader listens: followers refuse connections, and the quorum health checks cover them.
+      ports.filter(({ leaderOnly = false }) => !leaderOnly).map((port) => ({ to: instance.host.name, component, ...port })),
+    );
+  });
+  return Promise.all(
+    targets.map(async (dial): Promise<PeerConnectionTest> => {
+      try {
+        closeTestConnection(await session.dial(dial.address, dial.port, { deadlineMs, signal: live.signal }), dial);
+        return { ...dial, outcome: 'connected', reason: '' };
+      } catch (error) {
+        return { ...dial, ...failureOf(error) };
+      }
+    }),
+  );
+}
+
+/** Picks the peers that one host tests: all if there are few, otherwise an evenly spaced sample that differs for each `hostIndex`. */
+export function samplePeerHosts<T>(items: readonly T[], hostIndex: number): readonly T[] {
+  if (items.length <= FULL_MESH_MAX_PEERS) return items;
+  const offsets = Array.from({ length: SAMPLED_PEERS }, (_, k) => Math.floor((k * items.length) / SAMPLED_PEERS));
+  const indexes = offsets.map((offset) => (hostIndex + offset) % items.length);
+  return items.filter((_, i) => indexes.includes(i));
+}
+
+/** Classifies a failed connection test. Rethrows errors that are not caused by the network between the two hosts. */
+function failureOf(error: unknown): Pick<PeerConnectionTest, 'outcome' | 'reason'> {
+  const cause = error instanceof Error ? error.cause : undefined;
+  if (!(cause instanceof ConnectionFailure) || isInconclusiveError(cause)) throw error;
+  return cause.kind === 'refused'
+    ? { outcome: 'refused', reason: 'connection refused' }
+    : { outcome: 'unreachable', reason: cause.message };
+}

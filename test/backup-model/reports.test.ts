@@ -12,7 +12,7 @@ import { readableOf } from './records.js';
 import { REPARTITION_TOPIC, type ClusterStep, type History } from './steps.js';
 import { World } from './world.js';
 import { NO_BACKUP_PARTICIPANT } from '../../src/backup/flows/participants.js';
-import { stateTopicsOf } from '../../src/connect/flows/companions.js';
+import { stateTopicsOf } from '../../src/connect/flows/backup.js';
 
 const topic = 'orders';
 let root: string;

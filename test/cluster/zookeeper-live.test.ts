@@ -9,11 +9,10 @@ import { consoleRoundTrip, createAdmin } from '../../src/kafka/live/generations.
 import { readGroupsWithOffsets } from '../../src/kafka/live/consumer-groups.js';
 import { componentRuntimes } from '../../src/registry/live.js';
 import { zookeeperRuntime } from '../../src/kafka/zk/zookeeper/live.js';
-import type { ActionOfKind, TopicChange } from '../../src/model/plan/action.js';
+import type { ActionOfKind, TopicChange, RiskName } from '../../src/model/plan/action.js';
 import type { Check, CheckReport } from '../../src/model/check.js';
 import type { Topic } from '../../src/model/cluster.js';
 import type { ReadinessGate } from '../../src/model/live.js';
-import type { RiskName } from '../../src/model/plan/risk.js';
 import { openTcp } from '../../src/hosts/tcp.js';
 import type { ZooKeeperClient } from '../../src/wire/zookeeper/client.js';
 import { withZooKeeper } from '../../src/wire/zookeeper/with-zookeeper.js';

@@ -13,7 +13,7 @@ import { refuseUnacceptedRisks } from '../../src/run/reconcile/risks.js';
 import type { Finding } from '../../src/model/check.js';
 import type { Clock } from '../../src/util/clock.js';
 import type { ClusterMetadata } from '../../src/model/observed.js';
-import type { RiskName } from '../../src/model/plan/risk.js';
+import type { RiskName } from '../../src/model/plan/action.js';
 import type { ResolvedCluster } from '../../src/model/resolved.js';
 import { planTopics } from '../../src/plan/topics.js';
 import { kraftCluster } from '../support/fixtures/kraft-facts.js';

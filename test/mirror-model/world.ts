@@ -5,7 +5,7 @@ import type { Pause, Wait } from '../../src/mirror/model/member.js';
 import { AppError } from '../../src/errors/app-error.js';
 import type { ReconcileDecision } from '../../src/run/reconcile/reconcile.js';
 import { partitionName, type PartitionId } from '../../src/model/plan/replicas.js';
-import type { RiskName } from '../../src/model/plan/risk.js';
+import type { RiskName } from '../../src/model/plan/action.js';
 import { APPLICATION, SimulatedCluster } from './cluster.js';
 import * as flows from './flows.js';
 import { marker, type Entry, type Log } from './log.js';

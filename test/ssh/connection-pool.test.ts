@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { afterEach, expect, it } from 'vitest';
 import { SshConnectionPool } from '../../src/run/connection-pool.js';
 import { loadInventory } from '../../src/inventory/load.js';
-import { requireScriptSuccess } from '../../src/hosts/session/script-outcome.js';
+import { requireScriptSuccess } from '../../src/hosts/session/scripts.js';
 import { operator, answering, nonInteractive } from '../support/bed/operator.js';
 import { startSshServer, type ServerOptions, type TestServer } from '../support/fakes/ssh-server.js';
 import { waitUntil } from '../support/runner/wait-until.js';

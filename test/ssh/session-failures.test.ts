@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import type { HostSession } from '../../src/model/session.js';
 import type { SshConnectOptions } from '../../src/hosts/open-sessions.js';
-import { requireScriptSuccess } from '../../src/hosts/session/script-outcome.js';
+import { requireScriptSuccess } from '../../src/hosts/session/scripts.js';
 import { operator, sessionTo, sshHost, type Operator } from '../support/bed/operator.js';
 import { startSshServer, type ServerOptions, type TestServer } from '../support/fakes/ssh-server.js';
 import { waitUntil } from '../support/runner/wait-until.js';

@@ -1,9 +1,8 @@
 // Checks each action against what the operator has observed and done so far, independently of the product's own guards.
 import { componentSpecsFor } from '../../src/registry/specs.js';
-import type { Action, ActionOfKind } from '../../src/model/plan/action.js';
+import type { Action, ActionOfKind, RiskName } from '../../src/model/plan/action.js';
 import type { Cluster, ComponentName, HostName } from '../../src/model/cluster.js';
 import type { ComponentSpec } from '../../src/model/component.js';
-import type { RiskName } from '../../src/model/plan/risk.js';
 import { hostLocksOf } from './held-locks.js';
 import type { Observations } from './observations.js';
 import type { World } from './world.js';

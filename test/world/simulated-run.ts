@@ -9,7 +9,7 @@ import { createSparkMasterRuntime } from '../../src/streaming/spark/master/live.
 import { createSparkWorkerRuntime } from '../../src/streaming/spark/worker/live.js';
 import { createZooKeeperRuntime } from '../../src/kafka/zk/zookeeper/live.js';
 import { AppError } from '../../src/errors/app-error.js';
-import { queryHostFacts } from '../../src/run/host-facts.js';
+import { queryHostFacts } from '../../src/run/reads.js';
 import { observeClusterWithCache, type ObservationWithReadCache } from '../../src/run/observe.js';
 import type { FlowOptions } from '../../src/run/options.js';
 import type { Run } from '../../src/run/run.js';

@@ -5,7 +5,7 @@ import { reconcile } from '../../src/run/reconcile/reconcile.js';
 import { successOutcome, type FlowOptions } from '../../src/run/options.js';
 import { decideServiceActions } from '../../src/flows/services.js';
 import type { ComponentName } from '../../src/model/cluster.js';
-import type { RiskName } from '../../src/model/plan/risk.js';
+import type { RiskName } from '../../src/model/plan/action.js';
 import { runToEnd, LIMIT_MS } from './postconditions.js';
 import { Simulation } from './simulation.js';
 import { Operator } from './operator.js';

@@ -4,6 +4,7 @@ import type { ActionOfKind } from '../../model/plan/action.js';
 import type { DataDirIdentity } from '../../model/facts.js';
 import { runBatchScript } from './script-results.js';
 import { runUntilFirstFailure, type ExecutorResult, type ActionExecutor, type ExecutorContext } from './executor.js';
+import { parseJsonObject } from '../../util/json.js';
 
 const DEADLINE_MS = 60_000;
 const EXISTS_PREFIX = 'there ';
@@ -46,13 +47,8 @@ function checkExisting(host: string, { path, record }: ActionOfKind<'identity'>,
 }
 
 function isSame(text: string, record: DataDirIdentity): boolean {
-  try {
-    const existing: unknown = JSON.parse(text);
-    if (typeof existing !== 'object' || existing === null) return false;
-    return Object.entries(record).every(([key, value]) => (existing as Record<string, unknown>)[key] === value);
-  } catch {
-    return false;
-  }
+  const existing = parseJsonObject(text);
+  return Object.entries(record).every(([key, value]) => existing?.[key] === value);
 }
 
 const quoted = (text: string): string => `"${text.trim().slice(0, 200)}"`;

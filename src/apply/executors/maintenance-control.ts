@@ -1,6 +1,5 @@
 // Calls maintenance-control.sh, the host's side of exec --rolling.
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
-import { concatRemoteScripts } from '../../hosts/session/scripts.js';
+import { requireScriptSuccess, concatRemoteScripts } from '../../hosts/session/scripts.js';
 import type { HostName } from '../../model/cluster.js';
 import { baseDirOf } from '../../service-files/paths.js';
 import type { ClusterActionContext } from './executor.js';

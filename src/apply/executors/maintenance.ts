@@ -3,8 +3,7 @@ import { AppError, toAppError } from '../../errors/app-error.js';
 import { concatRemoteScripts } from '../../hosts/session/scripts.js';
 import type { HostName } from '../../model/cluster.js';
 import type { GatePollResult } from '../../model/live.js';
-import type { ActionOfKind } from '../../model/plan/action.js';
-import type { RiskName } from '../../model/plan/risk.js';
+import type { ActionOfKind, RiskName } from '../../model/plan/action.js';
 import { interruptedRunError, waitUntil } from '../wait.js';
 import {
   catchAsFailedResult,

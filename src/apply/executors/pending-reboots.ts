@@ -1,8 +1,7 @@
 // Stops exec --rolling if a host is due to reboot while the run is not waiting for it: two hosts could then be down at once.
 import { AppError, toAppError } from '../../errors/app-error.js';
 import type { HostName } from '../../model/cluster.js';
-import type { ActionOfKind } from '../../model/plan/action.js';
-import type { RiskName } from '../../model/plan/risk.js';
+import type { ActionOfKind, RiskName } from '../../model/plan/action.js';
 import { unacceptedRiskError } from '../gates.js';
 import type { ClusterActionContext } from './executor.js';
 import { controlMaintenance } from './maintenance-control.js';

@@ -1,7 +1,6 @@
 // Deletes directories that fams-ops created. The script checks ownership again right before each deletion.
 import { dirname } from 'node:path/posix';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
+import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import type { ActionOfKind, DirectoryRemoval } from '../../model/plan/action.js';
 import { runBatchScript } from './script-results.js';
 import type { ActionExecutor, ExecutorContext } from './executor.js';

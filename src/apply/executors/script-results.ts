@@ -1,7 +1,6 @@
 // Runs a script that performs several operations of one kind. It prints one result line for each, in order, and stops at the first failure.
 import { AppError, toAppError } from '../../errors/app-error.js';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
+import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import type { ExecutorResult, ExecutorContext } from './executor.js';
 import { sha256 } from '../../util/sha256.js';
 

@@ -1,6 +1,5 @@
 import { AppError } from '../../errors/app-error.js';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
+import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import type { ServiceDefinition } from '../../model/component.js';
 import { runUntilFirstFailure, catchAsFailedResult, type ExecutorResult, type ActionExecutor, type ExecutorContext } from './executor.js';
 

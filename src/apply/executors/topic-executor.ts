@@ -3,7 +3,7 @@ import { KAFKA_COMPONENT, desiredBrokerRegistration, sameBrokerRegistration } fr
 import { pluralize, formatList } from '../../util/text.js';
 import { indexByName, isPartitionOffline, registeredBrokerIds, topicCreationMs } from '../../model/queries/topics.js';
 import { instancesOf } from '../../model/queries/instances.js';
-import { toAppError, type AppError } from '../../errors/app-error.js';
+import { toAppError, AppError } from '../../errors/app-error.js';
 import type { HostName } from '../../model/cluster.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
@@ -11,7 +11,6 @@ import type { BrokerMetadata, ClusterMetadata, TopicState } from '../../model/ob
 import type { GatePollResult } from '../../model/live.js';
 import { waitUntil } from '../wait.js';
 import type { ClusterActionContext, ExecutorResult } from './executor.js';
-import { errorsByTopic, type TopicProblem } from './topic-problems.js';
 import { sumOf } from '../../util/collections.js';
 
 type TopicAction = ActionOfKind<'topic-create'> | ActionOfKind<'topic-alter'>;
@@ -160,4 +159,34 @@ export function topicsWithoutLeaders(
       return state.partitions.some(({ partition }) => !registered.has(leaders.get(partition) ?? -1));
     });
   });
+}
+
+export interface TopicProblem {
+  readonly topic: string;
+  readonly why: string;
+  readonly todo: string;
+}
+
+/** Combines topics that failed for the same reason into one error. */
+export function errorsByTopic(problems: readonly TopicProblem[], host: HostName): ReadonlyMap<string, AppError> {
+  const byReason = new Map<string, TopicProblem[]>();
+  for (const problem of problems) {
+    const key = JSON.stringify([problem.why, problem.todo]);
+    const group = byReason.get(key);
+    if (group === undefined) byReason.set(key, [problem]);
+    else group.push(problem);
+  }
+  return new Map(
+    [...byReason.values()].flatMap((group) => {
+      const error = errorOf(group, host);
+      return group.map(({ topic }) => [topic, error] as const);
+    }),
+  );
+}
+
+function errorOf(group: readonly TopicProblem[], host: HostName): AppError {
+  const names = group.map(({ topic }) => topic);
+  const [{ why, todo } = { why: '', todo: '' }] = group;
+  const subject = names.length === 1 ? `Topic ${names.join()} does` : `${names.length} topics (${formatList(names, 3)}) do`;
+  return new AppError('TOPIC_FAILED', `${subject} not match the inventory: ${why}.`, { where: { host }, todo: [todo] });
 }

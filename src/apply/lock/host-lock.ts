@@ -1,10 +1,9 @@
 import { AppError } from '../../errors/app-error.js';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
+import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import type { HostName } from '../../model/cluster.js';
 import type { HostSession } from '../../model/session.js';
 import type { LockHolder } from './holder.js';
-import { isObject } from '../../util/json.js';
+import { parseJsonObject } from '../../util/json.js';
 
 export interface LockHost {
   readonly session: HostSession;
@@ -80,20 +79,14 @@ function parseHeldLock({ session }: LockHost, output: string): HeldLock | null {
 
 /** A lock with an unreadable holder record is still a lock; the missing fields get placeholders. */
 export function parseHolder(base64: string): LockHolder {
-  let fields: Partial<Record<keyof LockHolder, unknown>> = {};
-  try {
-    const value: unknown = JSON.parse(Buffer.from(base64, 'base64').toString('utf8'));
-    if (isObject(value)) fields = value;
-  } catch {
-    // The lock holder record is corrupt, so every field gets its default value below.
-  }
+  const fields = parseJsonObject(Buffer.from(base64, 'base64').toString('utf8')) ?? {};
   const text = (key: keyof LockHolder, fallback: string): string => (typeof fields[key] === 'string' ? fields[key] : fallback);
   return {
     user: text('user', 'an unknown user'),
     machine: text('machine', 'an unknown machine'),
     bootId: text('bootId', ''),
     pidNamespace: text('pidNamespace', ''),
-    pid: typeof fields.pid === 'number' ? fields.pid : 0,
+    pid: typeof fields['pid'] === 'number' ? fields['pid'] : 0,
     pidStart: text('pidStart', ''),
     command: text('command', 'unknown'),
     since: text('since', 'an unknown time'),

@@ -1,5 +1,6 @@
 // The record of a restore on the target's hosts. It ties a topic to the backup that fills it, so that a restore never continues on foreign data.
 import { z } from 'zod';
+import { tryParseJson } from '../../util/json.js';
 
 /** fams-ops 0.5.0 writes no optional field. */
 const recordSchema = z.object({
@@ -57,11 +58,8 @@ export const renderRestoreRecords = (records: RestoreRecords): string => `${JSON
 
 /** Null if the file is damaged. */
 export function parseRestoreRecords(text: string): RestoreRecords | null {
-  try {
-    return new Map(fileSchema.parse(JSON.parse(text)).topics);
-  } catch {
-    return null;
-  }
+  const { data } = fileSchema.safeParse(tryParseJson(text));
+  return data === undefined ? null : new Map(data.topics);
 }
 
 /** Merges the records of several hosts. For each topic, the highest version wins. */

@@ -1,10 +1,9 @@
 // The copy of a topic as a run saves it in the manifest, and what the run reports about it.
-import { isRepartitionTopic } from '../../model/queries/topics.js';
+import { isRepartitionTopic, indexByName } from '../../model/queries/topics.js';
 import { sumOver, type TopicCopy, type SavedGroup } from '../model/manifest.js';
 import { sumOf, groupBy } from '../../util/collections.js';
 import { pluralize } from '../../util/text.js';
 import type { PartitionPass, TopicRun } from './topic-run.js';
-import { withEarlierOffsets, markMovedGroups } from './saved-groups.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import type { RunTime } from './new-copy.js';
 
@@ -82,4 +81,30 @@ export function openTransactionFindings({ copy, before }: TopicRun): TopicFindin
   const count = sumOver(copy, 'heldBack');
   const note = `An open transaction holds back the last ${pluralize(count, 'offset')} of ${topic}. A later backup will add the committed records.`;
   return { problems, notes: count > 0 ? [note] : [] };
+}
+
+/** Offsets that could not be read keep their values from the previous run. */
+function withEarlierOffsets(groups: readonly SavedGroup[], earlier: readonly SavedGroup[]): SavedGroup[] {
+  const merged = new Map(indexByName(earlier));
+  for (const group of groups) {
+    const read = new Map(group.offsets);
+    const { offsets = [], metadata = [] } = merged.get(group.name) ?? {};
+    const isUnread = ([partition]: readonly [number, unknown]): boolean => !read.has(partition);
+    merged.set(group.name, {
+      ...group,
+      offsets: [...group.offsets, ...offsets.filter(isUnread)],
+      metadata: [...(group.metadata ?? []), ...metadata.filter(isUnread)],
+    });
+  }
+  return [...merged.values()];
+}
+
+/** @param later the groups at the end of the run */
+function markMovedGroups(groups: readonly SavedGroup[], later: readonly SavedGroup[]): SavedGroup[] {
+  const byName = indexByName(later);
+  return groups.map((group) => {
+    const before = new Map(group.offsets);
+    const hasMoved = byName.get(group.name)?.offsets.some(([partition, offset]) => before.get(partition) !== offset) === true;
+    return hasMoved ? { ...group, hasMoved } : group;
+  });
 }

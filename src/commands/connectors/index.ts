@@ -17,7 +17,5 @@ export default class Connectors extends BaseCommand<typeof Connectors, Connector
     return listConnectors(flow);
   }
 
-  protected override show(result: ConnectorsResult): string {
-    return formatConnectors(result);
-  }
+  protected override readonly show = formatConnectors;
 }

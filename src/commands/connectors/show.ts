@@ -15,7 +15,5 @@ export default class ConnectorsShow extends BaseCommand<typeof ConnectorsShow, C
     return showConnector({ ...flow, name: args.name });
   }
 
-  protected override show(result: ConnectorDetails): string {
-    return formatConnectorDetails(result);
-  }
+  protected override readonly show = formatConnectorDetails;
 }

@@ -21,7 +21,5 @@ export default class GroupsDelete extends BaseCommand<typeof GroupsDelete, Group
     return deleteGroup({ ...flow, group: args.group, topic: flags.topic ?? null });
   }
 
-  protected override show(result: GroupDeleteResult): string {
-    return groupDeletedText(result);
-  }
+  protected override readonly show = groupDeletedText;
 }

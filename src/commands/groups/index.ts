@@ -22,7 +22,5 @@ export default class Groups extends BaseCommand<typeof Groups, GroupsResult> {
     return groups({ ...flow, topic: flags.topic ?? null });
   }
 
-  protected override show(result: GroupsResult): string {
-    return formatConsumerGroups(result);
-  }
+  protected override readonly show = formatConsumerGroups;
 }

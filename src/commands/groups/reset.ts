@@ -44,7 +44,5 @@ export default class GroupsReset extends BaseCommand<typeof GroupsReset, GroupRe
     return resetGroupOffsets({ ...flow, group: args.group, topic, to, partitions, planOnly, textOf: offsetChangesText });
   }
 
-  protected override show(result: GroupResetResult): string {
-    return formatOffsetResetResult(result);
-  }
+  protected override readonly show = formatOffsetResetResult;
 }

@@ -22,7 +22,5 @@ export default class GroupsShow extends BaseCommand<typeof GroupsShow, GroupDeta
     return showGroup({ ...flow, group: args.group, lineOf: formatRecordAsLine });
   }
 
-  protected override show(result: GroupDetails): string {
-    return formatGroupDetails(result);
-  }
+  protected override readonly show = formatGroupDetails;
 }

@@ -33,7 +33,5 @@ export default class Topics extends BaseCommand<typeof Topics, TopicsResult> {
     return { ...outcome, result: { ...outcome.result, topics: sorted } };
   }
 
-  protected override show(result: TopicsResult): string {
-    return formatTopicList(result);
-  }
+  protected override readonly show = formatTopicList;
 }

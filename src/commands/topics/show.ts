@@ -19,7 +19,5 @@ export default class TopicsShow extends BaseCommand<typeof TopicsShow, TopicDeta
     return showTopic({ ...flow, topic: args.topic });
   }
 
-  protected override show(result: TopicDetails): string {
-    return formatTopicDetails(result);
-  }
+  protected override readonly show = formatTopicDetails;
 }

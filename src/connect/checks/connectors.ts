@@ -15,10 +15,8 @@ import { featureConnectorOf } from '../../registry/plan.js';
 export const connectConnectors = check({
   id: 'connect.connectors',
   title: 'Connectors match the inventory',
-  phase: 'running',
   needs: { state: connectorsSource, files: connectorFilesSource },
   of: CONNECT,
-  limits: {},
   explain:
     'Compares the config and the state of each connector with the inventory, and checks that every worker has its secrets. The values ' +
     'of secrets are compared only by "fams-ops plan". A connector that was removed from the inventory is a warning. One that fams-ops ' +

@@ -9,7 +9,6 @@ import { CONNECT } from '../model/names.js';
 export const connectRecords = check({
   id: 'connect.records',
   title: 'Connectors deliver every record',
-  phase: 'running',
   needs: { state: connectorsSource },
   of: CONNECT,
   limits: REJECTION_LIMITS,

@@ -9,7 +9,6 @@ import { CONNECT } from '../model/names.js';
 export const connectTasks = check({
   id: 'connect.tasks',
   title: 'Connector tasks make progress',
-  phase: 'running',
   needs: { state: connectorsSource },
   of: CONNECT,
   transient: true,

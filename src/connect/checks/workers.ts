@@ -7,11 +7,9 @@ import { CONNECT } from '../model/names.js';
 export const connectWorkers = check({
   id: 'connect.workers',
   title: 'Connect workers are healthy',
-  phase: 'running',
   needs: { problems: workerHealthSource },
   of: CONNECT,
   transient: true,
-  limits: {},
   explain:
     'Asks each Kafka Connect worker whether it has joined its group and can handle requests. The other workers take over the tasks of ' +
     'an unhealthy one, so this is a warning, and critical only if no worker is healthy.',
@@ -28,10 +26,8 @@ export const connectWorkers = check({
 export const connectAccess = check({
   id: 'connect.access',
   title: 'The Connect REST API refuses other clients',
-  phase: 'running',
   needs: { accepted: restAccessSource },
   of: CONNECT,
-  limits: {},
   explain:
     'Whoever can use the REST API can run code on the workers, so it accepts only certificates from a CA of its own. The check sends ' +
     'one request without a certificate and one with a certificate from the cluster CA. A response to either is critical.',

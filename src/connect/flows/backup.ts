@@ -9,11 +9,12 @@ import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { ConnectAdmin } from '../model/admin.js';
 import { companionTopicsOf } from '../model/connector-topics.js';
 import { NO_BACKUP_PARTICIPANT, type BackupParticipant, type ParticipantState, type RunTopics } from '../../backup/flows/participants.js';
-import { stateTopicsOf, withCompanions, withStateTopics } from './companions.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { createConnectAdmin } from '../live/admin.js';
 import { featureConnectorOf } from '../../registry/plan.js';
+import { isSelected, type TopicSelection } from '../../backup/model/topic-patterns.js';
+import type { PluginTopic } from '../model/plugins/family.js';
 
 interface ConnectorOffsets extends Pick<ParticipantState, 'unread'> {
   readonly connectors: readonly SavedConnector[];
@@ -86,3 +87,33 @@ export function mergeConnectors(
   }
   return { connectors: [...connectors.values()], notes };
 }
+
+// The topics that a source connector has besides its data, such as a schema history. Its offsets are of no use without them.
+
+/** By the name of the connector. */
+type Companions = ReadonlyMap<string, readonly PluginTopic[]>;
+
+const companionsOf = ({ name }: SavedConnector, byConnector: Companions, uses: readonly string[]): readonly string[] =>
+  (byConnector.get(name) ?? []).flatMap((topic) => (uses.includes(topic.use) ? [topic.name] : []));
+
+/** Connect does not know what a plugin writes with a client of its own. An empty list already stands for every topic. */
+const withStateTopics = (connectors: readonly SavedConnector[], byConnector: Companions): readonly SavedConnector[] =>
+  connectors.map((one) =>
+    one.topics.length === 0 ? one : { ...one, topics: [...one.topics, ...companionsOf(one, byConnector, ['state'])] },
+  );
+
+/** Selecting a topic of a source selects its companions too. */
+function withCompanions(
+  { topics, exclude }: TopicSelection,
+  connectors: readonly SavedConnector[],
+  byConnector: Companions,
+  existing: ReadonlyMap<string, unknown>,
+): TopicSelection {
+  const selected =
+    topics.length === 0 ? [] : connectors.filter((one) => one.topics.some((topic) => isSelected(topic, { topics, exclude })));
+  const companions = selected.flatMap((one) => companionsOf(one, byConnector, ['state', 'write']));
+  return { topics: [...topics, ...companions.filter((topic) => existing.has(topic))], exclude };
+}
+
+export const stateTopicsOf = (byConnector: Companions): readonly string[] =>
+  [...byConnector.values()].flat().flatMap(({ name, use }) => (use === 'state' ? [name] : []));

@@ -13,15 +13,15 @@ import { withProgressMessage } from '../../run/phase.js';
 import { withCommandRun, type Run } from '../../run/run.js';
 import { SKIP_UNREACHABLE } from '../../run/unreachable-hosts.js';
 import { hasUnreadableOffsets, UNREADABLE_OFFSETS } from '../model/offsets.js';
-import { isSink } from '../model/connector-type.js';
+import type { ConnectorConfig } from '../model/settings.js';
 import { summarizeConnectors, withDeclaredState, type ConnectorSummary } from '../checks/health/summary.js';
 import { withSecretsHidden } from '../model/plain-secrets.js';
 import { connectorsSource } from '../live/sources.js';
-import type { ConnectorConfig } from '../model/settings.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
 import { createConnectAdmin } from '../live/admin.js';
 import { featureConnectorOf } from '../../registry/plan.js';
 import { poll } from '../../util/poll.js';
+import { isSink } from '../model/connector-type.js';
 
 export interface ConnectorsResult {
   readonly connectors: readonly ConnectorSummary[];

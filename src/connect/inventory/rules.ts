@@ -6,10 +6,10 @@ import { connectionSettings } from '../model/plugin-clients.js';
 import { covers, userAclsOf } from '../model/principals.js';
 import { isPlainSecret, looksLikeSecret } from '../model/plain-secrets.js';
 import { isReservedTopic, isTopicName, requestedTopicsOf } from '../model/connector-topics.js';
-import { isSink } from '../model/connector-type.js';
-import { reasonKeyIsManaged } from '../model/connector-config.js';
 import type { Connector, ConnectPlugin } from '../model/settings.js';
+import { reasonKeyIsManaged } from '../model/connector-config.js';
 import type { FeatureRuleContext } from '../../inventory/feature-context.js';
+import { isSink } from '../model/connector-type.js';
 
 export function checkConnect(context: FeatureRuleContext): void {
   const { cluster, specs, source, problems, hostsValid } = context;

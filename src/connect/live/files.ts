@@ -1,6 +1,5 @@
 // The secrets and certificates of connectors on the workers' hosts.
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
+import { requireScriptSuccess, loadRemoteScript } from '../../hosts/session/scripts.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ResolvedInstances } from '../../model/component.js';
 import type { ConnectAdmin, ConnectorFiles } from '../model/admin.js';

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { ConfigValidation, ConnectorOffset, DeployedConnector, ReportedState, TaskActivity } from '../model/admin.js';
 import { shortenError } from '../model/root-cause.js';
 import type { ConnectorConfig } from '../model/settings.js';
+import { tryParseJson } from '../../util/json.js';
 
 /** Connect accepts null as a value. */
 export const configSchema: z.ZodType<ConnectorConfig> = z.record(
@@ -92,13 +93,7 @@ export const activitySchema: z.ZodType<readonly TaskActivity[]> = z.array(
 );
 
 /** Null if the text is not JSON of that shape. */
-export function parseResponse<T>(schema: z.ZodType<T>, text: string): T | null {
-  try {
-    return schema.parse(JSON.parse(text));
-  } catch {
-    return null;
-  }
-}
+export const parseResponse = <T>(schema: z.ZodType<T>, text: string): T | null => schema.safeParse(tryParseJson(text)).data ?? null;
 
 /** The message of an error response, in one line. The web server's own errors are HTML pages. */
 export const errorMessageIn = (text: string): string =>

@@ -9,9 +9,9 @@ import type { ConnectorFiles, ConnectState } from '../model/admin.js';
 import type { ConsumerGroup } from '../../model/observed.js';
 import { hostDirsOf } from '../../service-files/paths.js';
 import { CONNECT } from '../model/names.js';
-import { isSink } from '../model/connector-type.js';
 import { createConnectAdmin, READ_MS, readConnectState, requireHealthy } from './admin.js';
 import { WorkerClient, type Credentials } from './worker.js';
+import { isSink } from '../model/connector-type.js';
 
 /** Reading the certificate, then up to three requests. */
 const DEADLINE_MS = 5 * READ_MS;

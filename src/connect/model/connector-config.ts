@@ -1,13 +1,13 @@
 // The config that a connector gets from the inventory, and how it is shown.
 import type { Cluster } from '../../model/cluster.js';
-import { withSecretKeys } from './config-values.js';
+import type { Connector, ConnectorConfig } from './settings.js';
 import { deadLetterDefaults } from './connector-topics.js';
-import { isSink } from './connector-type.js';
 import { withSecretsHidden } from './plain-secrets.js';
 import { clientSettingsOf, isConnectionKey, keystoreReference } from './plugin-clients.js';
 import { profileOf } from './plugins/registry.js';
 import { userAclsOf } from './principals.js';
-import type { Connector, ConnectorConfig } from './settings.js';
+import { withSecretKeys } from './config-values.js';
+import { isSink } from './connector-type.js';
 
 const OVERRIDES = ['producer', 'consumer', 'admin'].map((client) => `${client}.override.`);
 const KEYSTORE_KEYS = OVERRIDES.map((prefix) => `${prefix}ssl.keystore.location`);

@@ -1,17 +1,16 @@
 // The topics that a connector needs for itself. fams-ops creates them and grants their ACLs, so the inventory need not list them.
 import { KAFKA_INTERNAL_TOPICS } from '../../model/queries/internal-topics.js';
-import { PROBE_TOPIC } from '../../model/queries/probe-topic.js';
-import { HOT_LIST_SNAPSHOT_TOPIC } from '../../model/queries/snapshot-topic.js';
+import { PROBE_TOPIC, HOT_LIST_SNAPSHOT_TOPIC } from '../../model/queries/own-names.js';
 import { maxBrokerMessageBytes } from '../../kafka/index.js';
 import type { Cluster, Topic } from '../../model/cluster.js';
-import { withSecretKeys } from './config-values.js';
-import { isSink, selectedTopics } from './connector-type.js';
+import type { Connector, ConnectorConfig } from './settings.js';
 import { CONNECT_TOPICS } from './names.js';
 import { connectedClientsOf, knownClientsOf } from './plugin-clients.js';
 import type { NamedConfig, PluginTopic } from './plugins/family.js';
 import { profileOf } from './plugins/registry.js';
-import type { Connector, ConnectorConfig } from './settings.js';
 import type { TopicDeletionBlocker } from '../../model/topic-change.js';
+import { withSecretKeys } from './config-values.js';
+import { isSink, selectedTopics } from './connector-type.js';
 
 export const DEAD_LETTER_KEY = 'errors.deadletterqueue.topic.name';
 const DEAD_LETTER_FACTOR_KEY = 'errors.deadletterqueue.topic.replication.factor';

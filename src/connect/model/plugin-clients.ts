@@ -1,10 +1,10 @@
 // Connects the Kafka clients that a plugin creates itself. Their settings are references, which each worker resolves when it starts a task,
 // so the connector's config stays the same when the brokers or the CA change.
 import type { Host } from '../../model/cluster.js';
-import { listIn, withSecretKeys } from './config-values.js';
+import type { Connector, ConnectorConfig } from './settings.js';
 import type { NamedConfig, PluginClient } from './plugins/family.js';
 import { profileOf } from './plugins/registry.js';
-import type { Connector, ConnectorConfig } from './settings.js';
+import { listIn, withSecretKeys } from './config-values.js';
 
 export const BROKERS_REFERENCE = '${kafka:bootstrap.servers}';
 export const TRUSTSTORE_REFERENCE = '${kafka:ssl.truststore.location}';

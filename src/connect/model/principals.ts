@@ -2,10 +2,10 @@
 import { SUBJECT_PREFIX } from '../../model/queries/component-users.js';
 import type { Cluster, KafkaUser } from '../../model/cluster.js';
 import { ownTopicsOf } from './connector-topics.js';
-import { isSink } from './connector-type.js';
+import type { Connector } from './settings.js';
 import { certificateNameOf, CONNECT_TOPICS, sinkGroupOf, WORKER_GROUP } from './names.js';
 import { connectedClientsOf } from './plugin-clients.js';
-import type { Connector } from './settings.js';
+import { isSink } from './connector-type.js';
 
 type Acls = Omit<KafkaUser, 'name'>;
 

@@ -3,15 +3,15 @@ import { AppError } from '../../errors/app-error.js';
 import { formatList } from '../../util/text.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
 import { reportedTargetState, type ConnectorFiles, type DeployedConnector } from '../model/admin.js';
-import type { Action, ActionOfKind } from '../../model/plan/action.js';
+import { actionHead, type Action, type ActionOfKind } from '../../model/plan/action.js';
 import type { Stage } from '../../model/plan/stage.js';
 import { abandonedResourceNotes } from '../model/claims.js';
 import { changedKeys, formatConfigDiff, isManagedConnector, renderConnectorConfig } from '../model/connector-config.js';
-import { isSink } from '../model/connector-type.js';
+import type { Connector } from '../model/settings.js';
 import { CONNECT, sinkGroupOf } from '../model/names.js';
 import { planSecretFiles, secretFilesOf, type FilesByWorker, type SecretFile } from '../model/secret-files.js';
-import type { Connector } from '../model/settings.js';
 import { featureConnectorOf } from '../../registry/plan.js';
+import { isSink } from '../model/connector-type.js';
 
 export interface ConnectorPlanInputs {
   readonly cluster: Cluster;
@@ -87,7 +87,7 @@ const secretActions = ({ name }: Connector, { key, file, source, missingOn }: Se
   source === null
     ? []
     : missingOn.map((host) => ({
-        ...actionHead(host, 'connector-secret', file),
+        ...actionHead(host, CONNECT, 'connector-secret', file),
         summary: `connector ${name}: ${'host' in source ? `copy the secret ${key} from ${source.host}` : `write the secret ${key} from ${'path' in source ? source.path : source.variable}`}`,
         file,
         source,
@@ -100,15 +100,12 @@ function cleanupActions(host: HostName, files: ConnectorFiles, { cluster, deploy
   return files.certificates
     .filter((name) => isDeclared(name) || isGone(name))
     .map((name) => ({
-      ...actionHead(host, 'connector-files-remove', name),
+      ...actionHead(host, CONNECT, 'connector-files-remove', name),
       summary: `remove the secrets and the certificate of connector ${name}: the host is no longer a worker`,
       name,
       secrets: secretFilesOf(name, new Map([[host, files]])),
     }));
 }
-
-const actionHead = <K extends Action['kind']>(host: HostName, kind: K, subject: string) =>
-  ({ id: `${host}/${CONNECT}/${kind}/${subject}`, host, component: CONNECT, kind, risks: [] }) as const;
 
 function missingSecretError({ name, secretsEnv, secretFiles, position, positions }: Connector, key: string, { file }: Cluster): AppError {
   const [variable, path = ''] = [secretsEnv[key], secretFiles[key]];
@@ -142,7 +139,7 @@ function connectorActions(
   const { name, state } = connector;
   const config = renderConnectorConfig(connector, new Map(secrets.map(({ key, file }) => [key, file])), cluster);
   const unusedSecrets = secretFilesOf(name, workers).filter((file) => !secrets.some((secret) => secret.file === file));
-  const action = { ...actionHead(host, 'connector', name), name, config, state, unusedSecrets };
+  const action = { ...actionHead(host, CONNECT, 'connector', name), name, config, state, unusedSecrets };
   if (deployed === null) return [{ ...action, summary: `create or update connector ${name}` }];
   if (current === undefined) return [{ ...action, summary: `create connector ${name}${state === 'running' ? '' : ` (${state})`}` }];
   const keys = changedKeys(current.config, config);
@@ -180,7 +177,7 @@ function planRemovals({
         : 'does not exist';
   return {
     actions: removed.map((name) => ({
-      ...actionHead(host, 'connector-remove', name),
+      ...actionHead(host, CONNECT, 'connector-remove', name),
       summary: `remove connector ${name} with its ACLs and secrets`,
       name,
     })),

@@ -2,7 +2,7 @@
 import { formatList } from '../../util/text.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { DeployedConnector } from '../model/admin.js';
-import type { Action } from '../../model/plan/action.js';
+import { actionHead, type Action } from '../../model/plan/action.js';
 import type { Stage } from '../../model/plan/stage.js';
 import { CONNECT } from '../model/names.js';
 import { isNameOf } from '../model/plugins/registry.js';
@@ -15,9 +15,7 @@ export const planHalts = (actions: readonly Action[]): Stage => ({
     if (action.kind !== 'connector-remove' && (action.kind !== 'connector' || action.state === 'running')) return [];
     const { host, name } = action;
     const summary = `pause connector ${name} without a worker`;
-    return [
-      { id: `${host}/${CONNECT}/connector-halt/${name}`, host, component: CONNECT, kind: 'connector-halt', risks: [], summary, name },
-    ];
+    return [{ ...actionHead(host, CONNECT, 'connector-halt', name), summary, name }];
   }),
   width: 'all',
   after: [],

@@ -1,7 +1,6 @@
 import { formatList } from '../../util/text.js';
 import { baseDirOf } from '../../service-files/paths.js';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
+import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import type { ReadResult } from '../../model/read-result.js';
 import type { Host } from '../../model/cluster.js';
 import type { Instance } from '../../model/component.js';
@@ -11,9 +10,8 @@ import type { ResolvedCluster } from '../../model/resolved.js';
 import type { HostSession } from '../../model/session.js';
 import { instancesPlacedOnHost } from '../../verify/preflight/hosts.js';
 import { buildHostFactsRequest, optionalFiles } from '../../plan/resolve/resolve.js';
-import { collectServiceResponses } from './service-responses.js';
 import type { DiagArchiveBuilder } from './collection.js';
-import { parseHostDiagOutput } from './host-blocks.js';
+import { diagnosticQueries, type DiagnosticQuery } from '../../kafka/live.js';
 
 const LOG_LINES = 2000;
 const HOST_TIMEOUT_MS = 60_000;
@@ -93,4 +91,59 @@ async function addThreadDumps(archive: DiagArchiveBuilder, context: HostDiagCont
       if (outcome.kind === 'exit' && outcome.code !== 0) throw new Error(outcome.stderr.trim());
       requireScriptSuccess(session, outcome, `take a thread dump of ${component}`);
     });
+}
+
+export interface HostDiagOutput {
+  readonly blocks: ReadonlyMap<string, string>;
+  readonly missing: readonly { readonly name: string; readonly reason: string }[];
+  /** False if the output was truncated. */
+  readonly complete: boolean;
+}
+
+export function parseHostDiagOutput(output: string): HostDiagOutput {
+  const blocks = new Map<string, string>();
+  const missing: { name: string; reason: string }[] = [];
+  let current: { readonly name: string; readonly lines: string[] } | null = null;
+  let complete = false;
+  for (const line of output.split('\n')) {
+    if (current !== null) {
+      if (line !== '.') {
+        current.lines.push(line);
+        continue;
+      }
+      blocks.set(current.name, Buffer.from(current.lines.join(''), 'base64').toString('utf8'));
+      current = null;
+    } else if (line.startsWith(':')) current = { name: line.slice(1), lines: [] };
+    else if (line.startsWith('missing ')) {
+      const [, name = '', reason = ''] = /^missing (\S+) (.*)$/.exec(line) ?? [];
+      missing.push({ name, reason });
+    } else if (line === 'end') complete = true;
+  }
+  return { blocks, missing, complete };
+}
+
+interface QueryContext {
+  readonly resolved: ResolvedCluster;
+  readonly live: LiveCluster;
+}
+
+/** Never rejects. */
+async function collectServiceResponses(
+  archive: DiagArchiveBuilder,
+  folder: string,
+  instance: Instance,
+  { resolved, live }: QueryContext,
+): Promise<void> {
+  const [first, ...others] = diagnosticQueries(instance, resolved, live);
+  if (first === undefined) return;
+  const host = instance.host.name;
+  const add = async ({ file, run }: DiagnosticQuery): Promise<void> => {
+    const response = await run();
+    if (typeof response === 'string') archive.addText(`${folder}/${file}`, response);
+    else archive.addJson(`${folder}/${file}`, response);
+  };
+  await archive.attempt(host, first.label, async () => {
+    await add(first);
+    await Promise.all(others.map((query) => archive.attempt(host, query.label, () => add(query))));
+  });
 }

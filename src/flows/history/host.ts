@@ -1,8 +1,7 @@
 // Reads the history data of one host: the run log, service starts and exits, and the boot time.
 import { baseDirOf } from '../../service-files/paths.js';
 import { ParsedScriptOutput } from '../../hosts/facts/records.js';
-import { concatRemoteScripts } from '../../hosts/session/scripts.js';
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
+import { concatRemoteScripts, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import type { Cluster, ComponentName, Host, HostName } from '../../model/cluster.js';
 import type { HostSession } from '../../model/session.js';
 

@@ -1,5 +1,5 @@
 // Pure: reconstructs fams-ops runs from the history lines on the hosts, and matches changes to the runs that explain them.
-import type { HistoryBeginLine, HistoryEndLine, HistoryLine } from '../../apply/history/lines.js';
+import type { HistoryBeginLine, HistoryEndLine, HistoryLine } from '../../apply/history-lines.js';
 import type { ClusterChange, CommandRunEvent } from '../../model/history.js';
 
 /** A fams-ops run from the history. Its time range is the period in which it may have made changes. */

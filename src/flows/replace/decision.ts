@@ -13,12 +13,13 @@ import { emptyQuorumRefusals } from '../../plan/refusals/data.js';
 import { lostPartitionRisks } from '../../plan/unclean-election.js';
 import { planKafkaTier } from '../provision.js';
 import { planUncleanElections, type UncleanElectionPlan } from '../reassign/unclean-election.js';
-import type { ObservationWithReadCache } from '../../run/observe.js';
+import type { ObservationWithReadCache, ClusterObservation } from '../../run/observe.js';
 import type { ReconcileDecision } from '../../run/reconcile/reconcile.js';
 import type { Run } from '../../run/run.js';
 import { omitOtherEmptyHosts } from './other-empty-hosts.js';
-import { rackSpreadNotes } from './rack-spread.js';
 import type { ProvisionParticipant } from '../../run/participants.js';
+import { brokerRacksOf, unevenlySpreadPartitionsOn } from '../../model/queries/racks.js';
+import { pluralize } from '../../util/text.js';
 
 export const decideHostReplacement =
   (host: HostName, participants: readonly ProvisionParticipant[]) =>
@@ -89,5 +90,20 @@ function catchUpStages({ instance: { id, host } }: PlacedInstance): readonly Sta
   return [
     { id: 'catch-up', title: 'Wait for replicas to catch up', actions: [action], width: 'one', after: [] },
     preferredElectionStage(host.name),
+  ];
+}
+
+/** Judges the replicas that the new broker inherits instead of comparing racks, because the old rack is lost with the old host. */
+export function rackSpreadNotes(
+  host: HostName,
+  { resolved, metadata }: Pick<ClusterObservation, 'resolved' | 'metadata'>,
+): readonly string[] {
+  const broker = placedInstancesOf(resolved, KAFKA_COMPONENT).find(({ instance }) => instance.host.name === host)?.instance;
+  if (broker?.host.rack === undefined || !metadata.ok) return [];
+  const uneven = unevenlySpreadPartitionsOn(broker.id, metadata.value, brokerRacksOf(resolved));
+  if (uneven.length === 0) return [];
+  return [
+    `with ${host} in rack ${broker.host.rack}, the replicas of ${pluralize(uneven.length, 'partition')} are not spread evenly ` +
+      'over the racks: run "fams-ops rebalance" once the host is replaced',
   ];
 }

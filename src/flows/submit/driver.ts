@@ -1,7 +1,6 @@
 // Runs the driver of a submitted Spark application: streams its output, sends heartbeats and waits for it to exit.
 import { combineAbortSignals, whenAborted } from '../../util/signals.js';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
+import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import type { ScriptOutputChunk, StreamedScriptOutcome, HostSession } from '../../model/session.js';
 import { OutputTail } from '../../run/output-tail.js';
 import { systemClock } from '../../util/clock.js';

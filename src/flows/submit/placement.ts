@@ -1,14 +1,14 @@
 // Pure: chooses the driver host and cores for a submitted Spark application, or explains why it cannot run.
-import { formatRunningSparkApps, availableSparkResources, formatSparkWorkerCapacity } from './offer.js';
 import { AppError } from '../../errors/app-error.js';
 import { nearestName } from '../../errors/nearest.js';
 import type { HostName } from '../../model/cluster.js';
 import type { FactsByHost, HostFacts } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
-import type { SparkMasterStatus } from '../../model/streaming.js';
+import type { SparkMasterStatus, SparkWorkerInfo } from '../../model/streaming.js';
 import { heapSizeToKb } from '../../service-files/heap.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
 import { pluralize } from '../../util/text.js';
+import { sumOf } from '../../util/collections.js';
 
 /** Roles whose hosts have Spark and the jobs installed, in order of preference for the driver. */
 const DRIVER_ROLES = ['calculator', 'spark-worker', 'spark-master'];
@@ -108,3 +108,42 @@ export function requireDriverMemory(facts: HostFacts, driverMemory: string): voi
 
 const coresText = (cores: number): string => pluralize(cores, 'core');
 const notReady = (problem: string, todo: readonly string[]): AppError => new AppError('NOT_READY', problem, { todo });
+
+interface AvailableSparkResources {
+  /** Free cores on the workers that have enough memory for an executor. */
+  readonly cores: number;
+  /** Total cores of all live workers, free or in use. */
+  readonly allCores: number;
+  /** Whether any worker has enough memory for an executor: `now` counts its free memory, `ever` its total memory. */
+  readonly fits: { readonly now: boolean; readonly ever: boolean };
+}
+
+const liveWorkers = ({ workers }: SparkMasterStatus): readonly SparkWorkerInfo[] => workers.filter(({ state }) => state === 'ALIVE');
+const freeMb = ({ memoryMb, memoryUsedMb }: SparkWorkerInfo): number => memoryMb - memoryUsedMb;
+
+/** @param executorMb memory per executor; a worker with less free memory starts none, even if it has free cores */
+function availableSparkResources(master: SparkMasterStatus, executorMb: number): AvailableSparkResources {
+  const workers = liveWorkers(master);
+  const withMemory = workers.filter((worker) => freeMb(worker) >= executorMb);
+  return {
+    cores: sumOf(withMemory, ({ cores, coresUsed }) => Math.max(0, cores - coresUsed)),
+    allCores: sumOf(workers, ({ cores }) => cores),
+    fits: { now: withMemory.length > 0, ever: workers.some(({ memoryMb }) => memoryMb >= executorMb) },
+  };
+}
+
+function formatSparkWorkerCapacity(master: SparkMasterStatus): string {
+  const parts = liveWorkers(master).map(
+    (worker) =>
+      `${worker.host}: ${worker.cores - worker.coresUsed} of ${worker.cores} cores and ${freeMb(worker)} of ${worker.memoryMb} MiB free`,
+  );
+  return parts.length === 0 ? 'no live workers' : parts.join('; ');
+}
+
+/** Lists the applications that hold cores, according to the master's web UI. */
+function formatRunningSparkApps({ apps }: SparkMasterStatus): string {
+  const parts = apps.map(
+    ({ id, name, coresAsked }) => `"${name}" (${id}, ${coresAsked === null ? 'no core limit' : `up to ${coresAsked} cores`})`,
+  );
+  return parts.length === 0 ? 'no applications are registered' : parts.join(', ');
+}

@@ -4,8 +4,7 @@ import type { HostFactsRequest, HostFacts } from '../../model/facts.js';
 import type { HostSession } from '../../model/session.js';
 import { parseFacts } from './parse.js';
 import { hostFactsScriptArgs } from './request.js';
-import { concatRemoteScripts } from '../session/scripts.js';
-import { requireScriptSuccess } from '../session/script-outcome.js';
+import { concatRemoteScripts, requireScriptSuccess } from '../session/scripts.js';
 
 /** Order matters: scripts that define functions come before their callers. */
 const SCRIPT_PARTS = [

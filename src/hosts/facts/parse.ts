@@ -1,9 +1,7 @@
 // Pure: parses the output of facts.sh into HostFacts. Tolerates features that a host lacks, but rejects malformed output.
 import { isIP } from 'node:net';
-import type { HostFactsRequest, HostFacts, JavaFacts, MemoryFacts } from '../../model/facts.js';
-import { parseClusterInstallations } from './installations.js';
+import type { HostFactsRequest, HostFacts, JavaFacts, MemoryFacts, ClusterInstallDir, SoftwareDirUsage } from '../../model/facts.js';
 import { parseListeningSockets } from './listeners.js';
-import { parseSoftwareDirUsers } from './occupancy.js';
 import { parseDirFacts, parseFileFacts, parsePreviousSoftware, parseSecretFileFacts, parseSoftwareFacts } from './paths.js';
 import { ParsedScriptOutput } from './records.js';
 import { dirsToInspect } from './request.js';
@@ -139,3 +137,47 @@ function parseNames(records: ParsedScriptOutput, { names }: HostFactsRequest): R
   const addressesByIndex = new Map(records.of('name').map(({ text }) => [text.split(' ')[0], text.split(' ').slice(1)]));
   return Object.fromEntries(names.map((name, i) => [name, isIP(name) === 0 ? [...new Set(addressesByIndex.get(String(i)))] : [name]]));
 }
+
+/** Parses the fams-ops installations that facts.sh found anywhere on the host, with or without running services. */
+function parseClusterInstallations(records: ParsedScriptOutput): readonly ClusterInstallDir[] {
+  const owners = records.numbered('service-owner');
+  const services = [...records.blocks('service-settings')].flatMap(([pid, settings]): readonly ClusterInstallDir[] => {
+    const [, base, component] = /^(\/.*)\/conf\/([a-z-]+)-log4j\.properties$/.exec(decodePath(settings.toString('utf8'))) ?? [];
+    const uid = owners.get(pid);
+    if (base === undefined || component === undefined || uid === undefined) return [];
+    return [{ base, service: { component, pid, uid: records.number(uid) } }];
+  });
+  const baseDirs = [...records.blocks('place').values()].map((dir): ClusterInstallDir => ({ base: dir.toString('utf8'), service: null }));
+  return [...services, ...baseDirs];
+}
+
+/** Decodes the path of a file URL. Text that cannot be decoded is returned unchanged. */
+function decodePath(url: string): string {
+  try {
+    return decodeURIComponent(url);
+  } catch {
+    return url;
+  }
+}
+
+/** Parses what else uses a Kafka or Spark install directory: other clusters, and files or processes not managed by fams-ops. */
+function parseSoftwareDirUsers(records: ParsedScriptOutput, { bundles }: HostFactsRequest): Readonly<Record<string, SoftwareDirUsage>> {
+  const unmanagedFiles = records.blocks('strangers');
+  const users = records.blocks('users');
+  const tenants = records.of('tenant').map(({ text, block }) => {
+    const [cluster = '', digest = '', same = ''] = (block?.toString('utf8') ?? '').split('\0');
+    return { bundle: records.number(text), tenant: { cluster, digest, same: same === 'yes' } };
+  });
+  const all = bundles.map(({ dir }, i): readonly [string, SoftwareDirUsage] => [
+    dir,
+    {
+      tenants: tenants.filter(({ bundle }) => bundle === i).map(({ tenant }) => tenant),
+      strangers: split(unmanagedFiles.get(i), '\n'),
+      users: split(users.get(i), '\0').map((user) => user.trim()),
+    },
+  ]);
+  return Object.fromEntries(all.filter(([, found]) => found.tenants.length + found.strangers.length + found.users.length > 0));
+}
+
+const split = (block: Buffer | undefined, separator: string): readonly string[] =>
+  (block?.toString('utf8') ?? '').split(separator).filter((entry) => entry !== '');

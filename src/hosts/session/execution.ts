@@ -2,7 +2,6 @@
 import type { Writable } from 'node:stream';
 import { whenAborted } from '../../util/signals.js';
 import type { ScriptOutputChunk } from '../../model/session.js';
-import { ShellStartupOutputFilter } from './profile-noise.js';
 import type { Pausable } from './chunk-queue.js';
 import type { ShellNotStarted, Shell, ShellExitResult } from './transport.js';
 import { SCRIPT_BEGIN_MARKER, SHELL_READY_MARKER } from './shell-text.js';
@@ -168,3 +167,35 @@ export class ScriptExecution implements Pausable {
 }
 
 const seconds = (ms: number): string => `${ms / 1000} s`;
+
+/** How much output of the shell startup files to keep for error messages. */
+const NOISE_TAIL_BYTES = 2048;
+
+/** Separates the output of shell startup files from the script's output, which starts after a marker line. */
+export class ShellStartupOutputFilter {
+  markerSeen = false;
+  /** Number of bytes that the shell startup files printed before the marker line. */
+  length = 0;
+  private readonly marker: Buffer;
+  private before = Buffer.alloc(0);
+
+  constructor(marker: string) {
+    this.marker = Buffer.from(`${marker}\n`);
+  }
+
+  /** Returns the part of `chunk` that follows the marker. */
+  filter(chunk: Buffer): Buffer {
+    if (this.markerSeen) return chunk;
+    this.length += chunk.length;
+    const all = Buffer.concat([this.before, chunk]);
+    const at = all.indexOf(this.marker);
+    this.markerSeen = at >= 0;
+    this.before = Buffer.from((this.markerSeen ? all.subarray(0, at) : all).subarray(-NOISE_TAIL_BYTES));
+    return this.markerSeen ? all.subarray(at + this.marker.length) : Buffer.alloc(0);
+  }
+
+  /** The last bytes that the shell startup files printed before the marker line, or so far if that line has not arrived. */
+  get noise(): string {
+    return this.before.toString('utf8');
+  }
+}

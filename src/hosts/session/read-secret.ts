@@ -1,6 +1,5 @@
 import type { HostSession } from '../../model/session.js';
-import { requireScriptSuccess } from './script-outcome.js';
-import { loadRemoteScript } from './scripts.js';
+import { requireScriptSuccess, loadRemoteScript } from './scripts.js';
 
 /**
  * The concatenated content of those files that exist. A read that was interrupted or cut off must not look like a missing file.

@@ -1,5 +1,5 @@
 // HostSession on top of a Transport, so that scripts, uploads and TCP connections behave the same over SSH and locally.
-import type { Duplex } from 'node:stream';
+import type { Duplex, Writable } from 'node:stream';
 import { AppError } from '../../errors/app-error.js';
 import type {
   ScriptOutputChunk,
@@ -14,12 +14,12 @@ import { OutputBuffer } from './capture.js';
 import { OutputChunkQueue } from './chunk-queue.js';
 import { tcpConnectError } from '../ssh/dial-error.js';
 import { ScriptExecution, type ScriptExecutionResult, type ScriptExecutionOptions } from './execution.js';
-import { pipeToStdin } from './pipe-input.js';
 import type { HostTransport, TcpConnectOptions } from './transport.js';
 import { buildShellStdin, type ScriptInvocation } from './shell-text.js';
 import { Semaphore } from './semaphore.js';
-import { connectionLost, scriptNotStarted } from './script-outcome.js';
+import { connectionLost, scriptNotStarted } from './scripts.js';
 import { uploadFile } from './upload.js';
+import { once } from 'node:events';
 
 /** sshd allows 10 sessions per connection by default (MaxSessions); hardened servers allow fewer. */
 const MAX_SESSIONS = 2;
@@ -127,5 +127,21 @@ export class ShellSession implements HostSession {
     const execution = new ScriptExecution(() => this.transport.startShell(), shellInput, { ...options, readyMs: this.readyMs });
     void execution.result.then(release);
     return execution;
+  }
+}
+
+/** Pipes `from` into `to` with backpressure until either ends. Closes `to` even if `from` fails. Never rejects. */
+async function pipeToStdin(from: AsyncIterable<Uint8Array>, to: Writable): Promise<void> {
+  const closed = new AbortController();
+  to.once('close', () => closed.abort());
+  try {
+    for await (const chunk of from) {
+      if (to.destroyed || to.writableEnded) break;
+      if (!to.write(chunk)) await once(to, 'drain', { signal: closed.signal });
+    }
+  } catch {
+    // Ignore both causes: `from` reports its own read errors, and a write error means that the script has exited.
+  } finally {
+    to.end();
   }
 }

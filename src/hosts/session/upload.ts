@@ -7,9 +7,8 @@ import { errorMessageOf } from '../../errors/reason.js';
 import type { FileUploadOptions } from '../../model/session.js';
 import { OutputBuffer } from './capture.js';
 import { ScriptExecution, type ScriptExecutionResult, type ScriptExecutionOptions } from './execution.js';
-import { concatRemoteScripts } from './scripts.js';
+import { concatRemoteScripts, scriptInterrupted, connectionLost } from './scripts.js';
 import type { ScriptInvocation } from './shell-text.js';
-import { scriptInterrupted, connectionLost } from './script-outcome.js';
 
 interface UploadSession {
   readonly host: string;

@@ -1,6 +1,6 @@
 import { AppError } from '../../errors/app-error.js';
 import { ConnectionFailure } from './socket-failure.js';
-import { scriptInterrupted, connectionLost } from '../session/script-outcome.js';
+import { scriptInterrupted, connectionLost } from '../session/scripts.js';
 
 const UNKNOWN_NAME_REMEDY = 'Make the hostname resolvable on that host, or use the IP address in the inventory.';
 

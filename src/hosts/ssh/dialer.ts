@@ -6,7 +6,6 @@ import type { Host, HostName } from '../../model/cluster.js';
 import { interruptedWhileConnecting, explainSshLoginFailure, hostUnreachable, type SshFailureContext } from './login/errors.js';
 import { ConnectionFailure } from './socket-failure.js';
 import { openSshTunnel } from './forward.js';
-import { batchSocketWrites } from './batch-writes.js';
 import { HostKeyVerifier } from './host-keys/host-keys.js';
 import { formatSshHopAddress, type SshHop } from './hop.js';
 import { resolveSshRoute } from './route.js';
@@ -19,6 +18,7 @@ import { logInOverSsh, type SshConnection } from './login/login.js';
 import { localUser } from '../paths.js';
 import { openTcp } from '../tcp.js';
 import type { ConnectTimeouts } from '../timing.js';
+import type { Socket } from 'node:net';
 
 const CONNECT_ATTEMPTS = 3;
 /** Time allowed for a ProxyCommand to exit after its output closes. */
@@ -157,4 +157,24 @@ function toConnectError(context: SshFailureContext, error: unknown): unknown {
 /** Rewrites a jump host's error so that it names `host`, the destination that could not be reached through the jump host. */
 function attributeToHost(host: string, error: AppError): AppError {
   return new AppError(error.code, `${host}: ${error.message}`, { where: { ...error.where, host }, todo: error.todo, cause: error });
+}
+
+// Batches socket writes to save system calls: ssh2 writes each packet in three pieces, and a busy run sends many packets at once.
+
+/** Corks the socket until the end of each event loop turn. Ignores write callbacks, which ssh2 does not use. */
+function batchSocketWrites(socket: Socket): Socket {
+  const write = socket.write.bind(socket);
+  let corked = false;
+  socket.write = (bytes: string | Uint8Array): boolean => {
+    if (!corked) {
+      corked = true;
+      socket.cork();
+      setImmediate(() => {
+        corked = false;
+        socket.uncork();
+      });
+    }
+    return write(bytes);
+  };
+  return socket;
 }

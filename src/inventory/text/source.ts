@@ -17,7 +17,6 @@ import {
 import type { TextPosition } from '../../model/cluster.js';
 import { replaceUnicodeLookalikes } from './lookalikes.js';
 import type { KeyPath } from './path.js';
-import { stripCodeFences } from './code-fences.js';
 import { yamlToPlainValues, type YamlSyntaxProblem } from './yaml-values.js';
 
 /** Inventories are small; a larger file is almost certainly something else. */
@@ -174,3 +173,24 @@ function findTooDeep(tokens: readonly unknown[]): number | undefined {
 }
 
 const isNested = (token: unknown): token is Nested => typeof token === 'object' && token !== null;
+
+const FENCE = /^\s*(?:`{3,}|~{3,})[\w -]*$/;
+
+interface StrippedText {
+  readonly text: string;
+  readonly faults: readonly YamlSyntaxProblem[];
+}
+
+/** Blanks the Markdown code fences in pasted text, which preserves line numbers, and reports them as a single problem. */
+function stripCodeFences(text: string): StrippedText {
+  // Classic Mac OS ended lines with a carriage return only.
+  const lines = (text.includes('\n') ? text : text.replaceAll('\r', '\n')).split('\n');
+  const first = lines.findIndex((line) => FENCE.test(line.trimEnd()));
+  if (first === -1) return { text: lines.join('\n'), faults: [] };
+  const position = { line: first + 1, column: 1 };
+  const message = 'a Markdown code fence is not valid YAML';
+  return {
+    text: lines.map((line) => (FENCE.test(line.trimEnd()) ? '' : line)).join('\n'),
+    faults: [{ offset: 0, position, path: [], message, hint: 'Delete the lines that start with ``` or ~~~.' }],
+  };
+}

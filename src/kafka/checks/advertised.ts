@@ -7,10 +7,8 @@ import { listenerReachabilitySource } from '../live/sources.js';
 export const kafkaAdvertised = check({
   id: 'kafka.advertised',
   title: 'Advertised listeners are reachable from this machine',
-  phase: 'running',
   needs: { operatorReach: listenerReachabilitySource },
   of: 'kafka',
-  limits: {},
   explain:
     'Clients connect to the address that each broker advertises. Unlike the other checks, which go through SSH, this check connects ' +
     'directly from this machine to each client listener (on Kafka 4: port 9093, 9092 or both, depending on "access:"). If a ' +

@@ -9,10 +9,8 @@ import type { PlacedInstance } from '../../model/resolved.js';
 export const kafkaCleanStop = check({
   id: 'kafka.clean-stop',
   title: 'Stopped brokers shut down cleanly',
-  phase: 'running',
   needs: { facts },
   of: 'kafka',
-  limits: {},
   explain:
     'After a clean shutdown, a broker leaves the file .kafka_cleanshutdown in each log directory. Without that file, the next start ' +
     'recovers every unflushed segment, which takes minutes with a lot of data, and records that were only in memory are fetched from ' +

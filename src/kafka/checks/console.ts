@@ -5,11 +5,9 @@ import { consoleRoundTripSource } from '../live/sources.js';
 export const kafkaConsole = check({
   id: 'kafka.console',
   title: 'The console producer and consumer work',
-  phase: 'running',
   needs: { console: consoleRoundTripSource },
   of: 'kafka',
   slow: true,
-  limits: {},
   explain:
     'The Kafka console producer sends one record with acks=-1 from one host, and the console consumer on another host reads the topic ' +
     'from the beginning until it receives that record. The record goes to the probe topic, which no application reads. Use --topic to ' +

@@ -14,11 +14,9 @@ import { OFFLINE_LOG_DIR_HINT } from './leader.js';
 export const kafkaIsr = check({
   id: 'kafka.isr',
   title: 'Replicas are in sync',
-  phase: 'running',
   needs: { metadata },
   of: 'kafka',
   transient: true,
-  limits: {},
   explain:
     'Every replica of every partition must be in the ISR. An out-of-sync replica is a warning. It is critical when only one of ' +
     'several replicas is left, or when the ISR is smaller than the effective min.insync.replicas: writes with acks=all are then ' +

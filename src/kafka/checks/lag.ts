@@ -16,7 +16,6 @@ import { sumOf } from '../../util/collections.js';
 export const kafkaLag = check({
   id: 'kafka.lag',
   title: 'Consumer lag is within limits',
-  phase: 'running',
   needs: { groups: consumerGroupsSource },
   of: 'kafka',
   subject: 'applications',

@@ -12,11 +12,9 @@ export const OFFLINE_LOG_DIR_HINT = 'A replica is in an offline log directory: s
 export const kafkaLeader = check({
   id: 'kafka.leader',
   title: 'Partitions have leaders',
-  phase: 'running',
   needs: { metadata },
   of: 'kafka',
   transient: true,
-  limits: {},
   explain:
     'Every partition must have a leader, and that leader must be a registered broker. A partition without one cannot be written or ' +
     'read, which is critical. It gets a new leader when a broker from its ISR comes back.',

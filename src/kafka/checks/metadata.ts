@@ -14,11 +14,9 @@ import { endOfRunMetadataSource, brokerMetadataResponses, metadata } from '../li
 export const kafkaMetadata = check({
   id: 'kafka.metadata',
   title: 'Brokers return correct metadata',
-  phase: 'running',
   needs: { reach: sshLoginTimeSource, brokerAnswers: brokerMetadataResponses, metadata, later: endOfRunMetadataSource },
   of: 'kafka',
   transient: true,
-  limits: {},
   explain:
     'Sends a Metadata request to each broker, because clients rely on that response alone. The response must list every registered ' +
     'broker at its inventory address, and its partition leaders must match the cluster metadata. A wrong address is critical, and so ' +

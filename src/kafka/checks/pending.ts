@@ -8,11 +8,9 @@ import { metadata } from '../live/sources.js';
 export const kafkaPending = check({
   id: 'kafka.pending',
   title: 'The controller has no pending operations',
-  phase: 'running',
   needs: { metadata },
   of: 'kafka',
   transient: true,
-  limits: {},
   explain:
     'Reports operations that the controller has not finished: partition reassignments, preferred leader elections and topic ' +
     'deletions. They complete automatically while all brokers are up. An operation that stays pending is waiting for a broker; a ' +

@@ -11,7 +11,6 @@ import { metadata } from '../live/sources.js';
 export const kafkaPreferred = check({
   id: 'kafka.preferred',
   title: 'Partition leadership is balanced',
-  phase: 'running',
   needs: { facts, metadata },
   of: 'kafka',
   limits: { warnPercent: 30, settleMinutes: 15 },

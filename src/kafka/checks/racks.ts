@@ -15,10 +15,8 @@ import { metadata } from '../live/sources.js';
 export const kafkaRacks = check({
   id: 'kafka.racks',
   title: 'The cluster can tolerate the loss of a rack',
-  phase: 'running',
   needs: { metadata },
   of: KAFKA_COMPONENT,
-  limits: {},
   explain:
     'Compares the replica assignments and the members of the metadata quorum with the racks in the inventory. Warns if losing one rack ' +
     'would leave a partition with fewer replicas than min.insync.replicas, or the quorum without a majority, and says whether ' +

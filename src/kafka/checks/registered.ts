@@ -8,11 +8,9 @@ import { metadata } from '../live/sources.js';
 export const kafkaRegistered = check({
   id: 'kafka.registered',
   title: 'Brokers are registered',
-  phase: 'running',
   needs: { metadata },
   of: 'kafka',
   transient: true,
-  limits: {},
   explain:
     'A running broker registers its id and advertised address in the cluster metadata. A broker that is not registered is a warning ' +
     '(kafka.leader and kafka.isr show the impact). A different address, or a broker that is not in the inventory, is critical, ' +

@@ -14,10 +14,8 @@ import { metadata } from '../live/sources.js';
 export const kafkaReplication = check({
   id: 'kafka.replication',
   title: 'Topics have enough replicas',
-  phase: 'running',
   needs: { metadata },
   of: 'kafka',
-  limits: {},
   explain:
     'Checks the replication factor of topics that are not in the inventory. A topic with a single replica is lost if its broker is ' +
     "lost. Kafka's internal topics, such as __consumer_offsets, should have three replicas, or one per broker in a smaller cluster. " +

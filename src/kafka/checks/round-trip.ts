@@ -11,7 +11,6 @@ import { roundTripProbeSource } from '../live/sources.js';
 export const kafkaRoundTrip = check({
   id: 'kafka.round-trip',
   title: 'Produce and fetch work on every broker',
-  phase: 'running',
   needs: { reach: sshLoginTimeSource, probe: roundTripProbeSource },
   of: 'kafka',
   transient: true,

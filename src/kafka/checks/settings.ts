@@ -11,10 +11,8 @@ import { brokerConfigSource, controllerConfigSource } from '../live/node-sources
 export const kafkaSettings = check({
   id: 'kafka.settings',
   title: 'Broker configs do not risk data loss',
-  phase: 'running',
   needs: { brokerConfig: brokerConfigSource, controllerConfig: controllerConfigSource },
   of: ['kafka', 'controller'],
-  limits: {},
   explain:
     'Checks the effective config of each broker and KRaft controller for three risks, each of which is a warning. Unclean leader ' +
     'election lets an out-of-sync replica become the leader, which loses acknowledged records. Automatic topic creation turns every ' +

@@ -8,12 +8,10 @@ import { endOfRunMetadataSource, metadata } from '../live/sources.js';
 export const kafkaSteady = check({
   id: 'kafka.steady',
   title: 'The cluster is stable while the checks run',
-  phase: 'running',
   needs: { metadata, later: endOfRunMetadataSource },
   of: 'kafka',
   transient: true,
   needsExtraReads: true,
-  limits: {},
   explain:
     'Reads the cluster metadata at the start and at the end of the run. If the controller, a leader or an ISR changed in between, the ' +
     'cluster is unstable: a broker is restarting, a session expired, or a replica cannot keep up. Any change is a warning. Run the ' +

@@ -11,10 +11,8 @@ import { metadata } from '../live/sources.js';
 export const kafkaTopicSettings = check({
   id: 'kafka.topic-settings',
   title: 'Topic configs do not risk data loss',
-  phase: 'running',
   needs: { metadata },
   of: 'kafka',
-  limits: {},
   explain:
     'With acks=all, a record is acknowledged once min.insync.replicas replicas have it. This check warns about a topic with three ' +
     'replicas that inherits the value 1, a topic whose producers stop when any one broker is down, and a topic that allows unclean ' +

@@ -13,10 +13,8 @@ import { featureResourcesOf } from '../../model/feature-resources.js';
 export const kafkaTopics = check({
   id: 'kafka.topics',
   title: 'Topics match the inventory',
-  phase: 'running',
   needs: { metadata },
   of: 'kafka',
-  limits: {},
   explain:
     'Every topic in the inventory must exist with the declared partition count, replication factor and configs. A missing topic or a ' +
     'different partition count is critical, because keys then map to different partitions. A different replication factor or config ' +

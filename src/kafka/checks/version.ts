@@ -8,9 +8,7 @@ import { check } from '../../model/checks/check.js';
 export const kafkaVersion = check({
   id: 'kafka.version',
   title: 'All nodes run the same Kafka version',
-  phase: 'running',
   needs: { facts },
-  limits: {},
   explain:
     'Reads the version of each broker and quorum member from its class path. Warns while an upgrade or rollback is incomplete, that is, ' +
     'while a node runs another version than the inventory specifies.',

@@ -5,9 +5,8 @@ import type { ComponentSpec, Instance, Layout, PlannedFile, PortSpec, ResolvedIn
 import { instanceDirsOf, portOf } from '../../model/queries/instances.js';
 import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
 import { memoizePerCluster } from '../../model/queries/once-per-cluster.js';
-import { fillTemplate } from '../../service-files/formats/placeholders.js';
+import { fillTemplate, readTemplate } from '../../service-files/formats/templates.js';
 import { createNodeIdListReader } from '../../service-files/formats/roster.js';
-import { readTemplate } from '../../service-files/formats/templates.js';
 import { tmpDirFlag, consoleToolJvmFlags } from '../../service-files/jvm.js';
 import { hostDirsOf, type HostDirs } from '../../service-files/paths.js';
 import { kafkaDistributionDirs } from '../distribution.js';

@@ -1,7 +1,7 @@
 // Detects a KRaft node's meta.properties or quorum-state left empty or truncated by a power loss. Either stops Kafka from starting.
 import type { Layout } from '../../model/component.js';
 import type { FileFacts, HostFacts } from '../../model/facts.js';
-import { isObject } from '../../util/json.js';
+import { parseJsonObject } from '../../util/json.js';
 
 export interface DamagedKraftFile {
   readonly file: 'meta.properties' | 'quorum-state';
@@ -55,11 +55,4 @@ function isForeign(text: string, lines: readonly string[]): boolean {
   return clusterId !== null && !lines.includes(`cluster.id=${clusterId}`);
 }
 
-function isQuorumState(text: string): boolean {
-  try {
-    const state: unknown = JSON.parse(text);
-    return isObject(state) && 'data_version' in state;
-  } catch {
-    return false;
-  }
-}
+const isQuorumState = (text: string): boolean => 'data_version' in (parseJsonObject(text) ?? {});

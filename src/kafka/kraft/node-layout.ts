@@ -12,9 +12,8 @@ import type { PlannedCertificate, ClusterMembershipFiles } from '../../model/mem
 import type { CertificateName, ClusterPki, CertificateValidity } from '../../model/pki.js';
 import { instanceEndpoint, instancesOf } from '../../model/queries/instances.js';
 import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
-import { fillTemplate } from '../../service-files/formats/placeholders.js';
+import { fillTemplate, readTemplate } from '../../service-files/formats/templates.js';
 import { escapePropertyValue, renderProperties } from '../../service-files/formats/properties.js';
-import { readTemplate } from '../../service-files/formats/templates.js';
 import { buildJvmService, runningConfigCopyPath, type JvmService } from '../../service-files/jvm-service.js';
 import { baseDirLayout, hostDirsOf, planBundleInstall, type HostDirs } from '../../service-files/paths.js';
 import { jmxExporterLayout } from '../../service-files/jmx-exporter.js';

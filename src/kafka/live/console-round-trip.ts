@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
-import { PROBE_TOPIC } from '../../model/queries/probe-topic.js';
+import { PROBE_TOPIC } from '../../model/queries/own-names.js';
 import { AppError } from '../../errors/app-error.js';
 import { combineAbortSignals } from '../../util/signals.js';
 import type { HostName } from '../../model/cluster.js';

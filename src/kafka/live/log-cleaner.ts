@@ -1,6 +1,5 @@
 // Reads the state of a broker's log cleaner, which compacts topics such as __consumer_offsets and can die while the broker keeps running.
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
+import { requireScriptSuccess, loadRemoteScript } from '../../hosts/session/scripts.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { LogCleanerStatus } from '../../model/observed.js';
 import type { PlacedInstance } from '../../model/resolved.js';

@@ -2,8 +2,7 @@
 import { finished } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { errorMessageOf } from '../../errors/reason.js';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
+import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';

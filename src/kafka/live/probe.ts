@@ -4,7 +4,7 @@ import { errorMessageOf } from '../../errors/reason.js';
 import { isInconclusiveError } from '../../hosts/session/inconclusive.js';
 import { validBrokerRegistrations, KAFKA_COMPONENT } from '../../model/queries/brokers.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
-import { PROBE_TOPIC } from '../../model/queries/probe-topic.js';
+import { PROBE_TOPIC } from '../../model/queries/own-names.js';
 import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { BrokerMetadata, PartitionState, ProbedPartition, TopicProbeResult, RegisteredBroker } from '../../model/observed.js';

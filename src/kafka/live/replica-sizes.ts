@@ -1,6 +1,5 @@
 // Reads the size of each replica on disk, with one script per host.
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
+import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';

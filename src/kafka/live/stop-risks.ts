@@ -1,6 +1,6 @@
 import type { HostName } from '../../model/cluster.js';
 import type { PartitionState, ClusterMetadata, TopicState } from '../../model/observed.js';
-import type { Risk } from '../../model/plan/risk.js';
+import type { Risk } from '../../model/plan/action.js';
 import { pluralize, formatList } from '../../util/text.js';
 import { predictPartitionOutage } from '../../model/queries/partition-losses.js';
 import { minIsr } from '../../model/queries/min-insync-replicas.js';

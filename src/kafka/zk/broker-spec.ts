@@ -1,19 +1,50 @@
 import { BROKER_METRICS } from '../../model/queries/metrics.js';
 import { shellQuote } from '../../errors/shell-quote.js';
-import type { ComponentSpec, DataDir, Instance, Layout, PlannedFile, ResolvedInstances } from '../../model/component.js';
-import { fillTemplate } from '../../service-files/formats/placeholders.js';
+import type {
+  ComponentSpec,
+  DataDir,
+  Instance,
+  Layout,
+  PlannedFile,
+  ResolvedInstances,
+  DeployedConfigReader,
+} from '../../model/component.js';
+import { fillTemplate, readTemplate } from '../../service-files/formats/templates.js';
 import { instanceDirsOf, portOf } from '../../model/queries/instances.js';
 import { tmpDirFlag, consoleToolJvmFlags } from '../../service-files/jvm.js';
 import { planBundleInstall, baseDirLayout, hostDirsOf, type HostDirs } from '../../service-files/paths.js';
 import { createNodeIdListReader } from '../../service-files/formats/roster.js';
 import { fileUrl, buildJvmService, runningConfigCopyPath } from '../../service-files/jvm-service.js';
-import { readTemplate } from '../../service-files/formats/templates.js';
 import { jmxExporterLayout } from '../../service-files/jmx-exporter.js';
 import { zkBrokerConfigKeys } from './config/keys.js';
 import { zkSessionExpiryWaitScript } from './session-expiry.js';
 import { renderBrokerIdList, consumerProperties, producerProperties, serverProperties } from './config/properties.js';
 import { kafkaDistributionDirs } from '../distribution.js';
-import { zkBrokerConfigReader } from './config/deployed-config.js';
+import { readProperties, splitList } from '../../service-files/formats/properties-parser.js';
+
+const numberOf = (text: string | undefined): number | null => (text !== undefined && /^\d+$/.test(text.trim()) ? Number(text) : null);
+
+/** Reads a broker's id, address, log directories and ZooKeeper connection from its deployed server.properties. */
+const zkBrokerConfigReader: DeployedConfigReader = {
+  dirsKey: 'log.dirs',
+  anyMemberSuffices: true,
+  read(text) {
+    const properties = readProperties(text);
+    const connect = properties.get('zookeeper.connect') ?? '';
+    const slash = connect.indexOf('/');
+    const servers = splitList(slash < 0 ? connect : connect.slice(0, slash));
+    const port = numberOf(properties.get('port'));
+    return {
+      id: numberOf(properties.get('broker.id')),
+      address: properties.get('host.name') ?? null,
+      ports: port === null ? {} : { broker: port },
+      // Kafka uses log.dir only if log.dirs is not set.
+      dataDirs: splitList(properties.get('log.dirs') ?? properties.get('log.dir')),
+      quorumMembers: new Map(servers.map((server) => [server.replace(/:\d+$/, ''), /:(\d+)$/.exec(server)?.[1] ?? '2181'])),
+      chroot: slash < 0 ? '' : connect.slice(slash),
+    };
+  },
+};
 
 export const zkBrokerSpec: ComponentSpec = {
   name: 'kafka',

@@ -1,12 +1,11 @@
 // Renders the pre-start script that waits for a broker's previous ZooKeeper session to expire.
 import { quoteShellArg } from '../../errors/shell-quote.js';
 import type { Instance, PlannedFile, ResolvedInstances } from '../../model/component.js';
-import { fillTemplate } from '../../service-files/formats/placeholders.js';
+import { fillTemplate, readTemplate } from '../../service-files/formats/templates.js';
 import { instanceDirsOf, portOf } from '../../model/queries/instances.js';
 import { JIT_C1_ONLY_FLAG, consoleToolJvmFlags } from '../../service-files/jvm.js';
 import type { HostDirs } from '../../service-files/paths.js';
 import { fileUrl } from '../../service-files/jvm-service.js';
-import { readTemplate } from '../../service-files/formats/templates.js';
 import { zookeeperConnect } from './zookeeper/connect-string.js';
 
 /** How many session timeouts to wait. A restarted ZooKeeper resets all session timers, and checks for expiry only once per tick. */

@@ -85,7 +85,6 @@ const mirrorRoles = check({
   ...COMMON,
   id: 'mirror.roles',
   title: 'Only the primary accepts writes',
-  limits: {},
   explain:
     'Compares the role and the epoch that the hosts of both clusters record, and looks for ACLs that let an application write to a ' +
     'mirrored topic on the standby. Two primaries, as after --source-lost when the old one returns, are critical. So are a standby that ' +
@@ -123,7 +122,6 @@ const mirrorTopics = check({
   ...COMMON,
   id: 'mirror.topics',
   title: 'Every selected topic is mirrored',
-  limits: {},
   explain:
     'A topic that the mirror cannot continue is critical: it was created again or truncated on the primary, the standby has records of ' +
     'its own, or the settings differ. After --source-lost, the offsets of the records that only the old primary has are listed. A new ' +
@@ -136,7 +134,6 @@ const mirrorUsers = check({
   id: 'mirror.users',
   title: 'Applications could use the standby',
   subject: 'applications',
-  limits: {},
   explain:
     'Each user that may read or write a mirrored topic on the primary needs the same ACLs and a password on the standby. Neither is ' +
     'copied. A planned failover is refused while one is missing.',

@@ -3,7 +3,7 @@ import { interruptedRunError } from '../../apply/wait.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
 import type { Cluster } from '../../model/cluster.js';
-import type { RiskName } from '../../model/plan/risk.js';
+import type { RiskName } from '../../model/plan/action.js';
 import type { MemberContext } from './member/host-state.js';
 import { connectToPeer, isInPair, readPeer, memberContextOf, memberNameOf, type Peer } from './peer.js';
 import { createPairMember, pauseOf, waitOf } from './member/member.js';

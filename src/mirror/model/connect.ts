@@ -1,8 +1,8 @@
 // The part of Kafka Connect that the mirror builds on. Only flows/member/member.ts imports more: the REST client.
-import { isSink } from '../../connect/model/connector-type.js';
-import { sinkGroupOf } from '../../connect/model/names.js';
 import type { Connector } from '../../connect/model/settings.js';
+import { sinkGroupOf } from '../../connect/model/names.js';
 import type { Cluster } from '../../model/cluster.js';
+import { isSink } from '../../connect/model/connector-type.js';
 
 export { reportedTargetState, type ConnectAdmin, type ConnectorOffset, type DeployedConnector } from '../../connect/model/admin.js';
 export { changedKeys } from '../../connect/model/connector-config.js';

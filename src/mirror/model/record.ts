@@ -4,6 +4,7 @@ import type { Cluster } from '../../model/cluster.js';
 import type { FactsByHost } from '../../model/facts.js';
 import type { MirrorRecord, RecordedMirror, SavedComparison } from './state.js';
 import { mirrorRecordPath } from './names.js';
+import { tryParseJson } from '../../util/json.js';
 
 const FORMAT = 1;
 
@@ -50,13 +51,7 @@ export const formatComparisons = (topics: readonly SavedComparison[]): string =>
 
 /** The latest of each topic on any host. A file that cannot be read only causes another comparison. */
 export function parseComparisons(texts: readonly string[]): readonly SavedComparison[] {
-  const all = texts.flatMap((text) => {
-    try {
-      return comparisonsSchema.parse(JSON.parse(text)).topics;
-    } catch {
-      return [];
-    }
-  });
+  const all = texts.flatMap((text) => comparisonsSchema.safeParse(tryParseJson(text)).data?.topics ?? []);
   return [...new Map(all.toSorted((a, b) => a.at - b.at).map((one) => [one.id, one])).values()];
 }
 

@@ -18,18 +18,20 @@ export type CheckInputs<N extends Needs> = {
 
 interface Definition<N extends Needs, L extends Check['limits']>
   extends
-    Pick<Check, 'id' | 'title' | 'phase' | 'explain'>,
-    Partial<Pick<Check, 'of' | 'subject' | 'dependsOn' | 'slow' | 'needsExtraReads' | 'transient'>> {
+    Pick<Check, 'id' | 'title' | 'explain'>,
+    Partial<Pick<Check, 'phase' | 'of' | 'subject' | 'dependsOn' | 'slow' | 'needsExtraReads' | 'transient'>> {
   /** The data sources that the check reads, under the names by which `judge` receives them. */
   readonly needs: N;
-  readonly limits: L;
+  readonly limits?: L;
   judge(inputs: CheckInputs<N>, resolved: ResolvedCluster, placed: readonly PlacedInstance[], limits: L): readonly Finding[];
 }
 
-/** Defines a check. By default it applies to all hosts, depends on no other check and is not marked as slow. */
+/** Defines a check. By default it judges a running cluster, applies to all hosts, has no limits, depends on no other check and is not slow. */
 export function check<const N extends Needs, L extends Check['limits']>({ needs, ...definition }: Definition<N, L>): Check {
   return {
+    phase: 'running',
     of: 'hosts',
+    limits: {},
     subject: 'cluster',
     dependsOn: [],
     slow: false,
@@ -40,8 +42,8 @@ export function check<const N extends Needs, L extends Check['limits']>({ needs,
     judge: (context) => {
       const inputs = collectInputs(needs, context);
       if (!isComplete(needs, inputs)) throw new Error('the check was run without all of its sources');
-      const { id, limits } = definition;
-      return definition.judge(inputs, context.resolved, context.placed, { ...limits, ...context.resolved.cluster.thresholds[id] });
+      const limits = Object.assign({}, definition.limits, context.resolved.cluster.thresholds[definition.id]);
+      return definition.judge(inputs, context.resolved, context.placed, limits);
     },
   };
 }

@@ -8,7 +8,6 @@ import type { FeatureLevels } from '../observed.js';
 import type { ListenerCertificate, ListenerCertificateFiles, ListenerEndpoint } from '../pki.js';
 import type { TopicChange } from '../topic-change.js';
 import type { Reassignment, UncleanElection } from './replicas.js';
-import type { Risk } from './risk.js';
 
 interface ActionHead {
   /** Unique in a plan and stable from run to run: `host/component/kind/what`. */
@@ -87,6 +86,10 @@ export type CoreActionKind = keyof CoreActionFields;
 
 export type Action = { [K in keyof ActionFields]: ActionHead & { readonly kind: K } & ActionFields[K] }[keyof ActionFields];
 
+/** The fields that identify an action without risks. @param subject tells apart the actions of one kind on an instance */
+export const actionHead = <K extends Action['kind']>(host: HostName, component: ComponentName, kind: K, subject?: string) =>
+  ({ id: `${host}/${component}/${kind}${subject === undefined ? '' : `/${subject}`}`, host, component, kind, risks: [] }) as const;
+
 /** Stops a host's services, runs a command and starts the services again. */
 export interface HostMaintenance {
   /** The host's components that were not running when the plan was made. */
@@ -138,4 +141,18 @@ export interface ActionReport {
   readonly risks: readonly Risk[];
   readonly outcome?: ActionResult;
   readonly ms?: number;
+}
+
+export type RiskName = 'downtime' | 'min-isr' | 'quorum' | 'data-loss' | 'programs' | 'older-release' | 'unblock-writes' | 'split-brain';
+
+/** The operator must accept each risk by name: `--allow downtime`. */
+export interface Risk {
+  readonly name: RiskName;
+  readonly detail: string;
+  /** True if waiting does not help, as with the only replica or quorum member. False while another instance is recovering. */
+  readonly lasting: boolean;
+  /** Time after which the risk expires and the stop is safe. If absent, the risk remains until its cause is gone. */
+  readonly passesMs?: number;
+  /** A way to remove the risk, if waiting is not enough. */
+  readonly remedy?: string;
 }

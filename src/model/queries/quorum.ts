@@ -1,6 +1,6 @@
 // Health of the metadata quorum, and the risks of stopping one of its members.
 import type { HostName } from '../cluster.js';
-import type { Risk } from '../plan/risk.js';
+import type { Risk } from '../plan/action.js';
 import { majorityOf } from './quorum-members.js';
 
 export interface QuorumMember {

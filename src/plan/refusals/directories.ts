@@ -2,19 +2,30 @@
 // config on disk and the config of the running process. The errors explain how to move the data.
 import type { AppError } from '../../errors/app-error.js';
 import type { ComponentSpec } from '../../model/component.js';
-import type { FactsByHost } from '../../model/facts.js';
+import type { FactsByHost, HostFacts, ClusterInstallDir } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import type { Stage } from '../../model/plan/stage.js';
 import { findDamagedKraftFiles, plannerOf } from '../../kafka/index.js';
 import { quorumGrowthOf } from '../quorum-growth.js';
 import { unmanagedDataRefusals } from './data.js';
 import { firstNonEmptyRefusals, refusal } from '../../errors/refusal.js';
-import { checkNoStartOnEmptyDisk, checkIdentityFilesExist, swappedDiskRefusals, type InstanceWithHostFacts } from './identity-files.js';
-import { checkNoDataDirDropped } from './dropped-dirs.js';
-import { checkHomeDirUnchanged } from './home-change.js';
+import {
+  checkNoStartOnEmptyDisk,
+  checkIdentityFilesExist,
+  swappedDiskRefusals,
+  hasIdentityFile,
+  dirContainsData,
+  instanceTitle,
+  dirBelongsToInstance,
+  type InstanceWithHostFacts,
+} from './identity-files.js';
 import { quorumChangeRefusals } from './quorum-changes.js';
 import { checkBaseDirNotSymlinked, overlappingDirRefusals } from './symlinks.js';
-import { deployedConfigsOf } from '../../service-files/deployed-config.js';
+import { deployedConfigsOf, deployedDataDirs } from '../../service-files/deployed-config.js';
+import { quoteShellArg } from '../../errors/shell-quote.js';
+import { baseDirOf, hostDirsOf } from '../../service-files/paths.js';
+import type { Host } from '../../model/cluster.js';
+import { conflictsWithAddress } from './address-conflict.js';
 
 /** @param checked the instances to check; defaults to all */
 export function checkInstanceDirs(
@@ -81,4 +92,87 @@ function subjectOf(placed: PlacedInstance, specs: readonly ComponentSpec[], fact
   if (spec === undefined || hostFacts === undefined || reader === null) return [];
   // The `check` command resolves instances without host facts, so they lack their deployed config. Read it here.
   return [{ placed: { ...placed, ...deployedConfigsOf(hostFacts, spec, placed.layout) }, spec, reader, facts: hostFacts }];
+}
+
+/** Refuses an inventory that no longer lists a data directory of an instance (exit 5). */
+function checkNoDataDirDropped(subject: InstanceWithHostFacts): readonly AppError[] {
+  const { placed, facts } = subject;
+  const { layout, running } = placed;
+  const wanted = layout.dataDirs.map(({ path }) => path);
+  const dropped = deployedDataDirs(placed).filter((path) => !wanted.includes(path));
+  if (dropped.length === 0) return [];
+  const inUse = dropped.filter((path) => running?.dataDirs.includes(path));
+  if (inUse.length > 0) return droppedDirRefusal(subject, dropped, `is running with its data in ${inUse.join(', ')}`);
+  const withData = dropped.filter(
+    (path) =>
+      facts.dirs[path]?.kind === 'other' || (hasIdentityFile(facts.dirs[path]) && dirContainsData(layout.dataDirs[0], facts.dirs[path])),
+  );
+  if (withData.length > 0) return droppedDirRefusal(subject, dropped, `has its data in ${withData.join(', ')}`);
+  // A directory may leave the inventory if it has an identity file but no data, or if it was moved to one of the new paths.
+  const gone = dropped.filter((path) => !dirBelongsToInstance(subject, facts.dirs[path]));
+  const arrived = wanted.filter((path) => !deployedDataDirs(placed).includes(path) && dirBelongsToInstance(subject, facts.dirs[path]));
+  if (gone.length <= arrived.length) return [];
+  return droppedDirRefusal(subject, dropped, `had its data in ${gone.join(', ')}, where its identity file is now missing`);
+}
+
+function droppedDirRefusal(subject: InstanceWithHostFacts, dropped: readonly string[], where: string): readonly AppError[] {
+  const { placed, reader } = subject;
+  const { instance, layout } = placed;
+  const { host, component } = instance;
+  const wanted = layout.dataDirs.map(({ path }) => path);
+  const added = wanted.filter((path) => !deployedDataDirs(placed).includes(path));
+  const [from, to] = [dropped[0] ?? '', added[0] ?? 'NEW'];
+  const problem = `${instanceTitle(subject)} on ${host.name} ${where}, but the inventory has ${reader.dirsKey}: ${wanted.join(', ')}.`;
+  return refusal('DATA_REFUSED', problem, {
+    where: { host: host.name, file: from },
+    todo: [
+      `To leave the data in place, set ${reader.dirsKey}: ${deployedDataDirs(placed).join(',')}.`,
+      `To move it, run "fams-ops stop ${component} --limit ${host.name}", then "mv ${quoteShellArg(from)} ${quoteShellArg(to)}" on ${host.name} (including fams-ops.json; the old path must no longer exist), then provision.`,
+    ],
+  });
+}
+
+/** Refuses an inventory whose home, user or cluster name differs from the installation on the host (exit 5). */
+function checkHomeDirUnchanged(resolved: ResolvedCluster, facts: FactsByHost, checked: readonly PlacedInstance[]): readonly AppError[] {
+  const ownBases = resolved.cluster.hosts.map((host) => baseDirOf(resolved.cluster, host));
+  return checked.flatMap((placed) => {
+    const { host, component } = placed.instance;
+    const hostFacts = facts.get(host.name);
+    const others = (hostFacts?.installations ?? []).filter(({ base }) => !ownBases.includes(base));
+    if (hostFacts === undefined || others.length === 0) return [];
+    const conflicting = others.find((candidate) => candidate.service?.component === component && holdsPorts(candidate, placed, hostFacts));
+    if (conflicting !== undefined)
+      return homeChangeRefusal(resolved, host, conflicting, `where its ${component} is running on the required ports`);
+    const same = others.find(({ base }) => host.connection === 'ssh' && base.endsWith(`/.fams-ops/${resolved.cluster.name}`));
+    return same !== undefined && hostFacts.dirs[hostDirsOf(resolved.cluster, host).conf]?.kind !== 'dir'
+      ? homeChangeRefusal(resolved, host, same, 'and was not found in the configured home')
+      : [];
+  });
+}
+
+/** The pid of another user's socket is not visible, so the uid is compared instead. */
+function holdsPorts({ service }: ClusterInstallDir, { layout }: PlacedInstance, facts: HostFacts): boolean {
+  return layout.ports.some(({ address, port }) =>
+    facts.listeners.some(
+      (listener) =>
+        listener.port === port &&
+        conflictsWithAddress(listener, address, facts) &&
+        (listener.pid === null ? listener.uid === service?.uid : listener.pid === service?.pid),
+    ),
+  );
+}
+
+function homeChangeRefusal({ cluster }: ResolvedCluster, host: Host, { base }: ClusterInstallDir, why: string): readonly AppError[] {
+  const [, home = '', name = ''] = /^(.*)\/\.fams-ops\/([^/]*)$/.exec(base) ?? [];
+  const fixes = [...(name === cluster.name ? [] : [`cluster: ${name}`]), ...(home === host.home ? [] : [`paths: { home: ${home} }`])];
+  const problem = `Cluster "${name}" is installed in ${home} on ${host.name}, ${why}; the inventory has "${cluster.name}" in ${host.home}.`;
+  return refusal('IDENTITY_REFUSED', problem, {
+    where: { host: host.name, file: base },
+    todo: [
+      `If this is the same cluster, set ${fixes.join(' and ')}, and use the SSH user that owns it.`,
+      name === cluster.name
+        ? `To move its home, run "fams-ops stop" with the old inventory, move ${base}, the software and the data directories to the new home, then provision.`
+        : 'A cluster cannot be renamed, because its name is stored in every data directory. If this is a different cluster, give one of them different ports.',
+    ],
+  });
 }

@@ -1,11 +1,10 @@
 // Plans and batches the partition reassignments for drain, rebalance and replication factor changes.
-import { PROBE_TOPIC } from '../../model/queries/probe-topic.js';
+import { PROBE_TOPIC } from '../../model/queries/own-names.js';
 import { maxReplicasPerRack, NO_RACKS, replicasInRackOf, type BrokerRacks } from '../../model/queries/racks.js';
 import { AppError } from '../../errors/app-error.js';
 import { pluralize, formatList } from '../../util/text.js';
 import { partitionName, type Reassignment, type ReplicaAssignment } from '../../model/plan/replicas.js';
 import { evacuateBrokers, balanceBrokerDiskUsage, balanceReplicaCounts, ReplicaPlacement } from './balance.js';
-import { balanceLeaders } from './leaders.js';
 import { bytesToEvacuate, minBytesToBalance } from './lower-bound.js';
 import { balanceWithinRackSpread, repairRackSpread } from './rack-balance.js';
 import { sumOf } from '../../util/collections.js';
@@ -151,4 +150,36 @@ export function batchReassignments(moves: readonly Reassignment[], maxBytes: num
   }
   const reorderings = moves.filter(({ bytes }) => bytes === 0);
   return [...batches.map((batch) => batch.moves), ...(reorderings.length === 0 ? [] : [reorderings])];
+}
+
+/** Balances preferred leaders. The first replica is the preferred leader, so reordering the list moves leadership without copying data. */
+function balanceLeaders(placement: ReplicaPlacement): void {
+  for (;;) {
+    const order = placement.brokers.toSorted((a, b) => placement.leaderCount(a) - placement.leaderCount(b) || a - b);
+    const [least, most] = [order[0], order.at(-1)];
+    if (least === undefined || most === undefined || placement.leaderCount(most) - placement.leaderCount(least) <= 1) return;
+    const path = pathBetween(most, least, placement);
+    if (path === null) return;
+    for (const { partition, to } of path) placement.replace(partition, [to, ...partition.replicas.filter((id) => id !== to)]);
+  }
+}
+
+interface Handover {
+  readonly partition: ReplicaAssignment;
+  readonly to: number;
+}
+
+/** Finds a chain of leadership handovers between brokers that share a partition; null if there is none. */
+function pathBetween(from: number, goal: number, placement: ReplicaPlacement): readonly Handover[] | null {
+  const brokers = new Set(placement.brokers);
+  const paths = new Map<number, readonly Handover[]>([[from, []]]);
+  for (const [broker, before] of paths)
+    for (const partition of placement.ledBy(broker))
+      for (const to of partition.replicas) {
+        if (paths.has(to) || !brokers.has(to)) continue;
+        const path = [...before, { partition, to }];
+        if (to === goal) return path;
+        paths.set(to, path);
+      }
+  return null;
 }

@@ -6,6 +6,7 @@ import type { ComponentSpec, Instance } from '../../model/component.js';
 import type { FactsByHost, DataDirIdentity } from '../../model/facts.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { refusal } from '../../errors/refusal.js';
+import { parseJsonObject } from '../../util/json.js';
 
 export type AssignedNodeId = Pick<Instance, 'id' | 'idSource'>;
 
@@ -126,14 +127,7 @@ export function checkNodeIdConflicts(
 }
 
 export function parseIdentityRecord(text: string): DataDirIdentity | null {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    return null;
-  }
-  if (typeof value !== 'object' || value === null) return null;
-  const { schemaVersion, cluster, component, id } = value as Readonly<Record<string, unknown>>;
+  const { schemaVersion, cluster, component, id } = parseJsonObject(text) ?? {};
   if (schemaVersion !== 1 || typeof cluster !== 'string' || typeof component !== 'string' || typeof id !== 'number') return null;
   return { schemaVersion, cluster, component, id };
 }

@@ -1,5 +1,5 @@
 // Combines the inventory with the facts: gives every instance its actual id, its Java and its layout.
-import { baseDirOf } from '../../service-files/paths.js';
+import { baseDirOf, hostDirsOf } from '../../service-files/paths.js';
 import { componentSpecsFor } from '../../registry/specs.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
@@ -16,8 +16,8 @@ import { famsOpsVersionPath } from '../release.js';
 import { firstNonEmptyRefusals, throwIfRefused } from '../../errors/refusal.js';
 import { configCopyPaths, deployedDataDirs, deployedConfigsOf } from '../../service-files/deployed-config.js';
 import { fingerprintRecordPath } from '../../service-files/fingerprint.js';
-import { readNodeIdLists } from './rosters.js';
 import { readFeatureState, featureStatePathsOf } from '../../registry/plan.js';
+import { mostFrequent } from '../../util/collections.js';
 
 /** The Java to assume when the hosts have not been inspected: in the `render` command, and when building the facts request. */
 const ASSUMED_JAVA: JavaFacts = { home: '/usr', version: '17', major: 17 };
@@ -205,4 +205,26 @@ export function buildHostFactsRequest(
     services: assumed.components,
     names: [...new Set([...assumed.cluster.hosts.map((host) => host.address), ...names])],
   };
+}
+
+interface NodeIdsFromLists {
+  /** For each inventory host, the id that most of the stored node id lists agree on. */
+  readonly ids: ReadonlyMap<HostName, number>;
+  /** All ids in any stored node id list, including those of departed hosts. */
+  readonly everUsed: readonly number[];
+}
+
+/** Looks up the ids of hosts that cannot report their own in the node id lists ("rosters") stored on the other hosts. */
+function readNodeIdLists(cluster: Cluster, { roster }: ComponentSpec, facts: FactsByHost): NodeIdsFromLists {
+  if (roster === null) return { ids: new Map(), everUsed: [] };
+  const rosters = cluster.hosts.flatMap((host) => {
+    const file = facts.get(host.name)?.files[`${hostDirsOf(cluster, host).conf}/${roster.file}`];
+    return file?.kind === 'file' && file.text !== null ? [roster.read(file.text)] : [];
+  });
+  const ids = cluster.hosts.flatMap(({ name, address }) => {
+    // Sorted, so that the lowest id wins a tie.
+    const id = mostFrequent(rosters.flatMap((entries) => entries.get(address) ?? []).toSorted((a, b) => a - b));
+    return id === null ? [] : [[name, id] as const];
+  });
+  return { ids: new Map(ids), everUsed: [...new Set(rosters.flatMap((entries) => [...entries.values()]))] };
 }

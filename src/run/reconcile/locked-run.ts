@@ -7,7 +7,7 @@ import { AppError, toAppError } from '../../errors/app-error.js';
 import { combineAbortSignals } from '../../util/signals.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { EventSink } from '../../model/event.js';
-import type { RiskName } from '../../model/plan/risk.js';
+import type { RiskName } from '../../model/plan/action.js';
 import type { HostConnections } from '../connections.js';
 import type { FlowOptions } from '../options.js';
 import type { RollingRestartOptions } from './pacing.js';

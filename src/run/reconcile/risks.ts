@@ -1,9 +1,8 @@
 import type { ApplyContext } from '../../apply/context.js';
 import { unacceptedRiskError } from '../../apply/gates.js';
 import type { ComponentName, HostName } from '../../model/cluster.js';
-import { componentsRestartedBy, type Action } from '../../model/plan/action.js';
+import { componentsRestartedBy, type Action, type Risk, type RiskName } from '../../model/plan/action.js';
 import type { Reassignment } from '../../model/plan/replicas.js';
-import type { Risk, RiskName } from '../../model/plan/risk.js';
 import type { Stage } from '../../model/plan/stage.js';
 
 /**

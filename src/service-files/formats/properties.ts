@@ -1,5 +1,5 @@
 // Encodes and renders Java properties files. java.util.Properties reads any encoded value back as one value of one key.
-import { fillTemplate } from './placeholders.js';
+import { fillTemplate } from './templates.js';
 
 type Config = Readonly<Record<string, string>>;
 

@@ -1,6 +1,5 @@
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
+import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import { errorMessageOf } from '../../errors/reason.js';
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import type { StreamingJobState } from '../../model/streaming.js';

@@ -5,9 +5,11 @@ import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import type { SparkMasterStatus } from '../../model/streaming.js';
 import { getJson } from '../../wire/http-json.js';
-import { instancesOf, portOf } from '../../model/queries/instances.js';
+import { instancesOf, portOf, instanceOnHost } from '../../model/queries/instances.js';
 import { parseMasterStatus, activeMasterOf } from '../spark/master-status.js';
 import { SPARK_MASTER } from '../spark/paths.js';
+import { defineHostDataSource } from '../../model/checks/sources.js';
+import { restartRemedy } from '../../model/checks/findings.js';
 
 /** Throws on a connection failure or timeout. Without the trailing slash, `/json/` returns only a redirect. */
 export async function querySparkMaster(instance: Instance, live: LiveCluster, deadlineMs: number): Promise<SparkMasterStatus> {
@@ -55,3 +57,16 @@ export function summarizeSparkMasters(replies: readonly SparkMasterReply[]): {
   const detail = replies.map(({ host, answer, reason }) => `${host} ${answer?.status ?? `did not respond (${reason})`}`).join(', ');
   return { active, detail: detail === '' ? 'no master is configured' : detail };
 }
+
+const REQUEST_TIMEOUT_MS = 5000;
+/** Added to the read deadline so that the request's own timeout, which has a more specific error, fires first. */
+const TIMEOUT_MARGIN_MS = 2000;
+
+export const sparkMasterStatusSource = defineHostDataSource({
+  id: 'master',
+  of: SPARK_MASTER,
+  what: "the Spark master's web UI",
+  fix: (host) => restartRemedy(SPARK_MASTER, host),
+  deadlineMs: REQUEST_TIMEOUT_MS + TIMEOUT_MARGIN_MS,
+  read: (host, { resolved, live }) => querySparkMaster(instanceOnHost(host, SPARK_MASTER, resolved), live, REQUEST_TIMEOUT_MS),
+});

@@ -13,7 +13,6 @@ export const hostBoot = check({
   title: 'Services start after a reboot',
   phase: 'any',
   needs: { facts },
-  limits: {},
   explain:
     'If lingering is enabled for the SSH user, the systemd user manager starts the services after a reboot. Otherwise cron starts ' +
     'them from @reboot entries in the crontab. If neither is available, they stay stopped until you run "fams-ops start"; the cluster ' +

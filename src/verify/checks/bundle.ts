@@ -9,9 +9,7 @@ import type { HostFacts } from '../../model/facts.js';
 export const hostBundle = check({
   id: 'host.bundle',
   title: 'Installed software is unmodified',
-  phase: 'running',
   needs: { facts },
-  limits: {},
   explain:
     "Checks that fams-ops installed the software directory from the inventory's bundle, and that the path, mode, size and " +
     'modification time of each file are unchanged. Warns if files were changed, replaced or removed.',

@@ -14,9 +14,7 @@ import { sha256 } from '../../util/sha256.js';
 export const hostConfig = check({
   id: 'host.config',
   title: 'Deployed files match the inventory',
-  phase: 'running',
   needs: { facts },
-  limits: {},
   explain:
     'Checks that every file rendered from the inventory exists on the host with the same content and mode, and that the running ' +
     'process was started with these files. Warns about any drift: the cluster is available, but is not configured as the inventory ' +

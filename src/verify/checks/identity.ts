@@ -6,13 +6,12 @@ import type { Finding } from '../../model/check.js';
 import type { DataDir } from '../../model/component.js';
 import type { HostFacts, DataDirIdentity } from '../../model/facts.js';
 import { findDamagedKraftFiles } from '../../kafka/index.js';
+import { parseJsonObject } from '../../util/json.js';
 
 export const hostIdentity = check({
   id: 'host.identity',
   title: 'Data directories belong to their instances',
-  phase: 'running',
   needs: { facts },
-  limits: {},
   explain:
     'A service starts with whatever data it finds, even that of another instance, so fams-ops keeps an identity file (fams-ops.json) ' +
     'in each data directory. The check is critical if that file is missing (the disk may not be mounted), is unreadable or belongs to ' +
@@ -76,11 +75,4 @@ function identityMismatch(text: string, expected: DataDirIdentity): string | nul
   return same ? null : `belongs to ${name(parsed)}, not to ${name(expected)}`;
 }
 
-function parseIdentity(text: string): Partial<DataDirIdentity> | null {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null ? value : null;
-  } catch {
-    return null;
-  }
-}
+const parseIdentity = (text: string): Partial<DataDirIdentity> | null => parseJsonObject(text);

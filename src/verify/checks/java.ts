@@ -10,9 +10,7 @@ import type { PlacedInstance } from '../../model/resolved.js';
 export const hostJava = check({
   id: 'host.java',
   title: 'Services run on a supported Java',
-  phase: 'running',
   needs: { facts },
-  limits: {},
   explain:
     'Inspects the Java runtime of each running process through /proc, not the one on the PATH. Warns if it is older than the ' +
     'component requires, if an update replaced it while the process was running, or if its major version differs from the other ' +

@@ -9,9 +9,7 @@ import type { LogErrors } from '../../model/facts.js';
 export const hostLogs = check({
   id: 'host.logs',
   title: 'Logs show no fatal errors',
-  phase: 'running',
   needs: { facts },
-  limits: {},
   explain:
     'Searches the end of the log of each running service for FATAL, OutOfMemoryError, No space left on device, Too many open files, ' +
     'Halting, and threads that died. Only lines written since the process started count. Warns and shows the latest match, because ' +

@@ -5,7 +5,6 @@ import { facts } from '../../model/checks/sources.js';
 export const hostMemory = check({
   id: 'host.memory',
   title: 'Hosts have enough available memory',
-  phase: 'running',
   needs: { facts },
   limits: { warnMegabytes: 200, warnSwapMegabytes: 16 },
   explain:

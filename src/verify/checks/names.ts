@@ -11,9 +11,7 @@ import { isLoopback } from '../preflight/hosts.js';
 export const hostNames = check({
   id: 'host.names',
   title: 'Host names resolve correctly',
-  phase: 'running',
   needs: { facts },
-  limits: {},
   explain:
     'Resolves each host name in the inventory on every host. Critical if a host resolves its own name to 127.x (installers often add ' +
     'such a line to /etc/hosts), because its services then listen where no other host can reach them. Warns if a name does not ' +

@@ -6,7 +6,6 @@ import { facts } from '../../model/checks/sources.js';
 export const hostOpenFiles = check({
   id: 'host.open-files',
   title: 'Services have enough file descriptors',
-  phase: 'running',
   needs: { facts },
   limits: { warnPercent: 80, critPercent: 95 },
   explain:

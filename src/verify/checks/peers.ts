@@ -10,9 +10,7 @@ import { peerReachabilitySource } from '../sources.js';
 export const hostPeers = check({
   id: 'host.peers',
   title: 'Hosts can reach each other',
-  phase: 'running',
   needs: { reachability: peerReachabilitySource, facts },
-  limits: {},
   explain:
     'Each host connects to the ports that its services use on other hosts; SSH access from this machine does not prove that these ' +
     'connections work. If more than eight other hosts have a role, each host tests four of them, and together they cover all. A ' +

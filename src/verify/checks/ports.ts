@@ -9,10 +9,8 @@ import type { PlacedInstance } from '../../model/resolved.js';
 export const hostPorts = check({
   id: 'host.ports',
   title: 'Service ports have no conflicts',
-  phase: 'running',
   needs: { facts },
   transient: true,
-  limits: {},
   explain:
     "Checks that each port that the inventory assigns to a component is free or used by that component's process. Critical if another " +
     'process uses the port: the service cannot start or has moved to another port, and clients reach the wrong process. Warns if a ' +

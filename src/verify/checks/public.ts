@@ -22,7 +22,6 @@ export const hostPublic = check({
   title: 'The cluster does not listen on a public address',
   phase: 'any',
   needs: { facts },
-  limits: {},
   explain:
     'A host with a public address needs a firewall. Unless clients must authenticate, anyone who can reach the ports of the cluster ' +
     'can read, change and delete all data. "fams-ops firewall" prints the rules for each host. fams-ops cannot check whether the ' +

@@ -9,9 +9,7 @@ import { formatRoles } from '../../plan/orphans.js';
 export const hostRoles = check({
   id: 'host.roles',
   title: 'No orphaned services are running',
-  phase: 'running',
   needs: { facts },
-  limits: {},
   explain:
     'Warns if a host runs a component that is not among its roles in the inventory. A service keeps running after its role is removed ' +
     'or moved, and an extra calculator, worker or master takes cores or work from the intended ones. If the inventory is wrong, add ' +

@@ -18,7 +18,6 @@ export const RELAUNCH_REMEDY = remedy`Run ${ops.launch} to start it again. If yo
 export const hostService = check({
   id: 'host.service',
   title: 'Services are running',
-  phase: 'running',
   needs: { facts },
   limits: LIMITS,
   explain:

@@ -15,11 +15,9 @@ import { impactOfLosingHosts, tolerableHostFailures, type ClusterAvailability } 
 export const hostSpare = check({
   id: 'host.spare',
   title: 'The cluster can tolerate a host failure',
-  phase: 'running',
   needs: { reach: sshLoginTimeSource, facts, metadata, voters: quorumMembers },
   of: [...componentSpecs.filter(({ formsQuorum }) => formsQuorum).map(({ name }) => name), KAFKA_COMPONENT],
   transient: true,
-  limits: {},
   explain:
     'Computes how many hosts can fail at the same time, in the worst case, while all clients are still served. This depends on the ' +
     'current in-sync replicas, on min.insync.replicas and on the majority of the metadata quorum. Topics that are configured without ' +

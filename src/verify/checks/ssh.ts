@@ -7,7 +7,6 @@ export const hostSsh = check({
   title: 'Hosts are reachable',
   phase: 'any',
   needs: { reach: sshLoginTimeSource },
-  limits: {},
   explain:
     'Connects and logs in to each host in the inventory. An unreachable host is a warning, and the service checks report the impact. ' +
     'Critical if no host is reachable, because the state of the cluster is then unknown.',

@@ -15,7 +15,6 @@ export const hostCores = check({
   title: 'Spark workers will have enough cores',
   phase: 'before',
   needs: { facts },
-  limits: {},
   explain:
     'Each Spark worker offers spark.workerCores, or all cores of its host. Warns if the total is less than ' +
     'streaming.calculator.cores; the calculator then runs with fewer cores. With a standby calculator, it warns below twice that ' +

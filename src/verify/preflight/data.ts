@@ -17,7 +17,6 @@ export const hostData = check({
   title: 'Data directories are unused or belong to this cluster',
   phase: 'before',
   needs: { facts },
-  limits: {},
   explain:
     'Reports as critical the conditions under which provision refuses to continue (exit code 5) because data could be lost: a data ' +
     'directory contains unmanaged files, has lost its identity file (for example, the disk is not mounted), or belongs to another ' +

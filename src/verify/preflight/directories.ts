@@ -9,7 +9,6 @@ export const hostDirectories = check({
   title: 'Data directories are writable',
   phase: 'before',
   needs: { facts, limits: hostOsLimitsSource },
-  limits: {},
   explain:
     'An existing data directory must be writable by the SSH user. A missing one is created, which requires write access to its ' +
     'parent. The usual cause of a failure is a directory or parent that is owned by root.',

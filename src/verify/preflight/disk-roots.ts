@@ -8,7 +8,6 @@ export const hostDiskRoots = check({
   title: 'Data directories are not file system roots',
   phase: 'before',
   needs: { facts },
-  limits: {},
   explain:
     'The root of an ext file system contains a lost+found directory. A broker treats every directory in log.dirs as a partition and ' +
     'fails to start if one is not named like a partition. Use a subdirectory of the mount point instead.',

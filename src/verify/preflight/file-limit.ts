@@ -13,7 +13,6 @@ export const hostFileLimit = check({
   title: 'The open file limit is high enough',
   phase: 'before',
   needs: { limits: hostOsLimitsSource },
-  limits: {},
   explain:
     'A broker keeps two files open per log segment and one per connection. At the limit, it refuses clients and may halt. Services ' +
     'raise their soft limit to the hard limit, so the check uses the hard limit of the SSH user.',

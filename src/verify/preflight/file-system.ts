@@ -16,7 +16,6 @@ export const hostFileSystem = check({
   title: 'Data is on a local disk',
   phase: 'before',
   needs: { facts, limits: hostOsLimitsSource },
-  limits: {},
   explain:
     'Data on an in-memory file system (tmpfs) is lost on reboot. On a network file system, locks and the deletion of open files do ' +
     'not behave as Kafka expects, and every metadata change waits for the network.',

@@ -7,7 +7,6 @@ export const hostForwarding = check({
   title: 'SSH port forwarding is allowed',
   phase: 'before',
   needs: { dials: portProbeSource },
-  limits: {},
   explain:
     'fams-ops connects to the services through SSH port forwarding. This fails if sshd has AllowTcpForwarding no, DisableForwarding ' +
     'or a PermitOpen without the service ports, or if the authorized key has the restrict, no-port-forwarding or permitopen option.',

@@ -8,7 +8,6 @@ export const hostHome = check({
   title: 'The home directory is writable',
   phase: 'before',
   needs: { facts },
-  limits: {},
   explain: 'Software, data and configuration are stored under paths.home by default, so the SSH user must own that directory.',
   judge: ({ facts }, resolved) =>
     evaluateEachHost(facts, resolved, ({ host, user, homeWritable }, [first]) => {

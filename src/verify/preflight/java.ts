@@ -13,7 +13,6 @@ export const hostJavaFits = check({
   title: 'A supported Java is installed',
   phase: 'before',
   needs: { facts },
-  limits: {},
   explain:
     'fams-ops uses java.home from the inventory if it is set, and otherwise searches JAVA_HOME, the PATH, /usr/lib/jvm, /usr/java and ' +
     '/opt. Services keep their current Java. Otherwise fams-ops picks the newest tested version that all roles of the host support, ' +

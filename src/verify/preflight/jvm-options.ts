@@ -2,8 +2,7 @@
 import { check } from '../../model/checks/check.js';
 import { crit, ok } from '../../model/checks/findings.js';
 import { brokenShellRemedy, defineHostDataSource, facts } from '../../model/checks/sources.js';
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
+import { requireScriptSuccess, loadRemoteScript } from '../../hosts/session/scripts.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { Instance } from '../../model/component.js';
 import type { LiveCluster } from '../../model/live.js';
@@ -55,7 +54,6 @@ export const hostJvmOptions = check({
   title: 'Java accepts the jvmOptions',
   phase: 'before',
   needs: { trials: jvmTrialsSource },
-  limits: {},
   explain:
     'Runs java -version with the options of each service that has jvmOptions, so that a bad option is found before any restart. ' +
     'Agents are not loaded; only their files must exist.',

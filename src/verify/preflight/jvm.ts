@@ -10,7 +10,6 @@ export const hostJvm = check({
   title: 'Java starts',
   phase: 'before',
   needs: { limits: hostOsLimitsSource },
-  limits: {},
   explain:
     'Runs java -version with the largest heap of the host and, like the services, without the JAVA_TOOL_OPTIONS and _JAVA_OPTIONS of ' +
     'the login shell. Warns about a 32-bit JVM, which supports only small heaps and can memory-map only a few log indexes.',

@@ -7,7 +7,6 @@ export const softwareLibraries = check({
   title: 'Bundled libraries have no known, fixable vulnerabilities',
   phase: 'before',
   needs: {},
-  limits: {},
   explain:
     'The upstream archives contain log4j 1.2 and commons-collections 3.2.1, which have known vulnerabilities. fams-ops never modifies ' +
     'an archive that you supply. Archives that it assembles ("bundle: auto") use reload4j and commons-collections 3.2.2 instead. An ' +

@@ -11,7 +11,6 @@ export const hostLogout = check({
   title: 'Services keep running after logout',
   phase: 'before',
   needs: { facts, limits: hostOsLimitsSource },
-  limits: {},
   explain:
     'With KillUserProcesses=yes, systemd-logind kills all processes of a login when it ends, even those in their own session, so the ' +
     'services would die seconds after provision exits. If lingering is enabled for the user, fams-ops starts them under the systemd ' +

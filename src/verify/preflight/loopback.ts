@@ -11,7 +11,6 @@ export const hostLoopback = check({
   title: 'Host addresses do not resolve to loopback',
   phase: 'before',
   needs: { facts },
-  limits: {},
   explain:
     'Debian and its derivatives map the hostname to 127.0.1.1 in /etc/hosts. If the inventory uses that name as the address, the services listen on the loopback interface, where other hosts cannot reach them. The metadata quorum then cannot form, and the brokers are isolated.',
   judge: ({ facts }, resolved) =>

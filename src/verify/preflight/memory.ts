@@ -16,7 +16,6 @@ export const hostMemoryFits = check({
   title: 'JVM heaps fit in memory',
   phase: 'before',
   needs: { facts },
-  limits: {},
   explain:
     'Adds up the heaps of all JVMs on a machine; hosts with connection: local share one machine. Critical if the total exceeds ' +
     'physical memory. Warns above 75%, because Kafka serves reads from the page cache, which needs the remaining memory.',

@@ -10,7 +10,6 @@ export const hostNamesKnown = check({
   title: 'Every host can resolve every address',
   phase: 'before',
   needs: { facts },
-  limits: {},
   explain:
     'Services find each other, and clients find the brokers, by the addresses in the inventory. Critical if a host cannot resolve a ' +
     'name, or a warning if the host has no getent to query DNS with. Also warns if two hosts resolve a name to different IP ' +

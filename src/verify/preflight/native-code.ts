@@ -14,7 +14,6 @@ export const hostNativeCode = check({
   title: 'The native Snappy library can be loaded',
   phase: 'before',
   needs: { facts, limits: hostOsLimitsSource },
-  limits: {},
   explain:
     'Snappy compression needs a native library. Each Kafka release includes it for some CPU architectures, and only for glibc, not ' +
     'for musl (Alpine). The library is extracted to a temporary directory and loaded from there. fams-ops puts that directory under ' +

@@ -10,7 +10,6 @@ export const hostOwnName = check({
   title: 'Hosts can resolve their own hostname',
   phase: 'before',
   needs: { limits: hostOsLimitsSource },
-  limits: {},
   explain:
     'Java resolves the local hostname to find its IP address. The services that fams-ops starts do not need this, but old consumers ' +
     "fail to start without it: the Kafka 0.8 console consumer and Spark's receivers (createStream).",

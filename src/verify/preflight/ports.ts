@@ -13,7 +13,6 @@ export const hostPortsFree = check({
   title: 'Service ports are available',
   phase: 'before',
   needs: { facts },
-  limits: {},
   explain:
     'A service fails to start if another process already listens on its port. The check can fully identify that process only if it ' +
     'belongs to the SSH user.',

@@ -14,7 +14,6 @@ export const hostReach = check({
   title: 'Hosts can reach each other',
   phase: 'before',
   needs: { dials: portProbeSource },
-  limits: {},
   explain:
     'Each host connects to the ports that its services will use on other hosts. An accepted or refused connection proves that packets ' +
     'flow both ways. A timeout or a missing route is critical and points to a firewall or a wrong address. A firewall that rejects ' +

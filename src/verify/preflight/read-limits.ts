@@ -1,13 +1,11 @@
-// Runs the read-only script that reports the process limits of a host and starts its Java.
+// Runs reach-limits.sh, the read-only script that reports the process limits of a host and starts its Java, and parses its output.
 import { heapSizeToKb } from '../../service-files/heap.js';
-import { loadRemoteScript } from '../../hosts/session/scripts.js';
-import { requireScriptSuccess } from '../../hosts/session/script-outcome.js';
+import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import type { HostOsLimits } from './host-limits.js';
 import { instancesPlacedOnHost } from './hosts.js';
-import { parseHostOsLimits } from './parse-limits.js';
 
 export const OS_LIMITS_READ_TIMEOUT_MS = 40_000;
 
@@ -26,3 +24,42 @@ export async function readHostOsLimits(facts: HostFacts, resolved: ResolvedClust
   if (limits === null) throw new Error(`unexpected output: ${stdout.slice(0, 200)}`);
   return limits;
 }
+
+/** Returns null if the output is malformed. @param directories the directories that were passed to reach-limits.sh */
+export function parseHostOsLimits(output: string, directories: readonly string[] = []): HostOsLimits | null {
+  const lines = output.split('\n');
+  if (lines[0] !== 'fams-limits 1') return null;
+  const java = lines.findIndex((line) => line.startsWith('java '));
+  if (java < 0) return null;
+  const records = lines.slice(1, java).map((line) => line.split(' '));
+  const valuesOf = (key: string): readonly string[] => records.find(([first]) => first === key)?.slice(1) ?? [];
+  const [files = ''] = valuesOf('files');
+  const [answer, ...name] = valuesOf('own-name');
+  const [logout] = valuesOf('logout');
+  const exit = lines[java]?.split(' ')[1] ?? '';
+  return {
+    openFiles: files === 'unlimited' ? Infinity : parseNumber(files),
+    swappiness: parseNumber(valuesOf('swappiness')[0] ?? ''),
+    // A later mount hides an earlier one at the same mount point.
+    mounts: new Map(records.flatMap(([key, ...rest]) => (key === 'mount' ? [mountOf(rest)] : []))),
+    musl: valuesOf('libc')[0] === 'musl',
+    blockedDirs: new Map(
+      records.flatMap(([key, index = '', ...blocker]): readonly (readonly [string, string])[] => {
+        const directory = key === 'obstacle' ? directories[Number(index)] : undefined;
+        return directory === undefined ? [] : [[directory, blocker.join(' ')]];
+      }),
+    ),
+    hostname: { name: name.join(' '), answer: answer === 'known' || answer === 'unknown' ? answer : 'unasked' },
+    killsOnLogout: logout === undefined ? null : logout === 'yes' || logout === 'no' ? logout : 'unknown',
+    java: exit === 'absent' ? null : { exitCode: parseNumber(exit) ?? 1, output: lines.slice(java + 1).join('\n') },
+  };
+}
+
+const mountOf = ([mount = '', kind = '', options = '']: readonly string[]) =>
+  [unescapeOctal(mount), { kind, options: options.split(',') }] as const;
+
+const parseNumber = (text: string): number | null => (/^\d+$/.test(text) ? Number(text) : null);
+
+/** /proc/mounts escapes spaces, tabs, newlines and backslashes as three octal digits. */
+const unescapeOctal = (text: string): string =>
+  text.replace(/\\([0-7]{3})/g, (_, digits: string) => String.fromCharCode(parseInt(digits, 8)));

@@ -9,7 +9,6 @@ export const hostSoftware = check({
   title: 'Installation directories are unused or managed by fams-ops',
   phase: 'before',
   needs: { facts },
-  limits: {},
   explain:
     'fams-ops installs Kafka and Spark in the home directory and replaces their directories as a whole. provision and launch refuse ' +
     '(exit code 5) to replace a directory that fams-ops did not install, that is behind a symbolic link, that contains unmanaged ' +

@@ -14,7 +14,6 @@ export const hostSwap = check({
   title: 'JVMs are unlikely to be swapped out',
   phase: 'before',
   needs: { facts, limits: hostOsLimitsSource },
-  limits: {},
   explain: 'A JVM with a swapped-out heap pauses for seconds during garbage collection, long enough for its peers to consider it dead.',
   judge: ({ facts, limits }) =>
     [...facts.values()].flatMap(({ host, memory }) => {

@@ -8,7 +8,6 @@ export const hostTools = check({
   title: 'Required commands are installed',
   phase: 'before',
   needs: { facts },
-  limits: {},
   explain: 'The host scripts run in /bin/sh and use coreutils (or busybox), tar and gzip. They need no other tools and no root access.',
   judge: ({ facts }, resolved) =>
     evaluateEachHost(facts, resolved, ({ host, missingTools }) => {

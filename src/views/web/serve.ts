@@ -3,9 +3,11 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { hostname } from 'node:os';
 import { isLoopback, isAllowedHostHeader, type ListenAddress } from './address.js';
 import type { DashboardAsset } from './assets.js';
-import { IdleSocketLimiter } from './idle-sockets.js';
-import { bindHttpServer } from './listen.js';
 import type { DashboardClients } from './viewers.js';
+import { once } from 'node:events';
+import { AppError } from '../../errors/app-error.js';
+import { errorMessageOf } from '../../errors/reason.js';
+import type { Socket } from 'node:net';
 
 export interface DashboardServer {
   readonly at: Pick<ListenAddress, 'host' | 'port'>;
@@ -91,4 +93,75 @@ async function closeServer(server: Server, viewers: DashboardClients): Promise<v
   const ended = new Promise<void>((resolve) => server.close(() => resolve()));
   server.closeAllConnections();
   await ended;
+}
+
+/** @throws AppError USAGE if the address is not local; LISTEN_FAILED if the port is in use or not permitted */
+async function bindHttpServer(server: Server, at: ListenAddress): Promise<{ readonly address: string; readonly port: number }> {
+  try {
+    server.listen(at.port, at.host);
+    await once(server, 'listening');
+  } catch (error) {
+    throw listenError(error, at);
+  }
+  const address = server.address();
+  if (address === null || typeof address === 'string') throw new Error(`unexpected listen address: ${String(address)}`);
+  return address;
+}
+
+function listenError(error: unknown, { host, port, usagePrefix }: ListenAddress): AppError {
+  const code = error instanceof Error && 'code' in error ? String(error.code) : '';
+  const where = { command: `${usagePrefix} ${host}:${port}` };
+  const failure = (kind: 'LISTEN_FAILED' | 'USAGE', message: string, ...todo: readonly string[]): AppError =>
+    new AppError(kind, message, { where, todo, cause: error });
+  switch (code) {
+    case 'EADDRINUSE':
+      return failure(
+        'LISTEN_FAILED',
+        `Port ${port} on ${host} is already in use.`,
+        `Choose another port with ${usagePrefix} ${host}:PORT; port 0 picks a free one.`,
+        'Run "ss -ltnp" to find the process that is using it.',
+      );
+    case 'EACCES':
+      return failure('LISTEN_FAILED', `No permission to listen on port ${port} on ${host}.`, 'Choose port 1024 or higher.');
+    case 'EADDRNOTAVAIL':
+    case 'ENOTFOUND':
+    case 'EAI_AGAIN':
+    case 'EINVAL':
+      return failure(
+        'USAGE',
+        `"${host}" is not an address of this machine (${code}).`,
+        'Use 127.0.0.1 or an address listed by "ip address".',
+      );
+    default: {
+      const hint = `Choose another address with ${usagePrefix} ADDRESS:PORT.`;
+      return failure('LISTEN_FAILED', `Cannot listen on port ${port} on ${host}: ${errorMessageOf(error)}`, hint);
+    }
+  }
+}
+
+/** Limits idle HTTP connections, so that one client cannot lock others out. The connection idle for longest is closed first. */
+class IdleSocketLimiter {
+  /** Idle sockets, longest idle first. */
+  private readonly idle = new Set<Socket>();
+  private readonly max: number;
+
+  constructor(server: Server, max: number) {
+    this.max = max;
+    server.on('connection', (socket: Socket) => {
+      socket.once('close', () => this.idle.delete(socket));
+      this.add(socket);
+    });
+    server.on('request', ({ socket }, response: ServerResponse) => {
+      this.idle.delete(socket);
+      response.once('close', () => {
+        if (!socket.destroyed) this.add(socket);
+      });
+    });
+  }
+
+  private add(socket: Socket): void {
+    this.idle.add(socket);
+    const [oldest] = this.idle;
+    if (this.idle.size > this.max) oldest?.destroy();
+  }
 }

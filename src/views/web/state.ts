@@ -5,7 +5,7 @@ import type { GroupSummary } from '../../flows/groups/summary.js';
 import type { TopicsOverview } from '../../flows/web/topics.js';
 import type { HotListTrend } from '../../flows/web/hot-trend.js';
 import type { HealthOverview, DashboardOverview, DashboardSectionState } from '../../flows/web/overview.js';
-import type { CheckStatus } from '../../model/check.js';
+import type { CheckStatus, Remedy } from '../../model/check.js';
 import type { ClusterHistory } from '../../model/history.js';
 import type { MergedFinding } from '../merge-findings.js';
 import { formatHistoryEventChanges, historyEventActor } from '../history.js';
@@ -21,13 +21,15 @@ import type {
   HotListEntryView,
   HealthView,
   DisplayStatus,
+  RemedyTextOrCommand,
 } from './events.js';
 import { groupFindingsByRemedy, type FindingGroup } from './faults.js';
-import { splitRemedyAtCommands } from './remedy.js';
 import { dashboardRowOfFinding, toGroupsView, toHostsView, toTopicsView } from './tables.js';
 import { roundToHundredths, sanitizeDisplayName, sanitizeDisplayText } from './text.js';
 import { featureRowOfFinding, createFeatureSections } from '../../registry/views.js';
 import { memoizeLast, toSection } from './sections.js';
+import { commandLine, firstSafeStep } from '../../model/checks/remedy.js';
+import { withInventory } from '../verdict.js';
 
 const MAX_FAULTS = 20;
 const MAX_FINDINGS = 12;
@@ -158,3 +160,25 @@ const toSeries = (lines: HotListTrend['lines']): TimeSeriesByName =>
       Object.fromEntries([...points].map(([second, value]) => [String(second), roundToHundredths(value)])),
     ]),
   );
+
+/** Only the first safe step gets a copy button. @param inventory path to pass with -i; null for the default */
+export function splitRemedyAtCommands(remedy: Remedy, inventory: string | null): readonly RemedyTextOrCommand[] {
+  const parts: RemedyTextOrCommand[] = [];
+  const pushText = (piece: string): void => {
+    // Strip leading punctuation, which would otherwise appear on its own below a command.
+    const text = piece.replace(/^[.,;:]?\s+|^[.,;:]$/, '').trim();
+    if (text !== '') parts.push({ text });
+  };
+  let rest = sanitizeDisplayText(remedy.fix);
+  for (const command of remedy.commands) {
+    const quoted = `"${commandLine(command)}"`;
+    const at = rest.indexOf(quoted);
+    // Sanitizing has cut or altered this command, so it stays text.
+    if (at < 0) continue;
+    pushText(rest.slice(0, at));
+    rest = rest.slice(at + quoted.length);
+    parts.push({ command: withInventory(command.argv, inventory), copy: command === firstSafeStep(remedy) });
+  }
+  pushText(rest);
+  return parts;
+}

@@ -3,7 +3,7 @@ import type { GroupMember } from '../../model/observed.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
 import { ZNodeReader } from '../zookeeper/znodes.js';
 import type { ZooKeeperClient } from '../zookeeper/client.js';
-import { isObject } from '../../util/json.js';
+import { isObject, parseJsonObject } from '../../util/json.js';
 
 export interface ZooKeeperOffset extends PartitionId {
   readonly owner: string | null;
@@ -62,14 +62,8 @@ async function readMember(znodes: ZNodeReader, group: string, id: string): Promi
 
 /** Returns null for a pattern subscription, or for data not written by a 0.8 consumer. */
 function parseSubscription(text: string): readonly string[] | null {
-  try {
-    const value: unknown = JSON.parse(text);
-    if (!isObject(value) || !('subscription' in value) || !('pattern' in value)) return null;
-    const { subscription, pattern } = value;
-    return pattern === 'static' && typeof subscription === 'object' && subscription !== null ? Object.keys(subscription) : null;
-  } catch {
-    return null;
-  }
+  const { subscription, pattern } = parseJsonObject(text) ?? {};
+  return pattern === 'static' && isObject(subscription) ? Object.keys(subscription) : null;
 }
 
 async function readTopic(znodes: ZNodeReader, group: string, topic: string): Promise<readonly ZooKeeperOffset[]> {

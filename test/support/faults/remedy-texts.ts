@@ -8,7 +8,7 @@ import type { Remedy } from '../../../src/model/check.js';
 
 const SRC = fileURLToPath(new URL('../../../src', import.meta.url));
 /** Files with remedies outside the `checks` folders. */
-const OTHER_REMEDY_FILES = /(evidence\/(sources|findings)|verify\/(sources|judge)|live\/sources)\.ts$/;
+const OTHER_REMEDY_FILES = /(evidence\/(sources|findings)|verify\/(sources|judge)|live\/(sources|spark-masters))\.ts$/;
 
 /** Stands for a computed value. It needs no shell quoting. */
 export const VALUE = 'VALUE';

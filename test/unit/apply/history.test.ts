@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { recordRun, type RunStartRecord, type RunEndRecord } from '../../../src/apply/history.js';
-import { parseHistory, type HistoryLine } from '../../../src/apply/history/lines.js';
+import { parseHistory, type HistoryLine } from '../../../src/apply/history-lines.js';
 import type { MetadataSnapshot } from '../../../src/kafka/metadata-diff.js';
 import { currentProcessAsLockHolder } from '../../../src/apply/lock/holder.js';
 import type { LockHost } from '../../../src/apply/lock.js';

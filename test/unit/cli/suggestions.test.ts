@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { HELP_COMMAND_GROUPS } from '../../../src/cli/help-groups.js';
-import { UNKNOWN_COMMAND_HINTS, commandHintFor } from '../../../src/cli/suggestions.js';
+import { UNKNOWN_COMMAND_HINTS, commandHintFor } from '../../../src/cli/command-not-found.js';
 
 const commands = HELP_COMMAND_GROUPS.flatMap((group) => group.commands);
 

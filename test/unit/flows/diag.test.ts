@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { diag, type DiagOptions } from '../../../src/flows/diag.js';
 import { DiagArchiveBuilder } from '../../../src/flows/diag/collection.js';
-import { parseHostDiagOutput } from '../../../src/flows/diag/host-blocks.js';
+import { parseHostDiagOutput } from '../../../src/flows/diag/collect-host.js';
 import { createRedactor } from '../../../src/run/redaction.js';
 import { formatDiagnosticsResult } from '../../../src/views/diag.js';
 import { localCluster } from './local-cluster.js';

@@ -1,7 +1,7 @@
 // Firewall rules in nftables and iptables format.
 import { describe, expect, it } from 'vitest';
 import { firewallRulesOf } from '../../../src/flows/firewall.js';
-import { renderIptablesScript, renderNftablesScript } from '../../../src/flows/firewall/rules.js';
+import { renderIptablesScript, renderNftablesScript } from '../../../src/flows/firewall-rules.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';
 import { clusterFor } from '../../support/fixtures/facts.js';
 

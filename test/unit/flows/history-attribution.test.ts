@@ -1,6 +1,6 @@
 // Which recorded run explains a change of Kafka's metadata.
 import { describe, expect, it } from 'vitest';
-import { formatHistoryLine, parseHistory, truncateHistoryChanges, type HistoryLine } from '../../../src/apply/history/lines.js';
+import { formatHistoryLine, parseHistory, truncateHistoryChanges, type HistoryLine } from '../../../src/apply/history-lines.js';
 import { deriveExternalEvents } from '../../../src/flows/history/external-events.js';
 import { runsFromHistoryLines } from '../../../src/flows/history/runs.js';
 import { diffMetadataSnapshots, type DetectedMetadataChange, type MetadataSnapshot } from '../../../src/kafka/metadata-diff.js';

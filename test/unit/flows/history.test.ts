@@ -7,7 +7,7 @@ import {
   type HistoryBeginLine,
   type HistoryEndLine,
   type HistoryLine,
-} from '../../../src/apply/history/lines.js';
+} from '../../../src/apply/history-lines.js';
 import {
   diffMetadataSnapshots,
   parseMetadataSnapshot,
@@ -18,7 +18,7 @@ import {
 import { parseHostHistory, type HostHistory, type ServiceLifecycleEvent } from '../../../src/flows/history/host.js';
 import { deriveExternalEvents } from '../../../src/flows/history/external-events.js';
 import { runsFromHistoryLines } from '../../../src/flows/history/runs.js';
-import { parseSinceFlag } from '../../../src/flows/history/since.js';
+import { parseSinceFlag } from '../../../src/flows/history.js';
 import type { ClusterChange, HistoryEvent } from '../../../src/model/history.js';
 import { formatClusterHistory } from '../../../src/views/history.js';
 import { metadata, resolvedCluster } from '../../support/fixtures/evidence.js';

@@ -3,10 +3,10 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { parseHostDiagOutput } from '../../../src/flows/diag/host-blocks.js';
+import { parseHostDiagOutput } from '../../../src/flows/diag/collect-host.js';
 import { loadRemoteScript } from '../../../src/hosts/session/scripts.js';
 import type { ScriptOutcome } from '../../../src/model/session.js';
-import { parseHostOsLimits } from '../../../src/verify/preflight/parse-limits.js';
+import { parseHostOsLimits } from '../../../src/verify/preflight/read-limits.js';
 import { SHELLS } from '../../support/fakes/test-shells.js';
 import { signal, suspend, TestService } from '../../support/fakes/test-service.js';
 

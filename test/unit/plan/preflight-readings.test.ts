@@ -9,7 +9,7 @@ import { hostFileLimit } from '../../../src/verify/preflight/file-limit.js';
 import { hostFileSystem } from '../../../src/verify/preflight/file-system.js';
 import { evaluatePreflightChecks } from '../../../src/verify/run-preflight.js';
 import { hostJvm } from '../../../src/verify/preflight/jvm.js';
-import { parseHostOsLimits } from '../../../src/verify/preflight/parse-limits.js';
+import { parseHostOsLimits } from '../../../src/verify/preflight/read-limits.js';
 import { hostReach } from '../../../src/verify/preflight/reach.js';
 import { hostSwap } from '../../../src/verify/preflight/swap.js';
 import { preflightSummary, preflightStatus } from '../../../src/verify/preflight/verdict.js';

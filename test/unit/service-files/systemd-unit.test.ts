@@ -1,7 +1,7 @@
 // The systemd unit quotes any home directory as a single argument.
 import { expect, it } from 'vitest';
 import { hostDirsOf } from '../../../src/service-files/paths.js';
-import { systemdUnitFile } from '../../../src/service-files/systemd-unit.js';
+import { systemdUnitFile } from '../../../src/service-files/jvm-service.js';
 import { clusterFor } from '../../support/fixtures/facts.js';
 
 it('starts the supervisor from a path with characters that are special to systemd', () => {

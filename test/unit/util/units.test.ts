@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { parseReassignmentPace } from '../../../src/cli/reassignment-flags.js';
 import { AppError } from '../../../src/errors/app-error.js';
 import { parseBackupDuration } from '../../../src/backup/flows/backup.js';
-import { parseSinceFlag } from '../../../src/flows/history/since.js';
+import { parseSinceFlag } from '../../../src/flows/history.js';
 import { parseSeekPosition } from '../../../src/model/seek-position.js';
 import { validateDuration } from '../../../src/inventory/schema/fields.js';
 import { clientAuthSchemaFields } from '../../../src/inventory/schema/users.js';

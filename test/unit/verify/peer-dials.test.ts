@@ -8,7 +8,7 @@ import { openTcp } from '../../../src/hosts/tcp.js';
 import type { LiveCluster } from '../../../src/model/live.js';
 import type { HostSession } from '../../../src/model/session.js';
 import { probeAdvertisedListeners } from '../../../src/kafka/live/advertised-listeners.js';
-import { probePeerPorts, samplePeerHosts } from '../../../src/verify/peer-dials.js';
+import { probePeerPorts, samplePeerHosts } from '../../../src/verify/sources.js';
 import { resolvedCluster } from '../../support/fixtures/evidence.js';
 import { waitUntil } from '../../support/runner/wait-until.js';
 

@@ -11,7 +11,7 @@ import { problemsInVerdict, streamingCheckReports, summarizeStreamingProblems, v
 import { healthVerdictOf } from '../../../src/verify/verdict.js';
 import { formatPreflightResult } from '../../../src/views/check.js';
 import { verdictText } from '../../../src/views/verdict.js';
-import { splitRemedyAtCommands } from '../../../src/views/web/remedy.js';
+import { splitRemedyAtCommands } from '../../../src/views/web/state.js';
 import { hostOf, streamingCluster } from '../../support/fixtures/evidence-streaming.js';
 import { healthy, judge, read, resolvedCluster, withoutHost } from '../../support/fixtures/evidence.js';
 

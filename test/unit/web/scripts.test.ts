@@ -1,7 +1,7 @@
 // The pure functions of the dashboard's browser scripts.
 import { describe, expect, it } from 'vitest';
 import fc from 'fast-check';
-import { createMergePatch } from '../../../src/views/web/merge-patch.js';
+import { createMergePatch } from '../../../src/views/web/dashboard.js';
 import { hashOf, languageOf, parseHash, searchWith } from '../../../web/address.js';
 import { Format } from '../../../web/format.js';
 import { applyMergePatch } from '../../../web/merge.js';

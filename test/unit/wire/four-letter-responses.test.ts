@@ -7,7 +7,7 @@ import {
   parseFourLetterWordError,
   parseZooKeeperStatus,
   type ZooKeeperStatusCommand,
-} from '../../../src/wire/zookeeper/four-letter-responses.js';
+} from '../../../src/wire/zookeeper/four-letter.js';
 import { responseOf } from './fixture.js';
 
 const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests';

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteReader, ByteWriter, MalformedDataError } from '../../../src/wire/bytes.js';
 import { readMessageSet, toMessage } from '../../../src/wire/kafka-0.8/messages/message-set.js';
-import { parseZooKeeperConf, parseMntr, parseSrvr, parseFourLetterWordError } from '../../../src/wire/zookeeper/four-letter-responses.js';
+import { parseZooKeeperConf, parseMntr, parseSrvr, parseFourLetterWordError } from '../../../src/wire/zookeeper/four-letter.js';
 import { FrameDecoder, encodeFrame } from '../../../src/wire/frames.js';
 import type { KafkaRequest } from '../../../src/wire/kafka-0.8/api.js';
 import { consumerMetadataRequest } from '../../../src/wire/kafka-0.8/messages/consumer-metadata.js';
@@ -24,7 +24,7 @@ import {
   parseTopicConfig,
   withSoleIsrMember,
 } from '../../../src/kafka/zk/admin/metadata-znodes.js';
-import { decodeConnectResponse } from '../../../src/wire/zookeeper/handshake.js';
+import { decodeConnectResponse } from '../../../src/wire/zookeeper/session-channel.js';
 import { decodeZooKeeperReply, type ZooKeeperRequest } from '../../../src/wire/zookeeper/request.js';
 import {
   createZNodeRequest,

@@ -8,7 +8,6 @@ import type { PartitionId } from '../../../model/plan/replicas.js';
 import type { SubstituteTimes } from '../../../model/record-log.js';
 import { compareTail, knownEndOf, type KnownEnd } from './continuity.js';
 import { PartitionLog, type FetchedRange, type LogAccess } from './partition-log.js';
-import { readAhead } from './read-ahead.js';
 import type { PartitionBounds } from '../../model/source-topic.js';
 
 /** A compacted partition is given up if the backup has not come closer to its end for this long. */
@@ -195,4 +194,15 @@ export class PartitionCopier {
 async function lastRecordIn(segment: Segment | undefined): Promise<RecordMark | undefined> {
   const batch = segment && (await readSegment(segment).catch(orIfDamaged([]))).at(-1);
   return batch && markOfLastRecord(batch);
+}
+
+/** Requests the next item while the caller works on the current one. If the caller stops, `items` is abandoned without waiting. */
+async function* readAhead<T>(items: AsyncGenerator<T, void>): AsyncGenerator<T, void> {
+  for (let current = await items.next(); current.done !== true;) {
+    const next = items.next();
+    // The rejection is handled below, or is irrelevant if the caller has stopped.
+    next.catch(() => undefined);
+    yield current.value;
+    current = await next;
+  }
 }

@@ -2,7 +2,7 @@
 import { crc32 } from 'node:zlib';
 import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
 import { currentSeriesOf } from '../../../model/queries/offset-samples/rate.js';
-import { HOT_LIST_SNAPSHOT_TOPIC } from '../../../model/queries/snapshot-topic.js';
+import { HOT_LIST_SNAPSHOT_TOPIC } from '../../../model/queries/own-names.js';
 import { withTopicDefaults } from '../../../model/queries/topic-settings.js';
 import { medianHostTime } from '../../../model/checks/cluster-clock.js';
 import { kafkaGenerationOf } from '../../../kafka/index.js';

@@ -1,6 +1,6 @@
 // Plans a restore: refuses what cannot work, and lists what the user should know first.
 import type { Backup } from '../../live/directory.js';
-import { firstRecordsOf, timeRangeOf, type TimeRange } from '../../live/partition-reader.js';
+import { firstRecordsOf, timeRangeOf, recordsOfSlice, type TimeRange, type BatchSlice } from '../../live/partition-reader.js';
 import { KAFKA_INTERNAL_TOPICS } from '../../../model/queries/internal-topics.js';
 import { collisionKey } from '../../../model/queries/topics.js';
 import { AppError } from '../../../errors/app-error.js';
@@ -8,7 +8,6 @@ import { kafkaGenerationOf } from '../../../kafka/index.js';
 import { unlistedFileNotes } from '../backup/gaps.js';
 import { inspectCopies } from '../backup/repair.js';
 import { chooseCopy, otherCopyNotes, restoredStateNotes, selectTopics } from './choose.js';
-import { requireRecordsFit } from './fit.js';
 import { groupNotes } from './group-notes.js';
 import { readTargetGroups, translateGroups, type TranslatedGroup } from './groups.js';
 import { foreignRecordsError, planTopicRestore, type RestoreRequest, type TopicRestore } from './plan-topic.js';
@@ -16,6 +15,12 @@ import type { RestoreTarget } from './target.js';
 import { copyProblems, missingRecordNotes, settingNotes, untilNotes } from './topic-notes.js';
 import { featureResourcesOf } from '../../../model/feature-resources.js';
 import type { ParticipantRestore } from '../participants.js';
+import { effectiveConfigOf } from '../../model/copies.js';
+import { producibleBatches } from '../../live/rebatch.js';
+import { BatchRejectedError } from '../../../model/record-log.js';
+import { decodeContent } from '../../../wire/kafka-4/raw-batch.js';
+import { maxBatchBytesOf } from './final-config.js';
+import { writeError } from './write-partition.js';
 
 export interface RestorePlan {
   readonly topics: readonly (TopicRestore & { readonly timeRange: TimeRange | null })[];
@@ -94,4 +99,34 @@ function requireWork(topics: readonly TopicRestore[], groups: readonly Translate
   const resumed = topics.flatMap(({ partitions }) => partitions).find(({ from, to }) => from > to);
   const hasOtherWork = acls || groups.length > 0 || topics.some(({ isFinished, copy }) => !isFinished || copy.hotList !== null);
   if (resumed !== undefined && !hasOtherWork) throw foreignRecordsError(resumed);
+}
+
+// Finds records that the target would reject, before anything is written.
+
+/** Reads only the partitions that may have such a record. @throws AppError DATA_REFUSED for headers, TOPIC_FAILED for a large record */
+async function requireRecordsFit(topic: TopicRestore, isLegacy: boolean, target: RestoreTarget): Promise<void> {
+  const maxBytes = maxBatchBytesOf(topic, target);
+  const mustDropHeaders = !target.hasHeadersAndTimes && !isLegacy;
+  const sourceLimit = Number(effectiveConfigOf(topic.copy)['max.message.bytes'] ?? maxBytes);
+  for (const restored of topic.partitions) {
+    const { partition, reader, base, from, to } = restored;
+    if (!mustDropHeaders && (topic.copy.partitions[partition]?.largestBatch ?? sourceLimit) <= maxBytes) continue;
+    for await (const slice of reader.slices(from - base, to - base)) {
+      target.live.signal.throwIfAborted();
+      if (mustDropHeaders && recordsOfSlice(slice).some(({ content }) => decodeContent(content).headers.length > 0))
+        throw new AppError('DATA_REFUSED', `Cannot restore ${topic.name}: its records have headers, which Kafka 0.8 cannot store.`, {
+          todo: ['Restore into a Kafka 4 cluster, or leave the topic out with --exclude.'],
+        });
+      if (slice.batch.length > maxBytes)
+        await requireSplittable(slice, maxBytes).catch((error: unknown) => {
+          throw error instanceof BatchRejectedError ? writeError(restored, error) : error;
+        });
+    }
+  }
+}
+
+/** @throws BatchRejectedError if a single record exceeds `maxBytes` */
+async function requireSplittable(slice: BatchSlice, maxBytes: number): Promise<void> {
+  const batches = producibleBatches([slice], { maxBytes });
+  while ((await batches.next()).done !== true);
 }

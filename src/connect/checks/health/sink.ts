@@ -5,9 +5,9 @@ import { conditional, ops, remedy } from '../../../model/checks/remedy.js';
 import type { DeployedConnector, TaskActivity } from '../../model/admin.js';
 import type { GroupPartitionOffsets } from '../../../model/observed.js';
 import { isReservedTopic } from '../../model/connector-topics.js';
-import { selectedTopics } from '../../model/connector-type.js';
 import { checkAndRestart, secondsText, warning, type Limits, type Problem, type Unit } from './problem.js';
 import { sum } from '../../../util/collections.js';
+import { selectedTopics } from '../../model/connector-type.js';
 
 type Partitions = readonly GroupPartitionOffsets[];
 

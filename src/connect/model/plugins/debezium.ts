@@ -1,8 +1,8 @@
 // Debezium's connectors, as of its releases 2 and 3.
 import { crc32 } from 'node:zlib';
-import { listIn } from '../config-values.js';
-import type { Claim, ConnectorProfile, Heartbeats, NamedConfig, PluginClient, PluginFamily, PluginTopic, SourceOutput } from './family.js';
 import type { ConnectorConfig } from '../settings.js';
+import type { Claim, ConnectorProfile, Heartbeats, NamedConfig, PluginClient, PluginFamily, PluginTopic, SourceOutput } from './family.js';
+import { listIn } from '../config-values.js';
 
 const HISTORY = 'schema.history.internal';
 const HISTORY_TOPIC = `${HISTORY}.kafka.topic`;

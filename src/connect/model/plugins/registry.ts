@@ -1,9 +1,9 @@
 // Finds what is known about the plugin of a connector. To add a family, write its file and list it here.
-import { listIn, withPrefix } from '../config-values.js';
+import type { ConnectorConfig, MavenPackaging } from '../settings.js';
 import { apacheKafka } from './apache-kafka.js';
 import { debezium } from './debezium.js';
 import type { ConnectorProfile, PluginFamily } from './family.js';
-import type { ConnectorConfig, MavenPackaging } from '../settings.js';
+import { listIn, withPrefix } from '../config-values.js';
 
 const FAMILIES: readonly PluginFamily[] = [apacheKafka, debezium];
 

@@ -1,10 +1,10 @@
 // Finds two connectors that use a resource which only one can use.
 import { reportedTargetState } from '../../model/admin.js';
 import { claimsOf, hasClaimOn } from '../../model/claims.js';
-import { withSecretKeys } from '../../model/config-values.js';
+import type { Connector } from '../../model/settings.js';
 import type { Claim } from '../../model/plugins/family.js';
 import { severityOf, type ConnectorProblem, type ConnectorRule, type RuleInputs } from './rule.js';
-import type { Connector } from '../../model/settings.js';
+import { withSecretKeys } from '../../model/config-values.js';
 
 const isDeployedWith = (connector: Connector, { key }: Claim, inputs: RuleInputs): boolean =>
   severityOf(connector, key, inputs) === 'warning';

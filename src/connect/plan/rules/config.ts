@@ -1,9 +1,9 @@
 // Rules for the values in a connector's config.
 import { formatList } from '../../../util/text.js';
-import { listIn, withSecretKeys } from '../../model/config-values.js';
 import { looksLikeSecret } from '../../model/plain-secrets.js';
 import { BROKERS_REFERENCE, knownClientsOf, listenersIn, serverKeysOf, TRUSTSTORE_REFERENCE } from '../../model/plugin-clients.js';
 import { severityOf, type ConnectorProblem, type ConnectorRule } from './rule.js';
+import { listIn, withSecretKeys } from '../../model/config-values.js';
 
 export const secretsUnderConfig: ConnectorRule = (connector, inputs) =>
   Object.entries(connector.config)

@@ -1,7 +1,7 @@
 // Rules for the topics that a connector reads and writes.
 import { formatList } from '../../../util/text.js';
 import type { Cluster } from '../../../model/cluster.js';
-import { listIn } from '../../model/config-values.js';
+import type { Connector } from '../../model/settings.js';
 import {
   DEAD_LETTER_KEY,
   deadLetterBytesOf,
@@ -10,13 +10,13 @@ import {
   largestInputBytes,
   ownTopicsOf,
 } from '../../model/connector-topics.js';
-import { isSink, selectedTopics } from '../../model/connector-type.js';
 import type { SourceOutput } from '../../model/plugins/family.js';
 import { keepsTopics, profileOf } from '../../model/plugins/registry.js';
 import { covers, userAclsOf } from '../../model/principals.js';
 import { severityOf, type ConnectorProblem, type ConnectorRule, type RuleInputs } from './rule.js';
-import type { Connector } from '../../model/settings.js';
 import { isCreatedByFeature } from '../../../registry/plan.js';
+import { listIn } from '../../model/config-values.js';
+import { isSink, selectedTopics } from '../../model/connector-type.js';
 
 /** Whether a topic can match both a pattern of `patterns` and `wanted`. Each is a name, or a prefix that ends with `*`. */
 const overlaps = (patterns: readonly string[], wanted: string): boolean =>

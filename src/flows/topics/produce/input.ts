@@ -4,8 +4,8 @@ import { AppError } from '../../../errors/app-error.js';
 import { errorReasonOf } from '../../../errors/reason.js';
 import type { RecordHeader } from '../../../model/kafka-admin.js';
 import type { RecordContent } from '../../../wire/kafka-4/raw-batch.js';
-import { requirePlainLines } from './encoding.js';
 import { isObject } from '../../../util/json.js';
+import { fileFormatOf } from '../../../util/file-signatures.js';
 
 export interface InputRecord extends RecordContent {
   /** Epoch ms; null for the current time. */
@@ -102,3 +102,25 @@ export function parseHeaderFlag(text: string): RecordHeader {
     throw new AppError('USAGE', `--header ${text} is not of the form KEY=VALUE.`, { todo: ['For example: --header source=import'] });
   return { key: text.slice(0, at), value: Buffer.from(text.slice(at + 1)) };
 }
+
+// Recognizes input of `topics produce` that is not lines of text, and would otherwise be split at arbitrary bytes.
+
+/** @param isOnlyLine whether the input has no LF at all @throws AppError USAGE */
+function requirePlainLines(firstLine: Buffer, isOnlyLine: boolean): void {
+  const format = fileFormatOf(firstLine);
+  if (format === 'zip') throw conversionError('is a ZIP archive', 'unzip -p FILE');
+  if (format?.startsWith('UTF') === true)
+    throw conversionError(`is ${format.slice(0, 'UTF-16'.length)} text`, `iconv -f ${format} -t UTF-8 FILE`);
+  if (format === 'gzip' || format === 'zstd' || format === 'xz' || format === 'bzip2')
+    throw conversionError(`is compressed with ${format}`, `${format} -dc FILE`);
+  if (isOnlyLine && firstLine.subarray(0, -1).includes('\r'))
+    throw conversionError('has CR line endings instead of LF or CRLF', "tr '\\r' '\\n' < FILE");
+}
+
+const conversionError = (problem: string, convert: string): AppError =>
+  new AppError('USAGE', `The input ${problem}, so nothing was written.`, {
+    todo: [
+      `Convert it first: ${convert} | fams-ops topics produce TOPIC`,
+      'To write binary records, use --input json with {"value": {"base64": "..."}}.',
+    ],
+  });

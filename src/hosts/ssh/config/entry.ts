@@ -2,9 +2,9 @@
 import { expandHome } from '../../paths.js';
 import { sshConfigError, type SshDirective } from './directives.js';
 import type { MatchedSshDirectives } from './match.js';
-import { portByServiceName } from './service-port.js';
 import { expandSshCommandTokens, expandSshTokens, variableOf, type SshTokenValues } from './tokens.js';
 import { findUnsupportedSshDirectives, type UnsupportedSshDirective } from './unsupported.js';
+import { readFileSync } from 'node:fs';
 
 export interface SshConfigEntry {
   readonly hostName: string | null;
@@ -122,4 +122,23 @@ export function parsePortDirective(at: SshDirective | undefined): number | null 
   const port = /^\d{1,5}$/.test(word) ? Number(word) : (portByServiceName(word) ?? 0);
   if (port >= 1 && port <= 65_535) return port;
   throw sshConfigError(at.file, at.line, `invalid Port ${word}`);
+}
+
+/** Resolves service names to ports like getservbyname(3), because ssh_config allows `Port ssh`. */
+function portByServiceName(name: string, file = '/etc/services'): number | null {
+  const line = readOrEmpty(file)
+    .split('\n')
+    .map((text) => text.replace(/#.*/, '').trim().split(/\s+/))
+    .find(([official, port, ...aliases]) => port?.endsWith('/tcp') === true && [official, ...aliases].includes(name));
+  if (line !== undefined) return Number.parseInt(line[1] ?? '', 10);
+  // Minimal systems have no /etc/services.
+  return name === 'ssh' ? 22 : null;
+}
+
+function readOrEmpty(file: string): string {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    return '';
+  }
 }

@@ -2,9 +2,9 @@
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName } from '../../../wire/kafka-4/errors.js';
-import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import type { Acl, ManagedAcl, AclChange, CredentialsAndAcls } from '../../../model/acls.js';
 import { throwOnErrorCode } from './throw-on-error.js';
+import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 /** Numeric codes for ACL fields, as defined by the Kafka protocol. */
 const RESOURCES = { topic: 2, group: 3, cluster: 4, transactions: 5 } as const;

@@ -1,6 +1,6 @@
 // The Kafka 4 admin client. Requests go to a broker, which forwards them to the active KRaft controller if necessary.
 import { KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/brokers.js';
-import type { KafkaAdminFactory } from '../../../model/kafka-admin.js';
+import type { KafkaAdminFactory, WriteBlockAdmin } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { ConnectionSecurity } from '../../../wire/kafka-4/broker.js';
@@ -22,15 +22,16 @@ import {
 import { kraftRecordLog } from './record-log.js';
 import { unregisterNode, readRegisteredNodes } from './registered-nodes.js';
 import { leaderRetryOf } from './leader-errors.js';
-import { readLogDirs } from './log-dirs.js';
+import { readLogDirs, readLogBytes } from './log-dirs.js';
 import { nodeConfigOf, staticNodeConfig, kraftTopicDeletionSetting } from '../config/node-config.js';
-import { fetchRecords, readOffsets, readOffsetsAtTimestamp } from './records.js';
+import { fetchRecords, readOffsets, readOffsetsAtTimestamp, readLogEndOffsets } from './records.js';
 import { readBrokerMetadata, readClusterMetadata } from './metadata.js';
 import { throttleAdmin } from './throttle.js';
 import { alterTopics, createTopics, deleteTopics } from './topics.js';
 import { transactionAdmin } from './transactions.js';
 import { userAdmin } from './user-admin.js';
-import { writeBlockAdmin } from './write-block.js';
+import { deleteNamedAcls, listAcls } from './acls.js';
+import { readRegisteredBrokers } from './nodes.js';
 
 const REQUEST_TIMEOUT_MS = 6000;
 
@@ -88,3 +89,16 @@ export const kraftAdminFactory =
       writeBlock: writeBlockAdmin(leaders, context),
     };
   };
+
+/** Admin operations for blocking writes to a topic: ACL changes that every broker has confirmed, and the ends and sizes of logs. */
+const writeBlockAdmin = (leaders: LeaderRouter, context: AdminContext): WriteBlockAdmin => ({
+  deleteAcls: (acls) => withAnyBroker(context, (broker) => deleteNamedAcls(broker, acls)),
+  async aclsByBroker() {
+    const { brokers } = await withAnyBroker(context, readRegisteredBrokers);
+    const reads = brokers.filter(({ fenced }) => !fenced).map(async ({ id }) => [id, await withBroker(context, id, listAcls)] as const);
+    return new Map(await Promise.all(reads));
+  },
+  logEndOffsets: (partitions) =>
+    leaders.request(partitions, (id, led) => withBroker(context, id, (broker) => readLogEndOffsets(broker, led))),
+  logBytes: (partitions) => leaders.request(partitions, (id, led) => withBroker(context, id, (broker) => readLogBytes(broker, led))),
+});

@@ -1,8 +1,8 @@
 import type { ConfigSource, EffectiveConfig } from '../../../model/kafka-config.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { arrayField, booleanField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import { throwOnErrorCode } from './throw-on-error.js';
+import { arrayField, booleanField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 export const topicResource = (name: string) => ({ resourceType: 2, resourceName: name });
 export const brokerResource = (id: number) => ({ resourceType: 4, resourceName: String(id) });

@@ -6,13 +6,13 @@ import type { BrokerMetadata, ConsumerGroupList, RegisteredBroker } from '../../
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { brokerErrorOf, missingPermission, protocolErrorName } from '../../../wire/kafka-4/errors.js';
-import { arrayField, nullableField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
 import { mayDescribeCluster } from './acls.js';
 import { committedPartitionsOf, fetchedOffsetField, readShareOffsets, type OffsetsByGroup } from './group-offsets.js';
 import { listBrokerGroups, offlineCoordinatorWarnings, unreadableWarning, type ListedGroup } from './groups.js';
 import { readBrokerMetadata, readTopicMetadata } from './metadata.js';
 import { readRegisteredBrokers } from './nodes.js';
 import type { WithConnection } from './record-log.js';
+import { arrayField, nullableField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
 
 /** From v8 on, OffsetFetch has another layout, which brokers before Kafka 3.0 lack. */
 const offsetFetch = defineKafkaApiCall(

@@ -1,18 +1,21 @@
 // Read-only access to a cluster with Kafka 2.1 or later that fams-ops does not manage.
 import { metadataOf } from '../../../model/queries/topics.js';
-import type { ReadOnlyCluster } from '../../../model/kafka-admin.js';
+import type { ReadOnlyCluster, TopicConfigs } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';
-import type { ClusterMetadata, RegisteredBroker } from '../../../model/observed.js';
+import type { ClusterMetadata, RegisteredBroker, TopicState } from '../../../model/observed.js';
 import { BrokerConnectionPool, type BrokerClient, type ConnectionSecurity } from '../../../wire/kafka-4/broker.js';
 import { LeaderRouter } from '../../live/leader-router.js';
 import { listAcls } from './acls.js';
-import { readExternalTopicConfigs } from './external-configs.js';
 import { readExternalGroups } from './external-groups.js';
 import { leaderRetryOf } from './leader-errors.js';
-import { readBrokerMetadata } from './metadata.js';
+import { readBrokerMetadata, TOPICS_PER_REQUEST } from './metadata.js';
 import { readClientQuotas } from './quotas.js';
-import { fetchCommittedBatches, readClusterIds, readCurrentLeaderEpochs } from './record-log.js';
+import { fetchCommittedBatches, readClusterIds, readCurrentLeaderEpochs, type WithConnection } from './record-log.js';
 import { listOffsetsAt, SPECIAL_TIMESTAMPS } from './records.js';
+import { errorReasonOf } from '../../../errors/reason.js';
+import type { ReadResult } from '../../../model/read-result.js';
+import { brokerErrorOf } from '../../../wire/kafka-4/errors.js';
+import { CONFIG_SOURCE_BY_CODE, describeConfigs, topicResource } from './configs.js';
 
 type Endpoint = Pick<RegisteredBroker, 'host' | 'port'>;
 
@@ -66,4 +69,42 @@ export function externalCluster(
         quotas: broker.supports('DescribeClientQuotas') ? await readClientQuotas(broker) : [],
       })),
   };
+}
+
+type ConfigsByTopic = ReadonlyMap<string, ReadResult<TopicConfigs>>;
+
+/** The topic configs of a cluster that fams-ops does not manage. Read does not imply DescribeConfigs, so each topic can fail on its own. */
+async function readExternalTopicConfigs(
+  withBootstrap: WithConnection,
+  topics: readonly Pick<TopicState, 'name'>[],
+  signal: AbortSignal,
+): Promise<ConfigsByTopic> {
+  const results = new Map<string, ReadResult<TopicConfigs>>();
+  for (let at = 0; at < topics.length; at += TOPICS_PER_REQUEST) {
+    const names = topics.slice(at, at + TOPICS_PER_REQUEST).map(({ name }) => name);
+    try {
+      const described = await withBootstrap((broker) => describeTopicConfigs(broker, names));
+      for (const name of names) results.set(name, described.get(name) ?? { ok: false, reason: 'the broker returned no result' });
+    } catch (error) {
+      if (signal.aborted) throw error;
+      for (const name of names) results.set(name, { ok: false, reason: errorReasonOf(error) });
+    }
+  }
+  return results;
+}
+
+async function describeTopicConfigs(broker: BrokerClient, names: readonly string[]): Promise<ConfigsByTopic> {
+  const resources = names.map((name) => ({ ...topicResource(name), configurationKeys: null }));
+  const { results } = await broker.send(describeConfigs, { resources });
+  return new Map(
+    results.map((result): [string, ReadResult<TopicConfigs>] => {
+      const error = brokerErrorOf(result, [], 'DescribeConfigs');
+      if (error !== null) return [result.resourceName, { ok: false, reason: error.message }];
+      const [config, inherited]: [[string, string][], [string, string][]] = [[], []];
+      for (const { name, value, configSource, isSensitive } of result.configs)
+        if (value !== null && !isSensitive)
+          (CONFIG_SOURCE_BY_CODE[configSource] === 'DYNAMIC_TOPIC_CONFIG' ? config : inherited).push([name, value]);
+      return [result.resourceName, { ok: true, value: { config: Object.fromEntries(config), inherited: Object.fromEntries(inherited) } }];
+    }),
+  );
 }

@@ -2,19 +2,19 @@
 import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
 import { placedInstancesOf } from '../../../model/queries/instances.js';
 import { AppError } from '../../../errors/app-error.js';
-import { requireScriptSuccess } from '../../../hosts/session/script-outcome.js';
+import { requireScriptSuccess } from '../../../hosts/session/scripts.js';
 import type { FeatureAdmin } from '../../../model/kafka-admin.js';
 import type { ClusterFeatures, FeatureLevels } from '../../../model/observed.js';
 import { CHECK_BROKER_REMEDY } from '../../../wire/dial.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { arrayField, booleanField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
 import { runKafkaTool } from '../../live/run-tool.js';
 import { defaultLevelsOf, featureTableOf } from '../releases/versions.js';
 import { kafkaToolConnectionArgs } from '../tool-commands.js';
 import { withAnyBroker, type AdminContext } from './connections.js';
 import { awaitMetadataPropagation } from './propagation.js';
 import { errorFieldsGuard, throwOnErrorCode } from './throw-on-error.js';
+import { arrayField, booleanField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
 
 const describeFeatures = defineKafkaApiCall(
   'ApiVersions',

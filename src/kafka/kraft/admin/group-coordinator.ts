@@ -2,10 +2,10 @@ import type { ReadResult } from '../../../model/read-result.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName, brokerErrorOf } from '../../../wire/kafka-4/errors.js';
-import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import { throwOnErrorCode } from './throw-on-error.js';
 import { withBroker, withAnyBroker, type AdminContext } from './connections.js';
 import { poll } from '../../../util/poll.js';
+import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 const findCoordinator = defineKafkaApiCall(
   'FindCoordinator',

@@ -6,8 +6,8 @@ import type { ReadResult } from '../../../model/read-result.js';
 import { ByteReader } from '../../../wire/bytes.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { bytesField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import { requestResultsByGroup } from './group-coordinator.js';
+import { bytesField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 export interface MemberAssignment {
   readonly member: GroupMember;

@@ -3,8 +3,8 @@ import type { ReadResult } from '../../../model/read-result.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName } from '../../../wire/kafka-4/errors.js';
-import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import { requestResultsByGroup } from './group-coordinator.js';
+import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 export type OffsetsByGroup = ReadonlyMap<string, ReadResult<readonly CommittedPartitionOffset[]>>;
 

@@ -14,7 +14,6 @@ import type {
 import { partitionName } from '../../../model/plan/replicas.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { arrayField, numberField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 import { throwOnErrorCode } from './throw-on-error.js';
 import { retryWhileCoordinatorLoads } from './group-coordinator.js';
@@ -22,6 +21,7 @@ import { CONSUMER_PROTOCOL, MEMBER_READER_BY_GROUP_TYPE, type MemberAssignment }
 import { toCommittedPartition, readCommittedOffsets, readShareOffsets } from './group-offsets.js';
 import { withBroker, type AdminContext } from './connections.js';
 import { addEmptyGroupCommitTimes } from './standalone-commits.js';
+import { arrayField, numberField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 const listGroups = defineKafkaApiCall(
   'ListGroups',

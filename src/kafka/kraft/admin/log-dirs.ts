@@ -5,8 +5,8 @@ import type { ReadResult } from '../../../model/read-result.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName } from '../../../wire/kafka-4/errors.js';
-import { arrayField, numberField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import { throwOnErrorCode } from './throw-on-error.js';
+import { arrayField, numberField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 const describeLogDirs = defineKafkaApiCall(
   'DescribeLogDirs',

@@ -4,7 +4,6 @@ import { MIN_ISR_KEY, minIsr } from '../../../model/queries/min-insync-replicas.
 import { partitionName } from '../../../model/plan/replicas.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { booleanField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import { describeConfigs, CLUSTER_DEFAULT_RESOURCE, topicResource, CONFIG_SOURCE_BY_CODE } from './configs.js';
 import { readFeatures } from './features.js';
 import { throwOnErrorCode } from './throw-on-error.js';
@@ -12,6 +11,7 @@ import { effectiveMinIsr } from '../config/node-config.js';
 import type { Quorum } from './quorum.js';
 import { readEligibleLeaders } from './replicas.js';
 import { isThrottleRemovable, readThrottleUndoRecords } from './throttle-records.js';
+import { booleanField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 const metadata = defineKafkaApiCall(
   'Metadata',

@@ -1,8 +1,8 @@
 // Requests that list and unregister brokers and controllers, including those that are down.
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { booleanField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import { errorFieldsGuard, throwOnErrorCode } from './throw-on-error.js';
+import { booleanField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 export interface BrokerRegistration {
   readonly id: number;

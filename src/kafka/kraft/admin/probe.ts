@@ -1,5 +1,5 @@
 // Round-trip probe: produces a record to a partition leader and fetches it back.
-import { PROBE_TOPIC } from '../../../model/queries/probe-topic.js';
+import { PROBE_TOPIC } from '../../../model/queries/own-names.js';
 import { produceRecord } from '../../../wire/kafka-4/produce.js';
 import type { ProbeRecordSenderFactory } from '../../live/probe.js';
 import { loadAdminCredentials } from './admin-certificate.js';

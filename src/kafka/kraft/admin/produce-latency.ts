@@ -1,7 +1,7 @@
 // Measures acks=all produce latency, the backpressure signal for operations that put load on the brokers.
 import type { ClusterMetadata } from '../../../model/observed.js';
 import { produceRecord } from '../../../wire/kafka-4/produce.js';
-import { PROBE_TOPIC } from '../../../model/queries/probe-topic.js';
+import { PROBE_TOPIC } from '../../../model/queries/own-names.js';
 import { withBroker, type AdminContext } from './connections.js';
 
 /** Produce latency of the slowest probe topic partition, in ms; null if any record was not acknowledged. */

@@ -4,11 +4,11 @@ import { groupByTopic, partitionName, type PartitionId, type Reassignment, type 
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { brokerErrorOf, type KafkaErrorName } from '../../../wire/kafka-4/errors.js';
-import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import { throwOnErrorCode } from './throw-on-error.js';
 import { withAnyBroker, type AdminContext } from './connections.js';
 import { readQuotaEntries, writeQuotaEntries } from './quota-store.js';
 import { readBrokerMetadata, readReassignments } from './metadata.js';
+import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 const alterReassignments = defineKafkaApiCall(
   'AlterPartitionReassignments',

@@ -21,13 +21,13 @@ import { buildBatch } from '../../../wire/kafka-4/batch-builder.js';
 import { produceRecords, type ProduceResult } from '../../../wire/kafka-4/produce.js';
 import { AT, batchHeaderOf, hasValidCrc, isFormatV2, rawRecordsOf, splitBatches } from '../../../wire/kafka-4/raw-batch.js';
 import { abortedBatchFilter } from '../../../wire/kafka-4/record-batch.js';
-import { arrayField, booleanField, nullableField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 import { messageSetToBatches, requireReadable } from '../../live/message-batches.js';
 import { withAnyBroker, withBroker, type AdminContext } from './connections.js';
 import { retryWhileCoordinatorLoads } from './group-coordinator.js';
 import { fetchFrom, READ_COMMITTED, type PartitionFetchResult } from './records.js';
 import { throwOnErrorCode } from './throw-on-error.js';
+import { arrayField, booleanField, nullableField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
 
 /** Runs a callback on a connection, which turns whatever the callback throws into a retriable WIRE_FAILED. */
 export type WithConnection = <T>(talk: (broker: BrokerClient) => Promise<T>) => Promise<T>;

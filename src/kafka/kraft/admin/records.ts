@@ -14,10 +14,10 @@ import {
   type AbortedTransaction,
   type DecodedRecordBatches,
 } from '../../../wire/kafka-4/record-batch.js';
-import { bytesField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 import { withBroker, type AdminContext } from './connections.js';
 import { isRetriableLeaderError, leaderFailure } from './leader-errors.js';
+import { bytesField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 /** Special ListOffsets timestamps for the earliest and latest offsets. */
 export const SPECIAL_TIMESTAMPS = { first: -2, end: -1, stable: -1 } as const;

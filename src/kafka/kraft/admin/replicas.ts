@@ -1,9 +1,9 @@
 // Reads the replica state of all partitions, including their eligible leader replicas (ELR).
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import type { PartitionState } from '../../../model/observed.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
+import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 export interface ReplicaState extends PartitionId, Omit<PartitionState, 'target'> {
   /** The ELR: brokers outside the ISR that have every acknowledged record, and can become leader when the ISR is empty. */

@@ -2,6 +2,7 @@
 // killed, a later run reverts exactly those changes.
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { readQuotaEntries } from './quota-store.js';
+import { tryParseJson } from '../../../util/json.js';
 
 export interface ThrottleConfigChange {
   readonly type: 'broker' | 'topic';
@@ -35,12 +36,8 @@ export function parseThrottleClientId(clientId: string): ThrottleConfigChange | 
 }
 
 function fieldsOf(json: string): readonly unknown[] {
-  try {
-    const fields: unknown = JSON.parse(json);
-    return Array.isArray(fields) ? fields : [];
-  } catch {
-    return [];
-  }
+  const fields = tryParseJson(json);
+  return Array.isArray(fields) ? fields : [];
 }
 
 export async function readThrottleUndoRecords(broker: BrokerClient): Promise<readonly ThrottleUndoRecord[]> {

@@ -5,8 +5,8 @@ import type { TopicAlteration } from '../../../model/kafka-admin.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { brokerErrorOf } from '../../../wire/kafka-4/errors.js';
-import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import { alterConfigs, topicResource, toAlterableConfig } from './configs.js';
+import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 /** One entry per input, in order; null means success. */
 type TopicErrors = readonly (Error | null)[];

@@ -5,12 +5,12 @@ import type { ReadResult } from '../../../model/read-result.js';
 import type { OpenTransaction, OpenTransactions, TransactionAdmin } from '../../../model/transactions.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { arrayField, numberField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 import { throwOnErrorCode } from './throw-on-error.js';
 import { withBroker, type AdminContext } from './connections.js';
 import { leaderFailure } from './leader-errors.js';
 import { findTransactionMarkers, readOffsets } from './records.js';
+import { arrayField, numberField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 const TRANSACTIONS_TOPIC = '__transaction_state';
 

@@ -1,7 +1,7 @@
 // Plans the parts of a Kafka upgrade that are not restarts: recording the feature floor, finalizing, and removing obsolete releases.
 import { describeUnfinalized, formatLevels, isUnfinalized } from '../../../model/queries/features.js';
 import type { FeatureLevels } from '../../../model/observed.js';
-import type { Action } from '../../../model/plan/action.js';
+import { actionHead, type Action } from '../../../model/plan/action.js';
 import type { Stage } from '../../../model/plan/stage.js';
 import type { PlacedInstance, ObservedCluster } from '../../../model/resolved.js';
 import { previousSoftwareRemoval } from '../../../service-files/actions.js';
@@ -66,7 +66,7 @@ export function planFinalization(observed: ObservedCluster, raised: FeatureLevel
   const floor = mergeFloors(current, { release: version, levels: raised });
   const host = first.instance.host.name;
   const summary = `finalize ${formatLevels(raised)}; this cannot be undone`;
-  const finalize: Action = { id: `${host}/kafka/finalize`, host, component: 'kafka', kind: 'finalize', summary, risks: [], levels: raised };
+  const finalize: Action = { ...actionHead(host, 'kafka', 'finalize'), summary, levels: raised };
   const stages: readonly Stage[] = [
     recordFloorStage(observed, floor),
     { id: 'finalize', title: 'Finalize the feature levels', actions: [finalize], width: 'all', after: [], ignoresLimit: true },

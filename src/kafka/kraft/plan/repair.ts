@@ -7,8 +7,7 @@ import { majorityOf, quorumComponent } from '../../../model/queries/quorum-membe
 import { formatList } from '../../../util/text.js';
 import type { ComponentName, HostName } from '../../../model/cluster.js';
 import type { FactsByHost } from '../../../model/facts.js';
-import type { Action } from '../../../model/plan/action.js';
-import type { Risk } from '../../../model/plan/risk.js';
+import type { Action, Risk } from '../../../model/plan/action.js';
 import type { Stage } from '../../../model/plan/stage.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
 import { instanceHoldsData } from '../../../model/queries/instances.js';

@@ -2,8 +2,7 @@
 import { majorityOf, quorumMembersOf } from '../../../model/queries/quorum-members.js';
 import { formatList } from '../../../util/text.js';
 import type { FactsByHost } from '../../../model/facts.js';
-import type { Action } from '../../../model/plan/action.js';
-import type { Risk } from '../../../model/plan/risk.js';
+import type { Action, Risk } from '../../../model/plan/action.js';
 import type { Stage } from '../../../model/plan/stage.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
 import { restartAction } from '../../../service-files/restart.js';

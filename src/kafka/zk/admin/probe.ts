@@ -1,4 +1,4 @@
-import { PROBE_TOPIC } from '../../../model/queries/probe-topic.js';
+import { PROBE_TOPIC } from '../../../model/queries/own-names.js';
 import { produceMessages, fetchMessages } from '../../../wire/kafka-0.8/queries.js';
 import type { ProbeRecordSenderFactory } from '../../live/probe.js';
 

@@ -10,11 +10,9 @@ import { logCleanerSource } from '../../live/sources.js';
 export const kafkaCleaner = check({
   id: 'kafka.cleaner',
   title: 'Log cleaners are running',
-  phase: 'running',
   needs: { logCleaner: logCleanerSource },
   of: 'kafka',
   needsExtraReads: true,
-  limits: {},
   explain:
     'The log cleaner compacts topics with cleanup.policy=compact, including __consumer_offsets. In Kafka 0.8.2.1, a single record ' +
     'without a key stops it permanently for all topics, and so does a segment with more distinct keys than fit in ' +

@@ -5,11 +5,9 @@ import { metadata } from '../../live/sources.js';
 export const kafkaController = check({
   id: 'kafka.controller',
   title: 'The cluster has an active controller',
-  phase: 'running',
   needs: { metadata },
   of: 'kafka',
   transient: true,
-  limits: {},
   explain:
     'One registered broker must be the controller. Without it, no leaders are elected when a broker fails and no topics can be ' +
     'created, which is critical. Another broker normally takes over within seconds, so run the check twice.',

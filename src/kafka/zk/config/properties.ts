@@ -2,10 +2,9 @@
 import type { ComponentSettings } from '../../../model/cluster.js';
 import type { Instance, ResolvedInstances } from '../../../model/component.js';
 import { instanceDirsOf, instanceEndpoint, instancesOf, portOf } from '../../../model/queries/instances.js';
-import { fillTemplate } from '../../../service-files/formats/placeholders.js';
+import { fillTemplate, readTemplate } from '../../../service-files/formats/templates.js';
 import { formatPropertyLines, renderProperties } from '../../../service-files/formats/properties.js';
 import { memoizePerCluster } from '../../../model/queries/once-per-cluster.js';
-import { readTemplate } from '../../../service-files/formats/templates.js';
 import { zookeeperConnect } from '../zookeeper/connect-string.js';
 import { logCleanerConfig } from './compaction.js';
 import { isCompacted } from '../../../model/queries/topics.js';

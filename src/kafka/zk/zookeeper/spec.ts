@@ -1,6 +1,14 @@
 import { QUORUM_METRICS } from '../../../model/queries/metrics.js';
 import { quoteShellArg } from '../../../errors/shell-quote.js';
-import type { ComponentSpec, DataDir, Instance, Layout, PortSpec, ResolvedInstances } from '../../../model/component.js';
+import type {
+  ComponentSpec,
+  DataDir,
+  Instance,
+  Layout,
+  PortSpec,
+  ResolvedInstances,
+  DeployedConfigReader,
+} from '../../../model/component.js';
 import { instanceDirOf, instancesOf, portOf } from '../../../model/queries/instances.js';
 import { kafkaDistributionDirs } from '../../distribution.js';
 import { planBundleInstall, baseDirLayout, hostDirsOf } from '../../../service-files/paths.js';
@@ -10,7 +18,34 @@ import { buildJvmService, runningConfigCopyPath } from '../../../service-files/j
 import { readTemplate } from '../../../service-files/formats/templates.js';
 import { jmxExporterLayout } from '../../../service-files/jmx-exporter.js';
 import { zookeeperConfigKeys } from './keys.js';
-import { zookeeperConfigReader } from './deployed-config.js';
+import { readProperties } from '../../../service-files/formats/properties-parser.js';
+
+/** Reads a ZooKeeper server's id, data directory and peers from its deployed zookeeper.properties. */
+const zookeeperConfigReader: DeployedConfigReader = {
+  dirsKey: 'dataDir',
+  anyMemberSuffices: false,
+  read(text) {
+    const properties = readProperties(text);
+    const address = properties.get('clientPortAddress') ?? null;
+    const dataDir = properties.get('dataDir');
+    const client = Number(properties.get('clientPort'));
+    const servers = [...properties].flatMap(([key, value]) => {
+      const id = /^server\.(\d+)$/.exec(key)?.[1];
+      const [, host, ports] = /^(.*?):(\d+:\d+)/.exec(value) ?? [];
+      return id === undefined || host === undefined || ports === undefined ? [] : [{ id: Number(id), host, ports }];
+    });
+    const self = servers.find(({ host }) => host === address);
+    return {
+      id: self?.id ?? null,
+      address,
+      ports: Number.isInteger(client) && client > 0 ? { client } : {},
+      dataDirs: dataDir === undefined ? [] : [dataDir],
+      // A standalone server has no server.N line and no quorum ports.
+      quorumMembers: new Map(servers.length > 0 || address === null ? servers.map(({ host, ports }) => [host, ports]) : [[address, '']]),
+      chroot: null,
+    };
+  },
+};
 
 /** The timing values from the 2015 Kafka and Spark tutorial that fams-ops is based on. */
 const DEFAULT_CONFIG = { tickTime: '2000', initLimit: '5', syncLimit: '2' };

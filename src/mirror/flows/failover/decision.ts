@@ -1,7 +1,7 @@
 // The request, plan, result and refusals of all three modes of `failover`.
 import { AppError } from '../../../errors/app-error.js';
 import type { TopicTakeover, TranslatedGroup, MirrorRecord } from '../../model/state.js';
-import type { RiskName } from '../../../model/plan/risk.js';
+import type { RiskName } from '../../../model/plan/action.js';
 import type { PairMember, Pause, Wait } from '../../model/member.js';
 import type { FailoverState } from '../../model/roles.js';
 import type { ObservedPair } from '../../plan/plan.js';

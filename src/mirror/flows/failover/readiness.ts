@@ -4,7 +4,7 @@ import { formatList, pluralize } from '../../../util/text.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
 import type { GroupWithOffsets } from '../../../model/observed.js';
 import { partitionName } from '../../../model/plan/replicas.js';
-import type { RiskName } from '../../../model/plan/risk.js';
+import type { RiskName } from '../../../model/plan/action.js';
 import { missingAccess, unblockableWriters } from '../../model/acls.js';
 import { groupsOn } from '../../model/groups.js';
 import { longTransactions, measureLag, stalledPartitions, type PartitionLag } from '../../model/lag.js';

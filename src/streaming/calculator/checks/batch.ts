@@ -12,7 +12,6 @@ const LIMITS = { slowBatches: 3, slowIntervals: 3, behindIntervals: 30 };
 export const calculatorBatch = check({
   id: 'calculator.batch',
   title: 'Batches finish within the batch interval',
-  phase: 'running',
   needs: { facts },
   of: HOT_LIST_JOB,
   dependsOn: [SPARK_MASTER, SPARK_WORKER, HOT_LIST_JOB],

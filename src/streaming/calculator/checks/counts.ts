@@ -13,7 +13,6 @@ import { SPARK_MASTER, SPARK_WORKER } from '../../spark/paths.js';
 export const calculatorCounts = check({
   id: 'calculator.counts',
   title: 'A calculator is processing batches',
-  phase: 'running',
   needs: { facts },
   of: HOT_LIST_JOB,
   dependsOn: [SPARK_MASTER, SPARK_WORKER, HOT_LIST_JOB],

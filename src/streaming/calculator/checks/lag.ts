@@ -13,7 +13,6 @@ import { SPARK_MASTER, SPARK_WORKER } from '../../spark/paths.js';
 export const calculatorLag = check({
   id: 'calculator.lag',
   title: 'The calculator keeps up with the topic',
-  phase: 'running',
   needs: { facts },
   of: HOT_LIST_JOB,
   subject: 'applications',

@@ -14,7 +14,6 @@ import { SPARK_MASTER, SPARK_WORKER } from '../../spark/paths.js';
 export const calculatorSnapshot = check({
   id: 'calculator.snapshot',
   title: "The calculator's progress is committed",
-  phase: 'running',
   needs: { facts },
   of: HOT_LIST_JOB,
   dependsOn: [SPARK_MASTER, SPARK_WORKER, HOT_LIST_JOB],

@@ -14,7 +14,6 @@ const LIMITS = { silentSeconds: 60, leastPercent: 50, settleSeconds: 90 };
 export const producerSends = check({
   id: 'producer.sends',
   title: 'The producer is sending page-view events',
-  phase: 'running',
   needs: { facts },
   of: PRODUCER_JOB,
   dependsOn: [PRODUCER_JOB],

@@ -1,8 +1,25 @@
 // Support for Spark 1.3.1, which is used with Kafka 0.8 and ZooKeeper.
 import type { SparkGeneration } from '../../../model/spark-generation.js';
 import { zookeeperCommitConfig } from './commit.js';
-import { spark13JavaOptions, SPARK13_MAX_JAVA_VERSION } from './java.js';
 import { spark13ConfigKeys } from './keys.js';
+import type { JavaFacts } from '../../../model/facts.js';
+
+/** On Java 24 and later, Hadoop 2.2's login fails with `getSubject is not supported`, and no flag works around it. */
+const SPARK13_MAX_JAVA_VERSION = 23;
+
+/** Packages that Spark and its serializer access by reflection. Java 16 and later deny this by default. */
+const OPENED_PACKAGES = [
+  ...['java.lang', 'java.lang.invoke', 'java.lang.ref', 'java.lang.reflect', 'java.io', 'java.net', 'java.nio'],
+  ...['java.nio.channels.spi', 'java.util', 'java.util.concurrent', 'java.util.concurrent.atomic', 'java.util.concurrent.locks'],
+  ...['java.util.regex', 'java.util.zip', 'java.math', 'java.text', 'java.security', 'sun.nio.ch', 'sun.nio.cs'],
+  ...['sun.security.action', 'sun.util.calendar', 'sun.net.dns', 'jdk.internal.ref', 'jdk.internal.misc'],
+];
+
+/** JDK_JAVA_OPTIONS for Spark 1.3.1; null on Java 8. Java 9+ must be told to ignore the -XX:MaxPermSize that workers give executors. */
+export function spark13JavaOptions({ major }: JavaFacts): string | null {
+  if (major < 9) return null;
+  return ['-XX:+IgnoreUnrecognizedVMOptions', ...OPENED_PACKAGES.map((name) => `--add-opens=java.base/${name}=ALL-UNNAMED`)].join(' ');
+}
 
 export const spark13Generation: SparkGeneration = {
   release: '1.3.1',

@@ -9,8 +9,10 @@
 import { copyBytes, MalformedDataError } from '../../bytes.js';
 import { messageCrc, viewOf } from '../../crc.js';
 import { describeConnectionError } from '../../dial.js';
-import { decompress } from '../../compression/decompress.js';
 import { sumOf } from '../../../util/collections.js';
+import { gunzipSync } from 'node:zlib';
+import { decompressLz4 } from '../../compression/lz4.js';
+import { decompressSnappy } from '../../compression/snappy.js';
 
 export interface KafkaMessage {
   readonly offset: number;
@@ -190,4 +192,18 @@ export function writeMessageSet(messages: readonly Omit<KafkaMessage, 'offset'>[
   );
   for (const content of contents) writer.add(content);
   return writer.toBuffer();
+}
+
+/** Keyed by the codec id in the low bits of a message's attributes. */
+const CODECS: Readonly<Record<number, (bytes: Buffer, maxBytes: number) => Buffer>> = {
+  1: (bytes, maxOutputLength) => gunzipSync(bytes, { maxOutputLength }),
+  2: decompressSnappy,
+  3: decompressLz4,
+};
+
+/** @throws Error if the data is corrupt or truncated, or decompresses to more than `maxBytes` */
+export function decompress(codec: number, bytes: Buffer, maxBytes: number): Buffer {
+  const decoder = CODECS[codec];
+  if (decoder === undefined) throw new MalformedDataError(`compression codec ${codec} is not supported by Kafka 0.8`);
+  return decoder(bytes, maxBytes);
 }

@@ -3,7 +3,7 @@ import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, statSync, symlin
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { demoDirectory, createDemoDirectory, ownsDemoDirectory } from '../../../../src/flows/demo/directory.js';
+import { demoDirectory, createDemoDirectory, ownsDemoDirectory } from '../../../../src/flows/demo.js';
 
 let tempRoot: string;
 beforeEach(() => {

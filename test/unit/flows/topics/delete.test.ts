@@ -1,7 +1,6 @@
 // Topics that the cluster needs cannot be deleted. Topics missing from the inventory are reported and left unchanged.
 import { expect, it } from 'vitest';
-import { planTopicDeletion, recordCountText, producerActivityText } from '../../../../src/flows/topics/delete.js';
-import { findTopicDeletionBlocker } from '../../../../src/flows/topics/dependents.js';
+import { planTopicDeletion, recordCountText, producerActivityText, findTopicDeletionBlocker } from '../../../../src/flows/topics/delete.js';
 import type { Cluster } from '../../../../src/model/cluster.js';
 import type { ClusterMetadata } from '../../../../src/model/observed.js';
 import type { ReadResult } from '../../../../src/model/read-result.js';

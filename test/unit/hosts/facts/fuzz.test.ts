@@ -2,10 +2,10 @@
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, it } from 'vitest';
-import { parseHostDiagOutput } from '../../../../src/flows/diag/host-blocks.js';
+import { parseHostDiagOutput } from '../../../../src/flows/diag/collect-host.js';
 import { parseFacts } from '../../../../src/hosts/facts/parse.js';
 import type { HostFactsRequest } from '../../../../src/model/facts.js';
-import { parseHostOsLimits } from '../../../../src/verify/preflight/parse-limits.js';
+import { parseHostOsLimits } from '../../../../src/verify/preflight/read-limits.js';
 import { FUZZ_TIMEOUT_MS } from '../../../support/fuzz/fuzz-limits.js';
 import { fuzzTextParser } from '../../../support/fuzz/fuzz-text.js';
 import { factsBlock as block } from '../../../support/fixtures/facts-answer.js';

@@ -1,7 +1,7 @@
 // Separating the output of a login profile from that of the script.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { ShellStartupOutputFilter } from '../../../../src/hosts/session/profile-noise.js';
+import { ShellStartupOutputFilter } from '../../../../src/hosts/session/execution.js';
 
 it('finds the marker across any chunk boundaries, and passes on exactly the bytes after it', () => {
   fc.assert(

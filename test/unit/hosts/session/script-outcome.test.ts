@@ -1,7 +1,7 @@
 // The errors that requireScriptSuccess throws for failed scripts.
 import { expect, it } from 'vitest';
 import { AppError } from '../../../../src/errors/app-error.js';
-import { requireScriptSuccess } from '../../../../src/hosts/session/script-outcome.js';
+import { requireScriptSuccess } from '../../../../src/hosts/session/scripts.js';
 import type { HostSession, ScriptOutcome } from '../../../../src/model/session.js';
 
 const session = { host: 'web1' } as HostSession;

@@ -1,6 +1,6 @@
 // kafka.racks, and the advice that other commands give about racks.
 import { describe, expect, it } from 'vitest';
-import { rackSpreadNotes } from '../../../../src/flows/replace/rack-spread.js';
+import { rackSpreadNotes } from '../../../../src/flows/replace/decision.js';
 import { resolveHostsAndRacks } from '../../../../src/flows/whatif.js';
 import { kafkaRacks } from '../../../../src/kafka/checks/racks.js';
 import type { Host } from '../../../../src/model/cluster.js';

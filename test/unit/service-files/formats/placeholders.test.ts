@@ -1,7 +1,6 @@
 // Reading templates and filling in their placeholders.
 import { describe, expect, it } from 'vitest';
-import { fillTemplate } from '../../../../src/service-files/formats/placeholders.js';
-import { readTemplate } from '../../../../src/service-files/formats/templates.js';
+import { fillTemplate, readTemplate } from '../../../../src/service-files/formats/templates.js';
 
 describe('placeholders', () => {
   it('are replaced at every occurrence', () => {

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, it } from 'vitest';
-import { SparkCoreWaitTimeout } from '../../../../src/streaming/calculator/live/core-wait.js';
+import { SparkCoreWaitTimeout } from '../../../../src/streaming/calculator/live.js';
 import { querySparkMaster } from '../../../../src/streaming/live/spark-masters.js';
 import { openTcp } from '../../../../src/hosts/tcp.js';
 import type { LiveCluster } from '../../../../src/model/live.js';

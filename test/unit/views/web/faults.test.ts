@@ -15,7 +15,7 @@ import {
 } from '../../../../src/model/checks/findings.js';
 import { quoteShellArg } from '../../../../src/errors/shell-quote.js';
 import { groupFindingsByRemedy } from '../../../../src/views/web/faults.js';
-import { splitRemedyAtCommands } from '../../../../src/views/web/remedy.js';
+import { splitRemedyAtCommands } from '../../../../src/views/web/state.js';
 import { report } from '../verify-outcomes.js';
 
 const START = remedy`Start it with ${ops.start('kafka', 'n3')}.`;

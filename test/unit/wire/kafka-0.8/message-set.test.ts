@@ -4,8 +4,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteWriter, MalformedDataError } from '../../../../src/wire/bytes.js';
 import { messageSetToBatches } from '../../../../src/kafka/live/message-batches.js';
-import { decompress } from '../../../../src/wire/compression/decompress.js';
 import {
+  decompress,
   MessageSetWriter,
   readMessageSet,
   toMessage,

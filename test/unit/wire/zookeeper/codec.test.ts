@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ByteReader, ByteWriter } from '../../../../src/wire/bytes.js';
-import { decodeConnectResponse, encodeConnectRequest } from '../../../../src/wire/zookeeper/handshake.js';
+import { decodeConnectResponse, encodeConnectRequest } from '../../../../src/wire/zookeeper/session-channel.js';
 import { decodeZooKeeperReply, encodeZooKeeperRequest, type ZooKeeperRequest } from '../../../../src/wire/zookeeper/request.js';
 import {
   createZNodeRequest,

@@ -3,8 +3,7 @@
 import { z } from 'zod';
 import { instanceEndpoint } from '../../../../model/queries/instances.js';
 import { AppError } from '../../../../errors/app-error.js';
-import { requireScriptSuccess } from '../../../../hosts/session/script-outcome.js';
-import { loadRemoteScript } from '../../../../hosts/session/scripts.js';
+import { requireScriptSuccess, loadRemoteScript } from '../../../../hosts/session/scripts.js';
 import type { LiveCluster } from '../../../../model/live.js';
 import type { InitialQuorum } from '../../../../model/membership.js';
 import type { PlacedInstance } from '../../../../model/resolved.js';

@@ -9,7 +9,6 @@ const MIN_RESPONSES = 100;
 export const zookeeperLatency = check({
   id: 'zookeeper.latency',
   title: 'ZooKeeper request latency is low',
-  phase: 'running',
   needs: { member: zookeeperStatus },
   of: 'zookeeper',
   limits: { warnAverageMs: 100, warnMaxMs: 6000 },

@@ -6,11 +6,9 @@ import { zookeeperStatus } from '../live/sources.js';
 export const zookeeperMyid = check({
   id: 'zookeeper.myid',
   title: 'ZooKeeper server ids match the inventory',
-  phase: 'running',
   needs: { member: zookeeperStatus },
   of: 'zookeeper',
   transient: true,
-  limits: {},
   explain:
     'The id that each running ZooKeeper server reports (serverId in "conf") must match the inventory. A different id means that the ' +
     'server is using the data or the myid file of another server, which is critical.',

@@ -6,7 +6,6 @@ import { zookeeperStatus } from '../live/sources.js';
 export const zookeeperOutstanding = check({
   id: 'zookeeper.outstanding',
   title: 'ZooKeeper keeps up with requests',
-  phase: 'running',
   needs: { member: zookeeperStatus },
   of: 'zookeeper',
   transient: true,

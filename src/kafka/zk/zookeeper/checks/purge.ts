@@ -7,7 +7,6 @@ import { facts } from '../../../../model/checks/sources.js';
 export const zookeeperPurge = check({
   id: 'zookeeper.purge',
   title: 'Old ZooKeeper snapshots are purged',
-  phase: 'running',
   needs: { facts },
   of: 'zookeeper',
   limits: { warnSnapshots: 50 },

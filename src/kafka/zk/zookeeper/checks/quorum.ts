@@ -16,11 +16,9 @@ const START_FIX = remedy`Start the stopped servers with ${ops.start('zookeeper')
 export const zookeeperQuorum = check({
   id: 'zookeeper.quorum',
   title: 'ZooKeeper has a quorum',
-  phase: 'running',
   needs: { reach: sshLoginTimeSource, member: zookeeperStatus },
   of: 'zookeeper',
   transient: true,
-  limits: {},
   explain:
     'Exactly one ZooKeeper server must be the leader, and all others must be followers. An unavailable server is a warning as long as ' +
     'a majority is available. Losing the majority is critical: brokers cannot register, partition leaders cannot be elected, and ' +

@@ -7,11 +7,9 @@ import { zookeeperStatus } from '../live/sources.js';
 export const zookeeperReadWrite = check({
   id: 'zookeeper.read-write',
   title: 'ZooKeeper servers are in read-write mode',
-  phase: 'running',
   needs: { member: zookeeperStatus },
   of: 'zookeeper',
   transient: true,
-  limits: {},
   explain:
     'Each available ZooKeeper server must answer "isro" with "rw". A server that answers "ro" has lost contact with the majority and ' +
     'serves stale reads; brokers cannot register or write through it. It is critical when all servers are read-only.',

@@ -7,11 +7,9 @@ import { zookeeperStatus } from '../live/sources.js';
 export const zookeeperRuok = check({
   id: 'zookeeper.ruok',
   title: 'ZooKeeper servers respond',
-  phase: 'running',
   needs: { reach: sshLoginTimeSource, member: zookeeperStatus },
   of: 'zookeeper',
   transient: true,
-  limits: {},
   explain:
     'Each ZooKeeper server must answer "ruok" with "imok" on its client port. This shows only that the process is listening, because ' +
     'a server without a quorum gives the same answer. zookeeper.quorum checks whether the ensemble is available.',

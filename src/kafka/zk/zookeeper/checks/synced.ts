@@ -7,11 +7,9 @@ import { zookeeperStatus } from '../live/sources.js';
 export const zookeeperSynced = check({
   id: 'zookeeper.synced',
   title: 'ZooKeeper followers are in sync',
-  phase: 'running',
   needs: { member: zookeeperStatus },
   of: 'zookeeper',
   transient: true,
-  limits: {},
   explain:
     'The ZooKeeper leader reports how many followers are in sync with it (zk_synced_followers). An out-of-sync follower is a warning. ' +
     'It is critical when the leader and its in-sync followers are not a majority, because writes cannot be committed.',

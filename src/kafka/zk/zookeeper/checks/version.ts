@@ -7,11 +7,9 @@ import { zookeeperStatus } from '../live/sources.js';
 export const zookeeperVersion = check({
   id: 'zookeeper.version',
   title: 'ZooKeeper servers run the same version',
-  phase: 'running',
   needs: { member: zookeeperStatus },
   of: 'zookeeper',
   transient: true,
-  limits: {},
   explain:
     'All available ZooKeeper servers must report the same version. Mixed versions are acceptable only during an upgrade, because one ' +
     'server may be unable to read what another writes.',

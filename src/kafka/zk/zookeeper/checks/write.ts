@@ -9,7 +9,6 @@ import { zkTestWriteSource } from '../live/sources.js';
 export const zookeeperWrite = check({
   id: 'zookeeper.write',
   title: 'ZooKeeper accepts writes',
-  phase: 'running',
   needs: { reach: sshLoginTimeSource, writes: zkTestWriteSource },
   of: 'zookeeper',
   transient: true,

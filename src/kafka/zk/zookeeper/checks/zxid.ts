@@ -7,7 +7,6 @@ import { zookeeperStatus } from '../live/sources.js';
 export const zookeeperZxid = check({
   id: 'zookeeper.zxid',
   title: 'ZooKeeper servers are in the same epoch',
-  phase: 'running',
   needs: { member: zookeeperStatus },
   of: 'zookeeper',
   transient: true,

@@ -2,11 +2,15 @@ import type { Remedy } from '../../../../model/check.js';
 import { defineHostDataSource } from '../../../../model/checks/sources.js';
 import type { HostName } from '../../../../model/cluster.js';
 import { restartRemedy } from '../../../../model/checks/findings.js';
-import { instanceOnHost } from '../../../../model/queries/instances.js';
+import { instanceOnHost, portOf } from '../../../../model/queries/instances.js';
 import type { EvidenceReadContext } from '../../../../model/source.js';
 import { queryZooKeeper, zookeeperServersOf, type ZkServerReply } from './servers.js';
-import { probeZooKeeperWrite } from './write.js';
 import { ZOOKEEPER } from '../serving.js';
+import { randomBytes } from 'node:crypto';
+import type { Instance } from '../../../../model/component.js';
+import type { LiveCluster } from '../../../../model/live.js';
+import type { ZooKeeperWriteResult } from '../../../../model/observed.js';
+import { ANY_ZNODE_VERSION, ZooKeeperClient } from '../../../../wire/zookeeper/client.js';
 
 const STATUS_TIMEOUT_MS = 5000;
 const WRITE_TIMEOUT_MS = 5000;
@@ -47,3 +51,22 @@ export const zkTestWriteSource = defineHostDataSource({
   deadlineMs: 2 * WRITE_TIMEOUT_MS + SLACK_MS,
   read: (host, { resolved, live }) => probeZooKeeperWrite(instanceOnHost(host, ZOOKEEPER, resolved), live, WRITE_TIMEOUT_MS),
 });
+
+// A test write through one ZooKeeper server. The znode is ephemeral, so nothing is left behind.
+
+/** Throws if the write fails or times out. */
+async function probeZooKeeperWrite(instance: Instance, live: LiveCluster, deadlineMs: number): Promise<ZooKeeperWriteResult> {
+  const host = instance.host.name;
+  const dial = () => live.dial(host, portOf(instance, 'client'), deadlineMs);
+  const client = await ZooKeeperClient.connect(dial, { host, deadlineMs, signal: live.signal });
+  try {
+    const path = `/fams-ops-verify-${randomBytes(8).toString('hex')}`;
+    const startedAt = performance.now();
+    const payload = Buffer.from('written by "fams-ops verify", gone in a moment');
+    // ZooKeeper processes a session's requests in order.
+    await Promise.all([client.create(path, payload, 'ephemeral'), client.delete(path, ANY_ZNODE_VERSION)]);
+    return { ms: Math.round(performance.now() - startedAt) };
+  } finally {
+    void client.close();
+  }
+}

@@ -13,17 +13,15 @@ import { coreUsageOf, activeMasterOf } from '../../master-status.js';
 import { coresOfApp } from '../../executors.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
 import { noSparkMasterFinding } from './no-active-master.js';
-import { sparkMasterStatusSource } from '../../live/sources.js';
+import { sparkMasterStatusSource } from '../../../live/spark-masters.js';
 
 export const sparkApplication = check({
   id: 'spark.application',
   title: 'No Spark application is waiting for cores',
-  phase: 'running',
   needs: { master: sparkMasterStatusSource, facts },
   of: [SPARK_MASTER, SPARK_WORKER, HOT_LIST_JOB],
   dependsOn: [SPARK_MASTER, SPARK_WORKER],
   transient: true,
-  limits: {},
   explain:
     'Checks that the active calculator is registered with the active master and that every application has executors. After a master ' +
     'recovery, a running application can stay listed as WAITING; this is harmless if it has executors. Warns if an application has ' +

@@ -9,17 +9,15 @@ import { instancesOf } from '../../../../model/queries/instances.js';
 import { coreUsageOf, activeMasterOf } from '../../master-status.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
 import { noSparkMasterFinding } from './no-active-master.js';
-import { sparkMasterStatusSource } from '../../live/sources.js';
+import { sparkMasterStatusSource } from '../../../live/spark-masters.js';
 
 export const sparkCores = check({
   id: 'spark.cores',
   title: 'The Spark workers have enough cores',
-  phase: 'running',
   needs: { master: sparkMasterStatusSource },
   of: SPARK_MASTER,
   dependsOn: [SPARK_MASTER, SPARK_WORKER],
   transient: true,
-  limits: {},
   explain:
     'Adds up the cores of the workers that the active master lists as ALIVE. Critical if there are none, because nothing can be ' +
     'processed. Warns if there are fewer than streaming.calculator.cores; the calculator then runs with the cores available. With a ' +

@@ -8,17 +8,15 @@ import { crit, ok, unknown, warn, remedy, ops, conditional } from '../../../../m
 import { formatList } from '../../../../util/text.js';
 import { instanceEndpoint } from '../../../../model/queries/instances.js';
 import { SPARK_MASTER } from '../../paths.js';
-import { sparkMasterStatusSource } from '../../live/sources.js';
+import { sparkMasterStatusSource } from '../../../live/spark-masters.js';
 
 export const sparkMaster = check({
   id: 'spark.master',
   title: 'A Spark master is active',
-  phase: 'running',
   needs: { master: sparkMasterStatusSource, facts },
   of: SPARK_MASTER,
   dependsOn: [SPARK_MASTER],
   transient: true,
-  limits: {},
   explain:
     'Checks that exactly one master is ALIVE and any others are on standby. Critical if none is active: running applications keep ' +
     'their executors, but lost executors are not replaced and new applications cannot start. A single master is back within seconds ' +

@@ -13,12 +13,10 @@ import { sumOf, sum } from '../../../../util/collections.js';
 export const sparkExecutors = check({
   id: 'spark.executors',
   title: 'The calculator has all requested cores',
-  phase: 'running',
   needs: { facts },
   of: [SPARK_WORKER, HOT_LIST_JOB],
   dependsOn: [SPARK_MASTER, SPARK_WORKER],
   transient: true,
-  limits: {},
   explain:
     "Adds up the cores of the calculator's executors, based on the command lines of the processes that the workers started. Warns if " +
     'there are fewer than streaming.calculator.cores: batches take longer, and losing another executor may stop processing. A lost ' +

@@ -15,10 +15,8 @@ import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
 export const sparkJavaOptions = check({
   id: 'spark.java-options',
   title: 'Spark processes have the required JDK_JAVA_OPTIONS',
-  phase: 'running',
   needs: { facts },
   of: [SPARK_MASTER, SPARK_WORKER, HOT_LIST_JOB],
-  limits: {},
   explain:
     'Spark uses JDK internals that are encapsulated in Java 9 and later. Its processes need options that open those packages, and ' +
     'that make the JVM ignore the obsolete options a Spark 1.3.1 worker passes to its executors. The options are set in ' +

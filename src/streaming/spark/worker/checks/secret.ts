@@ -11,10 +11,8 @@ import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
 export const sparkSecret = check({
   id: 'spark.secret',
   title: 'Spark requires the shared secret',
-  phase: 'running',
   needs: { facts },
   of: [SPARK_MASTER, SPARK_WORKER, HOT_LIST_JOB],
-  limits: {},
   explain:
     "Without authentication, anyone who can reach Spark's ports can run code on every worker as the cluster's user. To prevent this, " +
     'launch installs a shared secret on the hosts, in a file that only that user can read. Masters, workers, drivers and executors ' +

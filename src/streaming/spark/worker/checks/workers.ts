@@ -8,17 +8,15 @@ import { activeMasterOf } from '../../master-status.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
 import { noSparkMasterFinding } from '../../master/checks/no-active-master.js';
 import { missingSparkWorkers, unmanagedSparkWorkers } from '../registration.js';
-import { sparkMasterStatusSource } from '../../live/sources.js';
+import { sparkMasterStatusSource } from '../../../live/spark-masters.js';
 
 export const sparkWorkers = check({
   id: 'spark.workers',
   title: 'The registered Spark workers match the inventory',
-  phase: 'running',
   needs: { master: sparkMasterStatusSource },
   of: SPARK_MASTER,
   dependsOn: [SPARK_MASTER, SPARK_WORKER],
   transient: true,
-  limits: {},
   explain:
     'Checks that the active master lists every worker in the inventory as ALIVE at its address and port. Warns if a worker is ' +
     'missing; critical if all are, because nothing can be processed. Also warns about a registered worker that is not in the ' +

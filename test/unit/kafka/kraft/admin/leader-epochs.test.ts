@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
-import { lastRecordEpoch, parseLeaderEpochs } from '../../../../../src/kafka/kraft/admin/leader-epochs.js';
+import { lastRecordEpoch, parseLeaderEpochs } from '../../../../../src/kafka/kraft/admin/unclean-election.js';
 import { createUncleanLeaderChooser, type ReplicaLogEnd } from '../../../../../src/kafka/live/unclean-election.js';
 import type { LiveCluster } from '../../../../../src/model/live.js';
 import { resolvedCluster } from '../../../../support/fixtures/evidence.js';

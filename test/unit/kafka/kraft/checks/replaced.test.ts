@@ -1,8 +1,12 @@
 // controller.replaced: a replaced host that is running again.
 import { describe, expect, it } from 'vitest';
 import { controllerReplaced } from '../../../../../src/kafka/kraft/checks/replaced.js';
-import { parseControllerConnections, type ControllerConnections } from '../../../../../src/kafka/kraft/quorum/live/peers.js';
-import { controllerConnections, controllerStatusSource } from '../../../../../src/kafka/kraft/quorum/live/sources.js';
+import {
+  parseControllerConnections,
+  controllerConnections,
+  controllerStatusSource,
+  type ControllerConnections,
+} from '../../../../../src/kafka/kraft/quorum/live/sources.js';
 import { voterHealthProblem } from '../../../../../src/kafka/kraft/quorum/live/voters.js';
 import type { Quorum, QuorumNode } from '../../../../../src/kafka/kraft/admin/quorum.js';
 import { clusterEvidenceEntry, buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';

@@ -10,7 +10,7 @@ import { zookeeperZxid } from '../../../../../src/kafka/zk/zookeeper/checks/zxid
 import { zookeeperRuntime } from '../../../../../src/kafka/zk/zookeeper/live.js';
 import type { Check, CheckReport } from '../../../../../src/model/check.js';
 import type { ZooKeeperStatus } from '../../../../../src/model/observed.js';
-import { parseZooKeeperStatus } from '../../../../../src/wire/zookeeper/four-letter-responses.js';
+import { parseZooKeeperStatus } from '../../../../../src/wire/zookeeper/four-letter.js';
 import {
   type Answers,
   brief,

@@ -1,6 +1,6 @@
 // Time until a disk is full, given that a new topic grows only until retention starts deleting.
 import { expect, it } from 'vitest';
-import { timeUntilDiskFull, type GrowingReplica } from '../../../../../src/model/queries/offset-samples/time-until-full.js';
+import { timeUntilDiskFull, type GrowingReplica } from '../../../../../src/model/queries/offset-samples/disk-forecast.js';
 
 const HOUR = 3_600_000;
 const GB = 1e9;

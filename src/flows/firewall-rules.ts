@@ -1,6 +1,6 @@
 // Pure: renders the firewall rules of one host as an nftables or iptables script. Rerunning a script replaces its earlier rules.
-import type { HostName } from '../../model/cluster.js';
-import { sha256 } from '../../util/sha256.js';
+import type { HostName } from '../model/cluster.js';
+import { sha256 } from '../util/sha256.js';
 
 /** An inclusive range. */
 export type PortInterval = readonly [number, number];

@@ -1,6 +1,6 @@
 // The history file format: one JSON document per line. Each run writes a begin line and an end line.
-import type { ClusterChange, CommandRunEvent } from '../../model/history.js';
-import { isObject, isString, type JsonObject } from '../../util/json.js';
+import type { ClusterChange, CommandRunEvent } from '../model/history.js';
+import { isObject, isString, parseJsonObject, type JsonObject } from '../util/json.js';
 
 /** Format version of each line. Readers skip lines with a higher version. */
 const FORMAT = 1;
@@ -62,7 +62,7 @@ export const formatHistoryLine = (line: HistoryLine): string => JSON.stringify({
 /** Skips lines that are corrupt or have an unknown format. */
 export const parseHistory = (text: string): readonly HistoryLine[] =>
   text.split('\n').flatMap((line) => {
-    const value = fieldsOf(line);
+    const value = parseJsonObject(line);
     return isLine(value) ? [value] : [];
   });
 
@@ -70,7 +70,7 @@ export const parseHistory = (text: string): readonly HistoryLine[] =>
 export function mergeRunHistories(texts: readonly string[]): string {
   const lines = new Map<string, { readonly at: string; readonly text: string }>();
   for (const text of texts.flatMap((each) => each.split('\n'))) {
-    const value = fieldsOf(text);
+    const value = parseJsonObject(text);
     if (value !== null && isString(value['at'])) lines.set(keyOf(value), { at: value['at'], text });
   }
   return [...lines.entries()]
@@ -81,16 +81,6 @@ export function mergeRunHistories(texts: readonly string[]): string {
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 const keyOf = ({ id, kind, number }: JsonObject): string => JSON.stringify([id, kind, number]);
-
-/** Returns null for a corrupt line. */
-function fieldsOf(text: string): JsonObject | null {
-  try {
-    const value: unknown = JSON.parse(text);
-    return isObject(value) ? value : null;
-  } catch {
-    return null;
-  }
-}
 
 const isTextOrNull = (value: unknown): value is string | null => value === null || isString(value);
 const isTime = (value: unknown): value is string => isString(value) && !Number.isNaN(Date.parse(value));
