@@ -8,7 +8,7 @@ import type { Remedy } from '../../../src/model/check.js';
 
 const SRC = fileURLToPath(new URL('../../../src', import.meta.url));
 /** Files with remedies outside the `checks` folders. */
-const OTHER_REMEDY_FILES = /(evidence\/(sources|findings)|verify\/(sources|judge)|live\/(sources|spark-masters))\.ts$/;
+const OTHER_REMEDY_FILES = /(verify\/(sources|judge)|live\/(sources|spark-masters))\.ts$/;
 
 /** Stands for a computed value. It needs no shell quoting. */
 export const VALUE = 'VALUE';
@@ -28,7 +28,7 @@ export const sourceFiles = (isWanted: (name: string) => boolean): readonly ts.So
     .map(parse);
 
 const hasRemediesOfVerify = (name: string): boolean =>
-  (name.includes('/checks/') || OTHER_REMEDY_FILES.test(name)) && !name.startsWith('plan/');
+  (name.includes('/checks/') || OTHER_REMEDY_FILES.test(name)) && !name.startsWith('plan/') && name !== 'model/checks/remedy.ts';
 
 /** The remedies of `verify`, with `…` in place of computed values. */
 export const remedyTexts = (): readonly string[] =>

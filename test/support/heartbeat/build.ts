@@ -9,9 +9,9 @@ const COMPONENT = fileURLToPath(new URL('component.ts', import.meta.url));
 
 /** By file in src/: the end of its list, and the export to add there. */
 const REGISTRATIONS = [
-  { file: 'components/specs.ts', end: /(?<=const SPEC_SOURCES[^;]*?),?\s*\];/, entry: 'heartbeatSpecsFor' },
-  { file: 'components/live.ts', end: /(?<=const componentRuntimes[^;]*?),?\s*\};/, entry: 'heartbeatRuntime' },
-  { file: 'components/live/software.ts', end: /(?<=const softwareSourcesOf[^;]*?),?\s*\];/, entry: 'heartbeatSoftware' },
+  { file: 'registry/specs.ts', end: /(?<=const SPEC_SOURCES[^;]*?),?\s*\];/, entry: 'heartbeatSpecsFor' },
+  { file: 'registry/live.ts', end: /(?<=const componentRuntimes[^;]*?),?\s*\};/, entry: 'heartbeatRuntime' },
+  { file: 'registry/software.ts', end: /(?<=const softwareSourcesOf[^;]*?),?\s*\];/, entry: 'heartbeatSoftware' },
 ];
 
 function register(code: string, path: string): string | null {
@@ -32,7 +32,7 @@ export async function buildWithHeartbeat(dir: string, input: Readonly<Record<str
     input,
     platform: 'node',
     external: /^[^./]/,
-    plugins: [{ name: 'register', transform: { filter: { id: /\/src\/components\// }, handler: register } }],
+    plugins: [{ name: 'register', transform: { filter: { id: /\/src\/registry\// }, handler: register } }],
     output: { dir: join(dir, 'dist'), format: 'esm', chunkFileNames: 'chunks/[name]-[hash].js' },
   });
 }

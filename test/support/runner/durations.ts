@@ -10,7 +10,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'mirror-model/histories': 200,
   'unit/apply/executors-killed': 200,
   'unit/inventory/any-text': 40,
-  'unit/service/supervise': 150,
+  'unit/service-files/supervise': 150,
   'world/mutations': 600,
   'world/world': 150,
   'cluster/add-broker': 80,

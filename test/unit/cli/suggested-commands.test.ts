@@ -4,7 +4,7 @@ import { errorMessageOf } from '../../../src/errors/reason.js';
 import { remediesIn, sourceFiles } from '../../support/faults/remedy-texts.js';
 import { commandLinesIn, parseCommand } from '../../support/manual/suggested-commands.js';
 
-const files = sourceFiles((name) => name !== 'evidence/remedy.ts');
+const files = sourceFiles((name) => name !== 'model/checks/remedy.ts');
 
 /** These name a flag of a command, and are not meant to be run. */
 const MENTIONS = ['fams-ops replace --with', 'fams-ops restore --allow data-loss'];

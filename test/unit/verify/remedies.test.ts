@@ -5,5 +5,6 @@ import { remedyTexts } from '../../support/faults/remedy-texts.js';
 it('no remedy stops a working service', () => {
   const printed = remedyTexts();
   expect(printed.length).toBeGreaterThan(100);
-  expect(printed.filter((text) => /fams-ops (?:stop|destroy|launch --stop)\b/.test(text))).toEqual([]);
+  // A worker whose host has left the inventory runs tasks that nobody manages.
+  expect(printed.filter((text) => /fams-ops (?:stop(?! connect --limit HOST)|destroy|launch --stop)\b/.test(text))).toEqual([]);
 });

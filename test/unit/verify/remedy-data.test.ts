@@ -33,7 +33,7 @@ it('takes no command from interpolated text', () => {
 });
 
 describe('the remedies in the source', () => {
-  const remedies = sourceFiles((name) => name !== 'evidence/remedy.ts')
+  const remedies = sourceFiles((name) => name !== 'model/checks/remedy.ts')
     .flatMap(remediesIn)
     .filter(({ commands }) => commands.length > 0);
   const offered = (one: Remedy): readonly string[] => [firstSafeStep(one) ?? []].flat().map(commandLine);
@@ -57,7 +57,7 @@ describe('the remedies in the source', () => {
     /** These name a command or a setting, or are in a message instead of a remedy. */
     const mentions = ['"fams-ops restore"', '"fams-ops logs"', '"fams-ops verify"', '"provision --finalize"', '"ulimit -n"'];
     const buildsFindings = sourceFiles(() => true).filter(({ text }) =>
-      /evidence\/(?:findings|remedy|check)\.js|define\w+DataSource/.test(text),
+      /checks\/(?:findings|remedy|check)\.js|define\w+DataSource/.test(text),
     );
     const asText = buildsFindings.flatMap((file) =>
       remediesIn(file).flatMap(({ fix, commands }) => {
