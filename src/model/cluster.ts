@@ -25,7 +25,7 @@ export interface Cluster {
   readonly software: SoftwareVersions;
   /** Always `open` on releases without authentication. */
   readonly access: ClientAccessMode;
-  /** SASL/SCRAM users and their permissions. */
+  /** The applications and their permissions. */
   readonly users: readonly KafkaUser[];
   /** ZooKeeper chroot of the Kafka metadata: empty or `/name`. */
   readonly chroot: string;
@@ -46,6 +46,8 @@ export type ClientAccessMode = 'closed' | 'both' | 'open';
 /** A client application and the resources that it may use. A name that ends in `*` is a prefix. */
 export interface KafkaUser {
   readonly name: string;
+  /** Absent for a generated password, and for a component, whose name is its principal. Read it with `credentialOf`. */
+  readonly credential?: UserCredential;
   /** The topics that the user may read. */
   readonly read: readonly string[];
   readonly write: readonly string[];
@@ -61,6 +63,17 @@ export interface KafkaUser {
   /** Set if `read` is not to include DescribeConfigs. */
   readonly readsNoConfigs?: true;
 }
+
+/** The one way in which a user authenticates. */
+export type UserCredential =
+  | { readonly kind: 'generated-password' }
+  | { readonly kind: 'supplied-password'; readonly source: PasswordSource }
+  | { readonly kind: 'issued-certificate'; readonly revision: number }
+  /** From a CA in `tls.clientCa`. The subject is spelled as Java does it. */
+  | { readonly kind: 'own-certificate'; readonly subject: string };
+
+/** An environment variable or a file on the local machine. */
+export type PasswordSource = { readonly variable: string } | { readonly path: string };
 
 /** In bytes per second and broker; absent means unlimited. */
 export interface UserQuota {

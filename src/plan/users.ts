@@ -12,6 +12,7 @@ import type { ReadResult } from '../model/read-result.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { AclChange, CredentialsAndAcls } from '../model/acls.js';
 import { unmanagedAccessNotes } from './unmanaged-access.js';
+import { userPrincipalOf } from '../model/queries/users.js';
 
 const USERS_LATER = 'ACLs cannot be read yet; they will be compared once they are available.';
 
@@ -75,18 +76,23 @@ function diffUser(host: HostName, user: KafkaUser, security: CredentialsAndAcls)
   const { name } = user;
   const { missing, extra, isManaged } = diffUserAcls(user, security);
   const hasUnmanagedAcls = !isManaged && extra.length > 0;
-  const change: AclChange = { user: name, toCreate: missing, toDelete: isManaged ? extra : [], isManaged: !isManaged && !hasUnmanagedAcls };
+  const change: AclChange = {
+    user: userPrincipalOf(user),
+    toCreate: missing,
+    toDelete: isManaged ? extra : [],
+    isManaged: !isManaged && !hasUnmanagedAcls,
+  };
   const notes = hasUnmanagedAcls
     ? [
         `user ${name} has ACLs that fams-ops did not create and will not delete: ${formatList(describeAcls(extra), 3)}. ` +
           "Add them to the inventory or delete them with kafka-acls.sh, and fams-ops will manage this user's ACLs",
       ]
     : [];
-  return { actions: missing.length + change.toDelete.length > 0 || change.isManaged ? [aclAction(host, change)] : [], notes };
+  return { actions: missing.length + change.toDelete.length > 0 || change.isManaged ? [aclAction(host, name, change)] : [], notes };
 }
 
-function aclAction(host: HostName, change: AclChange): Action {
-  const { user, toCreate, toDelete } = change;
+function aclAction(host: HostName, user: string, change: AclChange): Action {
+  const { toCreate, toDelete } = change;
   const parts = [
     ...(toCreate.length === 0 ? [] : [`create ACLs to ${describeAcls(toCreate).join(', ')}`]),
     ...(toDelete.length === 0 ? [] : [`delete ACLs to ${describeAcls(toDelete).join(', ')}`]),
@@ -96,11 +102,27 @@ function aclAction(host: HostName, change: AclChange): Action {
   return { id, host, component: 'kafka', kind: 'user-rights', summary: `user ${user}: ${parts.join('; ')}`, risks: [], change };
 }
 
-function quotaActions(host: HostName, user: Pick<KafkaUser, 'name' | 'quota'>, security: CredentialsAndAcls): readonly Action[] {
+function quotaActions(
+  host: HostName,
+  user: Pick<KafkaUser, 'name' | 'credential' | 'quota'>,
+  security: CredentialsAndAcls,
+): readonly Action[] {
   if (!hasQuotaDrift(user, security)) return [];
   const { name, quota = null } = user;
   const summary = `user ${name}: ${quota === null ? 'remove the quota' : `set the quota to ${describeQuota(quota)}`}`;
-  return [{ id: `${host}/kafka/user-quota/${name}`, host, component: 'kafka', kind: 'user-quota', summary, risks: [], user: name, quota }];
+  const principal = userPrincipalOf(user);
+  return [
+    {
+      id: `${host}/kafka/user-quota/${principal}`,
+      host,
+      component: 'kafka',
+      kind: 'user-quota',
+      summary,
+      risks: [],
+      user: principal,
+      quota,
+    },
+  ];
 }
 
 const removeAction = (host: HostName, user: string): Action => ({

@@ -31,6 +31,7 @@ import {
 import { readStoredPassword, stagePrivateFiles } from './private-files.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
 import { featureResourcesOf } from '../../model/feature-resources.js';
+import { userPrincipalOf } from '../../model/queries/users.js';
 
 export interface CredentialOptions extends FlowOptions {
   readonly user: string;
@@ -147,7 +148,7 @@ async function checkPasswordChange({ user, observation, admin, users, newPasswor
   const { name } = user;
   const security = await users.read();
   const pending = planUsers(observation.resolved, { ok: true, value: security }, []).stages.flatMap(({ actions }) => actions);
-  if (pending.some((action) => action.kind === 'user-rights' && action.change.user === name))
+  if (pending.some((action) => action.kind === 'user-rights' && action.change.user === userPrincipalOf(user)))
     throw notReady(name, 'its ACLs do not match the inventory yet');
   if (!hasPassword(name, security)) return false;
   if (replace) return true;

@@ -2,6 +2,7 @@
 import type { KafkaUser } from '../cluster.js';
 import { SUBJECT_PREFIX } from './component-users.js';
 import type { AclOperation, ManagedAcl, AclResourceType, CredentialsAndAcls } from '../acls.js';
+import { userPrincipalOf } from './users.js';
 
 export const EMPTY_SECURITY_STATE: CredentialsAndAcls = { credentials: [], acls: [], otherAcls: [], managedUsers: [] };
 
@@ -23,8 +24,9 @@ const REQUIRED_OPERATIONS = [
 }[];
 
 export function requiredAclsOf(user: KafkaUser): readonly ManagedAcl[] {
+  const principal = userPrincipalOf(user);
   const all = REQUIRED_OPERATIONS.flatMap(({ key, on, operations }) =>
-    (user[key] ?? []).flatMap((name) => operations.map((operation) => ({ user: user.name, operation, on, ...patternOf(name) }))),
+    (user[key] ?? []).flatMap((name) => operations.map((operation) => ({ user: principal, operation, on, ...patternOf(name) }))),
   );
   const needed = user.readsNoConfigs === true ? all.filter(({ operation }) => operation !== 'describeConfigs') : all;
   return [...new Map(needed.map((acl) => [keyOf(acl), acl])).values()];
@@ -52,9 +54,9 @@ export interface UserAclDiff {
 }
 
 export function diffUserAcls(user: KafkaUser, { acls, managedUsers }: CredentialsAndAcls): UserAclDiff {
-  const wanted = requiredAclsOf(user);
-  const actual = acls.filter((acl) => acl.user === user.name);
-  return { missing: subtractAcls(wanted, actual), extra: subtractAcls(actual, wanted), isManaged: managedUsers.includes(user.name) };
+  const [wanted, principal] = [requiredAclsOf(user), userPrincipalOf(user)];
+  const actual = acls.filter((acl) => acl.user === principal);
+  return { missing: subtractAcls(wanted, actual), extra: subtractAcls(actual, wanted), isManaged: managedUsers.includes(principal) };
 }
 
 /** Whether only `read` requires this ACL and consumers work without it. Earlier releases of fams-ops did not create it. */
@@ -63,7 +65,7 @@ export const isOptionalAcl = (acl: ManagedAcl, user: KafkaUser): boolean =>
 
 /** Users whose ACLs fams-ops manages, but who are no longer in the inventory. */
 export const usersRemovedFromInventory = (users: readonly KafkaUser[], { managedUsers }: CredentialsAndAcls): readonly string[] =>
-  managedUsers.filter((name) => !users.some((user) => user.name === name) && !name.startsWith(SUBJECT_PREFIX)).toSorted();
+  managedUsers.filter((name) => !users.some((user) => userPrincipalOf(user) === name) && !name.startsWith(SUBJECT_PREFIX)).toSorted();
 
 /** One phrase per resource: `read and write topic orders-*`. Describe is omitted next to any other operation, DescribeConfigs next to Read. */
 export function describeAcls(acls: readonly ManagedAcl[]): readonly string[] {

@@ -2,6 +2,7 @@
 // removing `quota` from the inventory removes the quota, while one that was set with kafka-configs.sh stays.
 import type { ClientQuota, CredentialsAndAcls } from '../acls.js';
 import type { KafkaUser, UserQuota } from '../cluster.js';
+import { userPrincipalOf } from './users.js';
 
 const PRODUCE = 'producer_byte_rate';
 const CONSUME = 'consumer_byte_rate';
@@ -24,7 +25,8 @@ export function currentQuotaOf(user: string, security: CredentialsAndAcls): User
   return { ...(produce !== null && { produce }), ...(consume !== null && { consume }) };
 }
 
-export function hasQuotaDrift({ name, quota }: Pick<KafkaUser, 'name' | 'quota'>, security: CredentialsAndAcls): boolean {
+export function hasQuotaDrift(user: Pick<KafkaUser, 'name' | 'credential' | 'quota'>, security: CredentialsAndAcls): boolean {
+  const [name, { quota }] = [userPrincipalOf(user), user];
   const isMarked = valuesOf(markerOf(name), security) !== undefined;
   if (quota === undefined) return isMarked;
   const current = currentQuotaOf(name, security);
@@ -42,9 +44,10 @@ export interface CompetingQuota extends ClientQuota {
  * client id, named or default, takes precedence over the user's own. One for the default user or a client id alone only fills a gap.
  */
 export function competingQuotasOf(
-  { name, quota }: Pick<KafkaUser, 'name' | 'quota'>,
+  user: Pick<KafkaUser, 'name' | 'credential' | 'quota'>,
   { quotas = [] }: CredentialsAndAcls,
 ): readonly CompetingQuota[] {
+  const [name, { quota }] = [userPrincipalOf(user), user];
   if (quota === undefined) return [];
   const declared: Readonly<Record<string, number | undefined>> = { [PRODUCE]: quota.produce, [CONSUME]: quota.consume };
   const candidates = quotas.filter(({ entity }) => precedenceOf(entity, name) !== null);

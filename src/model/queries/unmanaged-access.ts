@@ -7,6 +7,7 @@ import { hasOurScramSettings } from './credentials.js';
 import { isComponentUser, componentUsers, SUBJECT_PREFIX } from './component-users.js';
 import { requiredAclsOf, subtractAcls } from './acls.js';
 import { featureResourcesOf } from '../feature-resources.js';
+import { userPrincipalOf } from './users.js';
 
 /** ACLs that differ only in their operation. One kafka-acls.sh command removes exactly these. */
 export interface AclWithOperations extends Omit<Acl, 'operation'> {
@@ -35,7 +36,7 @@ export function findUnmanagedPrincipals(
   const state = featureResourcesOf(target).withoutOwnAccess(observed);
   const declared = [...target.cluster.users, ...componentUsers(target)];
   const managedUsers = new Set(state.managedUsers);
-  const managed = new Set([...managedUsers, ...declared.map(({ name }) => name)]);
+  const managed = new Set([...managedUsers, ...declared.map(userPrincipalOf)]);
   const superUsers = superUsersOf(target);
   // Extra ACLs of a managed user are not reported here, because the next run deletes them.
   const manualAcls = subtractAcls(

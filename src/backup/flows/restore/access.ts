@@ -5,6 +5,7 @@ import { quotaEntityName } from '../../../model/queries/quotas.js';
 import { indexByName } from '../../../model/queries/topics.js';
 import type { Acl, ClientQuota } from '../../../model/acls.js';
 import type { RestoreTarget } from './target.js';
+import { userPrincipalOf } from '../../../model/queries/users.js';
 
 export interface UnmanagedAccess {
   readonly acls: readonly Acl[];
@@ -22,7 +23,7 @@ export async function findUnmanagedAccess(
   const identify = (acl: Acl): string => `${acl.patternType} ${formatAcl(acl)}`;
   const presentAcls = new Set((await admin.users.listAcls()).map(identify));
   const presentQuotas = new Set((await admin.users.read()).quotas?.map(quotaEntityName));
-  const users = indexByName(cluster.users);
+  const users = new Map(cluster.users.map((user) => [userPrincipalOf(user), user]));
   const derived = indexByName(componentUsers({ cluster, specs }));
   // Deny and per-host ACLs are never managed, even for a user in the inventory.
   const isManaged = ({ principal, permission, host }: Acl): boolean => {

@@ -14,6 +14,7 @@ import { changes, conditional, destroys, ops, remedy } from '../../../model/chec
 import { removeQuotaCommand, revokeUserAccessCommand } from '../security/removal-commands.js';
 import { usersAndAclsSource } from '../../live/sources.js';
 import { sumOf } from '../../../util/collections.js';
+import { userPrincipalOf } from '../../../model/queries/users.js';
 
 export const kafkaUsers = check({
   id: 'kafka.users',
@@ -69,7 +70,7 @@ function judgeUser(user: KafkaUser, state: CredentialsAndAcls): Finding {
   const fix = remedy`Run ${ops.provision} to apply the ACLs from the inventory.`;
   if (tooMany.length > 0 || missing.some((acl) => !isOptionalAcl(acl, user))) return warn(target, mismatches, parts.join('; '), fix);
   if (hasQuotaDrift(user, state)) {
-    const message = `has the quota ${describeQuota(currentQuotaOf(name, state))}, but the inventory specifies ${describeQuota(user.quota ?? {})}`;
+    const message = `has the quota ${describeQuota(currentQuotaOf(userPrincipalOf(user), state))}, but the inventory specifies ${describeQuota(user.quota ?? {})}`;
     return warn(target, 1, message, remedy`Run ${ops.provision} to apply the quota from the inventory.`);
   }
   // Upgrading fams-ops must not make a healthy cluster degraded.
