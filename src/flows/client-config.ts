@@ -33,7 +33,7 @@ export interface ClientConfigOptions extends FlowOptions {
 
 export async function clientConfig({ user, ...options }: ClientConfigOptions): Promise<Outcome<ClientConfigOutput>> {
   const { cluster } = await loadInventory(options.inventory);
-  const login = user === null ? null : await issueCredentials({ ...options, user }, (current) => clientConfigOf(current).brokers);
+  const login = user === null ? null : await issueCredentials({ ...options, user });
   const authorities = cluster.access === 'open' || login !== null ? null : await readCaCertificates(cluster, options);
   return successOutcome(cluster.name, { ...clientConfigOf(cluster), authorities, login });
 }

@@ -1,7 +1,7 @@
 // provision: brings up Kafka as the inventory describes it, and verifies it with a console producer and consumer round trip.
 import { EMPTY_SECURITY_STATE } from '../model/queries/acls.js';
 import { kafkaGenerationOf, plannerOf } from '../kafka/index.js';
-import { usersAndAclsSource } from '../kafka/live.js';
+import { compareSuppliedPasswords, usersAndAclsSource } from '../kafka/live.js';
 import { componentSpecs } from '../registry/specs.js';
 import { AppError } from '../errors/app-error.js';
 import type { Cluster, HostName } from '../model/cluster.js';
@@ -32,6 +32,7 @@ import { withParticipants, type ProvisionRequest, type ProvisionParticipant, typ
 import { inProvisionOrder, placeStages } from '../plan/provision-order.js';
 import { featureResourcesOf } from '../model/feature-resources.js';
 import { featureFlagsOf, provisionParticipantsOf, requireFeatureFlags } from '../registry/flows.js';
+import { passwordRefusals } from '../plan/credentials.js';
 
 export interface ProvisionOptions extends DeployOptions, ProvisionRequest {
   /** Also raise the feature levels to the defaults of the release. */
@@ -109,12 +110,27 @@ export async function planKafkaTier(
   probing: boolean,
   { participants, replaced = [], removeUsers = [] }: KafkaTierRequest,
 ): Promise<ProvisionDecision> {
-  const [security, probed] = await Promise.all([readSecurityState(observed), probeClientListeners(observed)]);
-  const users = planUsers(observed.resolved, security, removeUsers);
+  const [users, probed] = await Promise.all([decideUsers(observed, run, removeUsers), probeClientListeners(observed)]);
   const kafka = await addUnregisterNodesStage(decideProvision(probed, run, replaced, users), observed);
   let decision = await addPreflightResults(protectClients(kafka, probed, run.options, 'all'), kafkaTierOf(observed), observed, probing);
   for (const participant of participants) decision = await participant.plan(decision, observed, run, probing);
   return { ...decision, stages: inProvisionOrder(decision.stages) };
+}
+
+/** @throws AppError INVENTORY_INVALID for a credential that cannot be used */
+async function decideUsers(observed: ObservationWithReadCache, run: Run, removeUsers: readonly string[]): Promise<Plan> {
+  const { resolved, reads } = observed;
+  const [security, passwords] = await Promise.all([
+    readSecurityState(observed),
+    compareSuppliedPasswords(
+      resolved,
+      (deadlineMs) => run.dependencies.createAdmin(resolved, reads.live, deadlineMs).users,
+      run.options.env,
+    ),
+  ]);
+  const [refused] = passwordRefusals(resolved.cluster, security.ok ? security.value : null, passwords);
+  if (refused !== undefined) throw refused;
+  return planUsers(resolved, security, removeUsers, passwords);
 }
 
 /** Reads the SCRAM users and ACLs. A cluster without brokers has none yet. */

@@ -22,3 +22,4 @@ export { externalZkCluster } from './zk/admin/external.js';
 export { zkBrokerChecks } from './zk/checks/broker-checks.js';
 export { zookeeperRuntime } from './zk/zookeeper/live.js';
 export { zookeeperStatus } from './zk/zookeeper/live/sources.js';
+export { compareSuppliedPasswords, readSuppliedPassword } from './kraft/security/live/supplied-passwords.js';

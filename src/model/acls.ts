@@ -66,3 +66,21 @@ export interface ClientQuota {
   /** By key, such as `producer_byte_rate`. In a change, null removes the quota. */
   readonly values: Readonly<Record<string, number | null>>;
 }
+
+export interface PasswordLogin {
+  readonly user: string;
+  readonly password: string;
+}
+
+/** The secret with which a client authenticates. */
+export type ClientLogin = PasswordLogin;
+
+/** `unavailable`: it is not on this machine, which is normal for a colleague. `invalid`: it is here, but is no password. */
+export interface UnusablePassword {
+  readonly kind: 'unavailable' | 'invalid';
+  readonly reason: string;
+}
+
+/** Whether the brokers accept the password that the inventory supplies. Never contains the password. */
+export type SuppliedPasswordState =
+  { readonly kind: 'matches' } | { readonly kind: 'differs' } | { readonly kind: 'unknown'; readonly reason: string } | UnusablePassword;

@@ -18,7 +18,7 @@ import type { PartitionId, Reassignment, UncleanElection } from './plan/replicas
 import type { ReadResult } from './read-result.js';
 import type { RecordLog, RecordReader } from './record-log.js';
 import type { PlacedInstance, ResolvedCluster } from './resolved.js';
-import type { Acl, AclChange, ClientQuota, CredentialsAndAcls } from './acls.js';
+import type { Acl, AclChange, ClientQuota, CredentialsAndAcls, ClientLogin } from './acls.js';
 import type { TopicAlteration } from './topic-change.js';
 import type { TransactionAdmin } from './transactions.js';
 import type { ListenerCertificate, ListenerEndpoint } from './pki.js';
@@ -144,7 +144,9 @@ export interface UserAdmin {
   /** Creates the user or changes its password. Existing connections are not affected. */
   setPassword(user: string, password: string): Promise<void>;
   /** Tests the credentials against the host's client listener. Throws on failure. */
-  authenticate(host: HostName, user: string, password: string): Promise<void>;
+  authenticate(host: HostName, login: ClientLogin): Promise<void>;
+  /** False only if the broker rejects the password. Throws on any other failure. */
+  acceptsPassword(host: HostName, user: string, password: string): Promise<boolean>;
 }
 
 export type { TopicAlteration };

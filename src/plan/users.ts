@@ -13,6 +13,7 @@ import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { AclChange, CredentialsAndAcls } from '../model/acls.js';
 import { unmanagedAccessNotes } from './unmanaged-access.js';
 import { userPrincipalOf } from '../model/queries/users.js';
+import { planPasswords, type SuppliedPasswords } from './credentials.js';
 
 const USERS_LATER = 'ACLs cannot be read yet; they will be compared once they are available.';
 
@@ -22,7 +23,12 @@ interface UserPlan {
 }
 
 /** `security.value` is null if the cluster has no client authentication. `toRemove` lists the users named with --remove-user. */
-export function planUsers(resolved: ResolvedCluster, security: ReadResult<CredentialsAndAcls | null>, toRemove: readonly string[]): Plan {
+export function planUsers(
+  resolved: ResolvedCluster,
+  security: ReadResult<CredentialsAndAcls | null>,
+  toRemove: readonly string[],
+  passwords: SuppliedPasswords = new Map(),
+): Plan {
   const users = [...resolved.cluster.users, ...componentUsersIn('storage', resolved)];
   const stage: Stage = { id: 'users', title: 'Apply user ACLs and quotas', actions: [], width: 'all', after: [] };
   const host = hostOf(resolved.placed);
@@ -31,7 +37,8 @@ export function planUsers(resolved: ResolvedCluster, security: ReadResult<Creden
   if (!security.ok && users.length + toRemove.length === 0) return { stages: [], notes: unmanagedNotes };
   if (!security.ok) return { stages: [{ ...stage, late: security.reason }], notes: [USERS_LATER, ...unmanagedNotes] };
   if (security.value === null) return { stages: [], notes: [] };
-  const { actions, notes } = diffUsers(users, security.value, host, toRemove);
+  const plans = [diffUsers(users, security.value, host, toRemove), planPasswords(host, resolved.cluster, security.value, passwords)];
+  const [actions, notes] = [plans.flatMap((plan) => plan.actions), plans.flatMap((plan) => plan.notes)];
   return { stages: actions.length === 0 ? [] : [{ ...stage, actions }], notes: [...notes, ...unmanagedNotes] };
 }
 

@@ -20,10 +20,15 @@ const saslSettings = (authorities: string): readonly string[] => [
   '# Run "fams-ops client-config --user NAME" to write a complete config with SASL/SCRAM credentials',
 ];
 
-function credentialsText({ name, files, replaced }: IssuedCredentials): string {
+const CONTENTS: Readonly<Partial<Record<IssuedCredentials['kind'], string>>> = {
+  'generated-password': 'It contains the only copy of the password.',
+  'supplied-password': 'It contains the password.',
+};
+
+function credentialsText({ name, files, replaced, kind, todo }: IssuedCredentials): string {
   const rotationWarning = `The previous password of ${name} no longer works. Update the applications that use it.`;
   return [
-    `Wrote the client config for ${name} to ${files.at(-1) ?? ''}. It contains the only copy of the password.`,
+    `Wrote the client config for ${name} to ${files.at(-1) ?? ''}. ${todo ?? CONTENTS[kind] ?? ''}`,
     ...(files.length > 1 ? [`The config refers to the CA certificate by its path: ${files.slice(0, -1).join(', ')}.`] : []),
     ...(replaced ? [rotationWarning] : []),
   ].join('\n');

@@ -28,7 +28,7 @@ import { topicAlterExecutor } from './topic-alter.js';
 import { topicCreateExecutor } from './topic-create.js';
 import { topicDeleteExecutor } from './topic-delete.js';
 import { unthrottleExecutor } from './unthrottle.js';
-import { userAclsExecutor, userQuotaExecutor, userRemoveExecutor } from './users.js';
+import { userAclsExecutor, userQuotaExecutor, userRemoveExecutor, userPasswordExecutor } from './users.js';
 
 export const hostActionExecutors = {
   dir: dirExecutor,
@@ -58,6 +58,7 @@ export const allExecutors: CoreExecutors = {
   secret: secretExecutor,
   certificate: certificateExecutor,
   'listener-certificate': listenerCertificateExecutor,
+  'user-password': userPasswordExecutor,
   'user-quota': userQuotaExecutor,
   reassign: reassignExecutor,
   unthrottle: unthrottleExecutor,

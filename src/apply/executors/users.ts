@@ -1,10 +1,11 @@
-// Changes ACLs and removes users through the admin client.
+// Changes ACLs, quotas and passwords, and removes users through the admin client.
 import { sameAcl } from '../../model/queries/acls.js';
 import { quotaChangesFor } from '../../model/queries/quotas.js';
 import { formatList } from '../../util/text.js';
 import type { ManagedAcl } from '../../model/acls.js';
 import type { UserAdmin } from '../../model/kafka-admin.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
+import { readSuppliedPassword } from '../../kafka/live.js';
 import { waitUntil } from '../wait.js';
 import {
   runUntilFirstFailure,
@@ -13,6 +14,9 @@ import {
   type ExecutorResult,
   type ExecutorsByKind,
 } from './executor.js';
+import { instancesOf } from '../../model/queries/instances.js';
+import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { AppError } from '../../errors/app-error.js';
 
 /** Changes normally propagate from the controllers to the brokers within milliseconds. */
 const PROPAGATION_MS = 30_000;
@@ -38,6 +42,33 @@ export const userQuotaExecutor: ExecutorsByKind['user-quota'] = {
       }),
     ),
 };
+
+export const userPasswordExecutor: ExecutorsByKind['user-password'] = {
+  run: (actions, { cluster }) => runUntilFirstFailure(actions, (action) => catchAsFailedResult(() => setPassword(action, cluster))),
+};
+
+async function setPassword({ user, source }: ActionOfKind<'user-password'>, context: ClusterActionContext): Promise<ExecutorResult> {
+  const [users, password] = [userAdminOf(context), readSuppliedPassword(source, process.env)];
+  if (typeof password !== 'string')
+    throw new AppError('COMMAND_FAILED', `Cannot set the password of user ${user}: ${password.reason}.`, {
+      todo: ['Supply the password, then run the same command again.'],
+    });
+  await users.setPassword(user, password);
+  const hosts = instancesOf(context.resolved, KAFKA_COMPONENT).map(({ host }) => host.name);
+  await waitUntil({
+    ...context,
+    waitsFor: `all brokers to accept the password of ${user}`,
+    deadlineMs: PROPAGATION_MS,
+    todo: ['Run "fams-ops verify" to check the brokers.'],
+    poll: async () => {
+      // A broker that takes no logins at all is left to the checks that follow.
+      const verdicts = await Promise.all(hosts.map((host) => users.acceptsPassword(host, user, password).catch(() => null)));
+      const pending = hosts.filter((_, i) => verdicts[i] === false);
+      return { done: pending.length === 0, detail: pending.length === 0 ? 'applied' : `rejected on ${formatList(pending)}` };
+    },
+  });
+  return { result: 'changed' };
+}
 
 export const userRemoveExecutor: ExecutorsByKind['user-remove'] = {
   run: (actions, { cluster }) =>

@@ -2,6 +2,8 @@
 import { escapePropertyValue } from '../../service-files/formats/properties.js';
 import { basename } from 'node:path';
 import { SCRAM_SETTINGS } from '../../model/queries/credentials.js';
+import { AppError } from '../../errors/app-error.js';
+import type { ClientLogin } from '../../model/acls.js';
 
 export const CLIENT_FORMATS = ['java', 'kcat', 'kafkajs', 'python'] as const;
 export type ClientFormat = (typeof CLIENT_FORMATS)[number];
@@ -9,7 +11,7 @@ export type ClientFormat = (typeof CLIENT_FORMATS)[number];
 export interface ClientSettings {
   readonly cluster: string;
   readonly user: string;
-  readonly password: string;
+  readonly login: ClientLogin;
   /** `host:port` */
   readonly brokers: readonly string[];
   /** CA certificates for verifying the brokers, as PEM. */
@@ -37,6 +39,7 @@ const MECHANISM = SCRAM_SETTINGS.mechanism;
 
 /** kcat limits config lines to 512 bytes. One bootstrap server is enough to discover the rest. */
 const MAX_KCAT_BROKERS = 8;
+const MAX_KCAT_VALUE_BYTES = 490;
 
 const READ_COMMITTED = `# Without this, a consumer may get mirrored records twice. A share consumer rejects it: set share.isolation.level on its group instead.
 isolation.level=read_committed
@@ -48,22 +51,44 @@ export const escapePemForProperties = (pem: string): string => pem.trimEnd().rep
 
 const toJson = (value: unknown, indent = ''): string => JSON.stringify(value, null, 2).replaceAll('\n', `\n${indent}`);
 
+/** JAAS reads a quoted string with java.io.StreamTokenizer, which ends it at a line break. */
+const jaasString = (text: string): string => `"${text.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n').replaceAll('\r', '\\r')}"`;
+
+function javaLogin({ user, password }: ClientLogin): string {
+  const jaas = `org.apache.kafka.common.security.scram.ScramLoginModule required username="${user}" password=${jaasString(password)};`;
+  return `security.protocol=SASL_SSL\nsasl.mechanism=${MECHANISM}\nsasl.jaas.config=${escapePropertyValue(jaas)}`;
+}
+
+/** @throws AppError USAGE */
+function librdkafkaLogin({ user, password }: ClientLogin): Readonly<Record<string, string>> {
+  if (/^[ \t-\r]/.test(password)) throw unsuitablePassword('librdkafka drops the white space at its start');
+  return { 'security.protocol': 'SASL_SSL', 'sasl.mechanisms': MECHANISM, 'sasl.username': user, 'sasl.password': password };
+}
+
+/** @throws AppError USAGE */
+function kcatLogin(login: ClientLogin): string {
+  const lines = Object.entries(librdkafkaLogin(login)).map(([key, value]) => `${key}=${value}`);
+  if (/\n|[ \t-\r]$/.test(login.password) || Buffer.byteLength(login.password) > MAX_KCAT_VALUE_BYTES)
+    throw unsuitablePassword(`a kcat config cannot hold a line break, white space at the end, or over ${MAX_KCAT_VALUE_BYTES} bytes`);
+  return `# Requires librdkafka 2.6.1 or later (check with "kcat -V"); earlier versions fail SCRAM authentication on Kafka 4.\n${lines.join('\n')}`;
+}
+
+const unsuitablePassword = (reason: string): AppError =>
+  new AppError('USAGE', `The password does not work in this format: ${reason}.`, { todo: ['Use another --format, or another password.'] });
+
 const RENDERERS: Readonly<Record<ClientFormat, Renderer>> = {
   java: {
     fileName: (user) => `${user}.properties`,
     comment: '#',
     text: ({
-      user,
-      password,
+      login,
       brokers,
       caCertificates,
       group,
       needsReadCommitted,
     }) => `# For Java clients. Also works with the Kafka command-line tools: --command-config FILE
 bootstrap.servers=${brokers.join()}
-security.protocol=SASL_SSL
-sasl.mechanism=${MECHANISM}
-sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="${user}" password="${password}";
+${javaLogin(login)}
 ssl.truststore.type=PEM
 ssl.truststore.certificates=${escapePemForProperties(caCertificates)}
 ${group === null ? '' : `group.id=${escapePropertyValue(group)}\n`}${needsReadCommitted === true ? READ_COMMITTED : ''}`,
@@ -71,41 +96,34 @@ ${group === null ? '' : `group.id=${escapePropertyValue(group)}\n`}${needsReadCo
   kcat: {
     fileName: (user) => `${user}.kcat`,
     comment: '#',
-    text: ({ user, password, brokers }, path) => `# kcat -F ${basename(path)} -L
-# Requires librdkafka 2.6.1 or later (check with "kcat -V"); earlier versions fail SCRAM authentication on Kafka 4.
+    text: ({ login, brokers }, path) => `# kcat -F ${basename(path)} -L
 bootstrap.servers=${brokers.slice(0, MAX_KCAT_BROKERS).join()}
-security.protocol=SASL_SSL
-sasl.mechanisms=${MECHANISM}
-sasl.username=${user}
-sasl.password=${password}
+${kcatLogin(login)}
 ssl.ca.location=${caFileOf(path)}
 `,
   },
   kafkajs: {
     fileName: (user) => `${user}.cjs`,
     comment: '//',
-    text: ({ user, password, brokers, caCertificates, group }, path) => `// const { Kafka } = require('kafkajs');
+    text: ({ user, login, brokers, caCertificates, group }, path) => `// const { Kafka } = require('kafkajs');
 // const kafka = new Kafka(require('./${basename(path)}'));
 ${group === null ? '' : `// const consumer = kafka.consumer({ groupId: ${groupLiteral(group)} });\n`}module.exports = ${toJson({
       clientId: user,
       brokers,
       ssl: { ca: [caCertificates] },
-      sasl: { mechanism: MECHANISM.toLowerCase(), username: user, password },
+      sasl: { mechanism: MECHANISM.toLowerCase(), username: user, password: login.password },
     })};
 `,
   },
   python: {
     fileName: (user) => `${user.replaceAll(/[^A-Za-z0-9]/g, '_')}.py`,
     comment: '#',
-    text: ({ user, password, brokers, caCertificates, group }, path) => `# For confluent-kafka:
+    text: ({ login, brokers, caCertificates, group }, path) => `# For confluent-kafka:
 # from ${basename(path, '.py')} import settings
 # producer = Producer(settings)
 ${group === null ? '' : `# consumer = Consumer({**settings, "group.id": ${groupLiteral(group)}})\n`}settings = ${toJson({
       'bootstrap.servers': brokers.join(),
-      'security.protocol': 'SASL_SSL',
-      'sasl.mechanisms': MECHANISM,
-      'sasl.username': user,
-      'sasl.password': password,
+      ...librdkafkaLogin(login),
       'ssl.ca.pem': caCertificates,
     })}
 `,

@@ -24,9 +24,17 @@ const writeError = (path: string, reason: string, todo: string, cause?: unknown)
     cause,
   });
 
-/** @param canReplace whether an existing file with this content may be replaced. @throws AppError OUTPUT_FAILED, with nothing changed */
-export async function stagePrivateFiles(files: readonly PrivateFile[], canReplace: (text: string) => boolean): Promise<StagedFiles> {
-  for (const file of files) await requireReplaceable(file.path, canReplace);
+/**
+ * @param canReplace whether an existing file with this content may be replaced
+ * @param lacksPassword the new files have a placeholder, so they replace nothing
+ * @throws AppError OUTPUT_FAILED, with nothing changed
+ */
+export async function stagePrivateFiles(
+  files: readonly PrivateFile[],
+  canReplace: (text: string) => boolean,
+  lacksPassword = false,
+): Promise<StagedFiles> {
+  for (const file of files) await requireReplaceable(file.path, canReplace, lacksPassword);
   const staged = files.map((file) => ({ ...file, partial: new PartialFile(temporaryPathFor(file.path), 0o600) }));
   const discard = async (): Promise<void> => {
     for (const { partial } of staged) await partial.discard();
@@ -47,9 +55,15 @@ export async function stagePrivateFiles(files: readonly PrivateFile[], canReplac
   };
 }
 
-async function requireReplaceable(path: string, canReplace: (text: string) => boolean): Promise<void> {
+async function requireReplaceable(path: string, canReplace: (text: string) => boolean, lacksPassword: boolean): Promise<void> {
   const stats = await stat(path).catch(() => null);
   if (stats === null) return;
+  if (lacksPassword)
+    throw writeError(
+      path,
+      'the path exists, and the new config would lack the password',
+      'Supply the password, or choose another path with --output.',
+    );
   if (stats.isFile() && canReplace(await readFile(path, 'utf8').catch(() => ''))) return;
   const todo = 'Choose another path with --output, or remove the existing file.';
   throw writeError(path, 'the path exists and was not generated for this user', todo);
@@ -58,7 +72,7 @@ async function requireReplaceable(path: string, canReplace: (text: string) => bo
 /** @throws AppError USAGE unless the file is a client config that fams-ops generated for this user */
 export async function readStoredPassword(path: string, owner: Pick<ClientSettings, 'cluster' | 'user'>): Promise<string> {
   const text = await readFile(path, 'utf8').catch(() => '');
-  const password = isGeneratedClientConfig(text, owner) ? /password"?(?:=|: )"?([\w-]{32})(?![\w-])/.exec(text)?.[1] : undefined;
+  const password = isGeneratedClientConfig(text, owner) ? /password"?(?:=|: )"?([\w-]{32})["\n]/.exec(text)?.[1] : undefined;
   if (password !== undefined) return password;
   throw new AppError(
     'USAGE',

@@ -16,6 +16,7 @@ const ADMIN_API_ACTIONS: readonly ActionKind[] = [
   'cluster-setting',
   'user-rights',
   'user-quota',
+  'user-password',
   'user-remove',
   'unthrottle',
 ];

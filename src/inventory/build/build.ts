@@ -50,6 +50,7 @@ export function clusterFromInventory(
   const generation = kafkaGenerationOf(software.kafka.version);
   const spark = sparkSectionOf(inventory);
   const { metrics = false } = inventory;
+  const resolvePath = (path: string): string => resolveLocalPath(path, file, options.home);
   const cluster = {
     name: inventory.cluster,
     file,
@@ -57,7 +58,7 @@ export function clusterFromInventory(
     clients: inventory.clients ?? null,
     software,
     access: inventory.access ?? (generation.supports.acls ? 'closed' : 'open'),
-    users: buildUsers(inventory),
+    users: buildUsers(inventory, resolvePath),
     ...(metrics !== false && { metrics: metrics === true ? {} : metrics }),
     chroot: kafkaSectionOf(inventory).chroot ?? INVENTORY_DEFAULTS.kafka.chroot,
     spark: {
@@ -66,7 +67,7 @@ export function clusterFromInventory(
       programPorts: spark.programPorts ?? INVENTORY_DEFAULTS.spark.programPorts,
       visitors: spark.ui?.allow ?? INVENTORY_DEFAULTS.spark.allow,
     },
-    ...buildFeatureSettings(inventory, { source, hosts, resolvePath: (path) => resolveLocalPath(path, file, options.home) }),
+    ...buildFeatureSettings(inventory, { source, hosts, resolvePath }),
     streaming,
     thresholds: inventory.verify ?? {},
     hooks: { beforeHost: inventory.hooks?.beforeHost ?? [], afterHost: inventory.hooks?.afterHost ?? [] },

@@ -3,9 +3,21 @@ import type { KafkaUser } from '../../model/cluster.js';
 import { parseByteRate } from '../../util/units.js';
 import type { Inventory } from '../schema/schema.js';
 
-export const buildUsers = ({ users = [] }: Inventory): readonly KafkaUser[] =>
-  users.map(({ name, read = [], write = [], manage = [], groups, transactions = [], quota: { produce, consume } = {} }) => ({
+type UserEntry = NonNullable<Inventory['users']>[number];
+
+function buildCredential(
+  { passwordEnv, passwordFile }: Partial<UserEntry>,
+  localPath: (path: string) => string,
+): Pick<KafkaUser, 'credential'> {
+  if (passwordEnv !== undefined) return { credential: { kind: 'supplied-password', source: { variable: passwordEnv } } };
+  if (passwordFile !== undefined) return { credential: { kind: 'supplied-password', source: { path: localPath(passwordFile) } } };
+  return {};
+}
+
+export const buildUsers = ({ users = [] }: Inventory, localPath: (path: string) => string): readonly KafkaUser[] =>
+  users.map(({ name, read = [], write = [], manage = [], groups, transactions = [], quota: { produce, consume } = {}, ...rest }) => ({
     name,
+    ...buildCredential(rest, localPath),
     read,
     write,
     transactions,

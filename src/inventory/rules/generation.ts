@@ -9,6 +9,7 @@ import { inventorySectionSpecs } from '../sections.js';
 import type { KeyPath } from '../text/path.js';
 import type { InventoryRuleContext } from './context.js';
 import { isCreatedByFeature } from '../../registry/plan.js';
+import { checkCredentials } from './credentials.js';
 
 export function checkKafkaVersionSupport(context: InventoryRuleContext): void {
   const { cluster, inventory, specs, problems, source } = context;
@@ -56,7 +57,9 @@ function checkMasters({ cluster, problems }: InventoryRuleContext): void {
   );
 }
 
-function checkUsers({ cluster, problems }: InventoryRuleContext): void {
+function checkUsers(context: InventoryRuleContext): void {
+  const { cluster, problems } = context;
+  checkCredentials(context);
   const { users, topics, access } = cluster;
   const isKnown = (topic: string): boolean =>
     topics.some(({ name }) => name === topic) || isManagedByUser(topic, users) || isCreatedByFeature(topic, cluster);

@@ -1,7 +1,7 @@
 // Schema of `access` and `users`: client authentication and ACLs.
 import { z } from 'zod';
 import { parseByteRate } from '../../util/units.js';
-import { patternValidator, type FieldValidator } from './fields.js';
+import { patternValidator, validatePlainText, validateEnvVarName, FIELD_PATTERNS, type FieldValidator } from './fields.js';
 import { validatedStringSchema } from './shared.js';
 
 const NAME = '^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$';
@@ -53,7 +53,16 @@ const rateSchema = (direction: string) =>
 
 const userSchema = z
   .strictObject({
-    name: validatedStringSchema(validateSaslUser, 'SASL/SCRAM user name.', { pattern: NAME }),
+    name: validatedStringSchema(validateSaslUser, 'Name of the user. With a password, also its SASL/SCRAM user name.', { pattern: NAME }),
+    passwordEnv: validatedStringSchema(
+      validateEnvVarName,
+      'Name of the environment variable that contains the password. If it is not set, the current password stays.',
+      { pattern: FIELD_PATTERNS.variable },
+    ).optional(),
+    passwordFile: validatedStringSchema(
+      (text) => (text === '' ? { message: 'is empty', hint: 'Give the path of a file.' } : validatePlainText(text)),
+      'File that contains the password, relative to the inventory. A final newline is not part of the password.',
+    ).optional(),
     read: topicListSchema('Topics that the user may read.'),
     write: topicListSchema('Topics that the user may write to.'),
     manage: topicListSchema(
@@ -68,7 +77,9 @@ const userSchema = z
       .meta({ description: 'Bandwidth quotas, shared by all clients of this user.' })
       .optional(),
   })
-  .meta({ description: 'A SASL/SCRAM user and its ACLs. Get its password with "fams-ops client-config --user NAME".' });
+  .meta({
+    description: 'An application, its credential and its ACLs. By default, "fams-ops client-config --user NAME" generates a password.',
+  });
 
 /** The `access` and `users` keys, which are valid only for Kafka releases that support client authentication. */
 export const clientAuthSchemaFields = {
@@ -81,8 +92,5 @@ export const clientAuthSchemaFields = {
       default: 'closed',
     })
     .optional(),
-  users: z
-    .array(userSchema)
-    .meta({ description: 'SASL/SCRAM users whose credentials and ACLs fams-ops manages (Kafka 4 only).' })
-    .optional(),
+  users: z.array(userSchema).meta({ description: 'Users whose credentials and ACLs fams-ops manages (Kafka 4 only).' }).optional(),
 };

@@ -1,5 +1,5 @@
 // Actions are plain data: `plan` prints them, `apply` executes the same values, and the journal records them.
-import type { ComponentName, HostName, Topic, UserQuota } from '../cluster.js';
+import type { ComponentName, HostName, Topic, UserQuota, PasswordSource } from '../cluster.js';
 import type { SoftwareInstallPaths, ServiceDefinition } from '../component.js';
 import type { PlannedCertificate, StorageFormatSpec } from '../membership.js';
 import type { DataDirIdentity } from '../facts.js';
@@ -57,6 +57,8 @@ interface CoreActionFields {
   readonly 'user-rights': { readonly change: AclChange };
   /** A null quota removes the one that fams-ops has set. */
   readonly 'user-quota': { readonly user: string; readonly quota: UserQuota | null };
+  /** The password is read only when the action runs. */
+  readonly 'user-password': { readonly user: string; readonly source: PasswordSource };
   /** Deletes the user's credentials and ACLs. */
   readonly 'user-remove': { readonly user: string };
   readonly reassign: {

@@ -1,5 +1,5 @@
 // The credential and the principal of a user. ACLs and quotas name the principal; the inventory and the command line name the user.
-import type { KafkaUser, UserCredential } from '../cluster.js';
+import type { KafkaUser, UserCredential, Cluster, PasswordSource } from '../cluster.js';
 
 type User = Pick<KafkaUser, 'name' | 'credential'>;
 
@@ -24,3 +24,11 @@ export function userPrincipalOf(user: User): string {
       return CERTIFICATE_PRINCIPAL_PREFIX + credential.subject;
   }
 }
+
+export const suppliedPasswordsOf = ({
+  users,
+}: Pick<Cluster, 'users'>): readonly { readonly name: string; readonly source: PasswordSource }[] =>
+  users.flatMap(({ name, credential }) => (credential?.kind === 'supplied-password' ? [{ name, source: credential.source }] : []));
+
+export const describePasswordSource = (source: PasswordSource): string =>
+  'path' in source ? source.path : `the variable ${source.variable}`;

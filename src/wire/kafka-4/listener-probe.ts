@@ -1,4 +1,4 @@
-// Connects to a client listener the way an application does, up to the point where it would send its password.
+// Connects to a client listener the way an application does.
 import { once } from 'node:events';
 import type { Duplex } from 'node:stream';
 import { connect } from 'node:tls';
@@ -12,6 +12,7 @@ import {
 } from '../dial.js';
 import { KafkaConnection } from './connection.js';
 import { saslHandshakeCall } from './handshake.js';
+import { authenticateSasl, SaslRejectedError, type SaslLogin } from './sasl.js';
 
 export interface ListenerSecurity {
   /** The CA certificates that clients trust, as PEM. */
@@ -43,7 +44,27 @@ export function probeKafkaListener(dial: ConnectionFactory, options: RequestOpti
   });
 }
 
-async function handshake(socket: Duplex, { ca, address }: ListenerSecurity): Promise<Duplex> {
+type TlsRequestOptions = RequestOptions & Omit<ListenerSecurity, 'mechanism'>;
+
+/** False only if the broker rejects the login. @throws AppError WIRE_FAILED, which never contains the password */
+export function isPasswordAccepted(dial: ConnectionFactory, options: TlsRequestOptions, login: SaslLogin): Promise<boolean> {
+  const wait = { what: `SASL authentication of ${login.user}`, detail: () => 'connected', todo: CHECK_BROKER_REMEDY };
+  return connectWithDeadline(dial, options, wait, async (socket) => {
+    try {
+      const connection = new KafkaConnection(await handshake(socket, options), options.host);
+      await connection.negotiateVersions();
+      await authenticateSasl(connection, login);
+      return true;
+    } catch (error) {
+      if (error instanceof SaslRejectedError) return false;
+      throw requestFailedError(options.host, `the login failed: ${describeConnectionError(error)}`, CHECK_BROKER_REMEDY, error);
+    } finally {
+      socket.destroy();
+    }
+  });
+}
+
+async function handshake(socket: Duplex, { ca, address }: Omit<ListenerSecurity, 'mechanism'>): Promise<Duplex> {
   const stream = connect({ socket, host: address, ca, minVersion: 'TLSv1.2', rejectUnauthorized: true });
   // An error after the handshake must not crash the process.
   stream.on('error', () => undefined);

@@ -4,6 +4,7 @@ import { defineKafkaApiCall } from './call.js';
 import type { KafkaConnection } from './connection.js';
 import { saslHandshakeCall } from './handshake.js';
 import { bytesField, nullableField, numberField, stringField, structField } from './shape.js';
+import { protocolErrorName } from './errors.js';
 
 export const SASL_MECHANISMS = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
 
@@ -19,6 +20,9 @@ const saslAuthenticate = defineKafkaApiCall(
   structField({ errorCode: numberField, errorMessage: nullableField(stringField), authBytes: bytesField }),
 );
 
+/** The broker does not know this user or password. */
+export class SaslRejectedError extends Error {}
+
 /** Kafka's own limit is 16,384. */
 const MAX_ITERATIONS = 1_000_000;
 
@@ -28,7 +32,9 @@ export async function authenticateSasl(connection: KafkaConnection, { mechanism,
   if (errorCode !== 0) throw new Error(`the listener offers ${mechanisms.join(', ') || 'no SASL mechanism'} instead of ${mechanism}`);
   const exchange = async (message: string): Promise<string> => {
     const response = await connection.send(saslAuthenticate, { authBytes: Buffer.from(message) });
-    if (response.errorCode !== 0) throw new Error(response.errorMessage ?? `SASL authentication of ${user} failed`);
+    const failure = response.errorMessage ?? `SASL authentication of ${user} failed`;
+    if (protocolErrorName(response.errorCode) === 'SASL_AUTHENTICATION_FAILED') throw new SaslRejectedError(failure);
+    if (response.errorCode !== 0) throw new Error(failure);
     return response.authBytes.toString();
   };
   if (mechanism === 'PLAIN') {

@@ -4,11 +4,7 @@ import kafkajs from 'kafkajs';
 import './kafkajs-warnings.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import { connectWithDeadline, CHECK_BROKER_REMEDY, requestFailedError, type ConnectionFactory, type RequestOptions } from '../dial.js';
-
-export interface SaslCredentials {
-  readonly user: string;
-  readonly password: string;
-}
+import type { ClientLogin } from '../../model/acls.js';
 
 interface AuthenticationOptions extends RequestOptions {
   /** The host name or IP address that the broker's TLS certificate must be valid for. */
@@ -21,7 +17,7 @@ interface AuthenticationOptions extends RequestOptions {
 export async function verifyCredentials(
   dial: ConnectionFactory,
   options: AuthenticationOptions,
-  { user, password }: SaslCredentials,
+  { user, password }: ClientLogin,
 ): Promise<void> {
   const { host, address, ca, deadlineMs } = options;
   const wait = { what: `SASL authentication of ${user}`, detail: () => 'connected', todo: CHECK_BROKER_REMEDY };

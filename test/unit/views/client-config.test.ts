@@ -28,7 +28,14 @@ describe('the client config for Kafka 4', () => {
   });
 
   it('names the generated file, and warns that the previous password no longer works', () => {
-    const login = { name: 'shop', format: 'kcat', files: ['/x/shop.kcat.ca.pem', '/x/shop.kcat'], replaced: true } as const;
+    const login = {
+      name: 'shop',
+      format: 'kcat',
+      files: ['/x/shop.kcat.ca.pem', '/x/shop.kcat'],
+      replaced: true,
+      kind: 'generated-password',
+      todo: null,
+    } as const;
     const text = clientConfigText({ ...KAFKA_4_CONFIG, authorities: null, login });
     expect(text).toMatch(/^Wrote the client config for shop to \/x\/shop\.kcat\./);
     expect(text).toContain('The previous password of shop no longer works');

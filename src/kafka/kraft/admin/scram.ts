@@ -7,6 +7,8 @@ import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { brokerErrorOf } from '../../../wire/kafka-4/errors.js';
 import type { SaslCredentials } from '../../../wire/kafka-4/verify-credentials.js';
 import type { ScramCredential, CredentialsAndAcls } from '../../../model/acls.js';
+import { bytesField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import type { ScramCredential, CredentialsAndAcls, PasswordLogin } from '../../../model/acls.js';
 import { throwOnErrorCode } from './throw-on-error.js';
 import { readAcls } from './acls.js';
 import { bytesField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
@@ -63,7 +65,7 @@ const alterCall = defineKafkaApiCall(
 );
 
 /** Creates the user or changes its password. Existing connections stay authenticated. */
-export async function upsertScramCredential(broker: BrokerClient, { user, password }: SaslCredentials): Promise<void> {
+export async function upsertScramCredential(broker: BrokerClient, { user, password }: PasswordLogin): Promise<void> {
   const salt = randomBytes(SALT_BYTES);
   const { iterations } = SCRAM_SETTINGS;
   const saltedPassword = await promisify(pbkdf2)(password, salt, iterations, HASH_BYTES, 'sha512');

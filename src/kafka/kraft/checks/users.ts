@@ -8,38 +8,44 @@ import { check } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { KafkaUser } from '../../../model/cluster.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
-import type { CredentialsAndAcls } from '../../../model/acls.js';
-import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../model/checks/findings.js';
-import { changes, conditional, destroys, ops, remedy } from '../../../model/checks/remedy.js';
+import type { CredentialsAndAcls, SuppliedPasswordState } from '../../../model/acls.js';
+import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../../model/checks/findings.js';
+import { changes, conditional, destroys, ops, reads, remedy } from '../../../model/checks/remedy.js';
 import { removeQuotaCommand, revokeUserAccessCommand } from '../security/removal-commands.js';
 import { usersAndAclsSource } from '../../live/sources.js';
 import { sumOf } from '../../../util/collections.js';
 import { userPrincipalOf } from '../../../model/queries/users.js';
+import { userPrincipalOf, describePasswordSource, credentialOf } from '../../../model/queries/users.js';
+import { suppliedPasswordsSource } from '../security/live/supplied-passwords.js';
 
 export const kafkaUsers = check({
   id: 'kafka.users',
   title: 'User ACLs and quotas match the inventory',
   phase: 'running',
-  needs: { users: usersAndAclsSource },
+  needs: { users: usersAndAclsSource, passwords: suppliedPasswordsSource },
   of: 'kafka',
   limits: {},
   explain:
     'Compares the ACLs and quota of each user with the inventory. A missing ACL blocks an application, and an extra one grants too much; both ' +
     'are warnings that "fams-ops provision" fixes. A missing DescribeConfigs ACL for read is only a note. ' +
     'A quota for the user together with a client id takes precedence over the one in the inventory, and is a warning. ' +
+    'A supplied password is tested with a login if it is on this machine, and is a warning if the brokers lack or reject it. ' +
     'A user that was removed from the inventory but can still authenticate is also a ' +
     'warning. ACLs and SCRAM credentials that fams-ops did not create are reported by principal, with the command that removes them; ' +
     'fams-ops never deletes them itself. A credential with the name of a super user is critical. An ACL for User:*, a deny or ' +
     'per-host ACL for a user in the inventory, and a credential with the certificate name of a streaming job, a Connect worker or a connector are warnings. ' +
     'Anything else, such as a user that you manage manually, is a note and does not affect the exit code.',
-  judge: ({ users: state }, resolved) => {
+  judge: ({ users: state, passwords }, resolved) => {
     const { cluster } = resolved;
     const unmanaged = state === null ? [] : findUnmanagedPrincipals(resolved, state).map((found) => judgeUnmanaged(found, resolved));
     if (state === null || cluster.access === 'open')
       return [ok(CLUSTER_FINDING_TARGET, null, 'clients do not authenticate (access: open)'), ...unmanaged];
     const departed = usersRemovedFromInventory(cluster.users, state);
     const findings = [
-      ...cluster.users.flatMap((user) => [judgeUser(user, state), ...judgeCompetingQuotas(user, state, resolved)]),
+      ...cluster.users.flatMap((user) => [
+        judgeUser(user, state, passwords.get(user.name)),
+        ...judgeCompetingQuotas(user, state, resolved),
+      ]),
       ...departed.map(departedUserWarning),
       ...unmanaged,
     ];
@@ -57,7 +63,7 @@ function judgeUnmanaged(found: UnmanagedPrincipal, resolved: ResolvedCluster): F
   return report(principal, count, describeUnmanagedPrincipal(found), fix);
 }
 
-function judgeUser(user: KafkaUser, state: CredentialsAndAcls): Finding {
+function judgeUser(user: KafkaUser, state: CredentialsAndAcls, password: SuppliedPasswordState | undefined): Finding {
   const { name } = user;
   const target = `user ${name}`;
   const { missing, extra, isManaged } = diffUserAcls(user, state);
@@ -73,16 +79,27 @@ function judgeUser(user: KafkaUser, state: CredentialsAndAcls): Finding {
     const message = `has the quota ${describeQuota(currentQuotaOf(userPrincipalOf(user), state))}, but the inventory specifies ${describeQuota(user.quota ?? {})}`;
     return warn(target, 1, message, remedy`Run ${ops.provision} to apply the quota from the inventory.`);
   }
+  const credential = judgeCredential(user, state, password);
   // Upgrading fams-ops must not make a healthy cluster degraded.
-  if (mismatches > 0) return okFindingWithAdvice(target, mismatches, parts.join('; '), fix);
-  if (!hasPassword(name, state))
-    return okFindingWithAdvice(
-      target,
-      0,
-      'has its ACLs but no password yet',
-      remedy`Run ${changes('fams-ops client-config --user', name)} to generate a password.`,
-    );
-  return ok(target, 0, 'ACLs match the inventory');
+  return mismatches > 0 && credential.status === 'ok' ? okFindingWithAdvice(target, mismatches, parts.join('; '), fix) : credential;
+}
+
+function judgeCredential(user: KafkaUser, state: CredentialsAndAcls, password: SuppliedPasswordState | undefined): Finding {
+  const [target, credential, exists] = [`user ${user.name}`, credentialOf(user), hasPassword(user.name, state)];
+  if (credential.kind === 'generated-password' && !exists) {
+    const fix = remedy`Run ${changes('fams-ops client-config --user', user.name)} to generate a password.`;
+    return okFindingWithAdvice(target, 0, 'has its ACLs but no password yet', fix);
+  }
+  if (credential.kind !== 'supplied-password') return ok(target, 0, 'ACLs match the inventory');
+  const source = describePasswordSource(credential.source);
+  const apply = remedy`Make sure that ${source} has the right password, then run ${conditional(ops.provision)}.`;
+  if (!exists) return warn(target, 1, 'has its ACLs but no password', apply);
+  if (password?.kind === 'differs') return warn(target, 1, `the brokers reject the password from ${source}`, apply);
+  if (password === undefined || password.kind === 'matches') return ok(target, 0, 'ACLs and password match the inventory');
+  const message = `ACLs match the inventory; the password was not compared, because ${password.reason}`;
+  return password.kind === 'unknown'
+    ? unknown(target, message, remedy`Run ${reads('fams-ops verify --only kafka.client-listener')} for the remedy.`)
+    : ok(target, 0, message);
 }
 
 const judgeCompetingQuotas = (user: KafkaUser, state: CredentialsAndAcls, resolved: ResolvedCluster): readonly Finding[] =>

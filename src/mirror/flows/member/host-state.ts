@@ -187,7 +187,7 @@ function credentialStore(context: MemberContext, users: UserAdmin, connect: Conn
       );
       for (const { instance } of running)
         if (
-          await users.authenticate(instance.host.name, MIRROR_NAME, password).then(
+          await users.authenticate(instance.host.name, { user: MIRROR_NAME, password }).then(
             () => true,
             () => false,
           )

@@ -15,7 +15,7 @@ const PEM = '-----BEGIN CERTIFICATE-----\nMIIB\nfTCC+/==\n-----END CERTIFICATE--
 const SETTINGS = {
   cluster: 'fams',
   user: 'my-shop',
-  password: '-pass_Word1',
+  login: { user: 'my-shop', password: '-pass_Word1' },
   caCertificates: PEM + PEM,
   group: 'my-shop',
   brokers: Array.from({ length: 30 }, (_, i) => `192.168.100.${100 + i}:9093`),
@@ -70,4 +70,22 @@ it('generates a Python module with an importable name', () => {
 
 it("picks an example group id that the user's ACLs allow", () => {
   expect([['report-*'], ['a-*', 'b'], ['*'], []].map(exampleGroupId)).toEqual(['report-1', 'b', '1', null]);
+});
+
+const withPassword = (format: ClientFormat, password: string): string =>
+  clientConfigFiles(format, { ...SETTINGS, login: { user: 'my-shop', password } }, '/x/config').at(-1)?.text ?? '';
+
+it('escapes a supplied password for JAAS and then for the properties file', () => {
+  const text = withPassword('java', ' a"b\\c\nü;');
+  expect(readProperties(text).get('sasl.jaas.config')).toContain('password=" a\\"b\\\\c\\nü;";');
+  expect(text).not.toContain('ü');
+});
+
+it.each([
+  ['kcat', 'two\nlines'],
+  ['kcat', 'space '],
+  ['kcat', 'x'.repeat(500)],
+  ['python', ' space'],
+] as const)('refuses a password that a %s config would change', (format, password) => {
+  expect(() => withPassword(format, password)).toThrow('The password does not work in this format');
 });

@@ -13,6 +13,7 @@ import type { Acl, ClientQuota, ManagedAcl, ScramCredential, CredentialsAndAcls 
 import { evaluateChecks } from '../../../../../src/verify/judge.js';
 import { clusterFor } from '../../../../support/fixtures/facts.js';
 import { mirrorResourcesOf } from '../../../../../src/mirror/model/claims.js';
+import { suppliedPasswordsSource } from '../../../../../src/kafka/kraft/security/live/supplied-passwords.js';
 
 const base = clusterFor({ kafka: '4.4.0', access: 'closed', hosts: ['a', 'b', 'c'] });
 const SHOP: KafkaUser = { name: 'shop', read: [], write: ['orders'], groups: [], transactions: [] };
@@ -28,7 +29,13 @@ const readAcl = (user: string): ManagedAcl => ({ user, operation: 'read', on: 't
 const reports = (state: ReadResult<CredentialsAndAcls | null>, users: readonly KafkaUser[] = [SHOP], access: ClientAccessMode = 'closed') =>
   evaluateChecks(
     [kafkaUsers],
-    { evidence: buildCheckEvidence([clusterEvidenceEntry(usersSource, state)]), ms: {} },
+    {
+      evidence: buildCheckEvidence([
+        clusterEvidenceEntry(usersSource, state),
+        clusterEvidenceEntry(suppliedPasswordsSource, { ok: true, value: new Map() }),
+      ]),
+      ms: {},
+    },
     { ...base, cluster: { ...base.cluster, users, access } },
   ).map(({ status, target, message, fix }) => [`${status} ${target}`, message, fix]);
 const of = (change: Partial<CredentialsAndAcls>, users?: readonly KafkaUser[]) =>

@@ -1,0 +1,88 @@
+// The login of a user with a password. Kafka stores only the salted credential; fams-ops stores nothing.
+import { randomBytes } from 'node:crypto';
+import { AppError, toAppError } from '../../errors/app-error.js';
+import { formatList } from '../../errors/format.js';
+import { readSuppliedPassword } from '../../kafka/live.js';
+import type { KafkaUser, PasswordSource } from '../../model/cluster.js';
+import type { KafkaAdmin, UserAdmin } from '../../model/kafka-admin.js';
+import { hasPassword } from '../../model/queries/credentials.js';
+import { describePasswordSource } from '../../model/queries/users.js';
+import { notReady, type LoginRequest, type PreparedLogin } from './login.js';
+import { readStoredPassword } from './private-files.js';
+import type { PasswordLogin } from '../../model/acls.js';
+
+/** @throws AppError RISK_REFUSED if the user has a password that is not to be replaced, USAGE if there is none to keep */
+export async function generatedPasswordLogin(request: LoginRequest): Promise<PreparedLogin> {
+  const { user, users, path, observation, options } = request;
+  if (options.keepPassword === true) {
+    const login = {
+      user: user.name,
+      password: await readStoredPassword(path, { cluster: observation.resolved.cluster.name, user: user.name }),
+    };
+    return { login, test: login };
+  }
+  // 32 characters that need no escaping in any config format.
+  const login = { user: user.name, password: randomBytes(24).toString('base64url') };
+  const apply = async (): Promise<void> => {
+    // Check for an existing password again under the cluster lock: another run may have just set one.
+    await checkPasswordChange(request);
+    await setPassword(users, login);
+  };
+  return { login, test: login, replaced: await checkPasswordChange(request), change: { what: 'new password', apply } };
+}
+
+/** Without the password, the config gets a placeholder. @throws AppError NOT_READY unless `provision` has set the password */
+export async function suppliedPasswordLogin(
+  { user, users, brokers, options }: LoginRequest,
+  source: PasswordSource,
+): Promise<PreparedLogin> {
+  const password = readSuppliedPassword(source, options.env);
+  if (typeof password !== 'string') {
+    if (password.kind === 'invalid')
+      throw new AppError('INVENTORY_INVALID', `Cannot use the password of user ${user.name}: ${password.reason}.`, {
+        todo: ['Correct it, then run the same command again.'],
+      });
+    const todo = `Replace PASSWORD in it with the password, which is unknown here because ${password.reason}.`;
+    return { login: { user: user.name, password: 'PASSWORD' }, test: null, todo, keepsExistingFile: true };
+  }
+  const verdicts = await Promise.all(brokers.map((host) => users.acceptsPassword(host, user.name, password).catch(() => null)));
+  if (verdicts.includes(false) && !verdicts.includes(true))
+    throw notReady(user.name, `the brokers reject the password from ${describePasswordSource(source)}`);
+  const login = { user: user.name, password };
+  return { login, test: login };
+}
+
+/** @returns whether an existing password would be replaced. @throws AppError RISK_REFUSED */
+async function checkPasswordChange({ user, admin, users, options }: LoginRequest): Promise<boolean> {
+  const { name } = user;
+  if (!hasPassword(name, await users.read())) return false;
+  if (options.newPassword) return true;
+  throw new AppError('RISK_REFUSED', `User ${name} already has a password, and it cannot be retrieved. Nothing was changed.`, {
+    todo: [
+      `Use --new-password to replace it. Every client that authenticates as ${name} will need the new config${await activeConsumersText(user, admin)}.`,
+      'To update only the brokers and CA certificates in an existing config file, use --keep-password.',
+    ],
+  });
+}
+
+/** Lists the active consumers in the user's groups, as a suffix for the remedy. A new password would lock them out. */
+async function activeConsumersText({ groups }: KafkaUser, admin: KafkaAdmin): Promise<string> {
+  const isAllowed = (group: string): boolean =>
+    groups.some((name) => (name.endsWith('*') ? group.startsWith(name.slice(0, -1)) : group === name));
+  const listing = await admin.groups('registered').catch(() => ({ groups: [] }));
+  const consumers = listing.groups
+    .filter((group) => isAllowed(group.name))
+    .flatMap(({ name, members }) => (members ?? []).map(({ host }) => `${name} on ${host ?? 'an unknown host'}`));
+  return consumers.length === 0 ? '' : `; active consumers: ${formatList([...new Set(consumers)])}`;
+}
+
+async function setPassword(users: UserAdmin, { user, password }: PasswordLogin): Promise<void> {
+  try {
+    await users.setPassword(user, password);
+  } catch (error) {
+    // The password may have been set even though the response was lost.
+    throw toAppError(error).withTodo(
+      `Run "fams-ops client-config --user ${user} --new-password" to set a new password, whether or not this attempt succeeded.`,
+    );
+  }
+}
