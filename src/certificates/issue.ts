@@ -28,6 +28,8 @@ export interface IssuedCertificate {
 export interface CertificateRequest {
   /** The common name (CN), which Kafka uses as the principal. */
   readonly name: string;
+  /** For an application: the whole subject in the order of RFC 2253, without escapes. The certificate is then no server certificate. */
+  readonly clientSubject?: string;
   /** IP address or host name for the subject alternative name; null for a client certificate. */
   readonly address: string | null;
   readonly advertised?: string | undefined;
@@ -40,10 +42,10 @@ const KEY_ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256' } as const;
 const SIGNING_ALGORITHM = { name: 'ECDSA', hash: 'SHA-256' } as const;
 
 /** Creates a self-signed CA whose name is derived from its key. */
-export async function createCa(from: Date, until: Date): Promise<IssuedCertificate> {
+export async function createCa(from: Date, until: Date, nameOf = caName): Promise<IssuedCertificate> {
   const keys = await generateKeys();
   const key = await privateKeyPem(keys.privateKey);
-  return { certificate: await selfSigned(caName(sha256(key)), keys, from, until), key };
+  return { certificate: await selfSigned(nameOf(sha256(key)), keys, from, until), key };
 }
 
 /**
@@ -114,15 +116,15 @@ const caExtensions = async (publicKey: webcrypto.CryptoKey): Promise<Extension[]
   await SubjectKeyIdentifierExtension.create(publicKey, false, webcrypto),
 ];
 
-/** Issues a certificate that is valid for both server and client authentication. */
+/** Issues a certificate that is valid for both server and client authentication, unless it has a `clientSubject`. */
 export async function issueCertificate(ca: IssuedCertificate, request: CertificateRequest): Promise<IssuedCertificate> {
-  const { name, address, advertised, formerName, from, until } = request;
+  const { name, clientSubject, address, advertised, formerName, from, until } = request;
   const signer = new X509Certificate(ca.certificate);
   const keys = await generateKeys();
   const extensions: Extension[] = [
     new BasicConstraintsExtension(false, undefined, true),
     new KeyUsagesExtension(KeyUsageFlags.digitalSignature, true),
-    new ExtendedKeyUsageExtension([ExtendedKeyUsage.serverAuth, ExtendedKeyUsage.clientAuth]),
+    new ExtendedKeyUsageExtension([...(clientSubject === undefined ? [ExtendedKeyUsage.serverAuth] : []), ExtendedKeyUsage.clientAuth]),
     await SubjectKeyIdentifierExtension.create(keys.publicKey, false, webcrypto),
     await AuthorityKeyIdentifierExtension.create(signer, false, webcrypto),
   ];
@@ -133,7 +135,7 @@ export async function issueCertificate(ca: IssuedCertificate, request: Certifica
   const certificate = await X509CertificateGenerator.create(
     {
       serialNumber: serialNumber(),
-      subject: `CN=${name}`,
+      subject: clientSubject?.split(',').toReversed().join() ?? `CN=${name}`,
       issuer: signer.subject,
       notBefore: from,
       notAfter: until,

@@ -24,6 +24,8 @@ export const privateKeyIn = (pem: string): string | null =>
 /** Derives a unique CA name from the SHA-256 of its key file. This links a certificate to a key that is stored elsewhere. */
 export const caName = (sha256: string): string => `fams-ops authority ${sha256.slice(0, 16)}`;
 
+export const clientCaName = (sha256: string): string => `fams-ops client authority ${sha256.slice(0, 16)}`;
+
 /** Parses the first certificate in a PEM text without verifying its signature; null if there is none. */
 export const parseCertificate = (pem: string): CertificateInfo | null => {
   const certificate = parseCached(pem);

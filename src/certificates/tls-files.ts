@@ -20,7 +20,7 @@ import { sha256 } from '../util/sha256.js';
 const MAX_FILE_BYTES = 1 << 20;
 
 /** @returns the file, or the reason why it cannot be read */
-async function readPemFile(path: string): Promise<PemFile | string> {
+export async function readPemFile(path: string): Promise<PemFile | string> {
   try {
     const stats = await stat(path);
     if (!stats.isFile() || stats.size > MAX_FILE_BYTES) return `${path} is not a file of at most 1 MiB`;

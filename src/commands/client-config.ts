@@ -8,7 +8,7 @@ import { BaseCommand, type CommandInput } from '../cli/base-command.js';
 export default class ClientConfig extends BaseCommand<typeof ClientConfig, ClientConfigOutput> {
   static override summary = 'Print client configuration, or write it with credentials';
   static override description =
-    'With --user, generates a SASL/SCRAM password for a user in the inventory and writes the client configuration to a file that only you can read. The password is not stored anywhere else.';
+    'With --user, writes the client configuration of a user in the inventory to a file that only you can read. Unless the inventory supplies the credential, it generates a password or issues a client certificate. That password or key is not stored anywhere else.';
   static override examples = [
     { command: '<%= config.bin %> <%= command.id %>', description: 'Print the properties for producers and consumers' },
     {

@@ -20,7 +20,8 @@ const removeUser = Flags.string({
   multiple: true,
   multipleNonGreedy: true,
   helpValue: 'NAME,',
-  summary: 'Delete these users, which are no longer in the inventory. Their applications lose all access.',
+  summary:
+    'Delete these users, which are no longer in the inventory. Their applications lose all access. A user that is still in it loses only its previous credential.',
 });
 
 export default class Provision extends BaseCommand<typeof Provision, DeployResult> {

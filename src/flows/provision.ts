@@ -32,7 +32,7 @@ import { withParticipants, type ProvisionRequest, type ProvisionParticipant, typ
 import { inProvisionOrder, placeStages } from '../plan/provision-order.js';
 import { featureResourcesOf } from '../model/feature-resources.js';
 import { featureFlagsOf, provisionParticipantsOf, requireFeatureFlags } from '../registry/flows.js';
-import { passwordRefusals } from '../plan/credentials.js';
+import { passwordRefusals, revokedCertificateRefusals } from '../plan/credentials.js';
 
 export interface ProvisionOptions extends DeployOptions, ProvisionRequest {
   /** Also raise the feature levels to the defaults of the release. */
@@ -117,7 +117,7 @@ export async function planKafkaTier(
   return { ...decision, stages: inProvisionOrder(decision.stages) };
 }
 
-/** @throws AppError INVENTORY_INVALID for a credential that cannot be used */
+/** @throws AppError INVENTORY_INVALID or CERTIFICATE_REFUSED for a credential that cannot be used */
 async function decideUsers(observed: ObservationWithReadCache, run: Run, removeUsers: readonly string[]): Promise<Plan> {
   const { resolved, reads } = observed;
   const [security, passwords] = await Promise.all([
@@ -128,7 +128,11 @@ async function decideUsers(observed: ObservationWithReadCache, run: Run, removeU
       run.options.env,
     ),
   ]);
-  const [refused] = passwordRefusals(resolved.cluster, security.ok ? security.value : null, passwords);
+  const state = security.ok ? security.value : null;
+  const [refused] = [
+    ...passwordRefusals(resolved.cluster, state, passwords),
+    ...revokedCertificateRefusals(resolved.cluster, state ?? EMPTY_SECURITY_STATE),
+  ];
   if (refused !== undefined) throw refused;
   return planUsers(resolved, security, removeUsers, passwords);
 }

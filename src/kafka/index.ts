@@ -12,10 +12,11 @@ export {
   resolveKafkaVersion,
   SUPPORTED_VERSIONS_HINT,
 } from './generations.js';
-export { advertisedClientEndpoints, INTERNAL_LISTENER } from './kraft/config/listeners.js';
+export { advertisedClientEndpoints, certificateBootstrapServers, INTERNAL_LISTENER } from './kraft/config/listeners.js';
 export { findDamagedKraftFiles, quorumStatePath } from './kraft/damaged-files.js';
 export { formerHostnames } from './kraft/quorum/replaced-hosts.js';
 export { deployedVersions, featureFloorPath } from './kraft/releases/feature-floor.js';
+export { deployedClientTrust } from './kraft/security/client-trust.js';
 export {
   clientCaCertificates,
   deployedListenerCertificate,

@@ -46,14 +46,19 @@ export interface CredentialsAndAcls {
   readonly acls: readonly ManagedAcl[];
   /** All other ACLs, except the marker ACLs that record `managedUsers`. */
   readonly otherAcls: readonly Acl[];
-  /** Users whose ACLs fams-ops manages. The list is stored in the cluster itself. */
+  /** The principals whose ACLs fams-ops manages. The list is stored in the cluster itself. */
   readonly managedUsers: readonly string[];
+  /** The user's name for each of these principals that differs from it; absent if there are none. */
+  readonly owners?: Readonly<Record<string, string>>;
   /** All client quotas; absent if there are none. */
   readonly quotas?: readonly ClientQuota[];
 }
 
 export interface AclChange {
+  /** The principal. */
   readonly user: string;
+  /** The user's name, if it differs from the principal. */
+  readonly owner?: string;
   readonly toCreate: readonly ManagedAcl[];
   readonly toDelete: readonly ManagedAcl[];
   /** Whether fams-ops manages this user's ACLs after the change. */
@@ -72,8 +77,14 @@ export interface PasswordLogin {
   readonly password: string;
 }
 
+/** PEM. The key is in PKCS #8. */
+export interface CertificateLogin {
+  readonly certificate: string;
+  readonly key: string;
+}
+
 /** The secret with which a client authenticates. */
-export type ClientLogin = PasswordLogin;
+export type ClientLogin = PasswordLogin | CertificateLogin;
 
 /** `unavailable`: it is not on this machine, which is normal for a colleague. `invalid`: it is here, but is no password. */
 export interface UnusablePassword {

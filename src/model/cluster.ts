@@ -27,6 +27,8 @@ export interface Cluster {
   readonly access: ClientAccessMode;
   /** The applications and their permissions. */
   readonly users: readonly KafkaUser[];
+  /** Local path of the PEM file with the CAs of the client certificates that others issue. */
+  readonly clientCa?: string;
   /** ZooKeeper chroot of the Kafka metadata: empty or `/name`. */
   readonly chroot: string;
   /** Declared topics first, then the internal topics of fams-ops. */

@@ -15,8 +15,13 @@ export interface ClusterMembershipFiles {
   readonly truststore: string;
   /** The key of the issuing CA, which is stored on the hosts that hold the cluster lock; null on other hosts. */
   readonly caKey: CaKeyFile | null;
+  /** The key of the CA for applications, on the same hosts; absent unless a user has a client certificate. */
+  readonly clientCaKey?: CaKeyFile;
   readonly format: StorageFormatSpec;
 }
+
+export const caKeyFilesOf = (membership: ClusterMembershipFiles | undefined): readonly CaKeyFile[] =>
+  [membership?.caKey ?? [], membership?.clientCaKey ?? []].flat();
 
 export interface CaKeyFile extends PlannedSecret {
   /** Path of the world-readable CA certificate chain. The chain is written before the key, which is useless on its own. */

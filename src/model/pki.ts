@@ -17,8 +17,26 @@ export interface ClusterPki {
   readonly listeners?: ReadonlyMap<HostName, ListenerCertificateState>;
   /** PEM: the root CAs of the listener certificates, both those in the inventory and those on the hosts. */
   readonly listenerCas?: string;
+  /** Absent unless a user has a client certificate. */
+  readonly clients?: ClientTrust;
   /** By host, for the brokers that respond. Only the commands that install certificates probe them. */
   readonly clientListeners?: ReadonlyMap<HostName, ObservedClientListener>;
+}
+
+/** The CAs that the certificate listener trusts. */
+export interface ClientTrust {
+  /** Issues the certificates for `certificate: true`. Its own certificate is followed by those of earlier client CAs whose key is lost. */
+  readonly authority: CertificateAuthority;
+  /** PEM: the CAs from `tls.clientCa`, or `deployedCas` if there is a problem. */
+  readonly otherCas: string;
+  /** PEM: the CAs from `tls.clientCa` that the brokers have now. */
+  readonly deployedCas: string;
+  readonly problem?: ClientCaProblem;
+}
+
+export interface ClientCaProblem extends CertificateDefect {
+  /** True if the file is only missing on this machine, and the brokers have their CAs. */
+  readonly isHarmless: boolean;
 }
 
 export interface CertificateAuthority {
@@ -91,6 +109,8 @@ export interface ObservedClientListener {
 export interface ListenerEndpoint {
   readonly host: HostName;
   readonly port: number;
+  /** The port of the certificate listener, which presents the same certificate; absent if there is none. */
+  readonly mtlsPort?: number;
   /** The host name or address that the broker advertises. */
   readonly name: string;
 }

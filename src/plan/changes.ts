@@ -71,7 +71,7 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
     ...services.flatMap(({ component }) => simpleChange(component, 'restarted', host)),
   ],
   ...FEATURE_ACTION_CHANGES,
-  'user-rights': ({ change: { user, toCreate, toDelete } }) => [
+  'user-rights': ({ change: { user: principal, owner: user = principal, toCreate, toDelete } }) => [
     ...describeAcls(toCreate).flatMap((acl) => simpleChange(`user ${user}`, `may ${acl}`)),
     ...describeAcls(toDelete).flatMap((acl) => simpleChange(`user ${user}`, `may no longer ${acl}`)),
   ],

@@ -1,11 +1,12 @@
-// Plans the passwords that the inventory supplies. A password that is not on this machine stays as it is.
+// Plans the passwords that the inventory supplies, and refuses credentials that cannot be used. A password that is not on this machine stays.
 import type { AppError } from '../errors/app-error.js';
 import { refusal } from '../errors/refusal.js';
 import type { CredentialsAndAcls, SuppliedPasswordState } from '../model/acls.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { Action } from '../model/plan/action.js';
 import { hasOurScramSettings, hasPassword } from '../model/queries/credentials.js';
-import { describePasswordSource, suppliedPasswordsOf } from '../model/queries/users.js';
+import { describePasswordSource, suppliedPasswordsOf, userPrincipalOf, credentialOf } from '../model/queries/users.js';
+import { isRevoked } from '../model/queries/issued-certificates.js';
 
 /** By user name. */
 export type SuppliedPasswords = ReadonlyMap<string, SuppliedPasswordState>;
@@ -49,5 +50,22 @@ export const passwordRefusals = (
       todo: [
         'path' in source ? 'Correct the file, or its path in passwordFile.' : 'Set the variable, or unset it to keep the current password.',
       ],
+    });
+  });
+
+/** An outdated inventory, or a new user with the name of a removed one, must not give a leaked certificate its ACLs back. */
+export const revokedCertificateRefusals = ({ users, file }: Cluster, security: CredentialsAndAcls): readonly AppError[] =>
+  users.flatMap((user) => {
+    const credential = credentialOf(user);
+    if (credential.kind !== 'issued-certificate') return [];
+    const isUsable = (revision: number): boolean =>
+      !isRevoked(userPrincipalOf({ ...user, credential: { ...credential, revision } }), security);
+    let next = credential.revision;
+    while (!isUsable(next)) next += 1;
+    if (next === credential.revision) return [];
+    const problem = `Revision ${credential.revision} of the certificate of user ${user.name} was removed, and would become valid again.`;
+    return refusal('CERTIFICATE_REFUSED', problem, {
+      where: { file },
+      todo: [`Check that the inventory is up to date. If it is, set "certificateRevision: ${next}" for this user.`],
     });
   });

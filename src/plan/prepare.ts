@@ -3,10 +3,10 @@ import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
 import { placedInstancesOf } from '../model/queries/instances.js';
 import type { Action } from '../model/plan/action.js';
 import type { DataDir, PlannedFile } from '../model/component.js';
-import type { PlannedSecret } from '../model/membership.js';
+import type { PlannedSecret, CaKeyFile } from '../model/membership.js';
 import type { FileFacts, HostFacts } from '../model/facts.js';
 import type { PlacedInstance } from '../model/resolved.js';
-import type { ClusterPki } from '../model/pki.js';
+import type { ClusterPki, CertificateAuthority } from '../model/pki.js';
 import { clusterWithSameBuild } from './refusals/software.js';
 import { fingerprintRecordOf } from '../service-files/fingerprint.js';
 import { hasCurrentCertificate, runningAdvertisedHost, type GenerationPlanner } from '../kafka/index.js';
@@ -86,12 +86,17 @@ function bundleActions(placed: PlacedInstance, facts: HostFacts): readonly Actio
 
 function secretActions(placed: PlacedInstance, facts: HostFacts, trust: ClusterPki | null): readonly Action[] {
   const { secret, membership } = placed.layout;
-  const caKey = membership?.caKey ?? null;
-  const actions = secret === undefined ? [] : writeSecretActions(placed, secret, 'the cluster secret', facts);
-  // If the CA key is lost, there is nothing to write and the existing files are kept.
-  if (caKey === null || typeof trust?.authority.key !== 'string') return actions;
-  const certificate = { path: caKey.publicPath, text: trust.authority.certificates, mode: 0o644 };
-  return [...actions, ...fileActions(placed, certificate, facts), ...writeSecretActions(placed, caKey, 'the CA private key', facts)];
+  const caActions = (files: CaKeyFile | null | undefined, ca: CertificateAuthority | undefined, what: string): readonly Action[] => {
+    // If the CA key is lost, there is nothing to write and the existing files are kept.
+    if (!files || typeof ca?.key !== 'string') return [];
+    const certificate = { path: files.publicPath, text: ca.certificates, mode: 0o644 };
+    return [...fileActions(placed, certificate, facts), ...writeSecretActions(placed, files, what, facts)];
+  };
+  return [
+    ...(secret === undefined ? [] : writeSecretActions(placed, secret, 'the cluster secret', facts)),
+    ...caActions(membership?.caKey, trust?.authority, 'the CA private key'),
+    ...caActions(membership?.clientCaKey, trust?.clients?.authority, 'the private key of the client CA'),
+  ];
 }
 
 function writeSecretActions(placed: PlacedInstance, { path, sha256 }: PlannedSecret, what: string, facts: HostFacts): readonly Action[] {

@@ -5,6 +5,7 @@ import type { FactsByHost, SecretFileFacts } from '../model/facts.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { refusal } from '../errors/refusal.js';
 import { hasCurrentCertificate } from '../kafka/index.js';
+import { caKeyFilesOf } from '../model/membership.js';
 
 /** SHA-256 of the cluster secret that most hosts have (on a tie, the first host's); null if no host has one. */
 export function deployedSecretHash({ placed }: Pick<ResolvedCluster, 'placed'>, facts: FactsByHost): string | null {
@@ -56,7 +57,7 @@ function secretFiles({ placed }: Pick<ResolvedCluster, 'placed'>, facts: FactsBy
 const keyFiles = ({ placed }: Pick<ResolvedCluster, 'placed'>, facts: FactsByHost): readonly SecretFile[] => {
   const files = placed.flatMap(({ instance, layout: { membership, certificates = [] } }) => {
     const host = instance.host.name;
-    return [membership?.caKey ?? [], certificates].flat().flatMap(({ path }) => {
+    return [caKeyFilesOf(membership), certificates].flat().flatMap(({ path }) => {
       const file = facts.get(host)?.secrets[path];
       return file === undefined ? [] : [[`${host} ${path}`, { host, path, file }] as const];
     });

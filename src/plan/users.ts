@@ -1,7 +1,7 @@
 // Compares the inventory's users with the cluster's. Managed users get exactly the declared ACLs; other users' ACLs are never deleted.
 import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
 import { componentUsers } from '../model/queries/component-users.js';
-import { diffUserAcls, usersRemovedFromInventory, describeAcls } from '../model/queries/acls.js';
+import { diffUserAcls, describeAcls, undeclaredPrincipals, type UndeclaredPrincipal } from '../model/queries/acls.js';
 import { describeQuota, hasQuotaDrift } from '../model/queries/quotas.js';
 import { formatList } from '../util/text.js';
 import type { HostName, KafkaUser } from '../model/cluster.js';
@@ -12,7 +12,7 @@ import type { ReadResult } from '../model/read-result.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { AclChange, CredentialsAndAcls } from '../model/acls.js';
 import { unmanagedAccessNotes } from './unmanaged-access.js';
-import { userPrincipalOf } from '../model/queries/users.js';
+import { userPrincipalOf, describeCredential } from '../model/queries/users.js';
 import { planPasswords, type SuppliedPasswords } from './credentials.js';
 
 const USERS_LATER = 'ACLs cannot be read yet; they will be compared once they are available.';
@@ -63,28 +63,33 @@ const hostOf = (placed: readonly PlacedInstance[]): HostName | undefined =>
 function diffUsers(users: readonly KafkaUser[], security: CredentialsAndAcls, host: HostName, toRemove: readonly string[]): UserPlan {
   const plans = users.map((user) => diffUser(host, user, security));
   const declared = new Set(users.map(({ name }) => name));
-  const departed = usersRemovedFromInventory(users, security);
-  const removed = departed.filter((name) => toRemove.includes(name));
+  const undeclared = undeclaredPrincipals(users, security);
+  const [removed, kept] = [
+    undeclared.filter(({ name }) => toRemove.includes(name)),
+    undeclared.filter(({ name }) => !toRemove.includes(name)),
+  ];
   return {
     actions: [
       ...plans.flatMap(({ actions }) => actions),
-      ...[...users, ...removed.map((name) => ({ name }))].flatMap((user) => quotaActions(host, user, security)),
-      ...removed.map((name) => removeAction(host, name)),
+      ...[...users, ...removed.map(({ principal }) => ({ name: principal }))].flatMap((user) => quotaActions(host, user, security)),
+      ...removed.map((one) => removeAction(host, one)),
     ],
     notes: [
       ...plans.flatMap(({ notes }) => notes),
-      ...departedUserNotes(departed.filter((name) => !toRemove.includes(name))),
-      ...toRemove.filter((name) => !departed.includes(name)).map((name) => notRemovedNote(name, declared, security)),
+      ...departedUserNotes([...new Set(kept.filter(({ isSuperseded }) => !isSuperseded).map(({ name }) => name))]),
+      ...kept.filter(({ isSuperseded }) => isSuperseded).map(supersededCredentialNote),
+      ...toRemove.filter((name) => !removed.some((one) => one.name === name)).map((name) => notRemovedNote(name, declared, security)),
     ],
   };
 }
 
 function diffUser(host: HostName, user: KafkaUser, security: CredentialsAndAcls): UserPlan {
-  const { name } = user;
+  const [{ name }, principal] = [user, userPrincipalOf(user)];
   const { missing, extra, isManaged } = diffUserAcls(user, security);
   const hasUnmanagedAcls = !isManaged && extra.length > 0;
   const change: AclChange = {
-    user: userPrincipalOf(user),
+    user: principal,
+    ...(principal !== name && { owner: name }),
     toCreate: missing,
     toDelete: isManaged ? extra : [],
     isManaged: !isManaged && !hasUnmanagedAcls,
@@ -95,18 +100,18 @@ function diffUser(host: HostName, user: KafkaUser, security: CredentialsAndAcls)
           "Add them to the inventory or delete them with kafka-acls.sh, and fams-ops will manage this user's ACLs",
       ]
     : [];
-  return { actions: missing.length + change.toDelete.length > 0 || change.isManaged ? [aclAction(host, name, change)] : [], notes };
+  return { actions: missing.length + change.toDelete.length > 0 || change.isManaged ? [aclAction(host, change)] : [], notes };
 }
 
-function aclAction(host: HostName, user: string, change: AclChange): Action {
-  const { toCreate, toDelete } = change;
+function aclAction(host: HostName, change: AclChange): Action {
+  const { user, owner, toCreate, toDelete } = change;
   const parts = [
     ...(toCreate.length === 0 ? [] : [`create ACLs to ${describeAcls(toCreate).join(', ')}`]),
     ...(toDelete.length === 0 ? [] : [`delete ACLs to ${describeAcls(toDelete).join(', ')}`]),
     ...(toCreate.length + toDelete.length === 0 ? ['start managing its ACLs from the inventory'] : []),
   ];
-  const id = `${host}/kafka/user-rights/${user}`;
-  return { id, host, component: 'kafka', kind: 'user-rights', summary: `user ${user}: ${parts.join('; ')}`, risks: [], change };
+  const [id, who] = [`${host}/kafka/user-rights/${user}`, owner === undefined ? user : `${owner} (${describeCredential(user)})`];
+  return { id, host, component: 'kafka', kind: 'user-rights', summary: `user ${who}: ${parts.join('; ')}`, risks: [], change };
 }
 
 function quotaActions(
@@ -132,15 +137,20 @@ function quotaActions(
   ];
 }
 
-const removeAction = (host: HostName, user: string): Action => ({
-  id: `${host}/kafka/user-remove/${user}`,
+const removeAction = (host: HostName, { principal, name, isSuperseded }: UndeclaredPrincipal): Action => ({
+  id: `${host}/kafka/user-remove/${principal}`,
   host,
   component: 'kafka',
   kind: 'user-remove',
-  summary: `remove user ${user}: its clients lose all access`,
+  summary: isSuperseded
+    ? `user ${name}: remove its previous ${describeCredential(principal)}; clients that still use it lose all access`
+    : `remove user ${name}: its clients lose all access`,
   risks: [],
-  user,
+  user: principal,
 });
+
+const supersededCredentialNote = ({ principal, name }: UndeclaredPrincipal): string =>
+  `user ${name} can still use its previous ${describeCredential(principal)}: once its applications have the new credential, run "fams-ops provision --remove-user ${name}" to remove only the previous one`;
 
 function departedUserNotes(names: readonly string[]): readonly string[] {
   if (names.length === 0) return [];

@@ -1,6 +1,6 @@
 // Resolves the cluster's PKI from the CA and certificates on the hosts, and creates a new CA when rotation is due.
 import { readSecretFromHosts } from '../apply/executors/read-secret.js';
-import { generateCa, generatedClusterId, findGeneratedCaKey } from '../apply/new-pki.js';
+import { generateCa, generatedClusterId, findGeneratedCaKey, generateClientCa } from '../apply/new-pki.js';
 import type { IssuedCertificate } from '../certificates/issue.js';
 import { certificatesIn } from '../certificates/parse.js';
 import { checkDeployedChain, loadListenerCertificate } from '../certificates/tls-files.js';
@@ -10,8 +10,9 @@ import type { HostName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { LiveCluster } from '../model/live.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import type { CertificateAuthority, ClusterPki, ListenerCertificateState } from '../model/pki.js';
+import type { CertificateAuthority, ClusterPki, ListenerCertificateState, ClientTrust } from '../model/pki.js';
 import {
+  deployedClientTrust,
   deployedListenerCertificate,
   deployedPki,
   isCaExpiring,
@@ -20,6 +21,8 @@ import {
   newCaValidity,
   planPki,
 } from '../kafka/index.js';
+import { hasCertificateUsers } from '../model/queries/users.js';
+import { loadClientCas } from '../certificates/client-ca.js';
 
 /** `kept`: never rotate the CA. `renewed`: rotate it six months before it expires. `new`: rotate it now. */
 export type CaRotationPolicy = 'kept' | 'renewed' | 'new';
@@ -49,7 +52,8 @@ export async function resolveClusterPki(
     { clusterId: clusterId ?? generatedClusterId, authority: needsNewCa ? await createCa() : authority },
     now,
   );
-  return { ...pki, ...(await resolveListenerCertificates(assumed, facts)) };
+  const clients = hasCertificateUsers(assumed.cluster) && { clients: await resolveClientTrust(assumed, facts, now) };
+  return { ...pki, ...clients, ...(await resolveListenerCertificates(assumed, facts)) };
 
   async function isRotationDue(current: CertificateAuthority): Promise<boolean> {
     if (rotation === 'kept' || (current.key !== null && (await findGeneratedCaKey(current.key)) !== null)) return false;
@@ -58,6 +62,14 @@ export async function resolveClusterPki(
     if (current.key !== null && isCaRotationInProgress(assumed, facts, current)) resumedCa = current.name;
     return current.key === null || resumedCa !== current.name;
   }
+}
+
+async function resolveClientTrust(assumed: ResolvedCluster, facts: FactsByHost, now: number): Promise<ClientTrust> {
+  const { authority: deployed, keyless, otherCas: deployedCas } = deployedClientTrust(assumed, facts);
+  const authority = deployed ?? (await generateClientCa(newCaValidity(facts, now, null), keyless));
+  const { clientCa } = assumed.cluster;
+  const loaded = clientCa === undefined ? '' : await loadClientCas(clientCa, deployedCas, now);
+  return { authority, deployedCas, ...(typeof loaded === 'string' ? { otherCas: loaded } : { otherCas: deployedCas, problem: loaded }) };
 }
 
 async function resolveListenerCertificates(

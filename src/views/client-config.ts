@@ -20,16 +20,22 @@ const saslSettings = (authorities: string): readonly string[] => [
   '# Run "fams-ops client-config --user NAME" to write a complete config with SASL/SCRAM credentials',
 ];
 
-const CONTENTS: Readonly<Partial<Record<IssuedCredentials['kind'], string>>> = {
+const CONTENTS: Readonly<Record<IssuedCredentials['kind'], string>> = {
   'generated-password': 'It contains the only copy of the password.',
   'supplied-password': 'It contains the password.',
+  'issued-certificate': 'Its private key is stored nowhere else. Earlier certificates stay valid until they expire.',
+  'own-certificate': 'The brokers accept the certificate that it refers to.',
 };
 
 function credentialsText({ name, files, replaced, kind, todo }: IssuedCredentials): string {
   const rotationWarning = `The previous password of ${name} no longer works. Update the applications that use it.`;
   return [
-    `Wrote the client config for ${name} to ${files.at(-1) ?? ''}. ${todo ?? CONTENTS[kind] ?? ''}`,
-    ...(files.length > 1 ? [`The config refers to the CA certificate by its path: ${files.slice(0, -1).join(', ')}.`] : []),
+    `Wrote the client config for ${name} to ${files.at(-1) ?? ''}. ${todo ?? CONTENTS[kind]}`,
+    ...(files.length > 1
+      ? [
+          `The config refers to ${files.length > 2 ? 'the CA certificate and the key by their paths' : 'the CA certificate by its path'}: ${files.slice(0, -1).join(', ')}.`,
+        ]
+      : []),
     ...(replaced ? [rotationWarning] : []),
   ].join('\n');
 }

@@ -274,6 +274,8 @@ export class SimulatedCluster {
       declaredAcls: [],
       passwords: [],
       fetchQuota: this.fetchQuota,
+      certificates: [],
+      clientCas: [],
       bypasses: [],
       problems: [],
       connectors: this.hasWorkers ? this.workers.deployed() : null,

@@ -17,6 +17,7 @@ import {
 import { instancesOf } from '../../model/queries/instances.js';
 import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
 import { AppError } from '../../errors/app-error.js';
+import { recordRevocation } from '../../model/queries/issued-certificates.js';
 
 /** Changes normally propagate from the controllers to the brokers within milliseconds. */
 const PROPAGATION_MS = 30_000;
@@ -74,7 +75,10 @@ export const userRemoveExecutor: ExecutorsByKind['user-remove'] = {
   run: (actions, { cluster }) =>
     runUntilFirstFailure(actions, ({ user }) =>
       catchAsFailedResult(async () => {
-        await userAdminOf(cluster).remove(user);
+        const users = userAdminOf(cluster);
+        // The record comes first: without its ACLs, the next run would no longer find the principal.
+        await users.alterQuotas(recordRevocation(user, await users.read()));
+        await users.remove(user);
         return { result: 'changed' };
       }),
     ),

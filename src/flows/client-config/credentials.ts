@@ -7,33 +7,24 @@ import { AppError } from '../../errors/app-error.js';
 import { nearestName } from '../../errors/nearest.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import { formatList } from '../../util/text.js';
-import type { Cluster, KafkaUser } from '../../model/cluster.js';
-import type { KafkaAdmin, UserAdmin } from '../../model/kafka-admin.js';
-import { clientCaCertificates, deployedPki, missingCaWarnings } from '../../kafka/index.js';
-import { formatList } from '../../errors/format.js';
 import type { Cluster, KafkaUser, UserCredential } from '../../model/cluster.js';
-import { bootstrapInfoOf, clientCaCertificates, deployedPki, missingCaWarnings } from '../../kafka/index.js';
+import type { KafkaAdmin, UserAdmin } from '../../model/kafka-admin.js';
+import { clientCaCertificates, deployedPki, missingCaWarnings, bootstrapInfoOf, certificateBootstrapServers } from '../../kafka/index.js';
 import { planUsers } from '../../plan/users.js';
 import { applyAndRecordChange } from '../../run/reconcile/recorded-change.js';
 import { withProgressMessage } from '../../run/phase.js';
 import { SKIP_UNREACHABLE } from '../../run/unreachable-hosts.js';
 import { withCommandRun, type Run } from '../../run/run.js';
 import { requireClusterMetadata } from '../../run/kafka-context.js';
-import {
-  defaultClientConfigName,
-  exampleGroupId,
-  isGeneratedClientConfig,
-  clientConfigFiles,
-  type ClientFormat,
-  type ClientSettings,
-} from './formats.js';
+import { defaultClientConfigName, exampleGroupId, isGeneratedClientConfig, clientConfigFiles, type ClientFormat, type ClientSettings } from './formats.js';
 import { stagePrivateFiles } from './private-files.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
 import { featureResourcesOf } from '../../model/feature-resources.js';
-import { userPrincipalOf, credentialOf, describePasswordSource } from '../../model/queries/users.js';
+import { userPrincipalOf, credentialOf, describePasswordSource, hasCertificate } from '../../model/queries/users.js';
 import { notReady, type LoginRequest, type LoginOptions, type PreparedLogin } from './login.js';
 import { generatedPasswordLogin, suppliedPasswordLogin } from './passwords.js';
 import type { ClientLogin } from '../../model/acls.js';
+import { issuedCertificateLogin, ownCertificateLogin } from './certificates.js';
 
 export interface CredentialOptions extends LoginOptions {
   readonly user: string;
@@ -101,7 +92,7 @@ async function writeClientConfig(run: Run, request: LoginRequest, format: Client
     caCertificates: clientCaCertificates(resolved.trust?.authorities ?? '', resolved.trust),
     group: exampleGroupId(user.groups),
     needsReadCommitted: featureResourcesOf(resolved).needsReadCommitted,
-    brokers: bootstrapInfoOf(run.cluster).brokers.split(','),
+    brokers: hasCertificate(user) ? certificateBootstrapServers(run.cluster) : bootstrapInfoOf(run.cluster).brokers.split(','),
   };
   const files = clientConfigFiles(format, settings, path);
   const staged = await stagePrivateFiles(files, (text) => isGeneratedClientConfig(text, settings), keepsExistingFile);
@@ -142,16 +133,28 @@ function requireUser({ users, access, software }: Cluster, name: string): KafkaU
 
 function prepareLogin(request: LoginRequest): Promise<PreparedLogin> {
   const credential = credentialOf(request.user);
-  return credential.kind === 'supplied-password' ? suppliedPasswordLogin(request, credential.source) : generatedPasswordLogin(request);
+  switch (credential.kind) {
+    case 'generated-password':
+      return generatedPasswordLogin(request);
+    case 'supplied-password':
+      return suppliedPasswordLogin(request, credential.source);
+    case 'issued-certificate':
+      return issuedCertificateLogin(request, credential.revision);
+    case 'own-certificate':
+      return ownCertificateLogin(request, credential.subject);
+  }
 }
 
 /** @throws AppError USAGE */
 function requireSuitableFlags(user: KafkaUser, { newPassword }: LoginOptions): void {
   const credential = credentialOf(user);
-  if (!newPassword || credential.kind !== 'supplied-password') return;
-  throw new AppError('USAGE', `--new-password does not apply to user ${user.name}, whose password the inventory supplies.`, {
-    todo: [`Change the password in ${describePasswordSource(credential.source)}, then run "fams-ops provision".`],
-  });
+  if (!newPassword || credential.kind === 'generated-password') return;
+  const key = credential.kind === 'issued-certificate' ? 'certificateRevision' : 'subject';
+  const todo =
+    credential.kind === 'supplied-password'
+      ? `Change the password in ${describePasswordSource(credential.source)}, then run "fams-ops provision".`
+      : `Omit the flag. To shut out its certificate, change its ${key} in the inventory and run "fams-ops provision --remove-user ${user.name}".`;
+  throw new AppError('USAGE', `--new-password does not apply: fams-ops generates no password for user ${user.name}.`, { todo: [todo] });
 }
 
 /** @throws AppError NOT_READY */

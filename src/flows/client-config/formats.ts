@@ -1,4 +1,4 @@
-// Pure: renders the TLS and SASL/SCRAM client config for each supported Kafka client.
+// Pure: renders the client config for each supported Kafka client.
 import { escapePropertyValue } from '../../service-files/formats/properties.js';
 import { basename } from 'node:path';
 import { SCRAM_SETTINGS } from '../../model/queries/credentials.js';
@@ -11,7 +11,8 @@ export type ClientFormat = (typeof CLIENT_FORMATS)[number];
 export interface ClientSettings {
   readonly cluster: string;
   readonly user: string;
-  readonly login: ClientLogin;
+  /** `keystore`: the path of a PEM file with the key and the certificate chain. */
+  readonly login: ClientLogin | { readonly keystore: string };
   /** `host:port` */
   readonly brokers: readonly string[];
   /** CA certificates for verifying the brokers, as PEM. */
@@ -46,6 +47,7 @@ isolation.level=read_committed
 `;
 
 const caFileOf = (path: string): string => `${path}.ca.pem`;
+const keyFileOf = (path: string): string => `${path}.key.pem`;
 
 export const escapePemForProperties = (pem: string): string => pem.trimEnd().replaceAll('\n', '\\n\\\n');
 
@@ -54,20 +56,31 @@ const toJson = (value: unknown, indent = ''): string => JSON.stringify(value, nu
 /** JAAS reads a quoted string with java.io.StreamTokenizer, which ends it at a line break. */
 const jaasString = (text: string): string => `"${text.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n').replaceAll('\r', '\\r')}"`;
 
-function javaLogin({ user, password }: ClientLogin): string {
+function javaLogin(login: ClientSettings['login']): string {
+  const mtls = 'security.protocol=SSL\nssl.keystore.type=PEM\nssl.keystore';
+  if ('keystore' in login) return `${mtls}.location=${escapePropertyValue(login.keystore)}`;
+  if ('key' in login)
+    return `${mtls}.key=${escapePemForProperties(login.key)}\nssl.keystore.certificate.chain=${escapePemForProperties(login.certificate)}`;
+  const { user, password } = login;
   const jaas = `org.apache.kafka.common.security.scram.ScramLoginModule required username="${user}" password=${jaasString(password)};`;
   return `security.protocol=SASL_SSL\nsasl.mechanism=${MECHANISM}\nsasl.jaas.config=${escapePropertyValue(jaas)}`;
 }
 
 /** @throws AppError USAGE */
-function librdkafkaLogin({ user, password }: ClientLogin): Readonly<Record<string, string>> {
+function librdkafkaLogin(login: ClientSettings['login']): Readonly<Record<string, string>> {
+  if ('keystore' in login)
+    return { 'security.protocol': 'SSL', 'ssl.key.location': login.keystore, 'ssl.certificate.location': login.keystore };
+  if ('key' in login) return { 'security.protocol': 'SSL', 'ssl.key.pem': login.key, 'ssl.certificate.pem': login.certificate };
+  const { user, password } = login;
   if (/^[ \t-\r]/.test(password)) throw unsuitablePassword('librdkafka drops the white space at its start');
   return { 'security.protocol': 'SASL_SSL', 'sasl.mechanisms': MECHANISM, 'sasl.username': user, 'sasl.password': password };
 }
 
 /** @throws AppError USAGE */
-function kcatLogin(login: ClientLogin): string {
-  const lines = Object.entries(librdkafkaLogin(login)).map(([key, value]) => `${key}=${value}`);
+function kcatLogin(login: ClientSettings['login'], path: string): string {
+  const settings = librdkafkaLogin('key' in login ? { keystore: keyFileOf(path) } : login);
+  const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
+  if (!('password' in login)) return lines.join('\n');
   if (/\n|[ \t-\r]$/.test(login.password) || Buffer.byteLength(login.password) > MAX_KCAT_VALUE_BYTES)
     throw unsuitablePassword(`a kcat config cannot hold a line break, white space at the end, or over ${MAX_KCAT_VALUE_BYTES} bytes`);
   return `# Requires librdkafka 2.6.1 or later (check with "kcat -V"); earlier versions fail SCRAM authentication on Kafka 4.\n${lines.join('\n')}`;
@@ -98,7 +111,7 @@ ${group === null ? '' : `group.id=${escapePropertyValue(group)}\n`}${needsReadCo
     comment: '#',
     text: ({ login, brokers }, path) => `# kcat -F ${basename(path)} -L
 bootstrap.servers=${brokers.slice(0, MAX_KCAT_BROKERS).join()}
-${kcatLogin(login)}
+${kcatLogin(login, path)}
 ssl.ca.location=${caFileOf(path)}
 `,
   },
@@ -110,10 +123,10 @@ ssl.ca.location=${caFileOf(path)}
 ${group === null ? '' : `// const consumer = kafka.consumer({ groupId: ${groupLiteral(group)} });\n`}module.exports = ${toJson({
       clientId: user,
       brokers,
-      ssl: { ca: [caCertificates] },
-      sasl: { mechanism: MECHANISM.toLowerCase(), username: user, password: login.password },
+      ssl: { ca: [caCertificates], ...('key' in login && { key: login.key, cert: login.certificate }) },
+      ...('password' in login && { sasl: { mechanism: MECHANISM.toLowerCase(), username: user, password: login.password } }),
     })};
-`,
+${'keystore' in login ? `module.exports.ssl.key = module.exports.ssl.cert = require('node:fs').readFileSync(${toJson(login.keystore)});\n` : ''}`,
   },
   python: {
     fileName: (user) => `${user.replaceAll(/[^A-Za-z0-9]/g, '_')}.py`,
@@ -140,11 +153,18 @@ const headerOf = (comment: string, { cluster, user }: Pick<ClientSettings, 'clus
 export const isGeneratedClientConfig = (text: string, owner: Pick<ClientSettings, 'cluster' | 'user'>): boolean =>
   ['#', '//'].some((comment) => text.startsWith(`${headerOf(comment, owner)}\n`));
 
-/** Returns the client config file, plus a CA file for kcat, which cannot embed the certificate. @param path absolute */
+/** Returns the client config file, preceded by PEM files for kcat, which cannot embed them. @param path absolute */
 export function clientConfigFiles(format: ClientFormat, settings: ClientSettings, path: string): readonly ClientConfigFile[] {
   const { comment, text } = RENDERERS[format];
   const file = { path, text: `${headerOf(comment, settings)}\n${text(settings, path)}` };
-  return format === 'kcat' ? [{ path: caFileOf(path), text: `${headerOf('#', settings)}\n${settings.caCertificates}` }, file] : [file];
+  if (format !== 'kcat') return [file];
+  const { login, caCertificates } = settings;
+  const pemFile = (at: string, pem: string): ClientConfigFile => ({ path: at, text: `${headerOf('#', settings)}\n${pem}` });
+  return [
+    pemFile(caFileOf(path), caCertificates),
+    ...('key' in login ? [pemFile(keyFileOf(path), login.key + login.certificate)] : []),
+    file,
+  ];
 }
 
 /** A JavaScript or Python string literal that cannot break out of a line comment. */

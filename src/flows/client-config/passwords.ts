@@ -1,7 +1,6 @@
 // The login of a user with a password. Kafka stores only the salted credential; fams-ops stores nothing.
 import { randomBytes } from 'node:crypto';
 import { AppError, toAppError } from '../../errors/app-error.js';
-import { formatList } from '../../errors/format.js';
 import { readSuppliedPassword } from '../../kafka/live.js';
 import type { KafkaUser, PasswordSource } from '../../model/cluster.js';
 import type { KafkaAdmin, UserAdmin } from '../../model/kafka-admin.js';
@@ -10,6 +9,7 @@ import { describePasswordSource } from '../../model/queries/users.js';
 import { notReady, type LoginRequest, type PreparedLogin } from './login.js';
 import { readStoredPassword } from './private-files.js';
 import type { PasswordLogin } from '../../model/acls.js';
+import { formatList } from '../../util/text.js';
 
 /** @throws AppError RISK_REFUSED if the user has a password that is not to be replaced, USAGE if there is none to keep */
 export async function generatedPasswordLogin(request: LoginRequest): Promise<PreparedLogin> {

@@ -1,4 +1,4 @@
-// Writes client config files. They contain a password, so only the owner can read them. Unrelated files are never overwritten.
+// Writes client config files. They contain a password or a key, so only the owner can read them. Unrelated files are never overwritten.
 import { readFile, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { AppError } from '../../errors/app-error.js';

@@ -59,6 +59,7 @@ export function clusterFromInventory(
     software,
     access: inventory.access ?? (generation.supports.acls ? 'closed' : 'open'),
     users: buildUsers(inventory, resolvePath),
+    ...(inventory.tls?.clientCa !== undefined && { clientCa: resolvePath(inventory.tls.clientCa) }),
     ...(metrics !== false && { metrics: metrics === true ? {} : metrics }),
     chroot: kafkaSectionOf(inventory).chroot ?? INVENTORY_DEFAULTS.kafka.chroot,
     spark: {

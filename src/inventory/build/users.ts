@@ -2,16 +2,18 @@
 import type { KafkaUser } from '../../model/cluster.js';
 import { parseByteRate } from '../../util/units.js';
 import type { Inventory } from '../schema/schema.js';
+import { parseSubject } from '../../certificates/subject.js';
 
 type UserEntry = NonNullable<Inventory['users']>[number];
 
 function buildCredential(
-  { passwordEnv, passwordFile }: Partial<UserEntry>,
+  { passwordEnv, passwordFile, certificate, certificateRevision: revision = 1 }: Partial<UserEntry>,
   localPath: (path: string) => string,
 ): Pick<KafkaUser, 'credential'> {
   if (passwordEnv !== undefined) return { credential: { kind: 'supplied-password', source: { variable: passwordEnv } } };
   if (passwordFile !== undefined) return { credential: { kind: 'supplied-password', source: { path: localPath(passwordFile) } } };
-  return {};
+  if (certificate === true) return { credential: { kind: 'issued-certificate', revision } };
+  return typeof certificate === 'string' ? { credential: { kind: 'own-certificate', subject: parseSubject(certificate) ?? '' } } : {};
 }
 
 export const buildUsers = ({ users = [] }: Inventory, localPath: (path: string) => string): readonly KafkaUser[] =>

@@ -26,7 +26,7 @@ function checkAdvertised({ cluster, problems, source }: InventoryRuleContext): v
     const path = ['hosts', i, 'advertise'];
     if (host.settings.kafka === undefined && source.has(path))
       problems.warning(path, 'has no effect: this host does not have the kafka role', 'Remove this key, or add the role.');
-    for (const endpoint of advertisedClientEndpoints(host, cluster.access)) {
+    for (const endpoint of advertisedClientEndpoints(host, cluster)) {
       const first = seen.get(endpoint.toLowerCase());
       seen.set(endpoint.toLowerCase(), first ?? i);
       if (first === undefined || (host.advertise ?? cluster.hosts[first]?.advertise) === undefined) continue;
@@ -34,7 +34,7 @@ function checkAdvertised({ cluster, problems, source }: InventoryRuleContext): v
       problems.error(
         source.has(path) ? path : ['hosts', first, 'advertise'],
         message,
-        'Clients must reach each broker directly. Give each one its own name or port.',
+        'Clients must reach each broker directly. Give each one its own name or port. For client certificates, that port is kafka.ports.mtls.',
       );
     }
   }
@@ -54,7 +54,10 @@ function checkTls({ cluster, problems, source }: InventoryRuleContext, paths: re
   for (const [i, { settings }] of cluster.hosts.entries()) {
     const path = [['hosts', i, 'tls'], ['tls']].find((candidate) => source.has(candidate));
     const missing = ['certificate', 'key', 'ca'].filter((key) => !source.has(['hosts', i, 'tls', key]) && !source.has(['tls', key]));
-    if (settings.kafka === undefined || path === undefined || missing.length === 0 || reported.has(formatKeyPath(path))) continue;
+    const isOnlyClientCa =
+      path?.length === 1 && missing.length === 3 && cluster.clientCa !== undefined && !source.has(['tls', 'passphraseEnv']);
+    if (isOnlyClientCa || settings.kafka === undefined || path === undefined || missing.length === 0 || reported.has(formatKeyPath(path)))
+      continue;
     reported.add(formatKeyPath(path));
     problems.error(
       path,

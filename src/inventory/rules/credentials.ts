@@ -1,12 +1,23 @@
 // Rules for the ways in which users authenticate.
 import type { InventoryRuleContext } from './context.js';
+import { hasCertificateUsers, userPrincipalOf } from '../../model/queries/users.js';
 
-const CREDENTIAL_KEYS = ['passwordEnv', 'passwordFile'] as const;
+const CREDENTIAL_KEYS = ['passwordEnv', 'passwordFile', 'certificate'] as const;
 
-export function checkCredentials({ inventory, problems }: InventoryRuleContext): void {
+export function checkCredentials({ inventory, cluster, problems }: InventoryRuleContext): void {
+  const principals = cluster.users.map(userPrincipalOf);
   for (const [i, user] of (inventory.users ?? []).entries()) {
-    const [first, second] = CREDENTIAL_KEYS.filter((key) => user[key] !== undefined);
+    const [first, second] = CREDENTIAL_KEYS.filter((key) => (user[key] ?? false) !== false);
     if (first !== undefined && second !== undefined)
       problems.error(['users', i, second], `cannot be combined with ${first}`, 'A user has one credential. Remove one of the keys.');
+    if (user.certificateRevision !== undefined && user.certificate !== true)
+      problems.error(['users', i, 'certificateRevision'], 'applies only to certificate: true', 'Remove this key.');
+    if (typeof user.certificate !== 'string' || second !== undefined) continue;
+    const [path, same] = [['users', i, 'certificate'], principals.indexOf(principals[i] ?? '')];
+    if (same < i) problems.error(path, `duplicates the subject of users[${same}]`, 'Kafka cannot tell them apart. Merge the two entries.');
+    else if (cluster.clientCa === undefined)
+      problems.error(path, 'needs tls.clientCa', 'Set tls.clientCa to the PEM file of the CA that issued the certificate.');
   }
+  if (cluster.clientCa !== undefined && !hasCertificateUsers(cluster))
+    problems.warning(['tls', 'clientCa'], 'has no effect: no user has a certificate', 'Set certificate for a user, or remove this key.');
 }

@@ -38,3 +38,10 @@ export const tlsSchema = z
     }).optional(),
   })
   .meta({ description: 'Your own certificate for the client listener (Kafka 4 only). Paths are relative to the inventory.' });
+
+export const clusterTlsSchema = tlsSchema
+  .extend({ clientCa: fileSchema('PEM file with the CAs of the client certificates that others issue.') })
+  .meta({
+    description:
+      'Your own certificate for the client listeners, and the CAs of your clients (Kafka 4 only). Paths are relative to the inventory.',
+  });

@@ -5,7 +5,7 @@ import type { ComponentSpec } from '../../model/component.js';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import * as fields from './fields.js';
 import { metricsSchema } from './metrics.js';
-import { advertiseSchema, tlsSchema } from './client-listener.js';
+import { advertiseSchema, tlsSchema, clusterTlsSchema } from './client-listener.js';
 import { connectionSchema, hostSshSchema, javaSchema, pathsSchema, sshSchema, validatedStringSchema } from './shared.js';
 import { configSchema, section, EXTRA_KAFKA_SPARK_FIELDS } from './section.js';
 import { streamingSchema } from './streaming.js';
@@ -156,7 +156,7 @@ function buildSchema(specs: readonly ComponentSpec[]) {
         .meta({ description: 'Topics that fams-ops creates and manages. Default: user-behavior-topic with 3 partitions.' })
         .optional(),
       ...clientAuthSchemaFields,
-      tls: tlsSchema.optional(),
+      tls: clusterTlsSchema.optional(),
       metrics: metricsSchema(specs).optional(),
       ...FEATURE_KEYS,
       streaming: z

@@ -61,6 +61,7 @@ const tablesOf = (section: string): readonly ConfigKeyTable[] =>
 const PORT_DESCRIPTIONS: Readonly<Record<string, string>> = {
   broker: 'Plaintext listener port of the broker: the only port on Kafka 0.8, and used on Kafka 4 only with access: open or both.',
   secure: 'TLS and SASL/SCRAM listener port of the broker (Kafka 4 with access: closed or both).',
+  mtls: 'mTLS listener port of the broker for applications (Kafka 4, if a user has a certificate).',
   internal: 'mTLS listener port of the broker, for inter-broker traffic and fams-ops (Kafka 4 only).',
   controller: 'Listener port of the KRaft controller.',
   client: 'ZooKeeper port for brokers and other clients.',

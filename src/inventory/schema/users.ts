@@ -3,6 +3,8 @@ import { z } from 'zod';
 import { parseByteRate } from '../../util/units.js';
 import { patternValidator, validatePlainText, validateEnvVarName, FIELD_PATTERNS, type FieldValidator } from './fields.js';
 import { validatedStringSchema } from './shared.js';
+import { parseSubject } from '../../certificates/subject.js';
+import { isIssuedByFamsOps } from '../../model/queries/users.js';
 
 const NAME = '^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$';
 const PATTERN = String.raw`^[A-Za-z0-9._-]{0,249}\*?$`;
@@ -51,6 +53,13 @@ const rateSchema = (direction: string) =>
     .meta({ description: `Bytes per second that the user may ${direction} each broker, such as 5MB.` })
     .optional();
 
+const validateSubject: FieldValidator = (text) => {
+  const subject = text.length > 2000 ? null : parseSubject(text);
+  if (subject === null)
+    return { message: 'is not a valid subject', hint: 'Use true, or the line that "openssl x509 -noout -subject -in FILE" prints.' };
+  return isIssuedByFamsOps(subject) ? { message: 'is reserved for the certificates that fams-ops issues', hint: 'Use true.' } : undefined;
+};
+
 const userSchema = z
   .strictObject({
     name: validatedStringSchema(validateSaslUser, 'Name of the user. With a password, also its SASL/SCRAM user name.', { pattern: NAME }),
@@ -63,6 +72,19 @@ const userSchema = z
       (text) => (text === '' ? { message: 'is empty', hint: 'Give the path of a file.' } : validatePlainText(text)),
       'File that contains the password, relative to the inventory. A final newline is not part of the password.',
     ).optional(),
+    certificate: z
+      .union([z.boolean(), validatedStringSchema(validateSubject, 'The subject of a certificate from a CA in tls.clientCa.')])
+      .meta({
+        description:
+          'Authenticate with a client certificate instead of a password. true: "fams-ops client-config" issues it. Otherwise its subject, as openssl or keytool print it.',
+      })
+      .optional(),
+    certificateRevision: z
+      .int()
+      .min(1)
+      .max(999_999)
+      .meta({ description: 'With certificate: true, raise this to shut out the certificates issued so far.', default: 1 })
+      .optional(),
     read: topicListSchema('Topics that the user may read.'),
     write: topicListSchema('Topics that the user may write to.'),
     manage: topicListSchema(

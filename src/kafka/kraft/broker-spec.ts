@@ -17,6 +17,8 @@ import { brokerListenersFor, formatAdvertisedListeners, formatListenersConfig, I
 import { nodeDataDir, kraftNodeLayout } from './node-layout.js';
 import { renderNodeProperties, renderNodeIdList } from './config/node-properties.js';
 import { kraftConfigReader } from './config/deployed-config.js';
+import { hasCertificateUsers } from '../../model/queries/users.js';
+import { clientTruststoreText, clientTruststorePath } from './security/client-trust.js';
 
 export const brokerSpec: ComponentSpec = {
   name: 'kafka',
@@ -29,7 +31,7 @@ export const brokerSpec: ComponentSpec = {
   section: {
     key: 'kafka',
     heap: '512m',
-    ports: { broker: 9092, secure: 9093, internal: 9094 },
+    ports: { broker: 9092, secure: 9093, internal: 9094, mtls: 9096 },
     dirs: { 'log.dirs': '<home>/kafka-logs' },
     configDirs: ['log.dirs'],
     config: {},
@@ -53,7 +55,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   return kraftNodeLayout(brokerSpec, instance, resolved, {
     properties: { path: `${places.conf}/server.properties`, text: serverProperties(instance, places, resolved), mode: 0o644 },
     jvm: { stopMs: 180_000, sampledDirs: dataDirs.map(({ path }) => path) },
-    ports: brokerListenersFor(resolved.cluster.access).map(({ port }): PortSpec => ({
+    ports: brokerListenersFor(resolved.cluster).map(({ port }): PortSpec => ({
       name: port,
       address: host.address,
       port: portOf(instance, port),
@@ -62,6 +64,9 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     connectsTo: ['controller', 'kafka'],
     dataDirs,
     files: [{ path: `${places.conf}/brokers.properties`, text: roster(resolved), mode: 0o644 }, toolsEnvFile(instance, places)],
+    ...(hasCertificateUsers(resolved.cluster) && {
+      truststore: { path: clientTruststorePath(places), text: clientTruststoreText(resolved.trust?.clients), mode: 0o644 },
+    }),
     membership: { caKey: null, format: storageFormatParams(instance, resolved, null) },
     listenerCertificate: listenerCertificateFiles(places.conf),
   });
@@ -88,8 +93,8 @@ const roster = memoizePerCluster((resolved) =>
 /** The broker configs that follow from the host's `rack`, `advertise` and `tls`. */
 const hostConfigs = (host: Host, { conf }: HostDirs, { cluster }: ResolvedInstances): Readonly<Record<string, string>> => ({
   ...(host.rack !== undefined && { 'broker.rack': host.rack }),
-  ...(host.advertise !== undefined && { 'advertised.listeners': formatAdvertisedListeners(host, cluster.access) }),
-  ...(host.tls !== undefined && listenerKeystoreConfigs(listenerCertificateFiles(conf))),
+  ...(host.advertise !== undefined && { 'advertised.listeners': formatAdvertisedListeners(host, cluster) }),
+  ...(host.tls !== undefined && listenerKeystoreConfigs(listenerCertificateFiles(conf), hasCertificateUsers(cluster))),
 });
 
 const serverProperties = (instance: Instance, places: HostDirs, resolved: ResolvedInstances): string =>
@@ -97,7 +102,7 @@ const serverProperties = (instance: Instance, places: HostDirs, resolved: Resolv
     'kafka/4/server.properties',
     {
       logDirs: instanceDirsOf(instance, 'log.dirs').join(','),
-      listeners: formatListenersConfig(instance, brokerListenersFor(resolved.cluster.access)),
+      listeners: formatListenersConfig(instance, brokerListenersFor(resolved.cluster)),
     },
     {
       ...instance,

@@ -16,6 +16,8 @@ import { kafkaDistributionDirs } from '../distribution.js';
 import { JIT_C1_ONLY_FLAG } from '../../service-files/jvm.js';
 import { planBundleInstall, hostDirsOf, type HostDirs } from '../../service-files/paths.js';
 import { RUNNING_CONFIG_COPY_FILE } from '../../service-files/jvm-service.js';
+import { hasCertificateUsers } from '../../model/queries/users.js';
+import type { CertificateAuthority } from '../../model/pki.js';
 
 export const CONTROLLER = 'controller' as const;
 const PORT_KEY = CONTROLLER_LISTENER.port;
@@ -59,15 +61,21 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     connectsTo: [CONTROLLER],
     dataDirs: [nodeDataDir(instanceDirOf(instance, 'dataDir'), instance, resolved, wasStarted)],
     files: [{ path: `${places.conf}/controllers.properties`, text: roster(resolved), mode: 0o644 }],
-    membership: { caKey: caFiles(places, resolved), format: storageFormatParams(instance, resolved, initialQuorum) },
+    membership: {
+      caKey: caFiles(`${places.conf}/authority`, resolved.trust?.authority),
+      ...(hasCertificateUsers(resolved.cluster) && {
+        clientCaKey: caFiles(`${places.conf}/client-authority`, resolved.trust?.clients?.authority),
+      }),
+      format: storageFormatParams(instance, resolved, initialQuorum),
+    },
     certificates: [adminCertificate(instance, places, resolved)],
   });
 }
 
-const caFiles = ({ conf }: HostDirs, { trust }: ResolvedInstances): CaKeyFile => ({
-  path: `${conf}/authority.pem`,
-  publicPath: `${conf}/authority.crt`,
-  sha256: trust?.authority.key ?? '',
+const caFiles = (stem: string, ca: CertificateAuthority | undefined): CaKeyFile => ({
+  path: `${stem}.pem`,
+  publicPath: `${stem}.crt`,
+  sha256: ca?.key ?? '',
 });
 
 /** Whether the controller has ever run. A clean shutdown deletes `.lock`, so the config copy saved at each start counts too. */

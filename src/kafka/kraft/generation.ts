@@ -50,6 +50,7 @@ export const kafka4: KafkaGeneration = {
   checks: [
     'controller.replaced',
     'kafka.certificates',
+    'kafka.client-certificates',
     'kafka.client-listener',
     'kafka.dynamic-config',
     'kafka.features',

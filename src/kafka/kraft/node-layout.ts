@@ -18,8 +18,10 @@ import { buildJvmService, runningConfigCopyPath, type JvmService } from '../../s
 import { baseDirLayout, hostDirsOf, planBundleInstall, type HostDirs } from '../../service-files/paths.js';
 import { jmxExporterLayout } from '../../service-files/jmx-exporter.js';
 import { formatCertComment } from './security/certificate-line.js';
-import { CONTROLLER_LISTENER, INTERNAL_LISTENER } from './config/listeners.js';
+import { CONTROLLER_LISTENER, INTERNAL_LISTENER, MTLS_LISTENER } from './config/listeners.js';
 import { renderReplacedHostsConfig } from './quorum/replaced-hosts-config.js';
+import { hasCertificateUsers, CERTIFICATE_PRINCIPAL_PREFIX } from '../../model/queries/users.js';
+import { clientTruststorePath } from './security/client-trust.js';
 
 const caCertPath = ({ conf }: HostDirs): string => `${conf}/ca.crt`;
 const keystore = ({ conf }: HostDirs): string => `${conf}/node.pem`;
@@ -54,12 +56,18 @@ function superUsers({ component }: Instance, { cluster, trust }: ResolvedInstanc
 /** The mTLS and authorization section of a node's properties file. */
 export const securityProperties = (instance: Instance, places: HostDirs, resolved: ResolvedInstances): string => {
   const { since, until } = nodeCertificate(instance, places, resolved);
+  const acceptsCertificates = instance.component === KAFKA_COMPONENT && hasCertificateUsers(resolved.cluster);
   const lines = fillTemplate(readTemplate('kafka/4/entry.properties'), {
     certificate: formatCertComment({ since, until, authority: resolved.trust?.authority.name ?? '' }),
     keystore: escapePropertyValue(keystore(places)),
     truststore: escapePropertyValue(caCertPath(places)),
     superUsers: superUsers(instance, resolved),
+    moreProtocols: acceptsCertificates ? `,${MTLS_LISTENER.name}:SSL` : '',
   }).trimEnd();
+  if (acceptsCertificates) {
+    const values = { truststore: escapePropertyValue(clientTruststorePath(places)), prefix: CERTIFICATE_PRINCIPAL_PREFIX };
+    return `${lines}\n${fillTemplate(readTemplate('kafka/4/client-certificates.properties'), values).trimEnd()}`;
+  }
   // Only controllers block replaced hosts, because an application may later reuse such an address to reach the brokers.
   return instance.component === KAFKA_COMPONENT
     ? lines
@@ -69,7 +77,9 @@ export const securityProperties = (instance: Instance, places: HostDirs, resolve
 interface NodeParts extends Pick<Layout, 'ports' | 'connectsTo' | 'dataDirs' | 'files' | 'certificates' | 'listenerCertificate'> {
   readonly properties: PlannedFile;
   readonly jvm: Pick<JvmService, 'flags' | 'stopMs' | 'sampledDirs'>;
-  readonly membership: Pick<ClusterMembershipFiles, 'caKey' | 'format'>;
+  readonly membership: Pick<ClusterMembershipFiles, 'caKey' | 'clientCaKey' | 'format'>;
+  /** Of the certificate listener. */
+  readonly truststore?: PlannedFile;
 }
 
 /** Adds what brokers and controllers have in common. On the same host, they share these files. */
@@ -89,7 +99,12 @@ export function kraftNodeLayout(spec: ComponentSpec, instance: Instance, resolve
     heap: settings.heap,
     flags: [...(jvm.flags ?? []), ...exporter.flags],
     // A node reads the truststore only at startup.
-    configFiles: [properties, { path: caCertPath(places), text: resolved.trust?.authorities ?? '', mode: 0o644 }, ...exporter.configFiles],
+    configFiles: [
+      properties,
+      { path: caCertPath(places), text: resolved.trust?.authorities ?? '', mode: 0o644 },
+      ...(own.truststore ? [own.truststore] : []),
+      ...exporter.configFiles,
+    ],
     log4j: confFile(`${component}-log4j2.properties`, fillTemplate(readTemplate('kafka/4/log4j2.properties'), { name: component })),
     log4j2: true,
     classPath: [classPathOf(software)],

@@ -135,8 +135,8 @@ const mirrorUsers = check({
   title: 'Applications could use the standby',
   subject: 'applications',
   explain:
-    'Each user that may read or write a mirrored topic on the primary needs the same ACLs and a password on the standby. Neither is ' +
-    'copied. A planned failover is refused while one is missing.',
+    'Each user that may read or write a mirrored topic on the primary needs the same ACLs on the standby, and a password, an issued ' +
+    'certificate or a common CA in tls.clientCa. None of these is copied. A planned failover is refused while one is missing.',
   judge: ({ status }) =>
     judgeFlow(
       status,

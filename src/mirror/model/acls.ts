@@ -6,6 +6,7 @@ import type { MirrorRecord } from './state.js';
 import { CONNECT_TOPICS, WORKER_GROUP } from '../../connect/model/names.js';
 import { MIRROR_NAME, MIRROR_TOPICS } from './names.js';
 import type { MemberState } from './member.js';
+import { CERTIFICATE_PRINCIPAL_PREFIX, isIssuedByFamsOps } from '../../model/queries/users.js';
 
 const WILDCARD = 'User:*';
 
@@ -121,7 +122,20 @@ export function planWriteBlock(
   };
 }
 
-type Access = Pick<MemberState, 'acls' | 'passwords'> & { readonly member: { record(): MirrorRecord | null } };
+type Access = Pick<MemberState, 'acls' | 'passwords' | 'certificates' | 'clientCas'> & {
+  readonly member: { record(): MirrorRecord | null };
+};
+
+function missingCredentials(principal: string, primary: Access, standby: Access): readonly string[] {
+  const lacks = (kind: 'passwords' | 'certificates'): boolean => primary[kind].includes(principal) && !standby[kind].includes(principal);
+  const hasOwnCertificate = principal.startsWith(`User:${CERTIFICATE_PRINCIPAL_PREFIX}`) && !isIssuedByFamsOps(principal);
+  const sharesCa = primary.clientCas.length === 0 || primary.clientCas.some((ca) => standby.clientCas.includes(ca));
+  return [
+    ...(lacks('passwords') ? ['a password'] : []),
+    ...(lacks('certificates') ? ['a certificate'] : []),
+    ...(hasOwnCertificate && !sharesCa ? ['its CA in tls.clientCa'] : []),
+  ];
+}
 
 /** By principal, the access to the mirrored topics that applications have on the primary and would lack on the standby. */
 export function missingAccess(
@@ -150,14 +164,14 @@ export function missingAccess(
     acls.some(
       (acl) => [principal, WILDCARD].includes(acl.principal) && acl.resourceType === 'TransactionalId' && acl.permission === 'Allow',
     );
-  // A certificate belongs to a connector or a component, which runs on one cluster only.
+  // A principal that is a bare subject belongs to a connector or a component, which runs on one cluster only.
   const principals = [...new Set(onTopics.map(({ principal }) => principal))].filter((one) => !one.startsWith('User:CN=')).toSorted();
   return principals.flatMap((principal) => {
     const missing = all.filter((use) => use.principal === principal && !use.has);
     const lacks = [
       ...missing.map(({ what }) => what),
       ...(isTransactional(source, principal) && !isTransactional(target, principal) ? ['a transactional id'] : []),
-      ...(primary.passwords.includes(principal) && !standby.passwords.includes(principal) ? ['a password'] : []),
+      ...missingCredentials(principal, primary, standby),
     ];
     return lacks.length === 0 ? [] : [{ principal, lacks, isDenied: missing.some(({ isDenied }) => isDenied) }];
   });

@@ -91,6 +91,10 @@ export interface MemberState {
   readonly passwords: readonly string[];
   /** The lowest fetch quota that applies to the mirror's user, in bytes per second; null if there is none. */
   readonly fetchQuota: number | null;
+  /** The principals for which this cluster has issued a client certificate that is still valid. */
+  readonly certificates: readonly string[];
+  /** The certificates from `tls.clientCa` that the brokers trust. */
+  readonly clientCas: readonly string[];
   /** Ways to write that no ACL can block, each as a clause. */
   readonly bypasses: readonly string[];
   /** Why the cluster is unfit to become the primary, each as a clause. */

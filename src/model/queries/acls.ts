@@ -63,9 +63,26 @@ export function diffUserAcls(user: KafkaUser, { acls, managedUsers }: Credential
 export const isOptionalAcl = (acl: ManagedAcl, user: KafkaUser): boolean =>
   acl.operation === 'describeConfigs' && !requiredAclsOf({ ...user, read: [] }).some((other) => sameAcl(acl, other));
 
-/** Users whose ACLs fams-ops manages, but who are no longer in the inventory. */
-export const usersRemovedFromInventory = (users: readonly KafkaUser[], { managedUsers }: CredentialsAndAcls): readonly string[] =>
-  managedUsers.filter((name) => !users.some((user) => userPrincipalOf(user) === name) && !name.startsWith(SUBJECT_PREFIX)).toSorted();
+export interface UndeclaredPrincipal {
+  readonly principal: string;
+  /** The user that it belonged to. */
+  readonly name: string;
+  /** Whether that user is still in the inventory, with another credential. */
+  readonly isSuperseded: boolean;
+}
+
+/** The principals whose ACLs fams-ops manages, but which the inventory no longer declares. */
+export const undeclaredPrincipals = (
+  users: readonly KafkaUser[],
+  { managedUsers, owners }: CredentialsAndAcls,
+): readonly UndeclaredPrincipal[] =>
+  managedUsers
+    .filter((principal) => !users.some((user) => userPrincipalOf(user) === principal) && !principal.startsWith(SUBJECT_PREFIX))
+    .toSorted()
+    .map((principal) => {
+      const name = (owners !== undefined && Object.hasOwn(owners, principal) ? owners[principal] : undefined) ?? principal;
+      return { principal, name, isSuperseded: users.some((user) => user.name === name) };
+    });
 
 /** One phrase per resource: `read and write topic orders-*`. Describe is omitted next to any other operation, DescribeConfigs next to Read. */
 export function describeAcls(acls: readonly ManagedAcl[]): readonly string[] {

@@ -7,7 +7,7 @@ import { hasOurScramSettings } from './credentials.js';
 import { isComponentUser, componentUsers, SUBJECT_PREFIX } from './component-users.js';
 import { requiredAclsOf, subtractAcls } from './acls.js';
 import { featureResourcesOf } from '../feature-resources.js';
-import { userPrincipalOf } from './users.js';
+import { userPrincipalOf, CERTIFICATE_PRINCIPAL_PREFIX } from './users.js';
 
 /** ACLs that differ only in their operation. One kafka-acls.sh command removes exactly these. */
 export interface AclWithOperations extends Omit<Acl, 'operation'> {
@@ -44,7 +44,7 @@ export function findUnmanagedPrincipals(
     declared.flatMap(requiredAclsOf),
   );
   const isManaged = (credential: ScramCredential): boolean =>
-    managed.has(credential.user) && !credential.user.startsWith(SUBJECT_PREFIX) && hasOurScramSettings(credential);
+    managed.has(credential.user) && !isCertificatePrincipal(credential.user) && hasOurScramSettings(credential);
   const acls = groupBy([...state.otherAcls, ...manualAcls.map(namedAclOf)], ({ principal }) => principal);
   const credentials = groupBy(
     state.credentials.filter((credential) => superUsers.includes(credential.user) || !isManaged(credential)),
@@ -57,6 +57,8 @@ export function findUnmanagedPrincipals(
     .map((found) => ({ ...found, risk: riskOf(found, context) }))
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 }
+
+const isCertificatePrincipal = (name: string): boolean => name.startsWith(SUBJECT_PREFIX) || name.startsWith(CERTIFICATE_PRINCIPAL_PREFIX);
 
 const rankOf = ({ risk }: UnmanagedPrincipal): number => (risk === null ? 2 : ['crit', 'warn'].indexOf(risk.status));
 
@@ -77,7 +79,7 @@ interface RiskContext extends Pick<ResolvedCluster, 'cluster' | 'specs' | 'featu
 
 const isOurCertificate = (name: string, { specs, managed, ...resolved }: RiskContext): boolean =>
   isComponentUser(name, specs) ||
-  (name.startsWith(SUBJECT_PREFIX) && managed.has(name)) ||
+  (isCertificatePrincipal(name) && managed.has(name)) ||
   featureResourcesOf(resolved).principals.includes(`${USER}${name}`);
 
 function riskOf({ principal, credentials, acls }: Omit<UnmanagedPrincipal, 'risk'>, context: RiskContext): UnmanagedPrincipal['risk'] {

@@ -32,3 +32,14 @@ export const suppliedPasswordsOf = ({
 
 export const describePasswordSource = (source: PasswordSource): string =>
   'path' in source ? source.path : `the variable ${source.variable}`;
+
+export const hasCertificate = (user: User): boolean => ['issued-certificate', 'own-certificate'].includes(credentialOf(user).kind);
+
+export const hasCertificateUsers = ({ users }: Pick<Cluster, 'users'>): boolean => users.some(hasCertificate);
+
+/** Whether only the client CA of fams-ops should issue certificates for this principal or subject. */
+export const isIssuedByFamsOps = (principal: string): boolean => /,OU=revision-\d+,O=fams-ops$/.test(principal);
+
+/** Such as `password` or `certificate CN=erp`. */
+export const describeCredential = (principal: string): string =>
+  principal.startsWith(CERTIFICATE_PRINCIPAL_PREFIX) ? `certificate ${principal.slice(CERTIFICATE_PRINCIPAL_PREFIX.length)}` : 'password';

@@ -18,6 +18,7 @@ import { configCopyPaths, deployedDataDirs, deployedConfigsOf } from '../../serv
 import { fingerprintRecordPath } from '../../service-files/fingerprint.js';
 import { readFeatureState, featureStatePathsOf } from '../../registry/plan.js';
 import { mostFrequent } from '../../util/collections.js';
+import { caKeyFilesOf } from '../../model/membership.js';
 
 /** The Java to assume when the hosts have not been inspected: in the `render` command, and when building the facts request. */
 const ASSUMED_JAVA: JavaFacts = { home: '/usr', version: '17', major: 17 };
@@ -151,14 +152,14 @@ export const optionalFiles = ({ membership, service, listenerCertificate }: Layo
 
 /** Files that identify a KRaft node but are not rendered from the inventory. */
 const membershipFiles = ({ membership, certificates = [], dataDirs }: Layout): readonly string[] => [
-  ...[membership?.caKey ?? [], certificates].flat().map(({ publicPath }) => publicPath),
+  ...[caKeyFilesOf(membership), certificates].flat().map(({ publicPath }) => publicPath),
   ...(membership === undefined ? [] : dataDirs.map(({ path }) => `${path}/${membership.format.markerFile}`)),
   ...(membership === undefined ? [] : dataDirs.slice(0, 1).map(({ path }) => quorumStatePath(path))),
 ];
 
 /** Files whose contents must not appear in the facts. */
 const secretPathsOf = ({ secret, membership, certificates = [], listenerCertificate }: Layout): readonly string[] => [
-  ...[secret ?? [], membership?.caKey ?? [], certificates, certificates.flatMap(({ derived }) => derived ?? [])]
+  ...[secret ?? [], caKeyFilesOf(membership), certificates, certificates.flatMap(({ derived }) => derived ?? [])]
     .flat()
     .map(({ path }) => path),
   ...(listenerCertificate === undefined ? [] : [listenerCertificate.path, listenerCertificate.previousPath]),

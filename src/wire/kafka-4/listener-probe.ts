@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import type { Duplex } from 'node:stream';
 import { connect } from 'node:tls';
+import { hasErrorCode } from '../../errors/reason.js';
 import {
   connectWithDeadline,
   describeConnectionError,
@@ -19,10 +20,11 @@ export interface ListenerSecurity {
   readonly ca: string;
   /** The host name or IP address that the listener's TLS certificate must be valid for. */
   readonly address: string;
-  readonly mechanism: string;
+  /** Null for a listener that requires a client certificate, and so must refuse the probe. */
+  readonly mechanism: string | null;
 }
 
-/** Never authenticates, so the broker logs no failed login. `security` is null for plaintext. WIRE_FAILED names the failed step. */
+/** Never authenticates. `security` is null for plaintext. WIRE_FAILED names the failed step. */
 export function probeKafkaListener(dial: ConnectionFactory, options: RequestOptions, security: ListenerSecurity | null): Promise<void> {
   let step = security === null ? 'ApiVersions request' : 'TLS handshake';
   const wait = { what: "the listener's response", detail: () => `connected, ${step} pending`, todo: CHECK_BROKER_REMEDY };
@@ -30,6 +32,11 @@ export function probeKafkaListener(dial: ConnectionFactory, options: RequestOpti
     try {
       const connection = new KafkaConnection(security === null ? socket : await handshake(socket, security), options.host);
       step = 'ApiVersions request';
+      if (security?.mechanism === null) {
+        step = 'test without a client certificate';
+        await requireRefusal(connection);
+        return;
+      }
       await connection.negotiateVersions();
       if (security === null) return;
       step = 'SASL handshake';
@@ -42,6 +49,25 @@ export function probeKafkaListener(dial: ConnectionFactory, options: RequestOpti
       socket.destroy();
     }
   });
+}
+
+/** With TLS 1.3, the client's handshake completes before the server has judged it. Only an alert proves a refusal. */
+async function requireRefusal(connection: KafkaConnection): Promise<void> {
+  try {
+    await connection.negotiateVersions();
+  } catch (error) {
+    if (
+      hasErrorCode(
+        error,
+        'ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE',
+        'ERR_SSL_SSL/TLS_ALERT_BAD_CERTIFICATE',
+        'ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED',
+      )
+    )
+      return;
+    throw error;
+  }
+  throw new Error('the listener accepted the client');
 }
 
 type TlsRequestOptions = RequestOptions & Omit<ListenerSecurity, 'mechanism'>;

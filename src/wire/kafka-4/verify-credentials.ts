@@ -1,4 +1,4 @@
-// Verifies SASL/SCRAM credentials on one broker with kafkajs, an independent client. Import it lazily: kafkajs is large.
+// Verifies a password or a client certificate on one broker with kafkajs, an independent client. Import it lazily: kafkajs is large.
 import { connect, type TLSSocket } from 'node:tls';
 import kafkajs from 'kafkajs';
 import './kafkajs-warnings.js';
@@ -13,14 +13,11 @@ interface AuthenticationOptions extends RequestOptions {
   readonly ca: string;
 }
 
-/** Authenticates with SCRAM-SHA-512 over TLS, then disconnects. @throws AppError WIRE_FAILED, which never contains the password */
-export async function verifyCredentials(
-  dial: ConnectionFactory,
-  options: AuthenticationOptions,
-  { user, password }: ClientLogin,
-): Promise<void> {
+/** Authenticates with SCRAM-SHA-512 over TLS or with mTLS, then disconnects. @throws AppError WIRE_FAILED, which never contains the password */
+export async function verifyCredentials(dial: ConnectionFactory, options: AuthenticationOptions, login: ClientLogin): Promise<void> {
   const { host, address, ca, deadlineMs } = options;
-  const wait = { what: `SASL authentication of ${user}`, detail: () => 'connected', todo: CHECK_BROKER_REMEDY };
+  const [method, user] = 'password' in login ? ['SASL', login.user] : ['mTLS', 'the client certificate'];
+  const wait = { what: `${method} authentication of ${user}`, detail: () => 'connected', todo: CHECK_BROKER_REMEDY };
   let tlsSocket: TLSSocket | undefined;
   try {
     await connectWithDeadline(dial, options, wait, async (socket) => {
@@ -29,10 +26,20 @@ export async function verifyCredentials(
         // This placeholder broker address is never resolved, because the socket factory supplies the connection.
         brokers: ['ssh-channel:0'],
         socketFactory: ({ onConnect }) => {
-          tlsSocket = connect({ socket, host: address, ca, minVersion: 'TLSv1.2', rejectUnauthorized: true }, onConnect);
+          tlsSocket = connect(
+            {
+              ...('key' in login && { key: login.key, cert: login.certificate }),
+              socket,
+              host: address,
+              ca,
+              minVersion: 'TLSv1.2',
+              rejectUnauthorized: true,
+            },
+            onConnect,
+          );
           return tlsSocket;
         },
-        sasl: { mechanism: 'scram-sha-512', username: user, password },
+        ...('password' in login && { sasl: { mechanism: 'scram-sha-512', username: user, password: login.password } }),
         connectionTimeout: deadlineMs,
         retry: { retries: 0 },
         // Setting a log level is not enough: KAFKAJS_LOG_LEVEL overrides it, and debug lines contain the SCRAM exchange.
@@ -42,7 +49,7 @@ export async function verifyCredentials(
         await admin.connect();
       } catch (error) {
         // Omit the cause: only the message of a kafkajs error is known to be free of secrets.
-        throw requestFailedError(host, `SASL authentication failed for ${user}: ${errorMessageOf(error)}`, CHECK_BROKER_REMEDY);
+        throw requestFailedError(host, `${method} authentication failed for ${user}: ${errorMessageOf(error)}`, CHECK_BROKER_REMEDY);
       } finally {
         await admin.disconnect();
         socket.destroy();

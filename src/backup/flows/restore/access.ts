@@ -5,7 +5,7 @@ import { quotaEntityName } from '../../../model/queries/quotas.js';
 import { indexByName } from '../../../model/queries/topics.js';
 import type { Acl, ClientQuota } from '../../../model/acls.js';
 import type { RestoreTarget } from './target.js';
-import { userPrincipalOf } from '../../../model/queries/users.js';
+import { userPrincipalOf, isIssuedByFamsOps } from '../../../model/queries/users.js';
 
 export interface UnmanagedAccess {
   readonly acls: readonly Acl[];
@@ -28,7 +28,12 @@ export async function findUnmanagedAccess(
   // Deny and per-host ACLs are never managed, even for a user in the inventory.
   const isManaged = ({ principal, permission, host }: Acl): boolean => {
     const name = principal.replace(/^User:/, '');
-    return (users.has(name) || isComponentUser(name, specs) || derived.has(name)) && permission === 'Allow' && host === '*';
+    // An issued certificate is of no use in another cluster, and in the same one it may have been shut out since.
+    return (
+      (users.has(name) || isIssuedByFamsOps(name) || isComponentUser(name, specs) || derived.has(name)) &&
+      permission === 'Allow' &&
+      host === '*'
+    );
   };
   const hasManagedQuota = ({ entity }: ClientQuota): boolean =>
     Object.keys(entity).length === 1 && users.get(entity['user'] ?? '')?.quota !== undefined;

@@ -49,8 +49,13 @@ const ALLOW = 3;
 const ANY_HOST = '*';
 const USER_PREFIX = 'User:';
 
-/** A marker ACL with this host and group records that fams-ops manages a user's ACLs. It grants nothing, as no client matches it. */
+/**
+ * A marker ACL with this host and group records that fams-ops manages a user's ACLs. It grants nothing, as no client matches it.
+ * If the principal is not the user's name, the group ends with `:NAME`.
+ */
 const MANAGED_MARKER = { host: 'fams-ops', group: 'rights-kept-by-fams-ops' } as const;
+
+const isMarkerGroup = (name: string): boolean => name.split(':')[0] === MANAGED_MARKER.group;
 
 const keyOf = <K extends string>(table: Readonly<Record<K, number>>, value: number): K | undefined =>
   Object.keys(table).find((key): key is K => Reflect.get(table, key) === value);
@@ -81,7 +86,7 @@ const describeCall = defineKafkaApiCall(
 /** Wildcard filters must be null; an empty string matches nothing. */
 const MATCH_ALL = { resourceTypeFilter: ANY, resourceNameFilter: null, patternTypeFilter: ANY, principalFilter: null, hostFilter: null };
 
-type ClassifiedAcls = Pick<CredentialsAndAcls, 'acls' | 'otherAcls' | 'managedUsers'>;
+type ClassifiedAcls = Pick<CredentialsAndAcls, 'acls' | 'otherAcls' | 'managedUsers' | 'owners'>;
 
 export interface ProtocolAcl extends Pick<Acl, 'principal' | 'host' | 'resourceName'> {
   readonly resourceType: number;
@@ -94,7 +99,7 @@ export const readAcls = async (broker: BrokerClient): Promise<ClassifiedAcls> =>
 
 /** Omits the marker ACLs. */
 export const listAcls = async (broker: BrokerClient): Promise<readonly Acl[]> =>
-  (await describeAllAcls(broker)).filter(({ resourceName }) => resourceName !== MANAGED_MARKER.group).map(namedAcl);
+  (await describeAllAcls(broker)).filter(({ resourceName }) => !isMarkerGroup(resourceName)).map(namedAcl);
 
 /** DescribeAcls needs this permission on every Kafka version. The filter keeps the response small. */
 export async function mayDescribeCluster(broker: BrokerClient): Promise<boolean> {
@@ -111,6 +116,7 @@ async function describeAllAcls(broker: BrokerClient): Promise<readonly ProtocolA
 /** Splits ACLs into those that fams-ops can manage, the marker ACLs that name its managed users, and all others. */
 export function classifyAcls(acls: readonly ProtocolAcl[]): ClassifiedAcls {
   const [managedAcls, otherAcls, managedUsers]: [ManagedAcl[], Acl[], string[]] = [[], [], []];
+  const owners = new Map<string, string>();
   for (const entry of acls) {
     const { principal, host, resourceName: name } = entry;
     const user = principal.slice(USER_PREFIX.length);
@@ -118,12 +124,13 @@ export function classifyAcls(acls: readonly ProtocolAcl[]): ClassifiedAcls {
     const operation = keyOf(OPERATIONS, entry.operation);
     const allowsOneUser = entry.permissionType === ALLOW && principal.startsWith(USER_PREFIX) && user !== '*';
     const isMarker =
-      host === MANAGED_MARKER.host && name === MANAGED_MARKER.group && on === 'group' && pattern === 'exactly' && operation === 'describe';
+      host === MANAGED_MARKER.host && isMarkerGroup(name) && on === 'group' && pattern === 'exactly' && operation === 'describe';
+    if (allowsOneUser && isMarker && name.includes(':')) owners.set(user, name.slice(name.indexOf(':') + 1));
     if (allowsOneUser && isMarker) managedUsers.push(user);
     else if (allowsOneUser && host === ANY_HOST && on && pattern && operation) managedAcls.push({ user, operation, on, name, pattern });
     else otherAcls.push(namedAcl(entry));
   }
-  return { acls: managedAcls, otherAcls, managedUsers };
+  return { acls: managedAcls, otherAcls, managedUsers, ...(owners.size > 0 && { owners: Object.fromEntries(owners) }) };
 }
 
 const codeName = (table: Readonly<Record<string, number>>, code: number): string => keyOf(table, code) ?? `Unknown(${code})`;
@@ -146,9 +153,9 @@ const createCall = defineKafkaApiCall(
   structField({ results: arrayField(structField({ errorCode: numberField, errorMessage: nullableField(stringField) })) }),
 );
 
-const markerAcl = (user: string) => ({
+const markerAcl = ({ user, owner }: Pick<AclChange, 'user' | 'owner'>) => ({
   resourceType: RESOURCES.group,
-  resourceName: MANAGED_MARKER.group,
+  resourceName: owner === undefined ? MANAGED_MARKER.group : `${MANAGED_MARKER.group}:${owner}`,
   resourcePatternType: PATTERNS.exactly,
   principal: `${USER_PREFIX}${user}`,
   host: MANAGED_MARKER.host,
@@ -160,7 +167,7 @@ const markerAcl = (user: string) => ({
 export async function createAcls(
   broker: BrokerClient,
   managedAcls: readonly ManagedAcl[],
-  managedUsers: readonly string[] = [],
+  managedUsers: readonly Pick<AclChange, 'user' | 'owner'>[] = [],
 ): Promise<void> {
   const toCreate = managedAcls.map(({ user, operation, on, name, pattern }) => ({
     resourceType: RESOURCES[on],
@@ -224,7 +231,7 @@ export async function deleteAcls(broker: BrokerClient, managedAcls: readonly Man
 /** Creates before deleting, so that a client never loses access while one ACL replaces another. */
 export async function applyAclChanges(broker: BrokerClient, changes: readonly AclChange[]): Promise<void> {
   const toCreate = changes.flatMap(({ toCreate }) => toCreate);
-  const managedUsers = changes.flatMap(({ isManaged, user }) => (isManaged ? [user] : []));
+  const managedUsers = changes.filter(({ isManaged }) => isManaged);
   const toDelete = changes.flatMap(({ toDelete }) => toDelete);
   if (toCreate.length + managedUsers.length > 0) await createAcls(broker, toCreate, managedUsers);
   if (toDelete.length > 0) await deleteAcls(broker, toDelete);

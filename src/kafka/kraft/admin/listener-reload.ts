@@ -1,4 +1,4 @@
-// Makes a running broker reload the keystore of its client listener, and proves the result with TLS handshakes.
+// Makes a running broker reload the keystore of its client listeners, and proves the result with TLS handshakes.
 import { certificatesIn } from '../../../certificates/parse.js';
 import { KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/brokers.js';
 import { placedInstancesOf } from '../../../model/queries/instances.js';
@@ -8,7 +8,7 @@ import type { HostName } from '../../../model/cluster.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { ListenerCertificate, ListenerEndpoint } from '../../../model/pki.js';
 import { fetchPeerChain } from '../../../wire/peer-certificate.js';
-import { LISTENER_KEYSTORE_KEY } from '../security/listener-certificate.js';
+import { LISTENER_KEYSTORE_KEY, MTLS_KEYSTORE_KEY } from '../security/listener-certificate.js';
 import { loadAdminCredentials } from './admin-certificate.js';
 import { alterConfigs, brokerResource, toAlterableConfig } from './configs.js';
 import { withBroker, type AdminContext } from './connections.js';
@@ -44,8 +44,10 @@ export async function reloadListenerCertificate(
   const live = { ...interruptible.live, signal: new AbortController().signal };
   const context = { ...interruptible, live, access: () => loadAdminCredentials(interruptible.resolved, live) };
   const { id, keystore } = brokerOn(context, listener.host);
+  const { mtlsPort } = listener;
+  const keys = [LISTENER_KEYSTORE_KEY, ...(mtlsPort === undefined ? [] : [MTLS_KEYSTORE_KEY])];
   const setOverride = async (value: string | null): Promise<void> => {
-    const resources = [{ ...brokerResource(id), configs: [toAlterableConfig(LISTENER_KEYSTORE_KEY, value)] }];
+    const resources = [{ ...brokerResource(id), configs: keys.map((key) => toAlterableConfig(key, value)) }];
     const send = async (broker: BrokerClient) => ({ client: broker, ...(await broker.send(alterConfigs, { resources })) });
     // A broker that has just started can be too busy to respond in time, which says nothing about the certificate.
     const { client, responses } = await retry(() => withBroker(context, id, send), { timeoutMs: DEADLINE_MS, intervalMs: RETRY_MS });
@@ -56,6 +58,7 @@ export async function reloadListenerCertificate(
   await setOverride(null);
   await setOverride(keystore);
   await proveCertificate(live, listener, certificate, wasServing);
+  if (mtlsPort !== undefined) await proveCertificate(live, { ...listener, port: mtlsPort }, certificate, wasServing);
   await setOverride(null);
 }
 

@@ -5,7 +5,7 @@ import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
 import { SCRAM_SETTINGS } from '../../../model/queries/credentials.js';
 import { placedInstancesOf, portOf } from '../../../model/queries/instances.js';
 import { isPasswordAccepted } from '../../../wire/kafka-4/listener-probe.js';
-import { SASL_LISTENER } from '../config/listeners.js';
+import { SASL_LISTENER, MTLS_LISTENER } from '../config/listeners.js';
 import { clientCaCertificates, runningAdvertisedHost } from '../security/listener-certificate.js';
 import type { AdminContext } from './connections.js';
 
@@ -24,7 +24,7 @@ async function listenerOn({ resolved, live, deadlineMs, access }: AdminContext, 
 
 export const loginAdmin = (context: AdminContext): Pick<UserAdmin, 'authenticate' | 'acceptsPassword'> => ({
   authenticate: async (host, login) => {
-    const { dial, options } = await listenerOn(context, host, SASL_LISTENER.port);
+    const { dial, options } = await listenerOn(context, host, ('password' in login ? SASL_LISTENER : MTLS_LISTENER).port);
     const { verifyCredentials } = await import('../../../wire/kafka-4/verify-credentials.js');
     await verifyCredentials(dial, options, login);
   },

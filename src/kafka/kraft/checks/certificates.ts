@@ -4,7 +4,7 @@ import { check } from '../../../model/checks/check.js';
 import { facts } from '../../../model/checks/sources.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostFacts } from '../../../model/facts.js';
-import type { PlannedCertificate } from '../../../model/membership.js';
+import { caKeyFilesOf, type PlannedCertificate } from '../../../model/membership.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
 import { CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../model/checks/findings.js';
 import { changes, conditional, forHost, on, ops, reads, remedy, restarts } from '../../../model/checks/remedy.js';
@@ -69,7 +69,7 @@ function judgeNode(
 ): Finding {
   const target = `${host.host}/${instance.component}`;
   const { membership, certificates = [] } = layout;
-  const exposedKey = [membership?.caKey ?? [], certificates].flat().find(({ path }) => isReadableByOthers(host, path));
+  const exposedKey = [caKeyFilesOf(membership), certificates].flat().find(({ path }) => isReadableByOthers(host, path));
   const deployed = certificates.map((use) => deployedCertificate(host, use));
   const missing = deployed.filter((one) => typeof one === 'string');
   const peer = peerCerts.find((one) => one.host === host.host && one.component === instance.component);

@@ -17,7 +17,8 @@ export const kafkaClientListener = check({
   explain:
     'Other checks use the internal listener; this one connects through SSH to the listeners that applications use. The SASL_SSL ' +
     'listener must offer SCRAM-SHA-512 and complete a TLS handshake with a trusted certificate for the advertised ' +
-    'name. The plaintext listener, if any, must respond to a Kafka request. Each listener must advertise the address that ' +
+    'name. The certificate listener, if any, must present such a certificate too, and refuse a client that has none. ' +
+    'The plaintext listener, if any, must respond to a Kafka request. Each listener must advertise the address that ' +
     'fams-ops configured. A failure is critical, because applications cannot use the partitions that the broker leads. The check does not ' +
     'authenticate, and cannot detect a firewall between applications and the broker; kafka.advertised tests the connection from this ' +
     'machine.',

@@ -2,7 +2,7 @@
 import { hasPassword } from '../../../model/queries/credentials.js';
 import { competingQuotasOf, currentQuotaOf, describeQuota, hasQuotaDrift, quotaEntityName } from '../../../model/queries/quotas.js';
 import { describeUnmanagedPrincipal, findUnmanagedPrincipals, type UnmanagedPrincipal } from '../../../model/queries/unmanaged-access.js';
-import { diffUserAcls, usersRemovedFromInventory, describeAcls, isOptionalAcl } from '../../../model/queries/acls.js';
+import { diffUserAcls, usersRemovedFromInventory, describeAcls, isOptionalAcl, undeclaredPrincipals, type UndeclaredPrincipal } from '../../../model/queries/acls.js';
 import { formatList } from '../../../util/text.js';
 import { check } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
@@ -14,8 +14,7 @@ import { changes, conditional, destroys, ops, reads, remedy } from '../../../mod
 import { removeQuotaCommand, revokeUserAccessCommand } from '../security/removal-commands.js';
 import { usersAndAclsSource } from '../../live/sources.js';
 import { sumOf } from '../../../util/collections.js';
-import { userPrincipalOf } from '../../../model/queries/users.js';
-import { userPrincipalOf, describePasswordSource, credentialOf } from '../../../model/queries/users.js';
+import { userPrincipalOf, describePasswordSource, credentialOf, describeCredential } from '../../../model/queries/users.js';
 import { suppliedPasswordsSource } from '../security/live/supplied-passwords.js';
 
 export const kafkaUsers = check({
@@ -31,7 +30,7 @@ export const kafkaUsers = check({
     'A quota for the user together with a client id takes precedence over the one in the inventory, and is a warning. ' +
     'A supplied password is tested with a login if it is on this machine, and is a warning if the brokers lack or reject it. ' +
     'A user that was removed from the inventory but can still authenticate is also a ' +
-    'warning. ACLs and SCRAM credentials that fams-ops did not create are reported by principal, with the command that removes them; ' +
+    'warning, and so is the previous password or certificate of a user that has a new one. ACLs and SCRAM credentials that fams-ops did not create are reported by principal, with the command that removes them; ' +
     'fams-ops never deletes them itself. A credential with the name of a super user is critical. An ACL for User:*, a deny or ' +
     'per-host ACL for a user in the inventory, and a credential with the certificate name of a streaming job, a Connect worker or a connector are warnings. ' +
     'Anything else, such as a user that you manage manually, is a note and does not affect the exit code.',
@@ -40,7 +39,7 @@ export const kafkaUsers = check({
     const unmanaged = state === null ? [] : findUnmanagedPrincipals(resolved, state).map((found) => judgeUnmanaged(found, resolved));
     if (state === null || cluster.access === 'open')
       return [ok(CLUSTER_FINDING_TARGET, null, 'clients do not authenticate (access: open)'), ...unmanaged];
-    const departed = usersRemovedFromInventory(cluster.users, state);
+    const departed = undeclaredPrincipals(cluster.users, state);
     const findings = [
       ...cluster.users.flatMap((user) => [
         judgeUser(user, state, passwords.get(user.name)),
@@ -113,10 +112,19 @@ const judgeCompetingQuotas = (user: KafkaUser, state: CredentialsAndAcls, resolv
       : okFindingWithAdvice(target, rates.length, `${other} applies where the inventory sets no limit`, fix);
   });
 
-const departedUserWarning = (name: string): Finding =>
-  warn(
-    `user ${name}`,
-    null,
-    'is no longer in the inventory but still has its password and ACLs',
-    remedy`Delete the user with ${conditional(destroys('fams-ops provision --remove-user', name))}, or add it back to the inventory.`,
-  );
+function departedUserWarning({ name, principal, isSuperseded }: UndeclaredPrincipal): Finding {
+  const [remove, credential] = [conditional(destroys('fams-ops provision --remove-user', name)), describeCredential(principal)];
+  return isSuperseded
+    ? warn(
+        `user ${name}`,
+        null,
+        `can still use its previous ${credential}`,
+        remedy`Once its applications have the new credential, remove only the previous one with ${remove}.`,
+      )
+    : warn(
+        `user ${name}`,
+        null,
+        `is no longer in the inventory but still has its ${credential} and ACLs`,
+        remedy`Delete the user with ${remove}, or add it back to the inventory.`,
+      );
+}

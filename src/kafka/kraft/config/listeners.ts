@@ -1,7 +1,8 @@
-// The listeners of Kafka 4 nodes: mTLS for internal traffic, SASL_SSL or plaintext for clients.
-import type { ClientAccessMode, Host } from '../../../model/cluster.js';
+// The listeners of Kafka 4 nodes: mTLS for internal traffic, SASL_SSL, mTLS or plaintext for clients.
+import type { ClientAccessMode, Host, Cluster } from '../../../model/cluster.js';
 import type { Instance } from '../../../model/component.js';
 import { instanceEndpoint } from '../../../model/queries/instances.js';
+import { hasCertificateUsers } from '../../../model/queries/users.js';
 
 interface Listener {
   /** The listener name in server.properties. */
@@ -15,6 +16,8 @@ export const INTERNAL_LISTENER: Listener = { name: 'INTERNAL', port: 'internal' 
 export const CONTROLLER_LISTENER: Listener = { name: 'CONTROLLER', port: 'controller' };
 /** For applications that authenticate with SASL/SCRAM over TLS. */
 export const SASL_LISTENER: Listener = { name: 'CLOSED', port: 'secure' };
+/** For applications that authenticate with a client certificate. */
+export const MTLS_LISTENER: Listener = { name: 'MTLS', port: 'mtls' };
 export const PLAINTEXT_LISTENER: Listener = { name: 'OPEN', port: 'broker' };
 
 const CLIENT_LISTENERS: Readonly<Record<ClientAccessMode, readonly Listener[]>> = {
@@ -23,8 +26,15 @@ const CLIENT_LISTENERS: Readonly<Record<ClientAccessMode, readonly Listener[]>> 
   open: [PLAINTEXT_LISTENER],
 };
 
+type Access = Pick<Cluster, 'access' | 'users'>;
+
+const clientListenersOf = (cluster: Access): readonly Listener[] => [
+  ...CLIENT_LISTENERS[cluster.access],
+  ...(hasCertificateUsers(cluster) ? [MTLS_LISTENER] : []),
+];
+
 /** A broker's listeners, client listeners first. */
-export const brokerListenersFor = (access: ClientAccessMode): readonly Listener[] => [...CLIENT_LISTENERS[access], INTERNAL_LISTENER];
+export const brokerListenersFor = (cluster: Access): readonly Listener[] => [...clientListenersOf(cluster), INTERNAL_LISTENER];
 
 /** The `ports:` key that applications should use. With `access: both` it is the SASL_SSL port, so that they migrate to it. */
 export const clientPortKey = (access: ClientAccessMode): string => (access === 'open' ? PLAINTEXT_LISTENER : SASL_LISTENER).port;
@@ -33,7 +43,8 @@ export const formatListenersConfig = (instance: Instance, listeners: readonly Li
   listeners.map(({ name, port }) => `${name}://${instanceEndpoint(instance, port)}`).join(',');
 
 export const listenerPortKey = (name: string): string | undefined =>
-  [INTERNAL_LISTENER, CONTROLLER_LISTENER, SASL_LISTENER, PLAINTEXT_LISTENER].find((listener) => listener.name === name)?.port;
+  [INTERNAL_LISTENER, CONTROLLER_LISTENER, SASL_LISTENER, MTLS_LISTENER, PLAINTEXT_LISTENER].find((listener) => listener.name === name)
+    ?.port;
 
 /** The endpoint that clients are sent to. A port in `advertise` stands for the listener that applications should use. */
 export function advertisedEndpointOf(host: Host, access: ClientAccessMode, portKey: string): string {
@@ -44,10 +55,13 @@ export function advertisedEndpointOf(host: Host, access: ClientAccessMode, portK
 }
 
 /** Empty for a host without a broker. */
-export const advertisedClientEndpoints = (host: Host, access: ClientAccessMode): readonly string[] =>
-  host.settings.kafka === undefined ? [] : CLIENT_LISTENERS[access].map(({ port }) => advertisedEndpointOf(host, access, port));
+export const advertisedClientEndpoints = (host: Host, cluster: Access): readonly string[] =>
+  host.settings.kafka === undefined ? [] : clientListenersOf(cluster).map(({ port }) => advertisedEndpointOf(host, cluster.access, port));
 
-export const formatAdvertisedListeners = (host: Host, access: ClientAccessMode): string =>
-  brokerListenersFor(access)
-    .map(({ name, port }) => `${name}://${advertisedEndpointOf(host, access, port)}`)
+export const certificateBootstrapServers = ({ hosts, access }: Cluster): readonly string[] =>
+  hosts.filter(({ roles }) => roles.includes('kafka')).map((host) => advertisedEndpointOf(host, access, MTLS_LISTENER.port));
+
+export const formatAdvertisedListeners = (host: Host, cluster: Access): string =>
+  brokerListenersFor(cluster)
+    .map(({ name, port }) => `${name}://${advertisedEndpointOf(host, cluster.access, port)}`)
     .join(',');

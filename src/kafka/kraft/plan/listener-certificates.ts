@@ -10,6 +10,7 @@ import type { Stage } from '../../../model/plan/stage.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
 import { runsPlannedFiles } from '../../../service-files/fingerprint.js';
 import { deployedListenerCertificate, hasUnfinishedReload, listenerCaFileText, tlsListenerOf } from '../security/listener-certificate.js';
+import { MTLS_LISTENER } from '../config/listeners.js';
 
 type InstallAction = Action & { readonly kind: 'listener-certificate' };
 
@@ -46,7 +47,8 @@ function listenerAfterStart(
   const listener = tlsListenerOf(host.name, broker.onDisk);
   const isValid = certificatesIn(chain).every((one) => (parseCertificate(one)?.notAfter ?? 0) > facts.operatorClockMs);
   const works = chain !== wanted.chain && isValid && chainCoversName(chain, name) && !hasUnfinishedReload(broker, facts);
-  const keepsListener = listener?.name === name && Object.values(settings.ports).includes(listener.port);
+  const mtlsPort = broker.layout.ports.find((port) => port.name === MTLS_LISTENER.port)?.port;
+  const keepsListener = listener?.name === name && listener.mtlsPort === mtlsPort && Object.values(settings.ports).includes(listener.port);
   const service = facts.services[component];
   const willStart = service?.state === 'starting' ? service.restarts === 0 : restarts && service?.state === 'stopped';
   return willStart && works && keepsListener ? listener : null;

@@ -18,16 +18,17 @@ import { caChangeOf, reviewListenerCertificates } from './listener-review.js';
 import { planStorageRepairs } from './repair.js';
 import { controllersBlockingJoin, planControllerUnblocking, replacedHostNotes, writeNodeIdListsLast } from './replaced-hosts.js';
 import { securityNotes } from './security-notes.js';
+import { reviewClientTrust } from '../security/client-trust.js';
 
 /** The stages before and after those that provision plans for every generation. */
 function surroundProvision(observed: ObservedCluster) {
   const { resolved, facts } = observed;
-  const { refusals, notes } = reviewListenerCertificates(resolved, facts);
+  const reviews = [reviewListenerCertificates(resolved, facts), reviewClientTrust(resolved.trust)];
   return {
     before: planFeatureFloor(observed),
     after: listenerCleanupStages(resolved, facts),
-    notes: [...securityNotes(resolved, facts), ...notes],
-    refusals,
+    notes: [...securityNotes(resolved, facts), ...reviews.flatMap(({ notes }) => notes)],
+    refusals: reviews.flatMap(({ refusals }) => refusals),
     needsAnotherRound: isSecurityChangeInProgress(resolved) || leavesReloadUnfinished(resolved, facts),
   };
 }

@@ -19,6 +19,7 @@ import { controllerReplaced } from '../checks/replaced.js';
 import { controllerQueries, pollAllControllers, type ControllerQueries } from './live/controllers.js';
 import { CONTROLLER } from '../controller-spec.js';
 import { CONTROLLER_LABELS, toQuorumMembers } from './live/voters.js';
+import { kafkaClientCertificates } from '../checks/client-certificates.js';
 
 /** A controller with a new disk takes up to 30 s to join the quorum. */
 const READY_TIMEOUT_MS = 120_000;
@@ -62,6 +63,7 @@ export const createControllerRuntime = (reads: ControllerQueries): ComponentRunt
     kafkaUsers,
     kafkaClientListener,
     kafkaListenerCertificate,
+    kafkaClientCertificates,
     kafkaTransactions,
   ],
 });

@@ -1,10 +1,10 @@
-// The files and broker configs for the certificate from the inventory's `tls`. Only the client listener uses it.
+// The files and broker configs for the certificate from the inventory's `tls`. Only the client listeners use it.
 import type { HostName } from '../../../model/cluster.js';
 import type { DeployedConfig } from '../../../model/component.js';
 import type { HostFacts } from '../../../model/facts.js';
 import type { ClusterPki, ListenerCertificate, ListenerCertificateFiles, ListenerEndpoint } from '../../../model/pki.js';
 import type { PlacedInstance } from '../../../model/resolved.js';
-import { SASL_LISTENER } from '../config/listeners.js';
+import { SASL_LISTENER, MTLS_LISTENER } from '../config/listeners.js';
 
 export const listenerCertificateFiles = (conf: string): ListenerCertificateFiles => ({
   path: `${conf}/listener.pem`,
@@ -13,16 +13,20 @@ export const listenerCertificateFiles = (conf: string): ListenerCertificateFiles
   caPath: `${conf}/listener-ca.crt`,
 });
 
-const PREFIX = `listener.name.${SASL_LISTENER.name.toLowerCase()}.ssl`;
+const prefixOf = ({ name }: typeof SASL_LISTENER): string => `listener.name.${name.toLowerCase()}.ssl`;
 
-export const LISTENER_KEYSTORE_KEY = `${PREFIX}.keystore.location`;
+export const LISTENER_KEYSTORE_KEY = `${prefixOf(SASL_LISTENER)}.keystore.location`;
+export const MTLS_KEYSTORE_KEY = `${prefixOf(MTLS_LISTENER)}.keystore.location`;
 
 /** By default, Kafka refuses to reload a certificate with another subject or with fewer names. */
-export const listenerKeystoreConfigs = ({ path }: ListenerCertificateFiles): Readonly<Record<string, string>> => ({
-  [LISTENER_KEYSTORE_KEY]: path,
-  [`${PREFIX}.allow.dn.changes`]: 'true',
-  [`${PREFIX}.allow.san.changes`]: 'true',
-});
+export const listenerKeystoreConfigs = ({ path }: ListenerCertificateFiles, hasMtls: boolean): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    [SASL_LISTENER, ...(hasMtls ? [MTLS_LISTENER] : [])].map(prefixOf).flatMap((prefix) => [
+      [`${prefix}.keystore.location`, path],
+      [`${prefix}.allow.dn.changes`, 'true'],
+      [`${prefix}.allow.san.changes`, 'true'],
+    ]),
+  );
 
 /** Null if the broker's host has none. */
 export function deployedListenerCertificate(
@@ -54,7 +58,8 @@ export function hasUnfinishedReload({ layout }: Pick<PlacedInstance, 'layout'>, 
 /** The TLS listener of a broker with this config; null if it has none. */
 export function tlsListenerOf(host: HostName, config: DeployedConfig | null): ListenerEndpoint | null {
   const [port, name] = [config?.ports[SASL_LISTENER.port], runningAdvertisedHost({ running: config })];
-  return port === undefined || name === undefined ? null : { host, port, name };
+  const mtlsPort = config?.ports[MTLS_LISTENER.port];
+  return port === undefined || name === undefined ? null : { host, port, name, ...(mtlsPort !== undefined && { mtlsPort }) };
 }
 
 /** The CAs that a client must trust to reach every broker before, during and after a change of `tls`. */

@@ -24,7 +24,7 @@ type ClusterNodes = Pick<ResolvedCluster, 'placed' | 'specs'>;
 export const needsPki = ({ placed }: Pick<ResolvedCluster, 'placed'>): boolean =>
   placed.some(({ layout }) => layout.membership !== undefined);
 
-const textOf = (facts: HostFacts | undefined, path: string): string | null => {
+export const textOf = (facts: HostFacts | undefined, path: string): string | null => {
   const file = facts?.files[path];
   return file?.kind === 'file' ? file.text : null;
 };

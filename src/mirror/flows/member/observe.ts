@@ -19,6 +19,8 @@ import { CONNECT, sinkGroupsOf, type ConnectAdmin } from '../../model/connect.js
 import { MIRROR_CONNECTOR_CLASS, MIRROR_TOPICS, MIRROR_NAME } from '../../model/names.js';
 import type { MemberState } from '../../model/member.js';
 import { fetchQuotaOf } from '../../../model/queries/quotas.js';
+import { commonNamesIn, certificatesIn } from '../../../certificates/parse.js';
+import { issuedCertificatesOf, type IssuedClientCertificate } from '../../../model/queries/issued-certificates.js';
 
 export async function observe(
   isSelected: (topic: string) => boolean,
@@ -45,6 +47,8 @@ export async function observe(
   ]);
   const selected = { ...metadata, topics: metadata.topics.filter(({ name }) => isSelected(name)) };
   const users = [...new Set(security.credentials.map(({ user }) => user))].filter((user) => hasPassword(user, security));
+  const isValid = ({ issuer, notAfter }: IssuedClientCertificate): boolean =>
+    notAfter > Date.now() && commonNamesIn(trust?.clients?.authority.certificates ?? '').includes(issuer);
   const isOpen = cluster.access !== 'closed' || trust?.open === true;
   return {
     topics: new Map(
@@ -59,6 +63,8 @@ export async function observe(
     declaredAcls: [...cluster.users, ...componentUsers(resolved)].flatMap(requiredAclsOf).map(namedAclOf),
     passwords: users.map((user) => `User:${user}`),
     fetchQuota: fetchQuotaOf(MIRROR_NAME, security),
+    certificates: security.managedUsers.filter((one) => issuedCertificatesOf(one, security).some(isValid)).map((one) => `User:${one}`),
+    clientCas: certificatesIn(trust?.clients?.deployedCas ?? ''),
     bypasses: [
       ...(isOpen ? ['it has a listener without authentication'] : []),
       ...users.filter((user) => superUsersOf(resolved).includes(user)).map((user) => `the super user ${user} has a password`),

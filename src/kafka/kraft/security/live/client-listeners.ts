@@ -26,12 +26,12 @@ import { loadAdminCredentials } from '../../admin/admin-certificate.js';
 import { readBrokerConfig } from '../../admin/configs.js';
 import { withNodeConnection, type AdminContext } from '../../admin/connections.js';
 import { kraftConfigReader } from '../../config/deployed-config.js';
-import { advertisedEndpointOf, SASL_LISTENER, PLAINTEXT_LISTENER } from '../../config/listeners.js';
+import { advertisedEndpointOf, SASL_LISTENER, PLAINTEXT_LISTENER, MTLS_LISTENER } from '../../config/listeners.js';
 import { clientCaCertificates } from '../listener-certificate.js';
 import type { DynamicConfigKeys } from '../removal-commands.js';
 
 export interface ClientListenerProbe {
-  readonly protocol: 'SASL_SSL' | 'PLAINTEXT';
+  readonly protocol: 'SASL_SSL' | 'SSL' | 'PLAINTEXT';
   /** `address:port`, where applications should connect: the listener itself, or the host's `advertise`. */
   readonly endpoint: string;
   /** The endpoint that the broker advertises for this listener; null if it advertises none. */
@@ -47,6 +47,12 @@ export interface ClientListenerEvidence {
   /** Dynamic configs of listeners, TLS and SASL. They override server.properties and survive a restart. */
   readonly overrides: readonly DynamicConfigKeys[];
 }
+
+const PROBED = [
+  { ...SASL_LISTENER, protocol: 'SASL_SSL' },
+  { ...MTLS_LISTENER, protocol: 'SSL' },
+  { ...PLAINTEXT_LISTENER, protocol: 'PLAINTEXT' },
+] as const;
 
 const REQUEST_TIMEOUT_MS = 8000;
 /** Extra time to read the CA certificate before probing the listeners. */
@@ -81,22 +87,22 @@ async function readClientListeners(
   const running = isRestarted ? kraftConfigReader.read(`listeners=${bound}\nadvertised.listeners=${advertised}`) : observed.running;
   const broker = { ...observed, running };
   const listeners = clientPorts(broker).map(async (use): Promise<ClientListenerProbe> => {
-    const secure = use.name === SASL_LISTENER.port;
+    const { name, protocol } = PROBED.find(({ port }) => port === use.name) ?? PROBED[2];
     const endpoint = expectedEndpoint(broker, use, resolved.cluster.access, nodeCertificate);
     const dial = () => live.dial(host, use.port, REQUEST_TIMEOUT_MS);
     const options = { host, deadlineMs: REQUEST_TIMEOUT_MS, signal: live.signal };
     const [failure, presented] = await Promise.all([
-      probe(context, broker, { address: endpoint.replace(/:\d*$/, ''), port: use.port }, secure),
-      secure
+      probe(context, broker, { address: endpoint.replace(/:\d*$/, ''), port: use.port }, protocol),
+      protocol !== 'PLAINTEXT'
         ? fetchPeerChain(dial, options)
             .catch(() => fetchPeerChain(dial, options))
             .catch(() => null)
         : null,
     ]);
     return {
-      protocol: secure ? 'SASL_SSL' : 'PLAINTEXT',
+      protocol,
       endpoint,
-      advertised: advertisedEndpoint(advertised, (secure ? SASL_LISTENER : PLAINTEXT_LISTENER).name),
+      advertised: advertisedEndpoint(advertised, name),
       failure,
       presented,
     };
@@ -149,12 +155,12 @@ async function probe(
   { live, access, resolved }: AdminContext,
   { instance }: PlacedInstance,
   { address, port }: { readonly address: string; readonly port: number },
-  secure: boolean,
+  protocol: ClientListenerProbe['protocol'],
 ): Promise<string | null> {
   const host = instance.host.name;
-  const security = secure
-    ? { ca: clientCaCertificates((await access()).tls?.ca ?? '', resolved.trust), address, mechanism: SCRAM_SETTINGS.mechanism }
-    : null;
+  const mechanism = protocol === 'SSL' ? null : SCRAM_SETTINGS.mechanism;
+  const security =
+    protocol !== 'PLAINTEXT' ? { ca: clientCaCertificates((await access()).tls?.ca ?? '', resolved.trust), address, mechanism } : null;
   const attempt = (): Promise<void> =>
     probeKafkaListener(
       () => live.dial(host, port, REQUEST_TIMEOUT_MS),

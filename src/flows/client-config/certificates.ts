@@ -1,0 +1,65 @@
+// The login of a user with a client certificate. A private key that fams-ops generates is written only to the client config.
+import { readFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { readSecretFromHosts } from '../../apply/executors/read-secret.js';
+import { certificatesIn, parseCertificate, privateKeyIn } from '../../certificates/parse.js';
+import { AppError } from '../../errors/app-error.js';
+import { newCaValidity } from '../../kafka/index.js';
+import { recordIssuedCertificate } from '../../model/queries/issued-certificates.js';
+import { issuedSubjectOf, userPrincipalOf } from '../../model/queries/users.js';
+import { DAY_MS } from '../../util/units.js';
+import type { LoginRequest, PreparedLogin } from './login.js';
+import { subjectOfCertificate } from '../../certificates/subject.js';
+
+/** Node.js does not show the string type of an attribute. */
+const withoutStringTypes = (subject: string): string => subject.replace(/(?<=\d=#)../g, '');
+
+const VALIDITY_MS = 365 * DAY_MS;
+
+/** Earlier certificates of the same revision stay valid. @throws AppError NOT_READY */
+export async function issuedCertificateLogin({ user, users, observation, live }: LoginRequest, revision: number): Promise<PreparedLogin> {
+  const { resolved, facts } = observation;
+  const { name: issuer = '', certificates = '', key: sha256 = null } = resolved.trust?.clients?.authority ?? {};
+  const caKey = sha256 === null ? null : await readSecretFromHosts(sha256, { ...resolved, live });
+  if (caKey === null)
+    throw new AppError('NOT_READY', `Cannot issue a certificate for ${user.name}: no reachable host has the key of the client CA.`, {
+      todo: ['Bring the controller hosts back online, run "fams-ops provision", then try again.'],
+    });
+  const { issueCertificate } = await import('../../certificates/issue.js');
+  const issuedAt = Date.now();
+  const notAfter = Math.min(issuedAt + VALIDITY_MS, parseCertificate(certificates)?.notAfter ?? 0);
+  const login = await issueCertificate(
+    { certificate: certificates, key: caKey },
+    {
+      name: user.name,
+      clientSubject: issuedSubjectOf(user.name, revision),
+      address: null,
+      from: new Date(newCaValidity(facts, issuedAt, null).from),
+      until: new Date(notAfter),
+    },
+  );
+  const record = { principal: userPrincipalOf(user), issuer, issuedAt, notAfter };
+  const apply = async (): Promise<void> => users.alterQuotas(recordIssuedCertificate(record, await users.read()));
+  return { login, test: login, change: { what: 'new certificate', apply } };
+}
+
+/** The config refers to USER.pem beside it, which is tested if it exists. @throws AppError CERTIFICATE_REFUSED */
+export async function ownCertificateLogin({ user, path }: LoginRequest, subject: string): Promise<PreparedLogin> {
+  const keystore = join(dirname(path), `${user.name}.pem`);
+  const pem = await readFile(keystore, 'utf8').catch(() => null);
+  const contents = 'the unencrypted PKCS #8 key, the certificate and its intermediate certificates';
+  if (pem === null) return { login: { keystore }, test: null, todo: `Put ${contents} in ${keystore}.` };
+  const refuse = (problem: string, todo: string): AppError =>
+    new AppError('CERTIFICATE_REFUSED', `${keystore} ${problem}. Nothing was written.`, { where: { file: keystore }, todo: [todo] });
+  const [key, certificate] = [privateKeyIn(pem), certificatesIn(pem).join('')];
+  if (key === null || parseCertificate(certificate) === null)
+    throw refuse(`does not have ${contents}`, `Create it with "(openssl pkey -in KEY; cat CERTIFICATE) >${keystore}".`);
+  // A handshake succeeds with any subject, so the login cannot show a mismatch.
+  const actual = subjectOfCertificate(certificate);
+  if (actual === null || withoutStringTypes(actual) !== withoutStringTypes(subject))
+    throw refuse(
+      `has the subject ${actual ?? '(unsupported)'}, but user ${user.name} has ${subject}`,
+      'Use another certificate, or put this subject in the inventory and run "fams-ops provision".',
+    );
+  return { login: { keystore }, test: { key, certificate } };
+}

@@ -1,0 +1,64 @@
+// The CAs that the certificate listener trusts: the client CA of fams-ops, and those in `tls.clientCa`. No other listener trusts them.
+// The client CA is independent of the cluster CA, so that a rotation of the cluster CA leaves client certificates valid.
+import { clientCaName, parseCertificate } from '../../../certificates/parse.js';
+import { refusal } from '../../../errors/refusal.js';
+import type { AppError } from '../../../errors/app-error.js';
+import type { FactsByHost } from '../../../model/facts.js';
+import type { CertificateAuthority, ClientTrust, ClusterPki } from '../../../model/pki.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { placedInstancesOf } from '../../../model/queries/instances.js';
+import type { ResolvedCluster } from '../../../model/resolved.js';
+import { hostDirsOf, type HostDirs } from '../../../service-files/paths.js';
+import { mostFrequent } from '../../../util/collections.js';
+import { textOf } from './pki.js';
+
+export const clientTruststorePath = ({ conf }: HostDirs): string => `${conf}/clients.crt`;
+
+const SEPARATOR = '# tls.clientCa\n';
+
+export const clientTruststoreText = (clients: ClientTrust | undefined): string =>
+  clients === undefined ? '' : clients.authority.certificates + SEPARATOR + clients.otherCas;
+
+export interface DeployedClientTrust {
+  /** Null if a new client CA is needed. */
+  readonly authority: CertificateAuthority | null;
+  /** PEM: the client CAs whose key is lost. They stay trusted, because their certificates may be in use. */
+  readonly keyless: string;
+  readonly otherCas: string;
+}
+
+export function deployedClientTrust(
+  { cluster, placed }: Pick<ResolvedCluster, 'cluster' | 'placed'>,
+  facts: FactsByHost,
+): DeployedClientTrust {
+  const truststores = placedInstancesOf({ placed }, KAFKA_COMPONENT).flatMap(
+    ({ instance: { host } }) => textOf(facts.get(host.name), clientTruststorePath(hostDirsOf(cluster, host))) ?? [],
+  );
+  const [trusted = '', otherCas = ''] = mostFrequent(truststores)?.split(SEPARATOR) ?? [];
+  const holders = placed.flatMap(({ instance, layout }) => {
+    const [files, host] = [layout.membership?.clientCaKey, facts.get(instance.host.name)];
+    if (files === undefined) return [];
+    const key = host?.secrets[files.path];
+    return [
+      { isRead: host !== undefined, key: key?.kind === 'there' ? key.sha256 : null, certificates: textOf(host, files.publicPath) ?? '' },
+    ];
+  });
+  const authorityOf = (certificates: string): CertificateAuthority => {
+    const name = parseCertificate(certificates)?.name ?? '';
+    return { name, certificates, key: holders.find(({ key }) => key !== null && clientCaName(key) === name)?.key ?? null };
+  };
+  const since = ({ certificates }: CertificateAuthority): number => parseCertificate(certificates)?.notBefore ?? 0;
+  const known = [...holders.map(({ certificates }) => certificates), trusted].map(authorityOf).filter(({ name }) => name !== '');
+  const [newest] = known.filter(({ key }) => key !== null).toSorted((a, b) => since(b) - since(a));
+  // A controller host that cannot be read may have the key.
+  const assumed = holders.some(({ isRead }) => !isRead) ? known[0] : undefined;
+  const keyless = mostFrequent(holders.map(({ certificates }) => certificates).filter((pem) => parseCertificate(pem) !== null)) ?? '';
+  return { authority: newest ?? assumed ?? null, keyless, otherCas };
+}
+
+export function reviewClientTrust(trust: ClusterPki | null): { readonly refusals: readonly AppError[]; readonly notes: readonly string[] } {
+  const problem = trust?.clients?.problem;
+  if (problem === undefined) return { refusals: [], notes: [] };
+  if (problem.isHarmless) return { refusals: [], notes: [`The brokers keep their current client CAs: ${problem.reason}.`] };
+  return { refusals: refusal('CERTIFICATE_REFUSED', `Cannot use tls.clientCa: ${problem.reason}.`, { todo: [problem.remedy] }), notes: [] };
+}
