@@ -7,6 +7,7 @@ import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
 import type { ApplyContext } from './context.js';
 import { waitForClientListeners, waitForReadinessGate, waitUntilSafeToStop } from './gates.js';
 import { ActionResultCollector } from './ledger.js';
+import { rollBack } from './rollback.js';
 import { runActions } from './run-actions.js';
 import { interruptedRunError } from './wait.js';
 
@@ -70,12 +71,17 @@ async function applySerially(stage: Stage, context: ApplyContext, ledger: Action
     if (!(await context.pacing.before(action))) return false;
     const hostFiles = files.filter(({ host }) => host === action.host);
     await prepareAction(action, hostFiles, context, ledger);
+    let wasReady = false;
     try {
       await runActions([action], context, ledger);
       await passGates(stage.after, context);
+      wasReady = true;
       await waitForClientListeners([action], stage.after, context);
     } catch (error) {
-      throw context.pacing.onAborted(action, toAppError(error));
+      throw context.pacing.onAborted(
+        action,
+        await rollBack({ action, gates: stage.after, error: toAppError(error), wasReady }, context, ledger),
+      );
     }
     await context.pacing.after(action);
     remaining = remaining.filter((other) => other !== action);

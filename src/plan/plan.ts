@@ -10,7 +10,6 @@ import type { ClusterMetadata } from '../model/observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { ReadinessGateRef, Plan, Stage } from '../model/plan/stage.js';
 import { enableAtBootStage } from './boot.js';
-import { planClusterSettings } from './cluster-settings.js';
 import { dropUnreachableHosts, filterComponents } from './component-filter.js';
 import { hasIncompatibleCertificate, plannerOf } from '../kafka/index.js';
 import { startDependencies } from './order.js';
@@ -26,6 +25,8 @@ import { deferGrowthFiles, quorumGrowthOf, quorumGrowthStages, type QuorumGrowth
 import { hasOutdatedReplicationFactor } from './replication-factors.js';
 import { NO_TOPIC_CHANGES, planTopics } from './topics.js';
 import { inProvisionOrder, placeStages, type ProvisionStage } from './provision-order.js';
+import { withListenerRollback } from './listener-rollback.js';
+import { topicStage } from './topic-stage.js';
 
 export interface ProvisionPlan extends Plan {
   readonly stages: readonly ProvisionStage[];
@@ -45,7 +46,7 @@ export function planProvision(
   const storesData = (component: ComponentName): boolean =>
     resolved.specs.some(({ name, deployedConfig }) => name === component && deployedConfig !== null);
   const orphans = orphanedServices(resolved, facts).filter(({ component }) => !storesData(component));
-  const planned = deferSoftwareSwitch(planServices(resolved, facts, orphans), resolved, facts);
+  const planned = withListenerRollback(deferSoftwareSwitch(planServices(resolved, facts, orphans), resolved, facts), resolved, facts);
   const clients = planned.filter((one) => startsClient(one, resolved));
   const services = planned.filter((one) => !clients.includes(one));
   const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT);
@@ -54,14 +55,8 @@ export function planProvision(
   const topics = metadata.ok
     ? planTopics(resolved, metadata.value, fullCluster.cluster, starting)
     : { ...NO_TOPIC_CHANGES, notes: [TOPICS_LATER] };
-  const settings = metadata.ok ? planClusterSettings(resolved, fullCluster.cluster, metadata.value, topics.isPostponed) : [];
-  const stage: Stage = {
-    id: 'topics',
-    title: 'Create and update topics',
-    actions: [...settings, ...topics.actions],
-    width: 'all',
-    after: [],
-  };
+  const recovering = brokers.filter((broker) => requiredStep(broker, facts) !== 'nothing').map(({ instance }) => instance.id);
+  const stage = topicStage(resolved, fullCluster.cluster, metadata, topics, recovering);
   const topicsLate = !metadata.ok && services.length > 0;
   const stages = inProvisionOrder([
     ...placeServiceStages(services),

@@ -6,9 +6,13 @@ import type { ResolvedCluster } from '../model/resolved.js';
 import { startedRecently } from './readiness-gates.js';
 
 /** Moves the writes of start scripts that switch software to just before the restart of their service. */
-export function deferSoftwareSwitch(stages: readonly Stage[], resolved: ResolvedCluster, facts: FactsByHost): readonly Stage[] {
+export const deferSoftwareSwitch = (stages: readonly Stage[], resolved: ResolvedCluster, facts: FactsByHost): readonly Stage[] =>
+  deferUntilRestart(stages, (action) => isDeferrableSwitch(action, resolved, facts));
+
+/** Moves the selected file actions to just before the restart of their service, if the plan has one. */
+export function deferUntilRestart(stages: readonly Stage[], isSelected: (action: Action) => boolean): readonly Stage[] {
   const all = stages.flatMap(({ actions }) => actions);
-  const switches = all.filter((action) => isDeferrableSwitch(action, resolved, facts));
+  const switches = all.filter(isSelected);
   const switchesBefore = (restart: Action): readonly Action[] =>
     restart.kind === 'service-restart'
       ? switches.filter(({ host, component }) => host === restart.host && component === restart.component)

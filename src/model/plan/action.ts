@@ -1,6 +1,6 @@
 // Actions are plain data: `plan` prints them, `apply` executes the same values, and the journal records them.
 import type { ComponentName, HostName, Topic, UserQuota, PasswordSource } from '../cluster.js';
-import type { SoftwareInstallPaths, ServiceDefinition } from '../component.js';
+import type { SoftwareInstallPaths, ServiceDefinition, PlannedFile } from '../component.js';
 import type { PlannedCertificate, StorageFormatSpec } from '../membership.js';
 import type { DataDirIdentity } from '../facts.js';
 import type { AclChange } from '../acls.js';
@@ -40,7 +40,8 @@ interface CoreActionFields {
   readonly format: { readonly dirs: readonly string[]; readonly format: StorageFormatSpec };
   readonly 'service-start': { readonly service: ServiceDefinition };
   readonly 'service-stop': { readonly service: ServiceDefinition; /** Kill the process on timeout. */ readonly kill: boolean };
-  readonly 'service-restart': { readonly service: ServiceDefinition };
+  /** `rollback`: the config file to go back to if the service then fails to start, or fails its clients. */
+  readonly 'service-restart': { readonly service: ServiceDefinition; readonly rollback?: PlannedFile };
   readonly exec: HostMaintenance;
   /** Enables start at boot, without restarting the service. */
   readonly 'service-boot': { readonly service: ServiceDefinition };

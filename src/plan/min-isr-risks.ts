@@ -1,0 +1,54 @@
+// Finds the partitions that a higher min.insync.replicas would make reject writes, because too few of their replicas are in sync.
+import { formatList, pluralize } from '../errors/format.js';
+import type { ClusterMetadata, TopicState } from '../model/observed.js';
+import type { Action } from '../model/plan/action.js';
+import { partitionName } from '../model/plan/replicas.js';
+import { MIN_ISR_KEY, minIsr } from '../model/queries/min-insync-replicas.js';
+import { activeTopics } from '../model/queries/topics.js';
+
+export interface MinIsrOutlook {
+  readonly metadata: ClusterMetadata;
+  /** The earlier actions of the plan. The replicas that they add are in sync when they end. */
+  readonly earlier: readonly Action[];
+  /** The brokers that the plan starts or restarts, and so waits for. */
+  readonly recovering: readonly number[];
+  readonly effectiveMinIsr: (configured: number, replicas: number) => number;
+}
+
+/** @param actions the changes of cluster settings and topics */
+export function withMinIsrRisks(actions: readonly Action[], outlook: MinIsrOutlook): readonly Action[] {
+  const newDefault = actions.find((action) => action.kind === 'cluster-setting' && action.key === MIN_ISR_KEY);
+  const inherited = newDefault?.kind === 'cluster-setting' ? newDefault.value : outlook.metadata.settings?.[MIN_ISR_KEY];
+  const topics = activeTopics(outlook.metadata);
+  return actions.map((action) => {
+    let blocked: readonly string[] = [];
+    // The default changes first, so it also applies to a topic that gets its own value afterwards.
+    if (action === newDefault)
+      blocked = topics.flatMap((topic) => (MIN_ISR_KEY in topic.config ? [] : blockedPartitions(topic, inherited, outlook)));
+    if (action.kind === 'topic-alter' && (MIN_ISR_KEY in action.change.set || action.change.unset.includes(MIN_ISR_KEY))) {
+      const topic = topics.find(({ name }) => name === action.topic.name);
+      blocked = topic === undefined ? [] : blockedPartitions(topic, action.change.set[MIN_ISR_KEY] ?? inherited, outlook);
+    }
+    if (blocked.length === 0) return action;
+    const detail = `${pluralize(blocked.length, 'partition')} (${formatList(blocked, 3)}) would have too few in-sync replicas to accept writes with acks=all`;
+    const remedy = 'Bring the other brokers back, and wait until "fams-ops verify --only kafka.isr" exits with 0.';
+    return { ...action, risks: [{ name: 'min-isr', detail, lasting: true, remedy }] };
+  });
+}
+
+const blockedPartitions = (
+  topic: TopicState,
+  value: string | undefined,
+  { earlier, recovering, effectiveMinIsr }: MinIsrOutlook,
+): readonly string[] =>
+  topic.partitions.flatMap((state) => {
+    const id = { topic: topic.name, partition: state.partition };
+    if (Number(value ?? 1) <= minIsr(topic, state)) return [];
+    const added = earlier.flatMap((one) => (one.kind === 'reassign' && partitionName(one.move) === partitionName(id) ? one.move.to : []));
+    const replicas = [...new Set([...(state.target ?? state.replicas), ...added])];
+    const inSync = replicas.filter(
+      (broker) => state.isr.includes(broker) || recovering.includes(broker) || !state.replicas.includes(broker),
+    );
+    const [before, after] = [effectiveMinIsr(minIsr(topic, state), replicas.length), effectiveMinIsr(Number(value), replicas.length)];
+    return before <= inSync.length && inSync.length < after ? [partitionName(id)] : [];
+  });
