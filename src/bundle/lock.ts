@@ -32,6 +32,8 @@ export interface BundleLockFile {
   readonly jars: readonly PinnedJar[];
 }
 
+export const pinnedBytesOf = ({ jars }: BundleLockFile): number => jars.reduce((sum, { bytes }) => sum + bytes, 0);
+
 const SUFFIX = '.lock.json';
 
 /** Lists the releases that can be assembled, such as `kafka_2.10-0.8.2.1`. */

@@ -10,7 +10,7 @@ import { assembleBundle, assembledBundleIdentity } from './assembly.js';
 import { withTempDirectory, shortHash } from './cache.js';
 import { download, parseFileUrl, redactUrl, parseDownloadUrl } from './download.js';
 import { findCachedArchive, inspectArchiveCached, type BundleCacheOptions } from './from-cache.js';
-import { listPinnedReleases, type BundleLockFile } from './lock.js';
+import { listPinnedReleases, pinnedBytesOf, type BundleLockFile } from './lock.js';
 import { fetchJars } from './maven/maven.js';
 import type { SoftwareProduct, RequiredRelease } from './product.js';
 import { bundleMissingError } from './errors.js';
@@ -25,6 +25,7 @@ export interface Bundle extends Omit<ArchiveInspection, 'sha512'> {
   readonly official: boolean;
   /** The bundle's files, relative to its top-level directory, if known without reading the archive. */
   readonly files?: readonly string[];
+  readonly unpackedBytes?: number;
   /** For a Connect plugin: the classes that a connector's config may name. */
   readonly classes?: readonly string[];
 }
@@ -47,6 +48,8 @@ export interface ObtainBundleOptions extends BundleCacheOptions {
 export interface SoftwareSource {
   readonly release: Pick<SoftwareArchiveIdentity, 'name' | 'version' | 'directory'>;
   readonly obtain: (options: ObtainBundleOptions) => Promise<Bundle>;
+  /** The size of the jars in the release's lock file, if it has one. Needs no download. */
+  readonly pinnedBytes?: (lockDir: string) => Promise<number | undefined>;
   /** Finds the digest without building the archive. If absent, read-only commands use `obtain` offline. */
   readonly identify?: (options: ObtainBundleOptions) => Promise<SoftwareArchiveIdentity>;
 }
@@ -54,6 +57,7 @@ export interface SoftwareSource {
 export const productSource = (product: SoftwareProduct, request: BundleRequest): SoftwareSource => ({
   release: { name: product.name, version: request.version, directory: product.directoryOf(request) },
   obtain: (options) => obtainBundle(product, request, options),
+  pinnedBytes: (lockDir) => findLockFile(product, request, lockDir).then((lock) => lock && pinnedBytesOf(lock)),
 });
 
 /** @throws AppError BUNDLE_MISSING if no archive can be obtained, BUNDLE_REFUSED if it is corrupt, unsafe or not the required release */
@@ -102,7 +106,7 @@ async function obtainAssembled(product: SoftwareProduct, wanted: RequiredRelease
   if (cached === undefined && options.offline) throw offlineError(product, identity.directory);
   const result = cached ?? (await buildArchive(product, lock, identity, archive, options));
   requireMatchingRelease(product, archive, result, wanted);
-  return { ...result, files: identity.files ?? [], archive, source: 'maven', official: false };
+  return { ...result, files: identity.files ?? [], unpackedBytes: pinnedBytesOf(lock), archive, source: 'maven', official: false };
 }
 
 async function resolveLockFile(product: SoftwareProduct, wanted: RequiredRelease, options: ObtainBundleOptions): Promise<BundleLockFile> {

@@ -11,7 +11,7 @@ import { checkCacheDirectory, checkNodeJsVersion } from './doctor/machine.js';
 import { checkSshSetup } from './doctor/login.js';
 import { checkMavenProxy, checkSoftwareAvailable } from './doctor/software.js';
 import type { DoctorFinding } from './doctor/finding.js';
-import { findMissingSoftware } from '../run/software.js';
+import { findMissingSoftware, pinnedBytesOfSoftware } from '../run/software.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { pluralize } from '../util/text.js';
 
@@ -21,16 +21,22 @@ export interface DoctorResult {
   readonly next: string;
 }
 
+/** Assumed for a plugin or a jar of fams-ops, which have no lock file. */
+const UNPINNED_BYTES = 30e6;
+
 export async function doctor(options: FlowOptions): Promise<Outcome<DoctorResult>> {
   const { env, signal, inventory: file } = options;
   const { cluster, finding } = await inventoryOf(file);
   const wanted = cluster ?? defaultCluster();
   const missing = await findMissingSoftware(wanted, options);
+  const downloads = await Promise.all(
+    [...missing.keys()].map(async (name) => (await pinnedBytesOfSoftware(name, wanted)) ?? UNPINNED_BYTES),
+  );
   const checks = [
     await checkNodeJsVersion(),
-    await checkCacheDirectory(env, missing.size > 0),
+    await checkCacheDirectory(env, downloads),
     finding,
-    await checkSoftwareAvailable(missing, signal),
+    await checkSoftwareAvailable(missing, downloads, signal),
     await checkMavenProxy(env, missing),
     ...(await checkSshSetup(wanted, cluster !== null, options)),
   ];

@@ -170,6 +170,10 @@ export interface SoftwareArchiveIdentity {
   readonly digest: string;
   /** The archive's file paths, relative to the top-level directory; set only if they are known without reading the archive. */
   readonly files?: readonly string[];
+  /** The size of the archive; absent until it is on the local machine. */
+  readonly bytes?: number;
+  /** The size of the jars, if a lock file lists them. */
+  readonly unpackedBytes?: number;
   /** Bundled libraries with known vulnerabilities; absent until the archive is on the local machine. */
   readonly oldLibraries?: readonly string[];
 }

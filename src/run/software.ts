@@ -51,6 +51,12 @@ export async function findMissingSoftware(cluster: Cluster, options: FlowOptions
   return missing;
 }
 
+/** Undefined if the bundle has no lock file. */
+export const pinnedBytesOfSoftware = async (name: string, cluster: Cluster): Promise<number | undefined> =>
+  softwareSourcesOf(cluster)
+    .find(({ release }) => release.name === name)
+    ?.pinnedBytes?.(dirname(cluster.file));
+
 /** The official Spark archive lacks the Kafka connector; the assembled one includes it. */
 function requireConnector({ archive, connector, scala }: Bundle, { hosts }: Cluster): void {
   const calculatorHost = hosts.find(({ roles }) => roles.includes(HOT_LIST_JOB));
@@ -102,7 +108,17 @@ export async function identifySoftwareBundles(
       if (!(error instanceof AppError) || error.code !== 'BUNDLE_MISSING') throw error;
       const identity = declared[name];
       if (identity === undefined) return [];
-      return [[name, { ...identity, digest: mostFrequent(digestsOf(name, resolveClusterFromInventory(cluster), facts)) ?? '' }]];
+      const unpackedBytes = await pinnedBytesOfSoftware(name, cluster);
+      return [
+        [
+          name,
+          {
+            ...identity,
+            ...(unpackedBytes !== undefined && { unpackedBytes }),
+            digest: mostFrequent(digestsOf(name, resolveClusterFromInventory(cluster), facts)) ?? '',
+          },
+        ],
+      ];
     }
   });
   return { ...declared, ...Object.fromEntries((await Promise.all(identities)).flat()), ...identified };

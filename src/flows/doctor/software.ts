@@ -11,14 +11,18 @@ import type { DoctorFinding } from './finding.js';
 
 type MissingSoftware = ReadonlyMap<string, AppError>;
 
-export async function checkSoftwareAvailable(missing: MissingSoftware, signal: AbortSignal): Promise<DoctorFinding> {
+export async function checkSoftwareAvailable(
+  missing: MissingSoftware,
+  downloads: readonly number[],
+  signal: AbortSignal,
+): Promise<DoctorFinding> {
   const base = { id: 'software', status: 'ok', fix: '' } as const;
   if (missing.size === 0) return { ...base, message: 'Kafka, Spark and the jobs are available locally; nothing to download' };
   const broken = [...missing.values()].find(({ code }) => code === 'BUNDLE_REFUSED');
   if (broken !== undefined) return { ...base, status: 'crit', message: broken.message, fix: broken.todo.join(' ') };
   const names = new Intl.ListFormat('en').format(missing.keys());
   const maven = await detectMaven(signal);
-  const onlyExporter = missing.size === 1 && missing.has(JMX_EXPORTER);
+  const megabytes = Math.ceil(downloads.reduce((sum, bytes) => sum + bytes, 0) / 1e6);
   // The exporter has no bundle key in the inventory, so local archives cannot replace its download.
   const alternative = missing.has(JMX_EXPORTER)
     ? 'or copy the cache from a machine where you ran "fams-ops bundle"'
@@ -27,7 +31,7 @@ export async function checkSoftwareAvailable(missing: MissingSoftware, signal: A
     case 'works':
       return {
         ...base,
-        message: `Maven ${maven.version} will download ${names} (about ${onlyExporter ? 3 : 100} MB) on first use; run "fams-ops bundle" to download now`,
+        message: `Maven ${maven.version} will download ${names} (about ${megabytes} MB) on first use; run "fams-ops bundle" to download now`,
       };
     case 'absent':
       return {
