@@ -20,7 +20,7 @@ kafka: { version: 4.4.0 } # omit for Kafka 0.8.2.1 with ZooKeeper
 \`\`\`
 
 - Quote a version that looks like a number: YAML reads \`2.10\` as 2.1.
-- The inventory holds no secrets. \`ssh.passwordEnv\` and \`ssh.passphraseEnv\` name environment variables.
+- The inventory holds no secrets. Keys such as \`passwordEnv\` and \`passphraseEnv\` name environment variables.
 - \`<home>\` stands for the host's \`paths.home\`.
 - For completion and validation in an editor, add \`# yaml-language-server: $schema=schema.json\`, with the path of [schema.json](../inventory/schema.json) relative to the inventory.
 

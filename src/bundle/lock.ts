@@ -2,6 +2,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { packageFileUrl } from '../util/package-files.js';
 import type { SoftwareProduct, RequiredRelease } from './product.js';
+import { sumOf } from '../util/collections.js';
 
 export const bundleTemplateDirOf = ({ name }: SoftwareProduct): URL => packageFileUrl(`templates/bundle/${name}/`);
 
@@ -32,7 +33,7 @@ export interface BundleLockFile {
   readonly jars: readonly PinnedJar[];
 }
 
-export const pinnedBytesOf = ({ jars }: BundleLockFile): number => jars.reduce((sum, { bytes }) => sum + bytes, 0);
+export const pinnedBytesOf = ({ jars }: BundleLockFile): number => sumOf(jars, ({ bytes }) => bytes);
 
 const SUFFIX = '.lock.json';
 

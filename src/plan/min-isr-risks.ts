@@ -1,10 +1,10 @@
 // Finds the partitions that a higher min.insync.replicas would make reject writes, because too few of their replicas are in sync.
-import { formatList, pluralize } from '../errors/format.js';
 import type { ClusterMetadata, TopicState } from '../model/observed.js';
 import type { Action } from '../model/plan/action.js';
 import { partitionName } from '../model/plan/replicas.js';
 import { MIN_ISR_KEY, minIsr } from '../model/queries/min-insync-replicas.js';
 import { activeTopics } from '../model/queries/topics.js';
+import { formatList, pluralize } from '../util/text.js';
 
 export interface MinIsrOutlook {
   readonly metadata: ClusterMetadata;

@@ -6,6 +6,7 @@ import { cacheDirectory } from '../../bundle/cache.js';
 import { packageFileUrl } from '../../util/package-files.js';
 import type { DoctorFinding } from './finding.js';
 import { localHomeDir } from '../../hosts/paths.js';
+import { sum } from '../../util/collections.js';
 
 export async function checkNodeJsVersion(version = process.versions.node): Promise<DoctorFinding> {
   const { engines } = JSON.parse(await readFile(packageFileUrl('package.json'), 'utf8')) as { engines: { node: string } };
@@ -29,7 +30,7 @@ export async function checkCacheDirectory(env: NodeJS.ProcessEnv, downloads: rea
   try {
     await mkdir(cache, { recursive: true });
     await access(cache, constants.W_OK);
-    const total = downloads.reduce((sum, bytes) => sum + bytes, 0);
+    const total = sum(downloads);
     const home = localHomeDir(env);
     // Maven keeps every jar. The cache gets every archive, and the jars of one bundle at a time.
     const [own, maven] = [await diskOf(cache), await diskOf(join(home, '.m2')).catch(() => diskOf(home).catch(() => null))];

@@ -8,6 +8,7 @@ import type { AppError } from '../../errors/app-error.js';
 import { localHomeDir } from '../../hosts/paths.js';
 import { packageFileUrl } from '../../util/package-files.js';
 import type { DoctorFinding } from './finding.js';
+import { sum } from '../../util/collections.js';
 
 type MissingSoftware = ReadonlyMap<string, AppError>;
 
@@ -22,7 +23,7 @@ export async function checkSoftwareAvailable(
   if (broken !== undefined) return { ...base, status: 'crit', message: broken.message, fix: broken.todo.join(' ') };
   const names = new Intl.ListFormat('en').format(missing.keys());
   const maven = await detectMaven(signal);
-  const megabytes = Math.ceil(downloads.reduce((sum, bytes) => sum + bytes, 0) / 1e6);
+  const megabytes = Math.ceil(sum(downloads) / 1e6);
   // The exporter has no bundle key in the inventory, so local archives cannot replace its download.
   const alternative = missing.has(JMX_EXPORTER)
     ? 'or copy the cache from a machine where you ran "fams-ops bundle"'

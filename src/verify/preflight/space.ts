@@ -6,8 +6,7 @@ import type { HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { evaluateEachHost } from './hosts.js';
 import { formatMebibytes } from '../../util/units.js';
-import { evaluateEachHost, formatMegabytes } from './hosts.js';
-import { groupBy } from '../../util/collections.js';
+import { groupBy, sumOf } from '../../util/collections.js';
 
 /** For a bundle without a lock file that is not downloaded yet, such as a plugin. */
 const ASSUMED_BYTES = 30 << 20;
@@ -63,7 +62,7 @@ function judgeSpace(host: HostFacts, placed: readonly PlacedInstance[]): readonl
     const disk = host.dirs[path]?.disk;
     if (!disk) return [];
     const largest = (key: 'archiveKb' | 'headroomKb'): number => Math.max(...needs.map((need) => need[key]));
-    const kb = needs.reduce((sum, { installedKb }) => sum + installedKb, largest('archiveKb') + largest('headroomKb'));
+    const kb = sumOf(needs, ({ installedKb }) => installedKb) + largest('archiveKb') + largest('headroomKb');
     const noSpace = disk.freeKb < kb;
     // File systems without a fixed inode count report 0.
     if (!noSpace && (disk.inodes === 0 || disk.freeInodes >= MIN_FREE_INODES)) return [];

@@ -139,7 +139,7 @@ describe('checks based on host facts', () => {
     const disk = (changes: Partial<typeof DISK>) => ({ kind: 'absent' as const, disk: { ...DISK, mount: '/data', ...changes } });
     const both = (one: DirFacts) => withFirstHost({ dirs: { [LOGS]: one, [ZK]: one } });
     expect(problemsOf(hostDiskSpace, both(disk({ freeKb: 1000 })))).toEqual([
-      expect.stringMatching(/^crit 10\.0\.0\.1: not enough disk space for .* \(\/data\): 1 MiB of .* free, 128 MiB required$/),
+      expect.stringMatching(/^crit 10\.0\.0\.1: not enough disk space for .* \(\/data\): 1 MiB of .* free, 256 MiB required$/),
     ]);
     expect(problemsOf(hostDiskSpace, both(disk({ freeInodes: 12 })))).toEqual([expect.stringMatching(/only 12 inodes left/)]);
     expect(problemsOf(hostDiskSpace, both(disk({ inodes: 0, freeInodes: 0 })))).toEqual([]);

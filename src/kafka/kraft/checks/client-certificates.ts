@@ -71,7 +71,7 @@ function judgeUser(
   if (due === undefined)
     return all.length === 0
       ? okFindingWithAdvice(target, null, 'has no certificate yet', fix)
-      : crit(target, null, 'the CA of its certificates has been replaced', fix);
+      : warn(target, null, 'the CA of its certificates has been replaced', fix);
   const finding = judgeExpiry(target, 'its certificate', due.notAfter, now, limits, fix);
   const previous = trusted.find((one) => one.notAfter > now && one.notAfter < due.notAfter - DAY_MS);
   if (finding.status !== 'ok' || previous === undefined) return finding;

@@ -36,7 +36,7 @@ describe('generated files are up to date ("npm run schema" writes them)', () => 
 describe('validKeysAt', () => {
   const schema = inventoryJsonSchema(componentSpecs);
   it('returns the keys of a mapping, including those in a host entry', () => {
-    expect(validKeysAt(schema, ['kafka', 'ports'])).toEqual(['broker', 'secure', 'internal']);
+    expect(validKeysAt(schema, ['kafka', 'ports'])).toEqual(['broker', 'secure', 'internal', 'mtls']);
     expect(validKeysAt(schema, ['hosts', 3, 'zookeeper', 'ports'])).toEqual(['client', 'peer', 'election']);
     expect(validKeysAt(schema, ['hosts', 0])).toContain('brokerId');
     expect(validKeysAt(schema, ['nowhere'])).toEqual([]);

@@ -1,0 +1,137 @@
+// @module-tag openssl
+// The certificate listener: its config, the CAs that it trusts, its probe, and the expiry of client certificates.
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { connect, type AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createServer } from 'node:tls';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { loadClientCas } from '../../../../../src/certificates/client-ca.js';
+import { createCa } from '../../../../../src/certificates/issue.js';
+import { clientCaName } from '../../../../../src/certificates/parse.js';
+import { kafkaClientCertificates } from '../../../../../src/kafka/kraft/checks/client-certificates.js';
+import { deployedClientTrust } from '../../../../../src/kafka/kraft/security/client-trust.js';
+import { usersAndAclsSource } from '../../../../../src/kafka/live/sources.js';
+import { buildCheckEvidence, clusterEvidenceEntry, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
+import { facts as factsSource } from '../../../../../src/model/checks/sources.js';
+import type { KafkaUser } from '../../../../../src/model/cluster.js';
+import type { HostFacts } from '../../../../../src/model/facts.js';
+import type { ClientTrust } from '../../../../../src/model/pki.js';
+import { EMPTY_SECURITY_STATE } from '../../../../../src/model/queries/acls.js';
+import { recordIssuedCertificate } from '../../../../../src/model/queries/issued-certificates.js';
+import { userPrincipalOf } from '../../../../../src/model/queries/users.js';
+import type { ResolvedCluster } from '../../../../../src/model/resolved.js';
+import { resolveCluster } from '../../../../../src/plan/resolve/resolve.js';
+import { sha256 } from '../../../../../src/util/sha256.js';
+import { DAY_MS } from '../../../../../src/util/units.js';
+import { probeKafkaListener } from '../../../../../src/wire/kafka-4/listener-probe.js';
+import { CA_EXTENSIONS, CertificateMaker } from '../../../../support/fixtures/certificate-maker.js';
+import { fileOf, freshHost } from '../../../../support/fixtures/facts.js';
+import { kraftCluster } from '../../../../support/fixtures/kraft-facts.js';
+
+const CONF = '/home/fams/.fams-ops/fams/conf';
+const { resolved: base, facts } = kraftCluster({ hosts: ['a', 'b', 'c'], access: 'closed' });
+const BILLING: KafkaUser = {
+  name: 'billing',
+  credential: { kind: 'issued-certificate', revision: 1 },
+  read: [],
+  write: [],
+  groups: [],
+  transactions: [],
+};
+let pki: CertificateMaker;
+let clients: ClientTrust;
+
+const withUsers = (...users: readonly KafkaUser[]): ResolvedCluster =>
+  resolveCluster({ ...base.cluster, users }, base.bundles, facts, {}, '', base.trust && { ...base.trust, clients });
+
+beforeAll(async () => {
+  pki = new CertificateMaker(mkdtempSync(join(tmpdir(), 'fams-client-ca-')));
+  for (const root of ['x1', 'x2']) pki.issue(root, null, CA_EXTENSIONS);
+  pki.issue('expired', null, CA_EXTENSIONS, { validity: [-9, -2] });
+  pki.issue('leaf', 'x1', 'subjectAltName=DNS:a');
+  const ca = await createCa(new Date(), new Date(Date.now() + DAY_MS), clientCaName);
+  const key = sha256(ca.key);
+  clients = { authority: { name: clientCaName(key), certificates: ca.certificate, key }, otherCas: '', deployedCas: '' };
+});
+afterAll(() => rmSync(pki.dir, { recursive: true }));
+
+it('restarts only the brokers for the first certificate user, and nothing for the next', () => {
+  const changed = (before: ResolvedCluster, after: ResolvedCluster): readonly string[] =>
+    after.placed.flatMap(({ instance, layout }, i) =>
+      layout.service.fingerprint === before.placed[i]?.layout.service.fingerprint ? [] : [instance.component],
+    );
+  const erp: KafkaUser = { ...BILLING, name: 'erp', credential: { kind: 'own-certificate', subject: 'CN=erp' } };
+  expect(changed(base, withUsers({ ...BILLING, credential: { kind: 'supplied-password', source: { variable: 'A' } } }))).toEqual([]);
+  expect(changed(base, withUsers(BILLING))).toEqual(['kafka', 'kafka', 'kafka']);
+  expect(changed(withUsers(BILLING), withUsers(BILLING, erp))).toEqual([]);
+});
+
+it('makes a new client CA only if no controller can have the key, and keeps trusting the old one', () => {
+  const { authority } = clients;
+  const host = (name: string, hasKey: boolean): readonly [string, HostFacts] => [
+    name,
+    freshHost(name, {
+      files: { [`${CONF}/client-authority.crt`]: fileOf(authority.certificates, 0o644) },
+      secrets: hasKey ? { [`${CONF}/client-authority.pem`]: { kind: 'there', sha256: authority.key, mode: 0o600, owner: 'fams' } } : {},
+    }),
+  ];
+  const deployed = (...hosts: readonly (readonly [string, HostFacts])[]) => deployedClientTrust(withUsers(BILLING), new Map(hosts));
+  expect(deployed(host('a', false), host('b', true)).authority).toEqual(authority);
+  expect(deployed(host('a', false), host('b', false)).authority).toEqual({ ...authority, key: null });
+  expect(deployed(host('a', false), host('b', false), host('c', false))).toMatchObject({
+    authority: null,
+    keyless: authority.certificates,
+  });
+});
+
+it('takes only valid CAs from tls.clientCa, in any order, and keeps what is deployed', async () => {
+  const load = (text: string | null, deployed = '') => {
+    if (text !== null) pki.write('clients.pem', text);
+    return loadClientCas(join(pki.dir, text === null ? 'missing' : 'clients.pem'), deployed, Date.now());
+  };
+  expect(await load(pki.read('x1.key') + pki.pem('x1', 'x2', 'x1'))).toBe([pki.pem('x1'), pki.pem('x2')].toSorted().join(''));
+  expect(await load(pki.pem('x1', 'expired'))).toMatchObject({
+    reason: expect.stringContaining('expired on') as string,
+    isHarmless: false,
+  });
+  expect(await load(pki.pem('expired'), pki.pem('expired'))).toBe(pki.pem('expired'));
+  expect(await load(pki.pem('leaf'))).toMatchObject({ reason: expect.stringContaining('not a CA') as string });
+  expect([await load(null), await load(null, pki.pem('x1'))]).toMatchObject([{ isHarmless: false }, { isHarmless: true }]);
+});
+
+it.each([
+  [true, 'refused'],
+  [false, 'the test without a client certificate failed'],
+])('takes only a TLS alert as a refusal (client certificate required: %s)', async (requestCert, outcome) => {
+  const options = { key: pki.read('leaf.key'), cert: pki.pem('leaf'), ca: pki.pem('x1'), requestCert };
+  const server = createServer(options, (socket) => socket.on('error', () => undefined).once('data', () => socket.end()));
+  onTestFinished(() => void server.close());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const dial = () => Promise.resolve(connect((server.address() as AddressInfo).port, '127.0.0.1'));
+  const probe = probeKafkaListener(dial, { host: 'a', deadlineMs: 60_000 }, { ca: pki.pem('x1'), address: 'a', mechanism: null });
+  expect(await probe.then(() => 'refused', String)).toContain(outcome);
+});
+
+it.each([
+  [[10], 'ok'],
+  [[320], 'warn'],
+  [[360], 'crit'],
+  [[400], 'crit'],
+  [[330, 320], 'warn'],
+  [[330, 10], 'ok'],
+  [[330, 200], 'warn'],
+])('judges certificates that were issued %j days ago as %s', (ages, status) => {
+  const [host, resolved] = [freshHost('a', { operatorClockMs: Date.now() }), withUsers(BILLING)];
+  const quotas = ages.flatMap((days) => {
+    const issuedAt = host.operatorClockMs - days * DAY_MS;
+    const issued = { principal: userPrincipalOf(BILLING), issuer: clients.authority.name, issuedAt, notAfter: issuedAt + 365 * DAY_MS };
+    return recordIssuedCertificate(issued, EMPTY_SECURITY_STATE);
+  });
+  const evidence = buildCheckEvidence([
+    perHostEvidenceEntry(factsSource, new Map([['a', { ok: true, value: host }]])),
+    clusterEvidenceEntry(usersAndAclsSource, { ok: true, value: { ...EMPTY_SECURITY_STATE, quotas } }),
+  ]);
+  expect(kafkaClientCertificates.judge({ evidence, resolved, hosts: ['a'], placed: resolved.placed })).toMatchObject([{ status }]);
+});

@@ -1,0 +1,158 @@
+// The credentials of users: inventory rules, supplied passwords, and changes from one credential to another.
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { AppError } from '../../../src/errors/app-error.js';
+import { parseInventory } from '../../../src/inventory/parse.js';
+import { readSuppliedPassword } from '../../../src/kafka/kraft/security/live/supplied-passwords.js';
+import { missingAccess, planWriteBlock } from '../../../src/mirror/model/acls.js';
+import type { CredentialsAndAcls, SuppliedPasswordState } from '../../../src/model/acls.js';
+import type { Cluster } from '../../../src/model/cluster.js';
+import type { Action } from '../../../src/model/plan/action.js';
+import { EMPTY_SECURITY_STATE, requiredAclsOf } from '../../../src/model/queries/acls.js';
+import { SCRAM_SETTINGS } from '../../../src/model/queries/credentials.js';
+import { namedAclOf } from '../../../src/model/queries/unmanaged-access.js';
+import { userPrincipalOf } from '../../../src/model/queries/users.js';
+import { passwordRefusals, revokedCertificateRefusals } from '../../../src/plan/credentials.js';
+import { planUsers } from '../../../src/plan/users.js';
+import { componentSpecs } from '../../../src/registry/specs.js';
+import { secretEnvVarNames, secretValuesOf } from '../../../src/run/secrets.js';
+import { clusterFor } from '../../support/fixtures/facts.js';
+import { recordIssuedCertificate, recordRevocation } from '../../../src/model/queries/issued-certificates.js';
+
+const base = clusterFor({ kafka: '4.4.0', access: 'closed', hosts: ['a'] });
+const HEAD = 'cluster: fams\nhosts: [127.0.0.1]\nkafka: { version: 4.4.0 }\ntopics: [{ name: orders }]\n';
+const parse = (text: string): Cluster => parseInventory(text, '/x/fams.yaml', { home: '/', specs: componentSpecs }).cluster;
+const shopWith = (keys: string): Cluster => parse(`${HEAD}tls: { clientCa: ca.pem }\nusers: [{ name: shop, write: [orders], ${keys} }]`);
+
+function plan({ users }: Cluster, value: CredentialsAndAcls, remove: readonly string[] = [], password?: SuppliedPasswordState) {
+  const passwords = new Map(password === undefined ? [] : [['shop', password]]);
+  const { stages, notes } = planUsers({ ...base, cluster: { ...base.cluster, users } }, { ok: true, value }, remove, passwords);
+  return { actions: stages.flatMap(({ actions }) => actions), notes };
+}
+
+function apply(state: CredentialsAndAcls, action: Action): CredentialsAndAcls {
+  if (action.kind === 'user-rights') {
+    const { user, owner, toCreate } = action.change;
+    const owners = { ...state.owners, ...(owner !== undefined && { [user]: owner }) };
+    return { ...state, acls: [...state.acls, ...toCreate], managedUsers: [...state.managedUsers, user], owners };
+  }
+  if (action.kind !== 'user-remove') return state;
+  return {
+    ...state,
+    acls: state.acls.filter(({ user }) => user !== action.user),
+    managedUsers: state.managedUsers.filter((user) => user !== action.user),
+    quotas: [...(state.quotas ?? []), ...recordRevocation(action.user, state)],
+  };
+}
+
+function problemsOf(text: string): readonly string[] {
+  try {
+    parse(text);
+    return [];
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error;
+    return error.problems.flatMap(({ path, message, severity }) => (severity === 'error' ? [`${path} ${message}`] : []));
+  }
+}
+
+it.each([
+  ['users: [{ name: a, passwordEnv: A, certificate: true }]', 'users[0].certificate cannot be combined with passwordEnv'],
+  ['users: [{ name: a, certificate: CN=a }]', 'needs tls.clientCa'],
+  ['users: [{ name: a, certificate: erp }]', 'is not a valid subject'],
+  ['users: [{ name: a, certificateRevision: 2 }]', 'applies only to certificate: true'],
+  ['users: [{ name: a, certificate: "CN=b,OU=revision-1,O=fams-ops" }]', 'is reserved'],
+  ['tls: { clientCa: a }\nusers: [{ name: a, certificate: "CN=a,O=b" }, { name: b, certificate: /O=b/CN=a }]', 'duplicates the subject'],
+  ['tls: { clientCa: a, key: b }\nusers: [{ name: a, certificate: true }]', 'lacks certificate'],
+])('reports one error for %s', (keys, problem) => {
+  expect(problemsOf(HEAD + keys)).toEqual([expect.stringContaining(problem)]);
+});
+
+it.each(['tls: { clientCa: a }', 'users: [{ name: a, passwordEnv: A }]'])('refuses %s on Kafka 0.8', (keys) => {
+  expect(problemsOf(`cluster: fams\nhosts: [127.0.0.1]\n${keys}`)).toEqual([expect.stringContaining('does not apply to Kafka 0.8.2.1')]);
+});
+
+describe('a supplied password', () => {
+  const cluster = shopWith('passwordFile: shop.txt');
+  const ready = plan(cluster, EMPTY_SECURITY_STATE).actions.reduce(apply, EMPTY_SECURITY_STATE);
+  const withPassword = { ...ready, credentials: [{ user: 'shop', ...SCRAM_SETTINGS }] };
+  const missing: SuppliedPasswordState = { kind: 'unavailable', reason: 'it is missing' };
+
+  it('is set unless it matches or is not on this machine', () => {
+    const states: readonly SuppliedPasswordState[] = [{ kind: 'matches' }, missing, { kind: 'differs' }, { kind: 'unknown', reason: '' }];
+    expect(states.map((state) => plan(cluster, withPassword, [], state).actions.length)).toEqual([0, 0, 1, 1]);
+    expect(plan(cluster, withPassword, [], missing).notes).toEqual(['user shop keeps its current password, because it is missing']);
+  });
+
+  it('needs its file only for a user without a password', () => {
+    expect([ready, withPassword].map((state) => passwordRefusals(cluster, state, new Map([['shop', missing]])).length)).toEqual([1, 0]);
+  });
+
+  it('loses only one final newline, and is among the secrets to redact', () => {
+    const dir = mkdtempSync(join(tmpdir(), 'fams-password-'));
+    onTestFinished(() => rmSync(dir, { recursive: true }));
+    const path = join(dir, 'password');
+    const read = (content: string | Buffer): string => {
+      writeFileSync(path, content);
+      const password = readSuppliedPassword({ path }, {});
+      return typeof password === 'string' ? password : password.kind;
+    };
+    expect(['\n', Buffer.of(0xff), 'a\r\n', 'a\n\n', ' ü \n'].map(read)).toEqual(['invalid', 'invalid', 'a', 'a\n', ' ü ']);
+    expect(secretValuesOf(shopWith(`passwordFile: ${path}`), {})).toEqual([' ü ']);
+    expect(secretEnvVarNames(shopWith('passwordEnv: SHOP'))).toEqual(['SHOP']);
+  });
+});
+
+it('keeps each earlier credential working and reported until it is removed, and never brings an issued one back', () => {
+  const clusters = ['passwordEnv: A', 'certificate: true', 'certificate: true, certificateRevision: 2', 'certificate: CN=node'].map(
+    shopWith,
+  );
+  fc.assert(
+    fc.property(fc.array(fc.tuple(fc.constantFrom(...clusters), fc.boolean()), { maxLength: 10 }), (steps) => {
+      let state = EMPTY_SECURITY_STATE;
+      const [working, shutOut] = [new Set<string>(), new Set<string>()];
+      for (const [cluster, removes] of steps) {
+        const [principal = ''] = cluster.users.map(userPrincipalOf);
+        const isRefused = revokedCertificateRefusals(cluster, state).length > 0;
+        expect(isRefused).toBe(shutOut.has(principal));
+        if (isRefused) continue;
+        state = plan(cluster, state, removes ? ['shop'] : []).actions.reduce(apply, state);
+        for (const old of removes ? working : [])
+          if (old !== principal && working.delete(old) && old.includes('revision')) shutOut.add(old);
+        working.add(principal);
+        const issued = principal.includes('revision')
+          ? recordIssuedCertificate({ principal, issuer: 'ca', issuedAt: 1, notAfter: 2 }, state)
+          : [];
+        state = { ...state, quotas: [...(state.quotas ?? []), ...issued] };
+        expect(new Set(state.acls.map(({ user }) => user))).toEqual(working);
+        expect(working).not.toContain('CN=node');
+        const { actions, notes } = plan(cluster, state);
+        expect([actions, notes.filter((note) => note.includes('can still use')).length]).toEqual([[], working.size - 1]);
+      }
+    }),
+    { seed: 1 },
+  );
+});
+
+describe.each([
+  ['certificate: true', 'a certificate'],
+  ['certificate: CN=connector-x', 'its CA in tls.clientCa'],
+  ['passwordEnv: A', 'a password'],
+])('a standby, for a user with %s', (keys, lacking) => {
+  const acls = shopWith(keys).users.flatMap(requiredAclsOf).map(namedAclOf);
+  const principal = acls[0]?.principal ?? '';
+
+  it('denies its writes before it has any ACL', () => {
+    expect(planWriteBlock({ acls: [], declaredAcls: acls }, [], ['orders']).create).toMatchObject([{ principal, permission: 'Deny' }]);
+  });
+
+  it('reports the missing credential', () => {
+    const empty = { acls, passwords: [], certificates: [], clientCas: [], member: { record: () => null } };
+    const only = (kind: string): readonly string[] => (kind === lacking ? [principal] : []);
+    const primary = { ...empty, passwords: only('a password'), certificates: only('a certificate'), clientCas: ['ca'] };
+    expect(missingAccess(primary, empty, ['orders'], [])).toMatchObject([{ principal, lacks: [lacking] }]);
+    expect(missingAccess(primary, primary, ['orders'], [])).toEqual([]);
+  });
+});
