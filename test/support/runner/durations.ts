@@ -25,6 +25,8 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/connect-health': 900,
   'cluster/commands-kraft': 700,
   'cluster/commands-zookeeper': 450,
+  'cluster/credentials': 700,
+  'cluster/credentials-moves': 400,
   'cluster/demo': 90,
   'cluster/disaster-recovery': 180,
   'cluster/drain-and-rebalance': 80,
