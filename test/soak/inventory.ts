@@ -14,6 +14,11 @@ export const USER = 'soak';
 export const SSH_PASSWORD_ENV = 'SOAK_SSH_PASSWORD';
 export const KEY_PASSPHRASE_ENV = 'SOAK_KEY_PASSPHRASE';
 
+export const MOVING_USER = 'moving';
+export const MOVING_TOPIC = 'logins';
+export const MOVING_PASSWORD_ENV = 'SOAK_MOVING_PASSWORD';
+export const CREDENTIALS = ['password', 'own', 'issued'] as const;
+
 export interface DesiredState {
   readonly release: (typeof RELEASES)[number];
   readonly hasExtraBroker: boolean;
@@ -27,6 +32,9 @@ export interface DesiredState {
   /** A topic and a user that the clients do not use, so that they can be deleted. */
   readonly spareTopic: string;
   readonly spareUser: string;
+  /** The credential of MOVING_USER, who exists only once it has one, and how many it has had. */
+  readonly credential: (typeof CREDENTIALS)[number] | null;
+  readonly credentialRevision: number;
 }
 
 export const initialState = (release: DesiredState['release'], hasExtraBroker: boolean, hasConnect: boolean): DesiredState => ({
@@ -40,6 +48,8 @@ export const initialState = (release: DesiredState['release'], hasExtraBroker: b
   segmentBytes: 1 << 20,
   spareTopic: 'topic-0',
   spareUser: 'user-0',
+  credential: null,
+  credentialRevision: 0,
 });
 
 export const hostsOf = (state: DesiredState): readonly [number, ...number[]] => (state.hasExtraBroker ? ALL_HOSTS : CONTROLLER_HOSTS);
@@ -55,14 +65,29 @@ export const WORKER_HOSTS: readonly number[] = [1, 2];
 const rolesOf = (host: number, { hasConnect }: DesiredState): readonly string[] =>
   host === EXTRA_HOST ? ['kafka'] : ['controller', 'kafka', ...(hasConnect && WORKER_HOSTS.includes(host) ? ['connect'] : [])];
 
+export const movingSubject = ({ credentialRevision }: DesiredState): string => `/O=Example/CN=${MOVING_USER}-${credentialRevision}`;
+
+const credentialKeys = (state: DesiredState) => ({
+  password: { passwordEnv: MOVING_PASSWORD_ENV },
+  own: { certificate: movingSubject(state) },
+  issued: { certificate: true, certificateRevision: state.credentialRevision },
+});
+
 export function inventoryText(state: DesiredState, address: (host: number) => string): string {
+  const hasCertificate = state.credential === 'own' || state.credential === 'issued';
   const inventory = {
     cluster: 'fams',
     streaming: false,
     ssh: { passwordEnv: SSH_PASSWORD_ENV },
     hosts: hostsOf(state).map((host) => ({ address: address(host), roles: rolesOf(host, state) })),
     ...(state.hasConnect && { connect: pipelineSection(state.sourceRelease) }),
-    tls: { certificate: 'pki/kafka.crt', key: 'pki/kafka.key', ca: 'pki/root.crt', passphraseEnv: KEY_PASSPHRASE_ENV },
+    tls: {
+      certificate: 'pki/kafka.crt',
+      key: 'pki/kafka.key',
+      ca: 'pki/root.crt',
+      passphraseEnv: KEY_PASSPHRASE_ENV,
+      ...(hasCertificate && { clientCa: 'pki/root.crt' }),
+    },
     kafka: {
       version: state.release,
       heap: '256m',
@@ -72,11 +97,13 @@ export function inventoryText(state: DesiredState, address: (host: number) => st
     topics: [
       { name: TOPIC, partitions: state.partitions, config: { 'segment.bytes': state.segmentBytes } },
       { name: state.spareTopic, partitions: 1 },
+      ...(state.credential === null ? [] : [{ name: MOVING_TOPIC, partitions: 1 }]),
       ...(state.hasConnect ? PIPELINE_TOPICS : []),
     ],
     users: [
       { name: USER, write: [TOPIC], read: [`${TOPIC}*`] },
       { name: state.spareUser, read: [state.spareTopic], quota: { consume: '1MB' } },
+      ...(state.credential === null ? [] : [{ name: MOVING_USER, write: [MOVING_TOPIC], ...credentialKeys(state)[state.credential] }]),
       ...(state.hasConnect ? PIPELINE_USERS : []),
     ],
     verify: VERIFY_LIMITS,

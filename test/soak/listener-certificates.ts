@@ -52,6 +52,13 @@ export class ListenerCertificates {
     this.install(this.valid);
   }
 
+  /** Writes USER.pem beside the client configs. */
+  issueClient(user: string, subject: string): void {
+    this.ca.issueClient(user, subject);
+    this.ca.write(`../${user}.pem`, this.ca.read(`${user}.pem`));
+    this.canaries.addPrivateKeys(`key of ${user}`, this.ca.read(`${user}.key`));
+  }
+
   /** Puts back the files from before the last `renew`. */
   undoRenewal(): void {
     this.renewals -= 1;

@@ -4,6 +4,7 @@ import { BASE } from '../support/faults/faults.js';
 import type { Random } from '../world/random.js';
 import type { CommandResult } from './cli.js';
 import type { SoakCluster } from './cluster.js';
+import { changeCredential, expectCredentialWorks } from './credentials.js';
 import { EXTRA_HOST, hostsOf, RELEASES, type DesiredState } from './inventory.js';
 import { DEFECTS } from './listener-certificates.js';
 
@@ -101,6 +102,7 @@ const rotateCa: Operation = (state) => {
     for (const host of hostsOf(state)) {
       if ((await trusted(cluster, host)).includes(oldCa)) throw new Error(`host ${host} still trusts the old CA`);
     }
+    await expectCredentialWorks(cluster, state);
   };
   return { title: 'rotate the CA', commands: [{ ...provision(state, 2 * ROLLING_RESTART_LINES, '--new-certificates'), prepare, confirm }] };
 };
@@ -131,7 +133,11 @@ const rebalanceBrokers: Operation = (state, random) => {
 const replaceHost: Operation = (state, random) => {
   const host = random.pick(hostsOf(state));
   const prepare = (cluster: SoakCluster): Promise<void> => cluster.loseHost(host);
-  return { title: `replace host ${host}`, commands: [{ args: ({ bed }) => ['replace', bed.address(host)], state, lines: 14, prepare }] };
+  const confirm = (cluster: SoakCluster): Promise<void> => expectCredentialWorks(cluster, state);
+  return {
+    title: `replace host ${host}`,
+    commands: [{ args: ({ bed }) => ['replace', bed.address(host)], state, lines: 14, prepare, confirm }],
+  };
 };
 
 const execRolling: Operation = (state, _random, step) => {
@@ -192,6 +198,7 @@ export const OPERATIONS = {
   replace: replaceHost,
   exec: execRolling,
   users: replaceUser,
+  credentials: changeCredential,
   topics: changeTopics,
   backup: backUp,
 } as const satisfies Record<string, Operation>;
