@@ -1,3 +1,4 @@
+// @module-tag curl
 // @module-tag mvn
 // @module-tag openssl
 // Applications keep one client config through a migration, a failover and a rebuild, and change only its bootstrap address.
@@ -63,6 +64,19 @@ describeCluster('one set of credentials', { hosts: 2, generation: KAFKA_4, deplo
     await Promise.all([east, west].map(({ fams }) => fams.succeed('provision')));
     for (const user of [...APPLICATIONS, 'billing']) await writeConfig(east, user);
   }, 1_200_000);
+
+  it('does not open the REST API of Connect', async () => {
+    for (const keystore of ['erp.pem', 'billing.kcat.key.pem']) {
+      const { stderr } = await bed.operator([
+        'curl',
+        '-sSk',
+        '--cert',
+        path(keystore),
+        `https://${bed.address(east.host)}:8083/connectors`,
+      ]);
+      expect(stderr, keystore).toMatch(/alert|reset by peer|Broken pipe/);
+    }
+  });
 
   it('survives a migration', async () => {
     const records = await expectAllWork(east, 'legacy', []);

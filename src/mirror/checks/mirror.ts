@@ -148,7 +148,7 @@ const mirrorUsers = check({
             `lacks ${formatList(lacks)} on the standby`,
             isDenied
               ? remedy`Remove the DENY ACL that ${reads('fams-ops verify --only kafka.users -i', standbyFileOf(all))} lists.`
-              : remedy`Add the user to the standby's inventory, provision it, and run ${conditional(changes('fams-ops client-config --user NAME'))} with it.`,
+              : remedy`Add the user and its credential to the standby's inventory, provision it, and run ${conditional(changes('fams-ops client-config --user NAME'))} with it.`,
           ),
         ),
       'the standby has every user of the mirrored topics',
