@@ -82,8 +82,8 @@ export function parseSubject(printed: string): string | null {
 /** Null if it has an unknown attribute. */
 export function subjectOfCertificate(pem: string): string | null {
   // Node.js has one line for each RDN, in the certificate's order, and reports an empty subject as undefined.
-  const { subject = '' }: { readonly subject?: string } = new X509Certificate(pem);
-  return parseSubject(subject.split('\n').toReversed().join());
+  const certificate: { readonly subject?: string } = new X509Certificate(pem);
+  return parseSubject((certificate.subject ?? '').split('\n').toReversed().join());
 }
 
 interface Attribute {

@@ -8,7 +8,6 @@ import { nearestName } from '../../errors/nearest.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import { formatList } from '../../util/text.js';
 import type { Cluster, KafkaUser, UserCredential } from '../../model/cluster.js';
-import type { KafkaAdmin, UserAdmin } from '../../model/kafka-admin.js';
 import { clientCaCertificates, deployedPki, missingCaWarnings, bootstrapInfoOf, certificateBootstrapServers } from '../../kafka/index.js';
 import { planUsers } from '../../plan/users.js';
 import { applyAndRecordChange } from '../../run/reconcile/recorded-change.js';
@@ -16,7 +15,14 @@ import { withProgressMessage } from '../../run/phase.js';
 import { SKIP_UNREACHABLE } from '../../run/unreachable-hosts.js';
 import { withCommandRun, type Run } from '../../run/run.js';
 import { requireClusterMetadata } from '../../run/kafka-context.js';
-import { defaultClientConfigName, exampleGroupId, isGeneratedClientConfig, clientConfigFiles, type ClientFormat, type ClientSettings } from './formats.js';
+import {
+  defaultClientConfigName,
+  exampleGroupId,
+  isGeneratedClientConfig,
+  clientConfigFiles,
+  type ClientFormat,
+  type ClientSettings,
+} from './formats.js';
 import { stagePrivateFiles } from './private-files.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
 import { featureResourcesOf } from '../../model/feature-resources.js';

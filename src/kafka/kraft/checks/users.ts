@@ -2,7 +2,6 @@
 import { hasPassword } from '../../../model/queries/credentials.js';
 import { competingQuotasOf, currentQuotaOf, describeQuota, hasQuotaDrift, quotaEntityName } from '../../../model/queries/quotas.js';
 import { describeUnmanagedPrincipal, findUnmanagedPrincipals, type UnmanagedPrincipal } from '../../../model/queries/unmanaged-access.js';
-import { diffUserAcls, usersRemovedFromInventory, describeAcls, isOptionalAcl, undeclaredPrincipals, type UndeclaredPrincipal } from '../../../model/queries/acls.js';
 import { diffUserAcls, describeAcls, isOptionalAcl, undeclaredPrincipals, type UndeclaredPrincipal } from '../../../model/queries/acls.js';
 import { formatList } from '../../../util/text.js';
 import { check } from '../../../model/checks/check.js';

@@ -20,7 +20,9 @@ import { MIRROR_CONNECTOR_CLASS, MIRROR_TOPICS, MIRROR_NAME } from '../../model/
 import type { MemberState } from '../../model/member.js';
 import { fetchQuotaOf } from '../../../model/queries/quotas.js';
 import { commonNamesIn, certificatesIn } from '../../../certificates/parse.js';
-import { issuedCertificatesOf, type IssuedClientCertificate } from '../../../model/queries/issued-certificates.js';
+import { issuedCertificatesOf } from '../../../model/queries/issued-certificates.js';
+import type { CredentialsAndAcls } from '../../../model/acls.js';
+import type { ClientTrust } from '../../../model/pki.js';
 
 export async function observe(
   isSelected: (topic: string) => boolean,
@@ -47,8 +49,6 @@ export async function observe(
   ]);
   const selected = { ...metadata, topics: metadata.topics.filter(({ name }) => isSelected(name)) };
   const users = [...new Set(security.credentials.map(({ user }) => user))].filter((user) => hasPassword(user, security));
-  const isValid = ({ issuer, notAfter }: IssuedClientCertificate): boolean =>
-    notAfter > Date.now() && commonNamesIn(trust?.clients?.authority.certificates ?? '').includes(issuer);
   const isOpen = cluster.access !== 'closed' || trust?.open === true;
   return {
     topics: new Map(
@@ -63,8 +63,7 @@ export async function observe(
     declaredAcls: [...cluster.users, ...componentUsers(resolved)].flatMap(requiredAclsOf).map(namedAclOf),
     passwords: users.map((user) => `User:${user}`),
     fetchQuota: fetchQuotaOf(MIRROR_NAME, security),
-    certificates: security.managedUsers.filter((one) => issuedCertificatesOf(one, security).some(isValid)).map((one) => `User:${one}`),
-    clientCas: certificatesIn(trust?.clients?.deployedCas ?? ''),
+    ...clientCertificatesOf(trust?.clients, security),
     bypasses: [
       ...(isOpen ? ['it has a listener without authentication'] : []),
       ...users.filter((user) => superUsersOf(resolved).includes(user)).map((user) => `the super user ${user} has a password`),
@@ -81,6 +80,19 @@ export async function observe(
       bootstrapServers: brokers.map((broker) => instanceEndpoint(broker, 'internal')).join(','),
       ca: trust?.authorities ?? '',
     },
+  };
+}
+
+function clientCertificatesOf(
+  clients: ClientTrust | undefined,
+  security: CredentialsAndAcls,
+): Pick<MemberState, 'certificates' | 'clientCas'> {
+  const issuers = commonNamesIn(clients?.authority.certificates ?? '');
+  const hasValidCertificate = (principal: string): boolean =>
+    issuedCertificatesOf(principal, security).some(({ issuer, notAfter }) => notAfter > Date.now() && issuers.includes(issuer));
+  return {
+    certificates: security.managedUsers.filter(hasValidCertificate).map((principal) => `User:${principal}`),
+    clientCas: certificatesIn(clients?.deployedCas ?? ''),
   };
 }
 
