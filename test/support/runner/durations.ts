@@ -25,7 +25,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/connect-health': 900,
   'cluster/commands-kraft': 700,
   'cluster/commands-zookeeper': 450,
-  'cluster/credentials': 700,
+  'cluster/credentials': 900,
   'cluster/credentials-moves': 400,
   'cluster/demo': 90,
   'cluster/disaster-recovery': 180,
