@@ -7,7 +7,6 @@ import { errorMessageOf } from '../../errors/reason.js';
 import type { MirrorStep, TopicStart } from '../model/state.js';
 import type { TopicPartitionOffset } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
-import { lacksTaskGeneration } from '../../connect/model/root-cause.js';
 import { aclsWithout, copyingAcls, copyingAclsIn, denialsOf, planWriteBlock } from '../model/acls.js';
 import { resetHeadroom, topicsWithHeadroom, withoutHeadroom } from '../model/configs.js';
 import { mirrorInternalTopics, topicsIn } from '../model/connectors.js';
@@ -23,7 +22,7 @@ import {
   type Offsets,
   type Wait,
 } from '../model/member.js';
-import { changedKeys, type ConnectorConfig, type DeployedConnector } from '../model/connect.js';
+import { changedKeys, lacksTaskGeneration, type ConnectorConfig, type DeployedConnector } from '../model/connect.js';
 
 /** @param peer null if it is unreachable; no step that needs it is planned then */
 export async function applyMirrorStep(step: MirrorStep, member: PairMember, peer: PairMember | null, wait: Wait): Promise<void> {

@@ -6,8 +6,8 @@ import { isSink } from '../../connect/model/connector-type.js';
 
 export { reportedTargetState, type ConnectAdmin, type ConnectorOffset, type DeployedConnector } from '../../connect/model/admin.js';
 export { changedKeys } from '../../connect/model/connector-config.js';
-export { CONNECT, secretsDirOf } from '../../connect/model/names.js';
-export { rootCauseOf } from '../../connect/model/root-cause.js';
+export { CONNECT, CONNECT_TOPICS, secretsDirOf, WORKER_GROUP } from '../../connect/model/names.js';
+export { lacksTaskGeneration, rootCauseOf } from '../../connect/model/root-cause.js';
 export type { ConnectorConfig, FeatureConnector } from '../../connect/model/settings.js';
 
 export const hasWorkers = ({ connect }: Cluster): boolean => connect !== undefined;
