@@ -1,5 +1,5 @@
 // Converts the values of a `config` mapping to the text that Kafka reads.
-import { YamlSource } from './source.js';
+import type { YamlSource } from './source.js';
 import type { KeyPath } from './path.js';
 
 type Scalar = string | number | boolean;
