@@ -50,7 +50,9 @@ describe('withoutComments', () => {
     expect(paths).toContain('kafka/4/entry.properties');
     for (const path of paths) {
       const name = path.replace('/visitors', '.visitors');
-      expect(withoutComments(name, readTemplate(path)), path).toBe(withoutComments(name, git('show', `${RELEASE}:templates/${path}`)));
+      // That placeholder is empty unless a user has a certificate, which no earlier release allows. The golden files show it.
+      const template = readTemplate(path).replace('${moreProtocols}', '');
+      expect(withoutComments(name, template), path).toBe(withoutComments(name, git('show', `${RELEASE}:templates/${path}`)));
     }
   });
 });
