@@ -1,4 +1,4 @@
-// What a feature gets to build and check its inventory keys. The type of the whole inventory is absent, because it depends on those keys.
+// The inputs for building and checking the inventory keys of a feature. They omit the `Inventory` type, which depends on those keys.
 import type { Cluster, Host } from '../model/cluster.js';
 import type { ComponentSpec } from '../model/component.js';
 import type { InventoryProblemCollector } from './text/problems.js';

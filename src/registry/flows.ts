@@ -34,7 +34,7 @@ export const readFeatureStatus = async (...args: Parameters<typeof readMirrorSum
   mirror: await readMirrorSummary(...args),
 });
 
-/** What the dashboard takes from the evidence of the checks. */
+/** The dashboard data that comes from the evidence of the checks. */
 export type FeatureHealth = ConnectHealth;
 export const featureHealthOf = connectHealthOf;
 

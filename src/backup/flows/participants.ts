@@ -10,7 +10,7 @@ export interface BackupParticipant {
 }
 
 export interface ParticipantState {
-  /** What could not be read, and why. */
+  /** The state that could not be read, each with the reason. */
   readonly unread: readonly (readonly [what: string, reason: string])[];
   /** Adds the topics that belong with the selected ones. */
   readonly select: (selection: TopicSelection, existing: ReadonlyMap<string, unknown>) => TopicSelection;

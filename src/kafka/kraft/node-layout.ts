@@ -78,7 +78,7 @@ interface NodeParts extends Pick<Layout, 'ports' | 'connectsTo' | 'dataDirs' | '
   readonly properties: PlannedFile;
   readonly jvm: Pick<JvmService, 'flags' | 'stopMs' | 'sampledDirs'>;
   readonly membership: Pick<ClusterMembershipFiles, 'caKey' | 'clientCaKey' | 'format'>;
-  /** Of the certificate listener. */
+  /** The truststore of the client certificate listener. */
   readonly truststore?: PlannedFile;
 }
 

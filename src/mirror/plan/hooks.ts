@@ -1,4 +1,4 @@
-// What the planning code of the core and of Connect must know about the mirror. See src/registry/plan.ts.
+// The contributions of the mirror to planning. See src/registry/plan.ts.
 import type { Cluster, Host } from '../../model/cluster.js';
 import type { FactsByHost } from '../../model/facts.js';
 import { simpleChange, type ClusterChange } from '../../model/history.js';

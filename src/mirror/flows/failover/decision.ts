@@ -83,7 +83,7 @@ export const failoverCommand = ({ cluster }: PairMember, flag = ''): string => `
 export const topicsOf = (takeover: readonly TopicTakeover[]): FailoverReport['topics'] =>
   takeover.map(({ name, lastTime }) => ({ name, lastCopied: lastTime === null ? null : formatRecordTime(lastTime) }));
 
-/** What `failover` has read before it decides. */
+/** The state of both clusters from which `failover` decides. */
 export interface FailoverSituation {
   readonly pair: ObservedPair;
   /** Of the cluster of the inventory. */
