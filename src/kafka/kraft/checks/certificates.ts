@@ -97,7 +97,12 @@ function judgeNode(
   if (labeled.some((one) => !trusted.includes(one.certificate.issuer)))
     return warn(target, days, 'its certificate was issued by a previous CA, so the other nodes reject it', REISSUE_REMEDY);
   if (exposedKey !== undefined) {
-    const fix = remedy`Run ${on(host.host, changes('chmod 600', exposedKey.path))}. If the key may have leaked, then run ${conditional(restarts('fams-ops provision --new-certificates'))}.`;
+    const chmod = on(host.host, changes('chmod 600', exposedKey.path));
+    // A rotation of the cluster CA does not replace the client CA.
+    const fix =
+      exposedKey.path === membership?.clientCaKey?.path
+        ? remedy`Run ${chmod}. If the key may have leaked, then replace the client CA as docs/credentials.md describes.`
+        : remedy`Run ${chmod}. If the key may have leaked, then run ${conditional(restarts('fams-ops provision --new-certificates'))}.`;
     return warn(target, days, `the private key ${exposedKey.path} is readable by other users on ${host.host}`, fix);
   }
   if (missing.length > 0)
