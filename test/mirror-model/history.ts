@@ -159,7 +159,7 @@ export class History extends Oracle {
   private async failOver(fault: Fault | null): Promise<void> {
     const { world, live: old, standby: target } = this;
     if (target.stored?.role !== 'standby' || old.stored?.role !== 'primary' || old.stored.epoch !== target.stored.epoch) return;
-    const configs = new Map([...old.topics.keys()].map((topic) => [topic, old.effectiveConfigOf(topic)]));
+    const configs = new Map([...old.topics.keys()].map((topic) => [topic, this.configAfterFailover(topic)]));
     const before = await world.plan(target);
     const wasConverged = !(before instanceof Error) && before.stages.length === 0 && fault === null;
     let result: FailoverReport | Error = await world.failover(target, 'planned', fault);
@@ -192,6 +192,14 @@ export class History extends Oracle {
     );
   }
 
+  /** A config that the standby declares keeps its current value, because only `provision` applies an edit of the inventory. */
+  private configAfterFailover(topic: string): Readonly<Record<string, string>> {
+    const { live, standby } = this;
+    const declared = standby.declared.find(({ name }) => name === topic)?.config ?? {};
+    const own = standby.topics.has(topic) ? Object.entries(standby.effectiveConfigOf(topic)).filter(([key]) => key in declared) : [];
+    return { ...live.effectiveConfigOf(topic), ...declared, ...Object.fromEntries(own) };
+  }
+
   private judgeFailover(
     old: SimulatedCluster,
     report: FailoverReport,
@@ -200,8 +208,7 @@ export class History extends Oracle {
     const { live } = this;
     for (const one of old.partitions().filter(({ topic }) => report.topics.some(({ name }) => name === topic))) {
       assert.ok(!this.differs(one, old, Infinity, SLACK_MS), `after a failover, ${partitionName(one)} differs`);
-      const declared = live.declared.find(({ name }) => name === one.topic)?.config;
-      assert.deepEqual(live.effectiveConfigOf(one.topic), { ...configs.get(one.topic), ...declared }, `the configs of ${one.topic}`);
+      assert.deepEqual(live.effectiveConfigOf(one.topic), configs.get(one.topic), `the configs of ${one.topic}`);
       for (const [group, offsets] of old.groups) {
         if (!offsets.has(partitionName(one))) continue;
         // The reverse mirror has already copied a group that only the new primary had.

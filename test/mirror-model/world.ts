@@ -72,6 +72,8 @@ export class World {
       this.time += MOMENT_MS;
       for (const append of this.inFlight.splice(0)) append();
       this.transactions = this.transactions.filter(({ log, entry }) => {
+        // The event `end-transactions` may have committed it already.
+        if (entry.state !== 'open') return false;
         if (this.pick(6) > 0) return true;
         entry.state = this.pick(3) === 0 ? 'gone' : 'committed';
         log.push(marker(this.time));
