@@ -39,6 +39,9 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
     'new-certificates': Flags.boolean({
       summary: 'Rotate the CA and all certificates without downtime, for example after a host is compromised (Kafka 4).',
     }),
+    'new-client-ca': Flags.boolean({
+      summary: 'Replace the CA that issues client certificates. Users with "certificate: true" are cut off until they get a new config.',
+    }),
     'new-mirror-password': Flags.boolean({
       summary: 'Replace the passwords with which the mirror reads the primary and the standby (Kafka 4).',
     }),
@@ -48,7 +51,7 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
     only: Flags.option({
       options: ['certificates'] as const,
       helpValue: 'certificates',
-      exclusive: ['new-certificates', 'new-mirror-password', 'finalize', 'remove-user', 'remove-connector'],
+      exclusive: ['new-certificates', 'new-client-ca', 'new-mirror-password', 'finalize', 'remove-user', 'remove-connector'],
       summary: 'Only load the files in tls into the running brokers, without a restart. For a renewal hook (Kafka 4).',
     })(),
     all: listAllChangesFlag,
@@ -81,6 +84,7 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
       planOnly: flags.plan,
       finalize: flags.finalize,
       ...(flags['new-certificates'] && { caRotation: 'new' }),
+      newClientCa: flags['new-client-ca'],
       newMirrorPassword: flags['new-mirror-password'],
       allow: toRiskNames(flags.allow),
       without: flags.without ?? [],

@@ -32,7 +32,8 @@ import { withParticipants, type ProvisionRequest, type ProvisionParticipant, typ
 import { inProvisionOrder, placeStages } from '../plan/provision-order.js';
 import { featureResourcesOf } from '../model/feature-resources.js';
 import { featureFlagsOf, provisionParticipantsOf, requireFeatureFlags } from '../registry/flows.js';
-import { passwordRefusals, revokedCertificateRefusals } from '../plan/credentials.js';
+import { hasCertificateUsers } from '../model/queries/users.js';
+import { newClientCaNotes, passwordRefusals, revokedCertificateRefusals } from '../plan/credentials.js';
 
 export interface ProvisionOptions extends DeployOptions, ProvisionRequest {
   /** Also raise the feature levels to the defaults of the release. */
@@ -69,6 +70,8 @@ function requireSupportedFlags(cluster: Cluster, options: ProvisionOptions): voi
   const { supports } = kafkaGenerationOf(kafka.version);
   if (finalize === true && !supports.featureLevels)
     throw new AppError('USAGE', `--finalize requires Kafka 4; Kafka ${kafka.version} has no feature levels.`, { todo: ['Omit the flag.'] });
+  if (options.newClientCa === true && !hasCertificateUsers(cluster))
+    throw new AppError('USAGE', '--new-client-ca requires a user with a certificate; the inventory has none.', { todo: ['Omit the flag.'] });
   if (caRotation !== 'new' || supports.tls) return;
   throw new AppError('USAGE', `--new-certificates requires Kafka 4; Kafka ${kafka.version} does not use certificates.`, {
     todo: ['Omit the flag. To rotate the Spark secret, run "fams-ops launch --new-secret".'],
@@ -77,12 +80,13 @@ function requireSupportedFlags(cluster: Cluster, options: ProvisionOptions): voi
 
 const deciderFor =
   (
-    { planOnly, removeUsers = [], finalize }: ProvisionOptions,
+    { planOnly, removeUsers = [], finalize, newClientCa }: ProvisionOptions,
     participants: readonly ProvisionParticipant[],
   ): Reconciler<DeployResult>['decide'] =>
   async (observed, run, probing) => {
     const planned = await planKafkaTier(observed, run, probing, { participants, removeUsers });
-    const decision = planOnly ? { ...planned, notes: [...planned.notes, ...(await driftNotes(observed))] } : planned;
+    const notes = [...(newClientCa === true ? newClientCaNotes(run.cluster) : []), ...(planOnly ? await driftNotes(observed) : [])];
+    const decision = { ...planned, notes: [...planned.notes, ...notes] };
     if (finalize !== true) return decision;
     const finalized = await addFinalization(decision, observed, run);
     return { ...finalized, stages: inProvisionOrder(finalized.stages) };

@@ -69,3 +69,8 @@ export const revokedCertificateRefusals = ({ users, file }: Cluster, security: C
       todo: [`Check that the inventory is up to date. If it is, set "certificateRevision: ${next}" for this user.`],
     });
   });
+
+export const newClientCaNotes = ({ users }: Pick<Cluster, 'users'>): readonly string[] =>
+  users
+    .filter((user) => credentialOf(user).kind === 'issued-certificate')
+    .map(({ name }) => `The new client CA cuts off user ${name} until it has a new file from "fams-ops client-config --user ${name}".`);

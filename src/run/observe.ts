@@ -22,7 +22,7 @@ import type { HostConnections } from './connections.js';
 import type { FlowOptions } from './options.js';
 import { createReadCache } from './reads.js';
 import { identifySoftwareBundles } from './software.js';
-import { resolveClusterPki, type CaRotationPolicy } from './pki.js';
+import { resolveClusterPki } from './pki.js';
 
 /** Immutable snapshot of the cluster, and the only input to planning. */
 export interface ClusterObservation {
@@ -37,11 +37,7 @@ export interface ObservationWithReadCache extends ClusterObservation {
   readonly reads: ClusterReadCache;
 }
 
-export interface ClusterResolveInputs {
-  /** Generate a new Spark secret instead of keeping the one on the hosts. */
-  readonly newSecret?: boolean;
-  /** When to rotate the CA; defaults to `kept` (never). */
-  readonly caRotation?: CaRotationPolicy;
+export interface ClusterResolveInputs extends Pick<FlowOptions, 'newSecret' | 'caRotation' | 'newClientCa'> {
   readonly software: (facts: FactsByHost) => Promise<SoftwareBundleIds>;
   readonly resolvePki?: typeof resolveClusterPki;
 }
@@ -68,8 +64,7 @@ export const observeHosts = (
   resolveHosts(createReadCache(cluster, connections, options), resolveInputsOf(cluster, null, options));
 
 const resolveInputsOf = (cluster: Cluster, bundles: SoftwareBundleIds | null, options: FlowOptions): ClusterResolveInputs => ({
-  newSecret: options.newSecret === true,
-  ...(options.caRotation !== undefined && { caRotation: options.caRotation }),
+  ...options,
   software: (facts) => identifySoftwareBundles(cluster, facts, options, bundles ?? {}),
 });
 
@@ -84,11 +79,11 @@ interface ResolvedHosts extends Omit<ObservationWithReadCache, 'metadata'> {
 }
 
 async function resolveHosts(reads: ClusterReadCache, inputs: ClusterResolveInputs): Promise<ResolvedHosts> {
-  const { newSecret = false, caRotation = 'kept', software, resolvePki = resolveClusterPki } = inputs;
+  const { newSecret = false, caRotation = 'kept', newClientCa, software, resolvePki = resolveClusterPki } = inputs;
   const { facts, factErrors } = await readAllFacts(reads);
   const identities = await software(facts);
   const secret = (newSecret ? null : deployedSecretHash(reads.resolved, facts)) ?? generatedSecret.sha256;
-  const trust = await resolvePki(reads.resolved, facts, reads.live, caRotation);
+  const trust = await resolvePki(reads.resolved, facts, reads.live, caRotation, newClientCa);
   const resolveWith = (inUse: readonly number[]): Omit<ObservationWithReadCache, 'metadata'> => {
     const resolved = resolveCluster(reads.resolved.cluster, identities, facts, { [KAFKA_COMPONENT]: inUse }, secret, trust);
     return {

@@ -15,6 +15,8 @@ export interface FlowOptions {
   readonly newSecret?: boolean;
   /** When to rotate the CA; defaults to `kept` (never). */
   readonly caRotation?: CaRotationPolicy;
+  /** Replace the CA that issues client certificates. */
+  readonly newClientCa?: boolean;
   readonly questions: Prompter;
   readonly sink: EventSink;
   /** Aborts on the first Ctrl-C. */

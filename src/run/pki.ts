@@ -39,6 +39,7 @@ export async function resolveClusterPki(
   facts: FactsByHost,
   live: LiveCluster,
   rotation: CaRotationPolicy,
+  newClientCa = false,
 ): Promise<ClusterPki | null> {
   if (!needsPki(assumed)) return null;
   const { clusterId, authority } = deployedPki(assumed, facts);
@@ -52,7 +53,7 @@ export async function resolveClusterPki(
     { clusterId: clusterId ?? generatedClusterId, authority: needsNewCa ? await createCa() : authority },
     now,
   );
-  const clients = hasCertificateUsers(assumed.cluster) && { clients: await resolveClientTrust(assumed, facts, now) };
+  const clients = hasCertificateUsers(assumed.cluster) && { clients: await resolveClientTrust(assumed, facts, now, newClientCa) };
   return { ...pki, ...clients, ...(await resolveListenerCertificates(assumed, facts)) };
 
   async function isRotationDue(current: CertificateAuthority): Promise<boolean> {
@@ -64,9 +65,10 @@ export async function resolveClusterPki(
   }
 }
 
-async function resolveClientTrust(assumed: ResolvedCluster, facts: FactsByHost, now: number): Promise<ClientTrust> {
-  const { authority: deployed, keyless, otherCas: deployedCas } = deployedClientTrust(assumed, facts);
-  const authority = deployed ?? (await generateClientCa(newCaValidity(facts, now, null), keyless));
+async function resolveClientTrust(assumed: ResolvedCluster, facts: FactsByHost, now: number, isReplaced: boolean): Promise<ClientTrust> {
+  const { authority: deployed, newest: previous, keyless, otherCas: deployedCas } = deployedClientTrust(assumed, facts);
+  const authority =
+    deployed === null || isReplaced ? await generateClientCa(newCaValidity(facts, now, previous), isReplaced ? '' : keyless) : deployed;
   const { clientCa } = assumed.cluster;
   const loaded = clientCa === undefined ? '' : await loadClientCas(clientCa, deployedCas, now);
   return { authority, deployedCas, ...(typeof loaded === 'string' ? { otherCas: loaded } : { otherCas: deployedCas, problem: loaded }) };

@@ -113,11 +113,9 @@ describeCluster('one set of credentials', { hosts: 2, generation: KAFKA_4, deplo
     await expectAllWork(east, 'orders', orders);
   });
 
-  it('gets another client CA once its files are deleted, which cuts off only the issued certificates', async () => {
+  it('gets another client CA with --new-client-ca, which cuts off only the issued certificates', async () => {
     await writeConfig(east, 'billing');
-    const files = ['pem', 'crt'].map((extension) => `.fams-ops/east/conf/client-authority.${extension}`);
-    await east.fams.succeed('exec', '--', 'rm', '-f', ...files);
-    await east.fams.succeedDespite(['kafka.client-certificates'], 'provision', '--allow', 'downtime');
+    await east.fams.succeedDespite(['kafka.client-certificates'], 'provision', '--new-client-ca', '--allow', 'downtime');
     expect((await bed.operator(['kcat', '-F', path('billing.kcat'), '-L'])).stderr).toMatch(/alert|disconnected/i);
     await writeConfig(east, 'billing');
     for (const user of ['billing', 'erp']) expect(await send(path(`${user}.kcat`), 'orders', user)).toBe('sent');

@@ -84,7 +84,7 @@ export async function connectToPeer(
 
 /** Reads the hosts again. */
 export async function memberContextOf({ cluster, connections, dependencies }: Run, options: FlowOptions): Promise<MemberContext> {
-  const { resolved, facts } = await observeHosts(cluster, connections, { ...options, caRotation: 'kept' });
+  const { resolved, facts } = await observeHosts(cluster, connections, { ...options, caRotation: 'kept', newClientCa: false });
   return { resolved, facts, live: { ...connections.live, signal: options.signal }, options, dependencies };
 }
 

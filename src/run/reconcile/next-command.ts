@@ -28,7 +28,7 @@ export function suggestNextCommand(
   return roles.includes(HOT_LIST_JOB) ? 'fams-ops hot' : 'fams-ops status';
 }
 
-type Invocation = Pick<Run, 'command' | 'subject'> & { readonly options: Pick<FlowOptions, 'limit' | 'newSecret' | 'caRotation'> };
+type Invocation = Pick<Run, 'command' | 'subject'> & { readonly options: Pick<FlowOptions, 'limit' | 'newSecret' | 'caRotation' | 'newClientCa'> };
 
 /** The command line without the program name: `restart kafka --limit n1`. */
 export const commandLineOf = ({ command, subject, options: { limit } }: Invocation): string =>
@@ -36,6 +36,7 @@ export const commandLineOf = ({ command, subject, options: { limit } }: Invocati
 
 /** The command that applies exactly what the plan shows. */
 export function commandToApplyPlan(run: Invocation): string {
-  const { newSecret, caRotation } = run.options;
-  return `fams-ops ${commandLineOf(run)}${newSecret === true ? ' --new-secret' : ''}${caRotation === 'new' ? ' --new-certificates' : ''}`;
+  const { newSecret, caRotation, newClientCa } = run.options;
+  const flags = Object.entries({ '--new-secret': newSecret, '--new-certificates': caRotation === 'new', '--new-client-ca': newClientCa });
+  return ['fams-ops', commandLineOf(run), ...flags.flatMap(([flag, isSet]) => (isSet === true ? [flag] : []))].join(' ');
 }

@@ -98,11 +98,8 @@ function judgeNode(
     return warn(target, days, 'its certificate was issued by a previous CA, so the other nodes reject it', REISSUE_REMEDY);
   if (exposedKey !== undefined) {
     const chmod = on(host.host, changes('chmod 600', exposedKey.path));
-    // A rotation of the cluster CA does not replace the client CA.
-    const fix =
-      exposedKey.path === membership?.clientCaKey?.path
-        ? remedy`Run ${chmod}. If the key may have leaked, then replace the client CA as docs/credentials.md describes.`
-        : remedy`Run ${chmod}. If the key may have leaked, then run ${conditional(restarts('fams-ops provision --new-certificates'))}.`;
+    const flag = exposedKey.path === membership?.clientCaKey?.path ? '--new-client-ca' : '--new-certificates';
+    const fix = remedy`Run ${chmod}. If the key may have leaked, then run ${conditional(restarts(`fams-ops provision ${flag}`))}.`;
     return warn(target, days, `the private key ${exposedKey.path} is readable by other users on ${host.host}`, fix);
   }
   if (missing.length > 0)

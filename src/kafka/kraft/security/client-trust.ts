@@ -22,6 +22,8 @@ export const clientTruststoreText = (clients: ClientTrust | undefined): string =
 export interface DeployedClientTrust {
   /** Null if a new client CA is needed. */
   readonly authority: CertificateAuthority | null;
+  /** The latest client CA on any host, with or without its key. */
+  readonly newest: CertificateAuthority | null;
   /** PEM: the client CAs whose key is lost. They stay trusted, because their certificates may be in use. */
   readonly keyless: string;
   readonly otherCas: string;
@@ -48,12 +50,15 @@ export function deployedClientTrust(
     return { name, certificates, key: holders.find(({ key }) => key !== null && clientCaName(key) === name)?.key ?? null };
   };
   const since = ({ certificates }: CertificateAuthority): number => parseCertificate(certificates)?.notBefore ?? 0;
-  const known = [...holders.map(({ certificates }) => certificates), trusted].map(authorityOf).filter(({ name }) => name !== '');
-  const [newest] = known.filter(({ key }) => key !== null).toSorted((a, b) => since(b) - since(a));
+  // A controller host that was down may still have a CA that has been replaced since.
+  const known = [...holders.map(({ certificates }) => certificates), trusted]
+    .map(authorityOf)
+    .filter((one) => one.name !== '' && (since(one) >= since(authorityOf(trusted)) || trusted.includes(one.certificates)))
+    .toSorted((a, b) => since(b) - since(a));
   // A controller host that cannot be read may have the key.
   const assumed = holders.some(({ isRead }) => !isRead) ? known[0] : undefined;
-  const keyless = mostFrequent(holders.map(({ certificates }) => certificates).filter((pem) => parseCertificate(pem) !== null)) ?? '';
-  return { authority: newest ?? assumed ?? null, keyless, otherCas };
+  const [newest = null] = known;
+  return { authority: known.find(({ key }) => key !== null) ?? assumed ?? null, newest, keyless: newest?.certificates ?? '', otherCas };
 }
 
 export function reviewClientTrust(trust: ClusterPki | null): { readonly refusals: readonly AppError[]; readonly notes: readonly string[] } {

@@ -10,6 +10,8 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { loadClientCas } from '../../../../../src/certificates/client-ca.js';
 import { createCa } from '../../../../../src/certificates/issue.js';
 import { clientCaName } from '../../../../../src/certificates/parse.js';
+import { kafkaCertificates } from '../../../../../src/kafka/kraft/checks/certificates.js';
+import { nodeCertificatesSource } from '../../../../../src/kafka/kraft/security/live/peer-certificates.js';
 import { kafkaClientCertificates } from '../../../../../src/kafka/kraft/checks/client-certificates.js';
 import { deployedClientTrust } from '../../../../../src/kafka/kraft/security/client-trust.js';
 import { usersAndAclsSource } from '../../../../../src/kafka/live/sources.js';
@@ -84,6 +86,37 @@ it('makes a new client CA only if no controller can have the key, and keeps trus
     authority: null,
     keyless: authority.certificates,
   });
+});
+
+it('does not go back to a replaced client CA that a returning controller still has', async () => {
+  const next = await createCa(new Date(Date.now() + 60_000), new Date(Date.now() + DAY_MS), clientCaName);
+  const stale = freshHost('a', {
+    files: {
+      [`${CONF}/client-authority.crt`]: fileOf(clients.authority.certificates, 0o644),
+      [`${CONF}/clients.crt`]: fileOf(`${next.certificate}# tls.clientCa\n`, 0o644),
+    },
+    secrets: { [`${CONF}/client-authority.pem`]: { kind: 'there', sha256: clients.authority.key, mode: 0o600, owner: 'fams' } },
+  });
+  expect(deployedClientTrust(withUsers(BILLING), new Map([['a', stale]])).authority).toMatchObject({ certificates: next.certificate });
+});
+
+it('advises a new client CA, not a new cluster CA, if other users can read its key', () => {
+  const resolved = withUsers(BILLING);
+  const host = freshHost('a', {
+    operatorClockMs: Date.now(),
+    files: { [`${CONF}/node.crt`]: fileOf(clients.authority.certificates, 0o644) },
+    secrets: {
+      [`${CONF}/node.pem`]: { kind: 'there', sha256: '', mode: 0o600, owner: 'fams' },
+      [`${CONF}/client-authority.pem`]: { kind: 'there', sha256: '', mode: 0o644, owner: 'fams' },
+    },
+  });
+  const evidence = buildCheckEvidence([
+    perHostEvidenceEntry(factsSource, new Map([['a', { ok: true, value: host }]])),
+    clusterEvidenceEntry(nodeCertificatesSource, { ok: true, value: [] }),
+  ]);
+  const trust = resolved.trust && { ...resolved.trust, authorities: clients.authority.certificates };
+  const findings = kafkaCertificates.judge({ evidence, resolved: { ...resolved, trust }, hosts: ['a'], placed: resolved.placed });
+  expect(findings.map(({ fix }) => fix).join()).toContain('fams-ops provision --new-client-ca');
 });
 
 it('takes only valid CAs from tls.clientCa, in any order, and keeps what is deployed', async () => {
