@@ -28,6 +28,7 @@ export const HOST_ROWS: readonly Row[] = [
   {
     command: 'rebalance',
     title: 'moves replicas to a new broker',
+    slow: true,
     test: async (cluster) => {
       const records = await sortedRecords(cluster.kcat);
       await cluster.bed.boot(EXTRA_HOST);
@@ -44,6 +45,7 @@ export const HOST_ROWS: readonly Row[] = [
   {
     command: 'drain',
     title: 'moves all replicas off a host and removes the throttle',
+    slow: true,
     test: async (cluster) => {
       const { bed, kcat, tools, generation } = cluster;
       const records = await sortedRecords(kcat);
@@ -59,6 +61,7 @@ export const HOST_ROWS: readonly Row[] = [
   {
     command: 'destroy',
     title: 'removes the drained host from the running cluster',
+    slow: true,
     essential: true,
     test: async (cluster) => {
       const { bed, kcat } = cluster;

@@ -81,6 +81,7 @@ export const SERVICE_ROWS: readonly Row[] = [
   {
     command: 'restart',
     title: 'restarts only the selected services on one host, and waits until the replicas are in sync',
+    slow: true,
     test: async (cluster) => {
       const { bed, fams, generation } = cluster;
       const before = await cluster.fams.processes();
