@@ -36,8 +36,10 @@ export function reportSchemaIssue(issue: SchemaIssue, context: IssueContext): vo
 }
 
 function hintForKey(path: KeyPath, key: string, { specs, schema }: IssueContext): string {
-  if (/pass(?:word|wd|phrase)|secret|token|credential/i.test(key))
-    return 'The inventory must not contain secrets. Name an environment variable instead: ssh: { passwordEnv: NAME } or passphraseEnv.';
+  if (/pass(?:word|wd|phrase)|secret|token|credential/i.test(key)) {
+    const keys = path[0] === 'users' ? 'passwordEnv: NAME, or a file with passwordFile' : 'ssh: { passwordEnv: NAME } or passphraseEnv';
+    return `The inventory must not contain secrets. Name an environment variable instead: ${keys}.`;
+  }
   const table = specs.find((spec) => spec.section.key === path.at(-1))?.keys;
   if (table?.owned[key] !== undefined) return `This config cannot be set in the inventory: ${table.owned[key]}.`;
   if (table?.known[key] !== undefined) return `This is a config for ${table.of}. Move it under config:.`;

@@ -28,8 +28,8 @@ describe('the YAML in the manual', () => {
     expect(parse(text).warnings).toEqual([]);
   });
 
-  it('starts with "# ..." if it has hosts but is an excerpt', () => {
-    const excerpts = blocks.filter(({ text, isWhole }) => !isWhole && /^hosts:/m.test(text));
+  it('starts with "# ..." if it is an excerpt of an inventory', () => {
+    const excerpts = blocks.filter(({ text, isWhole }) => !isWhole && !/^(?:on|groups):/.test(text));
     expect(excerpts).not.toEqual([]);
     expect(excerpts.filter(({ text }) => !text.startsWith('# ...'))).toEqual([]);
   });
