@@ -35,14 +35,15 @@ export const hostPortsFree = check({
 
 function portConflicts(host: HostFacts, { instance, layout }: PlacedInstance): readonly Finding[] {
   const servicePid = host.services[instance.component]?.pid ?? null;
-  // A running service has either bound its ports already or reports the port conflict itself. Its metrics port may be new, though, and
-  // the exporter exits the JVM if it cannot bind that port after the restart.
-  const ports = servicePid === null ? layout.ports : layout.ports.filter(({ metrics = false }) => metrics);
-  const mayBeService = ({ pid, uid }: ListeningSocket): boolean =>
-    servicePid !== null && (pid === null ? uid === host.uid : pid === servicePid);
-  return ports.flatMap(({ name, address, port, metrics }) => {
-    const holder = host.listeners.find((listener) => listener.port === port && conflictsWithAddress(listener, address, host));
-    if (holder === undefined || mayBeService(holder)) return [];
+  const mayBeOneOf = (pids: readonly (number | null)[], { pid, uid }: ListeningSocket): boolean =>
+    pid === null ? uid === host.uid : pids.includes(pid);
+  const ourPids = Object.values(host.services).map(({ pid }) => pid);
+  return layout.ports.flatMap(({ name, address, port, metrics = false, webUi = false }) => {
+    const holders = host.listeners.filter((listener) => listener.port === port && conflictsWithAddress(listener, address, host));
+    // A running service may be about to get this port, and would fail after its restart. Spark's web UIs take the next port instead.
+    const isFreeForRestart = webUi || holders.some((one) => mayBeOneOf(metrics ? [servicePid] : ourPids, one));
+    const [holder] = holders;
+    if (holder === undefined || (servicePid !== null && isFreeForRestart)) return [];
     const fix = metrics
       ? 'Choose a free port with metrics.brokerPort or metrics.quorumPort in the inventory.'
       : `Ask ${holder.user} about the process; fams-ops does not take over a manually installed ${instance.component}. If it is something else, stop it the way it was started, or set ${instance.component}.ports.${name} to another port.`;

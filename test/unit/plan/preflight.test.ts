@@ -86,7 +86,9 @@ describe('checks based on host facts', () => {
       'crit 10.0.0.1: port 9092 (kafka broker) is in use by a process of user root',
     ]);
     const services = { zookeeper: runningService('', { pid: 77 }), kafka: runningService('', { pid: 78 }) };
-    expect(problemsOf(hostPortsFree, withFirstHost({ listeners, services }))).toEqual([]);
+    expect(problemsOf(hostPortsFree, withFirstHost({ listeners: [own, other], services }))).toEqual([]);
+    // The running broker has another port so far.
+    expect(problemsOf(hostPortsFree, withFirstHost({ listeners, services }))).toEqual([expect.stringContaining('port 9092')]);
   });
 
   it('ignore a port used by an orphaned service on the same machine, since it will be stopped', () => {
