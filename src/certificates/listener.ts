@@ -36,7 +36,7 @@ function conversionFor(file: PemFile, wanted: 'certificate' | 'key'): string {
   if (/\.(?:p12|pfx)$/i.test(path)) return `Convert it with "openssl pkcs12 -in ${path} -nodes -out kafka.pem".`;
   const isDer = bytes[0] === 0x30;
   if (textOf(file).includes('BEGIN PKCS7') || /\.p7[bc]$/i.test(path))
-    return `Convert it with "openssl pkcs7 ${isDer ? '-inform der ' : ''}-print_certs -in ${path} -out kafka.crt".`;
+    return `Convert it with "openssl pkcs7 ${isDer ? '-inform der ' : ''}-print_certs -in ${path} -out certificates.pem".`;
   if (isDer) return `Convert it with "openssl ${wanted === 'key' ? 'pkey' : 'x509'} -inform der -in ${path} -out ${wanted}.pem".`;
   return `Use a PEM file with a "BEGIN ${wanted === 'key' ? 'PRIVATE KEY' : 'CERTIFICATE'}" block.`;
 }

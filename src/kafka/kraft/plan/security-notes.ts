@@ -14,7 +14,15 @@ export function securityNotes(resolved: ResolvedCluster, facts: FactsByHost): re
   if (trust === null) return [];
   const closing = closingPorts(resolved);
   const closingNote = `Brokers will stop listening on port ${formatList(closing)}. Clients that still use it will be disconnected.`;
-  return [...(closing.length === 0 ? [] : [closingNote]), ...caNotes(resolved, facts, trust.authority)];
+  const opensCertificateListener = placedInstancesOf(resolved, KAFKA_COMPONENT).some(
+    ({ layout, running }) =>
+      running?.ports !== undefined && running.ports['mtls'] === undefined && layout.ports.some(({ name }) => name === 'mtls'),
+  );
+  return [
+    ...(closing.length === 0 ? [] : [closingNote]),
+    ...(opensCertificateListener ? [NEW_LISTENER] : []),
+    ...caNotes(resolved, facts, trust.authority),
+  ];
 }
 
 function caNotes(resolved: ResolvedCluster, facts: FactsByHost, ca: CertificateAuthority): readonly string[] {
@@ -25,6 +33,8 @@ function caNotes(resolved: ResolvedCluster, facts: FactsByHost, ca: CertificateA
   if (programs.length > 0) return [PREVIOUS_CA_IN_USE];
   return isCaRotationInProgress(resolved, facts, ca) ? [PREVIOUS_CA_REMOVED] : [];
 }
+
+const NEW_LISTENER = 'Brokers will open a port for client certificates. If you use the rules of "fams-ops firewall", load them again.';
 
 const CA_MISSING =
   'The hosts have cluster data but no CA, so a new CA will be created. Clients cannot connect until they have its certificate (see ' +
