@@ -82,7 +82,17 @@ export const activitySchema: z.ZodType<readonly TaskActivity[]> = z.array(
     readAgeMs: z.number().nullable().default(null),
     offsetAgeMs: z.number().nullable().default(null),
     uncommitted: z
-      .array(z.object({ topic: z.string(), partition: z.number(), offset: z.number(), ageMs: z.number(), rereads: z.number() }))
+      .array(
+        z.object({
+          topic: z.string(),
+          partition: z.number(),
+          offset: z.number(),
+          end: z.number().default(0),
+          isSkipped: z.boolean().default(false),
+          ageMs: z.number(),
+          rereads: z.number(),
+        }),
+      )
       .default([]),
     repeats: z.number().default(0),
     heldBack: z.enum(['repeats', 'crashes', 'suspect']).nullable().default(null),

@@ -4,14 +4,18 @@ import { activeTopics } from '../../model/queries/topics.js';
 import { errorMessageOf } from '../../errors/reason.js';
 import { ops, remedy, restartRemedy } from '../../model/checks/findings.js';
 import { defineClusterDataSource, defineHostDataSource } from '../../model/checks/sources.js';
-import { consumerGroupsSource, metadata } from '../../kafka/live.js';
+import { consumerGroupsSource, metadata, readFetchableEndOffsets } from '../../kafka/live.js';
 import type { ConnectorFiles, ConnectState } from '../model/admin.js';
 import type { ConsumerGroup } from '../../model/observed.js';
 import { hostDirsOf } from '../../service-files/paths.js';
-import { CONNECT } from '../model/names.js';
+import { CONNECT, sinkGroupOf } from '../model/names.js';
 import { createConnectAdmin, READ_MS, readConnectState, requireHealthy } from './admin.js';
 import { WorkerClient, type Credentials } from './worker.js';
 import { isSink } from '../model/connector-type.js';
+import type { EvidenceReadContext } from '../../model/source.js';
+import { lagOf } from '../../model/queries/consumer-lag.js';
+import { partitionName } from '../../model/plan/replicas.js';
+import type { ReadResult } from '../../model/read-result.js';
 
 /** Reading the certificate, then up to three requests. */
 const DEADLINE_MS = 5 * READ_MS;
@@ -73,7 +77,7 @@ export const connectorsSource = defineClusterDataSource<ConnectorsEvidence>({
   id: 'connectors',
   what: 'the connectors',
   fix: remedy`See the connect.workers check, and ${ops.logs(CONNECT)}.`,
-  deadlineMs: DEADLINE_MS + consumerGroupsSource.deadlineMs,
+  deadlineMs: DEADLINE_MS + READ_MS + consumerGroupsSource.deadlineMs,
   read: async (context) => {
     const { resolved, live } = context;
     if (instancesOf(resolved, CONNECT).length === 0) return { connectors: [], activity: new Map(), groups: [] };
@@ -91,6 +95,20 @@ export const connectorsSource = defineClusterDataSource<ConnectorsEvidence>({
       (read) => activeTopics(read).map(({ name }) => name),
       () => [],
     );
-    return { ...state, topics, groups: groups === undefined ? await readGroups() : groups };
+    const read = groups === undefined ? await readGroups() : groups;
+    return { ...state, topics, groups: read, stableOffsets: await readStableOffsets(state, read ?? [], context).catch(() => new Map()) };
   },
 });
+
+/** They only explain a stall, so the caller can do without them. */
+async function readStableOffsets(
+  { connectors }: ConnectState,
+  groups: readonly ConsumerGroup[],
+  context: EvidenceReadContext,
+): Promise<ReadonlyMap<string, ReadResult<number>>> {
+  const names = new Set(connectors.filter(isSink).map(sinkGroupOf));
+  const lagging = groups.flatMap(({ name, partitions }) => (names.has(name) ? partitions.filter((one) => lagOf(one) !== 0) : []));
+  if (lagging.length === 0) return new Map();
+  const admin = context.createAdmin(context.resolved, context.live, READ_MS, await context.once(metadata));
+  return readFetchableEndOffsets(admin, [...new Map(lagging.map((one) => [partitionName(one), one])).values()]);
+}

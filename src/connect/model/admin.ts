@@ -75,6 +75,10 @@ export interface UncommittedRecords {
   readonly partition: number;
   /** The first of them. */
   readonly offset: number;
+  /** The offset after the last of them. */
+  readonly end: number;
+  /** Whether they were filtered or dead-lettered. Many plugins commit only the records that they were given. */
+  readonly isSkipped: boolean;
   /** Time since the task read it, or last committed in this partition. */
   readonly ageMs: number;
   /** How often the consumer has gone back to records that it had already delivered. */
@@ -86,6 +90,8 @@ export interface ConnectState {
   readonly activity: ReadonlyMap<HostName, ReadResult<readonly TaskActivity[]>>;
   /** The topics of the cluster; absent if they were not read. */
   readonly topics?: readonly string[];
+  /** The last stable offsets of the partitions in which a sink has consumer lag, by partition name. */
+  readonly stableOffsets?: ReadonlyMap<string, ReadResult<number>>;
 }
 
 /** Both objects are the plugin's own. A null offset deletes it. */

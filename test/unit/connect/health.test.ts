@@ -38,20 +38,23 @@ const POSTGRES = { 'connector.class': 'PostgresConnector', 'slot.name': 'orders'
 const HEARTBEATS = { ...POSTGRES, 'heartbeat.interval.ms': '10000' };
 const WITH_QUERY = { ...HEARTBEATS, 'heartbeat.action.query': 'UPDATE heartbeat SET at = now()' };
 const DEAD_LETTERS = { 'errors.deadletterqueue.topic.name': 'dlq' };
-const BATCH = { topic: 't', partition: 0, offset: 0, ageMs: 90_000, rereads: 0 };
+const BATCH = { topic: 't', partition: 0, offset: 0, end: 500, isSkipped: false, ageMs: 90_000, rereads: 0 };
+const SKIPPED = { ...BATCH, isSkipped: true };
 const rejected = (dropped: number, deadLettered: number, droppedAgeMs: number) => ({ rejected: { dropped, deadLettered, droppedAgeMs } });
 
 interface Situation {
   readonly config?: ConnectorConfig;
   /** The offset that a sink's group has committed. */
   readonly committed?: number;
+  /** The last stable offset. */
+  readonly stable?: number;
   readonly task?: Partial<DeployedConnector['tasks'][number]>;
   readonly activity?: Partial<TaskActivity>;
   /** Makes the connector a sink. */
   readonly lag?: number | 'unknown';
 }
 
-function judge({ task, activity, lag, config = {}, committed = 0 }: Situation): string {
+function judge({ task, activity, lag, config = {}, committed = 0, stable = Infinity }: Situation): string {
   const type = lag === undefined ? 'source' : 'sink';
   const state: ConnectState = {
     connectors: [{ name: 'db', type, config, ...RUNNING, tasks: [{ id: 0, ...RUNNING, ...task }] }],
@@ -59,7 +62,8 @@ function judge({ task, activity, lag, config = {}, committed = 0 }: Situation): 
       ['a.test', { ok: true, value: [{ ...IDLE, ...activity }] }],
       ['b.test', { ok: false, reason: 'connection refused' }],
     ]),
-    topics: ['t', 'tt', 'fams-ops-probe'],
+    topics: ['t', 'tt', 'fams-ops-probe', ...(config === DEAD_LETTERS ? ['dlq'] : [])],
+    stableOffsets: new Map([['t/0', { ok: true, value: stable }]]),
   };
   const offsets = { topic: 't', partition: 0, owner: null, committed, committedAt: null, storage: 'kafka', reason: '' } as const;
   const groups: readonly ConsumerGroup[] | null =
@@ -110,6 +114,8 @@ describe('a connector that Connect reports as running', () => {
       { lag: 1500, activity: { readAgeMs: 10, uncommitted: [BATCH] } },
       /^warn: .*committed no offset of t\/0 for 90 s/,
     ],
+    ['has dead-lettered its last records', { lag: 500, activity: { readAgeMs: 9e5, uncommitted: [SKIPPED] } }, /^ok/],
+    ['reads nothing after the records that it skipped', { lag: 900, activity: { readAgeMs: 9e5, uncommitted: [SKIPPED] } }, /^warn/],
     ['has lost a partition to a task that commits', { lag: 7, committed: 500, activity: { readAgeMs: 10, uncommitted: [BATCH] } }, /^ok/],
     ['does not read a topic of its pattern', { lag: 0, config: { 'topics.regex': '.*' } }, /^warn: does not read tt, although/],
     ['reads every topic of its pattern', { lag: 0, config: { 'topics.regex': 't' } }, /^ok/],
@@ -129,6 +135,8 @@ describe('a connector that Connect reports as running', () => {
     ['fails every few minutes', { activity: { failureAgesMs: [9e5, 6e5, 3e5], failure: TRACE, records: 1 } }, /^warn: .*restarted 3 times/],
     ['retries by itself', { activity: { retrying: { errors: 3, ageMs: 5000, trace: TRACE } } }, /^warn: .*keeps retrying.*refused/],
     ['waits for a topic', { activity: { sending: { topic: 'db.orders', waitedMs: 40_000 } } }, /^warn: .*topic db\.orders for 40 s/],
+    ['is a sink behind an open transaction', { lag: 7, stable: 0 }, /^warn: .*open transaction in t\/0.*\n.*kafka.transactions/],
+    ['has lost its dead letter topic', { lag: 7, config: { ...DEAD_LETTERS } }, /^warn: its dead letter topic dlq does not exist/],
     ['is a stalled sink', { lag: 7 }, /^warn: .*copied nothing .* 7 records/],
     ['is a busy sink', { lag: 7000, activity: { idleMs: 10, lagByMinute: [9000, 8000, 7000] } }, /^ok/],
     ['is a sink that falls behind', { lag: 9000, activity: { idleMs: 10, lagByMinute: [1000, 4000, 8000] } }, /^warn: .*has grown/],

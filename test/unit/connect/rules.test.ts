@@ -150,6 +150,12 @@ describe('two connectors on one resource', () => {
     expect(review(clusterWith([second]), { deployed, toRemove: ['a'] })).toEqual(NOTHING);
   });
 
+  it('are refused if a new one is given the server id that fams-ops has derived for a running one', () => {
+    const deployed = deployedFrom(clusterWith([mysqlSource('a')]));
+    const copy = mysqlSource('b', { 'database.server.id': deployed[0]?.config['database.server.id'] ?? '' });
+    expect(errorsOf(clusterWith([copy, mysqlSource('a')]), { deployed })).toEqual([expect.stringContaining('connector a also uses')]);
+  });
+
   it.each([
     ['server id 7', mysqlSource, { 'database.server.id': '7' }],
     ['topic history', mysqlSource, { [`${HISTORY}.topic`]: 'history' }],

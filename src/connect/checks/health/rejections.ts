@@ -2,14 +2,13 @@
 import { pluralize } from '../../../util/text.js';
 import { conditional, ops, remedy } from '../../../model/checks/remedy.js';
 import type { ConnectState, DeployedConnector, TaskActivity } from '../../model/admin.js';
+import { DEAD_LETTER_KEY } from '../../model/connector-topics.js';
 import { CONNECT } from '../../model/names.js';
 import { rootCauseOf } from '../../model/root-cause.js';
 import { warning, type Problem } from './problem.js';
 import { sumOf } from '../../../util/collections.js';
 
 export const REJECTION_LIMITS = { droppedSeconds: 86_400, deadLettersInARow: 100 };
-
-const DEAD_LETTER_TOPIC = 'errors.deadletterqueue.topic.name';
 
 export interface Rejections {
   /** Records that reached neither their destination nor the dead letter topic. Null while a worker runs fams-ops 0.6.0. */
@@ -32,14 +31,14 @@ export function judgeRejections(
   activities: readonly TaskActivity[],
   limits: typeof REJECTION_LIMITS,
 ): Problem | null {
-  const topic = connector.config[DEAD_LETTER_TOPIC]?.trim() ?? '';
+  const topic = connector.config[DEAD_LETTER_KEY]?.trim() ?? '';
   const trace = activities.findLast(({ rejection }) => rejection !== null)?.rejection ?? null;
   const cause = trace === null ? '' : `: ${rootCauseOf(trace)}`;
   const drops = activities.flatMap(({ rejected }) => (rejected !== null && rejected.dropped > 0 ? [rejected] : []));
   const ageMs = Math.min(...drops.map(({ droppedAgeMs }) => droppedAgeMs));
   if (ageMs < limits.droppedSeconds * 1000) {
     const count = sumOf(drops, ({ dropped }) => dropped);
-    const keep = connector.type === 'sink' ? `Set ${DEAD_LETTER_TOPIC} to keep such records, and` : 'Set';
+    const keep = connector.type === 'sink' ? `Set ${DEAD_LETTER_KEY} to keep such records, and` : 'Set';
     const fix =
       topic === ''
         ? remedy`${keep} errors.log.enable to see why they fail. Without errors.tolerance, the task stops at a bad record instead.`

@@ -1,17 +1,19 @@
 // Judges a sink by the offsets that its consumer group has committed.
 import { lagExcludingMarkers } from '../../../model/queries/consumer-lag.js';
 import { formatList, pluralize } from '../../../util/text.js';
-import { conditional, ops, remedy } from '../../../model/checks/remedy.js';
-import type { DeployedConnector, TaskActivity } from '../../model/admin.js';
+import { conditional, ops, reads, remedy } from '../../../model/checks/remedy.js';
+import type { ConnectState, DeployedConnector, TaskActivity } from '../../model/admin.js';
 import type { GroupPartitionOffsets } from '../../../model/observed.js';
-import { isReservedTopic } from '../../model/connector-topics.js';
+import { DEAD_LETTER_KEY, isReservedTopic } from '../../model/connector-topics.js';
 import { checkAndRestart, secondsText, warning, type Limits, type Problem, type Unit } from './problem.js';
 import { sum } from '../../../util/collections.js';
 import { selectedTopics } from '../../model/connector-type.js';
+import { partitionName } from '../../../model/plan/replicas.js';
+import type { ConnectorConfig } from '../../model/settings.js';
 
 type Partitions = readonly GroupPartitionOffsets[];
 
-export interface SinkInput {
+export interface SinkInput extends Pick<ConnectState, 'stableOffsets'> {
   /** Those of its consumer group; null if the groups could not be read. */
   readonly partitions: Partitions | null;
   /** The topics of the cluster. */
@@ -42,24 +44,43 @@ export function judgeSink(
   const hasJoined = tasks.every(({ activity }) => (activity?.runningMs ?? activity?.idleMs ?? 0) > limits.waitSeconds * 1000);
   const stalledMs = Math.max(limits.stalledSeconds * 1000, 3 * commitIntervalMs);
   return [
+    ...judgeDeadLetterTopic(config, topics),
     ...tasks.flatMap(({ id, activity }) => {
       if (activity === undefined) return [];
       // A member id starts with the client id, which Connect derives from the task.
-      const own = partitions.filter(
-        ({ owner }) => owner === null || tasks.length === 1 || owner.startsWith(`connector-consumer-${name}-${id}-`),
-      );
-      return judgeCommits(name, activity, own, stalledMs) ?? judgeGrowth(activity, own, limits) ?? [];
+      const own = partitions
+        .filter(({ owner }) => owner === null || tasks.length === 1 || owner.startsWith(`connector-consumer-${name}-${id}-`))
+        .filter((one) => !hasOnlySkippedLeft(one, activity));
+      return judgeCommits(name, activity, own, stalledMs, input) ?? judgeGrowth(activity, own, limits) ?? [];
     }),
     ...(hasJoined ? judgeSubscription(selectedTopics({ config }, topics), partitions) : []),
   ];
 }
 
-function judgeCommits(name: string, activity: TaskActivity, own: Partitions, stalledMs: number): Problem | null {
+/** Without its dead letter topic, a task hangs at its first bad record. */
+function judgeDeadLetterTopic(config: ConnectorConfig, topics: readonly string[]): readonly Problem[] {
+  const topic = config[DEAD_LETTER_KEY]?.trim() ?? '';
+  if (topic === '' || topics.length === 0 || topics.includes(topic)) return [];
+  return [warning(`its dead letter topic ${topic} does not exist`, remedy`Run ${conditional(ops.provision)} to create it.`)];
+}
+
+/** A transaction marker may follow the last record. */
+const hasOnlySkippedLeft = ({ topic, partition, latest }: GroupPartitionOffsets, { uncommitted }: TaskActivity): boolean =>
+  uncommitted.some((one) => one.isSkipped && one.topic === topic && one.partition === partition && one.end + 1 >= (latest ?? Infinity));
+
+function judgeCommits(
+  name: string,
+  activity: TaskActivity,
+  own: Partitions,
+  stalledMs: number,
+  { stableOffsets }: SinkInput,
+): Problem | null {
   const lag = lagOfPartitions(own) ?? 0;
   const lagText = `and its lag is ${pluralize(lag, 'record')}`;
   // The group has the last word: another task may have taken over the partition and committed.
   const stuck = activity.uncommitted.find(
-    ({ topic, partition, offset, ageMs }) =>
+    ({ topic, partition, offset, ageMs, isSkipped }) =>
+      !isSkipped &&
       ageMs > stalledMs &&
       own.some(
         (one) => one.topic === topic && one.partition === partition && (one.committed ?? 0) <= offset && lagOfPartitions([one]) !== 0,
@@ -75,6 +96,16 @@ function judgeCommits(name: string, activity: TaskActivity, own: Partitions, sta
   }
   const idleMs = activity.readAgeMs ?? activity.idleMs;
   if (lag === 0 || idleMs <= stalledMs) return null;
+  const blocked = own.find((one) => {
+    const stable = stableOffsets?.get(partitionName(one));
+    // A transaction marker may follow the last record that the task has read.
+    return stable?.ok === true && stable.value < (one.latest ?? 0) && (one.committed ?? one.earliest ?? 0) + 1 >= stable.value;
+  });
+  if (blocked !== undefined)
+    return warning(
+      `task ${activity.task} waits for an open transaction in ${partitionName(blocked)}, ${lagText}`,
+      remedy`A restart does not help. ${reads('fams-ops verify --only kafka.transactions')} names its producer.`,
+    );
   return warning(`task ${activity.task} has copied nothing for ${secondsText(idleMs)}, ${lagText}`, checkAndRestart(name));
 }
 

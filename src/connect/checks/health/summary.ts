@@ -80,7 +80,7 @@ export function summarizeProgress(
     if (tasks.length === 0 && featureConnectorOf(name)?.mayHaveNoTasks !== true) return [warning('has no tasks', checkAndRestart(name))];
     if (type !== 'sink') return judgeSource(connector, tasks, limits);
     const commitIntervalMs = Number(instancesOf(resolved, CONNECT)[0]?.settings.config['offset.flush.interval.ms'] ?? COMMIT_INTERVAL_MS);
-    return judgeSink(connector, tasks, { partitions, topics: state.topics ?? [], commitIntervalMs }, limits);
+    return judgeSink(connector, tasks, { ...state, partitions, topics: state.topics ?? [], commitIntervalMs }, limits);
   };
   const problems = [
     ...[...tasks, instance].flatMap((unit) => judgeUnit(unit, connector, limits) ?? []),

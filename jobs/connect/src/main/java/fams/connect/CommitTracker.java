@@ -2,6 +2,7 @@ package fams.connect;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerInterceptor;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -12,16 +13,21 @@ import org.apache.kafka.common.TopicPartition;
 public final class CommitTracker implements ConsumerInterceptor<byte[], byte[]> {
   /** Null for other consumers, such as the one with which a source reads its offsets. */
   private TaskRun run;
+  private Supplier<Long> delivered;
 
   @Override
   public void configure(Map<String, ?> config) {
     TaskActivity.Id id = TaskActivity.Id.ofCurrentThread();
-    if (id != null && TaskActivity.of(id).run().isSink()) run = TaskActivity.of(id).run();
+    if (id == null || !TaskActivity.of(id).run().isSink()) return;
+    run = TaskActivity.of(id).run();
+    delivered = Progress.deliveredBy(id);
   }
 
   @Override
   public ConsumerRecords<byte[], byte[]> onConsume(ConsumerRecords<byte[], byte[]> records) {
-    if (run == null) return records;
+    if (run == null || records.isEmpty()) return records;
+    Long total = delivered.get();
+    if (total != null) run.onBatchEnd(total);
     for (TopicPartition partition : records.partitions()) {
       List<ConsumerRecord<byte[], byte[]>> batch = records.records(partition);
       if (!batch.isEmpty()) run.onConsume(partition, batch.get(0).offset(), batch.get(batch.size() - 1).offset(), batch.size());

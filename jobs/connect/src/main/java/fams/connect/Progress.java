@@ -4,6 +4,9 @@ import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.MalformedObjectNameException;
@@ -12,6 +15,7 @@ import javax.management.ObjectName;
 /** Copies the state, the record counts and the consumer lag of each task from the worker's metrics into its {@link TaskActivity}. */
 final class Progress {
   private static final MBeanServer METRICS = ManagementFactory.getPlatformMBeanServer();
+  private static final String DELIVERED = "sink-record-send-total";
 
   private Progress() {}
 
@@ -27,18 +31,33 @@ final class Progress {
     Map<TaskActivity.Id, ObjectName> errors = beansOf("task-error-metrics");
     Map<String, Long> lags = readLags();
     TaskActivity.ALL.forEach((id, activity) -> {
-      Long total = sinks.containsKey(id) ? count(sinks.get(id), "sink-record-send-total") : count(sources.get(id), "source-record-write-total");
+      Long total = sinks.containsKey(id) ? count(sinks.get(id), DELIVERED) : count(sources.get(id), "source-record-write-total");
       activity.onSample(read(states.get(id), "status"), total, lags.get("connector-consumer-" + id.connector() + "-" + id.task()));
       if (total != null) countRejections(id, activity, errors.get(id));
       if (activity.isStarting() && hasStarted(id)) activity.onStarted();
+      // A task that retries a batch polls as well, with its partitions paused.
+      if (!activity.run().hasOldBatch() || activity.isRetrying() || !isIn(id, "pollConsumer").anyMatch(is -> is)) return;
+      Long delivered = count(sinks.get(id), DELIVERED);
+      if (delivered != null) activity.run().onIdle(delivered);
     });
+  }
+
+  /** The records that a sink's plugin has got since the task's start; null while the task has no metrics. */
+  static Supplier<Long> deliveredBy(TaskActivity.Id id) {
+    AtomicReference<ObjectName> bean = new AtomicReference<>();
+    return () -> count(bean.updateAndGet(known -> known == null ? beansOf("sink-task-metrics").get(id) : known), DELIVERED);
   }
 
   /** The metrics say "running" from the moment a task is created. */
   private static boolean hasStarted(TaskActivity.Id id) {
+    return isIn(id, "doStart").anyMatch(is -> !is);
+  }
+
+  /** For each thread of the task, whether it is in this method. */
+  private static Stream<Boolean> isIn(TaskActivity.Id id, String method) {
     return Thread.getAllStackTraces().entrySet().stream()
         .filter(one -> one.getKey().getName().equals("task-thread-" + id.connector() + "-" + id.task()))
-        .anyMatch(one -> Arrays.stream(one.getValue()).noneMatch(frame -> frame.getMethodName().equals("doStart")));
+        .map(one -> Arrays.stream(one.getValue()).anyMatch(frame -> frame.getMethodName().equals(method)));
   }
 
   /** A record that the plugin itself rejects is not among the errors or the skipped records. It is only logged or dead-lettered. */

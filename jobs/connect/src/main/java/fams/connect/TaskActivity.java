@@ -118,6 +118,11 @@ final class TaskActivity {
     error = trace;
   }
 
+  /** Whether the task has logged an exception since it last read a record. */
+  synchronized boolean isRetrying() {
+    return errors > 0 && errorAt >= run.readAt();
+  }
+
   synchronized void onWarning(String text) {
     warning = text;
   }

@@ -24,6 +24,8 @@ final class TaskRun {
   private record Uncommitted(long from, long to, long since, int rereads) {}
 
   private static final int SAMPLE_RECORDS = 100;
+  /** A task reports a batch while it still polls, so a sample must not take a new batch for a finished one. */
+  private static final long BATCH_START_MS = 5000;
 
   private final boolean isSink;
   private final long startedAt = TaskActivity.now();
@@ -43,6 +45,7 @@ final class TaskRun {
   private long offsetChangedAt = startedAt;
 
   private final Map<TopicPartition, Uncommitted> uncommitted = new HashMap<>();
+  private final Deliveries deliveries = new Deliveries();
   private long readAt = startedAt;
   private boolean hasBadRecord;
   private boolean hasDeadLetterTopic;
@@ -103,15 +106,34 @@ final class TaskRun {
   synchronized void onConsume(TopicPartition partition, long first, long last, int count) {
     records += count;
     readAt = TaskActivity.now();
+    deliveries.onConsume(partition, first, last, count);
     Uncommitted before = uncommitted.getOrDefault(partition, new Uncommitted(first, first, TaskActivity.now(), 0));
     int rereads = before.rereads() + (first < before.to() ? 1 : 0);
     uncommitted.put(partition, new Uncommitted(Math.min(first, before.from()), last + 1, before.since(), rereads));
+  }
+
+  /** The task has read the next batch, so it is done with the previous one. */
+  synchronized void onBatchEnd(long delivered) {
+    deliveries.onBatchEnd(delivered);
+  }
+
+  synchronized long readAt() {
+    return readAt;
+  }
+
+  synchronized boolean hasOldBatch() {
+    return deliveries.hasOpenBatch() && TaskActivity.now() - readAt > BATCH_START_MS;
+  }
+
+  synchronized void onIdle(long delivered) {
+    if (hasOldBatch()) deliveries.onBatchEnd(delivered);
   }
 
   synchronized void onCommit(TopicPartition partition, long offset) {
     Uncommitted before = uncommitted.get(partition);
     if (before == null || offset <= before.from()) return;
     committed += offset - before.from();
+    deliveries.onCommit();
     if (offset >= before.to()) uncommitted.remove(partition);
     else uncommitted.put(partition, new Uncommitted(offset, before.to(), TaskActivity.now(), 0));
   }
@@ -164,6 +186,8 @@ final class TaskRun {
         "partition", entry.getKey().partition(),
         "offset", entry.getValue().from(),
         "ageMs", now - entry.getValue().since(),
+        "end", entry.getValue().to(),
+        "isSkipped", entry.getValue().rereads() == 0 && deliveries.isSkippedFrom(entry.getKey(), entry.getValue().from()),
         "rereads", entry.getValue().rereads())).toList());
   }
 }
