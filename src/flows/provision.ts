@@ -33,7 +33,7 @@ import { inProvisionOrder, placeStages } from '../plan/provision-order.js';
 import { featureResourcesOf } from '../model/feature-resources.js';
 import { featureFlagsOf, provisionParticipantsOf, requireFeatureFlags } from '../registry/flows.js';
 import { hasCertificateUsers } from '../model/queries/users.js';
-import { newClientCaNotes, passwordRefusals, revokedCertificateRefusals } from '../plan/credentials.js';
+import { newClientCaNotes, passwordRefusals, revokedCertificateRefusals, cutOffCertificateRefusals } from '../plan/credentials.js';
 
 export interface ProvisionOptions extends DeployOptions, ProvisionRequest {
   /** Also raise the feature levels to the defaults of the release. */
@@ -71,7 +71,9 @@ function requireSupportedFlags(cluster: Cluster, options: ProvisionOptions): voi
   if (finalize === true && !supports.featureLevels)
     throw new AppError('USAGE', `--finalize requires Kafka 4; Kafka ${kafka.version} has no feature levels.`, { todo: ['Omit the flag.'] });
   if (options.newClientCa === true && !hasCertificateUsers(cluster))
-    throw new AppError('USAGE', '--new-client-ca requires a user with a certificate; the inventory has none.', { todo: ['Omit the flag.'] });
+    throw new AppError('USAGE', '--new-client-ca requires a user with a certificate; the inventory has none.', {
+      todo: ['Omit the flag.'],
+    });
   if (caRotation !== 'new' || supports.tls) return;
   throw new AppError('USAGE', `--new-certificates requires Kafka 4; Kafka ${kafka.version} does not use certificates.`, {
     todo: ['Omit the flag. To rotate the Spark secret, run "fams-ops launch --new-secret".'],
@@ -136,6 +138,7 @@ async function decideUsers(observed: ObservationWithReadCache, run: Run, removeU
   const [refused] = [
     ...passwordRefusals(resolved.cluster, state, passwords),
     ...revokedCertificateRefusals(resolved.cluster, state ?? EMPTY_SECURITY_STATE),
+    ...cutOffCertificateRefusals(resolved, state ?? EMPTY_SECURITY_STATE, removeUsers),
   ];
   if (refused !== undefined) throw refused;
   return planUsers(resolved, security, removeUsers, passwords);

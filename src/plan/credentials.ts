@@ -5,8 +5,20 @@ import type { CredentialsAndAcls, SuppliedPasswordState } from '../model/acls.js
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { Action } from '../model/plan/action.js';
 import { hasOurScramSettings, hasPassword } from '../model/queries/credentials.js';
-import { describePasswordSource, suppliedPasswordsOf, userPrincipalOf, credentialOf } from '../model/queries/users.js';
+import {
+  describePasswordSource,
+  suppliedPasswordsOf,
+  userPrincipalOf,
+  credentialOf,
+  hasCertificateUsers,
+  describeCredential,
+  CERTIFICATE_PRINCIPAL_PREFIX,
+  isIssuedByFamsOps,
+} from '../model/queries/users.js';
 import { isRevoked } from '../model/queries/issued-certificates.js';
+import { formatList } from '../util/text.js';
+import { undeclaredPrincipals } from '../model/queries/acls.js';
+import type { ResolvedCluster } from '../model/resolved.js';
 
 /** By user name. */
 export type SuppliedPasswords = ReadonlyMap<string, SuppliedPasswordState>;
@@ -74,3 +86,35 @@ export const newClientCaNotes = ({ users }: Pick<Cluster, 'users'>): readonly st
   users
     .filter((user) => credentialOf(user).kind === 'issued-certificate')
     .map(({ name }) => `The new client CA cuts off user ${name} until it has a new file from "fams-ops client-config --user ${name}".`);
+
+/** Only --remove-user takes a credential away, so an edit must not close the listener or drop the CAs that such a certificate needs. */
+export function cutOffCertificateRefusals(
+  { cluster, trust, placed }: ResolvedCluster,
+  security: CredentialsAndAcls,
+  toRemove: readonly string[],
+): readonly AppError[] {
+  const closesListener = !hasCertificateUsers(cluster) && placed.some(({ running }) => running?.ports['mtls'] !== undefined);
+  const dropsCas = cluster.clientCa === undefined && (trust?.clients?.deployedCas ?? '') !== '';
+  const names = undeclaredPrincipals(cluster.users, security)
+    .filter(({ name, principal }) => principal.startsWith(CERTIFICATE_PRINCIPAL_PREFIX) && !toRemove.includes(name))
+    .filter(({ principal }) => closesListener || (dropsCas && !isIssuedByFamsOps(principal)))
+    .map(({ name }) => name);
+  if (names.length === 0) return [];
+  const [cause, keep] = closesListener
+    ? ['No user has a certificate any more, so the brokers would close their certificate listener', 'a user with a certificate']
+    : ['Without tls.clientCa, the brokers would no longer trust its CAs', 'tls.clientCa'];
+  const users = [...new Set(names)];
+  return refusal('CERTIFICATE_REFUSED', `${cause}. That would cut off the certificates of ${formatList(users, 5)}.`, {
+    where: { file: cluster.file },
+    todo: [`Keep ${keep} in the inventory until their applications have moved. Then add "--remove-user ${users.join()}".`],
+  });
+}
+
+/** Only a note, because a subject may also have been removed by mistake, and cannot be changed as easily as a revision. */
+export const returningCertificateNotes = ({ users }: Pick<Cluster, 'users'>, security: CredentialsAndAcls): readonly string[] =>
+  users.flatMap((user) => {
+    const principal = userPrincipalOf(user);
+    return isRevoked(principal, security) && !security.acls.some((acl) => acl.user === principal)
+      ? [`warning: the ${describeCredential(principal)} was removed with --remove-user, and gets access again as user ${user.name}`]
+      : [];
+  });

@@ -13,7 +13,7 @@ import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { AclChange, CredentialsAndAcls } from '../model/acls.js';
 import { unmanagedAccessNotes } from './unmanaged-access.js';
 import { userPrincipalOf, describeCredential } from '../model/queries/users.js';
-import { planPasswords, type SuppliedPasswords } from './credentials.js';
+import { planPasswords, returningCertificateNotes, type SuppliedPasswords } from './credentials.js';
 
 const USERS_LATER = 'ACLs cannot be read yet; they will be compared once they are available.';
 
@@ -39,7 +39,10 @@ export function planUsers(
   if (security.value === null) return { stages: [], notes: [] };
   const plans = [diffUsers(users, security.value, host, toRemove), planPasswords(host, resolved.cluster, security.value, passwords)];
   const [actions, notes] = [plans.flatMap((plan) => plan.actions), plans.flatMap((plan) => plan.notes)];
-  return { stages: actions.length === 0 ? [] : [{ ...stage, actions }], notes: [...notes, ...unmanagedNotes] };
+  return {
+    stages: actions.length === 0 ? [] : [{ ...stage, actions }],
+    notes: [...notes, ...returningCertificateNotes(resolved.cluster, security.value), ...unmanagedNotes],
+  };
 }
 
 /** Plans the ACLs of the applications that `launch` starts. ACLs are cluster-wide, so --limit does not apply. */

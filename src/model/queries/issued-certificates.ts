@@ -1,5 +1,6 @@
 // The record of the client certificates that fams-ops has issued or shut out. Each entry is a quota for a client id that no client uses.
 import type { ClientQuota, CredentialsAndAcls } from '../acls.js';
+import { CERTIFICATE_PRINCIPAL_PREFIX, isIssuedByFamsOps } from './users.js';
 
 const VALUE = 'consumer_byte_rate';
 const ISSUED = /^fams-ops-issued:(\d+):([^:]+):(.+)$/;
@@ -36,10 +37,11 @@ export const recordIssuedCertificate = (issued: IssuedClientCertificate, securit
     .map((expired) => entry(nameOf(expired), null)),
 ];
 
-/** Empty if fams-ops has issued no certificate for the principal. */
+/** Empty for a password, and for a revision for which fams-ops has issued no certificate. */
 export function recordRevocation(principal: string, security: CredentialsAndAcls): readonly ClientQuota[] {
   const issued = issuedCertificatesOf(principal, security);
-  return issued.length === 0 ? [] : [entry(revocationOf(principal), 1), ...issued.map((one) => entry(nameOf(one), null))];
+  const isOwn = principal.startsWith(CERTIFICATE_PRINCIPAL_PREFIX) && !isIssuedByFamsOps(principal);
+  return issued.length === 0 && !isOwn ? [] : [entry(revocationOf(principal), 1), ...issued.map((one) => entry(nameOf(one), null))];
 }
 
 /** If so, new ACLs for the principal would let its old certificates back in. */

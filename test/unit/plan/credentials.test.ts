@@ -15,7 +15,7 @@ import { EMPTY_SECURITY_STATE, requiredAclsOf } from '../../../src/model/queries
 import { SCRAM_SETTINGS } from '../../../src/model/queries/credentials.js';
 import { namedAclOf } from '../../../src/model/queries/unmanaged-access.js';
 import { userPrincipalOf } from '../../../src/model/queries/users.js';
-import { passwordRefusals, revokedCertificateRefusals } from '../../../src/plan/credentials.js';
+import { passwordRefusals, revokedCertificateRefusals, cutOffCertificateRefusals } from '../../../src/plan/credentials.js';
 import { planUsers } from '../../../src/plan/users.js';
 import { componentSpecs } from '../../../src/registry/specs.js';
 import { secretEnvVarNames, secretValuesOf } from '../../../src/run/secrets.js';
@@ -102,6 +102,31 @@ describe('a supplied password', () => {
     expect(['\n', Buffer.of(0xff), 'a\r\n', 'a\n\n', ' ü \n'].map(read)).toEqual(['invalid', 'invalid', 'a', 'a\n', ' ü ']);
     expect(secretValuesOf(shopWith(`passwordFile: ${path}`), {})).toEqual([' ü ']);
     expect(secretEnvVarNames(shopWith('passwordEnv: SHOP'))).toEqual(['SHOP']);
+  });
+});
+
+describe('a certificate that is no longer in the inventory', () => {
+  const own = shopWith('certificate: CN=erp');
+  const state = plan(own, EMPTY_SECURITY_STATE).actions.reduce(apply, EMPTY_SECURITY_STATE);
+  const running = { id: 0, address: null, ports: { mtls: 9096 }, dataDirs: [], quorumMembers: new Map(), chroot: null };
+  const placed = base.placed.map((one) => ({ ...one, running }));
+  const clients = { authority: { name: '', certificates: '', key: null }, otherCas: '', deployedCas: 'PEM' };
+  const trust = { clusterId: '', authority: clients.authority, authorities: '', certificates: new Map(), open: false, clients };
+
+  it.each([
+    ['certificate: true', 'Without tls.clientCa'],
+    ['passwordEnv: A', 'close their certificate listener'],
+  ])('is not cut off without --remove-user by a change to %s', (keys, cause) => {
+    const cluster = parse(`${HEAD}users: [{ name: shop, write: [orders], ${keys} }]`);
+    const refusals = (...toRemove: readonly string[]) => cutOffCertificateRefusals({ ...base, cluster, placed, trust }, state, toRemove);
+    expect([refusals().map(({ message }) => message), refusals('shop')]).toEqual([[expect.stringContaining(cause)], []]);
+  });
+
+  it('is named if it returns after its removal', () => {
+    const removed = plan(shopWith('certificate: CN=erp2'), state, ['shop']).actions.reduce(apply, state);
+    const again = plan(own, removed);
+    expect(again.notes).toContainEqual(expect.stringContaining('gets access again'));
+    expect(plan(own, again.actions.reduce(apply, removed)).notes.join()).not.toContain('gets access again');
   });
 });
 

@@ -15,8 +15,7 @@ export function securityNotes(resolved: ResolvedCluster, facts: FactsByHost): re
   const closing = closingPorts(resolved);
   const closingNote = `Brokers will stop listening on port ${formatList(closing)}. Clients that still use it will be disconnected.`;
   const opensCertificateListener = placedInstancesOf(resolved, KAFKA_COMPONENT).some(
-    ({ layout, running }) =>
-      running?.ports !== undefined && running.ports['mtls'] === undefined && layout.ports.some(({ name }) => name === 'mtls'),
+    ({ layout, running }) => running !== null && running.ports['mtls'] === undefined && layout.ports.some(({ name }) => name === 'mtls'),
   );
   return [
     ...(closing.length === 0 ? [] : [closingNote]),
