@@ -7,10 +7,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { connectRestApi } from '../../src/connect/live/admin.js';
 import type { ConnectSection } from '../../src/connect/inventory/schema.js';
-import type { HttpRequest, HttpResponse } from '../../src/wire/http-json.js';
+import type { HttpResponse } from '../../src/wire/http-json.js';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { CONNECT_CONTRACT, CONTRACT_CONNECTOR, type ConnectContractContext } from '../support/contracts/connect-contract.js';
-import { downloadSoftware, killWorker } from '../support/connect/connect-example.js';
+import { downloadSoftware, killWorker, sendWithCurl, type RestRequest } from '../support/connect/connect-example.js';
 import { buildFaultyPlugin, FAULTY_CLASS } from '../support/connect/faulty-plugin.js';
 import type { TestInventory } from '../support/bed/inventory.js';
 import { clientCertificate } from '../support/clients/kafka-4-client.js';
@@ -25,7 +25,7 @@ const DEADLINE_MS = 300_000;
 const PASSWORD = 'change-me';
 const PLUGINS = ['io.debezium:debezium-connector-postgres:3.7.1.Final', 'io.debezium:debezium-connector-jdbc:3.6.0.Final'];
 
-const TOPICS = ['in.a', 'in.b', 'in.c', 'dlq'].map((name) => ({ name, partitions: 1 }));
+const TOPICS = ['in.a', 'in.b', 'in.c', 'in.d', 'dlq'].map((name) => ({ name, partitions: 1 }));
 
 const INVENTORY: TestInventory = {
   hosts: [
@@ -83,7 +83,7 @@ const withoutSchemas = (count: number): readonly string[] => Array.from({ length
 
 const options = { hosts: 2, generation: KAFKA_4, inventory: INVENTORY, needs: postgresAvailable(), timeout: 900_000 };
 
-describeCluster('the health of connectors', { ...options, deploy: 'nothing' }, ({ bed, fams, kcatOn }) => {
+describeCluster('the health of connectors', { ...options, deploy: 'nothing' }, ({ bed, fams, faults, kcatOn }) => {
   const postgres = new Postgres(bed);
   const kcat = kcatOn(1);
   const declared = new Map<string, Declared>();
@@ -136,25 +136,7 @@ describeCluster('the health of connectors', { ...options, deploy: 'nothing' }, (
 
   describe('the contract of the simulated Connect', () => {
     const pem = (): string => join(bed.home, 'rest.pem');
-    async function send({ method, path, body }: Pick<HttpRequest, 'method' | 'path' | 'body'>): Promise<HttpResponse> {
-      const data = body === undefined ? [] : ['-H', 'Content-Type: application/json', '-d', JSON.stringify(body)];
-      const url = `https://${bed.address(1)}:8083${path}`;
-      const { stdout } = await bed.operator([
-        'curl',
-        '-s',
-        '--cacert',
-        pem(),
-        '--cert',
-        pem(),
-        '-X',
-        method,
-        '-w',
-        '%{http_code}',
-        ...data,
-        url,
-      ]);
-      return { status: Number(stdout.slice(-3)), text: stdout.slice(0, -3) };
-    }
+    const send = (request: RestRequest): Promise<HttpResponse> => sendWithCurl(bed, pem(), request);
     const admin = connectRestApi([{ host: 'worker', send }], new AbortController().signal);
     const tasksSchema = z.array(z.object({ config: z.record(z.string(), z.string()) }));
     let context: ConnectContractContext;
@@ -201,6 +183,26 @@ describeCluster('the health of connectors', { ...options, deploy: 'nothing' }, (
     await awaitHealth('skips', /^warn: has skipped 700 records/);
     await fams.exitWith(3, 'verify', '--only', 'connect.records');
     await remove('skips', 'keeps');
+  });
+
+  it('expects no commit of bad records at the end, and reports those that Kafka deleted before a sink read them', async () => {
+    const config = { topics: 'in.d', 'errors.tolerance': 'all', 'errors.deadletterqueue.topic.name': 'dlq' };
+    await kcat.produce('in.d', [...records(5), ...withoutSchemas(2)]);
+    await deploy(sink('tail', config));
+    await waitUntil('more than stalledSeconds without a commit', DEADLINE_MS, async () => {
+      const { lag, tasks, message } = (await fams.run('connectors', 'show', 'tail')).result;
+      return (lag === 2 && (tasks[0]?.idleMs ?? 0) > 45_000) || `${message}, lag ${String(lag)}`;
+    });
+    expect(await fams.run('connectors', 'show', 'tail')).toMatchObject({ result: { status: 'ok', deadLettered: 2 } });
+
+    await deploy({ ...sink('tail', config), state: 'stopped' });
+    await kcat.produce('in.d', records(10));
+    const until = JSON.stringify({ version: 1, partitions: [{ topic: 'in.d', partition: 0, offset: 15 }] });
+    await faults.run(1, ['sh', '-c', 'echo "$1" >/tmp/until.json', 'sh', until]);
+    await faults.adminTool(1, 'kafka-delete-records.sh', '--offset-json-file', '/tmp/until.json');
+    await deploy(sink('tail', config));
+    expect((await awaitHealth('tail', /^warn: .*Kafka deleted up to 10 records/)).dropped).toBe(10);
+    await remove('tail');
   });
 
   it('reports a sink that writes one batch for ever, and applies the remedy to it before its next record, while it is paused', async () => {

@@ -53,7 +53,7 @@ const needs = postgresAvailable().ok ? mysqlAvailable() : postgresAvailable();
 describeCluster(
   'Connect plugins',
   { hosts: 3, generation: KAFKA_4, inventory, needs, deploy: 'nothing', timeout: 1_200_000 },
-  ({ bed, fams, kcatOn }) => {
+  ({ bed, fams, faults, kcatOn }) => {
     const [postgres, mysql, kcat] = [new Postgres(bed), new Mysql(bed), kcatOn(1)];
     const truststore = join(bed.home, 'mysql.p12');
     let connectors = connectorsIn(examples);
@@ -197,6 +197,32 @@ describeCluster(
       await provision();
       await expectMysqlCopy('products');
       expect(await rowsIn(PRODUCTS_TOPIC)).toContainEqual(expect.objectContaining({ price: 7 }));
+    });
+
+    it('refuses to replace a deleted schema history with an empty one, and continues after its restore', async () => {
+      const [backup, history] = [join(bed.home, 'history'), 'schema-history.products-db'];
+      await fams.succeed('backup', backup, '--topics', PRODUCTS_TOPIC);
+      await faults.adminTool(1, 'kafka-topics.sh', '--delete', '--topic', history);
+      expect(JSON.stringify(await fams.fail(2, 'INVENTORY_INVALID', 'provision'))).toContain(`restore DIR --topics ${history}`);
+      await fams.succeed('restore', backup, '--topics', history, '--yes');
+      await provision();
+      await fams.run('connectors', 'restart', 'products-db');
+      await expectMysqlCopy('products');
+    });
+
+    it('counts the rows that Debezium drops by itself', async () => {
+      await mysql.sql('CREATE TABLE shop.hidden (id int PRIMARY KEY)');
+      const config = { 'table.include.list': 'shop.products,shop.hidden', 'inconsistent.schema.handling.mode': 'warn' };
+      const model = connectors[0] ?? expect.unreachable();
+      const others = connectors;
+      // Its user may not read the second table, so the snapshot does not record its schema.
+      connectors = [...others, { ...model, name: 'lossy', config: { ...model.config, ...config, 'topic.prefix': 'mysql.lossy' } }];
+      await provision();
+      await waitUntil('the snapshot', FLOW_MS, async () => (await recordsIn('mysql.lossy.shop.products')).length > 0 || findings());
+      await mysql.sql('INSERT INTO shop.hidden VALUES (1)');
+      await waitUntil('the count', FLOW_MS, async () => (await fams.run('connectors', 'show', 'lossy')).result.dropped === 1 || findings());
+      connectors = others;
+      await provision('--remove-connector', 'lossy');
     });
 
     it('follows a CA rotation', async () => {

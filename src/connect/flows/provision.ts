@@ -19,6 +19,8 @@ import type { ProvisionRequest, ProvisionParticipant, ProvisionDecision } from '
 import { connectorExecutors } from './executors.js';
 import { placeStages } from '../../plan/provision-order.js';
 import { protectWorkers } from './workers.js';
+import type { Connector } from '../model/settings.js';
+import { lostStateOf } from '../plan/rules/topics.js';
 
 interface ConnectorRequest {
   /** Whether to let a worker validate the changed configs now. They are validated again when they are applied. */
@@ -81,12 +83,17 @@ async function addConnectors(
     readConnectorFiles(cluster, facts, admin),
   ]);
   const plan = planConnectors({ cluster, deployed, ...files, host, env: options.env, toRemove });
+  const topics = metadata.ok ? activeTopics(metadata.value).map(({ name }) => name) : null;
   const review = reviewConnectors({
     cluster,
     deployed,
     toRemove,
     installed: [...files.workers.values(), ...files.formerWorkers.values()].flatMap(({ certificates }) => certificates),
-    topics: metadata.ok ? activeTopics(metadata.value).map(({ name }) => name) : null,
+    topics,
+    withOffsets: await namesWithOffsets(
+      cluster.connect.connectors.filter((one) => lostStateOf(one, { deployed, topics }).length > 0),
+      admin,
+    ),
   });
   const classes = Object.values(bundles).flatMap((bundle) => bundle.classes ?? []);
   const versionNotes = pluginVersionNotes(cluster, deployed ?? [], Object.values(bundles));
@@ -107,6 +114,11 @@ async function addConnectors(
     refusals: [...decision.refusals, ...unknown, ...review.refusals, ...validated.flatMap(({ error }) => error ?? [])],
     blockers: [...(decision.blockers ?? []), ...plan.blockers],
   };
+}
+
+async function namesWithOffsets(connectors: readonly Connector[], admin: ConnectAdmin): Promise<readonly string[]> {
+  const offsets = await Promise.all(connectors.map(({ name }) => admin.offsets(name).catch(() => null)));
+  return connectors.filter((_, i) => offsets[i]?.length !== 0).map(({ name }) => name);
 }
 
 /** The secrets and certificates on the reachable hosts that are or were workers, and the secret files on the local machine. */

@@ -57,7 +57,10 @@ export async function planConnectorRestore(
     if (connect === undefined || !declared.includes(name))
       skip('it is not in the inventory. Add it with "state: stopped", and restore again');
     else if (until !== null) skip(`--until leaves out part of its topics, and ${skipsRecords}`);
-    else if (lacking.length > 0) skip(`the latest records of ${formatList(lacking)} are not part of this restore, and ${skipsRecords}`);
+    else if (lacking.length > 0)
+      skip(
+        `the latest records of ${formatList(lacking)} are not part of this restore. Select them too if the backup has them; otherwise ${skipsRecords}`,
+      );
     else if (isFinished && (await hasOffsets(name, connect))) notes.push(`Connector ${shown} already has its offsets.`);
     else {
       await requireStopped(name, connect);

@@ -94,11 +94,15 @@ export const activitySchema: z.ZodType<readonly TaskActivity[]> = z.array(
         }),
       )
       .default([]),
+    committedBeforeFailure: z.number().default(0),
     repeats: z.number().default(0),
     heldBack: z.enum(['repeats', 'crashes', 'suspect']).nullable().default(null),
     rejectedInARow: z.number().default(0),
     rejection: z.string().nullable().default(null),
-    rejected: z.object({ dropped: z.number(), deadLettered: z.number(), droppedAgeMs: z.number() }).nullable().default(null),
+    rejected: z
+      .object({ dropped: z.number(), deadLettered: z.number(), deleted: z.number().default(0), droppedAgeMs: z.number() })
+      .nullable()
+      .default(null),
   }),
 );
 

@@ -58,6 +58,8 @@ export interface TaskActivity {
   readonly offsetAgeMs: number | null;
   /** The partitions in which a sink task has read beyond its last commit. */
   readonly uncommitted: readonly UncommittedRecords[];
+  /** The value of `committed` in the last run that failed. */
+  readonly committedBeforeFailure: number;
   /** How many failed runs in a row have written the same records as the run before them. */
   readonly repeats: number;
   /** Why the worker does not restart it: it repeats records, it has crashed the worker, or it may have and waits for its turn. */
@@ -67,7 +69,13 @@ export interface TaskActivity {
   /** The stack trace of the last skipped record, with errors.log.enable. */
   readonly rejection: string | null;
   /** For the connector instance: what all its tasks have ever skipped on this worker. */
-  readonly rejected: { readonly dropped: number; readonly deadLettered: number; readonly droppedAgeMs: number } | null;
+  readonly rejected: {
+    readonly dropped: number;
+    readonly deadLettered: number;
+    /** Those of the dropped records that Kafka deleted before a sink read them. */
+    readonly deleted: number;
+    readonly droppedAgeMs: number;
+  } | null;
 }
 
 export interface UncommittedRecords {

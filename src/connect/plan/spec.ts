@@ -18,7 +18,7 @@ import {
   secretsDirOf,
   WORKER_GROUP,
 } from '../model/names.js';
-import { UNFINISHED_OFFSET_PATTERN } from '../model/plugins/registry.js';
+import { patternOfAllFamilies } from '../model/plugins/registry.js';
 import { connectorPrincipals, workerAcls } from '../model/principals.js';
 
 /** A worker reads these topics from their start, and a segment is compacted only once it is closed. */
@@ -123,7 +123,8 @@ function workerConfig(instance: Instance, resolved: ResolvedInstances, plugins: 
         secrets: secretsDirOf(cluster, host),
         conf: dirs.conf,
         run: dirs.run,
-        unfinishedOffset: UNFINISHED_OFFSET_PATTERN,
+        unfinishedOffset: patternOfAllFamilies('unfinishedOffset'),
+        skipWarning: patternOfAllFamilies('skipWarning'),
       },
     }),
   };

@@ -8,6 +8,7 @@ import type { Fams } from '../bed/fams.js';
 import type { TestInventory } from '../bed/inventory.js';
 import { manualBlocks } from '../manual/manual-page.js';
 import type { Postgres } from './postgres.js';
+import type { HttpResponse, HttpRequest } from '../../../src/wire/http-json.js';
 
 export const CONNECT_PAGE = 'connect.md';
 export const FIRST_PASSWORD = 'change-me';
@@ -55,4 +56,14 @@ export async function killWorker(bed: Bed, host: number, ...also: readonly 'supe
 export async function hostOfSourceTask(fams: Fams): Promise<number> {
   const { tasks } = (await fams.run('connectors', 'show', 'orders-db')).result;
   return Number(tasks[0]?.worker?.split('.').at(-1));
+}
+
+export type RestRequest = Pick<HttpRequest, 'method' | 'path' | 'body'>;
+
+/** Sends a request to the worker on host 1. @param pem a file with the key, the certificate and the CA */
+export async function sendWithCurl(bed: Bed, pem: string, { method, path, body }: RestRequest): Promise<HttpResponse> {
+  const data = body === undefined ? [] : ['-H', 'Content-Type: application/json', '-d', JSON.stringify(body)];
+  const url = `https://${bed.address(1)}:8083${path}`;
+  const { stdout } = await bed.operator(['curl', '-s', '--cacert', pem, '--cert', pem, '-X', method, '-w', '%{http_code}', ...data, url]);
+  return { status: Number(stdout.slice(-3)), text: stdout.slice(0, -3) };
 }

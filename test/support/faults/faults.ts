@@ -115,6 +115,12 @@ export class Faults {
     return this.run(host, ['sh', '-c', TOOL, 'sh', BASE, `${HOME}/kafka_${scala}-${version}`, `bin/${name}`, ...args]);
   }
 
+  /** As `tool`, logged in as a super user on the internal listener of Kafka 4. */
+  adminTool(host: number, name: string, ...args: readonly string[]): Promise<string> {
+    const login = ['--bootstrap-server', `${this.bed.address(host)}:9094`, '--command-config', `${BASE}/conf/tools.properties`];
+    return this.tool(host, name, ...login, ...args);
+  }
+
   /** Runs the host's service script, as at boot. */
   async service(host: number, verb: 'start' | 'stop', component: Component, ...more: readonly string[]): Promise<void> {
     await this.run(host, ['sh', `${BASE}/bin/service.sh`, verb, BASE, component, ...more]);

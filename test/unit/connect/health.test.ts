@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { activitySchema } from '../../../src/connect/live/responses.js';
-import { UNFINISHED_OFFSET_PATTERN } from '../../../src/connect/model/plugins/registry.js';
+import { patternOfAllFamilies } from '../../../src/connect/model/plugins/registry.js';
 import type { ConnectState, DeployedConnector, TaskActivity } from '../../../src/connect/model/admin.js';
 import type { ConsumerGroup } from '../../../src/model/observed.js';
 import { connectorNamed, resolvedWith } from '../../support/connect/connect-model.js';
@@ -37,10 +37,12 @@ const IDLE: TaskActivity = { ...OLD_WORKER, committed: 0, runningMs: 3_600_000 }
 const POSTGRES = { 'connector.class': 'PostgresConnector', 'slot.name': 'orders' };
 const HEARTBEATS = { ...POSTGRES, 'heartbeat.interval.ms': '10000' };
 const WITH_QUERY = { ...HEARTBEATS, 'heartbeat.action.query': 'UPDATE heartbeat SET at = now()' };
-const DEAD_LETTERS = { 'errors.deadletterqueue.topic.name': 'dlq' };
+const DEAD_LETTERS = { 'errors.tolerance': 'all', 'errors.deadletterqueue.topic.name': 'dlq' };
 const BATCH = { topic: 't', partition: 0, offset: 0, end: 500, isSkipped: false, ageMs: 90_000, rereads: 0 };
 const SKIPPED = { ...BATCH, isSkipped: true };
-const rejected = (dropped: number, deadLettered: number, droppedAgeMs: number) => ({ rejected: { dropped, deadLettered, droppedAgeMs } });
+const rejected = (dropped: number, deadLettered: number, droppedAgeMs: number, deleted = 0) => ({
+  rejected: { dropped, deadLettered, deleted, droppedAgeMs },
+});
 
 interface Situation {
   readonly config?: ConnectorConfig;
@@ -84,6 +86,8 @@ describe('a connector that Connect reports as running', () => {
     ['has a task on a removed worker', { task: { worker: 'c.test:8083' } }, /^crit: .*c\.test:8083, a worker that is not in the inventory/],
     ['is between two failures', { activity: { failureAgesMs: [20_000, 8000], failure: TRACE } }, /^warn: .*restarted 2 times.*refused/],
     ['has copied records since its failures', { activity: { failureAgesMs: [20_000, 8000], failure: TRACE, committed: 1 } }, /^ok/],
+    ['has just been restarted after a long back-off', { activity: { failureAgesMs: [99_000, 62_000], runningMs: 2000 } }, /^warn/],
+    ['commits a heartbeat in each run', { activity: { failureAgesMs: [20_000, 8000], committed: 1, committedBeforeFailure: 1 } }, /^warn/],
     ['has only sent records since', { activity: { failureAgesMs: [20_000, 8000], failure: TRACE, records: 1 } }, /^warn: .*restarted 2/],
     ['commits the same records after each failure', { activity: { failureAgesMs: [20_000, 8000], committed: 1, repeats: 1 } }, /^warn/],
     [
@@ -120,6 +124,29 @@ describe('a connector that Connect reports as running', () => {
     ['does not read a topic of its pattern', { lag: 0, config: { 'topics.regex': '.*' } }, /^warn: does not read tt, although/],
     ['reads every topic of its pattern', { lag: 0, config: { 'topics.regex': 't' } }, /^ok/],
     ['has skipped records', { lag: 0, activity: rejected(700, 0, 23 * 3_600_000) }, /^warn: has skipped 700 records/],
+    [
+      'has missed records that retention deleted',
+      { lag: 0, activity: rejected(9, 0, 0, 9) },
+      /^warn: .*deleted up to 9 records.*\n.*retention/,
+    ],
+    [
+      'has lost its schema history',
+      {
+        config: { 'connector.class': 'MySqlConnector' },
+        task: { state: 'FAILED', trace: "X: table t whose schema isn't known to this connector" },
+      },
+      /^crit: .*\n.*schema history.*connectors reset db/,
+    ],
+    [
+      'has a record that is too large',
+      { task: { state: 'FAILED', trace: 'RecordTooLargeException: 2 MB' } },
+      /^crit: .*\n.*max.message.bytes/,
+    ],
+    [
+      'lets its plugin drop records silently',
+      { config: { ...POSTGRES, 'event.processing.failure.handling.mode': 'skip' } },
+      /^warn: may drop.*\n.*set it to warn/,
+    ],
     ['skipped records more than a day ago', { lag: 0, activity: rejected(700, 0, 25 * 3_600_000) }, /^ok/],
     ['has dead-lettered some records', { lag: 0, config: DEAD_LETTERS, activity: rejected(0, 700, 9e12) }, /^ok/],
     [
@@ -190,7 +217,7 @@ it.each([
   ['{"snapshot":"INCREMENTAL","lsn":1}', false],
   ['{"lsn":1}', false],
 ])('knows whether a source starts over from the offset %s', (offset, startsOver) => {
-  expect(new RegExp(UNFINISHED_OFFSET_PATTERN).test(offset)).toBe(startsOver);
+  expect(new RegExp(patternOfAllFamilies('unfinishedOffset')).test(offset)).toBe(startsOver);
 });
 
 it('advises a restart of the workers if the zombie fencing is stuck, because no restart of the task helps', () => {

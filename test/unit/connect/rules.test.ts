@@ -166,6 +166,15 @@ describe('two connectors on one resource', () => {
   });
 });
 
+it('does not replace a deleted schema history with an empty one, unless the connector starts anew or rebuilds it', () => {
+  const cluster = clusterWith([mysqlSource('a')]);
+  const inputs = { deployed: deployedFrom(cluster), withOffsets: ['a'] };
+  expect(errorsOf(cluster, inputs)).toEqual([expect.stringContaining('topic schema-history.a has been deleted')]);
+  expect(errorsOf(cluster, { ...inputs, topics: ['schema-history.a'] })).toEqual([]);
+  expect(errorsOf(cluster, { ...inputs, withOffsets: [] })).toEqual([]);
+  expect(errorsOf(clusterWith([mysqlSource('a', { 'snapshot.mode': 'recovery' })]), inputs)).toEqual([]);
+});
+
 it.each([
   [0, 'orders'],
   [1, 'products'],

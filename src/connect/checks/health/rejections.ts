@@ -7,8 +7,11 @@ import { CONNECT } from '../../model/names.js';
 import { rootCauseOf } from '../../model/root-cause.js';
 import { warning, type Problem } from './problem.js';
 import { sumOf } from '../../../util/collections.js';
+import { profileOf } from '../../model/plugins/registry.js';
 
 export const REJECTION_LIMITS = { droppedSeconds: 86_400, deadLettersInARow: 100 };
+
+const RETENTION_FIX = remedy`Fill the gap in its destination from the source or a backup. Raise the retention of its topics above its longest outage.`;
 
 export interface Rejections {
   /** Records that reached neither their destination nor the dead letter topic. Null while a worker runs fams-ops 0.6.0. */
@@ -39,13 +42,24 @@ export function judgeRejections(
   if (ageMs < limits.droppedSeconds * 1000) {
     const count = sumOf(drops, ({ dropped }) => dropped);
     const keep = connector.type === 'sink' ? `Set ${DEAD_LETTER_KEY} to keep such records, and` : 'Set';
-    const fix =
-      topic === ''
+    const fix = !/^all$/i.test(connector.config['errors.tolerance']?.trim() ?? '')
+      ? remedy`${ops.logs(CONNECT)} has a warning for each record that its plugin has dropped. Check its config for a setting that allows that.`
+      : topic === ''
         ? remedy`${keep} errors.log.enable to see why they fail. Without errors.tolerance, the task stops at a bad record instead.`
         : remedy`Check ${ops.logs(CONNECT)}: records are dropped if topic ${topic} does not accept them, as without an ACL or above its max.message.bytes.`;
     const when = ageMs < 120_000 ? `${Math.round(ageMs / 1000)} s` : `${Math.round(ageMs / 60_000)} minutes`;
-    return warning(`has skipped ${pluralize(count, 'record')} that no dead letter topic holds, the last ${when} ago${cause}`, fix);
+    const deleted = sumOf(drops, (one) => one.deleted);
+    const missed = `Kafka deleted up to ${pluralize(deleted, 'record')} before it read them`;
+    if (deleted === count) return warning(`has skipped records, the last ${when} ago: ${missed}`, RETENTION_FIX);
+    const skipped = `has skipped ${pluralize(count - deleted, 'record')} that no dead letter topic holds, the last ${when} ago${cause}`;
+    return warning(deleted === 0 ? skipped : `${skipped}; ${missed}`, fix);
   }
+  const [silent] = Object.entries(profileOf(connector.config)?.silentSkips?.(connector.config) ?? {});
+  if (silent !== undefined)
+    return warning(
+      `may drop records without a trace, because of its ${silent[0]}`,
+      remedy`Remove that key, or set it to ${silent[1]} to have them counted. Then run ${conditional(ops.provision)}.`,
+    );
   const inARow = Math.max(0, ...activities.map(({ records, rejectedInARow }) => (records === null ? 0 : rejectedInARow)));
   if (topic === '' || inARow < limits.deadLettersInARow) return null;
   return warning(

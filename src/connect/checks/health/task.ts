@@ -11,6 +11,8 @@ import { restartOf, secondsText, warning, type Limits, type Problem, type Unit }
 const SEPARATE_FAILURES_MS = 120_000;
 const RECENT_FAILURES_MS = 1_800_000;
 
+const TOO_LARGE_FIX = 'Raise both producer.override.max.request.size in its config and max.message.bytes of its topic under topics';
+
 export function judgeUnit(unit: Unit, connector: DeployedConnector, limits: Limits): Problem | null {
   if (connector.state === 'STOPPED') return null;
   const { id, state, trace, host, isWorkerUp, isWorkerKnown, activity } = unit;
@@ -38,8 +40,9 @@ export function judgeUnit(unit: Unit, connector: DeployedConnector, limits: Limi
 /** For the errors that no restart of the task ends. */
 function knownRemedy({ name, config }: DeployedConnector, error: string): Remedy | undefined {
   if (isFencingStuck(error)) return remedy`Run ${ops.restart(CONNECT)}: the leader of the workers does not recover from this.`;
-  const lost = profileOf(config)?.lostPosition;
-  if (lost?.error.test(error) !== true) return undefined;
+  if (error.includes('RecordTooLargeException')) return remedy`${TOO_LARGE_FIX}, then run ${conditional(ops.provision)}.`;
+  const lost = profileOf(config)?.lostPosition?.find((one) => one.error.test(error));
+  if (lost === undefined) return undefined;
   return remedy`${lost.advice(config)} Then run ${conditional(destroys('fams-ops connectors reset', name))}, which copies everything again.`;
 }
 
@@ -56,7 +59,7 @@ function judgeFailure(who: string, trace: string, activity: TaskActivity | undef
     case 'repeats':
       return critical(
         'is left failed, because each restart wrote the same records again',
-        remedy`Fix the cause, ${again}. ${logs} has the stack trace.`,
+        knownRemedy(connector, trace) ?? remedy`Fix the cause, ${again}. ${logs} has the stack trace.`,
       );
     case 'crashes':
       return critical('is left failed', remedy`Check ${logs}. Correct its config or raise connect.heap, ${again}.`);
@@ -72,7 +75,10 @@ function judgeRunning(who: string, activity: TaskActivity, connector: DeployedCo
   const ages = failureAgesMs.filter((age) => age < RECENT_FAILURES_MS);
   const separate = ages.filter((age, i) => (ages[i - 1] ?? Infinity) - age > SEPARATE_FAILURES_MS);
   const hasCommitted = (activity.committed ?? activity.records ?? 0) > 0 && activity.repeats === 0;
-  const hasRecovered = hasCommitted || (ages.at(-1) ?? Infinity) > limits.steadySeconds * 1000;
+  // A task may commit a few records at each start, such as heartbeats, and its restart may come a minute after its failure.
+  const steadyMs = Math.min(ages.at(-1) ?? Infinity, activity.runningMs ?? Infinity);
+  const hasRecovered =
+    (hasCommitted && (activity.committed ?? Infinity) > activity.committedBeforeFailure) || steadyMs > limits.steadySeconds * 1000;
   if ((ages.length >= 2 && !hasRecovered) || (separate.length >= 3 && !(hasCommitted && activity.committed !== null)))
     return warning(
       `${who} was restarted ${ages.length} times, last after ${rootCauseOf(failure ?? '')}`,

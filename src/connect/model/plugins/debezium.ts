@@ -10,6 +10,8 @@ const SIGNAL_TOPIC = 'signal.kafka.topic';
 const NOTIFICATION_TOPIC = 'notification.sink.topic.name';
 const SERVER_ID = 'database.server.id';
 
+const SKIP_KEYS = ['event.processing.failure', 'event.deserialization.failure', 'inconsistent.schema'].map((key) => `${key}.handling.mode`);
+
 const classOf = (name: string): string => `io.debezium.connector.${name}Connector`;
 const prefixOf = (config: ConnectorConfig): string => config['topic.prefix'] ?? '';
 const isTrue = (value: string | undefined): boolean => value?.trim().toLowerCase() === 'true';
@@ -31,7 +33,9 @@ function historyClients(connector: NamedConfig): readonly PluginClient[] {
       purpose: 'schema history',
       serversKey: `${HISTORY}.kafka.bootstrap.servers`,
       prefixes: [`${HISTORY}.producer.`, `${HISTORY}.consumer.`],
-      topics: [{ name: historyTopicOf(connector), key: HISTORY_TOPIC, use: 'state' }],
+      topics: [
+        { name: historyTopicOf(connector), key: HISTORY_TOPIC, use: 'state', isRebuilt: /recovery$/i.test(config['snapshot.mode'] ?? '') },
+      ],
       groups: [config[`${HISTORY}.consumer.group.id`] ?? config[`${HISTORY}.name`] ?? `${prefixOf(config)}-schemahistory`],
     },
   ];
@@ -110,10 +114,11 @@ const source = {
   topics: metadataTopics,
   output: outputBy(null),
   heartbeats: heartbeatsOf,
-  lostPosition: {
-    error: NO_LONGER_AVAILABLE,
-    advice: () => 'The database has deleted the changes after its offsets. Keep its log for longer.',
-  },
+  silentSkips: (config) =>
+    Object.fromEntries(SKIP_KEYS.filter((key) => /^(skip|ignore)$/i.test(config[key] ?? '')).map((key) => [key, 'warn'])),
+  lostPosition: [
+    { error: NO_LONGER_AVAILABLE, advice: () => 'The database has deleted the changes after its offsets. Keep its log for longer.' },
+  ],
 } satisfies Omit<ConnectorProfile, 'classes'>;
 
 /** The log of these databases has no column names, so the connector records every DDL statement. */
@@ -123,6 +128,15 @@ const sourceWithHistory = {
     ...source.defaults(connector, context),
     ...(hasKafkaHistory(connector.config) && { [HISTORY_TOPIC]: historyTopicOf(connector) }),
   }),
+  lostPosition: [
+    ...source.lostPosition,
+    {
+      error:
+        /whose schema isn't known to this connector|history topic is missing|history topic or its content is fully or partially missing/,
+      advice: () =>
+        'A restart does not help: its schema history has lost records, or lacks a table. Check that its database user may read that table.',
+    },
+  ],
   clients: (connector) => [...historyClients(connector), ...signalClients(connector)],
   topics: (connector) => {
     const { config } = connector;
@@ -173,7 +187,7 @@ export const debezium: PluginFamily = {
       classes: [classOf('postgresql.Postgres')],
       output: outputBy('table.include.list'),
       claims: postgresClaims,
-      lostPosition: lostSlot,
+      lostPosition: [lostSlot],
     },
     { ...source, classes: [classOf('mongodb.MongoDb')], output: outputBy('collection.include.list') },
     binlogSource,
@@ -182,6 +196,7 @@ export const debezium: PluginFamily = {
   ],
   // A snapshot starts over after a restart, unless it is incremental.
   unfinishedOffset: /"snapshot":(true|"(?!INCREMENTAL|false)\w+")(?!.*"snapshot_completed":true)/,
+  skipWarning: /The event will be ignored|and the event be skipped|^Error while processing event at offset/,
   // Each connector is published as an archive with its drivers, which its POM leaves out.
   packaging: (group, artifact) =>
     group === 'io.debezium' && artifact.startsWith('debezium-connector-') ? { type: 'tar.gz', classifier: 'plugin' } : undefined,

@@ -9,6 +9,8 @@ export interface PluginFamily {
   readonly keepsTopic?: (type: string, settings: ConnectorConfig) => boolean;
   /** Is found in the JSON of a source offset from which a restarted task starts over, instead of continuing. Java must understand it too. */
   readonly unfinishedOffset?: RegExp;
+  /** Is found in the warning that a task logs for each record that its plugin drops. Java must understand it too. */
+  readonly skipWarning?: RegExp;
 }
 
 /** A connector of the inventory or of the workers. The value of a secret key is a reference. */
@@ -27,10 +29,12 @@ export interface ConnectorProfile {
   /** The topics of a source's data, before transformations; null if the config does not tell. */
   readonly output?: (config: ConnectorConfig) => SourceOutput | null;
   readonly claims?: (connector: NamedConfig) => readonly Claim[];
+  /** The keys with which this config lets the plugin drop records without a `skipWarning`, and the value that makes it log one. */
+  readonly silentSkips?: (config: ConnectorConfig) => ConnectorConfig;
   /** Null if this config turns them off. */
   readonly heartbeats?: (config: ConnectorConfig) => Heartbeats | null;
-  /** The error of a source whose system no longer has the changes after its offsets, and what to do before a reset. */
-  readonly lostPosition?: { readonly error: RegExp; readonly advice: (config: ConnectorConfig) => string };
+  /** The errors of a source that cannot continue from its offsets, and what to do before a reset. */
+  readonly lostPosition?: readonly { readonly error: RegExp; readonly advice: (config: ConnectorConfig) => string }[];
 }
 
 /** Records that a source writes also when it has no input. */
@@ -63,6 +67,8 @@ export interface PluginTopic {
   readonly key: string;
   /** `state`: the connector reads and writes it, and cannot continue from its offsets without every record of it. */
   readonly use: 'read' | 'write' | 'state';
+  /** Whether this config makes the connector build its state again if the topic is empty. */
+  readonly isRebuilt?: boolean;
 }
 
 export interface SourceOutput {

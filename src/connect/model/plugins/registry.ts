@@ -11,7 +11,8 @@ const FAMILIES: readonly PluginFamily[] = [apacheKafka, debezium];
 export const BUILT_IN_CONNECTORS = apacheKafka.connectors.flatMap(({ classes }) => classes);
 
 /** For the workers, which do not know which family a task belongs to. */
-export const UNFINISHED_OFFSET_PATTERN = FAMILIES.flatMap(({ unfinishedOffset }) => unfinishedOffset?.source ?? []).join('|');
+export const patternOfAllFamilies = (field: 'unfinishedOffset' | 'skipWarning'): string =>
+  FAMILIES.flatMap((family) => family[field]?.source ?? []).join('|');
 
 const simpleNameOf = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
 

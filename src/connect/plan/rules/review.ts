@@ -4,7 +4,7 @@ import { pluralize } from '../../../util/text.js';
 import { sharedResources } from './claims.js';
 import { clientsWithoutTls, replacedConnections, secretsUnderConfig, unknownProviders } from './config.js';
 import type { ConnectorRule, RuleInputs } from './rule.js';
-import { deadLetterTopic, expiringState, missingSinkTopics, sourceTopics, unreadableSinkTopics } from './topics.js';
+import { deadLetterTopic, expiringState, lostState, missingSinkTopics, sourceTopics, unreadableSinkTopics } from './topics.js';
 
 const RULES: readonly ConnectorRule[] = [
   secretsUnderConfig,
@@ -17,6 +17,7 @@ const RULES: readonly ConnectorRule[] = [
   unreadableSinkTopics,
   deadLetterTopic,
   expiringState,
+  lostState,
 ];
 
 export interface ConnectorReview {

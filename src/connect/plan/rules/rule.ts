@@ -11,6 +11,8 @@ export interface RuleInputs {
   readonly installed: readonly string[];
   /** The names given with --remove-connector. */
   readonly toRemove: readonly string[];
+  /** The connectors of `lostStateOf` that have offsets, or whose offsets could not be read. */
+  readonly withOffsets?: readonly string[];
   /** The topics that exist; null if they could not be read. */
   readonly topics: readonly string[] | null;
 }

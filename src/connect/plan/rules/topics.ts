@@ -10,13 +10,14 @@ import {
   largestInputBytes,
   ownTopicsOf,
 } from '../../model/connector-topics.js';
-import type { SourceOutput } from '../../model/plugins/family.js';
+import type { SourceOutput, PluginTopic } from '../../model/plugins/family.js';
 import { keepsTopics, profileOf } from '../../model/plugins/registry.js';
 import { covers, userAclsOf } from '../../model/principals.js';
 import { severityOf, type ConnectorProblem, type ConnectorRule, type RuleInputs } from './rule.js';
 import { isCreatedByFeature } from '../../../registry/plan.js';
 import { listIn } from '../../model/config-values.js';
 import { isSink, selectedTopics } from '../../model/connector-type.js';
+import { knownClientsOf } from '../../model/plugin-clients.js';
 
 /** Whether a topic can match both a pattern of `patterns` and `wanted`. Each is a name, or a prefix that ends with `*`. */
 const overlaps = (patterns: readonly string[], wanted: string): boolean =>
@@ -148,3 +149,21 @@ export const expiringState: ConnectorRule = (connector, inputs) =>
       { key, message, hint: `Remove ${formatList(limits)} from its entry under topics.`, severity: severityOf(connector, key, inputs) },
     ];
   });
+
+/** The state topics that the deployed connector has used, and that no longer exist. */
+export function lostStateOf(connector: Connector, { deployed, topics }: Pick<RuleInputs, 'deployed' | 'topics'>): readonly PluginTopic[] {
+  const before = deployed?.find(({ name }) => name === connector.name);
+  const used = before === undefined ? [] : knownClientsOf(before).flatMap((client) => client.topics.map(({ name }) => name));
+  return ownTopicsOf(connector).filter(
+    ({ name, use, isRebuilt }) => use === 'state' && isRebuilt !== true && used.includes(name) && topics?.includes(name) === false,
+  );
+}
+
+/** An empty topic in its place would hide the loss until the task's next start. */
+export const lostState: ConnectorRule = (connector, inputs) =>
+  (inputs.withOffsets?.includes(connector.name) === true ? lostStateOf(connector, inputs) : []).map(({ name, key }) => ({
+    key,
+    message: `cannot continue from its offsets, because topic ${name} has been deleted`,
+    hint: `Run "fams-ops restore DIR --topics ${name}". Without a backup, run "fams-ops connectors reset ${connector.name}", which copies everything again.`,
+    severity: 'error',
+  }));

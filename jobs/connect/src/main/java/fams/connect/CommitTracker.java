@@ -13,6 +13,7 @@ import org.apache.kafka.common.TopicPartition;
 public final class CommitTracker implements ConsumerInterceptor<byte[], byte[]> {
   /** Null for other consumers, such as the one with which a source reads its offsets. */
   private TaskRun run;
+  private String connector;
   private Supplier<Long> delivered;
 
   @Override
@@ -20,6 +21,7 @@ public final class CommitTracker implements ConsumerInterceptor<byte[], byte[]> 
     TaskActivity.Id id = TaskActivity.Id.ofCurrentThread();
     if (id == null || !TaskActivity.of(id).run().isSink()) return;
     run = TaskActivity.of(id).run();
+    connector = id.connector();
     delivered = Progress.deliveredBy(id);
   }
 
@@ -30,7 +32,10 @@ public final class CommitTracker implements ConsumerInterceptor<byte[], byte[]> 
     if (total != null) run.onBatchEnd(total);
     for (TopicPartition partition : records.partitions()) {
       List<ConsumerRecord<byte[], byte[]>> batch = records.records(partition);
-      if (!batch.isEmpty()) run.onConsume(partition, batch.get(0).offset(), batch.get(batch.size() - 1).offset(), batch.size());
+      if (batch.isEmpty()) continue;
+      long deleted = run.takeDeletedBefore(partition, batch.get(0).offset());
+      if (deleted > 0) Worker.rejections().add(connector, new Rejections.Count(deleted, 0, deleted));
+      run.onConsume(partition, batch.get(0).offset(), batch.get(batch.size() - 1).offset(), batch.size());
     }
     return records;
   }

@@ -7,16 +7,19 @@ import java.util.Map;
 
 /** The records of each connector that did not reach their destination. Connect's own counters start at 0 with every task. */
 final class Rejections {
-  /** @param dropped records that are not in a dead letter topic either */
-  record Count(long dropped, long deadLettered) {
-    static final Count NONE = new Count(0, 0);
+  /**
+   * @param dropped records that are not in a dead letter topic either
+   * @param deleted those of the dropped ones that Kafka deleted before a sink read them
+   */
+  record Count(long dropped, long deadLettered, long deleted) {
+    static final Count NONE = new Count(0, 0, 0);
 
     Count plus(Count other) {
-      return new Count(dropped + other.dropped, deadLettered + other.deadLettered);
+      return new Count(dropped + other.dropped, deadLettered + other.deadLettered, deleted + other.deleted);
     }
 
     Count minus(Count other) {
-      return new Count(dropped - other.dropped, deadLettered - other.deadLettered);
+      return new Count(dropped - other.dropped, deadLettered - other.deadLettered, deleted - other.deleted);
     }
   }
 
@@ -24,7 +27,7 @@ final class Rejections {
   record Entry(Count count, long droppedAt) {
     Map<String, Object> report() {
       long ageMs = Math.max(0, System.currentTimeMillis() - droppedAt);
-      return Map.of("dropped", count.dropped(), "deadLettered", count.deadLettered(), "droppedAgeMs", ageMs);
+      return Map.of("dropped", count.dropped(), "deadLettered", count.deadLettered(), "deleted", count.deleted(), "droppedAgeMs", ageMs);
     }
   }
 

@@ -173,6 +173,7 @@ final class TaskActivity {
     report.put("idleMs", now - progressAt);
     report.put("failureAgesMs", failedAt.stream().map(at -> now - at).toList());
     report.put("failure", failure);
+    report.put("committedBeforeFailure", failedRun == null ? 0 : failedRun.committed());
     report.put("starting", isStarting());
     report.put("warning", warning);
     report.put("repeats", repeats.count());

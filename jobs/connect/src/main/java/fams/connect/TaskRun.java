@@ -46,7 +46,10 @@ final class TaskRun {
 
   private final Map<TopicPartition, Uncommitted> uncommitted = new HashMap<>();
   private final Deliveries deliveries = new Deliveries();
+  /** The positions that the consumer had to give up, until it has read from its new one. */
+  private final Map<String, Long> lostPositions = new HashMap<>();
   private long readAt = startedAt;
+  private long skippedByPlugin;
   private boolean hasBadRecord;
   private boolean hasDeadLetterTopic;
   private Rejections.Count rejected = Rejections.Count.NONE;
@@ -112,9 +115,24 @@ final class TaskRun {
     uncommitted.put(partition, new Uncommitted(Math.min(first, before.from()), last + 1, before.since(), rereads));
   }
 
+  /** @param partition as in {@link TopicPartition#toString} */
+  synchronized void onOffsetOutOfRange(String partition, long position) {
+    lostPositions.putIfAbsent(partition, position);
+  }
+
+  /** The offsets that Kafka deleted before the task read them. A single one is usually the transaction marker after the last record. */
+  synchronized long takeDeletedBefore(TopicPartition partition, long first) {
+    Long position = lostPositions.isEmpty() ? null : lostPositions.remove(partition.toString());
+    return position == null || first - position <= 1 ? 0 : first - position;
+  }
+
   /** The task has read the next batch, so it is done with the previous one. */
   synchronized void onBatchEnd(long delivered) {
     deliveries.onBatchEnd(delivered);
+  }
+
+  synchronized long committed() {
+    return committed;
   }
 
   synchronized long readAt() {
@@ -150,6 +168,10 @@ final class TaskRun {
     hasBadRecord = true;
   }
 
+  synchronized void onSkippedByPlugin() {
+    skippedByPlugin++;
+  }
+
   synchronized void onDeadLetterProducer() {
     hasDeadLetterTopic = true;
   }
@@ -162,7 +184,7 @@ final class TaskRun {
   synchronized Rejections.Count onRejected(long tolerated, long deadLetterFailures) {
     long dropped = hasDeadLetterTopic ? Math.min(tolerated, deadLetterFailures) : tolerated;
     Rejections.Count before = rejected;
-    rejected = new Rejections.Count(dropped, tolerated - dropped);
+    rejected = new Rejections.Count(dropped + skippedByPlugin, tolerated - dropped, 0);
     return rejected.minus(before);
   }
 

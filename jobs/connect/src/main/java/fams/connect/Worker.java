@@ -39,6 +39,7 @@ public final class Worker {
     ProcessExit.onOrderlyStop(crashGuard::onStop);
     rejections = new Rejections(run.resolve("connect-rejections.json"));
     SendTracker.watch(config.getProperty("offset.storage.topic"), Pattern.compile(config.getProperty("fams.unfinished.offset.regex")));
+    LogEvents.watch(Pattern.compile(config.getProperty("fams.skip.warning.regex")));
     config.merge("producer.interceptor.classes", SendTracker.class.getName(), Worker::joinClasses);
     config.merge("consumer.interceptor.classes", CommitTracker.class.getName(), Worker::joinClasses);
     Secrets.watch(Path.of(config.getProperty("config.providers.secret.param.directory")));
