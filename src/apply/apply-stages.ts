@@ -1,9 +1,15 @@
 // Applies stages in order: on all hosts in parallel where that is safe, one action at a time where the service must stay available.
 import { instancesOf } from '../model/queries/instances.js';
 import { AppError, toAppError } from '../errors/app-error.js';
-import { componentsRestartedBy, type Action, type ActionKind, type ActionReport } from '../model/plan/action.js';
+import {
+  componentsRestartedBy,
+  type Action,
+  type ActionKind,
+  type ActionReport,
+  type ReadinessGateRef,
+  type Stage,
+} from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';
-import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
 import type { ApplyContext } from './context.js';
 import { waitForClientListeners, waitForReadinessGate, waitUntilSafeToStop } from './gates.js';
 import { ActionResultCollector } from './ledger.js';

@@ -1,12 +1,10 @@
 // Gates: wait until a component is ready, or until one of its instances can be stopped safely.
 import { placedInstancesOf } from '../model/queries/instances.js';
-import { AppError } from '../errors/app-error.js';
+import { AppError, errorMessageOf } from '../errors/app-error.js';
 import { formatList } from '../util/text.js';
-import { errorMessageOf } from '../errors/reason.js';
-import { componentsRestartedBy, type Action, type Risk } from '../model/plan/action.js';
+import { componentsRestartedBy, type Action, type Risk, type ReadinessGateRef } from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';
 import type { GatePollResult } from '../model/live.js';
-import type { ReadinessGateRef } from '../model/plan/stage.js';
 import type { ApplyContext } from './context.js';
 import { waitUntil } from './wait.js';
 

@@ -1,8 +1,7 @@
 // Records which run changed what. The history is stored on the lock hosts and written while the cluster lock is held.
 // `reconcile` records every run that changes something; a new action kind only needs an entry in CHANGES in src/plan/changes.ts.
 import { randomBytes } from 'node:crypto';
-import { AppError } from '../errors/app-error.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { AppError, errorMessageOf } from '../errors/app-error.js';
 import { concatRemoteScripts, requireScriptSuccess } from '../hosts/session/scripts.js';
 import type { HostName } from '../model/cluster.js';
 import type { ClusterChange } from '../model/history.js';

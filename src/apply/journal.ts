@@ -2,7 +2,7 @@
 import { mkdirSync, openSync, writeSync, closeSync, readdirSync, unlinkSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { errorMessageOf } from '../errors/reason.js';
+import { errorMessageOf } from '../errors/app-error.js';
 import type { Action } from '../model/plan/action.js';
 import type { RunEvent, EventSink } from '../model/event.js';
 

@@ -1,8 +1,7 @@
 // Records on a host which fams-ops version wrote its files. The write is not in the plan; it accompanies other file changes.
 import type { Cluster, Host } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
-import type { Action } from '../model/plan/action.js';
-import type { Stage } from '../model/plan/stage.js';
+import type { Action, Stage } from '../model/plan/action.js';
 import { famsOpsVersionPath, famsOpsVersionOnHost } from '../plan/release.js';
 import type { ApplyContext } from './context.js';
 import { ActionResultCollector } from './ledger.js';

@@ -1,8 +1,6 @@
 // Restarts a service with its previous config, after the new one has kept it from starting or from serving clients.
-import { AppError, toAppError } from '../errors/app-error.js';
-import { errorReasonOf } from '../errors/reason.js';
-import type { Action } from '../model/plan/action.js';
-import type { ReadinessGateRef } from '../model/plan/stage.js';
+import { AppError, toAppError, errorReasonOf } from '../errors/app-error.js';
+import type { Action, ReadinessGateRef } from '../model/plan/action.js';
 import type { ApplyContext } from './context.js';
 import { waitForClientListeners, waitForReadinessGate, waitUntilSafeToStop } from './gates.js';
 import type { ActionResultCollector } from './ledger.js';

@@ -1,5 +1,5 @@
 // Polls until a condition holds or a deadline passes, and reports progress.
-import { AppError } from '../errors/app-error.js';
+import { AppError, toAppError } from '../errors/app-error.js';
 import type { Clock } from '../util/clock.js';
 import type { EventSink } from '../model/event.js';
 import type { GatePollResult } from '../model/live.js';
@@ -60,3 +60,7 @@ export const interruptedRunError = (when: string): AppError =>
   new AppError('INTERRUPTED', `Interrupted ${when}. The current step was completed; the remaining steps were not started.`, {
     todo: ['Run the same command again to resume.'],
   });
+
+/** For a poll whose requests can fail while the cluster changes: the wait goes on, and shows the error as its last state. */
+export const pendingOnError = (poll: () => Promise<GatePollResult>) => (): Promise<GatePollResult> =>
+  poll().catch((error: unknown) => ({ done: false, detail: toAppError(error).message }));

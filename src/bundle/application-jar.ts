@@ -1,9 +1,8 @@
 // Validates the jar of a user's Spark application locally, before anything is uploaded.
 import { open, type FileHandle } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { AppError } from '../errors/app-error.js';
+import { AppError, errorReasonOf } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
-import { errorReasonOf } from '../errors/reason.js';
 import { parseJavaClassFile, type ClassFile } from '../util/class-file.js';
 import { hashFile } from './file-hash.js';
 import { InvalidZipError, ZipReader } from './archive/zip-reader.js';

@@ -2,7 +2,7 @@
 import { mkdir, mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { errorMessageOf } from '../errors/reason.js';
+import { errorMessageOf } from '../errors/app-error.js';
 import { writeFileAtomically } from '../util/atomic-write.js';
 import type { ArchiveInspection } from './archive/inspection.js';
 import type { FileStatFingerprint } from './file-hash.js';

@@ -2,8 +2,7 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { pipeline } from 'node:stream/promises';
-import type { AppError } from '../errors/app-error.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { errorMessageOf, type AppError } from '../errors/app-error.js';
 import { toInterruptedIfAborted, bundleMissingError } from './errors.js';
 
 const CHUNK_BYTES = 1 << 20;

@@ -2,8 +2,7 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { AppError } from '../errors/app-error.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { AppError, errorMessageOf } from '../errors/app-error.js';
 import { writeFileAtomically } from '../util/atomic-write.js';
 import type { BundleCacheOptions } from './from-cache.js';
 import { readBundleLockFile, type BundleLockFile } from './lock.js';

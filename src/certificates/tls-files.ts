@@ -1,7 +1,7 @@
 // Reads the files that the inventory's `tls` names. They may be missing on this machine: only installing a certificate needs them.
 import { X509Certificate, type KeyObject } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
-import { errorMessageOf } from '../errors/reason.js';
+import { errorMessageOf } from '../errors/app-error.js';
 import type { TlsFiles } from '../model/cluster.js';
 import type { CertificateDefect, ListenerCertificate, ListenerCertificateState } from '../model/pki.js';
 import {

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { Duplex, PassThrough } from 'node:stream';
 import { connect, TLSSocket } from 'node:tls';
-import { errorReasonOf } from '../errors/reason.js';
+import { errorReasonOf } from '../errors/app-error.js';
 import type { CertificateDefect } from '../model/pki.js';
 
 const DEADLINE_MS = 30_000;

@@ -72,3 +72,8 @@ export const excludedTopicsFlag = Flags.string({ ...commaSeparated, helpValue: '
 /** Variant of --allow for the commands whose only risk is a backup with lost files. */
 export const allowLostFilesFlag = (summary: string) =>
   Flags.string({ multiple: true, multipleNonGreedy: true, options: ['data-loss'], helpValue: 'data-loss', summary });
+
+/** oclif has no optional flag values, so this turns `--watch` into `--watch=10`, unless the next argument matches `isValue`. */
+export function withDefaultFlagValue(argv: readonly string[], flag: string, fallback: string, isValue: RegExp): string[] {
+  return argv.map((arg, i) => (arg === flag && !isValue.test(argv[i + 1] ?? '') ? `${flag}=${fallback}` : arg));
+}

@@ -8,7 +8,7 @@ import { createTerminalScreen } from '../views/terminal/screen.js';
 import { printResult } from '../views/terminal/terminal.js';
 import { BaseCommand, toReportedError, type CommandInput } from '../cli/base-command.js';
 import { streamHotList } from '../cli/hot-list-output.js';
-import { withDefaultFlagValue } from '../cli/optional-value.js';
+import { withDefaultFlagValue } from '../cli/flags.js';
 
 const DEFAULT_ADDRESS = '127.0.0.1:8090';
 

@@ -13,9 +13,8 @@ import { replaceFile } from '../util/replace-file.js';
 import { verdictText } from '../views/verdict.js';
 import { createVerifyWatchRenderer } from '../views/watch.js';
 import { BaseCommand, toReportedError, type CommandInput } from '../cli/base-command.js';
-import { commaSeparated, nonDefaultInventoryPath } from '../cli/flags.js';
+import { commaSeparated, nonDefaultInventoryPath, withDefaultFlagValue } from '../cli/flags.js';
 import { interruptState } from '../cli/signals.js';
-import { withDefaultFlagValue } from '../cli/optional-value.js';
 
 const FORMATS = ['nagios', 'prometheus'] as const;
 const WATCH_INTERVAL_S = 10;

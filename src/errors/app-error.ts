@@ -111,3 +111,31 @@ export function toAppError(thrown: unknown): AppError {
 }
 
 const DISK_ERRORS: ReadonlySet<unknown> = new Set(['ENOSPC', 'EDQUOT', 'EROFS']);
+
+export const errorMessageOf = (thrown: unknown): string => (thrown instanceof Error ? thrown.message : String(thrown));
+
+/** The message without its final period, for use inside another sentence. */
+export const errorReasonOf = (thrown: unknown): string => errorMessageOf(thrown).replace(/\.$/, '');
+
+export const hasErrorCode = (error: unknown, ...codes: readonly string[]): boolean =>
+  error instanceof Error && 'code' in error && codes.includes(String(error.code));
+
+// Refusals: reasons not to start a run, collected in lists and thrown as one error.
+
+export const refusal = (...args: ConstructorParameters<typeof AppError>): readonly AppError[] => [new AppError(...args)];
+
+/** Returns the first non-empty list of errors, because the errors in later lists are consequences of it. */
+export const firstNonEmptyRefusals = (...causes: readonly (readonly AppError[])[]): readonly AppError[] =>
+  causes.find((refusals) => refusals.length > 0) ?? [];
+
+/** Throws the only refusal, or one error with all of them as causes. `hasChanged`: whether the run has already changed something. */
+export function throwIfRefused(refusals: readonly AppError[], hasChanged = false): void {
+  const [first, ...others] = refusals;
+  if (first === undefined) return;
+  const suffix = hasChanged ? '' : ' Nothing was changed.';
+  if (others.length === 0) throw new AppError(first.code, `${first.message}${suffix}`, first);
+  throw new AppError(first.code, `Cannot continue because of ${refusals.length} problems.${suffix}`, {
+    todo: ['Fix these problems, then run the command again.'],
+    causes: refusals,
+  });
+}

@@ -1,5 +1,5 @@
 // check: runs the read-only preflight checks on the hosts and reports all findings at once.
-import { sshLoginTimeSource } from '../model/checks/sources.js';
+import { sshLoginTimeSource } from '../model/checks/check.js';
 import { AppError } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
 import { RENAMED_PREFLIGHT_CHECKS } from '../inventory/deprecated.js';
@@ -15,7 +15,7 @@ import { allChecks, thresholdNamesByCheck } from '../verify/select-checks.js';
 import { evaluatePreflightChecks } from '../verify/run-preflight.js';
 import { gatherCheckEvidence } from '../verify/gather.js';
 import { verdictExitCode, healthVerdictOf } from '../verify/verdict.js';
-import { connectToCluster, type HostConnections } from '../run/connections.js';
+import { withConnections, type HostConnections } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
 import { createReadCache } from '../run/reads.js';
@@ -29,12 +29,9 @@ export async function check(options: FlowOptions): Promise<Outcome<CheckCommandR
   const { cluster, warnings } = await loadInventory(options.inventory, { limits: thresholdNamesByCheck(allChecks) });
   requireHostsInInventory(cluster, options.limit);
   for (const warning of warnings) options.sink({ kind: 'note', text: formatWarning(warning) });
-  const connections = await connectToCluster(cluster, options);
-  try {
-    return await withProgressMessage(options.sink, 'Checking hosts', () => checkHosts(cluster, connections, options));
-  } finally {
-    connections.close();
-  }
+  return withConnections(cluster, options, (connections) =>
+    withProgressMessage(options.sink, 'Checking hosts', () => checkHosts(cluster, connections, options)),
+  );
 }
 
 async function checkHosts(cluster: Cluster, connections: HostConnections, options: FlowOptions): Promise<Outcome<CheckCommandResult>> {

@@ -5,11 +5,10 @@ import { loadInventory } from '../inventory/load.js';
 import type { Cluster } from '../model/cluster.js';
 import type { ClientFormat } from './client-config/formats.js';
 import { issueCredentials, type IssuedCredentials } from './client-config/credentials.js';
-import { connectToCluster } from '../run/connections.js';
+import { connectToCluster, requireReachableHosts, SKIP_UNREACHABLE } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import { observeCluster } from '../run/observe.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
-import { requireReachableHosts, SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
 
 export interface ClientConfigResult extends BootstrapInfo {
   readonly topics: readonly { readonly name: string; readonly partitions: number; readonly replicationFactor: number }[];

@@ -3,10 +3,9 @@ import { readdir, rm, rmdir, stat, writeFile, lstat, mkdir } from 'node:fs/promi
 import { createServer } from 'node:net';
 import { platform, homedir, userInfo } from 'node:os';
 import { join } from 'node:path';
-import { hasErrorCode } from '../errors/reason.js';
+import { hasErrorCode, AppError } from '../errors/app-error.js';
 import { resolveKafkaVersion } from '../kafka/index.js';
 import { componentSpecsFor } from '../registry/specs.js';
-import { AppError } from '../errors/app-error.js';
 import { INVENTORY_DEFAULTS } from '../inventory/build/defaults.js';
 import { loadInventory } from '../inventory/load.js';
 import { renderDemoInventory, DEMO_NODE_COUNT } from '../inventory/local.js';

@@ -5,13 +5,12 @@ import { dirname, resolve as absolute, join } from 'node:path';
 import { writeArchive } from '../bundle/archive/text-archive.js';
 import { metadata, quorumMembers } from '../kafka/live.js';
 import { componentSpecs } from '../registry/specs.js';
-import { AppError } from '../errors/app-error.js';
-import { errorMessageOf, hasErrorCode } from '../errors/reason.js';
-import { facts as factsSource } from '../model/checks/sources.js';
+import { AppError, errorMessageOf, hasErrorCode } from '../errors/app-error.js';
+import { facts as factsSource } from '../model/checks/check.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import { launchedComponentFilter, filterComponents } from '../plan/component-filter.js';
-import { connectToCluster, type HostConnections } from '../run/connections.js';
+import { withConnections, type HostConnections } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import { DiagArchiveBuilder, type MissingDiagItem } from './diag/collection.js';
 import { collectHostDiagnostics } from './diag/collect-host.js';
@@ -52,8 +51,7 @@ export async function diag(options: DiagOptions): Promise<Outcome<DiagResult>> {
   const path = absolute(options.output ?? `${rootDir}.tar.gz`);
   await requireWritablePath(path);
   const typedSecrets: string[] = [];
-  const connections = await connectToCluster(cluster, recordingSecrets(options, typedSecrets));
-  try {
+  return withConnections(cluster, recordingSecrets(options, typedSecrets), async (connections) => {
     const collection = new DiagArchiveBuilder(createRedactor([...typedSecrets, ...secretValuesOf(cluster, options.env)]));
     const sentence = await withProgressMessage(options.sink, 'Collecting state and logs', () =>
       collect(collection, cluster, connections, options),
@@ -65,9 +63,7 @@ export async function diag(options: DiagOptions): Promise<Outcome<DiagResult>> {
     const hosts = [...connections.sessions.keys()];
     const reached = hosts.length > 0;
     return { cluster: cluster.name, ok: reached, exitCode: reached ? 0 : 4, result: { path, bytes, hosts, missing: collection.missing } };
-  } finally {
-    connections.close();
-  }
+  });
 }
 
 /** Fills the archive and returns the health summary. Health checks run first, because the collectors query the same services. */

@@ -1,8 +1,7 @@
 // doctor: checks that the local machine can run fams-ops. It contacts no host, changes nothing and downloads nothing.
 import { homedir } from 'node:os';
 import { componentSpecs } from '../registry/specs.js';
-import { AppError } from '../errors/app-error.js';
-import { hasErrorCode } from '../errors/reason.js';
+import { AppError, hasErrorCode } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
 import { parseInventory } from '../inventory/parse.js';
 import type { HealthVerdict } from '../model/check.js';

@@ -1,10 +1,10 @@
 // drain: reassigns all replicas away from a host's broker, so that the host can be decommissioned.
-import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { KAFKA_COMPONENT } from '../model/queries/instances.js';
 import { AppError } from '../errors/app-error.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import { reassignReplicas, type ReassignResult, type ReassignOptions } from './reassign/reassignment.js';
 import type { Outcome } from '../run/options.js';
-import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
+import { SKIP_UNREACHABLE } from '../run/connections.js';
 import { withCommandRun } from '../run/run.js';
 import { requireHostsInInventory } from '../run/scope.js';
 

@@ -1,11 +1,9 @@
 // exec --rolling: runs a command on one host at a time while that host's services are stopped, for example to patch the operating system.
 import { MAX_MAINTENANCE_OUTPUT_BYTES } from '../apply/executors/maintenance-control.js';
 import { maintenanceExecutor } from '../apply/executors/maintenance.js';
-import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
-import { quorumComponent } from '../model/queries/quorum-members.js';
-import { AppError, toAppError } from '../errors/app-error.js';
+import { KAFKA_COMPONENT, quorumComponent } from '../model/queries/instances.js';
+import { AppError, toAppError, refusal } from '../errors/app-error.js';
 import { formatList } from '../util/text.js';
-import { refusal } from '../errors/refusal.js';
 import type { HostName } from '../model/cluster.js';
 import type { EventSink } from '../model/event.js';
 import type { HostFacts } from '../model/facts.js';
@@ -17,7 +15,7 @@ import { reconcile, type ReconcileDecision, type Reconciler } from '../run/recon
 import type { ClusterObservation } from '../run/observe.js';
 import { successOutcome, type Outcome } from '../run/options.js';
 import { withCommandRun, type Run } from '../run/run.js';
-import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
+import { SKIP_UNREACHABLE } from '../run/connections.js';
 
 export interface RollingExecOptions extends ClusterChangeOptions, MaintenanceRequest {}
 

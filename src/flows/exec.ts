@@ -2,7 +2,7 @@
 import { loadRemoteScript } from '../hosts/session/scripts.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Host, HostName } from '../model/cluster.js';
-import { connectToCluster } from '../run/connections.js';
+import { withConnections } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { requireHostsInInventory } from '../run/scope.js';
@@ -41,8 +41,7 @@ export async function exec(options: ExecOptions): Promise<Outcome<ExecResult>> {
   requireHostsInInventory(cluster, options.limit);
   const hosts = cluster.hosts.filter((host) => options.limit.length === 0 || options.limit.includes(host.name));
   const mostBytes = Math.min(MAX_STREAM_BYTES, Math.floor(MAX_TOTAL_BYTES / 2 / Math.max(1, hosts.length)));
-  const connections = await connectToCluster({ ...cluster, hosts }, options);
-  try {
+  return withConnections({ ...cluster, hosts }, options, async (connections) => {
     const runOn = async ({ name }: Host): Promise<HostExecResult> => {
       const session = connections.sessions.get(name);
       if (session === undefined) {
@@ -61,7 +60,5 @@ export async function exec(options: ExecOptions): Promise<Outcome<ExecResult>> {
     const anyUnreachable = connections.failures.size > 0;
     const failed = results.some((result) => result.exitCode !== 0);
     return { cluster: cluster.name, ok: !failed, exitCode: anyUnreachable ? 4 : failed ? 1 : 0, result: { hosts: results, mostBytes } };
-  } finally {
-    connections.close();
-  }
+  });
 }

@@ -10,7 +10,7 @@ import { loadInventory } from '../inventory/load.js';
 import type { HostName } from '../model/cluster.js';
 import type { PlacedInstance } from '../model/resolved.js';
 import type { ScriptOutputChunk, StreamedScriptOutcome, HostSession } from '../model/session.js';
-import { connectToCluster } from '../run/connections.js';
+import { withConnections } from '../run/connections.js';
 import { toPageViewLines } from './feed/events.js';
 import { limitLineRate, normalizeNewlines, chunkAtLineEnds } from './feed/lines.js';
 import { decodeToUtf8 } from './feed/decode.js';
@@ -44,8 +44,7 @@ const DRAIN_MS = 200_000;
 export async function feed(options: FeedOptions): Promise<Outcome<FeedResult>> {
   const { cluster } = await loadInventory(options.inventory);
   requireHostsInInventory(cluster, [...options.limit, ...(options.on === null ? [] : [options.on])]);
-  const connections = await connectToCluster(cluster, options);
-  try {
+  return withConnections(cluster, options, async (connections) => {
     const observation = await observeCluster(cluster, connections, null, options);
     const placed = chooseProducer(observation, options);
     const session = connections.live.session(placed.instance.host.name);
@@ -56,9 +55,7 @@ export async function feed(options: FeedOptions): Promise<Outcome<FeedResult>> {
     const result = { host: session.host, topic, ...counts, interrupted, ms: Math.round(performance.now() - startedAt) };
     const exitCode = interrupted ? 130 : counts.acknowledged < counts.sent ? 1 : counts.malformed > 0 ? 3 : 0;
     return { cluster: cluster.name, ok: exitCode === 0, exitCode, result };
-  } finally {
-    connections.close();
-  }
+  });
 }
 
 function chooseProducer({ resolved, facts }: ClusterObservation, { on, limit }: FeedOptions): PlacedInstance {

@@ -9,7 +9,7 @@ import {
   type MetadataSnapshot,
 } from '../kafka/index.js';
 import { createAdmin } from '../kafka/live.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { errorMessageOf, AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { ClusterHistory, HistoryEvent, HistoryReadFailure } from '../model/history.js';
@@ -18,11 +18,10 @@ import { readHostHistory, type HostHistory } from './history/host.js';
 import { deriveExternalEvents } from './history/external-events.js';
 import { runsFromHistoryLines } from './history/runs.js';
 import { lockHostsOf } from '../run/reconcile/locked-run.js';
-import { connectToCluster, type HostConnections } from '../run/connections.js';
+import { withConnections, type HostConnections } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { requireHostsInInventory } from '../run/scope.js';
-import { AppError } from '../errors/app-error.js';
 import { parseTime } from '../util/local-time.js';
 
 export interface HistoryResult extends ClusterHistory {
@@ -48,16 +47,13 @@ export async function history(options: HistoryOptions): Promise<Outcome<HistoryR
   const hosts = [...options.hosts, ...options.limit];
   requireHostsInInventory(cluster, hosts);
   const from = options.from === null ? -Infinity : parseSinceFlag(options.from, Date.now());
-  const connections = await connectToCluster(cluster, options);
-  try {
+  return withConnections(cluster, options, async (connections) => {
     const all = await withProgressMessage(options.sink, 'Reading history', () => readHistory(cluster, connections, options.signal));
     const matching = all.events.filter((event) => Date.parse(event.at) >= from && (hosts.length === 0 || affectsHosts(event, hosts)));
     const events = matching.slice(0, options.maxEvents);
     const exitCode = all.unread.length === 0 ? 0 : connections.sessions.size === 0 ? 4 : 3;
     return { cluster: cluster.name, ok: exitCode === 0, exitCode, result: { ...all, events, older: matching.length - events.length } };
-  } finally {
-    connections.close();
-  }
+  });
 }
 
 const affectsHosts = ({ changes }: HistoryEvent, hosts: readonly HostName[]): boolean =>

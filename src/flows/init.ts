@@ -2,10 +2,9 @@
 import { mkdir, open, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { hasErrorCode } from '../errors/reason.js';
+import { hasErrorCode, AppError } from '../errors/app-error.js';
 import { quoteShellArg } from '../errors/shell-quote.js';
 import { resolveKafkaVersion } from '../kafka/index.js';
-import { AppError } from '../errors/app-error.js';
 import { renderStarterInventory } from '../inventory/init.js';
 import { packageFileUrl } from '../util/package-files.js';
 import { successOutcome, type Outcome } from '../run/options.js';

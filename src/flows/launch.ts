@@ -7,7 +7,7 @@ import { componentSpecs } from '../registry/specs.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster } from '../model/cluster.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import type { Plan } from '../model/plan/stage.js';
+import type { Plan } from '../model/plan/action.js';
 import { planLaunch } from '../plan/plan.js';
 import { planStreamingUsers } from '../plan/users.js';
 import { deployRefusals } from '../plan/refusals/refusals.js';

@@ -1,11 +1,11 @@
 // logs: prints a component's log from all its hosts, with each line prefixed by the host name.
 import { loadRemoteScript } from '../hosts/session/scripts.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { errorMessageOf } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
 import type { HostName } from '../model/cluster.js';
 import type { PlacedInstance } from '../model/resolved.js';
 import type { HostSession } from '../model/session.js';
-import { connectToCluster } from '../run/connections.js';
+import { withConnections } from '../run/connections.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { requireKnownComponents, requireHostsInInventory, hostAndComponentFilter } from '../run/scope.js';
 import { resolveClusterFromInventory } from '../run/assumed.js';
@@ -51,8 +51,7 @@ export async function logs(options: LogsOptions): Promise<Outcome<LogsResult>> {
     else truncated ||= !options.follow;
     options.onLine(line);
   };
-  const connections = await connectToCluster({ ...cluster, hosts: cluster.hosts.filter((host) => wanted.has(host.name)) }, options);
-  try {
+  return withConnections({ ...cluster, hosts: cluster.hosts.filter((host) => wanted.has(host.name)) }, options, async (connections) => {
     const hosts = await Promise.all(
       placed.map(async (placement) => {
         const host = placement.instance.host.name;
@@ -64,9 +63,7 @@ export async function logs(options: LogsOptions): Promise<Outcome<LogsResult>> {
     const failed = hosts.filter((host) => host.error !== null).length;
     const exitCode = failed === 0 ? 0 : failed === hosts.length ? 4 : 3;
     return { cluster: cluster.name, ok: failed === 0, exitCode, result: { component: options.component, lines, truncated, hosts } };
-  } finally {
-    connections.close();
-  }
+  });
 }
 
 async function tail(

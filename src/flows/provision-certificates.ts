@@ -1,7 +1,6 @@
 // provision --only certificates: loads the files of `tls` into the running brokers, and leaves every other pending edit alone.
 import { toRemedy, remedy, conditional, reads, changes } from '../model/checks/remedy.js';
-import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
-import { placedInstancesOf } from '../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../model/queries/instances.js';
 import { AppError } from '../errors/app-error.js';
 import { plannerOf } from '../kafka/index.js';
 import type { CheckReport, RemedyOrText } from '../model/check.js';
@@ -14,7 +13,7 @@ import { reconcile, type ReconcileDecision, type Reconciler } from '../run/recon
 import type { ClusterObservation } from '../run/observe.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { withCommandRun } from '../run/run.js';
-import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
+import { SKIP_UNREACHABLE } from '../run/connections.js';
 
 /** A host that is down does not keep the other brokers from being renewed, but it makes the exit code non-zero. */
 export const provisionCertificates = (options: FlowOptions & { readonly planOnly: boolean }): Promise<Outcome<DeployResult>> =>

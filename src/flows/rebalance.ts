@@ -1,7 +1,7 @@
 // rebalance: evens out data size, replicas and leaders across the inventory's brokers, and moves replicas off all other brokers.
 import { reassignReplicas, type ReassignResult, type ReassignOptions } from './reassign/reassignment.js';
 import type { Outcome } from '../run/options.js';
-import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
+import { SKIP_UNREACHABLE } from '../run/connections.js';
 import { withCommandRun } from '../run/run.js';
 
 /** @throws AppError NOT_READY if a broker in the inventory is unavailable */

@@ -10,12 +10,11 @@ import { rewriteFile } from '../util/replace-file.js';
 import { decideHostReplacement } from './replace/decision.js';
 import { decideQuorumRestore, needsQuorumRestore } from './replace/restore-quorum.js';
 import { verifyDeployedTier, type DeployResult } from './provision/result.js';
-import { connectToCluster } from '../run/connections.js';
+import { SKIP_UNREACHABLE, withConnections } from '../run/connections.js';
 import type { ClusterChangeOptions } from '../run/reconcile/locked-run.js';
 import { observeCluster } from '../run/observe.js';
 import { successOutcome, type Outcome } from '../run/options.js';
 import { reconcile, type Reconciler } from '../run/reconcile/reconcile.js';
-import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
 import { withCommandRun, type CommandRunSpec, type Run } from '../run/run.js';
 import { requireHostsInInventory } from '../run/scope.js';
 import { withParticipants } from '../run/participants.js';
@@ -103,8 +102,7 @@ async function updateAddress(address: string, options: ReplaceOptions): Promise<
 
 /** Node ids that the new machine inherits, read from the other hosts. A ZooKeeper server gets a new id, as the old server may return. */
 async function inheritedIds(cluster: Cluster, host: HostName, options: ReplaceOptions): Promise<Readonly<Record<string, number>>> {
-  const connections = await connectToCluster(cluster, options);
-  try {
+  return withConnections(cluster, options, async (connections) => {
     const { resolved, facts } = await observeCluster(cluster, connections, null, options);
     const services = Object.entries(facts.get(host)?.services ?? {}).filter(([, { pid }]) => pid !== null);
     if (services.length > 0)
@@ -122,7 +120,5 @@ async function inheritedIds(cluster: Cluster, host: HostName, options: ReplaceOp
           ),
         ),
     );
-  } finally {
-    connections.close();
-  }
+  });
 }

@@ -1,20 +1,18 @@
 // start, stop, restart: controls services in dependency order.
 import { componentSpecs } from '../registry/specs.js';
 import type { FactsByHost } from '../model/facts.js';
-import type { AppError } from '../errors/app-error.js';
-import type { ActionReport } from '../model/plan/action.js';
+import { firstNonEmptyRefusals, refusal, type AppError } from '../errors/app-error.js';
+import type { ActionReport, Stage } from '../model/plan/action.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import type { Stage } from '../model/plan/stage.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import { checkDirsBeforeStart } from '../plan/refusals/directories.js';
-import { firstNonEmptyRefusals, refusal } from '../errors/refusal.js';
 import { electionStagesAfter } from '../plan/preferred-election.js';
 import { planRestart, planStart, planStop } from '../plan/services.js';
 import { launchedComponentFilter, dropUnreachableHosts, filterComponents, componentTierFilter } from '../plan/component-filter.js';
 import type { ClusterChangeOptions } from '../run/reconcile/locked-run.js';
 import type { ClusterObservation } from '../run/observe.js';
 import type { Outcome } from '../run/options.js';
-import { SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
+import { SKIP_UNREACHABLE } from '../run/connections.js';
 import { reconcile, type ApplyResult, type ReconcileDecision } from '../run/reconcile/reconcile.js';
 import { withCommandRun, type Run } from '../run/run.js';
 import { requireKnownComponents, hostAndComponentFilter } from '../run/scope.js';

@@ -8,7 +8,7 @@ import type { HostName } from '../model/cluster.js';
 import type { ServiceFacts } from '../model/facts.js';
 import type { StreamingJobState } from '../model/streaming.js';
 import { orphanedServices, type OrphanedService } from '../plan/orphans.js';
-import { connectToCluster } from '../run/connections.js';
+import { withConnections } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import { observeCluster, type ClusterObservation } from '../run/observe.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
@@ -51,8 +51,7 @@ const FEATURE_DEADLINE_MS = 5000;
 
 export async function status(options: FlowOptions): Promise<Outcome<StatusResult>> {
   const { cluster } = await loadInventory(options.inventory);
-  const connections = await connectToCluster(cluster, options);
-  try {
+  return withConnections(cluster, options, async (connections) => {
     const observed = await withProgressMessage(options.sink, 'Inspecting hosts', () => observeCluster(cluster, connections, null, options));
     const { facts, factErrors, resolved } = observed;
     const services = resolved.placed.map(({ instance }): ServiceStatus => {
@@ -80,9 +79,7 @@ export async function status(options: FlowOptions): Promise<Outcome<StatusResult
     const reached = facts.size > 0;
     const result = { ...features, services: [...services, ...orphans], job, producer, spark, consoles };
     return { cluster: cluster.name, ok: complete, exitCode: complete ? 0 : reached ? 3 : 4, result };
-  } finally {
-    connections.close();
-  }
+  });
 }
 
 /** A service that the user stopped stays stopped after a reboot. */

@@ -12,7 +12,7 @@ import { validateHeap } from '../inventory/schema/fields.js';
 import type { HostName } from '../model/cluster.js';
 import type { PlacedInstance } from '../model/resolved.js';
 import type { ScriptOutputChunk, HostSession } from '../model/session.js';
-import { connectToCluster, type HostConnections } from '../run/connections.js';
+import { withConnections, type HostConnections } from '../run/connections.js';
 import { observeCluster, type ClusterObservation } from '../run/observe.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { requireHostsInInventory } from '../run/scope.js';
@@ -69,16 +69,13 @@ export async function submit(options: SubmitOptions): Promise<Outcome<SubmitResu
   const program = await inspectApplicationJar(options.jar, options.mainClass, scala, options.signal);
   if (program.isStateful && !sharesFiles) options.sink({ kind: 'note', text: CHECKPOINT_WARNING });
   requireHostsInInventory(cluster, [...options.limit, ...(options.on === null ? [] : [options.on])]);
-  const connections = await connectToCluster(cluster, options);
-  try {
+  return withConnections(cluster, options, async (connections) => {
     const observation = await observeCluster(cluster, connections, null, options);
     const placed = chooseDriverHost(observation.resolved, observation.facts, options);
     const session = connections.live.session(placed.instance.host.name);
     const cores = await checkSubmission(program, placed, observation, connections, options);
-    return await runSubmission(session, { program, placed, observation, cores, conf }, options);
-  } finally {
-    connections.close();
-  }
+    return runSubmission(session, { program, placed, observation, cores, conf }, options);
+  });
 }
 
 /** @throws AppError USAGE for a property that fams-ops manages, or an invalid memory size */

@@ -3,9 +3,8 @@ import { breakLocks, readLocks, type HeldLock } from '../apply/lock.js';
 import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
 import { lockHostsOf } from '../run/reconcile/locked-run.js';
-import { connectToCluster } from '../run/connections.js';
+import { requireReachableHosts, SKIP_UNREACHABLE, withConnections } from '../run/connections.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
-import { requireReachableHosts, SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
 
 export interface UnlockResult {
   readonly locks: readonly HeldLock[];
@@ -14,8 +13,7 @@ export interface UnlockResult {
 
 export async function unlock(options: FlowOptions): Promise<Outcome<UnlockResult>> {
   const { cluster } = await loadInventory(options.inventory);
-  const connections = await connectToCluster(cluster, options);
-  try {
+  return withConnections(cluster, options, async (connections) => {
     requireReachableHosts(connections, [], SKIP_UNREACHABLE);
     const { places } = lockHostsOf(cluster, connections);
     const locks = await readLocks(places, { signal: options.signal });
@@ -29,9 +27,7 @@ export async function unlock(options: FlowOptions): Promise<Outcome<UnlockResult
     }
     await breakLocks(locks, places, { signal: options.signal });
     return successOutcome(cluster.name, { locks, removed: true });
-  } finally {
-    connections.close();
-  }
+  });
 }
 
 /** Lists each lock holder once. There can be two if a crashed run left its lock on a minority of the hosts. */

@@ -1,8 +1,7 @@
 // verify: queries hosts and services in parallel, checks the results against the inventory and reports the cluster's health.
-import { sshLoginTimeSource } from '../model/checks/sources.js';
+import { sshLoginTimeSource } from '../model/checks/check.js';
 import { loadInventory } from '../inventory/load.js';
-import type { Check, HealthVerdict } from '../model/check.js';
-import type { CheckEvidence } from '../model/source.js';
+import type { Check, HealthVerdict, CheckEvidence } from '../model/check.js';
 import type { Cluster } from '../model/cluster.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { allChecks, checksMatching, selectChecks, thresholdNamesByCheck, type CheckSelection } from '../verify/select-checks.js';
@@ -10,7 +9,7 @@ import { gatherCheckEvidence } from '../verify/gather.js';
 import { evaluateChecks } from '../verify/judge.js';
 import type { ClusterReadCache } from '../verify/reads.js';
 import { verdictExitCode, verdictSummary, healthVerdictOf } from '../verify/verdict.js';
-import { connectToCluster, type HostConnections } from '../run/connections.js';
+import { withConnections, type HostConnections } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import { observeWithoutMetadata } from '../run/observe.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
@@ -51,13 +50,10 @@ export const CHECKING_CLUSTER_MESSAGE = 'Checking the cluster';
 export async function verify(options: VerifyOptions): Promise<VerifyOutcome> {
   const startTime = new Date();
   const cluster = await loadClusterForChecks(options);
-  const connections = await connectToCluster(cluster, options);
-  try {
+  return withConnections(cluster, options, async (connections) => {
     const health = await withProgressMessage(options.sink, CHECKING_CLUSTER_MESSAGE, () => checkCluster(cluster, connections, options));
     return toVerifyOutcome(startTime, cluster, health);
-  } finally {
-    connections.close();
-  }
+  });
 }
 
 /** Loads the inventory and validates the check, limit and host names, so that usage errors surface before any host is contacted. */

@@ -8,12 +8,12 @@ import { SshConnectionPool } from '../run/connection-pool.js';
 import { loadClusterForChecks } from './verify.js';
 import { ConsumerGroupPoller } from './web/groups.js';
 import { HotListHistory, type HotListTrend } from './web/hot-trend.js';
-import type { DashboardSnapshot } from './web/snapshot.js';
 import { HealthPoller } from './web/health-poller.js';
 import { TopicPoller } from './web/topics.js';
 import { EMPTY_DASHBOARD_SECTION, type DashboardOverview, type DashboardSectionState, type DashboardSections } from './web/overview.js';
 import { readFeatureStatus } from '../registry/flows.js';
 import { systemClock } from '../util/clock.js';
+import type { ObservedCluster } from '../model/resolved.js';
 
 export interface DashboardInfo {
   readonly cluster: string;
@@ -100,7 +100,7 @@ export async function web(options: WebOptions): Promise<Outcome<WebResult>> {
 
 /** Returns null until the first health poll has discovered which brokers to query. */
 const afterFirstPoll =
-  <T>(health: HealthPoller, read: (state: DashboardSnapshot) => Promise<T>) =>
+  <T>(health: HealthPoller, read: (state: ObservedCluster) => Promise<T>) =>
   (): Promise<T | null> =>
     health.snapshot === null ? Promise.resolve(null) : read(health.snapshot);
 

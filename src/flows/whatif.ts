@@ -8,11 +8,10 @@ import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster, ComponentName, HostName } from '../model/cluster.js';
 import { impactOfLosingHosts, tolerableHostFailures, type HostFailureImpact, type ClusterAvailability } from '../verify/fault-tolerance.js';
-import { connectToCluster } from '../run/connections.js';
+import { requireReachableHosts, SKIP_UNREACHABLE, withConnections } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import { observeCluster, type ClusterObservation } from '../run/observe.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
-import { requireReachableHosts, SKIP_UNREACHABLE } from '../run/unreachable-hosts.js';
 import { refuseUnknown } from '../run/scope.js';
 
 /** Effect of a host failure on the Spark calculator job. `moves` means that a standby calculator takes over. */
@@ -44,8 +43,7 @@ export interface WhatifOptions extends FlowOptions {
 export async function whatif(options: WhatifOptions): Promise<Outcome<WhatifResult>> {
   const { cluster } = await loadInventory(options.inventory);
   const { hosts: named, racks } = resolveHostsAndRacks(cluster, options.lose);
-  const connections = await connectToCluster(cluster, options);
-  try {
+  return withConnections(cluster, options, async (connections) => {
     requireReachableHosts(connections, [], SKIP_UNREACHABLE);
     const observation = await withProgressMessage(options.sink, 'Inspecting hosts', () =>
       observeCluster(cluster, connections, null, options),
@@ -66,9 +64,7 @@ export async function whatif(options: WhatifOptions): Promise<Outcome<WhatifResu
       return { host: names.join(','), ...(racks.length > 0 && { racks }), ...loss, streaming: streamingImpactOf(names, observation, loss) };
     });
     return successOutcome(cluster.name, { canLose: tolerableHostFailures(state), hosts, unreachable: [...connections.failures.keys()] });
-  } finally {
-    connections.close();
-  }
+  });
 }
 
 /**

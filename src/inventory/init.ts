@@ -1,7 +1,6 @@
 // Generates the inventory that `init` writes: valid as is, with a comment on each setting that a user may want to change.
 import { stringify } from 'yaml';
-import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
-import { quorumComponent } from '../model/queries/quorum-members.js';
+import { KAFKA_COMPONENT, quorumComponent } from '../model/queries/instances.js';
 import { componentSpecsFor } from '../registry/specs.js';
 import type { ComponentSpec } from '../model/component.js';
 import { INVENTORY_DEFAULTS } from './build/defaults.js';

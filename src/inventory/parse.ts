@@ -15,7 +15,7 @@ import { repairInventory } from './text/repair.js';
 import { checkConfigSections } from './rules/config.js';
 import { checkDirectoryOverlap } from './rules/directories.js';
 import type { InventoryRuleContext } from './rules/context.js';
-import { checkGroupPrefixOverlap } from './rules/default-groups.js';
+import { checkGroupPrefixOverlap } from './rules/users.js';
 import { checkKafkaVersionSupport } from './rules/generation.js';
 import { checkInventoryHosts, checkDuplicateHosts, checkHostRolesExist } from './rules/hosts.js';
 import { checkKafkaInventoryRules } from './rules/kafka.js';

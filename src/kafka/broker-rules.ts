@@ -1,6 +1,6 @@
 // Cross-key rules for broker configs that hold in every Kafka generation, and helpers for the rules of one generation.
 import type { ComponentName, ComponentSettings, Host } from '../model/cluster.js';
-import { heapSizeToKb, isHeapSize, MIN_HEAP_KB } from '../service-files/heap.js';
+import { heapSizeToKb, isHeapSize, MIN_HEAP_KB } from '../service-files/jvm.js';
 import type { ConfigProblem } from './generation.js';
 
 export interface BrokerConfig extends ComponentSettings {

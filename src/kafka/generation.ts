@@ -5,8 +5,7 @@ import type { AppError } from '../errors/app-error.js';
 import type { ClientAccessMode, Cluster, ComponentSettings, Host, Topic } from '../model/cluster.js';
 import type { ComponentSpec, ConfigKeyTable } from '../model/component.js';
 import type { FactsByHost } from '../model/facts.js';
-import type { ClusterMetadata } from '../model/observed.js';
-import type { ReadResult } from '../model/read-result.js';
+import type { ClusterMetadata, ReadResult } from '../model/observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 
 export interface KafkaGeneration {

@@ -4,6 +4,9 @@ import { kafka4 } from './kraft/generation.js';
 import { AppError } from '../errors/app-error.js';
 import type { KafkaGeneration, KafkaRelease } from './generation.js';
 
+/** The release used when the inventory specifies none. It must not change, because existing clusters rely on this default. */
+export const DEFAULT_KAFKA_RELEASE = { version: '0.8.2.1', scala: '2.10' } as const;
+
 /** The supported Kafka generations (0.8 and 4), oldest first. */
 export const kafkaGenerations: readonly KafkaGeneration[] = [kafka08, kafka4];
 

@@ -1,6 +1,6 @@
 // Exports the Kafka code that does no I/O. See live.ts for the code that connects to a cluster.
 export { bootstrapInfoOf, clientPropertiesLines, labelledBootstrapAddresses, type BootstrapInfo } from './client-bootstrap.js';
-export { DEFAULT_KAFKA_RELEASE } from './default-release.js';
+export { DEFAULT_KAFKA_RELEASE } from './generations.js';
 export type { KafkaConfigRules, KafkaGeneration, KafkaRelease } from './generation.js';
 export {
   isCheckForKafkaVersion,

@@ -1,7 +1,7 @@
 // Cluster metadata snapshots and their diffs. Snapshots are needed because Kafka 0.8 stores only the time of the last change.
 import { pluralize } from '../util/text.js';
 import { KAFKA_INTERNAL_TOPICS } from '../model/queries/internal-topics.js';
-import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { KAFKA_COMPONENT } from '../model/queries/instances.js';
 import { THROTTLED_REPLICAS_KEYS } from '../model/queries/throttle.js';
 import { activeTopics } from '../model/queries/topics.js';
 import type { Cluster, HostName } from '../model/cluster.js';

@@ -1,11 +1,95 @@
 // Checks only evaluate data that was already collected. The check engine reports whatever could not be read as unknown.
 import type { ComponentName, HostName } from './cluster.js';
 import type { DeploymentTier } from './component.js';
-import type { Remedy } from './remedy.js';
 import type { PlacedInstance, ResolvedCluster } from './resolved.js';
-import type { CheckEvidence, EvidenceSource } from './source.js';
+import type { HostFacts } from './facts.js';
+import type { KafkaAdminFactory } from './kafka-admin.js';
+import type { LiveCluster } from './live.js';
+import type { ReadResult } from './observed.js';
 
-export type * from './remedy.js';
+/** The most that a command may do. */
+export type CommandEffect = 'reads' | 'changes' | 'restarts' | 'destroys';
+
+export interface RemedyCommand {
+  /** A line that needs a shell is `['sh', '-c', LINE]`. */
+  readonly argv: readonly string[];
+  /** Where to run it; null for the operator's machine. */
+  readonly host: HostName | null;
+  readonly effect: CommandEffect;
+  /** Whether it needs something first: a condition or decision in the text, a manual step, root, or a value for a placeholder. */
+  readonly conditional: boolean;
+}
+
+/** The remedy of a finding. Views choose commands from `commands`, never from the text. */
+export interface Remedy {
+  /** The text, with each command in double quotes. Empty for a passing check, unless it carries a recommendation. */
+  readonly fix: string;
+  readonly commands: readonly RemedyCommand[];
+}
+
+/** A plain string is a remedy without commands. */
+export type RemedyOrText = Remedy | string;
+
+// Evidence sources: the data that checks can read from a cluster, each with a timeout and a remedy for a failed read.
+
+interface AnySource {
+  /** Unique among all evidence sources, such as `registry`. */
+  readonly id: string;
+  /** The data being read, as a noun phrase for messages: `the host facts`. */
+  readonly what: string;
+  /** Timeout for the whole read, including everything that it waits for. */
+  readonly deadlineMs: number;
+  /** Read order. Sources in round 0 are read in parallel; the others follow one at a time, in ascending order of round. */
+  readonly round: number;
+  /** Earliest time to read this source, in ms after the first cluster-wide read. */
+  readonly notBeforeMs: number;
+  /** How long the dashboard's health polling may reuse a result while the cluster is healthy. */
+  readonly maxAgeMs: number;
+}
+
+export interface HostEvidenceSource<T> extends AnySource {
+  readonly kind: 'host';
+  /** Read only from hosts with this role; null: from all hosts. */
+  readonly of: ComponentName | null;
+  fix(host: HostName): RemedyOrText;
+  /** Throws on failure. */
+  readonly read: (host: HostName, context: EvidenceReadContext) => Promise<T>;
+  /** Whether to read this source again because its result contradicts other evidence that was gathered at the same time. */
+  shouldReread(evidence: CheckEvidence): boolean;
+}
+
+export interface ClusterEvidenceSource<T> extends AnySource {
+  readonly kind: 'cluster';
+  readonly fix: RemedyOrText;
+  /** Set if this source is a second, later read of another source. With `singlePass`, the first result is reused instead. */
+  readonly repeats?: ClusterEvidenceSource<T>;
+  /** Throws on failure. */
+  readonly read: (context: EvidenceReadContext) => Promise<T>;
+}
+
+export type EvidenceSource = HostEvidenceSource<unknown> | ClusterEvidenceSource<unknown>;
+
+export interface EvidenceReadContext {
+  readonly resolved: ResolvedCluster;
+  readonly live: LiveCluster;
+  readonly createAdmin: KafkaAdminFactory;
+  /** The topic that the user chose for the produce/consume test; null for the probe topic. */
+  readonly topic: string | null;
+  /** Login time per host. */
+  readonly loginMs: ReadonlyMap<HostName, number>;
+  readonly reachable: readonly HostName[];
+  readFacts(host: HostName): Promise<HostFacts>;
+  /** Reads another evidence source. The result is cached and shared by all callers. Throws on failure. */
+  once<T>(source: ClusterEvidenceSource<T>): Promise<T>;
+  /** Like `once`, for a per-host source. */
+  each<T>(source: HostEvidenceSource<T>): ReadonlyMap<HostName, Promise<ReadResult<T>>>;
+}
+
+export interface CheckEvidence {
+  /** Empty if the source was not requested. */
+  hosts<T>(source: HostEvidenceSource<T>): ReadonlyMap<HostName, ReadResult<T>>;
+  cluster<T>(source: ClusterEvidenceSource<T>): ReadResult<T>;
+}
 
 export type CheckStatus = 'ok' | 'warn' | 'crit' | 'unknown' | 'skip';
 

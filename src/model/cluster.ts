@@ -1,7 +1,4 @@
 // The desired state: the inventory with all defaults filled in. Immutable, and never contains observed values.
-import type { TextPosition } from './text-position.js';
-
-export type { TextPosition };
 
 /** A host's name in the inventory; unique within a cluster. */
 export type HostName = string;
@@ -240,4 +237,9 @@ export interface Topic {
   readonly internal: boolean;
   /** Set if a connector needs the topic and the inventory does not declare it. It may have further partitions and configs. */
   readonly derived?: true;
+}
+
+export interface TextPosition {
+  readonly line: number;
+  readonly column: number;
 }

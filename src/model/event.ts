@@ -1,7 +1,6 @@
 // Progress events of a run. The terminal, plain text and journal outputs render them; no decision depends on them.
-import type { Action, ActionResult } from './plan/action.js';
+import type { Action, ActionResult, Stage } from './plan/action.js';
 import type { HostName } from './cluster.js';
-import type { Stage } from './plan/stage.js';
 
 export type RunEvent =
   | {

@@ -13,13 +13,12 @@ import type {
   OffsetToCommit,
   RegisteredNode,
   TopicState,
+  ReadResult,
 } from './observed.js';
 import type { PartitionId, Reassignment, UncleanElection } from './plan/replicas.js';
-import type { ReadResult } from './read-result.js';
 import type { RecordLog, RecordReader } from './record-log.js';
 import type { PlacedInstance, ResolvedCluster } from './resolved.js';
 import type { Acl, AclChange, ClientQuota, CredentialsAndAcls, ClientLogin } from './acls.js';
-import type { TopicAlteration } from './topic-change.js';
 import type { TransactionAdmin } from './transactions.js';
 import type { ListenerCertificate, ListenerEndpoint } from './pki.js';
 
@@ -149,8 +148,6 @@ export interface UserAdmin {
   acceptsPassword(host: HostName, user: string, password: string): Promise<boolean>;
 }
 
-export type { TopicAlteration };
-
 /** An inclusive range that contains an offset. The bounds are equal if the offset is known exactly. */
 export interface OffsetBounds {
   readonly earliest: number;
@@ -201,4 +198,22 @@ export interface ReadOnlyCluster extends Pick<KafkaAdmin, 'metadata' | 'listOffs
   readonly topicConfigs: (topics: readonly TopicState[]) => Promise<ReadonlyMap<string, ReadResult<TopicConfigs>>>;
   /** Null on Kafka versions without ACLs and quotas. */
   readonly readAccess: (() => Promise<{ readonly acls: readonly Acl[]; readonly quotas: readonly ClientQuota[] }>) | null;
+}
+
+export interface TopicChange {
+  /** The new, larger partition count; null leaves it unchanged. */
+  readonly partitions: number | null;
+  readonly set: Readonly<Record<string, string>>;
+  readonly unset: readonly string[];
+}
+
+export interface TopicAlteration {
+  readonly name: string;
+  readonly change: TopicChange;
+}
+
+export interface TopicDeletionBlocker {
+  /** Why the topic cannot be deleted, such as `the producer writes to it`. */
+  readonly why: string;
+  readonly todo: string;
 }

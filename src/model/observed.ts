@@ -3,6 +3,17 @@ import type { ComponentName, HostName } from './cluster.js';
 import type { ConsumerGroupType, StandaloneConsumerCommits } from './groups.js';
 import type { PartitionId } from './plan/replicas.js';
 
+export type ReadResult<T> =
+  | { readonly ok: true; readonly value: T }
+  | {
+      readonly ok: false;
+      readonly reason: string;
+      /** True if fams-ops itself caused the failure, which therefore says nothing about the cluster's health. */
+      readonly inconclusive?: boolean;
+      /** The thrown error, for callers that cannot continue without the value. */
+      readonly cause?: unknown;
+    };
+
 /** A ZooKeeper server's responses to four-letter commands. While not serving requests, it returns a message instead of statistics. */
 export interface ZooKeeperStatus {
   readonly ruok: boolean;

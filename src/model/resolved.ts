@@ -3,8 +3,7 @@ import type { ComponentName } from './cluster.js';
 import type { ComponentSpec, Instance, Layout, ResolvedInstances, DeployedConfig } from './component.js';
 import type { FactsByHost } from './facts.js';
 import type { FeatureResources } from './feature-resources.js';
-import type { ClusterMetadata } from './observed.js';
-import type { ReadResult } from './read-result.js';
+import type { ClusterMetadata, ReadResult } from './observed.js';
 
 export interface ResolvedCluster extends ResolvedInstances {
   /** The component specs for the software versions in the inventory. */

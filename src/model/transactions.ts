@@ -1,6 +1,5 @@
-import type { TopicPartitionOffset } from './observed.js';
+import type { TopicPartitionOffset, ReadResult } from './observed.js';
 import type { PartitionId } from './plan/replicas.js';
-import type { ReadResult } from './read-result.js';
 
 export interface TransactionAdmin {
   open(partitions: readonly PartitionId[]): Promise<OpenTransactions>;

@@ -1,8 +1,7 @@
 // Enables running services at boot, using the mechanism that works on their host. No restart is needed.
-import type { Action } from '../model/plan/action.js';
+import type { Action, Stage } from '../model/plan/action.js';
 import type { HostFacts, ServiceFacts } from '../model/facts.js';
 import type { PlacedInstance } from '../model/resolved.js';
-import type { Stage } from '../model/plan/stage.js';
 
 /** @param placed running services that the plan does not restart; the others are enabled at boot when they start or restart */
 export function enableAtBootStage(placed: readonly PlacedInstance[], facts: ReadonlyMap<string, HostFacts>): Stage {

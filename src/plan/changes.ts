@@ -5,10 +5,9 @@ import { readProperties } from '../service-files/formats/properties-parser.js';
 import { describeAcls } from '../model/queries/acls.js';
 import { simpleChange, type ClusterChange } from '../model/history.js';
 import type { FactsByHost } from '../model/facts.js';
-import type { ClusterMetadata } from '../model/observed.js';
+import type { ClusterMetadata, ReadResult } from '../model/observed.js';
 import type { Action, ActionKind, ActionOfKind } from '../model/plan/action.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import type { ReadResult } from '../model/read-result.js';
 import { programNameOf } from './maintenance.js';
 import { FEATURE_ACTION_CHANGES } from '../registry/plan.js';
 

@@ -1,6 +1,5 @@
 // Plans the passwords that the inventory supplies, and refuses credentials that cannot be used. A password that is not on this machine stays.
-import type { AppError } from '../errors/app-error.js';
-import { refusal } from '../errors/refusal.js';
+import { refusal, type AppError } from '../errors/app-error.js';
 import type { CredentialsAndAcls, SuppliedPasswordState } from '../model/acls.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { Action } from '../model/plan/action.js';

@@ -1,16 +1,20 @@
-import { formatBrokerIds, KAFKA_COMPONENT, runningBrokerId } from '../model/queries/brokers.js';
+import {
+  formatBrokerIds,
+  KAFKA_COMPONENT,
+  runningBrokerId,
+  majorityOf,
+  quorumComponent,
+  quorumMembersOf,
+  placedInstancesOf,
+} from '../model/queries/instances.js';
 import { partitionsInSyncOnlyOn } from '../model/queries/partition-losses.js';
 import { pluralize, formatList } from '../util/text.js';
-import { majorityOf, quorumComponent, quorumMembersOf } from '../model/queries/quorum-members.js';
-import { placedInstancesOf } from '../model/queries/instances.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { HostName } from '../model/cluster.js';
-import type { Action, Risk } from '../model/plan/action.js';
-import type { ClusterMetadata } from '../model/observed.js';
+import type { Action, Risk, ReadinessGateRef, Stage } from '../model/plan/action.js';
+import type { ClusterMetadata, ReadResult } from '../model/observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import { partitionName } from '../model/plan/replicas.js';
-import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
-import type { ReadResult } from '../model/read-result.js';
 import { isServiceActive } from '../service-files/actions.js';
 
 /**

@@ -2,7 +2,7 @@ import type { FactsByHost } from '../model/facts.js';
 import type { Layout, ResolvedInstances } from '../model/component.js';
 import type { HostName } from '../model/cluster.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import type { Stage } from '../model/plan/stage.js';
+import type { Stage } from '../model/plan/action.js';
 import { planHostSetup } from './prepare.js';
 
 /**

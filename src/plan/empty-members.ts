@@ -1,12 +1,10 @@
 // Quorum members that have lost their data start last, after the members that still have theirs.
-import { quorumComponent } from '../model/queries/quorum-members.js';
+import { quorumComponent, instanceHoldsData } from '../model/queries/instances.js';
 import type { ComponentName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
-import type { Risk } from '../model/plan/action.js';
-import type { ReadinessGateRef } from '../model/plan/stage.js';
+import type { Risk, ReadinessGateRef } from '../model/plan/action.js';
 import { instanceHasNoData } from './refusals/empty-brokers.js';
-import { instanceHoldsData } from '../model/queries/instances.js';
 
 interface EmptyMemberPlan {
   /** Quorum members without data. They start once the members with data are ready. */

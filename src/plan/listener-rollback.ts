@@ -1,8 +1,7 @@
 // Makes the first installation of `tls` reversible. It takes a restart, so a reload cannot undo it as it undoes a failed renewal.
 import type { PlannedFile } from '../model/component.js';
 import type { FactsByHost } from '../model/facts.js';
-import type { Action } from '../model/plan/action.js';
-import type { Stage } from '../model/plan/stage.js';
+import type { Action, Stage } from '../model/plan/action.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { deferUntilRestart } from './software-switch.js';
 

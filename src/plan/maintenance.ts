@@ -1,11 +1,9 @@
 // Plans exec --rolling: on one host at a time, stop the services, run the command, start them, and wait until the cluster has recovered.
-import { KAFKA_COMPONENT, runningBrokerId } from '../model/queries/brokers.js';
-import { placedInstancesOf } from '../model/queries/instances.js';
+import { KAFKA_COMPONENT, runningBrokerId, placedInstancesOf } from '../model/queries/instances.js';
 import { formatList } from '../util/text.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
-import { actionHead, type Action } from '../model/plan/action.js';
-import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
+import { actionHead, type Action, type ReadinessGateRef, type Stage } from '../model/plan/action.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { isServiceActive } from '../service-files/actions.js';
 import { isServiceExpectedUp } from './orphans.js';

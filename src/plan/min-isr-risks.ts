@@ -2,8 +2,7 @@
 import type { ClusterMetadata, TopicState } from '../model/observed.js';
 import type { Action } from '../model/plan/action.js';
 import { partitionName } from '../model/plan/replicas.js';
-import { MIN_ISR_KEY, minIsr } from '../model/queries/min-insync-replicas.js';
-import { activeTopics } from '../model/queries/topics.js';
+import { MIN_ISR_KEY, minIsr, activeTopics } from '../model/queries/topics.js';
 import { formatList, pluralize } from '../util/text.js';
 
 export interface MinIsrOutlook {

@@ -1,6 +1,6 @@
 import type { ComponentSpec } from '../model/component.js';
 import type { ComponentName } from '../model/cluster.js';
-import type { Stage } from '../model/plan/stage.js';
+import type { Stage } from '../model/plan/action.js';
 
 /** Throws a plain Error on a dependency cycle, which can only be a bug in the specs. */
 export function sortByStartOrder(specs: readonly ComponentSpec[]): readonly ComponentSpec[] {

@@ -2,12 +2,11 @@
 import { pluralize } from '../util/text.js';
 import { hostDirsOf } from '../service-files/paths.js';
 import { componentSpecs } from '../registry/specs.js';
-import type { Action } from '../model/plan/action.js';
+import type { Action, ReadinessGateRef, Stage } from '../model/plan/action.js';
 import type { Cluster, ComponentName, Host } from '../model/cluster.js';
 import type { ServiceDefinition } from '../model/component.js';
 import type { FactsByHost, ServiceFacts } from '../model/facts.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
 import { stopAction, isServiceActive } from '../service-files/actions.js';
 
 export interface OrphanedService {

@@ -1,14 +1,10 @@
 // Builds the stages of provision and launch from the resolved cluster and the facts. All decisions on what to change are made here.
-import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
-import { instanceHoldsData, placedInstancesOf } from '../model/queries/instances.js';
-import { quorumComponent, quorumWasInService } from '../model/queries/quorum-members.js';
-import type { Action, Risk } from '../model/plan/action.js';
-import type { ReadResult } from '../model/read-result.js';
+import { KAFKA_COMPONENT, instanceHoldsData, placedInstancesOf, quorumComponent, quorumWasInService } from '../model/queries/instances.js';
+import type { Action, Risk, ReadinessGateRef, Plan, Stage } from '../model/plan/action.js';
+import type { ReadResult, ClusterMetadata } from '../model/observed.js';
 import type { ComponentName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
-import type { ClusterMetadata } from '../model/observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
-import type { ReadinessGateRef, Plan, Stage } from '../model/plan/stage.js';
 import { enableAtBootStage } from './boot.js';
 import { dropUnreachableHosts, filterComponents } from './component-filter.js';
 import { hasIncompatibleCertificate, plannerOf } from '../kafka/index.js';

@@ -1,11 +1,9 @@
 // The preferred leader election after a plan that starts or restarts brokers or reassigns partitions, since leaders have moved.
-import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
-import { instanceHoldsData, placedInstancesOf } from '../model/queries/instances.js';
-import { actionHead, type Action } from '../model/plan/action.js';
+import { KAFKA_COMPONENT, instanceHoldsData, placedInstancesOf } from '../model/queries/instances.js';
+import { actionHead, type Action, type Stage } from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import type { Stage } from '../model/plan/stage.js';
 
 export const preferredElectionStage = (host: HostName): Stage => {
   const summary = 'run a preferred leader election';

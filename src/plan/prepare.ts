@@ -1,6 +1,5 @@
 import { createTwoFilesPatch } from 'diff/lib/patch/create.js';
-import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
-import { placedInstancesOf } from '../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../model/queries/instances.js';
 import type { Action } from '../model/plan/action.js';
 import type { DataDir, PlannedFile } from '../model/component.js';
 import type { PlannedSecret, CaKeyFile } from '../model/membership.js';

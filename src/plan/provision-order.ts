@@ -1,6 +1,6 @@
 // The order of the stages of `provision`. The core and the features put their stages at these places, and no other code orders them.
 // Like every command that applies a plan, `provision` first removes a replication throttle that an interrupted run has left.
-import type { Stage } from '../model/plan/stage.js';
+import type { Stage } from '../model/plan/action.js';
 
 export const PROVISION_ORDER = [
   // A standby denies writes before anything else can fail, above all an old primary that has returned.

@@ -1,14 +1,11 @@
 // Grows a metadata quorum by at least as many members as it has, such as from one to three.
 // The existing members get their new config last, so after an interruption their deployed config still shows which members are new.
-import { instanceHoldsData, placedInstancesOf } from '../model/queries/instances.js';
-import { majorityOf } from '../model/queries/quorum-members.js';
-import type { AppError } from '../errors/app-error.js';
+import { instanceHoldsData, placedInstancesOf, majorityOf } from '../model/queries/instances.js';
+import { refusal, type AppError } from '../errors/app-error.js';
 import { formatList } from '../util/text.js';
-import { refusal } from '../errors/refusal.js';
 import type { HostName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
-import type { Action } from '../model/plan/action.js';
-import type { Stage } from '../model/plan/stage.js';
+import type { Action, Stage } from '../model/plan/action.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import { deployedConfigsOf } from '../service-files/deployed-config.js';
 import { changedStartupFiles, restartAction } from '../service-files/restart.js';

@@ -1,14 +1,11 @@
 // Finds services that were started recently, by any run, and may not be ready yet.
-import { KAFKA_COMPONENT, findBrokerRegistration } from '../model/queries/brokers.js';
-import { quorumComponent } from '../model/queries/quorum-members.js';
-import { placedInstancesOf } from '../model/queries/instances.js';
+import { KAFKA_COMPONENT, findBrokerRegistration, quorumComponent, placedInstancesOf } from '../model/queries/instances.js';
 import type { ComponentName } from '../model/cluster.js';
 import type { ComponentSpec } from '../model/component.js';
 import type { FactsByHost, ServiceFacts } from '../model/facts.js';
-import type { ClusterMetadata } from '../model/observed.js';
-import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
+import type { ClusterMetadata, ReadResult } from '../model/observed.js';
+import type { ReadinessGateRef, Stage } from '../model/plan/action.js';
 import type { PlacedInstance, ObservedCluster } from '../model/resolved.js';
-import type { ReadResult } from '../model/read-result.js';
 import { startDependencies } from './order.js';
 import { isServiceExpectedUp } from './orphans.js';
 

@@ -6,8 +6,7 @@ import { baseDirOf } from '../service-files/paths.js';
 import { AppError } from '../errors/app-error.js';
 import type { Cluster, Host } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
-import type { RiskName } from '../model/plan/action.js';
-import type { Stage } from '../model/plan/stage.js';
+import type { RiskName, Stage } from '../model/plan/action.js';
 
 /** Path of the file with the fams-ops version. It is in conf/ so that the `destroy` of any release, even an older one, deletes it. */
 export const famsOpsVersionPath = (cluster: Cluster, host: Host): string => `${baseDirOf(cluster, host)}/conf/release`;

@@ -1,12 +1,11 @@
 // Plans the deletions of `destroy`. Only directories recorded as owned by this cluster are deleted, and the host checks each again.
 import { previousSoftwareRemoval } from '../service-files/actions.js';
 import { BASE_DIR_ENTRY_PATTERN } from '../service-files/paths.js';
-import type { Action, DirectoryRemoval } from '../model/plan/action.js';
+import type { Action, DirectoryRemoval, Plan } from '../model/plan/action.js';
 import type { Host } from '../model/cluster.js';
 import type { SoftwareInstallPaths, DataDir } from '../model/component.js';
 import type { FactsByHost, HostFacts } from '../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
-import type { Plan } from '../model/plan/stage.js';
 import { isSymlinkFree, realPath } from './refusals/symlinks.js';
 import { unmanagedDataDirEntries } from './refusals/data.js';
 import { softwareDirUsageOf } from './refusals/software.js';

@@ -1,10 +1,8 @@
 // Plans the reassignments that change replication factors: those of the inventory's topics, and those of Kafka's internal topics.
-import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
-import { placedInstancesOf } from '../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../model/queries/instances.js';
 import { internalTopicTargets, OFFSETS_FACTOR_KEY } from '../model/queries/internal-topics.js';
-import { minIsr } from '../model/queries/min-insync-replicas.js';
+import { minIsr, activeTopics, brokersWithReplicas, registeredBrokerIds } from '../model/queries/topics.js';
 import { brokerRacksOf } from '../model/queries/racks.js';
-import { activeTopics, brokersWithReplicas, registeredBrokerIds } from '../model/queries/topics.js';
 import type { Cluster } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { ClusterMetadata, PartitionState } from '../model/observed.js';

@@ -1,9 +1,8 @@
 // Selects the cluster secret, and refuses secrets and keys that other users can read.
-import type { AppError } from '../errors/app-error.js';
+import { refusal, type AppError } from '../errors/app-error.js';
 import type { HostName } from '../model/cluster.js';
 import type { FactsByHost, SecretFileFacts } from '../model/facts.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import { refusal } from '../errors/refusal.js';
 import { hasCurrentCertificate } from '../kafka/index.js';
 import { caKeyFilesOf } from '../model/membership.js';
 

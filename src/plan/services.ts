@@ -4,7 +4,7 @@ import type { ComponentName, HostName } from '../model/cluster.js';
 import type { Instance } from '../model/component.js';
 import type { FactsByHost, ServiceFacts } from '../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
-import type { Stage } from '../model/plan/stage.js';
+import type { Stage } from '../model/plan/action.js';
 import { restartAction } from '../service-files/restart.js';
 import { startAction, stopAction, isServiceActive } from '../service-files/actions.js';
 import { isServiceExpectedUp, stopOrphanAction, orphanedServices } from './orphans.js';

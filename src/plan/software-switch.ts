@@ -1,7 +1,6 @@
 // Switches each node to new software just before its own restart, so that a node that crashes or reboots earlier keeps its old release.
 import type { FactsByHost } from '../model/facts.js';
-import type { Action } from '../model/plan/action.js';
-import type { Stage } from '../model/plan/stage.js';
+import type { Action, Stage } from '../model/plan/action.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { startedRecently } from './readiness-gates.js';
 

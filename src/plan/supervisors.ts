@@ -1,7 +1,6 @@
 // Plans the changes to supervisors that are not starts or restarts of a service.
 import type { FactsByHost, HostFacts } from '../model/facts.js';
-import { actionHead, type Action } from '../model/plan/action.js';
-import type { Stage } from '../model/plan/stage.js';
+import { actionHead, type Action, type Stage } from '../model/plan/action.js';
 import type { PlacedInstance } from '../model/resolved.js';
 import { stopAction } from '../service-files/actions.js';
 

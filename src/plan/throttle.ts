@@ -1,7 +1,5 @@
-import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
-import { placedInstancesOf } from '../model/queries/instances.js';
-import { actionHead, type Action } from '../model/plan/action.js';
-import type { Stage } from '../model/plan/stage.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../model/queries/instances.js';
+import { actionHead, type Action, type Stage } from '../model/plan/action.js';
 import type { ObservedCluster } from '../model/resolved.js';
 
 /** Returns no stage while a reassignment is in progress, because the reassignment still needs the throttle. */

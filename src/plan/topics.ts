@@ -1,19 +1,16 @@
 // Compares declared and existing topics. Plans every change that Kafka supports, and reports the other differences as notes.
 import { isManagedByUser } from '../model/queries/acls.js';
-import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../model/queries/instances.js';
 import { brokerRacksOf, canImproveRackSpread, keepsRackSpread } from '../model/queries/racks.js';
-import { indexByName, activeTopics, afterReassignments } from '../model/queries/topics.js';
+import { indexByName, activeTopics, afterReassignments, MIN_ISR_KEY, minIsr } from '../model/queries/topics.js';
 import { driftedTopicConfigKeys, hasExtraPartitions, isReassigning } from '../model/queries/topic-drift.js';
 import { internalTopicTargets, KAFKA_INTERNAL_TOPICS } from '../model/queries/internal-topics.js';
-import { MIN_ISR_KEY, minIsr } from '../model/queries/min-insync-replicas.js';
 import { pluralize, formatList } from '../util/text.js';
-import { placedInstancesOf } from '../model/queries/instances.js';
-import { actionHead, type Action } from '../model/plan/action.js';
+import { actionHead, type Action, type Stage } from '../model/plan/action.js';
 import type { Cluster, HostName, Topic } from '../model/cluster.js';
 import type { ClusterMetadata, TopicState } from '../model/observed.js';
 import type { Reassignment } from '../model/plan/replicas.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import type { Stage } from '../model/plan/stage.js';
 import { reassignAction, type ReassignmentLimits } from './replicas/stages.js';
 import { planReplicationFactors } from './replication-factors.js';
 import { featureResourcesOf } from '../model/feature-resources.js';

@@ -1,12 +1,11 @@
 // Recovers partitions that lost all in-sync replicas, by unclean leader election or starting empty. Both lose records and need --allow.
-import { formatBrokerIds, KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { formatBrokerIds, KAFKA_COMPONENT } from '../model/queries/instances.js';
 import { pluralize, formatList } from '../util/text.js';
 import type { LeaderlessPartition } from '../model/queries/unclean-election.js';
 import { AppError } from '../errors/app-error.js';
-import type { Action, Risk } from '../model/plan/action.js';
+import type { Action, Risk, Stage } from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';
 import { partitionName, type UncleanElection } from '../model/plan/replicas.js';
-import type { Stage } from '../model/plan/stage.js';
 
 /** Maximum number of partitions to list. Generous, so that the user can review them before accepting the data loss. */
 const MAX_LISTED_PARTITIONS = 50;

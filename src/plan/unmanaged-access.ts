@@ -1,7 +1,7 @@
 // Plan notes on ACLs and SCRAM credentials that fams-ops did not create.
 import { describeUnmanagedPrincipal, findUnmanagedPrincipals } from '../model/queries/unmanaged-access.js';
 import { pluralize } from '../util/text.js';
-import type { ReadResult } from '../model/read-result.js';
+import type { ReadResult } from '../model/observed.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import type { CredentialsAndAcls } from '../model/acls.js';
 import { isSecurityChangeInProgress } from '../kafka/index.js';

@@ -1,8 +1,7 @@
 // Plans the removal of departed brokers and voters from the cluster metadata.
 import type { HostName } from '../model/cluster.js';
 import type { RegisteredNode } from '../model/observed.js';
-import type { Action } from '../model/plan/action.js';
-import type { Stage } from '../model/plan/stage.js';
+import type { Action, Stage } from '../model/plan/action.js';
 
 /** Must run before any restart, because a departed voter counts towards the quorum size until removed. `host`: any remaining host. */
 export const unregisterNodesStage = (host: HostName, nodes: readonly Pick<RegisteredNode, 'component' | 'id'>[]): Stage => ({

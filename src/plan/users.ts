@@ -1,14 +1,13 @@
 // Compares the inventory's users with the cluster's. Managed users get exactly the declared ACLs; other users' ACLs are never deleted.
-import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
+import { KAFKA_COMPONENT } from '../model/queries/instances.js';
 import { componentUsers } from '../model/queries/component-users.js';
 import { diffUserAcls, describeAcls, undeclaredPrincipals, type UndeclaredPrincipal } from '../model/queries/acls.js';
 import { describeQuota, hasQuotaDrift } from '../model/queries/quotas.js';
 import { formatList } from '../util/text.js';
 import type { HostName, KafkaUser } from '../model/cluster.js';
 import type { DeploymentTier } from '../model/component.js';
-import type { Action } from '../model/plan/action.js';
-import type { Plan, Stage } from '../model/plan/stage.js';
-import type { ReadResult } from '../model/read-result.js';
+import type { Action, Plan, Stage } from '../model/plan/action.js';
+import type { ReadResult } from '../model/observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { AclChange, CredentialsAndAcls } from '../model/acls.js';
 import { unmanagedAccessNotes } from './unmanaged-access.js';

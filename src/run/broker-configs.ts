@@ -1,9 +1,7 @@
 // The effective configs of the brokers, from which topics inherit their defaults.
-import { KAFKA_COMPONENT, runningBrokerId } from '../model/queries/brokers.js';
-import { placedInstancesOf } from '../model/queries/instances.js';
+import { KAFKA_COMPONENT, runningBrokerId, placedInstancesOf } from '../model/queries/instances.js';
 import type { BrokerConfigs } from '../model/queries/topic-settings.js';
-import { AppError } from '../errors/app-error.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { AppError, errorMessageOf } from '../errors/app-error.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { KafkaAdmin } from '../model/kafka-admin.js';
 import type { ResolvedCluster } from '../model/resolved.js';

@@ -9,11 +9,10 @@ import type { KafkaAdmin } from '../model/kafka-admin.js';
 import type { LiveCluster } from '../model/live.js';
 import type { ClusterMetadata, TopicState } from '../model/observed.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import { connectToCluster, type HostConnections } from './connections.js';
+import { requireReachableHosts, SKIP_UNREACHABLE, withConnections, type HostConnections } from './connections.js';
 import { withProgressMessage } from './phase.js';
 import { observeCluster, type ClusterObservation } from './observe.js';
 import type { FlowOptions } from './options.js';
-import { requireReachableHosts, SKIP_UNREACHABLE } from './unreachable-hosts.js';
 
 export interface KafkaAdminContext {
   readonly cluster: Cluster;
@@ -30,8 +29,7 @@ export interface KafkaAdminContext {
 /** @throws AppError for an invalid inventory (exit 2) or no reachable host (exit 4), NOT_READY without metadata, or from `work` */
 export async function withKafkaAdmin<R>(options: FlowOptions, work: (context: KafkaAdminContext) => Promise<R>): Promise<R> {
   const { cluster } = await loadInventory(options.inventory);
-  const connections = await connectToCluster(cluster, options);
-  try {
+  return withConnections(cluster, options, async (connections) => {
     requireReachableHosts(connections, [], SKIP_UNREACHABLE);
     const observation = await withProgressMessage(options.sink, 'Inspecting hosts', () =>
       observeCluster(cluster, connections, null, options),
@@ -40,10 +38,8 @@ export async function withKafkaAdmin<R>(options: FlowOptions, work: (context: Ka
     const metadata = requireClusterMetadata(observation);
     const live = { ...connections.live, signal: options.signal };
     const admin = createAdmin(resolved, live, undefined, metadata);
-    return await work({ cluster, connections, resolved, facts, unread: factErrors, metadata, admin, live });
-  } finally {
-    connections.close();
-  }
+    return work({ cluster, connections, resolved, facts, unread: factErrors, metadata, admin, live });
+  });
 }
 
 export function requireClusterMetadata({ metadata }: Pick<ClusterObservation, 'metadata'>): ClusterMetadata {

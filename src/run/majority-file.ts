@@ -1,9 +1,9 @@
 // A file that counts once a majority of the metadata quorum's hosts has it. A read of a majority then sees the last complete write.
 import { loadRemoteScript } from '../hosts/session/scripts.js';
-import { majorityOf } from '../model/queries/quorum-members.js';
-import { writeFiles } from '../apply/executors/script-results.js';
+import { majorityOf } from '../model/queries/instances.js';
 import { toAppError, type AppError } from '../errors/app-error.js';
 import type { HostSession } from '../model/session.js';
+import { writeFiles } from '../apply/executors/script-results.js';
 
 export interface FileCopy {
   readonly session: () => HostSession;

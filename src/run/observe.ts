@@ -1,18 +1,15 @@
 // Observes the cluster: combines the inventory with the host facts and the Kafka metadata. Read-only.
 import { generatedSecret } from '../apply/new-secret.js';
-import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
-import { instanceHoldsData, placedInstancesOf } from '../model/queries/instances.js';
-import { quorumMemberTitle, quorumMembersOf } from '../model/queries/quorum-members.js';
+import { KAFKA_COMPONENT, instanceHoldsData, placedInstancesOf, quorumMemberTitle, quorumMembersOf } from '../model/queries/instances.js';
 import { metadataOf } from '../model/queries/topics.js';
 import { metadata as metadataSource } from '../kafka/live.js';
 import { componentSpecs } from '../registry/specs.js';
 import { toAppError, type AppError } from '../errors/app-error.js';
-import { facts as factsSource } from '../model/checks/sources.js';
+import { facts as factsSource } from '../model/checks/check.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { FactsByHost, HostFacts } from '../model/facts.js';
-import type { ClusterMetadata } from '../model/observed.js';
+import type { ClusterMetadata, ReadResult } from '../model/observed.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import type { ReadResult } from '../model/read-result.js';
 import { launchedComponentFilter, filterComponents } from '../plan/component-filter.js';
 import { resolveCluster } from '../plan/resolve/resolve.js';
 import { deployedSecretHash } from '../plan/secret.js';

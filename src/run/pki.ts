@@ -1,11 +1,10 @@
 // Resolves the cluster's PKI from the CA and certificates on the hosts, and creates a new CA when rotation is due.
-import { readSecretFromHosts } from '../apply/executors/read-secret.js';
+import { readSecretFromHosts } from '../apply/executors/secret.js';
 import { generateCa, generatedClusterId, findGeneratedCaKey, generateClientCa } from '../apply/new-pki.js';
 import type { IssuedCertificate } from '../certificates/issue.js';
 import { certificatesIn } from '../certificates/parse.js';
 import { checkDeployedChain, loadListenerCertificate } from '../certificates/tls-files.js';
-import { KAFKA_COMPONENT } from '../model/queries/brokers.js';
-import { placedInstancesOf } from '../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../model/queries/instances.js';
 import type { HostName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { LiveCluster } from '../model/live.js';

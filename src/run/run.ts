@@ -11,11 +11,10 @@ import { formatWarning, loadInventory } from '../inventory/load.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { DeploymentTier } from '../model/component.js';
 import { packageVersion } from '../util/package-files.js';
-import { connectToCluster, type HostConnections } from './connections.js';
+import { requireReachableHosts, withConnections, type HostConnections, type UnreachableHostPolicy } from './connections.js';
 import { withProgressMessage } from './phase.js';
 import { observeCluster, type ObservationWithReadCache } from './observe.js';
 import type { FlowOptions } from './options.js';
-import { requireReachableHosts, type UnreachableHostPolicy } from './unreachable-hosts.js';
 import { requireHostsInInventory } from './scope.js';
 import { obtainSoftware, type SoftwareBundles } from './software.js';
 import { systemClock } from '../util/clock.js';
@@ -75,14 +74,13 @@ export async function withCommandRun<R>(
   const { cluster, warnings } = await loadInventory(options.inventory);
   requireHostsInInventory(cluster, [...options.limit, ...(hostPolicy.skippable === 'any' ? [] : hostPolicy.skippable)]);
   await validate?.(cluster);
-  const connections = await connectToCluster(cluster, options);
-  try {
+  return withConnections(cluster, options, async (connections) => {
     requireReachableHosts(connections, options.limit, hostPolicy);
     const bundles =
       installs === null
         ? {}
         : await withProgressMessage(options.sink, 'Fetching software', () => obtainSoftware(cluster, installs, options));
-    return await work({
+    return work({
       command,
       subject,
       cluster,
@@ -97,7 +95,5 @@ export async function withCommandRun<R>(
           observeCluster(cluster, connections, installs === null ? null : bundles, current),
         ),
     });
-  } finally {
-    connections.close();
-  }
+  });
 }

@@ -1,11 +1,10 @@
 // Restricts a command to the hosts in --limit and to the named components.
 import { AppError } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
-import type { Action } from '../model/plan/action.js';
+import type { Action, ReadinessGateRef, Stage } from '../model/plan/action.js';
 import type { Cluster } from '../model/cluster.js';
 import type { Instance } from '../model/component.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import type { ReadinessGateRef, Stage } from '../model/plan/stage.js';
 
 export function requireHostsInInventory(cluster: Cluster, limit: readonly string[]): void {
   const names = cluster.hosts.map((host) => host.name);

@@ -1,7 +1,6 @@
 import { realpath, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { AppError } from '../errors/app-error.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { AppError, errorMessageOf } from '../errors/app-error.js';
 import { writeFileAtomically } from './atomic-write.js';
 
 /**

@@ -1,5 +1,5 @@
 // Durations, sizes and rates, as flags and inventory keys spell them. Invalid text gives NaN, and each caller checks its own range.
-// Heap sizes are in JVM notation instead (service/heap.ts), because they are passed to the JVM as written.
+// Heap sizes are in JVM notation instead (service-files/jvm.ts), because they are passed to the JVM as written.
 
 export const HOUR_MS = 3_600_000;
 export const DAY_MS = 24 * HOUR_MS;

@@ -1,7 +1,5 @@
-import { KAFKA_COMPONENT, runningBrokerId } from '../model/queries/brokers.js';
+import { KAFKA_COMPONENT, runningBrokerId, majorityOf, placedInstancesOf } from '../model/queries/instances.js';
 import { predictUnavailablePartitions, type PartitionOutages } from '../model/queries/partition-losses.js';
-import { majorityOf } from '../model/queries/quorum-members.js';
-import { placedInstancesOf } from '../model/queries/instances.js';
 import { kafkaGenerationOf } from '../kafka/index.js';
 import type { HostName } from '../model/cluster.js';
 import type { ClusterMetadata } from '../model/observed.js';

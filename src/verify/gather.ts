@@ -1,9 +1,8 @@
 // Collects the data that the selected checks need. Each data source is read once, with its own deadline; a failed read records its error.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { clusterEvidenceEntry, buildCheckEvidence, perHostEvidenceEntry, type EvidenceEntry } from '../model/checks/evidence.js';
-import { facts, sshLoginTimeSource } from '../model/checks/sources.js';
-import type { Check } from '../model/check.js';
-import type { CheckEvidence, HostEvidenceSource, EvidenceSource } from '../model/source.js';
+import { facts, sshLoginTimeSource } from '../model/checks/check.js';
+import type { Check, CheckEvidence, HostEvidenceSource, EvidenceSource } from '../model/check.js';
 import type { ClusterReadCache } from './reads.js';
 
 export interface GatheredCheckEvidence {

@@ -1,14 +1,21 @@
 // Evaluates checks on the collected data. Anything that could not be read is reported as unknown, so it can never pass a check.
 import { tierOf } from './tier.js';
 import { replaceHostEvidence } from '../model/checks/evidence.js';
-import { errorMessageOf } from '../errors/reason.js';
-import { facts, sshLoginTimeSource } from '../model/checks/sources.js';
-import { CLUSTER_FINDING_TARGET, appendRootCause, toRemedy } from '../model/checks/findings.js';
+import { errorMessageOf } from '../errors/app-error.js';
+import { facts, sshLoginTimeSource, CLUSTER_FINDING_TARGET, appendRootCause, toRemedy } from '../model/checks/check.js';
 import { isCheckForKafkaVersion } from '../kafka/index.js';
 import { formatList } from '../util/text.js';
-import type { Check, CheckReport, Finding, CheckContext, CheckStatus, RemedyOrText } from '../model/check.js';
-import type { ReadResult } from '../model/read-result.js';
-import type { CheckEvidence, EvidenceSource } from '../model/source.js';
+import type {
+  Check,
+  CheckReport,
+  Finding,
+  CheckContext,
+  CheckStatus,
+  RemedyOrText,
+  CheckEvidence,
+  EvidenceSource,
+} from '../model/check.js';
+import type { ReadResult } from '../model/observed.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import { hostService } from './checks/service.js';

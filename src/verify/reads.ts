@@ -1,13 +1,12 @@
 // Caches what is read from a cluster, so that commands and checks that share the cache query each data source at most once.
-import { AppError } from '../errors/app-error.js';
+import { AppError, errorReasonOf } from '../errors/app-error.js';
 import { placedInstancesOf } from '../model/queries/instances.js';
-import { errorReasonOf } from '../errors/reason.js';
-import { facts, sshLoginTimeSource } from '../model/checks/sources.js';
+import { facts, sshLoginTimeSource } from '../model/checks/check.js';
 import { isInconclusiveError } from '../hosts/session/inconclusive.js';
 import type { HostName } from '../model/cluster.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import type { ReadResult } from '../model/read-result.js';
-import type { ClusterEvidenceSource, HostEvidenceSource, EvidenceReadContext, EvidenceSource } from '../model/source.js';
+import type { ReadResult } from '../model/observed.js';
+import type { ClusterEvidenceSource, HostEvidenceSource, EvidenceReadContext, EvidenceSource } from '../model/check.js';
 
 export interface ClusterReadOptions extends Pick<
   EvidenceReadContext,

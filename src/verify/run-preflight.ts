@@ -1,6 +1,6 @@
 // Turns preflight findings into the errors (exit code 1) and notes of a run. All are reported together, before anything is changed.
 import { AppError } from '../errors/app-error.js';
-import { facts } from '../model/checks/sources.js';
+import { facts } from '../model/checks/check.js';
 import type { Check, CheckReport } from '../model/check.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { preflightChecks } from './preflight/checks.js';

@@ -1,5 +1,5 @@
 // Selects the checks to run. The others are reported as skipped, so that they are not mistaken for passed.
-import { CLUSTER_FINDING_TARGET, CHECK_NOT_SELECTED_MESSAGE, NO_REMEDY } from '../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET, CHECK_NOT_SELECTED_MESSAGE, NO_REMEDY } from '../model/checks/check.js';
 import { componentRuntimes } from '../registry/live.js';
 import { AppError } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';

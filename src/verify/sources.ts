@@ -1,5 +1,5 @@
 // Data sources for the host checks, which apply to every host regardless of its roles.
-import { defineHostDataSource } from '../model/checks/sources.js';
+import { defineHostDataSource } from '../model/checks/check.js';
 import { ConnectionFailure } from '../hosts/ssh/socket-failure.js';
 import type { HostName } from '../model/cluster.js';
 import type { LiveCluster } from '../model/live.js';

@@ -1,11 +1,11 @@
 // Downgrades findings caused by stopping a service on purpose, which is not an outage. The host.service check reports the stop.
-import { appendRootCause, NO_REMEDY } from '../model/checks/findings.js';
+import { appendRootCause, NO_REMEDY } from '../model/checks/check.js';
 import { instancesOf } from '../model/queries/instances.js';
 import { formatList } from '../util/text.js';
 import type { Check, CheckReport } from '../model/check.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
 import type { HostFacts, ServiceFacts } from '../model/facts.js';
-import type { ReadResult } from '../model/read-result.js';
+import type { ReadResult } from '../model/observed.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { hostService, RELAUNCH_REMEDY } from './checks/service.js';
 

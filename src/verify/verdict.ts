@@ -1,8 +1,8 @@
-import { CLUSTER_FINDING_TARGET } from '../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET } from '../model/checks/check.js';
 import { pluralize } from '../util/text.js';
 import type { CheckReport, CheckStatus, HealthVerdict } from '../model/check.js';
 import type { HostName } from '../model/cluster.js';
-import type { ReadResult } from '../model/read-result.js';
+import type { ReadResult } from '../model/observed.js';
 import { hostSsh } from './checks/ssh.js';
 
 const RANK: Readonly<Record<CheckStatus, number>> = { crit: 1, warn: 2, unknown: 3, ok: 4, skip: 5 };

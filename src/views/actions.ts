@@ -1,7 +1,7 @@
 import type { DestroyResult } from '../flows/destroy.js';
 import type { ServiceControlResult } from '../flows/services.js';
-import { formatChangesApplied } from './changes.js';
 import { formatTable } from './terminal/table.js';
+import { pluralize } from '../util/text.js';
 
 export function formatActionResults({ changes, actions, unreachable = [] }: Actions): string {
   const rows = actions.map((action) => [action.host, action.outcome ?? '', action.summary]);
@@ -15,3 +15,8 @@ export function formatDestroyResult({ changes, actions, notes, dataKept }: Destr
   const kept = dataKept ? ['The data directories and their identity files were kept. Use --data to delete them.'] : [];
   return [formatActionResults({ changes, actions }), ...notes, ...kept].join('\n');
 }
+
+export const changeCountText = (count: number): string => pluralize(count, 'change');
+
+export const formatChangesApplied = (changes: number): string =>
+  changes === 0 ? 'No changes needed.' : `${changeCountText(changes)} applied.`;

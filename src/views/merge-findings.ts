@@ -1,5 +1,5 @@
 // Collapses repeated findings into one line for text output. JSON output keeps every finding.
-import { abbreviateRootCause } from '../model/checks/findings.js';
+import { abbreviateRootCause } from '../model/checks/check.js';
 import type { CheckReport, CheckStatus } from '../model/check.js';
 import { pluralize } from '../util/text.js';
 

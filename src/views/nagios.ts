@@ -1,10 +1,9 @@
 // Nagios plugin output: a status line with performance data, then one line per finding. Exit codes are 0 to 3.
 import { escapeInvisibleChars } from '../errors/visible-name.js';
 import { consumerGroupsSource, metadata, zookeeperStatus } from '../kafka/live.js';
-import { instancesOf } from '../model/queries/instances.js';
+import { instancesOf, majorityOf, quorumComponent, quorumMembersOf } from '../model/queries/instances.js';
 import { lagOf, withoutConsoleGroups } from '../model/queries/consumer-lag.js';
 import { isPartitionOffline, isUnderReplicated, activeTopics } from '../model/queries/topics.js';
-import { majorityOf, quorumComponent, quorumMembersOf } from '../model/queries/quorum-members.js';
 import type { AppError } from '../errors/app-error.js';
 import type { VerifyOutcome } from '../flows/verify.js';
 import type { CheckStatus } from '../model/check.js';

@@ -1,14 +1,13 @@
 // Prometheus output of `verify`: fams-ops metrics, then Kafka and ZooKeeper metrics under their conventional names.
-import { sshLoginTimeSource } from '../model/checks/sources.js';
+import { sshLoginTimeSource } from '../model/checks/check.js';
 import type { CheckReport, CheckStatus, HealthVerdict } from '../model/check.js';
 import type { VerifyOutcome } from '../flows/verify.js';
 import { formatMetricFamilies, type MetricFamily, type MetricLabels } from './exposition.js';
 import { kafkaMetricFamilies } from './prometheus-kafka.js';
 import { featureMetricFamilies } from '../registry/views.js';
 import { zookeeperStatus } from '../kafka/live.js';
-import type { ReadResult } from '../model/read-result.js';
-import { quorumMembersOf } from '../model/queries/quorum-members.js';
-import type { ZooKeeperStatus } from '../model/observed.js';
+import type { ReadResult, ZooKeeperStatus } from '../model/observed.js';
+import { quorumMembersOf } from '../model/queries/instances.js';
 
 /** Same values as the Nagios exit codes. Skipped checks have no sample. */
 const STATUS_VALUES = { ok: 0, warn: 1, crit: 2, unknown: 3 } as const;

@@ -5,7 +5,7 @@ import { pluralize } from '../util/text.js';
 import type { HealthVerdict } from '../model/check.js';
 import { formatTable } from './terminal/table.js';
 import { verdictForTier, verdictWithoutStreaming } from '../verify/tier.js';
-import { changeCountText, formatChangesApplied } from './changes.js';
+import { changeCountText, formatChangesApplied } from './actions.js';
 import { webUiLines } from './web-uis.js';
 import { formatRunNotes } from './notes.js';
 import { formatDeployPlan } from './plan.js';

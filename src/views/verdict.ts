@@ -1,6 +1,6 @@
 // Formats a verdict: the problems with their remedies, a summary sentence, and the next command.
 import { quoteShellArg } from '../errors/shell-quote.js';
-import { CHECK_NOT_SELECTED_MESSAGE, commandLine, firstSafeStep } from '../model/checks/findings.js';
+import { CHECK_NOT_SELECTED_MESSAGE, commandLine, firstSafeStep } from '../model/checks/check.js';
 import type { CheckReport, CheckStatus, HealthVerdict, RemedyCommand } from '../model/check.js';
 import { mergeFindings, type MergedFinding } from './merge-findings.js';
 import { indentContinuationLines } from './terminal/sanitize.js';

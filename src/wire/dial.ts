@@ -1,8 +1,7 @@
 // Connection setup, deadlines and cancellation for all protocol clients.
 import type { Duplex } from 'node:stream';
 import { whenAborted } from '../util/signals.js';
-import { AppError } from '../errors/app-error.js';
-import { errorMessageOf } from '../errors/reason.js';
+import { AppError, errorMessageOf } from '../errors/app-error.js';
 
 /** Opens a connection to a fixed address, as an SSH-forwarded channel or a socket. */
 export type ConnectionFactory = () => Promise<Duplex>;

@@ -1,8 +1,7 @@
 // Runs the real backup and restore flows against an in-memory cluster and a real directory.
 import { openBackupForRestore } from '../../src/backup/live/rebuild.js';
 import { parseRestoreRecords, renderRestoreRecords } from '../../src/backup/model/restore-record.js';
-import { AppError } from '../../src/errors/app-error.js';
-import { errorMessageOf } from '../../src/errors/reason.js';
+import { AppError, errorMessageOf } from '../../src/errors/app-error.js';
 import { backUpFrom, checkBackup, type BackupOptions } from '../../src/backup/flows/backup.js';
 import type { BackupSource } from '../../src/backup/flows/backup/source.js';
 import type { BackupResult } from '../../src/backup/flows/backup/summary.js';

@@ -1,7 +1,7 @@
 // The admin client of the in-memory cluster, as far as backup and restore use it.
 import type { KafkaAdmin } from '../../src/model/kafka-admin.js';
 import { partitionName, type PartitionId } from '../../src/model/plan/replicas.js';
-import type { ReadResult } from '../../src/model/read-result.js';
+import type { ReadResult } from '../../src/model/observed.js';
 import type { RecordLog } from '../../src/model/record-log.js';
 import type { MemoryCluster } from './memory-cluster.js';
 

@@ -5,7 +5,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { withDefaultFlagValue } from '../../src/cli/optional-value.js';
+import { withDefaultFlagValue } from '../../src/cli/flags.js';
 import { renderDemoInventory } from '../../src/inventory/local.js';
 import { freePort } from '../support/runner/ports.js';
 import { waitUntil } from '../support/runner/wait-until.js';

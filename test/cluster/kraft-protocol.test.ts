@@ -12,7 +12,7 @@ import { readReplicaStates } from '../../src/kafka/kraft/admin/replicas.js';
 import { createAcls, readAcls, deleteAcls } from '../../src/kafka/kraft/admin/acls.js';
 import { readScramCredentials, deleteScramCredential, upsertScramCredential } from '../../src/kafka/kraft/admin/scram.js';
 import { createBrokerRuntime } from '../../src/kafka/live.js';
-import { PROBE_TOPIC } from '../../src/model/queries/own-names.js';
+import { PROBE_TOPIC } from '../../src/model/queries/internal-topics.js';
 import type { KafkaAdmin } from '../../src/model/kafka-admin.js';
 import type { ManagedAcl } from '../../src/model/acls.js';
 import type { PartitionId } from '../../src/model/plan/replicas.js';

@@ -1,13 +1,11 @@
 // Compares the topics that fams-ops writes to ZooKeeper with those created by Kafka's own tool on the same brokers.
 // @module-tag mvn
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { topicAlterExecutor } from '../../src/apply/executors/topic-alter.js';
-import { topicCreateExecutor } from '../../src/apply/executors/topic-create.js';
+import { topicAlterExecutor, topicCreateExecutor } from '../../src/apply/executors/topics.js';
 import type { ClusterActionContext } from '../../src/apply/executors/executor.js';
 import { assignReplicas, partitionRange, type ReplicasByPartition } from '../../src/kafka/zk/admin/replica-assignment.js';
 import { ensembleEndpoints } from '../../src/kafka/zk/admin/ensemble.js';
 import { createAdmin } from '../../src/kafka/live/generations.js';
-import type { TopicChange } from '../../src/model/plan/action.js';
 import type { Topic } from '../../src/model/cluster.js';
 import { ANY_ZNODE_VERSION, type ZooKeeperClient } from '../../src/wire/zookeeper/client.js';
 import { createZNodeRequest, setZNodeDataRequest } from '../../src/wire/zookeeper/requests.js';
@@ -20,6 +18,7 @@ import { loopbackLive, type LoopbackLive } from '../support/bed/loopback-live.js
 import { RECORD_LOG_CONTRACT } from '../support/contracts/record-log-contract.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 import { systemClock } from '../../src/util/clock.js';
+import type { TopicChange } from '../../src/model/kafka-admin.js';
 
 const controller = new AbortController();
 let cluster: LoopbackCluster;

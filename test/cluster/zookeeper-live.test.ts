@@ -2,14 +2,13 @@
 // @module-tag mvn
 import { setMaxListeners } from 'node:events';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { topicAlterExecutor } from '../../src/apply/executors/topic-alter.js';
-import { topicCreateExecutor } from '../../src/apply/executors/topic-create.js';
+import { topicAlterExecutor, topicCreateExecutor } from '../../src/apply/executors/topics.js';
 import type { ClusterActionContext } from '../../src/apply/executors/executor.js';
 import { consoleRoundTrip, createAdmin } from '../../src/kafka/live/generations.js';
 import { readGroupsWithOffsets } from '../../src/kafka/live/consumer-groups.js';
 import { componentRuntimes } from '../../src/registry/live.js';
 import { zookeeperRuntime } from '../../src/kafka/zk/zookeeper/live.js';
-import type { ActionOfKind, TopicChange, RiskName } from '../../src/model/plan/action.js';
+import type { ActionOfKind, RiskName } from '../../src/model/plan/action.js';
 import type { Check, CheckReport } from '../../src/model/check.js';
 import type { Topic } from '../../src/model/cluster.js';
 import type { ReadinessGate } from '../../src/model/live.js';
@@ -24,6 +23,7 @@ import { loopbackLive, withBrokers, type LoopbackLive } from '../support/bed/loo
 import { readsOf } from '../support/fixtures/reads.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 import { systemClock } from '../../src/util/clock.js';
+import type { TopicChange } from '../../src/model/kafka-admin.js';
 
 const PROBE = topic('fams-ops-probe', 3, 3, { 'retention.ms': '3600000', 'min.insync.replicas': '2' });
 const EVENTS = topic('events', 2, 3);

@@ -2,7 +2,7 @@
 // state.
 // @module-tag mvn
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { PROBE_TOPIC } from '../../src/model/queries/own-names.js';
+import { PROBE_TOPIC } from '../../src/model/queries/internal-topics.js';
 import type { BrokerMetadata, TopicProbeResult } from '../../src/model/observed.js';
 import type { ServerEndpoint } from '../../src/wire/dial.js';
 import { fetchZooKeeperStatus } from '../../src/wire/zookeeper/four-letter.js';

@@ -8,7 +8,7 @@ import type { ConsumerGroupType } from '../../src/model/groups.js';
 import type { MirrorRecord, SavedComparison } from '../../src/mirror/model/state.js';
 import type { GroupWithOffsets } from '../../src/model/observed.js';
 import { partitionName, type PartitionId } from '../../src/model/plan/replicas.js';
-import type { TopicAlteration } from '../../src/model/topic-change.js';
+import type { TopicAlteration } from '../../src/model/kafka-admin.js';
 import type { OpenTransaction } from '../../src/model/transactions.js';
 import { digestOf, Log, type Readable } from './log.js';
 import { MirrorMaker } from './mirror-maker.js';

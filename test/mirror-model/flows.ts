@@ -5,7 +5,7 @@ import { decideFailover } from '../../src/mirror/flows/failover/decide.js';
 import type { FailoverMode, FailoverReport } from '../../src/mirror/flows/failover/decision.js';
 import type { PairMember, Pause, Wait } from '../../src/mirror/model/member.js';
 import { readMirrorStatus } from '../../src/mirror/checks/status.js';
-import { throwIfRefused } from '../../src/errors/refusal.js';
+import { throwIfRefused } from '../../src/errors/app-error.js';
 import { buildCheckEvidence, clusterEvidenceEntry } from '../../src/model/checks/evidence.js';
 import { MirrorProvisioner } from '../../src/mirror/flows/provision.js';
 import type { ReconcileDecision } from '../../src/run/reconcile/reconcile.js';

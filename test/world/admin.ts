@@ -2,9 +2,8 @@
 import { AppError } from '../../src/errors/app-error.js';
 import type { KafkaAdmin, OffsetBounds } from '../../src/model/kafka-admin.js';
 import type { HostName } from '../../src/model/cluster.js';
-import type { TopicPartitionOffset, ClusterMetadata } from '../../src/model/observed.js';
+import type { TopicPartitionOffset, ClusterMetadata, ReadResult } from '../../src/model/observed.js';
 import { partitionName, type PartitionId } from '../../src/model/plan/replicas.js';
-import type { ReadResult } from '../../src/model/read-result.js';
 import type { Operator } from './operator.js';
 import { simulateRequest } from './reach.js';
 import { Violation } from './world.js';

@@ -1,5 +1,5 @@
 // The simulated world: hosts and their services, the metadata quorum, brokers, streaming jobs, and a client that produces continuously.
-import { quorumComponent } from '../../src/model/queries/quorum-members.js';
+import { quorumComponent } from '../../src/model/queries/instances.js';
 import { RUNNING_CONFIG_COPY_FILE } from '../../src/service-files/jvm-service.js';
 import { componentSpecsFor } from '../../src/registry/specs.js';
 import type { Cluster, ComponentName, HostName } from '../../src/model/cluster.js';

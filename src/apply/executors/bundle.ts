@@ -4,15 +4,8 @@ import { AppError } from '../../errors/app-error.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import type { SoftwareInstallPaths } from '../../model/component.js';
 import { fetchFromPeer, measurePeerSpeed, type PeerHost } from '../../hosts/session/peer.js';
-import { runBatchScript } from './script-results.js';
-import {
-  runUntilFirstFailure,
-  catchAsFailedResult,
-  type LocalBundleArchive,
-  type ExecutorResult,
-  type ActionExecutor,
-  type ExecutorContext,
-} from './executor.js';
+import { sequentialExecutor, type LocalBundleArchive, type ExecutorResult, type ExecutorContext } from './executor.js';
+import { runScriptStep } from './script-results.js';
 
 const UNPACK_MS = 600_000;
 /** Time without progress after which an upload fails. */
@@ -22,9 +15,7 @@ const FETCH_STALL_MS = 10_000;
 /** Timeout for one host to log in to another and measure the transfer speed. */
 const LOGIN_MS = 5000;
 
-export const bundleExecutor: ActionExecutor<'bundle'> = {
-  run: (actions, context) => runUntilFirstFailure(actions, (action) => catchAsFailedResult(() => installBundle(action, context))),
-};
+export const bundleExecutor = sequentialExecutor<'bundle', ExecutorContext>(installBundle);
 
 async function installBundle({ use }: ActionOfKind<'bundle'>, context: ExecutorContext): Promise<ExecutorResult> {
   const archive = context.bundles[use.bundle.name];
@@ -74,14 +65,11 @@ async function transfer(use: SoftwareInstallPaths, to: string, archive: LocalBun
 /** Returns `not-run` if the archive must be uploaded first. @param sha256 checksum to verify; empty if the upload just did so */
 async function unpack(use: SoftwareInstallPaths, remote: string, sha256: string, context: ExecutorContext): Promise<ExecutorResult> {
   const { bundle, dir, record, digestFile } = use;
-  const [done] = await runBatchScript(context, {
+  return runScriptStep(context, `unpack ${bundle.directory} to ${dir}`, {
     scripts: ['placing', 'listing', 'ownership', 'bundle'],
     // The base directory is `<home>/.fams-ops/<cluster>`, two levels below the home.
     args: [dirname(dirname(context.base)), dir, bundle.directory, record, digestFile, bundle.digest, remote, sha256],
     deadlineMs: UNPACK_MS,
-    steps: [`unpack ${bundle.directory} to ${dir}`],
     parseOther: (_i, answer) => (answer === 'need' ? { result: 'not-run' } : undefined),
   });
-  if (done === undefined) throw new Error('the script returned no result');
-  return done;
 }

@@ -1,29 +1,20 @@
 // Waits until all replicas of a broker are in sync. Changes nothing.
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { largestReplicaBytes, readReplicaBytes } from '../../kafka/live.js';
 import { registeredBrokerIds, activeTopics } from '../../model/queries/topics.js';
-import { AppError, toAppError } from '../../errors/app-error.js';
+import { AppError } from '../../errors/app-error.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
-import type { GatePollResult } from '../../model/live.js';
-import { waitUntil } from '../wait.js';
-import {
-  runUntilFirstFailure,
-  catchAsFailedResult,
-  type ClusterActionContext,
-  type ExecutorResult,
-  type ExecutorsByKind,
-} from './executor.js';
+import { waitUntil, pendingOnError } from '../wait.js';
+import { sequentialExecutor, type ClusterActionContext, type ExecutorResult } from './executor.js';
 import { sumOf } from '../../util/collections.js';
 
 const CATCH_UP_MS = 7 * 86_400_000;
 /** Replication counts as stalled after this long without progress. */
 const STALL_MS = 600_000;
 
-export const replicaCatchUpExecutor: ExecutorsByKind['catch-up'] = {
-  run: (actions, { cluster }) => runUntilFirstFailure(actions, (action) => catchAsFailedResult(() => waitForCatchUp(action, cluster))),
-};
+export const replicaCatchUpExecutor = sequentialExecutor<'catch-up'>((action, { cluster }) => waitForCatchUp(action, cluster));
 
 async function waitForCatchUp(
   { host, broker, failsIfStalled }: ActionOfKind<'catch-up'>,
@@ -31,27 +22,23 @@ async function waitForCatchUp(
 ): Promise<ExecutorResult> {
   const { admin, resolved, live, sink, clock } = context;
   const progress = { mark: '', seen: '', since: clock.now(), isStalled: false };
-  const poll = async (): Promise<GatePollResult> => {
-    try {
-      const { assigned, lagging } = replicasOf(broker, await admin.metadata());
-      if (lagging.length === 0) {
-        // Replica sizes are only informational, so a failure to read them must not prolong the wait.
-        const sizes = (await readReplicaBytes(resolved, live).catch(() => undefined))?.get(host);
-        const size = sizes === undefined ? '' : `, ${megabytes(totalBytes(assigned, sizes))} MB`;
-        return { done: true, detail: `all ${assigned.length} replicas are in sync${size}` };
-      }
-      const sizes = await readReplicaBytes(resolved, live);
-      const [copied, all] = [totalBytes(assigned, sizes.get(host)), totalBytes(assigned, largestReplicaBytes(sizes))];
-      sink({ kind: 'bytes', host, what: `the replicas of ${KAFKA_COMPONENT} ${broker}`, sent: Math.min(copied, all), total: all });
-      const detail = `${lagging.length} of ${assigned.length} replicas are catching up, ${megabytes(copied)} of ${megabytes(all)} MB copied`;
-      const mark = [lagging.length, assigned.length, megabytes(copied), megabytes(all)].join();
-      if (mark !== progress.mark) Object.assign(progress, { mark, seen: detail, since: clock.now() });
-      progress.isStalled = clock.now() - progress.since > STALL_MS;
-      return { done: false, giveUp: progress.isStalled, detail };
-    } catch (error) {
-      return { done: false, detail: toAppError(error).message };
+  const poll = pendingOnError(async () => {
+    const { assigned, lagging } = replicasOf(broker, await admin.metadata());
+    if (lagging.length === 0) {
+      // Replica sizes are only informational, so a failure to read them must not prolong the wait.
+      const sizes = (await readReplicaBytes(resolved, live).catch(() => undefined))?.get(host);
+      const size = sizes === undefined ? '' : `, ${megabytes(totalBytes(assigned, sizes))} MB`;
+      return { done: true, detail: `all ${assigned.length} replicas are in sync${size}` };
     }
-  };
+    const sizes = await readReplicaBytes(resolved, live);
+    const [copied, all] = [totalBytes(assigned, sizes.get(host)), totalBytes(assigned, largestReplicaBytes(sizes))];
+    sink({ kind: 'bytes', host, what: `the replicas of ${KAFKA_COMPONENT} ${broker}`, sent: Math.min(copied, all), total: all });
+    const detail = `${lagging.length} of ${assigned.length} replicas are catching up, ${megabytes(copied)} of ${megabytes(all)} MB copied`;
+    const mark = [lagging.length, assigned.length, megabytes(copied), megabytes(all)].join();
+    if (mark !== progress.mark) Object.assign(progress, { mark, seen: detail, since: clock.now() });
+    progress.isStalled = clock.now() - progress.since > STALL_MS;
+    return { done: false, giveUp: progress.isStalled, detail };
+  });
   await waitUntil({
     ...context,
     waitsFor: `the replicas on ${host} to catch up`,

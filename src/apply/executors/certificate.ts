@@ -3,22 +3,12 @@ import type { IssuedCertificate } from '../../certificates/issue.js';
 import { certificatesIn } from '../../certificates/parse.js';
 import { AppError } from '../../errors/app-error.js';
 import { findGeneratedCaKey } from '../new-pki.js';
-import { writeFiles } from './script-results.js';
-import {
-  runUntilFirstFailure,
-  catchAsFailedResult,
-  type ClusterActionContext,
-  type ClusterExecutorContext,
-  type ActionExecutor,
-  type ExecutorResult,
-  type ExecutorContext,
-} from './executor.js';
-import { readSecretFromHosts } from './read-secret.js';
+import { sequentialExecutor, type ClusterActionContext, type ExecutorResult, type ExecutorContext } from './executor.js';
+import { readSecretFromHosts } from './secret.js';
 import type { PlannedCertificate } from '../../model/membership.js';
+import { writeFiles } from './script-results.js';
 
-export const certificateExecutor: ActionExecutor<'certificate', ClusterExecutorContext> = {
-  run: (actions, context) => runUntilFirstFailure(actions, (action) => catchAsFailedResult(() => writeCertificate(action, context))),
-};
+export const certificateExecutor = sequentialExecutor<'certificate'>(writeCertificate);
 
 type CaSource = Pick<ClusterActionContext, 'resolved' | 'live'>;
 

@@ -1,24 +1,15 @@
 // Runs unclean leader elections: out-of-sync replicas take over from lost brokers.
 import { indexByName, registeredBrokerIds } from '../../model/queries/topics.js';
-import { AppError, toAppError } from '../../errors/app-error.js';
+import { AppError } from '../../errors/app-error.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import type { TopicState } from '../../model/observed.js';
 import type { UncleanElection } from '../../model/plan/replicas.js';
-import type { GatePollResult } from '../../model/live.js';
-import { waitUntil } from '../wait.js';
-import {
-  runUntilFirstFailure,
-  catchAsFailedResult,
-  type ClusterActionContext,
-  type ExecutorResult,
-  type ExecutorsByKind,
-} from './executor.js';
+import { waitUntil, pendingOnError } from '../wait.js';
+import { sequentialExecutor, type ClusterActionContext, type ExecutorResult } from './executor.js';
 
 const ELECTION_MS = 120_000;
 
-export const electUncleanExecutor: ExecutorsByKind['succeed'] = {
-  run: (actions, { cluster }) => runUntilFirstFailure(actions, (action) => catchAsFailedResult(() => elect(action, cluster))),
-};
+export const electUncleanExecutor = sequentialExecutor<'succeed'>((action, { cluster }) => elect(action, cluster));
 
 async function elect({ elections }: ActionOfKind<'succeed'>, { admin, ...context }: ClusterActionContext): Promise<ExecutorResult> {
   const before = await admin.metadata();
@@ -33,17 +24,13 @@ async function elect({ elections }: ActionOfKind<'succeed'>, { admin, ...context
     waitsFor: 'the new leaders to be elected',
     deadlineMs: ELECTION_MS,
     todo: ['Run the same command again.'],
-    poll: async (): Promise<GatePollResult> => {
-      try {
-        const metadata = await admin.metadata();
-        const topics = indexByName(metadata.topics);
-        const elected = elections.filter((election) => hasLeader(election, topics, registeredBrokerIds(metadata))).length;
-        const left = elections.length - elected;
-        return { done: left === 0, left, detail: `${elected} of ${elections.length} partitions have a leader` };
-      } catch (error) {
-        return { done: false, detail: toAppError(error).message };
-      }
-    },
+    poll: pendingOnError(async () => {
+      const metadata = await admin.metadata();
+      const topics = indexByName(metadata.topics);
+      const elected = elections.filter((election) => hasLeader(election, topics, registeredBrokerIds(metadata))).length;
+      const left = elections.length - elected;
+      return { done: left === 0, left, detail: `${elected} of ${elections.length} partitions have a leader` };
+    }),
   });
   return { result: changed ? 'changed' : 'ok' };
 }

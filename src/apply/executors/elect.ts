@@ -1,10 +1,9 @@
 // Runs a preferred leader election. A partition whose preferred replica is out of sync keeps its current leader.
 import { partitionsNotLedByPreferred } from '../../model/queries/topics.js';
-import { toAppError } from '../../errors/app-error.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { GatePollResult } from '../../model/live.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
-import { waitUntil } from '../wait.js';
+import { waitUntil, pendingOnError } from '../wait.js';
 import {
   catchAsFailedResult,
   type ClusterActionContext,
@@ -47,7 +46,7 @@ async function elect({ admin, ...context }: ClusterActionContext): Promise<Execu
     waitsFor: 'the preferred leader election to finish',
     deadlineMs: ELECT_MS,
     todo: ['Check "fams-ops verify --only kafka.preferred". Kafka also rebalances leaders automatically every 300 s.'],
-    poll: () => poll().catch((error: unknown) => ({ done: false, detail: toAppError(error).message })),
+    poll: pendingOnError(poll),
   });
   return { result: batches.sent > 0 ? 'changed' : 'ok' };
 }

@@ -1,5 +1,5 @@
 // An executor runs the actions of one kind on one host. It relies only on the host's current state, so it can be killed and rerun.
-import { toAppError, type AppError } from '../../errors/app-error.js';
+import { toAppError, AppError } from '../../errors/app-error.js';
 import type { ActionKind, ActionOfKind, CoreActionKind } from '../../model/plan/action.js';
 import type { Clock } from '../../util/clock.js';
 import type { EventSink } from '../../model/event.js';
@@ -55,6 +55,13 @@ export type ClusterExecutorContext = ExecutorContext & { readonly cluster: Clust
 export type ExecutorsByKind = { readonly [K in ActionKind]: ActionExecutor<K, ClusterExecutorContext> };
 
 export type CoreExecutors = Pick<ExecutorsByKind, CoreActionKind>;
+
+/** An executor that runs its actions in order, and stops at the first one that fails or throws. */
+export const sequentialExecutor = <K extends ActionKind, C = ClusterExecutorContext>(
+  execute: (action: ActionOfKind<K>, context: C) => Promise<ExecutorResult>,
+): ActionExecutor<K, C> => ({
+  run: (actions, context) => runUntilFirstFailure(actions, (action) => catchAsFailedResult(() => execute(action, context))),
+});
 
 export async function runUntilFirstFailure<A>(
   actions: readonly A[],

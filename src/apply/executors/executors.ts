@@ -3,16 +3,15 @@ import { bundleExecutor } from './bundle.js';
 import { replicaCatchUpExecutor } from './catch-up.js';
 import { certificateExecutor } from './certificate.js';
 import { preferredElectionExecutor } from './elect.js';
-import { clusterSettingExecutor } from './cluster-setting.js';
+import { clusterSettingExecutor, finalizeExecutor } from './cluster-setting.js';
 import type { CoreExecutors } from './executor.js';
-import { finalizeExecutor } from './finalize.js';
 import { listenerCertificateExecutor } from './listener-certificate.js';
 import { maintenanceExecutor } from './maintenance.js';
 import { unregisterNodeExecutor } from './unregister.js';
 import { formatStorageExecutor } from './format.js';
 import { identityFileExecutor } from './identity.js';
 import { dirExecutor, fileExecutor } from './paths.js';
-import { reassignExecutor } from './reassign.js';
+import { reassignExecutor, unthrottleExecutor } from './reassign.js';
 import { removeDirExecutor } from './remove.js';
 import { secretExecutor } from './secret.js';
 import {
@@ -24,10 +23,8 @@ import {
   serviceStopExecutor,
 } from './service.js';
 import { electUncleanExecutor } from './elect-unclean.js';
-import { topicAlterExecutor } from './topic-alter.js';
-import { topicCreateExecutor } from './topic-create.js';
+import { topicAlterExecutor, topicCreateExecutor } from './topics.js';
 import { topicDeleteExecutor } from './topic-delete.js';
-import { unthrottleExecutor } from './unthrottle.js';
 import { userAclsExecutor, userQuotaExecutor, userRemoveExecutor, userPasswordExecutor } from './users.js';
 
 export const hostActionExecutors = {

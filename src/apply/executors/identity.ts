@@ -2,9 +2,9 @@
 import { AppError } from '../../errors/app-error.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import type { DataDirIdentity } from '../../model/facts.js';
-import { runBatchScript } from './script-results.js';
 import { runUntilFirstFailure, type ExecutorResult, type ActionExecutor, type ExecutorContext } from './executor.js';
 import { parseJsonObject } from '../../util/json.js';
+import { runScriptStep } from './script-results.js';
 
 const DEADLINE_MS = 60_000;
 const EXISTS_PREFIX = 'there ';
@@ -15,16 +15,13 @@ export const identityFileExecutor: ActionExecutor<'identity'> = {
 
 async function writeIdentity(action: ActionOfKind<'identity'>, context: ExecutorContext): Promise<ExecutorResult> {
   const { path, record, expected } = action;
-  const [done] = await runBatchScript(context, {
+  return runScriptStep(context, `write ${path}`, {
     scripts: ['placing', 'identity'],
     args: [path, Buffer.from(recordText(record)).toString('base64'), ...expected],
     deadlineMs: DEADLINE_MS,
-    steps: [`write ${path}`],
     parseOther: (_i, answer) =>
       answer.startsWith(EXISTS_PREFIX) ? checkExisting(context.session.host, action, answer.slice(EXISTS_PREFIX.length)) : undefined,
   });
-  if (done === undefined) throw new Error('the script returned no result');
-  return done;
 }
 
 /** Uses a fixed key order, so that equal records are byte-identical on every host. */

@@ -5,8 +5,7 @@ import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
 import { keystoreOf } from '../../certificates/listener.js';
 import { certificatesIn, privateKeyIn } from '../../certificates/parse.js';
 import { loadListenerKey } from '../../certificates/tls-files.js';
-import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf, errorReasonOf } from '../../errors/reason.js';
+import { AppError, errorMessageOf, errorReasonOf } from '../../errors/app-error.js';
 import { readSecretFiles } from '../../hosts/session/read-secret.js';
 import { listenerCaFileText } from '../../kafka/index.js';
 import type { UserAdmin } from '../../model/kafka-admin.js';
@@ -14,14 +13,7 @@ import type { ListenerEndpoint } from '../../model/pki.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import type { HostSession } from '../../model/session.js';
 import { waitUntil } from '../wait.js';
-import {
-  catchAsFailedResult,
-  runUntilFirstFailure,
-  type ClusterActionContext,
-  type ClusterExecutorContext,
-  type ExecutorResult,
-  type ExecutorsByKind,
-} from './executor.js';
+import { sequentialExecutor, type ClusterActionContext, type ClusterExecutorContext, type ExecutorResult } from './executor.js';
 import { writeFiles, type FileToWrite } from './script-results.js';
 
 type InstallAction = ActionOfKind<'listener-certificate'>;
@@ -31,9 +23,7 @@ const READ_MS = 20_000;
 const BROKER_START_MS = 180_000;
 const NO_PREVIOUS_KEYSTORE = '# There was no keystore to go back to.\n';
 
-export const listenerCertificateExecutor: ExecutorsByKind['listener-certificate'] = {
-  run: (actions, context) => runUntilFirstFailure(actions, (action) => catchAsFailedResult(() => install(action, context))),
-};
+export const listenerCertificateExecutor = sequentialExecutor<'listener-certificate'>(install);
 
 async function install(action: InstallAction, context: ClusterExecutorContext): Promise<ExecutorResult> {
   const { files, chain, reload } = action;

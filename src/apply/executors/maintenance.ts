@@ -5,13 +5,7 @@ import type { HostName } from '../../model/cluster.js';
 import type { GatePollResult } from '../../model/live.js';
 import type { ActionOfKind, RiskName } from '../../model/plan/action.js';
 import { interruptedRunError, waitUntil } from '../wait.js';
-import {
-  catchAsFailedResult,
-  runUntilFirstFailure,
-  type ClusterExecutorContext,
-  type ExecutorResult,
-  type ExecutorsByKind,
-} from './executor.js';
+import { sequentialExecutor, type ClusterExecutorContext, type ExecutorResult, type ExecutorsByKind } from './executor.js';
 import { controlMaintenance, MAX_MAINTENANCE_OUTPUT_BYTES } from './maintenance-control.js';
 import { requireNoNewReboot, requireNoPendingReboots } from './pending-reboots.js';
 import { serviceStartExecutor } from './service.js';
@@ -36,24 +30,20 @@ type Maintenance = ActionOfKind<'exec'>;
 export const maintenanceExecutor = (
   onResult: (result: MaintenanceResult) => void,
   allow: readonly RiskName[] = [],
-): ExecutorsByKind['exec'] => ({
-  run: (actions, context) =>
-    runUntilFirstFailure(actions, (action) =>
-      catchAsFailedResult(async () => {
-        const { live, signal } = context.cluster;
-        const pendingBefore = await requireNoPendingReboots(action, allow, context.cluster);
-        const follow = (): Promise<Ending> => beginAndFollow(action, context);
-        // A command can reboot the host even without --reboot.
-        const ending = await (live.duringReboot?.(action.host, follow) ?? follow());
-        onResult(await readResult(action, ending, context));
-        const started = await startServices(action, { ...context, session: live.session(action.host) });
-        await requireNoNewReboot(action, pendingBefore, context.cluster);
-        const wasCutShort = signal.aborted && !ending.hasRebooted && (action.reboot || ending.status === '');
-        if (wasCutShort && started.result !== 'failed') throw interruptedRunError(`on ${action.host}, whose services were started again`);
-        return started;
-      }),
-    ),
-});
+): ExecutorsByKind['exec'] =>
+  sequentialExecutor(async (action, context) => {
+    const { live, signal } = context.cluster;
+    const pendingBefore = await requireNoPendingReboots(action, allow, context.cluster);
+    const follow = (): Promise<Ending> => beginAndFollow(action, context);
+    // A command can reboot the host even without --reboot.
+    const ending = await (live.duringReboot?.(action.host, follow) ?? follow());
+    onResult(await readResult(action, ending, context));
+    const started = await startServices(action, { ...context, session: live.session(action.host) });
+    await requireNoNewReboot(action, pendingBefore, context.cluster);
+    const wasCutShort = signal.aborted && !ending.hasRebooted && (action.reboot || ending.status === '');
+    if (wasCutShort && started.result !== 'failed') throw interruptedRunError(`on ${action.host}, whose services were started again`);
+    return started;
+  });
 
 interface HostState {
   /** Changes with each boot. */

@@ -1,7 +1,7 @@
 // Creates directories and writes files, with one script per batch of consecutive actions on a host.
-import { runBatchScript } from './script-results.js';
 import type { ActionExecutor } from './executor.js';
 import { sha256 } from '../../util/sha256.js';
+import { runBatchScript } from './script-results.js';
 
 const PER_PATH_MS = 1000;
 const BASE_TIMEOUT_MS = 60_000;

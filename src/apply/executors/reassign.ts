@@ -7,7 +7,13 @@ import type { PartitionState, ClusterMetadata } from '../../model/observed.js';
 import { partitionName, type PartitionId, type Reassignment } from '../../model/plan/replicas.js';
 import type { GatePollResult } from '../../model/live.js';
 import { waitUntil } from '../wait.js';
-import type { ClusterActionContext, ExecutorResult, ActionExecutor, ClusterExecutorContext } from './executor.js';
+import {
+  sequentialExecutor,
+  type ClusterActionContext,
+  type ExecutorResult,
+  type ActionExecutor,
+  type ClusterExecutorContext,
+} from './executor.js';
 
 /** Timeout for one reassignment batch. Generous, because a single partition can be far larger than --batch. */
 const BATCH_MS = 6 * 3_600_000;
@@ -190,3 +196,9 @@ const reassignmentError = (moves: readonly PartitionId[], why: string, todo: str
 
 const stopRequestedError = (): AppError =>
   new AppError('INTERRUPTED', 'Reassignment stopped on request; no further batch was started.', { todo: [RERUN] });
+
+/** Removes the replication throttle left by an interrupted run. */
+export const unthrottleExecutor = sequentialExecutor<'unthrottle'>(async (_action, { cluster: { admin } }) => {
+  await admin.throttle?.remove();
+  return { result: 'changed' };
+});

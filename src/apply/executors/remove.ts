@@ -2,8 +2,8 @@
 import { dirname } from 'node:path/posix';
 import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import type { ActionOfKind, DirectoryRemoval } from '../../model/plan/action.js';
-import { runBatchScript } from './script-results.js';
 import type { ActionExecutor, ExecutorContext } from './executor.js';
+import { runBatchScript } from './script-results.js';
 
 /** Large log directories take a while to delete. */
 const REMOVE_MS = 600_000;

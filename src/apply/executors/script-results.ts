@@ -28,6 +28,12 @@ export async function runBatchScript({ session, signal }: ExecutorContext, scrip
   });
 }
 
+export async function runScriptStep(context: ExecutorContext, step: string, script: Omit<BatchScript, 'steps'>): Promise<ExecutorResult> {
+  const [done] = await runBatchScript(context, { ...script, steps: [step] });
+  if (done === undefined) throw new Error('the script returned no result');
+  return done;
+}
+
 export interface FileToWrite {
   readonly path: string;
   /** Octal. */

@@ -3,21 +3,16 @@ import { AppError } from '../../errors/app-error.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import { generatedSecret } from '../new-secret.js';
 import { findGeneratedCaKey } from '../new-pki.js';
-import { runBatchScript } from './script-results.js';
-import {
-  runUntilFirstFailure,
-  catchAsFailedResult,
-  type ExecutorResult,
-  type ActionExecutor,
-  type ClusterExecutorContext,
-} from './executor.js';
-import { readSecretFromHosts } from './read-secret.js';
+import { sequentialExecutor, type ExecutorResult, type ClusterExecutorContext, type ClusterActionContext } from './executor.js';
+import { loadRemoteScript } from '../../hosts/session/scripts.js';
+import { caKeyFilesOf, type PlannedSecret } from '../../model/membership.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
+import { sha256 } from '../../util/sha256.js';
+import { runScriptStep } from './script-results.js';
 
 const WRITE_MS = 60_000;
 
-export const secretExecutor: ActionExecutor<'secret', ClusterExecutorContext> = {
-  run: (actions, context) => runUntilFirstFailure(actions, (action) => catchAsFailedResult(() => write(action, context))),
-};
+export const secretExecutor = sequentialExecutor<'secret'>(write);
 
 async function write({ path, sha256 }: ActionOfKind<'secret'>, context: ClusterExecutorContext): Promise<ExecutorResult> {
   const { resolved, live } = context.cluster;
@@ -27,12 +22,28 @@ async function write({ path, sha256 }: ActionOfKind<'secret'>, context: ClusterE
     throw new AppError('COMMAND_FAILED', 'No reachable host has the cluster secret.', {
       todo: ['Run "fams-ops launch" again, or generate a new secret for all hosts with "fams-ops launch --new-secret".'],
     });
-  const [done] = await runBatchScript(context, {
+  return runScriptStep(context, `write ${path}`, {
     scripts: ['placing', 'file'],
     args: [path, '600', sha256, Buffer.from(text).toString('base64')],
     deadlineMs: WRITE_MS,
-    steps: [`write ${path}`],
   });
-  if (done === undefined) throw new Error('the script returned no result');
-  return done;
+}
+
+const READ_MS = 20_000;
+
+/** Returns the secret with this SHA-256 from the first reachable host that has it, or null. */
+export async function readSecretFromHosts(
+  checksum: string,
+  { placed, live }: Pick<ResolvedCluster, 'placed'> & Pick<ClusterActionContext, 'live'>,
+): Promise<string | null> {
+  for (const { instance, layout } of placed) {
+    const host = instance.host.name;
+    // Ignore the planned checksum of each secret: the file on the host may still contain a different secret.
+    const uses: readonly Pick<PlannedSecret, 'path'>[] = [layout.secret ?? [], caKeyFilesOf(layout.membership)].flat();
+    for (const { path } of live.isReachable(host) ? uses : []) {
+      const outcome = await live.session(host).run(loadRemoteScript('secret'), [path], { deadlineMs: READ_MS });
+      if (sha256(outcome.stdout) === checksum) return outcome.stdout;
+    }
+  }
+  return null;
 }

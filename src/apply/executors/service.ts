@@ -1,7 +1,7 @@
 import { AppError } from '../../errors/app-error.js';
 import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import type { ServiceDefinition } from '../../model/component.js';
-import { runUntilFirstFailure, catchAsFailedResult, type ExecutorResult, type ActionExecutor, type ExecutorContext } from './executor.js';
+import { sequentialExecutor, type ExecutorResult, type ExecutorContext } from './executor.js';
 
 /** A bad option or an unreadable file makes a JVM exit within this time. Readiness is checked later by a gate. */
 const WATCH_S = 2;
@@ -15,39 +15,28 @@ const WRONG_ARGUMENTS = 2;
 const STILL_RUNNING = 3;
 const ORPHAN = 4;
 
-export const serviceStartExecutor: ActionExecutor<'service-start'> = {
-  run: (actions, context) => runUntilFirstFailure(actions, ({ service }) => catchAsFailedResult(() => start(service, context))),
-};
+export const serviceStartExecutor = sequentialExecutor<'service-start', ExecutorContext>(({ service }, context) => start(service, context));
 
-export const serviceStopExecutor: ActionExecutor<'service-stop'> = {
-  run: (actions, context) => runUntilFirstFailure(actions, ({ service, kill }) => catchAsFailedResult(() => stop(service, kill, context))),
-};
+export const serviceStopExecutor = sequentialExecutor<'service-stop', ExecutorContext>(({ service, kill }, context) =>
+  stop(service, kill, context),
+);
 
 /** Restarts unconditionally; the plan has already decided that a restart is needed. */
-export const serviceRestartExecutor: ActionExecutor<'service-restart'> = {
-  run: (actions, context) => runUntilFirstFailure(actions, ({ service }) => catchAsFailedResult(() => restart(service, context))),
-};
+export const serviceRestartExecutor = sequentialExecutor<'service-restart', ExecutorContext>(({ service }, context) =>
+  restart(service, context),
+);
 
-export const serviceBootExecutor: ActionExecutor<'service-boot'> = {
-  run: (actions, context) =>
-    runUntilFirstFailure(actions, ({ service }) =>
-      catchAsFailedResult(() => adjust('enlist', service, context, `enable ${service.component} at boot`)),
-    ),
-};
+export const serviceBootExecutor = sequentialExecutor<'service-boot', ExecutorContext>(({ service }, context) =>
+  adjust('enlist', service, context, `enable ${service.component} at boot`),
+);
 
-export const offsetSamplerExecutor: ActionExecutor<'service-marks'> = {
-  run: (actions, context) =>
-    runUntilFirstFailure(actions, ({ service }) =>
-      catchAsFailedResult(() => adjust('marks', service, context, 'start the offset sampler')),
-    ),
-};
+export const offsetSamplerExecutor = sequentialExecutor<'service-marks', ExecutorContext>(({ service }, context) =>
+  adjust('marks', service, context, 'start the offset sampler'),
+);
 
-export const supervisorRenewalExecutor: ActionExecutor<'service-supervisor'> = {
-  run: (actions, context) =>
-    runUntilFirstFailure(actions, ({ service }) =>
-      catchAsFailedResult(() => adjust('renew', service, context, `update the supervisor of ${service.component}`)),
-    ),
-};
+export const supervisorRenewalExecutor = sequentialExecutor<'service-supervisor', ExecutorContext>(({ service }, context) =>
+  adjust('renew', service, context, `update the supervisor of ${service.component}`),
+);
 
 async function start(service: ServiceDefinition, context: ExecutorContext): Promise<ExecutorResult> {
   const { code, stdout, stderr } = await run(service, ['start', service.component, String(WATCH_S)], START_MS, context, 'start');

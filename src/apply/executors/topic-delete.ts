@@ -1,30 +1,24 @@
 // Deletes a topic and waits for its replicas to go. Polls the cluster metadata, since a client request could auto-create the topic.
-import { KAFKA_COMPONENT, runningBrokerId } from '../../model/queries/brokers.js';
+import { KAFKA_COMPONENT, runningBrokerId, placedInstancesOf } from '../../model/queries/instances.js';
 import { formatList } from '../../util/text.js';
 import { readBrokerReplicaBytes } from '../../kafka/live.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import type { GatePollResult } from '../../model/live.js';
 import { waitUntil } from '../wait.js';
-import { runUntilFirstFailure, catchAsFailedResult, type ClusterActionContext, type ExecutorsByKind } from './executor.js';
+import { sequentialExecutor, type ClusterActionContext } from './executor.js';
 
 /** The deletion counts as stalled if no further broker removes its replicas for this long. */
 const STALL_MS = 60_000;
 
-export const topicDeleteExecutor: ExecutorsByKind['topic-delete'] = {
-  run: (actions, { cluster }) =>
-    runUntilFirstFailure(actions, ({ topic }) =>
-      catchAsFailedResult(async () => {
-        const { topics, deleting } = await cluster.admin.metadata();
-        if (!topics.some(({ name }) => name === topic) && !deleting.includes(topic)) return { result: 'ok' };
-        const [error] = deleting.includes(topic) ? [null] : await cluster.admin.deleteTopics([topic]);
-        if (error) throw error;
-        await waitForDeletion(topic, cluster);
-        return { result: 'changed' };
-      }),
-    ),
-};
+export const topicDeleteExecutor = sequentialExecutor<'topic-delete'>(async ({ topic }, { cluster }) => {
+  const { topics, deleting } = await cluster.admin.metadata();
+  if (!topics.some(({ name }) => name === topic) && !deleting.includes(topic)) return { result: 'ok' };
+  const [error] = deleting.includes(topic) ? [null] : await cluster.admin.deleteTopics([topic]);
+  if (error) throw error;
+  await waitForDeletion(topic, cluster);
+  return { result: 'changed' };
+});
 
 async function waitForDeletion(topic: string, context: ClusterActionContext): Promise<void> {
   const gone = { done: false };

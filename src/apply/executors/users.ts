@@ -8,14 +8,13 @@ import type { ActionOfKind } from '../../model/plan/action.js';
 import { readSuppliedPassword } from '../../kafka/live.js';
 import { waitUntil } from '../wait.js';
 import {
-  runUntilFirstFailure,
   catchAsFailedResult,
+  sequentialExecutor,
   type ClusterActionContext,
   type ExecutorResult,
   type ExecutorsByKind,
 } from './executor.js';
-import { instancesOf } from '../../model/queries/instances.js';
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { instancesOf, KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
 import { recordRevocation } from '../../model/queries/issued-certificates.js';
 
@@ -34,19 +33,12 @@ export const userAclsExecutor: ExecutorsByKind['user-rights'] = {
   },
 };
 
-export const userQuotaExecutor: ExecutorsByKind['user-quota'] = {
-  run: (actions, { cluster }) =>
-    runUntilFirstFailure(actions, ({ user, quota }) =>
-      catchAsFailedResult(async () => {
-        await userAdminOf(cluster).alterQuotas(quotaChangesFor(user, quota));
-        return { result: 'changed' };
-      }),
-    ),
-};
+export const userQuotaExecutor = sequentialExecutor<'user-quota'>(async ({ user, quota }, { cluster }) => {
+  await userAdminOf(cluster).alterQuotas(quotaChangesFor(user, quota));
+  return { result: 'changed' };
+});
 
-export const userPasswordExecutor: ExecutorsByKind['user-password'] = {
-  run: (actions, { cluster }) => runUntilFirstFailure(actions, (action) => catchAsFailedResult(() => setPassword(action, cluster))),
-};
+export const userPasswordExecutor = sequentialExecutor<'user-password'>((action, { cluster }) => setPassword(action, cluster));
 
 async function setPassword({ user, source }: ActionOfKind<'user-password'>, context: ClusterActionContext): Promise<ExecutorResult> {
   const [users, password] = [userAdminOf(context), readSuppliedPassword(source, process.env)];
@@ -71,18 +63,13 @@ async function setPassword({ user, source }: ActionOfKind<'user-password'>, cont
   return { result: 'changed' };
 }
 
-export const userRemoveExecutor: ExecutorsByKind['user-remove'] = {
-  run: (actions, { cluster }) =>
-    runUntilFirstFailure(actions, ({ user }) =>
-      catchAsFailedResult(async () => {
-        const users = userAdminOf(cluster);
-        // The record comes first: without its ACLs, the next run would no longer find the principal.
-        await users.alterQuotas(recordRevocation(user, await users.read()));
-        await users.remove(user);
-        return { result: 'changed' };
-      }),
-    ),
-};
+export const userRemoveExecutor = sequentialExecutor<'user-remove'>(async ({ user }, { cluster }) => {
+  const users = userAdminOf(cluster);
+  // The record comes first: without its ACLs, the next run would no longer find the principal.
+  await users.alterQuotas(recordRevocation(user, await users.read()));
+  await users.remove(user);
+  return { result: 'changed' };
+});
 
 function userAdminOf({ admin }: ClusterActionContext): UserAdmin {
   if (admin.users === null) throw new Error('this cluster has no client authentication');

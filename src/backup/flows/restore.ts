@@ -20,7 +20,7 @@ import { requireConfirmation } from '../../run/confirm.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../../run/options.js';
 import { withProgressMessage } from '../../run/phase.js';
 import { withCommandRun } from '../../run/run.js';
-import { SKIP_UNREACHABLE } from '../../run/unreachable-hosts.js';
+import { SKIP_UNREACHABLE } from '../../run/connections.js';
 import { parseTime } from '../../util/local-time.js';
 import { sumOf } from '../../util/collections.js';
 

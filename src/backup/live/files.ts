@@ -2,8 +2,7 @@
 import { createHash } from 'node:crypto';
 import { link, mkdir, open, readdir, readFile, rm, type FileHandle } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf, errorReasonOf, hasErrorCode } from '../../errors/reason.js';
+import { AppError, errorMessageOf, errorReasonOf, hasErrorCode } from '../../errors/app-error.js';
 import { PartialFile } from '../../util/atomic-write.js';
 import { sha256 } from '../../util/sha256.js';
 

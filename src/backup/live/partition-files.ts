@@ -1,7 +1,7 @@
 // Compares the files of a partition with what the manifest promises.
 import { rename, rm, stat } from 'node:fs/promises';
 import { pluralize } from '../../util/text.js';
-import { hasErrorCode } from '../../errors/reason.js';
+import { hasErrorCode } from '../../errors/app-error.js';
 import { backupReadError, damagedBackupError, listDirectory } from './files.js';
 import type { OffsetRange, PartitionCopy } from '../model/manifest.js';
 import { listSegments, type Segment } from './segments.js';

@@ -1,5 +1,5 @@
 // Reads the backup of one partition as a fixed sequence of records. An index counts records from the first one that the backup still holds.
-import { errorReasonOf } from '../../errors/reason.js';
+import { errorReasonOf } from '../../errors/app-error.js';
 import { batchHeaderOf, rawRecordsOf, type BatchHeader, type RawRecord } from '../../wire/kafka-4/raw-batch.js';
 import { damagedBackupError } from './files.js';
 import { batchesIn, readFirstBatch, readSegment, type Segment } from './segments.js';

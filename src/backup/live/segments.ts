@@ -1,8 +1,7 @@
 // The data files of one partition. Each holds record batches, and its name describes it, so that no index has to be rewritten.
 import { createHash } from 'node:crypto';
 import { basename, join } from 'node:path';
-import type { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf, type AppError } from '../../errors/app-error.js';
 import {
   AT,
   BATCH_HEADER_BYTES,

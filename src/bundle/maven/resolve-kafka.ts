@@ -1,7 +1,7 @@
 // Builds the lock file of a Kafka 4 release by resolving its jars with Maven.
 import { open, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf } from '../../errors/app-error.js';
 import { ZipReader } from '../archive/zip-reader.js';
 import { withTempDirectory } from '../cache.js';
 import { bundleMissingError } from '../errors.js';

@@ -1,7 +1,7 @@
 // connect.connectors: the connectors on the workers match the inventory.
 import { formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { CLUSTER_FINDING_TARGET, conditional, destroys, ok, okFindingWithAdvice, ops, remedy, warn } from '../../model/checks/findings.js';
+import { check, CLUSTER_FINDING_TARGET, ok, okFindingWithAdvice, warn } from '../../model/checks/check.js';
+import { conditional, destroys, ops, remedy } from '../../model/checks/remedy.js';
 import type { Finding } from '../../model/check.js';
 import type { Cluster } from '../../model/cluster.js';
 import { reportedTargetState, type DeployedConnector } from '../model/admin.js';

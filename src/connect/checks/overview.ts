@@ -1,7 +1,7 @@
 // The connectors as the metrics and the dashboard show them, from the evidence that the checks have read.
-import type { ReadResult } from '../../model/read-result.js';
+import type { ReadResult } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import type { CheckEvidence } from '../../model/source.js';
+import type { CheckEvidence } from '../../model/check.js';
 import { connectorsSource } from '../live/sources.js';
 import { summarizeConnectors, type ConnectorSummary } from './health/summary.js';
 

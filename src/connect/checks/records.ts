@@ -1,7 +1,6 @@
 // connect.records: no connector has lost a record.
 import { pluralize } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { CLUSTER_FINDING_TARGET, ok, okFindingWithAdvice, ops, remedy, warn } from '../../model/checks/findings.js';
+import { check, CLUSTER_FINDING_TARGET, ok, okFindingWithAdvice, ops, remedy, warn } from '../../model/checks/check.js';
 import { activitiesOf, countRejections, judgeRejections, REJECTION_LIMITS } from './health/rejections.js';
 import { connectorsSource } from '../live/sources.js';
 import { CONNECT } from '../model/names.js';

@@ -1,6 +1,5 @@
 // connect.tasks: records flow through each connector.
-import { check } from '../../model/checks/check.js';
-import { CLUSTER_FINDING_TARGET, ok } from '../../model/checks/findings.js';
+import { check, CLUSTER_FINDING_TARGET, ok } from '../../model/checks/check.js';
 import { HEALTH_LIMITS } from './health/problem.js';
 import { summarizeProgress } from './health/summary.js';
 import { connectorsSource } from '../live/sources.js';

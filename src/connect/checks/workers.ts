@@ -1,6 +1,5 @@
 // connect.workers and connect.access: each worker is a member of its group, and its REST listener is closed to everyone else.
-import { check } from '../../model/checks/check.js';
-import { crit, ok, ops, remedy, restartRemedy, warn } from '../../model/checks/findings.js';
+import { check, crit, ok, ops, remedy, restartRemedy, warn } from '../../model/checks/check.js';
 import { restAccessSource, workerHealthSource } from '../live/sources.js';
 import { CONNECT } from '../model/names.js';
 

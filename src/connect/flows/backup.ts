@@ -4,7 +4,7 @@
 // topics, and replace the earlier ones only if this run has saved all topics of the connector.
 import type { SavedConnector } from '../../backup/model/manifest.js';
 import { formatList } from '../../util/text.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf } from '../../errors/app-error.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { ConnectAdmin } from '../model/admin.js';
 import { companionTopicsOf } from '../model/connector-topics.js';

@@ -1,5 +1,5 @@
 // Brings a connector into a target state. Connect accepts the request at once and carries it out later.
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf } from '../../errors/app-error.js';
 import { reads } from '../../model/checks/remedy.js';
 import { reportedTargetState, type ConnectAdmin, type DeployedConnector } from '../model/admin.js';
 import type { GatePollResult } from '../../model/live.js';

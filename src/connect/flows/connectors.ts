@@ -1,7 +1,6 @@
 // connectors: lists the Kafka Connect connectors, and shows, restarts or resets one.
 import { setConnectorState, waitForConnector } from './connector-state.js';
-import { AppError, toAppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { AppError, toAppError, errorMessageOf } from '../../errors/app-error.js';
 import { nearestName } from '../../errors/nearest.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { Cluster } from '../../model/cluster.js';
@@ -11,7 +10,7 @@ import { requireConfirmation } from '../../run/confirm.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import { withProgressMessage } from '../../run/phase.js';
 import { withCommandRun, type Run } from '../../run/run.js';
-import { SKIP_UNREACHABLE } from '../../run/unreachable-hosts.js';
+import { SKIP_UNREACHABLE } from '../../run/connections.js';
 import { hasUnreadableOffsets, UNREADABLE_OFFSETS } from '../model/offsets.js';
 import type { ConnectorConfig } from '../model/settings.js';
 import { summarizeConnectors, withDeclaredState, type ConnectorSummary } from '../checks/health/summary.js';

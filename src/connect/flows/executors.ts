@@ -16,7 +16,6 @@ import {
   type ExecutorResult,
   type ExecutorsByKind,
 } from '../../apply/executors/executor.js';
-import { writeFiles } from '../../apply/executors/script-results.js';
 import { changedKeys } from '../model/connector-config.js';
 import { CONNECT, secretsDirOf } from '../model/names.js';
 import { misspelledKeyNotes, validationError } from '../plan/config-errors.js';
@@ -24,6 +23,7 @@ import { principalOf } from '../model/principals.js';
 import { secretFilesOf } from '../model/secret-files.js';
 import { pauseWithoutWorker } from '../live/config-topic.js';
 import type { ConnectorConfig } from '../model/settings.js';
+import { writeFiles } from '../../apply/executors/script-results.js';
 
 type Kind = 'connector-secret' | 'connector' | 'connector-remove' | 'connector-files-remove' | 'connector-halt';
 

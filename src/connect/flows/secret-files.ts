@@ -1,7 +1,6 @@
 // Reads the local files that the inventory lists under `secretFiles`.
 import { readFile, stat } from 'node:fs/promises';
-import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { AppError, errorMessageOf } from '../../errors/app-error.js';
 import type { Cluster } from '../../model/cluster.js';
 import { sha256 } from '../../util/sha256.js';
 

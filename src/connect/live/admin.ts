@@ -1,14 +1,13 @@
 // The client for a cluster's Connect workers.
 import type { z } from 'zod';
 import { instancesOf } from '../../model/queries/instances.js';
-import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf, errorReasonOf } from '../../errors/reason.js';
+import { AppError, errorMessageOf, errorReasonOf } from '../../errors/app-error.js';
 import { ops } from '../../model/checks/remedy.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ResolvedInstances } from '../../model/component.js';
 import type { ConnectAdmin, ConnectState, TaskActivity } from '../model/admin.js';
 import type { LiveCluster } from '../../model/live.js';
-import type { ReadResult } from '../../model/read-result.js';
+import type { ReadResult } from '../../model/observed.js';
 import type { HttpRequest, HttpResponse } from '../../wire/http-json.js';
 import { CONNECT } from '../model/names.js';
 import { hasUnreadableOffsets, UNREADABLE_OFFSETS } from '../model/offsets.js';

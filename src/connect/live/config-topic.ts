@@ -1,6 +1,5 @@
 // Changes a connector's target state in Connect's config topic, for when the connector crashes every worker that could take a request.
-import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { AppError, errorMessageOf } from '../../errors/app-error.js';
 import type { RecordLog } from '../../model/record-log.js';
 import { encodeRecordBatch } from '../../wire/kafka-4/batch-builder.js';
 import { CONNECT_TOPICS } from '../model/names.js';

@@ -1,4 +1,4 @@
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf } from '../../errors/app-error.js';
 import { ops } from '../../model/checks/remedy.js';
 import type { ComponentRuntime } from '../../model/component-runtime.js';
 import { connectConnectors } from '../checks/connectors.js';

@@ -1,21 +1,20 @@
 // The evidence for the Connect checks.
 import { instanceOnHost, instancesOf } from '../../model/queries/instances.js';
 import { activeTopics } from '../../model/queries/topics.js';
-import { errorMessageOf } from '../../errors/reason.js';
-import { ops, remedy, restartRemedy } from '../../model/checks/findings.js';
-import { defineClusterDataSource, defineHostDataSource } from '../../model/checks/sources.js';
 import { consumerGroupsSource, metadata, readFetchableEndOffsets } from '../../kafka/live.js';
 import type { ConnectorFiles, ConnectState } from '../model/admin.js';
-import type { ConsumerGroup } from '../../model/observed.js';
+import type { ConsumerGroup, ReadResult } from '../../model/observed.js';
 import { hostDirsOf } from '../../service-files/paths.js';
 import { CONNECT, sinkGroupOf } from '../model/names.js';
 import { createConnectAdmin, READ_MS, readConnectState, requireHealthy } from './admin.js';
 import { WorkerClient, type Credentials } from './worker.js';
 import { isSink } from '../model/connector-type.js';
-import type { EvidenceReadContext } from '../../model/source.js';
 import { lagOf } from '../../model/queries/consumer-lag.js';
 import { partitionName } from '../../model/plan/replicas.js';
-import type { ReadResult } from '../../model/read-result.js';
+import { errorMessageOf } from '../../errors/app-error.js';
+import { ops, remedy } from '../../model/checks/remedy.js';
+import { restartRemedy, defineClusterDataSource, defineHostDataSource } from '../../model/checks/check.js';
+import type { EvidenceReadContext } from '../../model/check.js';
 
 /** Reading the certificate, then up to three requests. */
 const DEADLINE_MS = 5 * READ_MS;

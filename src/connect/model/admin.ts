@@ -3,7 +3,7 @@ import type { HostName } from '../../model/cluster.js';
 import type { ResolvedInstances } from '../../model/component.js';
 import type { ConnectorConfig, ConnectorTargetState } from './settings.js';
 import type { LiveCluster } from '../../model/live.js';
-import type { ReadResult } from '../../model/read-result.js';
+import type { ReadResult } from '../../model/observed.js';
 
 /** The state that Connect reports for a connector instance or a task. It does not prove that records flow. */
 export interface ReportedState {

@@ -1,6 +1,5 @@
 // The topics that a connector needs for itself. fams-ops creates them and grants their ACLs, so the inventory need not list them.
-import { KAFKA_INTERNAL_TOPICS } from '../../model/queries/internal-topics.js';
-import { PROBE_TOPIC, HOT_LIST_SNAPSHOT_TOPIC } from '../../model/queries/own-names.js';
+import { KAFKA_INTERNAL_TOPICS, PROBE_TOPIC, HOT_LIST_SNAPSHOT_TOPIC } from '../../model/queries/internal-topics.js';
 import { maxBrokerMessageBytes } from '../../kafka/index.js';
 import type { Cluster, Topic } from '../../model/cluster.js';
 import type { Connector, ConnectorConfig } from './settings.js';
@@ -8,7 +7,7 @@ import { CONNECT_TOPICS } from './names.js';
 import { connectedClientsOf, knownClientsOf } from './plugin-clients.js';
 import type { NamedConfig, PluginTopic } from './plugins/family.js';
 import { profileOf } from './plugins/registry.js';
-import type { TopicDeletionBlocker } from '../../model/topic-change.js';
+import type { TopicDeletionBlocker } from '../../model/kafka-admin.js';
 import { withSecretKeys } from './config-values.js';
 import { isSink, selectedTopics } from './connector-type.js';
 

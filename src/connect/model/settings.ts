@@ -1,5 +1,5 @@
 // The plugins and connectors in the inventory.
-import type { TextPosition } from '../../model/text-position.js';
+import type { TextPosition } from '../../model/cluster.js';
 
 declare module '../../model/cluster.js' {
   interface Cluster {

@@ -1,6 +1,5 @@
 // The Kafka Connect worker, in distributed mode.
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
-import { instanceEndpoint, instancesOf, portOf } from '../../model/queries/instances.js';
+import { KAFKA_COMPONENT, instanceEndpoint, instancesOf, portOf } from '../../model/queries/instances.js';
 import { kafkaGenerationOf, mtlsClientConfig, type KafkaRelease } from '../../kafka/index.js';
 import type { ComponentSpec, Instance, Layout, PlannedFile, ResolvedInstances } from '../../model/component.js';
 import { renderProperties } from '../../service-files/formats/properties.js';

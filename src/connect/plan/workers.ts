@@ -2,8 +2,7 @@
 import { formatList } from '../../util/text.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { DeployedConnector } from '../model/admin.js';
-import { actionHead, type Action } from '../../model/plan/action.js';
-import type { Stage } from '../../model/plan/stage.js';
+import { actionHead, type Action, type Stage } from '../../model/plan/action.js';
 import { CONNECT } from '../model/names.js';
 import { isNameOf } from '../model/plugins/registry.js';
 

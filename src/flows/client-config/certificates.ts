@@ -1,7 +1,7 @@
 // The login of a user with a client certificate. A private key that fams-ops generates is written only to the client config.
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { readSecretFromHosts } from '../../apply/executors/read-secret.js';
+import { readSecretFromHosts } from '../../apply/executors/secret.js';
 import { certificatesIn, parseCertificate, privateKeyIn } from '../../certificates/parse.js';
 import { AppError } from '../../errors/app-error.js';
 import { newCaValidity } from '../../kafka/index.js';

@@ -1,18 +1,16 @@
 // Writes the client config of a user, and tests it with a login.
 import { resolve } from 'node:path';
 import { waitUntil } from '../../apply/wait.js';
-import { KAFKA_COMPONENT, findBrokerRegistration } from '../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
-import { AppError } from '../../errors/app-error.js';
+import { KAFKA_COMPONENT, findBrokerRegistration, placedInstancesOf } from '../../model/queries/instances.js';
+import { AppError, errorMessageOf } from '../../errors/app-error.js';
 import { nearestName } from '../../errors/nearest.js';
-import { errorMessageOf } from '../../errors/reason.js';
 import { formatList } from '../../util/text.js';
 import type { Cluster, KafkaUser, UserCredential } from '../../model/cluster.js';
 import { clientCaCertificates, deployedPki, missingCaWarnings, bootstrapInfoOf, certificateBootstrapServers } from '../../kafka/index.js';
 import { planUsers } from '../../plan/users.js';
 import { applyAndRecordChange } from '../../run/reconcile/recorded-change.js';
 import { withProgressMessage } from '../../run/phase.js';
-import { SKIP_UNREACHABLE } from '../../run/unreachable-hosts.js';
+import { SKIP_UNREACHABLE } from '../../run/connections.js';
 import { withCommandRun, type Run } from '../../run/run.js';
 import { requireClusterMetadata } from '../../run/kafka-context.js';
 import {

@@ -1,8 +1,7 @@
 // Writes client config files. They contain a password or a key, so only the owner can read them. Unrelated files are never overwritten.
 import { readFile, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { AppError, errorMessageOf } from '../../errors/app-error.js';
 import { PartialFile, temporaryPathFor } from '../../util/atomic-write.js';
 import { isGeneratedClientConfig, type ClientSettings } from './formats.js';
 

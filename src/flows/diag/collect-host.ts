@@ -1,7 +1,7 @@
 import { formatList } from '../../util/text.js';
 import { baseDirOf } from '../../service-files/paths.js';
 import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
-import type { ReadResult } from '../../model/read-result.js';
+import type { ReadResult } from '../../model/observed.js';
 import type { Host } from '../../model/cluster.js';
 import type { Instance } from '../../model/component.js';
 import type { HostFacts } from '../../model/facts.js';

@@ -1,6 +1,6 @@
 // Contents of a diagnostic archive: files, redacted as they are added, and the items that could not be collected.
 import type { ArchiveEntry } from '../../bundle/archive/text-archive.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf } from '../../errors/app-error.js';
 import type { HostName } from '../../model/cluster.js';
 import type { Redactor } from '../../run/redaction.js';
 

@@ -1,7 +1,7 @@
 import { access, constants, mkdir, readFile, stat, statfs } from 'node:fs/promises';
 import { arch, platform } from 'node:os';
 import { join } from 'node:path';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf } from '../../errors/app-error.js';
 import { cacheDirectory } from '../../bundle/cache.js';
 import { packageFileUrl } from '../../util/package-files.js';
 import type { DoctorFinding } from './finding.js';

@@ -8,7 +8,7 @@ import { HOUR_MS } from '../../util/units.js';
 import { applyAndRecordChange } from '../../run/reconcile/recorded-change.js';
 import { withProgressMessage } from '../../run/phase.js';
 import type { FlowOptions } from '../../run/options.js';
-import { SKIP_UNREACHABLE } from '../../run/unreachable-hosts.js';
+import { SKIP_UNREACHABLE } from '../../run/connections.js';
 import { withCommandRun, type Run } from '../../run/run.js';
 import { requireClusterMetadata } from '../../run/kafka-context.js';
 import { requireGroup } from './lookup.js';

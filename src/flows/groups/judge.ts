@@ -2,7 +2,7 @@
 // observations within a minute prove nothing, and an old commit does not mean that the consumer is dead.
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { pluralize, formatList } from '../../util/text.js';
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { lagExcludingMarkers } from '../../model/queries/consumer-lag.js';
 import { hasMembers, isGroupActive, lastOffsetCommitTime, RECENT_COMMIT_MS } from '../../model/queries/group-activity.js';
 import type { CheckStatus } from '../../model/check.js';

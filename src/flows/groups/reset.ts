@@ -2,9 +2,8 @@
 import { AppError } from '../../errors/app-error.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { OffsetBounds } from '../../model/kafka-admin.js';
-import type { GroupPartitionOffsets } from '../../model/observed.js';
+import type { GroupPartitionOffsets, ReadResult } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
-import type { ReadResult } from '../../model/source.js';
 import { parseSeekPosition, type SeekPosition } from '../../model/seek-position.js';
 import { requireConfirmation } from '../../run/confirm.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../../run/options.js';

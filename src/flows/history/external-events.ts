@@ -1,6 +1,6 @@
 // Pure: derives events not caused by a fams-ops run from service starts and exits, reboots and Kafka metadata changes.
 import { CONTROLLER_CHANGE_SUBJECT, type DetectedMetadataChange } from '../../kafka/index.js';
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { componentSpecs } from '../../registry/specs.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ClusterChange, ExternalChangeEvent } from '../../model/history.js';

@@ -5,7 +5,7 @@ import { AppError } from '../../errors/app-error.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { HotList } from '../../model/streaming.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { requireReachableHosts, SKIP_UNREACHABLE } from '../../run/unreachable-hosts.js';
+import { requireReachableHosts, SKIP_UNREACHABLE } from '../../run/connections.js';
 import type { SshConnectionPool } from '../../run/connection-pool.js';
 import { observeCluster, type ClusterObservation } from '../../run/observe.js';
 import type { FlowOptions } from '../../run/options.js';

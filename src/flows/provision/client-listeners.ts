@@ -1,13 +1,11 @@
 // Adds the clients' view to a plan: what each broker presents, who loses trust in it, and which restarts must wait for a failed listener.
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
 import { formatList } from '../../util/text.js';
 import { plannerOf } from '../../kafka/index.js';
 import { clientListenersSource, summarizeClientListeners } from '../../kafka/live.js';
 import type { ProvisionScope } from '../../model/pki.js';
-import type { Action, ActionKind, Risk } from '../../model/plan/action.js';
-import type { Stage } from '../../model/plan/stage.js';
+import type { Action, ActionKind, Risk, Stage } from '../../model/plan/action.js';
 import type { ClusterObservation, ObservationWithReadCache } from '../../run/observe.js';
 import type { FlowOptions } from '../../run/options.js';
 import type { ReconcileDecision } from '../../run/reconcile/reconcile.js';

@@ -1,9 +1,8 @@
 // provision --finalize: raises the feature levels to the defaults of the running release, which ends the option to roll back.
 import { nodesRemovedFromInventory } from '../../model/queries/departed-nodes.js';
 import { formatLevels, levelsAbove, runningKafkaVersions } from '../../model/queries/features.js';
-import { AppError } from '../../errors/app-error.js';
+import { AppError, refusal } from '../../errors/app-error.js';
 import { formatList } from '../../util/text.js';
-import { refusal } from '../../errors/refusal.js';
 import { deployedVersions, plannerOf } from '../../kafka/index.js';
 import type { RegisteredNode } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';

@@ -1,5 +1,5 @@
 // Preflight checks for a plan. They use the gathered host facts, and also probe the hosts if the plan changes any host.
-import type { Action, ActionKind } from '../../model/plan/action.js';
+import type { Action, ActionKind, Stage } from '../../model/plan/action.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { dropUnreachableHosts } from '../../plan/component-filter.js';
 import { preflightChecks } from '../../verify/preflight/checks.js';
@@ -7,7 +7,6 @@ import { runPreflight, checksNeedingOnlyHostFacts } from '../../verify/run-prefl
 import { gatherCheckEvidence } from '../../verify/gather.js';
 import type { ObservationWithReadCache } from '../../run/observe.js';
 import type { ReconcileDecision } from '../../run/reconcile/reconcile.js';
-import type { Stage } from '../../model/plan/stage.js';
 
 /** Actions that go through the Kafka admin API. All others change a host. */
 const ADMIN_API_ACTIONS: readonly ActionKind[] = [

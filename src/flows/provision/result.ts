@@ -1,11 +1,10 @@
 // Builds the result of provision and launch: either the plan, or the applied actions with the check results for the tier.
-import { facts as hostFacts, sshLoginTimeSource } from '../../model/checks/sources.js';
+import { facts as hostFacts, sshLoginTimeSource } from '../../model/checks/check.js';
 import { webUisOf, type WebUi } from '../../run/web-uis.js';
 import { componentSpecs } from '../../registry/specs.js';
 import { indexByName } from '../../model/queries/topics.js';
 import { metadata } from '../../kafka/live.js';
-import type { ClusterMetadata } from '../../model/observed.js';
-import type { ReadResult } from '../../model/read-result.js';
+import type { ClusterMetadata, ReadResult } from '../../model/observed.js';
 import type { ActionReport } from '../../model/plan/action.js';
 import type { HealthVerdict } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
@@ -18,7 +17,7 @@ import { clientConfigOf, type ClientConfigResult } from '../client-config.js';
 import { checkTierHealth, type TierHealth } from './check-scope.js';
 import type { ClusterChangeOptions } from '../../run/reconcile/locked-run.js';
 import { withProgressMessage } from '../../run/phase.js';
-import { SKIP_UNREACHABLE, type UnreachableHostPolicy } from '../../run/unreachable-hosts.js';
+import { SKIP_UNREACHABLE, type UnreachableHostPolicy } from '../../run/connections.js';
 import { suggestNextCommand, commandToApplyPlan } from '../../run/reconcile/next-command.js';
 import type { Reconciler } from '../../run/reconcile/reconcile.js';
 import { checkHealthAfterSettling, waitForClusterToSettle } from './settle.js';

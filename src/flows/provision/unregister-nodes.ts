@@ -1,7 +1,6 @@
 // Unregisters nodes that were removed from the inventory, before any service is restarted.
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instances.js';
 import { nodesToUnregister } from '../../model/queries/departed-nodes.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
 import { registeredNodes } from '../../kafka/live.js';
 import { unregisterNodesStage } from '../../plan/unregister.js';
 import type { ObservationWithReadCache } from '../../run/observe.js';

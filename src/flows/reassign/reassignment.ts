@@ -1,13 +1,12 @@
 // Partition reassignment for drain and rebalance, which differ only in the set of target brokers.
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instances.js';
 import { brokerRacksOf, maxReplicasPerRack, type BrokerRacks } from '../../model/queries/racks.js';
 import { pluralize } from '../../util/text.js';
 import { largestReplicaBytes, readReplicaBytes } from '../../kafka/live.js';
 import { brokersWithReplicas, registeredBrokerIds, activeTopics } from '../../model/queries/topics.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
 import { DEFAULT_THROTTLE } from '../../model/queries/throttle.js';
 import { AppError } from '../../errors/app-error.js';
-import { sshLoginTimeSource } from '../../model/checks/sources.js';
+import { sshLoginTimeSource } from '../../model/checks/check.js';
 import type { ActionReport } from '../../model/plan/action.js';
 import type { HealthVerdict } from '../../model/check.js';
 import type { Cluster } from '../../model/cluster.js';

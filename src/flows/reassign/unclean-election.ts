@@ -1,7 +1,6 @@
 // Plans unclean leader elections for partitions whose in-sync replicas were all on lost brokers.
 import { pluralize, formatList } from '../../util/text.js';
-import { instancesOf } from '../../model/queries/instances.js';
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { instancesOf, KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { chooseUncleanLeaders } from '../../kafka/live.js';
 import { leaderlessPartitions, metadataAfterElections, type LeaderlessPartition } from '../../model/queries/unclean-election.js';
 import { registeredBrokerIds, activeTopics } from '../../model/queries/topics.js';
@@ -11,7 +10,7 @@ import type { LiveCluster } from '../../model/live.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import { partitionName, type Reassignment } from '../../model/plan/replicas.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import type { Stage } from '../../model/plan/stage.js';
+import type { Stage } from '../../model/plan/action.js';
 import { refuseIfOfflineReplicaAhead, uncleanElectionStage } from '../../plan/unclean-election.js';
 
 export interface UncleanElectionPlan {

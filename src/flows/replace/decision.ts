@@ -1,12 +1,10 @@
 // Plans a host replacement while the metadata quorum is available: the whole Kafka tier, plus the new broker's catch-up.
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instances.js';
 import { registeredBrokerIds, activeTopics } from '../../model/queries/topics.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
-import type { Action } from '../../model/plan/action.js';
+import type { Action, Stage } from '../../model/plan/action.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import type { PlacedInstance } from '../../model/resolved.js';
-import type { Stage } from '../../model/plan/stage.js';
 import { preferredElectionStage } from '../../plan/preferred-election.js';
 import { checkBrokerIdNotInUse, instanceHasNoData } from '../../plan/refusals/empty-brokers.js';
 import { emptyQuorumRefusals } from '../../plan/refusals/data.js';

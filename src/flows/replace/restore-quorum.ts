@@ -1,18 +1,15 @@
 // Plans a host replacement while the metadata quorum is down: the new quorum member is started first to restore it.
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
-import { majorityOf, quorumMembersOf } from '../../model/queries/quorum-members.js';
+import { KAFKA_COMPONENT, majorityOf, quorumMembersOf, instanceHoldsData } from '../../model/queries/instances.js';
 import { plannerOf } from '../../kafka/index.js';
 import { lostVoterIdentityReader } from '../../kafka/live.js';
 import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
-import type { Action } from '../../model/plan/action.js';
-import type { ReadinessGateRef, Stage } from '../../model/plan/stage.js';
+import type { Action, ReadinessGateRef, Stage } from '../../model/plan/action.js';
 import { planQuorum } from '../../plan/plan.js';
 import { instanceHasNoData } from '../../plan/refusals/empty-brokers.js';
 import { unmanagedDataRefusals } from '../../plan/refusals/data.js';
-import { instanceHoldsData } from '../../model/queries/instances.js';
 import { overlappingDirRefusals } from '../../plan/refusals/symlinks.js';
-import { firstNonEmptyRefusals } from '../../errors/refusal.js';
+import { firstNonEmptyRefusals } from '../../errors/app-error.js';
 import type { ReconcileDecision } from '../../run/reconcile/reconcile.js';
 import type { ClusterObservation } from '../../run/observe.js';
 import { omitOtherEmptyHosts } from './other-empty-hosts.js';

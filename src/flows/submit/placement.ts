@@ -5,7 +5,7 @@ import type { HostName } from '../../model/cluster.js';
 import type { FactsByHost, HostFacts } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import type { SparkMasterStatus, SparkWorkerInfo } from '../../model/streaming.js';
-import { heapSizeToKb } from '../../service-files/heap.js';
+import { heapSizeToKb } from '../../service-files/jvm.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
 import { pluralize } from '../../util/text.js';
 import { sumOf } from '../../util/collections.js';

@@ -1,29 +1,24 @@
 // topics delete: deletes a topic after the user confirms its name, and waits until every broker has deleted it.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { formatBrokerIds, KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { formatBrokerIds, KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instances.js';
 import { registeredBrokerIds } from '../../model/queries/topics.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
 import { pluralize } from '../../util/text.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
-import type { KafkaAdmin } from '../../model/kafka-admin.js';
+import type { KafkaAdmin, TopicDeletionBlocker } from '../../model/kafka-admin.js';
 import type { TopicDeletionPolicy } from '../../model/kafka-config.js';
-import type { ClusterMetadata, TopicState } from '../../model/observed.js';
-import type { ReadResult } from '../../model/read-result.js';
-import type { Action, ActionReport } from '../../model/plan/action.js';
-import type { Stage } from '../../model/plan/stage.js';
+import type { ClusterMetadata, TopicState, ReadResult } from '../../model/observed.js';
+import type { Action, ActionReport, Stage } from '../../model/plan/action.js';
 import { reconcile, type ApplyResult, type ReconcileDecision } from '../../run/reconcile/reconcile.js';
 import type { ClusterObservation } from '../../run/observe.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../../run/options.js';
-import { SKIP_UNREACHABLE } from '../../run/unreachable-hosts.js';
+import { SKIP_UNREACHABLE } from '../../run/connections.js';
 import { withCommandRun } from '../../run/run.js';
 import { requireClusterMetadata, requireTopic } from '../../run/kafka-context.js';
 import { findTopicConsumerGroups, type TopicConsumerGroup } from './consumers.js';
-import { KAFKA_INTERNAL_TOPICS, OFFSETS_TOPIC } from '../../model/queries/internal-topics.js';
-import { PROBE_TOPIC } from '../../model/queries/own-names.js';
+import { KAFKA_INTERNAL_TOPICS, OFFSETS_TOPIC, PROBE_TOPIC } from '../../model/queries/internal-topics.js';
 import { HOT_LIST_JOB, PRODUCER_JOB } from '../../model/queries/jobs.js';
 import { featureDeletionBlocker } from '../../registry/plan.js';
-import type { TopicDeletionBlocker } from '../../model/topic-change.js';
 
 export interface TopicDeleteOptions extends FlowOptions {
   readonly topic: string;

@@ -1,6 +1,5 @@
 // Pure: estimates topic growth, and when the disks will be full, from the offset samples.
-import { placedInstancesOf } from '../../model/queries/instances.js';
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { placedInstancesOf, KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { writeRateOf } from '../../model/queries/offset-samples/rate.js';
 import { DailyWriteRates, forecastDiskUsage, type DiskForecast } from '../../model/queries/offset-samples/disk-forecast.js';
 import type { FactsByHost } from '../../model/facts.js';

@@ -1,12 +1,11 @@
 // Reads the on-disk size of each replica from the broker hosts. A host that cannot be read is reported as such.
-import { KAFKA_COMPONENT, runningBrokerId } from '../../model/queries/brokers.js';
+import { KAFKA_COMPONENT, runningBrokerId, placedInstancesOf } from '../../model/queries/instances.js';
 import { readReplicaBytesByLogDir, type ReplicaBytesByLogDir } from '../../kafka/live.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
-import { errorReasonOf } from '../../errors/reason.js';
+import { errorReasonOf } from '../../errors/app-error.js';
 import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import type { ReadResult } from '../../model/read-result.js';
+import type { ReadResult } from '../../model/observed.js';
 
 export interface BrokerReplicaSizes {
   readonly broker: number;

@@ -1,14 +1,12 @@
 // Pure: sums record counts and sizes by topic and by host, and counts the unreadable partitions and replicas left out of each sum.
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instances.js';
 import { isPartitionOffline } from '../../model/queries/topics.js';
 import { retentionOf, type Retention } from '../../model/queries/topic-settings.js';
 import type { HostName } from '../../model/cluster.js';
 import type { DiskFacts, FactsByHost } from '../../model/facts.js';
-import type { PartitionState, ClusterMetadata, TopicState } from '../../model/observed.js';
+import type { PartitionState, ClusterMetadata, TopicState, ReadResult } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import type { ReadResult } from '../../model/read-result.js';
 import type { BrokerReplicaSizes } from './sizes.js';
 import { sum } from '../../util/collections.js';
 

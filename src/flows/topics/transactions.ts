@@ -1,6 +1,6 @@
 import { summarizeTransaction, type TransactionSummary } from '../../model/queries/transactions.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf } from '../../errors/app-error.js';
 import { pluralize } from '../../util/text.js';
 import type { EventSink } from '../../model/event.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';

@@ -7,8 +7,8 @@ import type { OffsetSamples } from '../../model/offset-samples.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { timeLagMs, LAG_GRACE_MS, type LagSnapshot } from '../groups/judge.js';
 import { summarizeGroup, type GroupSummary } from '../groups/summary.js';
-import type { DashboardSnapshot } from './snapshot.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
+import type { ObservedCluster } from '../../model/resolved.js';
 
 interface Snapshot {
   /** When the snapshot was taken, in epoch ms by the hosts' clocks. */
@@ -26,7 +26,7 @@ export class ConsumerGroupPoller {
   private cachedSamples: { readonly at: number; readonly read: OffsetSamples } | null = null;
 
   /** Omits temporary groups. @throws Error if the metadata cannot be read */
-  async poll({ resolved, facts, metadata }: DashboardSnapshot, live: LiveCluster): Promise<readonly GroupSummary[]> {
+  async poll({ resolved, facts, metadata }: ObservedCluster, live: LiveCluster): Promise<readonly GroupSummary[]> {
     if (!metadata.ok) throw new Error(metadata.reason);
     const at = performance.now();
     const fresh = this.cachedSamples !== null && at - this.cachedSamples.at < SAMPLE_INTERVAL_MS ? this.cachedSamples : null;

@@ -1,18 +1,17 @@
 // Polls cluster health more cheaply than a full verify: while nothing changes, each check's result is cached until it expires.
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { consumerGroupsSource, metadata } from '../../kafka/live.js';
-import { facts } from '../../model/checks/sources.js';
+import { facts } from '../../model/checks/check.js';
 import type { Check, CheckReport } from '../../model/check.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { DiskFacts, FactsByHost, HostFacts } from '../../model/facts.js';
 import type { ConsumerGroup } from '../../model/observed.js';
-import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
+import type { PlacedInstance, ResolvedCluster, ObservedCluster } from '../../model/resolved.js';
 import { diffCheckReports } from '../../verify/changes.js';
 import { allChecks, selectChecks } from '../../verify/select-checks.js';
 import { healthVerdictOf } from '../../verify/verdict.js';
 import type { SshConnectionPool } from '../../run/connection-pool.js';
 import { checkCluster, type VerifyOptions } from '../verify.js';
-import type { DashboardSnapshot } from './snapshot.js';
 import type { HostOverview, HealthOverview } from './overview.js';
 import { featureHealthOf } from '../../registry/flows.js';
 
@@ -30,7 +29,7 @@ export class HealthPoller {
   private readonly cache = new Map<string, CachedResult>();
   private last: HealthOverview | null = null;
   /** State observed by the last poll; null before the first one. */
-  snapshot: DashboardSnapshot | null = null;
+  snapshot: ObservedCluster | null = null;
 
   constructor(cluster: Cluster, pool: SshConnectionPool, options: VerifyOptions) {
     this.cluster = cluster;

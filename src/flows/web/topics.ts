@@ -1,6 +1,5 @@
 // Polls topics for the dashboard: end offsets often, disk usage rarely. Produce rates come from the difference between two polls.
-import { KAFKA_INTERNAL_TOPICS } from '../../model/queries/internal-topics.js';
-import { isOwnName } from '../../model/queries/own-names.js';
+import { KAFKA_INTERNAL_TOPICS, isOwnName } from '../../model/queries/internal-topics.js';
 import { createAdmin, readOffsetSamples } from '../../kafka/live.js';
 import { withTopicDefaults, type BrokerConfigs } from '../../model/queries/topic-settings.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
@@ -12,7 +11,6 @@ import { readBrokerConfigs } from '../../run/broker-configs.js';
 import { forecastFullDisks, topicGrowthBytesPerHour } from '../topics/growth.js';
 import { readReplicaSizes, type BrokerReplicaSizes } from '../topics/sizes.js';
 import { summarizeTopics, type OffsetsByPartition, type TopicSummary } from '../topics/summary.js';
-import type { DashboardSnapshot } from './snapshot.js';
 import {
   produceRateSeries,
   produceRatesFromSamples,
@@ -23,6 +21,7 @@ import {
 } from './produce-rates.js';
 import { INTERNAL_FEATURE_TOPICS } from '../../registry/plan.js';
 import { sum } from '../../util/collections.js';
+import type { ObservedCluster } from '../../model/resolved.js';
 
 export interface TopicOverview extends TopicSummary {
   /** Records per second since the previous poll or, on the first poll, over the last minute; null if unknown. */
@@ -66,7 +65,7 @@ export class TopicPoller {
   private points: readonly ProduceRatePoint[] = [];
 
   /** @throws Error if the metadata cannot be read */
-  async poll(snapshot: DashboardSnapshot, live: LiveCluster): Promise<TopicsOverview> {
+  async poll(snapshot: ObservedCluster, live: LiveCluster): Promise<TopicsOverview> {
     const { resolved, metadata } = snapshot;
     if (!metadata.ok) throw new Error(metadata.reason);
     const admin = createAdmin(resolved, live);
@@ -108,7 +107,7 @@ const partitionsOf = ({ topics }: ClusterMetadata): readonly PartitionId[] =>
 const FORECAST_HORIZON_MS = 30 * 24 * HOUR_MS;
 
 async function readStorage(
-  { resolved, facts, metadata }: Pick<DashboardSnapshot, 'resolved' | 'facts'> & { readonly metadata: ClusterMetadata },
+  { resolved, facts, metadata }: Pick<ObservedCluster, 'resolved' | 'facts'> & { readonly metadata: ClusterMetadata },
   live: LiveCluster,
 ): Promise<StorageState> {
   const admin = createAdmin(resolved, live);

@@ -7,8 +7,7 @@ import { ParsedScriptOutput } from './records.js';
 import { dirsToInspect } from './request.js';
 import { parseServiceFacts } from './services.js';
 import { MEMINFO_PATH, parseProcFileNumber, splitConcatenatedFiles, UPTIME_PATH } from './file-contents.js';
-import { chooseJava } from './java-choice.js';
-import { javaMajor } from './java-version.js';
+import { chooseJava, javaMajor } from './java.js';
 import { sum } from '../../util/collections.js';
 
 /** Local times at which the script was sent and its output arrived, in epoch ms. */

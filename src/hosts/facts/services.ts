@@ -1,7 +1,7 @@
 import type { ComponentName } from '../../model/cluster.js';
 import type { ChildJvm, HostFactsRequest, RunningJvmFacts, ServiceFacts, LogErrors } from '../../model/facts.js';
 import type { ParsedScriptOutput } from './records.js';
-import { javaMajor } from './java-version.js';
+import { javaMajor } from './java.js';
 import { procLimitsPath, parseProcFileNumber, procStatusPath } from './file-contents.js';
 
 const STATES = ['running', 'starting', 'stopped', 'failed', 'absent'] as const;

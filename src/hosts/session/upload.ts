@@ -2,8 +2,7 @@
 import { createReadStream, type ReadStream } from 'node:fs';
 import { open } from 'node:fs/promises';
 import type { Writable } from 'node:stream';
-import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { AppError, errorMessageOf } from '../../errors/app-error.js';
 import type { FileUploadOptions } from '../../model/session.js';
 import { OutputBuffer } from './capture.js';
 import { ScriptExecution, type ScriptExecutionResult, type ScriptExecutionOptions } from './execution.js';

@@ -1,11 +1,10 @@
 // Applies defaults to an inventory (host, then section, then built-in default). Never fails: the rules reject invalid values later.
 import { dirname, isAbsolute, join } from 'node:path';
 import { kafkaGenerationOf, kafkaReleaseOf } from '../../kafka/index.js';
-import type { Cluster, ComponentName, ComponentSettings, Host, SoftwareVersions, SshAccess } from '../../model/cluster.js';
+import type { Cluster, ComponentName, ComponentSettings, Host, SoftwareVersions, SshAccess, TlsFiles } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { parseSha512 } from '../schema/fields.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
-import { buildHostNetwork } from './host-network.js';
 import { assignRoles, type DefaultRoleScope } from './roles.js';
 import { buildStreamingSettings } from './streaming.js';
 import { buildTopicList } from './topics.js';
@@ -22,6 +21,7 @@ import type { YamlSource } from '../text/source.js';
 import { buildUsers } from './users.js';
 import { buildFeatureSettings } from '../../registry/inventory.js';
 import { formatConfigValues } from '../text/config-values.js';
+import { parseAdvertise } from '../schema/client-listener.js';
 
 export interface ClusterModelOptions {
   /** Home directory of the local user, used to expand `~`. */
@@ -198,4 +198,29 @@ type Defined<T> = { [K in keyof T]?: Exclude<T[K], undefined> };
 /** Drops undefined values, so that spreading the result does not override a default. */
 function omitUndefined<T extends object>(value: T | undefined): Defined<T> {
   return Object.fromEntries(Object.entries(value ?? {}).filter(([, entry]) => entry !== undefined)) as Defined<T>;
+}
+
+/** Turns the inventory keys `advertise`, `rack` and `tls` into the settings of a host. */
+function buildHostNetwork(
+  host: HostEntryObject,
+  broker: ComponentSettings | undefined,
+  inventory: Inventory,
+  localPath: (path: string) => string,
+): Pick<Host, 'advertise' | 'rack' | 'tls'> {
+  const rack = host.rack ?? broker?.config['broker.rack'] ?? '';
+  const tlsSetting = (key: keyof TlsFiles): string | undefined => host.tls?.[key] ?? inventory.tls?.[key];
+  const [certificate, key, ca] = [tlsSetting('certificate'), tlsSetting('key'), tlsSetting('ca')];
+  const hasTls = broker !== undefined && certificate !== undefined && key !== undefined && ca !== undefined;
+  return {
+    ...(broker !== undefined && host.advertise !== undefined && { advertise: parseAdvertise(host.advertise) }),
+    ...(rack !== '' && { rack: String(rack) }),
+    ...(hasTls && {
+      tls: {
+        certificate: localPath(certificate),
+        key: localPath(key),
+        ca: localPath(ca),
+        passphraseEnv: tlsSetting('passphraseEnv') ?? null,
+      },
+    }),
+  };
 }

@@ -1,7 +1,6 @@
 import { assignedSpecs } from '../../model/queries/instances.js';
-import { isCompacted } from '../../model/queries/topics.js';
-import { MIN_ISR_KEY, defaultMinIsr } from '../../model/queries/min-insync-replicas.js';
-import { PROBE_TOPIC } from '../../model/queries/own-names.js';
+import { isCompacted, MIN_ISR_KEY, defaultMinIsr } from '../../model/queries/topics.js';
+import { PROBE_TOPIC } from '../../model/queries/internal-topics.js';
 import type { KafkaConfigRules, KafkaGeneration } from '../../kafka/index.js';
 import type { Host, Topic, Cluster } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';

@@ -9,7 +9,7 @@ import { inventorySectionSpecs } from '../sections.js';
 import type { KeyPath } from '../text/path.js';
 import type { InventoryRuleContext } from './context.js';
 import { isCreatedByFeature } from '../../registry/plan.js';
-import { checkCredentials } from './credentials.js';
+import { checkCredentials } from './users.js';
 
 export function checkKafkaVersionSupport(context: InventoryRuleContext): void {
   const { cluster, inventory, specs, problems, source } = context;

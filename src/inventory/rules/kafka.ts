@@ -1,7 +1,7 @@
 // Rules for brokers, the metadata quorum and min ISR: settings that would prevent startup, block writes or not survive a failure.
 import { kafkaGenerationOf } from '../../kafka/index.js';
-import { quorumComponent } from '../../model/queries/quorum-members.js';
-import { MIN_ISR_KEY } from '../../model/queries/min-insync-replicas.js';
+import { quorumComponent } from '../../model/queries/instances.js';
+import { MIN_ISR_KEY } from '../../model/queries/topics.js';
 import type { Topic } from '../../model/cluster.js';
 import { isSetInInventory, inventoryPathOf, type InventoryRuleContext } from './context.js';
 

@@ -1,7 +1,7 @@
 // Rules for the streaming tier: its topics must be declared, and its settings must be feasible.
 import { formatList } from '../../util/text.js';
 import type { ComponentName } from '../../model/cluster.js';
-import { heapSizeToKb } from '../../service-files/heap.js';
+import { heapSizeToKb } from '../../service-files/jvm.js';
 import { validateHeap } from '../schema/fields.js';
 import { normalizeHostEntry } from '../text/accessors.js';
 import type { InventoryRuleContext } from './context.js';

@@ -1,7 +1,6 @@
 // Rules for topics: names must be unique and not reserved, and the replication factor must not exceed the broker count.
 import { kafkaReleaseOf } from '../../kafka/index.js';
-import { OFFSETS_TOPIC } from '../../model/queries/internal-topics.js';
-import { PROBE_TOPIC } from '../../model/queries/own-names.js';
+import { OFFSETS_TOPIC, PROBE_TOPIC } from '../../model/queries/internal-topics.js';
 import { checkConfigMapping } from './config.js';
 import type { InventoryRuleContext } from './context.js';
 import { RESERVED_FEATURE_TOPICS } from '../../registry/inventory.js';

@@ -3,7 +3,7 @@
 import { isIP } from 'node:net';
 import { isSupportedKafkaVersion, SUPPORTED_VERSIONS_HINT } from '../../kafka/index.js';
 import { DAY_MS, DURATION_PATTERN, parseDurationMs } from '../../util/units.js';
-import { heapSizeToKb, isHeapSize, MIN_HEAP_KB } from '../../service-files/heap.js';
+import { heapSizeToKb, isHeapSize, MIN_HEAP_KB } from '../../service-files/jvm.js';
 
 export interface FieldValidationError {
   readonly message: string;

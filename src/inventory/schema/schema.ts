@@ -4,9 +4,8 @@ import { newestKafkaReleases } from '../../kafka/index.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import * as fields from './fields.js';
-import { metricsSchema } from './metrics.js';
 import { advertiseSchema, tlsSchema, clusterTlsSchema } from './client-listener.js';
-import { connectionSchema, hostSshSchema, javaSchema, pathsSchema, sshSchema, validatedStringSchema } from './shared.js';
+import { connectionSchema, hostSshSchema, javaSchema, pathsSchema, sshSchema, validatedStringSchema, portSchema } from './shared.js';
 import { configSchema, section, EXTRA_KAFKA_SPARK_FIELDS } from './section.js';
 import { streamingSchema } from './streaming.js';
 import { clientAuthSchemaFields } from './users.js';
@@ -180,3 +179,13 @@ export type HostEntry = Inventory['hosts'][number];
 export type HostEntryObject = Exclude<HostEntry, string>;
 export type InventorySection = z.output<ReturnType<typeof section>>;
 export type InventoryTopicEntry = z.output<typeof topicSchema>;
+
+export function metricsSchema(specs: readonly ComponentSpec[]) {
+  const ports = specs
+    .flatMap(({ metrics }) => metrics ?? [])
+    .toSorted((a, b) => a.port - b.port)
+    .map(({ key, port, of }) => [key, portSchema.meta({ description: `Metrics port of ${of}.`, default: port }).optional()] as const);
+  return z
+    .union([z.boolean(), z.strictObject(Object.fromEntries(ports))])
+    .meta({ description: 'Expose JVM and Kafka metrics to Prometheus: true, or a mapping with other ports.', default: false });
+}

@@ -1,7 +1,7 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional, reads } from '../../model/checks/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, warn, check } from '../../model/checks/check.js';
+import { remedy, ops, conditional, reads } from '../../model/checks/remedy.js';
 import { pluralize, formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { brokerAddress, brokerHosts } from '../../model/queries/brokers.js';
+import { brokerAddress, brokerHosts } from '../../model/queries/instances.js';
 import { listenerReachabilitySource } from '../live/sources.js';
 
 export const kafkaAdvertised = check({

@@ -1,5 +1,4 @@
-import { CLUSTER_FINDING_TARGET, crit, ok, unknown, remedy, ops } from '../../model/checks/findings.js';
-import { check } from '../../model/checks/check.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, unknown, remedy, ops, check } from '../../model/checks/check.js';
 import { consoleRoundTripSource } from '../live/sources.js';
 
 export const kafkaConsole = check({

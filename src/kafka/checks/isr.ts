@@ -1,13 +1,12 @@
 // kafka.isr: no partition is under-replicated or below min.insync.replicas.
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, warn, check } from '../../model/checks/check.js';
+import { remedy, ops, conditional } from '../../model/checks/remedy.js';
 import { pluralize, formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ClusterMetadata, PartitionState, TopicState } from '../../model/observed.js';
-import { minIsr } from '../../model/queries/min-insync-replicas.js';
-import { brokerHosts } from '../../model/queries/brokers.js';
-import { activeTopics } from '../../model/queries/topics.js';
+import { minIsr, activeTopics } from '../../model/queries/topics.js';
+import { brokerHosts } from '../../model/queries/instances.js';
 import { metadata } from '../live/sources.js';
 import { OFFLINE_LOG_DIR_HINT } from './leader.js';
 

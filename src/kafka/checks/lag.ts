@@ -1,7 +1,6 @@
 // kafka.lag: consumer groups keep up with the producers.
-import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, conditional, destroys, reads } from '../../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, conditional, destroys, reads, check } from '../../model/checks/check.js';
 import { pluralize, formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { ConsumerGroup, GroupPartitionOffsets } from '../../model/observed.js';
 import { componentUsers } from '../../model/queries/component-users.js';

@@ -1,8 +1,7 @@
 // kafka.leader: no partition is offline.
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, remedy, ops } from '../../model/checks/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, remedy, ops, check } from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { brokerHosts } from '../../model/queries/brokers.js';
+import { brokerHosts } from '../../model/queries/instances.js';
 import { replicasWithAllRecords } from '../../model/queries/partition-losses.js';
 import { activeTopics } from '../../model/queries/topics.js';
 import { metadata } from '../live/sources.js';

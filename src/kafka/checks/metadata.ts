@@ -1,12 +1,10 @@
-import { crit, ok, restartRemedy, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
+import { crit, ok, restartRemedy, warn, remedy, ops, conditional, check, sshLoginTimeSource } from '../../model/checks/check.js';
 import { formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { sshLoginTimeSource } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { Instance } from '../../model/component.js';
 import type { BrokerMetadata, ClusterMetadata } from '../../model/observed.js';
 import type { PlacedInstance } from '../../model/resolved.js';
-import { brokerAddress, desiredBrokerRegistration, sameBrokerRegistration } from '../../model/queries/brokers.js';
+import { brokerAddress, desiredBrokerRegistration, sameBrokerRegistration } from '../../model/queries/instances.js';
 import { partitionsWithStaleLeader } from '../../model/queries/metadata-drift.js';
 import { brokersWithReplicas, registeredBrokerIds } from '../../model/queries/topics.js';
 import { endOfRunMetadataSource, brokerMetadataResponses, metadata } from '../live/sources.js';

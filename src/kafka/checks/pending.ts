@@ -1,6 +1,5 @@
-import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional, destroys } from '../../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional, destroys, check } from '../../model/checks/check.js';
 import { formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
 import type { Finding, RemedyOrText } from '../../model/check.js';
 import type { RegisteredBroker, TopicState } from '../../model/observed.js';
 import { metadata } from '../live/sources.js';

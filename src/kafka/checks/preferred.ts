@@ -1,7 +1,5 @@
-import { CLUSTER_FINDING_TARGET, ok, warn, remedy } from '../../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, check, facts } from '../../model/checks/check.js';
 import { pluralize, formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { kafkaGenerationOf } from '../generations.js';

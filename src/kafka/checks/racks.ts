@@ -1,11 +1,8 @@
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
-import { minIsr } from '../../model/queries/min-insync-replicas.js';
-import { majorityOf, quorumMembersOf } from '../../model/queries/quorum-members.js';
+import { KAFKA_COMPONENT, majorityOf, quorumMembersOf } from '../../model/queries/instances.js';
+import { minIsr, activeTopics } from '../../model/queries/topics.js';
 import { bestRackSpread, brokerRacksOf, maxReplicasPerRack, replicasInRackOf, type BrokerRacks } from '../../model/queries/racks.js';
-import { activeTopics } from '../../model/queries/topics.js';
 import { formatList, pluralize } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
+import { check, CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops, conditional } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { Host } from '../../model/cluster.js';
 import type { ClusterMetadata } from '../../model/observed.js';

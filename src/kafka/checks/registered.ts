@@ -1,8 +1,7 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn } from '../../model/checks/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn, check } from '../../model/checks/check.js';
 import { conditional, ops, remedy } from '../../model/checks/remedy.js';
 import { formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { brokerAddress, desiredBrokerRegistration, sameBrokerRegistration } from '../../model/queries/brokers.js';
+import { brokerAddress, desiredBrokerRegistration, sameBrokerRegistration } from '../../model/queries/instances.js';
 import { metadata } from '../live/sources.js';
 
 export const kafkaRegistered = check({

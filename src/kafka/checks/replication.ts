@@ -1,6 +1,5 @@
-import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional, check } from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import {
   defaultReplicationFactor,

@@ -1,8 +1,15 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../model/checks/findings.js';
+import {
+  attributeToHostOutage,
+  CLUSTER_FINDING_TARGET,
+  crit,
+  ok,
+  unknown,
+  warn,
+  check,
+  sshLoginTimeSource,
+} from '../../model/checks/check.js';
 import { conditional, forHost, ops, reads, remedy } from '../../model/checks/remedy.js';
 import { pluralize } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { sshLoginTimeSource } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ProbedPartition } from '../../model/observed.js';

@@ -1,7 +1,6 @@
 // kafka.settings: no broker or KRaft controller has a config that risks data loss.
-import { ok, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
+import { ok, warn, remedy, ops, conditional, check } from '../../model/checks/check.js';
 import { formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { Instance } from '../../model/component.js';
 import type { NodeConfig } from '../../model/kafka-config.js';

@@ -1,6 +1,5 @@
-import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, check } from '../../model/checks/check.js';
 import { formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import { activeTopics } from '../../model/queries/topics.js';
 import { endOfRunMetadataSource, metadata } from '../live/sources.js';

@@ -1,11 +1,9 @@
-import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional, check } from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import type { TopicState } from '../../model/observed.js';
 import { kafkaGenerationOf } from '../generations.js';
-import { MIN_ISR_KEY, minIsr } from '../../model/queries/min-insync-replicas.js';
-import { activeTopics } from '../../model/queries/topics.js';
+import { MIN_ISR_KEY, minIsr, activeTopics } from '../../model/queries/topics.js';
 import { metadata } from '../live/sources.js';
 
 export const kafkaTopicSettings = check({

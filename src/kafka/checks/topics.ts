@@ -1,7 +1,6 @@
 import { isStaging } from '../../model/queries/staging.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn, remedy, ops, conditional, check } from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { Topic } from '../../model/cluster.js';
 import type { ClusterMetadata, TopicState } from '../../model/observed.js';

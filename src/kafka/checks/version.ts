@@ -1,9 +1,7 @@
 // kafka.version: do all nodes run the Kafka version in the inventory?
 import { runningKafkaVersions } from '../../model/queries/features.js';
 import { formatList } from '../../util/text.js';
-import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../model/checks/findings.js';
-import { facts } from '../../model/checks/sources.js';
-import { check } from '../../model/checks/check.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, facts, check } from '../../model/checks/check.js';
 
 export const kafkaVersion = check({
   id: 'kafka.version',

@@ -2,8 +2,7 @@
 import { QUORUM_METRICS } from '../../model/queries/metrics.js';
 import type { ComponentSpec, Instance, Layout, ResolvedInstances } from '../../model/component.js';
 import type { CaKeyFile, PlannedCertificate } from '../../model/membership.js';
-import { instanceDirOf, portOf } from '../../model/queries/instances.js';
-import { memoizePerCluster } from '../../model/queries/once-per-cluster.js';
+import { instanceDirOf, portOf, memoizePerCluster } from '../../model/queries/instances.js';
 import { createNodeIdListReader } from '../../service-files/formats/roster.js';
 import { NEWEST_RELEASE_CONFIG_KEYS } from './config/keys.js';
 import { storageFormatParams, initialQuorumOf } from './storage-format.js';

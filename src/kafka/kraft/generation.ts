@@ -1,19 +1,29 @@
 // The Kafka 4 (KRaft) generation: its releases, components, checks and rules.
-import { kraftConfigKeysOf, NEWEST_RELEASE_CONFIG_KEYS } from './config/keys.js';
+import { kraftConfigKeysOf, NEWEST_RELEASE_CONFIG_KEYS, numericBrokerDefaults } from './config/keys.js';
 import { controllerSpec } from './controller-spec.js';
-import type { KafkaGeneration, KafkaRelease } from '../generation.js';
+import type { KafkaGeneration, KafkaRelease, KafkaConfigRules } from '../generation.js';
 import { downgradeRefusals } from './releases/feature-floor.js';
 import { isKnownMinor, minorOf, NEWEST_VERSION, OLDEST_MINOR, SHIPPED_VERSIONS } from './releases/versions.js';
 import { kraftToolCommands } from './tool-commands.js';
 import { advertisedEndpointOf, clientPortKey } from './config/listeners.js';
-import { kraftConfigRules } from './config/rules.js';
 import { brokerSpec } from './broker-spec.js';
 import { checkSafeToBootstrap } from './plan/format.js';
 import { topicRefusals } from './topic-refusals.js';
-import { quorumMembersOf } from '../../model/queries/quorum-members.js';
-import type { AppError } from '../../errors/app-error.js';
+import { quorumMembersOf } from '../../model/queries/instances.js';
+import { refusal, type AppError } from '../../errors/app-error.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { refusal } from '../../errors/refusal.js';
+import { effectiveBrokerConfigs, checkCommonBrokerConfigs } from '../broker-rules.js';
+import { clusterWideConfigs } from './config/cluster-settings.js';
+import { effectiveMinIsr } from './config/node-config.js';
+
+export const kraftConfigRules: KafkaConfigRules = {
+  clusterSettings: clusterWideConfigs,
+  // Kafka 4 needs no segment size limit: its log cleaner handles segments that are larger than the dedupe buffer.
+  compactedTopicDefaults: () => ({}),
+  effectiveMinIsr,
+  keylessRecordEffect: 'Brokers reject records without a key for a compacted topic.',
+  validate: ({ hosts }) => effectiveBrokerConfigs(hosts, numericBrokerDefaults).flatMap(checkCommonBrokerConfigs),
+};
 
 function releaseOf(version: string): KafkaRelease {
   const keys = version === NEWEST_VERSION ? NEWEST_RELEASE_CONFIG_KEYS : kraftConfigKeysOf(version);

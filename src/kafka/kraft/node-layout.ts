@@ -10,8 +10,7 @@ import type {
 import type { Host } from '../../model/cluster.js';
 import type { PlannedCertificate, ClusterMembershipFiles } from '../../model/membership.js';
 import type { CertificateName, ClusterPki, CertificateValidity } from '../../model/pki.js';
-import { instanceEndpoint, instancesOf } from '../../model/queries/instances.js';
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { instanceEndpoint, instancesOf, KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { fillTemplate, readTemplate } from '../../service-files/formats/templates.js';
 import { escapePropertyValue, renderProperties } from '../../service-files/formats/properties.js';
 import { buildJvmService, runningConfigCopyPath, type JvmService } from '../../service-files/jvm-service.js';

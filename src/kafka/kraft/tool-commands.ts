@@ -3,8 +3,7 @@ import type { Remedy } from '../../model/check.js';
 import type { KafkaCliCommands } from '../generation.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import type { TopicPartitionOffset } from '../../model/observed.js';
-import { brokerEndpoint, KAFKA_COMPONENT } from '../../model/queries/brokers.js';
-import { instancesOf } from '../../model/queries/instances.js';
+import { brokerEndpoint, KAFKA_COMPONENT, instancesOf } from '../../model/queries/instances.js';
 import { kafkaToolCommand } from '../tool-command.js';
 
 /** The tool authenticates with the certificate of the broker that it runs on. */

@@ -1,14 +1,11 @@
 // Refuses topics that the KRaft controller would reject (exit 2), before anything is changed. These are not inventory rules: some depend
 // on the existing topics, and none may keep the other commands from running.
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instances.js';
 import { KAFKA_INTERNAL_TOPICS } from '../../model/queries/internal-topics.js';
 import { collisionKey, indexByName, isCompacted } from '../../model/queries/topics.js';
-import type { AppError } from '../../errors/app-error.js';
-import { refusal } from '../../errors/refusal.js';
+import { refusal, type AppError } from '../../errors/app-error.js';
 import type { Cluster, Topic } from '../../model/cluster.js';
-import type { ClusterMetadata, TopicState } from '../../model/observed.js';
-import type { ReadResult } from '../../model/read-result.js';
+import type { ClusterMetadata, TopicState, ReadResult } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 
 const METADATA_TOPIC = '__cluster_metadata';

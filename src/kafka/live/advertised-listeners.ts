@@ -1,9 +1,8 @@
 // Connects to the brokers' advertised listeners directly from the local machine, not through SSH.
-import { KAFKA_COMPONENT, runningBrokerId } from '../../model/queries/brokers.js';
+import { KAFKA_COMPONENT, runningBrokerId, placedInstancesOf } from '../../model/queries/instances.js';
 import { advertisedAddressOf, clientPorts } from '../../model/queries/client-ports.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
 import { openTcp } from '../../hosts/tcp.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf } from '../../errors/app-error.js';
 import type { AdvertisedAddressTest, ClusterMetadata, RegisteredBroker } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { isInconclusiveError } from '../../hosts/session/inconclusive.js';

@@ -3,8 +3,7 @@ import type { LiveCluster } from '../../model/live.js';
 import type { ClusterMetadata, RegisteredBroker } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import type { ConnectionFactory, RequestOptions, ServerEndpoint } from '../../wire/dial.js';
-import { instancesOf } from '../../model/queries/instances.js';
-import { KAFKA_COMPONENT, desiredBrokerRegistration } from '../../model/queries/brokers.js';
+import { instancesOf, KAFKA_COMPONENT, desiredBrokerRegistration } from '../../model/queries/instances.js';
 
 /** The ZooKeeper ensemble of a cluster that fams-ops does not manage. Its brokers are reached at their registered addresses. */
 export interface ExternalEnsemble {

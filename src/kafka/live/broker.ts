@@ -1,12 +1,19 @@
 // Runtime behaviour of the brokers: readiness, stop safety and checks.
 import type { Check } from '../../model/check.js';
 import type { ComponentRuntime } from '../../model/component-runtime.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf } from '../../errors/app-error.js';
 import type { KafkaAdminFactory, KafkaAdmin } from '../../model/kafka-admin.js';
 import type { ReadinessGate } from '../../model/live.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
+import {
+  placedInstancesOf,
+  KAFKA_COMPONENT,
+  desiredBrokerRegistration,
+  findBrokerRegistration,
+  runningBrokerId,
+  type PlacedBroker,
+} from '../../model/queries/instances.js';
 import { afterReassignments } from '../../model/queries/topics.js';
 import { kafkaAdvertised } from '../checks/advertised.js';
 import { kafkaCleanStop } from '../checks/clean-stop.js';
@@ -29,13 +36,6 @@ import { kafkaVersion } from '../checks/version.js';
 import { kafkaGenerationOf } from '../generations.js';
 import { assessBrokerStopRisks } from './stop-risks.js';
 import { assessBrokerReadiness, leaderlessPartitions, type BrokerMetadataReply } from './readiness.js';
-import {
-  KAFKA_COMPONENT,
-  desiredBrokerRegistration,
-  findBrokerRegistration,
-  runningBrokerId,
-  type PlacedBroker,
-} from '../../model/queries/brokers.js';
 
 /** After a crash, a broker recovers its unflushed segments before it registers, which can take minutes. */
 const READY_TIMEOUT_MS = 180_000;

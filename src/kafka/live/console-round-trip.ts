@@ -1,8 +1,7 @@
 // The 2015 tutorial's end-to-end test: Kafka's console producer on one host, and its console consumer on another.
 import { randomBytes } from 'node:crypto';
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
-import { PROBE_TOPIC } from '../../model/queries/own-names.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instances.js';
+import { PROBE_TOPIC } from '../../model/queries/internal-topics.js';
 import { AppError } from '../../errors/app-error.js';
 import { combineAbortSignals } from '../../util/signals.js';
 import type { HostName } from '../../model/cluster.js';

@@ -11,7 +11,7 @@ import type {
   TopicState,
 } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
-import type { EvidenceReadContext } from '../../model/source.js';
+import type { EvidenceReadContext } from '../../model/check.js';
 import { readClusterTime } from '../../model/checks/cluster-clock.js';
 import { findOffsetsWithTxnMarkerLag } from './transactions.js';
 

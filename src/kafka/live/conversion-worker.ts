@@ -1,6 +1,6 @@
 // The entry point of the thread that conversion-thread.ts starts.
 import { parentPort } from 'node:worker_threads';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf } from '../../errors/app-error.js';
 import type { ConversionJob, ConversionReply } from './conversion-thread.js';
 import { messageSetToBatches, asBuffer } from './message-batches.js';
 

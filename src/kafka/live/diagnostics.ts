@@ -1,6 +1,5 @@
 // The network queries that `fams-ops diag` sends to each service.
-import { desiredBrokerRegistration } from '../../model/queries/brokers.js';
-import { portOf } from '../../model/queries/instances.js';
+import { desiredBrokerRegistration, portOf } from '../../model/queries/instances.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { Instance } from '../../model/component.js';
 import type { LiveCluster } from '../../model/live.js';

@@ -5,7 +5,7 @@ import type { KafkaAdminFactory } from '../../model/kafka-admin.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ProduceConsumeResult } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import type { EvidenceReadContext } from '../../model/source.js';
+import type { EvidenceReadContext } from '../../model/check.js';
 import { controllerStatusSource } from '../kraft/quorum/live/sources.js';
 import { toQuorumMembers as controllersAsMembers } from '../kraft/quorum/live/voters.js';
 import { zkRepliesToQuorumMembers } from '../zk/zookeeper/live/ensemble.js';

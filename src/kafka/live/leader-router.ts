@@ -1,8 +1,7 @@
 // Routes requests to partition leaders, one request per broker. Retries the partitions whose leader has changed or is not ready yet.
-import { errorMessageOf } from '../../errors/reason.js';
-import type { ClusterMetadata } from '../../model/observed.js';
+import { errorMessageOf } from '../../errors/app-error.js';
+import type { ClusterMetadata, ReadResult } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
-import type { ReadResult } from '../../model/read-result.js';
 import { systemClock } from '../../util/clock.js';
 
 /** `retriable`: the broker has responded with an error that passes, as it does while it becomes the leader. */

@@ -1,13 +1,11 @@
 // Data sources for checks of individual brokers and KRaft controllers: their effective configs and log directories.
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
-import { facts, defineHostDataSource } from '../../model/checks/sources.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instances.js';
+import { facts, defineHostDataSource, restartRemedy } from '../../model/checks/check.js';
 import type { ComponentName, HostName } from '../../model/cluster.js';
 import type { NodeConfig } from '../../model/kafka-config.js';
 import type { LogDirectory } from '../../model/observed.js';
 import type { PlacedInstance } from '../../model/resolved.js';
-import type { HostEvidenceSource, EvidenceReadContext } from '../../model/source.js';
-import { restartRemedy } from '../../model/checks/findings.js';
+import type { HostEvidenceSource, EvidenceReadContext } from '../../model/check.js';
 
 const REQUEST_TIMEOUT_MS = 8000;
 /** Leaves time for the request to fail first, with a more specific message. */

@@ -1,15 +1,14 @@
 // Reads the offset samples of all brokers with one script per host. A stopped broker's samples are still on its disk.
 import { finished } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf } from '../../errors/app-error.js';
 import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { placedInstancesOf, KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { parseOffsetSamples, OffsetSampleParser, type HostOffsetSamples } from '../../model/queries/offset-samples/ring-parser.js';
 import { mergeOffsetSamples } from '../../model/queries/offset-samples/merge.js';
 

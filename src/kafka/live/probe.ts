@@ -1,10 +1,9 @@
 // Produces and fetches one record on every partition of the probe topic. No other topic is written or read.
 import { randomUUID } from 'node:crypto';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf } from '../../errors/app-error.js';
 import { isInconclusiveError } from '../../hosts/session/inconclusive.js';
-import { validBrokerRegistrations, KAFKA_COMPONENT } from '../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
-import { PROBE_TOPIC } from '../../model/queries/own-names.js';
+import { validBrokerRegistrations, KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instances.js';
+import { PROBE_TOPIC } from '../../model/queries/internal-topics.js';
 import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { BrokerMetadata, PartitionState, ProbedPartition, TopicProbeResult, RegisteredBroker } from '../../model/observed.js';

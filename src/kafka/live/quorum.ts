@@ -1,7 +1,7 @@
-// Data source for checks: the state that each ZooKeeper server or KRaft controller reports. See cluster/quorum.ts.
+// Data source for checks: the state that each ZooKeeper server or KRaft controller reports. See model/queries/quorum.ts.
 import { remedy, ops } from '../../model/checks/remedy.js';
 import type { QuorumMember } from '../../model/queries/quorum.js';
-import { defineClusterDataSource } from '../../model/checks/sources.js';
+import { defineClusterDataSource } from '../../model/checks/check.js';
 import type { HostName } from '../../model/cluster.js';
 import { readQuorumMembers } from './generations.js';
 

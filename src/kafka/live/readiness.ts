@@ -2,7 +2,7 @@
 import type { BrokerMetadata, RegisteredBroker, ClusterMetadata } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { pluralize, formatList } from '../../util/text.js';
-import { brokerAddress, sameBrokerRegistration } from '../../model/queries/brokers.js';
+import { brokerAddress, sameBrokerRegistration } from '../../model/queries/instances.js';
 import { brokersWithReplicas, registeredBrokerIds, activeTopics } from '../../model/queries/topics.js';
 
 /** The expected address and the Metadata response of a broker that is being waited for. */

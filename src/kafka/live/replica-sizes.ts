@@ -3,8 +3,7 @@ import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scri
 import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { placedInstancesOf, KAFKA_COMPONENT } from '../../model/queries/instances.js';
 
 /** Keyed by host and `topic/partition`. Excludes indexes, because the active index is preallocated. */
 export type ReplicaBytes = ReadonlyMap<HostName, ReadonlyMap<string, number>>;

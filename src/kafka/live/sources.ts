@@ -1,10 +1,9 @@
-import { defineClusterDataSource, facts, defineHostDataSource, brokenShellRemedy } from '../../model/checks/sources.js';
+import { defineClusterDataSource, facts, defineHostDataSource, brokenShellRemedy, restartRemedy } from '../../model/checks/check.js';
+import { remedy, ops } from '../../model/checks/remedy.js';
 import type { BrokerMetadata, LogCleanerStatus } from '../../model/observed.js';
 import type { CredentialsAndAcls } from '../../model/acls.js';
-import type { HostEvidenceSource, EvidenceReadContext } from '../../model/source.js';
-import { restartRemedy, remedy, ops } from '../../model/checks/findings.js';
-import { instanceOnHost, placedInstancesOf } from '../../model/queries/instances.js';
-import { KAFKA_COMPONENT, desiredBrokerRegistration } from '../../model/queries/brokers.js';
+import type { HostEvidenceSource, EvidenceReadContext } from '../../model/check.js';
+import { instanceOnHost, placedInstancesOf, KAFKA_COMPONENT, desiredBrokerRegistration } from '../../model/queries/instances.js';
 import { consoleRoundTrip, createProbeSender } from './generations.js';
 import { readConsumerGroupsSnapshot, type ConsumerGroupsSnapshot } from './consumer-groups.js';
 import { readOpenTransactionsReport, type OpenTransactionsReport } from './transactions.js';

@@ -3,7 +3,7 @@ import type { PartitionState, ClusterMetadata, TopicState } from '../../model/ob
 import type { Risk } from '../../model/plan/action.js';
 import { pluralize, formatList } from '../../util/text.js';
 import { predictPartitionOutage } from '../../model/queries/partition-losses.js';
-import { minIsr } from '../../model/queries/min-insync-replicas.js';
+import { minIsr, activeTopics } from '../../model/queries/topics.js';
 import { outOfSyncReplicas } from './readiness.js';
 import {
   formatBrokerIds,
@@ -11,8 +11,7 @@ import {
   findBrokerRegistration,
   runningBrokerId,
   type PlacedBroker,
-} from '../../model/queries/brokers.js';
-import { activeTopics } from '../../model/queries/topics.js';
+} from '../../model/queries/instances.js';
 
 /**
  * The risks of stopping a broker, identified by the id that it is running with, which may differ from the id in the inventory.

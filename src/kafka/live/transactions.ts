@@ -1,10 +1,9 @@
 // Transactions as they affect consumers, for any Kafka release: open transactions, the last stable offset, trailing markers.
 import { summarizeTransaction, type TransactionSummary } from '../../model/queries/transactions.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
-import type { ClusterMetadata, GroupPartitionOffsets, TopicPartitionOffset } from '../../model/observed.js';
+import type { ClusterMetadata, GroupPartitionOffsets, TopicPartitionOffset, ReadResult } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
-import type { ReadResult } from '../../model/read-result.js';
-import type { EvidenceReadContext } from '../../model/source.js';
+import type { EvidenceReadContext } from '../../model/check.js';
 import type { OpenTransactions } from '../../model/transactions.js';
 import { readClusterTime } from '../../model/checks/cluster-clock.js';
 import { readRange } from '../../model/read-range.js';

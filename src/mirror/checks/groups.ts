@@ -1,18 +1,8 @@
 // mirror.groups: where each group would continue after --source-lost.
 import { formatList, pluralize } from '../../util/text.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
-import { check } from '../../model/checks/check.js';
-import {
-  conditional,
-  destroys,
-  ok,
-  okFindingWithAdvice,
-  ops,
-  reads,
-  remedy,
-  warn,
-  CLUSTER_FINDING_TARGET,
-} from '../../model/checks/findings.js';
+import { check, ok, okFindingWithAdvice, warn, CLUSTER_FINDING_TARGET } from '../../model/checks/check.js';
+import { conditional, destroys, ops, reads, remedy } from '../../model/checks/remedy.js';
 import type { Finding } from '../../model/check.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { hasCheckpoints, STALE_GROUP_LIMITS, type GroupStatus } from '../model/groups.js';

@@ -1,20 +1,8 @@
 // mirror.*: the two clusters agree on their roles, and what a failover would lose or repeat now.
 import { formatList, pluralize } from '../../util/text.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
-import { check } from '../../model/checks/check.js';
-import {
-  changes,
-  CLUSTER_FINDING_TARGET as CLUSTER,
-  conditional,
-  crit,
-  destroys,
-  ok,
-  ops,
-  reads,
-  remedy,
-  unknown,
-  warn,
-} from '../../model/checks/findings.js';
+import { check, CLUSTER_FINDING_TARGET as CLUSTER, crit, ok, unknown, warn } from '../../model/checks/check.js';
+import { changes, conditional, destroys, ops, reads, remedy } from '../../model/checks/remedy.js';
 import type { Check, Finding } from '../../model/check.js';
 import type { MirrorFlow, MirrorStatus, OrphanedTopic, MemberStatus } from './status.js';
 import { mirrorGroups } from './groups.js';

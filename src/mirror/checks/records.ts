@@ -1,7 +1,6 @@
 // mirror.records: both clusters hold the same records, up to the mirror's position.
 import { formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { conditional, crit, ok, ops, reads, remedy, restarts, warn } from '../../model/checks/findings.js';
+import { check, conditional, crit, ok, ops, reads, remedy, restarts, warn } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { MirrorFlow, MirrorStatus } from './status.js';
 import { COMMON, judgeFlow, NOT_RUNNING, standbyFileOf } from './source.js';

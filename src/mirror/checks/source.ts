@@ -1,6 +1,5 @@
 // The data source and the helpers of the mirror checks.
-import { CLUSTER_FINDING_TARGET as CLUSTER, ok, ops, remedy, unknown } from '../../model/checks/findings.js';
-import { defineClusterDataSource } from '../../model/checks/sources.js';
+import { CLUSTER_FINDING_TARGET as CLUSTER, ok, ops, remedy, unknown, defineClusterDataSource } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { MirrorFlow, MirrorStatus } from './status.js';
 import { CONNECT } from '../model/connect.js';

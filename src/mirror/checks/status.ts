@@ -3,7 +3,7 @@ import { isCompacted } from '../../model/queries/topics.js';
 import { mapInParallel, sumOf } from '../../util/collections.js';
 import type { MirrorRecord } from '../model/state.js';
 import { partitionName } from '../../model/plan/replicas.js';
-import type { Remedy } from '../../model/remedy.js';
+import type { Remedy } from '../../model/check.js';
 import { missingAccess, writableTopics } from '../model/acls.js';
 import { compareTopics, ENDS_ALLOWANCE, type CompareOptions, type TopicComparison } from '../model/compare/compare.js';
 import { takeSnapshots } from '../model/compare/snapshot.js';

@@ -8,9 +8,8 @@ import {
 import { instancesOf } from '../../model/queries/instances.js';
 import { mirrorRecordOf } from '../model/claims.js';
 import { formatList } from '../../util/text.js';
-import { errorReasonOf } from '../../errors/reason.js';
-import type { Action, ActionOfKind } from '../../model/plan/action.js';
-import type { Stage } from '../../model/plan/stage.js';
+import { errorReasonOf, AppError } from '../../errors/app-error.js';
+import type { Action, ActionOfKind, Stage } from '../../model/plan/action.js';
 import type { ReconcileDecision } from '../../run/reconcile/reconcile.js';
 import type { ClusterObservation } from '../../run/observe.js';
 import type { Run } from '../../run/run.js';
@@ -24,7 +23,6 @@ import { NO_MIRROR_PLAN, observePair, planMirror, previewMirror, type MirrorPlan
 import { planMirrorRemoval, type PlannedStep } from '../plan/steps.js';
 import type { ProvisionDecision, ProvisionParticipant, ProvisionRequest } from '../../run/participants.js';
 import { placeStages } from '../../plan/provision-order.js';
-import { AppError } from '../../errors/app-error.js';
 import { withNewPasswords } from '../plan/password.js';
 
 declare module '../../run/participants.js' {

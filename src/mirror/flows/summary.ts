@@ -1,6 +1,6 @@
 // The cluster's role in a pair and the standby's lag, which `status` and the dashboard show first.
 import { mirrorRecordOf } from '../model/claims.js';
-import { errorReasonOf } from '../../errors/reason.js';
+import { errorReasonOf } from '../../errors/app-error.js';
 import { combineAbortSignals, whenAborted } from '../../util/signals.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
 import type { Prompter } from '../../model/prompter.js';

@@ -2,7 +2,7 @@
 import { mirrorRecordOf } from '../model/claims.js';
 import { AppError } from '../../errors/app-error.js';
 import { formatList } from '../../util/text.js';
-import { facts as factsSource } from '../../model/checks/sources.js';
+import { facts as factsSource } from '../../model/checks/check.js';
 import type { EventSink } from '../../model/event.js';
 import type { ClusterReadCache } from '../../verify/reads.js';
 import type { FlowOptions } from '../../run/options.js';

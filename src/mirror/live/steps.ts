@@ -1,9 +1,8 @@
 // The changes that provision and failover make to one cluster. Each is idempotent.
 import { randomBytes } from 'node:crypto';
 import { isMirrorAcl } from '../model/claims.js';
-import { AppError } from '../../errors/app-error.js';
+import { AppError, errorMessageOf } from '../../errors/app-error.js';
 import { formatList } from '../../util/text.js';
-import { errorMessageOf } from '../../errors/reason.js';
 import type { MirrorStep, TopicStart } from '../model/state.js';
 import type { TopicPartitionOffset } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';

@@ -5,7 +5,7 @@ import { retentionOf, type Retention } from '../../model/queries/topic-settings.
 import { isCompacted } from '../../model/queries/topics.js';
 import type { Topic } from '../../model/cluster.js';
 import type { CopiedConfig, MirrorRecord } from './state.js';
-import type { TopicAlteration } from '../../model/topic-change.js';
+import type { TopicAlteration } from '../../model/kafka-admin.js';
 import { maxRecordBytesOf, newTopicLayout } from './connectors.js';
 import type { PairMember, MirrorTopic, ObservedMember } from './member.js';
 

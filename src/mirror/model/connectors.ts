@@ -1,7 +1,6 @@
 // The configs of the two MirrorMaker 2 connectors, which run on the standby's workers.
-import { MIN_ISR_KEY, defaultMinIsr } from '../../model/queries/min-insync-replicas.js';
+import { MIN_ISR_KEY, defaultMinIsr, isCompacted } from '../../model/queries/topics.js';
 import { defaultReplicationFactor } from '../../model/queries/internal-topics.js';
-import { isCompacted } from '../../model/queries/topics.js';
 import type { Topic } from '../../model/cluster.js';
 import {
   MIRROR_NAME,

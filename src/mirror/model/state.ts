@@ -3,7 +3,7 @@ import type { Acl } from '../../model/acls.js';
 import type { HostName, Topic } from '../../model/cluster.js';
 import type { ConsumerGroupType } from '../../model/groups.js';
 import type { TopicPartitionOffset } from '../../model/observed.js';
-import type { TopicAlteration } from '../../model/topic-change.js';
+import type { TopicAlteration } from '../../model/kafka-admin.js';
 import type { ConnectorConfig } from './connect.js';
 
 declare module '../../model/cluster.js' {

@@ -1,7 +1,7 @@
 // The remedy for a topic whose copy cannot be continued. It never advises deleting the records of the cluster that is in use.
 import { changes, conditional, destroys, ops, reads, remedy } from '../../model/checks/remedy.js';
 import { mapInParallel } from '../../util/collections.js';
-import type { Remedy } from '../../model/remedy.js';
+import type { Remedy } from '../../model/check.js';
 import {
   activeRecordOf,
   lastRecordIn,

@@ -1,7 +1,6 @@
 // Plans the mirror for `provision`, in two parts. The write block comes first, because the rest compares logs that must not change.
-import { AppError } from '../../errors/app-error.js';
+import { AppError, errorMessageOf } from '../../errors/app-error.js';
 import { formatList } from '../../util/text.js';
-import { errorMessageOf } from '../../errors/reason.js';
 import type { MirrorRecord } from '../model/state.js';
 import { unblockableWriters } from '../model/acls.js';
 import { configToCopy, lowerSettingsOf, observeMember, withCopiedConfigs, withPrimaryConfigs } from '../model/configs.js';

@@ -4,7 +4,7 @@ import { isMirrorAcl } from '../model/claims.js';
 import { formatList, pluralize } from '../../util/text.js';
 import type { Acl } from '../../model/acls.js';
 import type { MirrorRecord, MirrorStep } from '../model/state.js';
-import type { TopicAlteration } from '../../model/topic-change.js';
+import type { TopicAlteration } from '../../model/kafka-admin.js';
 import { aclsWithout, copyingAcls, copyingAclsIn, denialsOf, planWriteBlock, standingAcls } from '../model/acls.js';
 import { topicsWithHeadroom, withoutHeadroom } from '../model/configs.js';
 import { mirrorConfigs, mirrorInternalTopics } from '../model/connectors.js';

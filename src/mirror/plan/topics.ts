@@ -7,7 +7,7 @@ import { mapInParallel } from '../../util/collections.js';
 import type { TopicAlteration } from '../../model/kafka-admin.js';
 import type { MirrorRecord, TopicStart, TopicTakeover } from '../model/state.js';
 import { partitionName } from '../../model/plan/replicas.js';
-import type { Remedy } from '../../model/remedy.js';
+import type { Remedy } from '../../model/check.js';
 import { logStartsOf } from '../model/compare/doubts.js';
 import { alterationOf, declaredOn, newCopyOf } from '../model/configs.js';
 import { conflictRemedy } from './conflicts.js';

@@ -1,9 +1,21 @@
-// Helper for defining checks. It infers the types of a check's inputs and limits from its data sources and default limits.
-import type { Check, Finding, CheckContext } from '../check.js';
-import type { HostName } from '../cluster.js';
+// What a check is defined with: `check`, which infers the types of its inputs and limits, its findings, and its data sources.
+import type {
+  Check,
+  Finding,
+  CheckContext,
+  ClusterEvidenceSource,
+  HostEvidenceSource,
+  EvidenceSource,
+  Remedy,
+  RemedyOrText,
+} from '../check.js';
+import type { HostName, ComponentName } from '../cluster.js';
 import type { PlacedInstance, ResolvedCluster } from '../resolved.js';
-import type { ReadResult } from '../read-result.js';
-import type { ClusterEvidenceSource, HostEvidenceSource, EvidenceSource } from '../source.js';
+import type { ReadResult } from '../observed.js';
+import { conditional, NO_REMEDY, ops, remedy, toRemedy } from './remedy.js';
+import type { HostFacts } from '../facts.js';
+
+export * from './remedy.js';
 
 type Needs = Readonly<Record<string, EvidenceSource>>;
 
@@ -70,3 +82,75 @@ const valuesOf = (reads: ReadonlyMap<HostName, ReadResult<unknown>>, hosts: read
 /** Whether all required inputs are present. Their types need no check, because each data source determines its value's type. */
 const isComplete = <N extends Needs>(needs: N, inputs: Readonly<Record<string, unknown>>): inputs is CheckInputs<N> =>
   Object.keys(needs).every((name) => Object.hasOwn(inputs, name));
+
+type Value = Finding['value'];
+
+export const CLUSTER_FINDING_TARGET = 'cluster';
+
+/** The message for a check that `--only` excludes. */
+export const CHECK_NOT_SELECTED_MESSAGE = 'not selected';
+
+const findingWith =
+  (status: Finding['status']) =>
+  (target: string, value: Value, message: string, fix: RemedyOrText): Finding => ({ target, status, value, message, ...toRemedy(fix) });
+
+/** A passing check result with a recommendation, which is shown to the user but does not affect the overall status. */
+export const okFindingWithAdvice = findingWith('ok');
+export const ok = (target: string, value: Value, message: string): Finding => okFindingWithAdvice(target, value, message, NO_REMEDY);
+export const warn = findingWith('warn');
+export const crit = findingWith('crit');
+/** A check result with status `unknown`. Use only when a response arrived but lacks the required value. */
+export const unknown = (target: string, message: string, fix: RemedyOrText): Finding => findingWith('unknown')(target, null, message, fix);
+
+/** The remedy for a service that is not working, whether or not its process is running. */
+export const restartRemedy = (component: ComponentName, host: HostName): Remedy =>
+  remedy`Check ${ops.logs(component, host)}. To restart it, run ${conditional(ops.restart(component, host))}.`;
+
+const causedBy = (id: string): string => ` (caused by ${id}`;
+
+/** Appends the root cause to a message, with the id of the check that reports it. */
+export const appendRootCause = (message: string, id: string, cause: string): string => `${message}${causedBy(id)}: ${cause})`;
+
+/** Shortens the appended cause to the check id, for views that already show the cause. */
+export const abbreviateRootCause = (message: string, id: string): string =>
+  message.includes(causedBy(id)) ? `${message.slice(0, message.lastIndexOf(causedBy(id)))}${causedBy(id)})` : message;
+
+/** Marks a finding as fully explained by an outage on these hosts. */
+export const attributeToHostOutage = (hosts: readonly HostName[], finding: Finding): Finding =>
+  hosts.length === 0 || finding.status === 'ok' ? finding : { ...finding, causedByHosts: hosts };
+
+type Optional<S> = Partial<Pick<HostEvidenceSource<unknown>, 'round' | 'notBeforeMs' | 'maxAgeMs'>> & S;
+
+/** Defines a data source for checks that is read from every host, or from every host with a given role. */
+export const defineHostDataSource = <T>(
+  source: Optional<Pick<HostEvidenceSource<T>, 'id' | 'what' | 'of' | 'fix' | 'deadlineMs' | 'read'>> &
+    Partial<Pick<HostEvidenceSource<T>, 'shouldReread'>>,
+): HostEvidenceSource<T> => ({ kind: 'host', round: 0, notBeforeMs: 0, maxAgeMs: 0, shouldReread: () => false, ...source });
+
+export const defineClusterDataSource = <T>(
+  source: Optional<Pick<ClusterEvidenceSource<T>, 'id' | 'what' | 'fix' | 'deadlineMs' | 'read' | 'repeats'>>,
+): ClusterEvidenceSource<T> => ({ kind: 'cluster', round: 0, notBeforeMs: 0, maxAgeMs: 0, ...source });
+
+/** Connection time per host; available even if nothing else can be read. */
+export const sshLoginTimeSource = defineHostDataSource<{ readonly ms: number }>({
+  id: 'reach',
+  what: 'the host',
+  of: null,
+  fix: (host) => `Check that ${host} is up and that you can log in to it with ssh.`,
+  deadlineMs: 1000,
+  read: (host, { loginMs }) => Promise.resolve({ ms: loginMs.get(host) ?? 0 }),
+});
+
+export const brokenShellRemedy = (host: HostName): string => `Log in to ${host} and check that /bin/sh and coreutils work.`;
+
+/** Long enough for two attempts to run the script that collects host facts, even if both time out. */
+const FACTS_TIMEOUT_MS = 125_000;
+
+export const facts = defineHostDataSource<HostFacts>({
+  id: 'facts',
+  what: 'the host facts',
+  of: null,
+  fix: brokenShellRemedy,
+  deadlineMs: FACTS_TIMEOUT_MS,
+  read: (host, context) => context.readFacts(host),
+});

@@ -1,7 +1,7 @@
 // The current time by the clocks of the hosts. Commits and transactions carry broker timestamps, and the operator's clock may be off.
-import { facts } from './sources.js';
+import { facts } from './check.js';
 import type { FactsByHost } from '../facts.js';
-import type { EvidenceReadContext } from '../source.js';
+import type { EvidenceReadContext } from '../check.js';
 
 /** The median of the hosts' clocks in epoch ms, because a single host's clock may be wrong. */
 export function medianHostTime(hosts: FactsByHost): number {

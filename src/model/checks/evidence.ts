@@ -1,7 +1,7 @@
 // The immutable data that health checks evaluate. Each value is stored with its data source, which determines its type.
 import type { HostName } from '../cluster.js';
-import type { ReadResult } from '../read-result.js';
-import type { ClusterEvidenceSource, CheckEvidence, HostEvidenceSource } from '../source.js';
+import type { ReadResult } from '../observed.js';
+import type { ClusterEvidenceSource, CheckEvidence, HostEvidenceSource } from '../check.js';
 
 type HostReads<T> = ReadonlyMap<HostName, ReadResult<T>>;
 

@@ -1,6 +1,6 @@
 // Builds remedies: remedy`Run ${on(host, changes('chmod 600', path))}. If it persists, run ${conditional(ops.provision)}.`
 import { quoteShellArg } from '../../errors/shell-quote.js';
-import type { CommandEffect, Remedy, RemedyCommand, RemedyOrText } from '../remedy.js';
+import type { CommandEffect, Remedy, RemedyCommand, RemedyOrText } from '../check.js';
 import type { ComponentName, HostName } from '../cluster.js';
 
 export const NO_REMEDY: Remedy = { fix: '', commands: [] };

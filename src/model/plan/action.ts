@@ -6,7 +6,7 @@ import type { DataDirIdentity } from '../facts.js';
 import type { AclChange } from '../acls.js';
 import type { FeatureLevels } from '../observed.js';
 import type { ListenerCertificate, ListenerCertificateFiles, ListenerEndpoint } from '../pki.js';
-import type { TopicChange } from '../topic-change.js';
+import type { TopicChange } from '../kafka-admin.js';
 import type { Reassignment, UncleanElection } from './replicas.js';
 
 interface ActionHead {
@@ -126,8 +126,6 @@ export interface DirectoryRemoval {
     | { readonly of: 'base'; readonly names: string };
 }
 
-export type { TopicChange };
-
 export type ActionKind = Action['kind'];
 export type ActionOfKind<K extends ActionKind> = Extract<Action, { kind: K }>;
 
@@ -158,4 +156,35 @@ export interface Risk {
   readonly passesMs?: number;
   /** A way to remove the risk, if waiting is not enough. */
   readonly remedy?: string;
+}
+
+export interface Stage {
+  /** The stage id, such as `prepare`, `start:kafka`, `roll:kafka` or `topics`. */
+  readonly id: string;
+  readonly title: string;
+  readonly actions: readonly Action[];
+  /**
+   * `all`: hosts in parallel, actions in order on each host. `one`: one action at a time, each only when its component is safe to stop;
+   * a host's files are written just before its action.
+   */
+  readonly width: 'all' | 'one';
+  /** Set if the actions deliberately target hosts outside --limit. */
+  readonly ignoresLimit?: true;
+  /** Readiness checks that must pass before the first action. */
+  readonly before?: readonly ReadinessGateRef[];
+  readonly after: readonly ReadinessGateRef[];
+  /** Set if the stage can only be planned just before it runs. The value is the reason. */
+  readonly late?: string;
+}
+
+/** Identifies a readiness check in a plan: wait until the component is ready on these hosts. See `ComponentRuntime.ready`. */
+export interface ReadinessGateRef {
+  readonly component: ComponentName;
+  readonly hosts: readonly HostName[];
+}
+
+export interface Plan {
+  readonly stages: readonly Stage[];
+  /** Messages to show with the plan, such as differences from the inventory that cannot be applied. */
+  readonly notes: readonly string[];
 }

@@ -1,8 +1,7 @@
 // Nodes that were removed from the inventory but are still registered in the cluster.
 import type { ClusterMetadata, RegisteredNode } from '../observed.js';
 import type { ResolvedCluster } from '../resolved.js';
-import { KAFKA_COMPONENT, runningBrokerId } from './brokers.js';
-import { placedInstancesOf } from './instances.js';
+import { KAFKA_COMPONENT, runningBrokerId, placedInstancesOf } from './instances.js';
 
 export const nodesRemovedFromInventory = (
   { placed }: Pick<ResolvedCluster, 'placed'>,

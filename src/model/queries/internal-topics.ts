@@ -1,8 +1,16 @@
 // Kafka's internal topics. A broker creates each on first use, with the replication factor in its config at that time.
 import type { Cluster } from '../cluster.js';
 import type { ClusterMetadata, TopicState } from '../observed.js';
-import { MIN_ISR_KEY, defaultMinIsr } from './min-insync-replicas.js';
-import { activeTopics } from './topics.js';
+import { MIN_ISR_KEY, defaultMinIsr, activeTopics } from './topics.js';
+
+/** Whether a topic or group is one of fams-ops itself, such as the probe topic or the group of the Connect workers. */
+export const isOwnName = (name: string): boolean => name.startsWith('fams-ops-');
+
+/** The test topic that only fams-ops uses: for the round trip of `verify`, and to measure produce latency. */
+export const PROBE_TOPIC = 'fams-ops-probe';
+
+/** The topic for snapshots of the hot list job's totals, each with the offsets that it covers. */
+export const HOT_LIST_SNAPSHOT_TOPIC = 'fams-ops-snapshots';
 
 export const OFFSETS_TOPIC = '__consumer_offsets';
 

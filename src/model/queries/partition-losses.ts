@@ -1,8 +1,7 @@
 // Predicts how losing brokers affects each partition. Shared by stop, restart, whatif and destroy.
 import type { PartitionState, ClusterMetadata } from '../observed.js';
 import { partitionName, type PartitionId } from '../plan/replicas.js';
-import { minIsr } from './min-insync-replicas.js';
-import { activeTopics } from './topics.js';
+import { minIsr, activeTopics } from './topics.js';
 
 /** `offline`: clients can neither read nor write. `read-only`: writes with acks=all are rejected. */
 export type PartitionOutage = 'offline' | 'read-only';

@@ -1,7 +1,7 @@
 // Health of the metadata quorum, and the risks of stopping one of its members.
 import type { HostName } from '../cluster.js';
 import type { Risk } from '../plan/action.js';
-import { majorityOf } from './quorum-members.js';
+import { majorityOf } from './instances.js';
 
 export interface QuorumMember {
   readonly host: HostName;

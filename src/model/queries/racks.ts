@@ -2,8 +2,7 @@
 import type { ClusterMetadata } from '../observed.js';
 import { partitionName } from '../plan/replicas.js';
 import type { ResolvedCluster } from '../resolved.js';
-import { KAFKA_COMPONENT } from './brokers.js';
-import { placedInstancesOf } from './instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from './instances.js';
 import { activeTopics } from './topics.js';
 
 /** Rack by broker id; empty if the cluster does not use racks. */

@@ -1,7 +1,7 @@
 import type { Topic } from '../cluster.js';
 import type { TopicState } from '../observed.js';
 import { pluralize } from '../../util/text.js';
-import { PROBE_TOPIC } from './own-names.js';
+import { PROBE_TOPIC } from './internal-topics.js';
 import { isStaging, STAGING_CONFIGS } from './staging.js';
 import { THROTTLED_REPLICAS_KEYS } from './throttle.js';
 

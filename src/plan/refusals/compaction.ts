@@ -2,8 +2,7 @@
 import { AppError } from '../../errors/app-error.js';
 import { kafkaGenerationOf } from '../../kafka/index.js';
 import type { Cluster } from '../../model/cluster.js';
-import type { Action } from '../../model/plan/action.js';
-import type { Stage } from '../../model/plan/stage.js';
+import type { Action, Stage } from '../../model/plan/action.js';
 
 const POLICY = 'cleanup.policy';
 

@@ -1,12 +1,11 @@
 // Refuses a run that could destroy data (exit 5).
 import { instanceHoldsData, placedInstancesOf } from '../../model/queries/instances.js';
 import { RUNNING_CONFIG_COPY_FILE } from '../../service-files/jvm-service.js';
-import type { AppError } from '../../errors/app-error.js';
+import { refusal, type AppError } from '../../errors/app-error.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { DataDir } from '../../model/component.js';
 import type { DirFacts, FactsByHost } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
-import { refusal } from '../../errors/refusal.js';
 import { quorumGrowthOf } from '../quorum-growth.js';
 
 /** Temporary files of fams-ops, left by a run that was killed while writing the identity file. */

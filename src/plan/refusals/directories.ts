@@ -1,14 +1,13 @@
 // Refuses directories that fams-ops does not manage or that are not where the inventory says (exit 5). The actual locations come from the
 // config on disk and the config of the running process. The errors explain how to move the data.
-import type { AppError } from '../../errors/app-error.js';
+import { firstNonEmptyRefusals, refusal, type AppError } from '../../errors/app-error.js';
 import type { ComponentSpec } from '../../model/component.js';
 import type { FactsByHost, HostFacts, ClusterInstallDir } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
-import type { Stage } from '../../model/plan/stage.js';
+import type { Stage } from '../../model/plan/action.js';
 import { findDamagedKraftFiles, plannerOf } from '../../kafka/index.js';
 import { quorumGrowthOf } from '../quorum-growth.js';
 import { unmanagedDataRefusals } from './data.js';
-import { firstNonEmptyRefusals, refusal } from '../../errors/refusal.js';
 import {
   checkNoStartOnEmptyDisk,
   checkIdentityFilesExist,

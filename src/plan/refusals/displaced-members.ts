@@ -1,13 +1,12 @@
 // Refuses to drop a quorum member from a host with default roles (exit 5). Default roles are distributed among the hosts without `roles`,
 // so setting the roles of one host, or removing a host, can change those of another.
-import { quorumComponent, quorumMemberTitle, quorumMembersOf } from '../../model/queries/quorum-members.js';
-import type { AppError } from '../../errors/app-error.js';
+import { quorumComponent, quorumMemberTitle, quorumMembersOf } from '../../model/queries/instances.js';
+import { refusal, type AppError } from '../../errors/app-error.js';
 import { formatList } from '../../util/text.js';
 import type { Host } from '../../model/cluster.js';
 import type { FactsByHost } from '../../model/facts.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { formatRoles } from '../orphans.js';
-import { refusal } from '../../errors/refusal.js';
 
 export function checkNoQuorumMemberDropped(resolved: ResolvedCluster, facts: FactsByHost): readonly AppError[] {
   const quorumRole = quorumComponent(resolved.specs);

@@ -1,17 +1,14 @@
 // Refuses empty brokers where the cluster expects data (exit 5), so that a lost disk is not mistaken for a new host.
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { KAFKA_COMPONENT, instanceHoldsData, placedInstancesOf } from '../../model/queries/instances.js';
 import { partitionsInSyncOnlyOn } from '../../model/queries/partition-losses.js';
 import { activeTopics } from '../../model/queries/topics.js';
 import { pluralize, formatList } from '../../util/text.js';
-import { instanceHoldsData, placedInstancesOf } from '../../model/queries/instances.js';
-import { AppError } from '../../errors/app-error.js';
+import { AppError, firstNonEmptyRefusals, refusal } from '../../errors/app-error.js';
 import type { HostName } from '../../model/cluster.js';
 import type { FactsByHost } from '../../model/facts.js';
-import type { ClusterMetadata } from '../../model/observed.js';
+import type { ClusterMetadata, ReadResult } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
-import type { ReadResult } from '../../model/read-result.js';
-import { firstNonEmptyRefusals, refusal } from '../../errors/refusal.js';
 import { hasIdentityFile } from './identity-files.js';
 
 /** Whether the host was inspected and has no data for the instance. */

@@ -1,11 +1,9 @@
 // Refuses to start one Kafka generation on the data of another (exit 5).
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instances.js';
 import { kafkaGenerationOf, kafkaGenerations } from '../../kafka/index.js';
-import type { AppError } from '../../errors/app-error.js';
+import { refusal, type AppError } from '../../errors/app-error.js';
 import type { FactsByHost } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
-import { refusal } from '../../errors/refusal.js';
 import { configCopyPaths } from '../../service-files/deployed-config.js';
 
 export function checkDataMatchesKafkaVersion(resolved: ResolvedCluster, facts: FactsByHost): readonly AppError[] {

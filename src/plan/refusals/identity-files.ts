@@ -1,11 +1,10 @@
 // Refuses data directories whose identity file is missing or belongs to another instance (exit 5).
 import { quoteShellArg } from '../../errors/shell-quote.js';
-import type { AppError } from '../../errors/app-error.js';
+import { refusal, type AppError } from '../../errors/app-error.js';
 import type { ComponentSpec, DataDir, DeployedConfigReader } from '../../model/component.js';
 import type { DirFacts, HostFacts, DataDirIdentity } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { parseIdentityRecord } from '../resolve/ids.js';
-import { refusal } from '../../errors/refusal.js';
 import { deployedDataDirs } from '../../service-files/deployed-config.js';
 
 export interface InstanceWithHostFacts {

@@ -1,13 +1,12 @@
 // Refuses quorum members that result only from default roles: needless ones in an existing quorum (exit 5), too many in a new one (exit 2).
 import { formatList } from '../../util/text.js';
 import { instanceHoldsData, placedInstancesOf } from '../../model/queries/instances.js';
-import type { AppError } from '../../errors/app-error.js';
+import { refusal, type AppError } from '../../errors/app-error.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import type { FactsByHost } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import { isUnprovisioned } from './empty-brokers.js';
-import { refusal } from '../../errors/refusal.js';
 import { deployedConfigsOf } from '../../service-files/deployed-config.js';
 
 /** Every write waits for a majority, and five members already tolerate two failures. */

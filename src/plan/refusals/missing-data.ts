@@ -1,10 +1,9 @@
 // Refuses empty brokers when the metadata has topics (exit 5). After a destroy that kept the data, the hosts have no deployed config, so
 // only the metadata can reveal that the inventory points to the wrong directories.
 import { instanceHoldsData, placedInstancesOf } from '../../model/queries/instances.js';
-import type { AppError } from '../../errors/app-error.js';
+import { refusal, type AppError } from '../../errors/app-error.js';
 import type { FactsByHost } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
-import { refusal } from '../../errors/refusal.js';
 import { hasIdentityFile } from './identity-files.js';
 
 /** @param hasTopics whether the metadata has any topic; null if it could not be read */

@@ -1,9 +1,8 @@
 // Refuses to change the quorum members, the chroot or the quorum ports of an instance that has data (exit 5).
-import { majorityOf, quorumComponent, quorumMemberTitle } from '../../model/queries/quorum-members.js';
-import type { AppError } from '../../errors/app-error.js';
+import { majorityOf, quorumComponent, quorumMemberTitle } from '../../model/queries/instances.js';
+import { firstNonEmptyRefusals, refusal, type AppError } from '../../errors/app-error.js';
 import type { ComponentSpec, DeployedConfig } from '../../model/component.js';
 import type { InstanceWithHostFacts } from './identity-files.js';
-import { firstNonEmptyRefusals, refusal } from '../../errors/refusal.js';
 import { deployedDataDirs } from '../../service-files/deployed-config.js';
 
 /** @param isGrowing the planner has a safe order for adding the new members; see quorum-growth.ts */

@@ -1,4 +1,4 @@
-import type { AppError } from '../../errors/app-error.js';
+import { firstNonEmptyRefusals, type AppError } from '../../errors/app-error.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ResolvedCluster, ObservedCluster } from '../../model/resolved.js';
 import { kafkaGenerationOf } from '../../kafka/index.js';
@@ -8,7 +8,6 @@ import { emptyQuorumRefusals } from './data.js';
 import { checkInstanceDirs } from './directories.js';
 import { checkNoQuorumMemberDropped } from './displaced-members.js';
 import { checkDataMatchesKafkaVersion } from './generation.js';
-import { firstNonEmptyRefusals } from '../../errors/refusal.js';
 import { checkImplicitQuorumMembers } from './implicit-members.js';
 import { checkBrokersHaveTopicData } from './missing-data.js';
 import { checkNoUnmanagedSoftware } from './software.js';

@@ -1,11 +1,10 @@
 // Refuses to overwrite unmanaged software in an install directory, before any host is changed (exit 5).
-import type { AppError } from '../../errors/app-error.js';
+import { refusal, type AppError } from '../../errors/app-error.js';
 import type { Host } from '../../model/cluster.js';
 import type { SoftwareArchiveIdentity, SoftwareInstallPaths } from '../../model/component.js';
 import type { FactsByHost, HostFacts, SoftwareDirUsage } from '../../model/facts.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { isSymlinkFree, realPath } from './symlinks.js';
-import { refusal } from '../../errors/refusal.js';
 
 const UNOCCUPIED: SoftwareDirUsage = { tenants: [], strangers: [], users: [] };
 

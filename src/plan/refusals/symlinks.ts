@@ -1,10 +1,9 @@
 // Refuses directories that overlap, or that lead to unmanaged locations, once symlinks are resolved (exit 5).
 import { baseDirOf } from '../../service-files/paths.js';
-import type { AppError } from '../../errors/app-error.js';
+import { refusal, type AppError } from '../../errors/app-error.js';
 import type { Cluster, Host } from '../../model/cluster.js';
 import type { FactsByHost, HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
-import { refusal } from '../../errors/refusal.js';
 
 /** Resolves symlinks, even if the last components of the path do not exist yet. */
 export const realPath = ({ links }: HostFacts, path: string): string => links[path] ?? path;

@@ -1,5 +1,5 @@
 // Plans and batches the partition reassignments for drain, rebalance and replication factor changes.
-import { PROBE_TOPIC } from '../../model/queries/own-names.js';
+import { PROBE_TOPIC } from '../../model/queries/internal-topics.js';
 import { maxReplicasPerRack, NO_RACKS, replicasInRackOf, type BrokerRacks } from '../../model/queries/racks.js';
 import { AppError } from '../../errors/app-error.js';
 import { pluralize, formatList } from '../../util/text.js';

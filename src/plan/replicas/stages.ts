@@ -1,10 +1,9 @@
 // Builds the reassignment stages: one per batch, followed by a preferred leader election.
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { DEFAULT_THROTTLE } from '../../model/queries/throttle.js';
-import type { Action } from '../../model/plan/action.js';
+import type { Action, Stage } from '../../model/plan/action.js';
 import type { HostName } from '../../model/cluster.js';
 import { partitionName, type Reassignment } from '../../model/plan/replicas.js';
-import type { Stage } from '../../model/plan/stage.js';
 import { formatDecimalBytes } from '../../util/units.js';
 import { preferredElectionStage } from '../preferred-election.js';
 import { batchReassignments } from './reassignments.js';

@@ -1,11 +1,10 @@
 // Assigns instance ids. A recorded id always wins, an id in the inventory must match it, and a new host gets an unused id.
 import { placedInstancesOf } from '../../model/queries/instances.js';
-import type { AppError } from '../../errors/app-error.js';
+import { refusal, type AppError } from '../../errors/app-error.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
 import type { ComponentSpec, Instance } from '../../model/component.js';
 import type { FactsByHost, DataDirIdentity } from '../../model/facts.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { refusal } from '../../errors/refusal.js';
 import { parseJsonObject } from '../../util/json.js';
 
 export type AssignedNodeId = Pick<Instance, 'id' | 'idSource'>;

@@ -2,7 +2,7 @@
 import { baseDirOf, hostDirsOf } from '../../service-files/paths.js';
 import { componentSpecsFor } from '../../registry/specs.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
-import { AppError } from '../../errors/app-error.js';
+import { AppError, firstNonEmptyRefusals, throwIfRefused } from '../../errors/app-error.js';
 import type { Cluster, Host, HostName } from '../../model/cluster.js';
 import type { SoftwareArchiveIdentity, ComponentSpec, Instance, Layout, ResolvedInstances } from '../../model/component.js';
 import type { FactsByHost, HostFactsRequest, HostFacts, JavaFacts } from '../../model/facts.js';
@@ -13,7 +13,6 @@ import { assignNodeIds, checkNodeIdConflicts, readNodeIdentities, type KnownNode
 import { featureFloorPath, quorumStatePath } from '../../kafka/index.js';
 import { sortByStartOrder } from '../order.js';
 import { famsOpsVersionPath } from '../release.js';
-import { firstNonEmptyRefusals, throwIfRefused } from '../../errors/refusal.js';
 import { configCopyPaths, deployedDataDirs, deployedConfigsOf } from '../../service-files/deployed-config.js';
 import { fingerprintRecordPath } from '../../service-files/fingerprint.js';
 import { readFeatureState, featureStatePathsOf } from '../../registry/plan.js';

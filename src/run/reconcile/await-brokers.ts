@@ -1,10 +1,9 @@
 // Makes the first cluster observation of a run. Commands that depend on replica placement first wait for brokers that are starting.
 // Other commands may be about to fix whatever keeps a broker from starting, so provision waits only if it has nothing else to do.
 import { waitForReadinessGate } from '../../apply/gates.js';
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
-import { quorumComponent } from '../../model/queries/quorum-members.js';
+import { KAFKA_COMPONENT, quorumComponent } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
-import type { ReadinessGateRef } from '../../model/plan/stage.js';
+import type { ReadinessGateRef } from '../../model/plan/action.js';
 import { gatesForStartingServices } from '../../plan/readiness-gates.js';
 import type { ClusterObservation, ObservationWithReadCache } from '../observe.js';
 import type { Run } from '../run.js';

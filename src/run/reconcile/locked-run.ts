@@ -1,6 +1,6 @@
 import { acquireLock, type LockHost } from '../../apply/lock.js';
 import { interruptedRunError } from '../../apply/wait.js';
-import { quorumComponent } from '../../model/queries/quorum-members.js';
+import { quorumComponent } from '../../model/queries/instances.js';
 import { baseDirOf } from '../../service-files/paths.js';
 import { componentSpecsFor } from '../../registry/specs.js';
 import { AppError, toAppError } from '../../errors/app-error.js';

@@ -3,8 +3,7 @@ import { toMetadataSnapshot, type MetadataSnapshot } from '../../kafka/index.js'
 import { AppError, toAppError } from '../../errors/app-error.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
 import type { ClusterChange } from '../../model/history.js';
-import type { Action, ActionKind, ActionOfKind } from '../../model/plan/action.js';
-import type { Stage } from '../../model/plan/stage.js';
+import type { Action, ActionKind, ActionOfKind, Stage } from '../../model/plan/action.js';
 import { actionsToHistoryChanges } from '../../plan/changes.js';
 import { createRedactor, type Redactor } from '../redaction.js';
 import type { ClusterObservation } from '../observe.js';

@@ -1,9 +1,8 @@
 import type { ApplyContext } from '../../apply/context.js';
 import { unacceptedRiskError } from '../../apply/gates.js';
 import type { ComponentName, HostName } from '../../model/cluster.js';
-import { componentsRestartedBy, type Action, type Risk, type RiskName } from '../../model/plan/action.js';
+import { componentsRestartedBy, type Action, type Risk, type RiskName, type Stage } from '../../model/plan/action.js';
 import type { Reassignment } from '../../model/plan/replicas.js';
-import type { Stage } from '../../model/plan/stage.js';
 
 /**
  * Adds to each restart the risks that waiting cannot clear, which require --allow. The run waits for transient risks to clear.

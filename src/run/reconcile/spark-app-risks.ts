@@ -1,8 +1,7 @@
 // Risks to running Spark applications. A plan lists each application that it may kill, and requires --allow programs.
 import { formatSparkApp, readSparkApps, type RunningSparkApp } from '../../streaming/live.js';
 import type { LiveCluster } from '../../model/live.js';
-import { componentsRestartedBy, type Action, type Risk } from '../../model/plan/action.js';
-import type { Stage } from '../../model/plan/stage.js';
+import { componentsRestartedBy, type Action, type Risk, type Stage } from '../../model/plan/action.js';
 import { hasStaleSecret } from '../../service-files/restart.js';
 import type { ClusterObservation } from '../observe.js';
 

@@ -1,8 +1,7 @@
 // Warns before stopping Kafka services while the rest of the cluster is meant to stay up.
 import { unacceptedRiskError } from '../../apply/gates.js';
 import { componentSpecs } from '../../registry/specs.js';
-import type { Action, Risk, RiskName } from '../../model/plan/action.js';
-import type { Stage } from '../../model/plan/stage.js';
+import type { Action, Risk, RiskName, Stage } from '../../model/plan/action.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { componentTierFilter } from '../../plan/component-filter.js';
 import type { Run } from '../run.js';

@@ -23,7 +23,7 @@ import { sparkGenerationOf } from '../spark/generations.js';
 import { JOBS_JAR, streamingJobsBundle, sparkInstallDirs, sparkJarsClasspath, sparkBundle } from '../spark/software.js';
 import { readTemplate } from '../../service-files/formats/templates.js';
 import { HOT_LIST_JOB, hotListJobGroupId } from '../../model/queries/jobs.js';
-import { HOT_LIST_SNAPSHOT_TOPIC } from '../../model/queries/own-names.js';
+import { HOT_LIST_SNAPSHOT_TOPIC } from '../../model/queries/internal-topics.js';
 
 /** Bytes reserved for the parts of a record other than its value. */
 const RECORD_OVERHEAD_BYTES = 1024;

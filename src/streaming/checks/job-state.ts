@@ -2,7 +2,7 @@ import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import type { StreamingJobState } from '../../model/streaming.js';
-import { crit, restartRemedy, remedy, ops } from '../../model/checks/findings.js';
+import { crit, restartRemedy, remedy, ops } from '../../model/checks/check.js';
 import { ageByHostClockMs, jobStateOf } from '../job-state.js';
 
 /** Returns the job's state, or a critical finding if the job is not running or its state is missing or older than `maxAgeMs`. */

@@ -1,13 +1,11 @@
 // Checks that the brokers still accept Kafka 0.8 clients, which Spark 1.3.1 uses.
 import type { LiveCluster } from '../../model/live.js';
-import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { AppError, errorMessageOf } from '../../errors/app-error.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { fetchPartitionOffsets } from '../../wire/kafka-0.8/queries.js';
-import { instancesOf } from '../../model/queries/instances.js';
+import { instancesOf, KAFKA_COMPONENT, desiredBrokerRegistration } from '../../model/queries/instances.js';
 import { sparkGenerationOf } from '../spark/generations.js';
-import { KAFKA_COMPONENT, desiredBrokerRegistration } from '../../model/queries/brokers.js';
 
 interface ProbeContext {
   readonly resolved: ResolvedCluster;

@@ -1,13 +1,11 @@
 // Reads the newest records from the hot list topic, without writing anything or joining a consumer group.
-import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf, errorReasonOf } from '../../errors/reason.js';
+import { AppError, errorMessageOf, errorReasonOf } from '../../errors/app-error.js';
 import type { FetchedRecord, KafkaAdmin } from '../../model/kafka-admin.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { BrokerMetadata, ClusterMetadata } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { KAFKA_COMPONENT, desiredBrokerRegistration } from '../../model/queries/brokers.js';
-import { instancesOf } from '../../model/queries/instances.js';
+import { KAFKA_COMPONENT, desiredBrokerRegistration, instancesOf } from '../../model/queries/instances.js';
 import { createAdmin, readFetchableEndOffsets } from '../../kafka/live.js';
 
 /** Enough for 100 hot lists of 1,000 pages each. */

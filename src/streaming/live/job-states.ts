@@ -1,5 +1,5 @@
 import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf } from '../../errors/app-error.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import type { StreamingJobState } from '../../model/streaming.js';

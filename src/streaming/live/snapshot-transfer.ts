@@ -1,5 +1,5 @@
 // Reads the calculator's committed snapshot for a backup, and installs it in another cluster.
-import { HOT_LIST_SNAPSHOT_TOPIC } from '../../model/queries/own-names.js';
+import { HOT_LIST_SNAPSHOT_TOPIC } from '../../model/queries/internal-topics.js';
 import { ensembleEndpoints } from '../../kafka/live.js';
 import type { FetchedRecord, KafkaAdmin } from '../../model/kafka-admin.js';
 import type { LiveCluster } from '../../model/live.js';

@@ -1,5 +1,5 @@
 import type { HostName } from '../../model/cluster.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf } from '../../errors/app-error.js';
 import type { Instance } from '../../model/component.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
@@ -8,8 +8,7 @@ import { getJson } from '../../wire/http-json.js';
 import { instancesOf, portOf, instanceOnHost } from '../../model/queries/instances.js';
 import { parseMasterStatus, activeMasterOf } from '../spark/master-status.js';
 import { SPARK_MASTER } from '../spark/paths.js';
-import { defineHostDataSource } from '../../model/checks/sources.js';
-import { restartRemedy } from '../../model/checks/findings.js';
+import { defineHostDataSource, restartRemedy } from '../../model/checks/check.js';
 
 /** Throws on a connection failure or timeout. Without the trailing slash, `/json/` returns only a redirect. */
 export async function querySparkMaster(instance: Instance, live: LiveCluster, deadlineMs: number): Promise<SparkMasterStatus> {

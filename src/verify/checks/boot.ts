@@ -1,7 +1,5 @@
-import { okFindingWithAdvice, ok, warn, remedy, ops, conditional, on, changes } from '../../model/checks/findings.js';
+import { okFindingWithAdvice, ok, warn, remedy, ops, conditional, on, changes, check, facts } from '../../model/checks/check.js';
 import { deployCommandOf } from '../../registry/specs.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';

@@ -1,7 +1,5 @@
-import { ok, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
+import { ok, warn, remedy, ops, conditional, check, facts } from '../../model/checks/check.js';
 import { componentSpecOf, deployCommandOf } from '../../registry/specs.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import type { SoftwareInstallPaths } from '../../model/component.js';
 import type { HostFacts } from '../../model/facts.js';

@@ -1,7 +1,5 @@
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, forHost, reads } from '../../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, forHost, reads, check, facts } from '../../model/checks/check.js';
 import { formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 

@@ -1,9 +1,7 @@
 import { UNREADABLE_FILE } from '../../hosts/facts/paths.js';
-import { ok, unknown, warn, remedy, ops, on, reads } from '../../model/checks/findings.js';
+import { ok, unknown, warn, remedy, ops, on, reads, check, facts } from '../../model/checks/check.js';
 import { formatList } from '../../util/text.js';
 import { deployCommandOf } from '../../registry/specs.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { PlannedFile } from '../../model/component.js';
 import type { FileFacts, HostFacts } from '../../model/facts.js';

@@ -1,8 +1,6 @@
 // When a data directory is full, a broker halts and a quorum member stops serving.
-import { crit, ok, unknown, warn, remedy, conditional, on, forHost, reads, changes } from '../../model/checks/findings.js';
+import { crit, ok, unknown, warn, remedy, conditional, on, forHost, reads, changes, check, facts } from '../../model/checks/check.js';
 import { formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { DiskFacts, HostFacts } from '../../model/facts.js';
 

@@ -1,7 +1,5 @@
-import { CLUSTER_FINDING_TARGET, crit, ok, remedy, ops } from '../../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, remedy, ops, check, facts } from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { DataDir } from '../../model/component.js';
 import type { HostFacts, DataDirIdentity } from '../../model/facts.js';

@@ -1,6 +1,4 @@
-import { ok, unknown, warn, remedy, ops, conditional, on, reads } from '../../model/checks/findings.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
+import { ok, unknown, warn, remedy, ops, conditional, on, reads, check, facts } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';

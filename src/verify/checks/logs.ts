@@ -1,8 +1,6 @@
 import type { ComponentName } from '../../model/cluster.js';
-import { ok, unknown, warn, remedy, ops, conditional, on, reads } from '../../model/checks/findings.js';
+import { ok, unknown, warn, remedy, ops, conditional, on, reads, check, facts } from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { LogErrors } from '../../model/facts.js';
 

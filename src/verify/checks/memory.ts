@@ -1,6 +1,4 @@
-import { ok, warn, remedy, on, reads } from '../../model/checks/findings.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
+import { ok, warn, remedy, on, reads, check, facts } from '../../model/checks/check.js';
 
 export const hostMemory = check({
   id: 'host.memory',

@@ -1,8 +1,6 @@
 import { isIP } from 'node:net';
-import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, conditional, forHost, reads } from '../../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, conditional, forHost, reads, check, facts } from '../../model/checks/check.js';
 import { pluralize, formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { Host } from '../../model/cluster.js';
 import type { HostFacts } from '../../model/facts.js';

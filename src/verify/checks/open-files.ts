@@ -1,7 +1,5 @@
 // host.open-files: checks file descriptor usage. A JVM that runs out of descriptors stops serving but does not exit.
-import { crit, ok, unknown, warn, remedy, ops, conditional } from '../../model/checks/findings.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
+import { crit, ok, unknown, warn, remedy, ops, conditional, check, facts } from '../../model/checks/check.js';
 
 export const hostOpenFiles = check({
   id: 'host.open-files',

@@ -1,7 +1,5 @@
-import { crit, ok, remedy, on, forHost, reads } from '../../model/checks/findings.js';
+import { crit, ok, remedy, on, forHost, reads, check, facts } from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PeerConnectionTest } from '../../model/observed.js';

@@ -1,7 +1,5 @@
-import { crit, ok, unknown, warn, remedy, ops, on, reads } from '../../model/checks/findings.js';
+import { crit, ok, unknown, warn, remedy, ops, on, reads, check, facts } from '../../model/checks/check.js';
 import { formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts, ListeningSocket } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';

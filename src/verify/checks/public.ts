@@ -1,7 +1,5 @@
 import { BlockList, isIP } from 'node:net';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
-import { okFindingWithAdvice, ok, warn, remedy, reads } from '../../model/checks/findings.js';
+import { check, facts, okFindingWithAdvice, ok, warn, remedy, reads } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { Host } from '../../model/cluster.js';
 

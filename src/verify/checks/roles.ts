@@ -1,7 +1,5 @@
-import { ok, warn, remedy, reads } from '../../model/checks/findings.js';
+import { ok, warn, remedy, reads, check, facts } from '../../model/checks/check.js';
 import { formatList } from '../../util/text.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import { formatRoles } from '../../plan/orphans.js';

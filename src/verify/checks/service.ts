@@ -1,11 +1,8 @@
 import { usesRetiredCa } from '../../kafka/index.js';
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional, on, changes } from '../../model/checks/findings.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instances.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional, on, changes, check, facts } from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
 import { deployCommandOf } from '../../registry/specs.js';
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import type { FactsByHost, HostFacts, ServiceFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';

@@ -1,15 +1,22 @@
-import { check } from '../../model/checks/check.js';
-import { facts, sshLoginTimeSource } from '../../model/checks/sources.js';
+import {
+  check,
+  facts,
+  sshLoginTimeSource,
+  attributeToHostOutage,
+  CLUSTER_FINDING_TARGET,
+  ok,
+  unknown,
+  warn,
+} from '../../model/checks/check.js';
+import { remedy, ops, reads } from '../../model/checks/remedy.js';
 import type { HostName } from '../../model/cluster.js';
 import type { TopicState } from '../../model/observed.js';
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
-import { minIsr } from '../../model/queries/min-insync-replicas.js';
+import { KAFKA_COMPONENT, quorumComponent } from '../../model/queries/instances.js';
+import { minIsr } from '../../model/queries/topics.js';
 import { availableMemberHosts, metadata, quorumMembers } from '../../kafka/live.js';
 import { componentSpecs } from '../../registry/specs.js';
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops, reads } from '../../model/checks/findings.js';
 import { pluralize, formatList } from '../../util/text.js';
 import { countVoters } from '../../model/queries/quorum.js';
-import { quorumComponent } from '../../model/queries/quorum-members.js';
 import { impactOfLosingHosts, tolerableHostFailures, type ClusterAvailability } from '../fault-tolerance.js';
 
 export const hostSpare = check({

@@ -1,6 +1,4 @@
-import { crit, ok, warn, remedy, conditional, reads, destroys } from '../../model/checks/findings.js';
-import { check } from '../../model/checks/check.js';
-import { sshLoginTimeSource } from '../../model/checks/sources.js';
+import { crit, ok, warn, remedy, conditional, reads, destroys, check, sshLoginTimeSource } from '../../model/checks/check.js';
 
 export const hostSsh = check({
   id: 'host.ssh',

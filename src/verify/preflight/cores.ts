@@ -1,7 +1,5 @@
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
+import { check, facts, CLUSTER_FINDING_TARGET, ok, warn } from '../../model/checks/check.js';
 import { componentSpecOf } from '../../registry/specs.js';
-import { CLUSTER_FINDING_TARGET, ok, warn } from '../../model/checks/findings.js';
 import { pluralize } from '../../util/text.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
 import type { ComponentName } from '../../model/cluster.js';

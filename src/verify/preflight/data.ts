@@ -1,7 +1,5 @@
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
-import { CLUSTER_FINDING_TARGET, crit, ok } from '../../model/checks/findings.js';
-import type { AppError } from '../../errors/app-error.js';
+import { check, facts, CLUSTER_FINDING_TARGET, crit, ok } from '../../model/checks/check.js';
+import { firstNonEmptyRefusals, type AppError } from '../../errors/app-error.js';
 import type { Finding } from '../../model/check.js';
 import type { ComponentSpec } from '../../model/component.js';
 import type { FactsByHost } from '../../model/facts.js';
@@ -10,7 +8,6 @@ import { checkNodeIdConflicts, readNodeIdentities } from '../../plan/resolve/ids
 import { emptyQuorumRefusals } from '../../plan/refusals/data.js';
 import { checkInstanceDirs } from '../../plan/refusals/directories.js';
 import { checkImplicitQuorumMembers } from '../../plan/refusals/implicit-members.js';
-import { firstNonEmptyRefusals } from '../../errors/refusal.js';
 
 export const hostData = check({
   id: 'host.data',

@@ -7,7 +7,7 @@ import type { FactsByHost, HostFacts } from '../../model/facts.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import type { HostSession } from '../../model/session.js';
-import type { PortProbeResult } from './host-limits.js';
+import type { PortProbeResult } from './read-limits.js';
 import { closeTestConnection } from '../close-connection.js';
 import { peerServicesOf } from '../neighbours.js';
 import { isLoopback, instancesPlacedOnHost } from './hosts.js';

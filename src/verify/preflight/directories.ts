@@ -1,7 +1,5 @@
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
+import { check, facts, crit, ok, remedy } from '../../model/checks/check.js';
 import { hostOsLimitsSource } from './sources.js';
-import { crit, ok, remedy } from '../../model/checks/findings.js';
 import { evaluateEachHost, createDirectoryCommand } from './hosts.js';
 
 export const hostDirectories = check({

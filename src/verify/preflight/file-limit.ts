@@ -1,9 +1,8 @@
-import { check } from '../../model/checks/check.js';
+import { check, crit, ok, warn, remedy, on, inSequence } from '../../model/checks/check.js';
 import { hostOsLimitsSource } from './sources.js';
-import { crit, ok, warn, remedy, on, inSequence } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
-import type { HostOsLimits } from './host-limits.js';
+import type { HostOsLimits } from './read-limits.js';
 
 const MIN_OPEN_FILES = 4096;
 const RECOMMENDED_OPEN_FILES = 16_384;

@@ -1,6 +1,5 @@
-import { check } from '../../model/checks/check.js';
+import { check, crit, ok } from '../../model/checks/check.js';
 import { portProbeSource } from './sources.js';
-import { crit, ok } from '../../model/checks/findings.js';
 
 export const hostForwarding = check({
   id: 'host.forwarding',

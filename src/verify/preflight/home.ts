@@ -1,6 +1,4 @@
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
-import { crit, ok } from '../../model/checks/findings.js';
+import { check, facts, crit, ok } from '../../model/checks/check.js';
 import { evaluateEachHost } from './hosts.js';
 
 export const hostHome = check({

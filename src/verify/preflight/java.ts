@@ -1,6 +1,4 @@
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
-import { crit, ok, warn, remedy, conditional, forHost, changes } from '../../model/checks/findings.js';
+import { check, facts, crit, ok, warn, remedy, conditional, forHost, changes } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { ComponentSpec } from '../../model/component.js';
 import type { HostFacts } from '../../model/facts.js';

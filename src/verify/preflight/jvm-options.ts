@@ -1,7 +1,5 @@
 // host.jvm-options: does the host's Java accept the jvmOptions of each service?
-import { check } from '../../model/checks/check.js';
-import { crit, ok } from '../../model/checks/findings.js';
-import { brokenShellRemedy, defineHostDataSource, facts } from '../../model/checks/sources.js';
+import { check, crit, ok, brokenShellRemedy, defineHostDataSource, facts } from '../../model/checks/check.js';
 import { requireScriptSuccess, loadRemoteScript } from '../../hosts/session/scripts.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { Instance } from '../../model/component.js';

@@ -1,9 +1,8 @@
-import { check } from '../../model/checks/check.js';
+import { check, crit, ok, warn } from '../../model/checks/check.js';
 import { hostOsLimitsSource } from './sources.js';
-import { crit, ok, warn } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
-import type { HostOsLimits } from './host-limits.js';
+import type { HostOsLimits } from './read-limits.js';
 
 export const hostJvm = check({
   id: 'host.jvm',

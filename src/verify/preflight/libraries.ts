@@ -1,6 +1,5 @@
 // software.libraries: reports vulnerable libraries in a user-supplied archive. Contacts no host and never blocks a run.
-import { check } from '../../model/checks/check.js';
-import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, ok } from '../../model/checks/findings.js';
+import { check, okFindingWithAdvice, CLUSTER_FINDING_TARGET, ok } from '../../model/checks/check.js';
 
 export const softwareLibraries = check({
   id: 'software.libraries',

@@ -1,10 +1,8 @@
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
+import { check, facts, crit, ok, warn, remedy, conditional, on, forHost, reads, changes } from '../../model/checks/check.js';
 import { hostOsLimitsSource } from './sources.js';
-import { crit, ok, warn, remedy, conditional, on, forHost, reads, changes } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
-import type { HostOsLimits } from './host-limits.js';
+import type { HostOsLimits } from './read-limits.js';
 
 export const hostLogout = check({
   id: 'host.logout',

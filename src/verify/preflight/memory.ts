@@ -1,11 +1,9 @@
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
-import { crit, ok, warn } from '../../model/checks/findings.js';
+import { check, facts, crit, ok, warn } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import { groupBy, sumOf } from '../../util/collections.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { heapSizeToKb } from '../../service-files/heap.js';
+import { heapSizeToKb } from '../../service-files/jvm.js';
 import { machineIdOf, instancesPlacedOnHost } from './hosts.js';
 import { formatMebibytes } from '../../util/units.js';
 

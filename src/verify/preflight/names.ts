@@ -1,6 +1,4 @@
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, reads } from '../../model/checks/findings.js';
+import { check, facts, CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, reads } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import { isLoopback } from './hosts.js';

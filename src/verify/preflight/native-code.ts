@@ -1,12 +1,10 @@
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
+import { check, facts, ok, warn } from '../../model/checks/check.js';
 import { hostOsLimitsSource } from './sources.js';
 import { kafkaReleaseOf } from '../../kafka/index.js';
-import { ok, warn } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
-import type { HostOsLimits } from './host-limits.js';
+import type { HostOsLimits } from './read-limits.js';
 import { evaluateEachHost } from './hosts.js';
 
 export const hostNativeCode = check({

@@ -1,9 +1,8 @@
-import { check } from '../../model/checks/check.js';
+import { check, ok, unknown, warn } from '../../model/checks/check.js';
 import { hostOsLimitsSource } from './sources.js';
-import { ok, unknown, warn } from '../../model/checks/findings.js';
 import type { Finding } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
-import type { HostOsLimits } from './host-limits.js';
+import type { HostOsLimits } from './read-limits.js';
 
 export const hostOwnName = check({
   id: 'host.own-name',

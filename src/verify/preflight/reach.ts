@@ -1,13 +1,12 @@
 // Connections are opened through SSH port forwarding, so hosts need no tools. Before the services run, "connection refused" proves that
 // packets pass both ways. No test listener is started: no POSIX tool can listen, and sshd binds remote forwardings to loopback only.
-import { check } from '../../model/checks/check.js';
+import { check, crit, ok, warn } from '../../model/checks/check.js';
 import { peerServicesOf } from '../neighbours.js';
 import { portProbeSource } from './sources.js';
-import { crit, ok, warn } from '../../model/checks/findings.js';
 import { pluralize, formatList } from '../../util/text.js';
 import type { Finding } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
-import type { PortProbeResult } from './host-limits.js';
+import type { PortProbeResult } from './read-limits.js';
 
 export const hostReach = check({
   id: 'host.reach',

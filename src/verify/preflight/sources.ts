@@ -1,7 +1,7 @@
 // Data sources that preflight checks need in addition to the host facts.
-import { facts, defineHostDataSource, brokenShellRemedy } from '../../model/checks/sources.js';
+import { facts, defineHostDataSource, brokenShellRemedy } from '../../model/checks/check.js';
 import type { FactsByHost } from '../../model/facts.js';
-import type { EvidenceReadContext } from '../../model/source.js';
+import type { EvidenceReadContext } from '../../model/check.js';
 import { probePreflightPorts } from './dial-ports.js';
 import { OS_LIMITS_READ_TIMEOUT_MS, readHostOsLimits } from './read-limits.js';
 

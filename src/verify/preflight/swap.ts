@@ -1,11 +1,9 @@
-import { check } from '../../model/checks/check.js';
-import { facts } from '../../model/checks/sources.js';
+import { check, facts, ok, warn, remedy, conditional, on, forHost, changes } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
 import type { HostFacts } from '../../model/facts.js';
-import type { HostOsLimits } from './host-limits.js';
+import type { HostOsLimits } from './read-limits.js';
 import { hostOsLimitsSource } from './sources.js';
-import { ok, warn, remedy, conditional, on, forHost, changes } from '../../model/checks/findings.js';
 
 const MAX_SWAPPINESS = 10;
 

@@ -1,4 +1,4 @@
-import { KAFKA_COMPONENT } from '../../model/queries/brokers.js';
+import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { formatOpenTransactions } from '../../model/queries/transactions.js';
 import { componentSpecOf } from '../../registry/specs.js';
 import { partitionOwnerLookup } from '../../flows/groups/owners.js';

@@ -1,8 +1,7 @@
 // Progress display state: the stages of a run with their timings, each host's current action, and what the run is waiting for.
-import type { ActionResult } from '../../model/plan/action.js';
+import type { ActionResult, Stage } from '../../model/plan/action.js';
 import type { HostName } from '../../model/cluster.js';
 import type { RunEvent } from '../../model/event.js';
-import type { Stage } from '../../model/plan/stage.js';
 import { formatTable } from '../terminal/table.js';
 
 /** Maximum number of hosts listed in the progress display; the rest are only counted. */

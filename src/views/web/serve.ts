@@ -5,8 +5,7 @@ import { isLoopback, isAllowedHostHeader, type ListenAddress } from './address.j
 import type { DashboardAsset } from './assets.js';
 import type { DashboardClients } from './viewers.js';
 import { once } from 'node:events';
-import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { AppError, errorMessageOf } from '../../errors/app-error.js';
 import type { Socket } from 'node:net';
 
 export interface DashboardServer {

@@ -1,7 +1,7 @@
 // Dashboard tables of hosts, topics and consumer groups. Rows take their status from the findings, so that both agree.
-import { isOwnName } from '../../model/queries/own-names.js';
+import { isOwnName } from '../../model/queries/internal-topics.js';
 import { escapeInvisibleChars } from '../../errors/visible-name.js';
-import { CLUSTER_FINDING_TARGET } from '../../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET } from '../../model/checks/check.js';
 import type { GroupSummary } from '../../flows/groups/summary.js';
 import type { HostOverview, HealthOverview, ServiceOverview } from '../../flows/web/overview.js';
 import type { TopicOverview, TopicsOverview } from '../../flows/web/topics.js';

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import type { Duplex } from 'node:stream';
 import { connect } from 'node:tls';
-import { hasErrorCode } from '../../errors/reason.js';
+import { hasErrorCode } from '../../errors/app-error.js';
 import {
   connectWithDeadline,
   describeConnectionError,

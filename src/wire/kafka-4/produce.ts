@@ -1,5 +1,5 @@
 // The Produce request.
-import type { ReadResult } from '../../model/read-result.js';
+import type { ReadResult } from '../../model/observed.js';
 import { encodeRecordBatch } from './batch-builder.js';
 import type { BrokerClient } from './broker.js';
 import { defineKafkaApiCall } from './call.js';

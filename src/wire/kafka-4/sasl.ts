@@ -3,8 +3,8 @@ import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
 import { defineKafkaApiCall } from './call.js';
 import type { KafkaConnection } from './connection.js';
 import { saslHandshakeCall } from './handshake.js';
-import { bytesField, nullableField, numberField, stringField, structField } from './shape.js';
 import { protocolErrorName } from './errors.js';
+import { bytesField, nullableField, numberField, stringField, structField } from './shape.js';
 
 export const SASL_MECHANISMS = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
 

@@ -1,7 +1,6 @@
 // Loads Kafka's protocol message schemas, which the build extracts from kafka-clients into one file.
 import { readFileSync } from 'node:fs';
-import { AppError } from '../../errors/app-error.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { AppError, errorMessageOf } from '../../errors/app-error.js';
 import { packageFileUrl } from '../../util/package-files.js';
 import type { KafkaApiName } from './names.js';
 

@@ -2,7 +2,7 @@
 import { connect, type TLSSocket } from 'node:tls';
 import kafkajs from 'kafkajs';
 import './kafkajs-warnings.js';
-import { errorMessageOf } from '../../errors/reason.js';
+import { errorMessageOf } from '../../errors/app-error.js';
 import { connectWithDeadline, CHECK_BROKER_REMEDY, requestFailedError, type ConnectionFactory, type RequestOptions } from '../dial.js';
 import type { ClientLogin } from '../../model/acls.js';
 

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { expect } from 'vitest';
-import { PROBE_TOPIC } from '../../../src/model/queries/own-names.js';
+import { PROBE_TOPIC } from '../../../src/model/queries/internal-topics.js';
 import { BASE } from '../../support/faults/faults.js';
 import { softwareJars } from '../../support/clients/kafka-jars.js';
 import { HOSTS } from './generations.js';

@@ -1,5 +1,5 @@
 // Faults with remedies, and helpers that run a printed remedy.
-import type { Remedy } from '../../../src/model/remedy.js';
+import type { Remedy } from '../../../src/model/check.js';
 import type { Fault, FaultContext } from './fault-table.js';
 import type { Component } from './faults.js';
 import { printedCommands, runPrinted } from '../manual/printed-commands.js';

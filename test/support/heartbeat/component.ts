@@ -7,7 +7,7 @@ import { packTarball } from '../../../src/bundle/archive/tarball.js';
 import { bundleDigestOf } from '../../../src/bundle/identity.js';
 import type { SoftwareSource } from '../../../src/bundle/obtain.js';
 import { instanceEndpoint, instancesOf, portOf } from '../../../src/model/queries/instances.js';
-import { errorMessageOf } from '../../../src/errors/reason.js';
+import { errorMessageOf } from '../../../src/errors/app-error.js';
 import { kafkaGenerationOf, mtlsClientConfig, type KafkaRelease } from '../../../src/kafka/index.js';
 import type { ComponentRuntime } from '../../../src/model/component-runtime.js';
 import type { ComponentSpec, Instance, Layout, ResolvedInstances } from '../../../src/model/component.js';

@@ -2,7 +2,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Remedy } from '../../../src/model/remedy.js';
+import type { Remedy } from '../../../src/model/check.js';
 import { commandLine } from '../../../src/model/checks/remedy.js';
 import type { FaultContext } from '../faults/fault-table.js';
 

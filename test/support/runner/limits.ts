@@ -1,5 +1,5 @@
 // Results of reach-limits.sh, for tests.
-import type { HostOsLimits } from '../../../src/verify/preflight/host-limits.js';
+import type { HostOsLimits } from '../../../src/verify/preflight/read-limits.js';
 
 /** Output of `java -version`. */
 export const JAVA_VERSION_OUTPUT = 'openjdk version "17.0.15"\nOpenJDK Runtime Environment\nOpenJDK 64-Bit Server VM (build 17.0.15+6)';

@@ -1,7 +1,7 @@
 // After creating topics, the wait for their leaders lasts as long as the controller makes progress.
 import { expect, it } from 'vitest';
 import type { ClusterActionContext } from '../../../src/apply/executors/executor.js';
-import { topicCreateExecutor } from '../../../src/apply/executors/topic-create.js';
+import { topicCreateExecutor } from '../../../src/apply/executors/topics.js';
 import type { KafkaAdmin } from '../../../src/model/kafka-admin.js';
 import type { ClusterMetadata } from '../../../src/model/observed.js';
 import { resolvedCluster, topic } from '../../support/fixtures/evidence.js';

@@ -1,6 +1,6 @@
 // Topic errors are grouped by cause, and topic checks scale to thousands of topics.
 import { expect, it } from 'vitest';
-import { errorsByTopic, topicsWithoutLeaders } from '../../../src/apply/executors/topic-executor.js';
+import { errorsByTopic, topicsWithoutLeaders } from '../../../src/apply/executors/topics.js';
 import type { ClusterMetadata } from '../../../src/model/observed.js';
 
 it('reports topics that fail for the same reason in one error', () => {

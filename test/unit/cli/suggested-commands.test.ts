@@ -1,6 +1,6 @@
 // The CLI accepts every fams-ops command that a check, an error, a refusal or a note suggests.
 import { describe, expect, it } from 'vitest';
-import { errorMessageOf } from '../../../src/errors/reason.js';
+import { errorMessageOf } from '../../../src/errors/app-error.js';
 import { remediesIn, sourceFiles } from '../../support/faults/remedy-texts.js';
 import { commandLinesIn, parseCommand } from '../../support/manual/suggested-commands.js';
 

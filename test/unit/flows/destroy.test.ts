@@ -2,9 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { destroyUnreachablePolicy, decideDestroy } from '../../../src/flows/destroy.js';
 import type { ComponentName } from '../../../src/model/cluster.js';
-import type { ClusterMetadata } from '../../../src/model/observed.js';
-import type { Stage } from '../../../src/model/plan/stage.js';
-import type { ReadResult } from '../../../src/model/read-result.js';
+import type { ClusterMetadata, ReadResult } from '../../../src/model/observed.js';
+import type { Stage } from '../../../src/model/plan/action.js';
 import type { FactsByHost } from '../../../src/model/facts.js';
 import { clusterFor, provisioned, runningService } from '../../support/fixtures/facts.js';
 

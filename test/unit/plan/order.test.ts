@@ -1,6 +1,6 @@
 // Merging the start stages of independent components.
 import { describe, expect, it } from 'vitest';
-import type { Stage } from '../../../src/model/plan/stage.js';
+import type { Stage } from '../../../src/model/plan/action.js';
 import { specs } from '../../support/fixtures/specs.js';
 import { filterComponents, componentTierFilter } from '../../../src/plan/component-filter.js';
 import { applyHostLimit } from '../../../src/run/scope.js';

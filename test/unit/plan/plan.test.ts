@@ -1,9 +1,8 @@
 // The stages that provision, launch, start, restart and stop plan from host facts.
 import { describe, expect, it } from 'vitest';
 import type { HostFacts } from '../../../src/model/facts.js';
-import type { ReadResult } from '../../../src/model/read-result.js';
-import type { ClusterMetadata } from '../../../src/model/observed.js';
-import type { Stage } from '../../../src/model/plan/stage.js';
+import type { ReadResult, ClusterMetadata } from '../../../src/model/observed.js';
+import type { Stage } from '../../../src/model/plan/action.js';
 import { planLaunch, planProvision } from '../../../src/plan/plan.js';
 import { planRestart, planStart, planStop } from '../../../src/plan/services.js';
 import { filterComponents, componentTierFilter } from '../../../src/plan/component-filter.js';

@@ -1,7 +1,7 @@
 // Preflight checks based on the limits script and test connections: logout, hostname, directories, native code, forwarding.
 import { describe, expect, it } from 'vitest';
 import type { Check, Finding } from '../../../src/model/check.js';
-import type { PortProbeResult, HostOsLimits } from '../../../src/verify/preflight/host-limits.js';
+import type { PortProbeResult, HostOsLimits } from '../../../src/verify/preflight/read-limits.js';
 import { hostDirectories } from '../../../src/verify/preflight/directories.js';
 import { hostForwarding } from '../../../src/verify/preflight/forwarding.js';
 import { hostLogout } from '../../../src/verify/preflight/logout.js';

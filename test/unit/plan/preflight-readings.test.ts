@@ -1,15 +1,14 @@
 // Preflight checks that need more than host facts (limits, JVM, file systems, connectivity), and failed reads.
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../../src/model/check.js';
-import type { ReadResult } from '../../../src/model/read-result.js';
+import type { ReadResult } from '../../../src/model/observed.js';
 import type { HostFacts } from '../../../src/model/facts.js';
-import type { HostOsLimits, PortProbeResult } from '../../../src/verify/preflight/host-limits.js';
+import { parseHostOsLimits, type HostOsLimits, type PortProbeResult } from '../../../src/verify/preflight/read-limits.js';
 import { preflightChecks } from '../../../src/verify/preflight/checks.js';
 import { hostFileLimit } from '../../../src/verify/preflight/file-limit.js';
 import { hostFileSystem } from '../../../src/verify/preflight/file-system.js';
 import { evaluatePreflightChecks } from '../../../src/verify/run-preflight.js';
 import { hostJvm } from '../../../src/verify/preflight/jvm.js';
-import { parseHostOsLimits } from '../../../src/verify/preflight/read-limits.js';
 import { hostReach } from '../../../src/verify/preflight/reach.js';
 import { hostSwap } from '../../../src/verify/preflight/swap.js';
 import { preflightSummary, preflightStatus } from '../../../src/verify/preflight/verdict.js';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Check, Finding } from '../../../src/model/check.js';
 import type { DirFacts, HostFacts } from '../../../src/model/facts.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';
-import type { HostOsLimits } from '../../../src/verify/preflight/host-limits.js';
+import type { HostOsLimits } from '../../../src/verify/preflight/read-limits.js';
 import { preflightChecks } from '../../../src/verify/preflight/checks.js';
 import { hostData } from '../../../src/verify/preflight/data.js';
 import { hostDiskRoots } from '../../../src/verify/preflight/disk-roots.js';

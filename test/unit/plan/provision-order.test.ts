@@ -1,7 +1,7 @@
 // The order of the stages of provision, whichever code contributes them.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Stage } from '../../../src/model/plan/stage.js';
+import type { Stage } from '../../../src/model/plan/action.js';
 import { inProvisionOrder, placeStages, PROVISION_ORDER, type ProvisionPlace } from '../../../src/plan/provision-order.js';
 
 const stage = (id: string): Stage => ({ id, title: id, actions: [], width: 'all', after: [], late: 'it is planned during the run' });

@@ -1,9 +1,8 @@
 // Waiting for services that are running but not yet ready.
 import { describe, expect, it } from 'vitest';
 import type { HostFacts, ServiceFacts } from '../../../src/model/facts.js';
-import type { ClusterMetadata } from '../../../src/model/observed.js';
-import type { Stage } from '../../../src/model/plan/stage.js';
-import type { ReadResult } from '../../../src/model/read-result.js';
+import type { ClusterMetadata, ReadResult } from '../../../src/model/observed.js';
+import type { Stage } from '../../../src/model/plan/action.js';
 import { anyServiceStartedRecently, gatesForStartingServices, withDependencyGates } from '../../../src/plan/readiness-gates.js';
 import { clusterFor, provisioned } from '../../support/fixtures/facts.js';
 

@@ -4,7 +4,7 @@ import { metadataOf } from '../../../src/model/queries/topics.js';
 import { clientConfigOf } from '../../../src/flows/client-config.js';
 import { withObservedTopics } from '../../../src/flows/provision/result.js';
 import type { ClusterMetadata, PartitionState, TopicState } from '../../../src/model/observed.js';
-import type { Stage } from '../../../src/model/plan/stage.js';
+import type { Stage } from '../../../src/model/plan/action.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';
 import { planProvision } from '../../../src/plan/plan.js';
 import { planTopics } from '../../../src/plan/topics.js';

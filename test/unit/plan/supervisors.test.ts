@@ -1,7 +1,7 @@
 // Plans for supervisors from earlier releases, and for services that their supervisors keep retrying.
 import { expect, it } from 'vitest';
 import type { HostFacts, ServiceFacts } from '../../../src/model/facts.js';
-import type { Stage } from '../../../src/model/plan/stage.js';
+import type { Stage } from '../../../src/model/plan/action.js';
 import { planProvision } from '../../../src/plan/plan.js';
 import { gatesForStartingServices } from '../../../src/plan/readiness-gates.js';
 import { planRestart, planStop } from '../../../src/plan/services.js';

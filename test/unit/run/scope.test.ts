@@ -1,7 +1,7 @@
 // Applying --limit to the stages of a plan.
 import { expect, it } from 'vitest';
 import { applyHostLimit } from '../../../src/run/scope.js';
-import type { Stage } from '../../../src/model/plan/stage.js';
+import type { Stage } from '../../../src/model/plan/action.js';
 import { startAction } from '../../../src/service-files/actions.js';
 import { resolvedCluster } from '../../support/fixtures/evidence.js';
 

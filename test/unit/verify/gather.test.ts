@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { kafkaConsole } from '../../../src/kafka/checks/console.js';
 import { kafkaRegistered } from '../../../src/kafka/checks/registered.js';
 import { zookeeperRuok } from '../../../src/kafka/zk/zookeeper/checks/ruok.js';
-import { defineClusterDataSource } from '../../../src/model/checks/sources.js';
+import { defineClusterDataSource } from '../../../src/model/checks/check.js';
 import { openTcp } from '../../../src/hosts/tcp.js';
 import type { Check } from '../../../src/model/check.js';
 import type { LiveCluster } from '../../../src/model/live.js';

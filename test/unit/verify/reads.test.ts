@@ -6,7 +6,7 @@ import { hostUnreachable } from '../../../src/hosts/ssh/login/errors.js';
 import { DEFAULT_CONNECT_TIMEOUTS } from '../../../src/hosts/timing.js';
 import { resolveSshRoute } from '../../../src/hosts/ssh/route.js';
 import { readSshConfig } from '../../../src/hosts/ssh/config/config.js';
-import { defineClusterDataSource, facts, defineHostDataSource, sshLoginTimeSource } from '../../../src/model/checks/sources.js';
+import { defineClusterDataSource, facts, defineHostDataSource, sshLoginTimeSource } from '../../../src/model/checks/check.js';
 import type { LiveCluster } from '../../../src/model/live.js';
 import { healthy, resolvedCluster, withoutHost } from '../../support/fixtures/evidence.js';
 import { readsOf } from '../../support/fixtures/reads.js';

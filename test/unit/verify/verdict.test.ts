@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { CheckReport, CheckStatus } from '../../../src/model/check.js';
-import type { ReadResult } from '../../../src/model/read-result.js';
+import type { ReadResult } from '../../../src/model/observed.js';
 import { verdictExitCode, verdictSummary, healthVerdictOf } from '../../../src/verify/verdict.js';
 
 const report = (status: CheckStatus, target = 'n1', id = 'a.check'): CheckReport => ({

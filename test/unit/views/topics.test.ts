@@ -2,8 +2,7 @@
 import { expect, it } from 'vitest';
 import { summarizeBrokerStorage, summarizeTopics } from '../../../src/flows/topics/summary.js';
 import type { BrokerReplicaSizes } from '../../../src/flows/topics/sizes.js';
-import type { ClusterMetadata } from '../../../src/model/observed.js';
-import type { ReadResult } from '../../../src/model/read-result.js';
+import type { ClusterMetadata, ReadResult } from '../../../src/model/observed.js';
 import { formatTopicList } from '../../../src/views/topics.js';
 import { exactDurationText } from '../../../src/views/topics/format.js';
 import { resolvedCluster } from '../../support/fixtures/evidence.js';

@@ -1,7 +1,7 @@
 // Text output of a verdict, and merging of repeated findings.
 import { describe, expect, it } from 'vitest';
 import type { RemedyOrText } from '../../../src/model/check.js';
-import { CHECK_NOT_SELECTED_MESSAGE, changes, conditional, destroys, on, ops, reads, remedy } from '../../../src/model/checks/findings.js';
+import { CHECK_NOT_SELECTED_MESSAGE, changes, conditional, destroys, on, ops, reads, remedy } from '../../../src/model/checks/check.js';
 import { mergeFindings } from '../../../src/views/merge-findings.js';
 import { displayWidth } from '../../../src/views/terminal/table.js';
 import { verdictText } from '../../../src/views/verdict.js';

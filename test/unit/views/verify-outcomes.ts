@@ -1,14 +1,12 @@
 // Verify outcomes for a three-host cluster: healthy, one broker out of sync, one host unreachable, all hosts unreachable.
 import { tierOf } from '../../../src/verify/tier.js';
 import { replaceHostEvidence } from '../../../src/model/checks/evidence.js';
-import { restartRemedy, conditional, destroys, ops, reads, remedy, toRemedy } from '../../../src/model/checks/findings.js';
-import { brokenShellRemedy } from '../../../src/model/checks/sources.js';
+import { restartRemedy, conditional, destroys, ops, reads, remedy, toRemedy, brokenShellRemedy } from '../../../src/model/checks/check.js';
 import type { CheckReport, CheckStatus, Remedy, RemedyOrText } from '../../../src/model/check.js';
 import type { ZooKeeperStatus } from '../../../src/model/observed.js';
 import type { VerifyOutcome } from '../../../src/flows/verify.js';
 import { verdictExitCode, verdictSummary, healthVerdictOf } from '../../../src/verify/verdict.js';
 import {
-  type Answers,
   asEvidence,
   healthy,
   member,
@@ -20,6 +18,7 @@ import {
   failedRead,
   withCluster,
   withoutHost,
+  type Answers,
 } from '../../support/fixtures/evidence.js';
 import { consumer } from '../../support/fixtures/evidence-parts.js';
 

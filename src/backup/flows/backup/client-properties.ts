@@ -2,8 +2,7 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join } from 'node:path';
-import { AppError } from '../../../errors/app-error.js';
-import { errorReasonOf } from '../../../errors/reason.js';
+import { AppError, errorReasonOf } from '../../../errors/app-error.js';
 import { readProperties } from '../../../service-files/formats/properties-parser.js';
 import type { ConnectionSecurity } from '../../../wire/kafka-4/broker.js';
 import { SASL_MECHANISMS, type SaslLogin } from '../../../wire/kafka-4/sasl.js';

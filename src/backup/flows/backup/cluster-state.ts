@@ -2,14 +2,12 @@
 import type { Manifest, SavedGroup, TopicCopy } from '../../model/manifest.js';
 import type { RestoreRecord, RestoreRecords } from '../../model/restore-record.js';
 import { isSelected, unmatchedPatterns, type TopicSelection } from '../../model/topic-patterns.js';
-import { KAFKA_INTERNAL_TOPICS } from '../../../model/queries/internal-topics.js';
-import { PROBE_TOPIC, HOT_LIST_SNAPSHOT_TOPIC } from '../../../model/queries/own-names.js';
+import { KAFKA_INTERNAL_TOPICS, PROBE_TOPIC, HOT_LIST_SNAPSHOT_TOPIC } from '../../../model/queries/internal-topics.js';
 import { isStaging } from '../../../model/queries/staging.js';
 import { THROTTLED_REPLICAS_KEYS } from '../../../model/queries/throttle.js';
 import { activeTopics, isCompacted } from '../../../model/queries/topics.js';
-import { AppError } from '../../../errors/app-error.js';
+import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { formatList } from '../../../util/text.js';
-import { errorMessageOf } from '../../../errors/reason.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
 import type { TopicConfigs } from '../../../model/kafka-admin.js';
 import type { ClusterMetadata, TopicState } from '../../../model/observed.js';

@@ -1,7 +1,6 @@
 // The source of backup --bootstrap-server: a cluster that fams-ops does not manage, reached directly and only read.
-import { brokerAddress } from '../../../model/queries/brokers.js';
-import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { brokerAddress } from '../../../model/queries/instances.js';
+import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { openTcp } from '../../../hosts/tcp.js';
 import { externalCluster, externalZkCluster } from '../../../kafka/live.js';
 import type { LiveCluster } from '../../../model/live.js';

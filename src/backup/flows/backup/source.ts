@@ -1,8 +1,8 @@
 // The cluster that a backup reads: the one in the inventory.
 import { crc32 } from 'node:zlib';
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/instances.js';
 import { currentSeriesOf } from '../../../model/queries/offset-samples/rate.js';
-import { HOT_LIST_SNAPSHOT_TOPIC } from '../../../model/queries/own-names.js';
+import { HOT_LIST_SNAPSHOT_TOPIC } from '../../../model/queries/internal-topics.js';
 import { withTopicDefaults } from '../../../model/queries/topic-settings.js';
 import { medianHostTime } from '../../../model/checks/cluster-clock.js';
 import { kafkaGenerationOf } from '../../../kafka/index.js';

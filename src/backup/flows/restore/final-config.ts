@@ -1,9 +1,8 @@
 // Pure: the settings that a restored topic gets.
 import { effectiveConfigOf } from '../../model/copies.js';
 import type { TopicCopy } from '../../model/manifest.js';
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
-import { instancesOf } from '../../../model/queries/instances.js';
-import { defaultMinIsr, MIN_ISR_KEY } from '../../../model/queries/min-insync-replicas.js';
+import { KAFKA_COMPONENT, instancesOf } from '../../../model/queries/instances.js';
+import { defaultMinIsr, MIN_ISR_KEY } from '../../../model/queries/topics.js';
 import { isStaging, STAGING_CONFIGS } from '../../../model/queries/staging.js';
 import { INVENTORY_DEFAULTS } from '../../../inventory/build/defaults.js';
 import { validateConfigValue } from '../../../inventory/rules/values.js';

@@ -1,7 +1,7 @@
 // Translates the offsets of consumer groups, decides which of them to commit, and commits them.
 import type { SavedGroup } from '../../model/manifest.js';
 import type { RestoreRecord } from '../../model/restore-record.js';
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/instances.js';
 import {
   commitInterval,
   hasMembers,

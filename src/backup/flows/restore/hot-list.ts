@@ -1,5 +1,5 @@
 // Restores the calculator's snapshot, which refers to source offsets.
-import { HOT_LIST_SNAPSHOT_TOPIC } from '../../../model/queries/own-names.js';
+import { HOT_LIST_SNAPSHOT_TOPIC } from '../../../model/queries/internal-topics.js';
 import { countedRangesOf, withCountedRanges, type CountedRange } from '../../../streaming/index.js';
 import { hasOwnSnapshot, installSnapshot } from '../../../streaming/live.js';
 import { translateOffsets, type TopicRestore } from './plan-topic.js';

@@ -2,9 +2,8 @@
 import { waitUntil } from '../../../apply/wait.js';
 import { isStaging, STAGING_CONFIGS } from '../../../model/queries/staging.js';
 import { indexByName, isPartitionOffline, topicCreationMs } from '../../../model/queries/topics.js';
-import { AppError } from '../../../errors/app-error.js';
+import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { formatList, pluralize } from '../../../util/text.js';
-import { errorMessageOf } from '../../../errors/reason.js';
 import { kafkaReleaseOf } from '../../../kafka/index.js';
 import type { Topic } from '../../../model/cluster.js';
 import type { TopicAlteration } from '../../../model/kafka-admin.js';

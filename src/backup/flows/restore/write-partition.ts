@@ -1,8 +1,7 @@
 // Writes the missing records of one partition, exactly once. The backup is a fixed sequence, so the target's end offset is the progress.
 import { halved, producibleBatches, type BatchLimits } from '../../live/rebatch.js';
 import { isUnderReplicated } from '../../../model/queries/topics.js';
-import { AppError } from '../../../errors/app-error.js';
-import { errorReasonOf } from '../../../errors/reason.js';
+import { AppError, errorReasonOf } from '../../../errors/app-error.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import { BatchRejectedError, BatchTooLargeError } from '../../../model/record-log.js';
 import { batchHeaderOf, rawRecordsOf, setProducer } from '../../../wire/kafka-4/raw-batch.js';

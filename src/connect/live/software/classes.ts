@@ -1,6 +1,6 @@
 // Lists the connectors, converters and transformations in a plugin's jars, so that a wrong class name is found before any restart.
 import { open } from 'node:fs/promises';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { errorMessageOf } from '../../../errors/app-error.js';
 import { ZipReader } from '../../../bundle/archive/zip-reader.js';
 import { parseJavaClassFile } from '../../../util/class-file.js';
 

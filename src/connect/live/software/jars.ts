@@ -2,7 +2,7 @@
 import { open, readdir, readFile, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { list } from 'tar';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { errorMessageOf } from '../../../errors/app-error.js';
 import { ZipReader } from '../../../bundle/archive/zip-reader.js';
 import { bundleMissingError, bundleRefusedError } from '../../../bundle/errors.js';
 import { isHtml, readFileHead } from '../../../bundle/maven/local-repository.js';

@@ -1,7 +1,6 @@
 // Fetches a Connect plugin from Maven. The first run writes a lock file next to the inventory, and later runs verify against it.
 import { join } from 'node:path';
-import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { withTempDirectory } from '../../../bundle/cache.js';
 import { bundleMissingError } from '../../../bundle/errors.js';
 import type { BundleLockFile } from '../../../bundle/lock.js';

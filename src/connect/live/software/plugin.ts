@@ -2,8 +2,7 @@
 import { mkdtemp, readFile, rename, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
-import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { writeFileAtomically } from '../../../util/atomic-write.js';
 import { shortHash, withTempDirectory } from '../../../bundle/cache.js';
 import { download, parseDownloadUrl, redactUrl } from '../../../bundle/download.js';

@@ -2,9 +2,8 @@
 import { mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { AppError } from '../../../errors/app-error.js';
+import { AppError, errorMessageOf, errorReasonOf } from '../../../errors/app-error.js';
 import { formatList, pluralize } from '../../../util/text.js';
-import { errorMessageOf, errorReasonOf } from '../../../errors/reason.js';
 import { TopicDeletedError } from './audit.js';
 import { formatRanges, mergeRanges, type LineRanges } from './line-ranges.js';
 import type { ProduceReport } from './lines.js';

@@ -1,7 +1,6 @@
 // Parses the input of `topics produce`: one record per line, as plain text or as the JSON of `topics tail --json`.
 import { isUtf8 } from 'node:buffer';
-import { AppError } from '../../../errors/app-error.js';
-import { errorReasonOf } from '../../../errors/reason.js';
+import { AppError, errorReasonOf } from '../../../errors/app-error.js';
 import type { RecordHeader } from '../../../model/kafka-admin.js';
 import type { RecordContent } from '../../../wire/kafka-4/raw-batch.js';
 import { isObject } from '../../../util/json.js';

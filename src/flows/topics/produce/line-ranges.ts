@@ -1,7 +1,6 @@
 // Sets of line numbers, as `topics produce --lines` takes them and as its errors print them: `3,7-9,20-`.
 import { readFile } from 'node:fs/promises';
-import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 
 /** Inclusive bounds; `last` is Infinity for the rest of the input. */
 export type LineRange = readonly [first: number, last: number];

@@ -1,5 +1,5 @@
 // Writes the records of `topics produce` to one partition, in order, with one batch in flight. Other producers may write to it too.
-import { errorReasonOf } from '../../../errors/reason.js';
+import { errorReasonOf } from '../../../errors/app-error.js';
 import type { PartitionId } from '../../../model/plan/replicas.js';
 import {
   BatchNotWrittenError,

@@ -1,6 +1,5 @@
 // Turns the input of `topics produce` into encoded records, and stops at the first line that the topic cannot take.
-import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { encodeContent } from '../../../wire/kafka-4/batch-builder.js';
 import { partitionOfKey } from '../../../wire/kafka-4/partitioner.js';
 import { linesOf, parseInputLine, type InputFormat, type InputRecord } from './input.js';

@@ -1,8 +1,7 @@
 // Parses ssh_config files into directives, using OpenSSH's quoting rules, and expands Include globs.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { isAbsolute, join, resolve } from 'node:path';
-import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf, hasErrorCode } from '../../../errors/reason.js';
+import { AppError, errorMessageOf, hasErrorCode } from '../../../errors/app-error.js';
 
 export interface SshDirective {
   /** The ssh_config keyword, in lowercase. */

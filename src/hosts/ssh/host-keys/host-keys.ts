@@ -2,8 +2,7 @@
 import { statSync } from 'node:fs';
 import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf, hasErrorCode } from '../../../errors/reason.js';
+import { AppError, errorMessageOf, hasErrorCode } from '../../../errors/app-error.js';
 import { writeFileAtomically } from '../../../util/atomic-write.js';
 import type { Prompter } from '../../../model/prompter.js';
 import { formatSshHopAddress, knownHostsAddress, type SshHop } from '../hop.js';

@@ -1,6 +1,6 @@
 // Converts private key formats that ssh2 cannot read, and extracts the public key from an encrypted private key.
 import { createPrivateKey, type KeyObject } from 'node:crypto';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { errorMessageOf } from '../../../errors/app-error.js';
 
 /** PKCS#8, as written by openssl and cloud consoles. */
 const PKCS8 = /^-----BEGIN (ENCRYPTED )?PRIVATE KEY-----/;

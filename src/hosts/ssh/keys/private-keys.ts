@@ -1,7 +1,7 @@
 // Loads each private key once per run, because decrypting a key blocks the process for a third of a second or more.
 import { readFile, stat } from 'node:fs/promises';
 import ssh2, { type ParsedKey } from 'ssh2';
-import { errorMessageOf, hasErrorCode } from '../../../errors/reason.js';
+import { errorMessageOf, hasErrorCode } from '../../../errors/app-error.js';
 import { extractPublicKey, convertPrivateKey } from './key-formats.js';
 import { sshKeyFingerprint } from '../host-keys/known-hosts.js';
 

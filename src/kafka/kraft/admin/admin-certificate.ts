@@ -1,8 +1,7 @@
 // The mTLS client certificate that fams-ops uses for Kafka 4. It is stored on the controller hosts and only read into memory.
 import { isDeepStrictEqual } from 'node:util';
 import { certificatesIn, parseCertificate, privateKeyIn } from '../../../certificates/parse.js';
-import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { readSecretFiles } from '../../../hosts/session/read-secret.js';
 import type { Cluster } from '../../../model/cluster.js';
 import type { LiveCluster } from '../../../model/live.js';

@@ -1,5 +1,5 @@
 // The Kafka 4 admin client. Requests go to a broker, which forwards them to the active KRaft controller if necessary.
-import { KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/brokers.js';
+import { KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/instances.js';
 import type { KafkaAdminFactory, WriteBlockAdmin } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
@@ -7,7 +7,7 @@ import type { ConnectionSecurity } from '../../../wire/kafka-4/broker.js';
 import { LeaderRouter } from '../../live/leader-router.js';
 import { requireDeployedProperties } from '../../static-config.js';
 import { featureAdmin } from './features.js';
-import { measureProduceLatency } from './produce-latency.js';
+import { measureProduceLatency } from './probe.js';
 import { setClusterConfig, readBrokerConfig } from './configs.js';
 import { commitOffsets, deleteGroup } from './group-changes.js';
 import { readGroups } from './groups.js';
@@ -21,7 +21,7 @@ import {
 } from './reassignments.js';
 import { kraftRecordLog } from './record-log.js';
 import { unregisterNode, readRegisteredNodes } from './registered-nodes.js';
-import { leaderRetryOf } from './leader-errors.js';
+import { leaderRetryOf } from './error-codes.js';
 import { readLogDirs, readLogBytes } from './log-dirs.js';
 import { nodeConfigOf, staticNodeConfig, kraftTopicDeletionSetting } from '../config/node-config.js';
 import { fetchRecords, readOffsets, readOffsetsAtTimestamp, readLogEndOffsets } from './records.js';

@@ -1,7 +1,7 @@
 import type { ConfigSource, EffectiveConfig } from '../../../model/kafka-config.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { throwOnErrorCode } from './throw-on-error.js';
+import { throwOnErrorCode } from './error-codes.js';
 import { arrayField, booleanField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 export const topicResource = (name: string) => ({ resourceType: 2, resourceName: name });

@@ -1,15 +1,13 @@
 // Routes admin requests to a specific Kafka 4 node, or to any broker that can reach the active controller.
 import type { Duplex } from 'node:stream';
-import { AppError } from '../../../errors/app-error.js';
-import { errorReasonOf } from '../../../errors/reason.js';
+import { AppError, errorReasonOf } from '../../../errors/app-error.js';
 import { combineAbortSignals } from '../../../util/signals.js';
 import type { HostName } from '../../../model/cluster.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { BrokerConnectionPool, type ConnectionSecurity, type BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { CHECK_BROKER_REMEDY } from '../../../wire/dial.js';
-import { placedInstancesOf } from '../../../model/queries/instances.js';
-import { validBrokerRegistrations, KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/brokers.js';
+import { placedInstancesOf, validBrokerRegistrations, KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/instances.js';
 import { readQuorum, type Quorum } from './quorum.js';
 
 export interface AdminContext {

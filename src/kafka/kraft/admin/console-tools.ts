@@ -1,6 +1,5 @@
 // Arguments for the Kafka 4 console producer and consumer, which authenticate with the node's certificate.
-import { brokerEndpoint, KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
-import { instancesOf } from '../../../model/queries/instances.js';
+import { brokerEndpoint, KAFKA_COMPONENT, instancesOf } from '../../../model/queries/instances.js';
 import type { ConsoleTools } from '../../live/console-round-trip.js';
 import { usesRetiredCa } from '../security/retired-ca.js';
 

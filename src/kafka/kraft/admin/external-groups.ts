@@ -1,7 +1,7 @@
 // The group offsets of a cluster that fams-ops does not manage. ListGroups omits groups without an error, so this also reports when it may.
 import { OFFSETS_TOPIC } from '../../../model/queries/internal-topics.js';
 import { registeredBrokerIds } from '../../../model/queries/topics.js';
-import { errorMessageOf, errorReasonOf } from '../../../errors/reason.js';
+import { errorMessageOf, errorReasonOf } from '../../../errors/app-error.js';
 import type { BrokerMetadata, ConsumerGroupList, RegisteredBroker } from '../../../model/observed.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';

@@ -2,18 +2,17 @@
 import { metadataOf } from '../../../model/queries/topics.js';
 import type { ReadOnlyCluster, TopicConfigs } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';
-import type { ClusterMetadata, RegisteredBroker, TopicState } from '../../../model/observed.js';
+import type { ClusterMetadata, RegisteredBroker, TopicState, ReadResult } from '../../../model/observed.js';
 import { BrokerConnectionPool, type BrokerClient, type ConnectionSecurity } from '../../../wire/kafka-4/broker.js';
 import { LeaderRouter } from '../../live/leader-router.js';
 import { listAcls } from './acls.js';
 import { readExternalGroups } from './external-groups.js';
-import { leaderRetryOf } from './leader-errors.js';
+import { leaderRetryOf } from './error-codes.js';
 import { readBrokerMetadata, TOPICS_PER_REQUEST } from './metadata.js';
 import { readClientQuotas } from './quotas.js';
 import { fetchCommittedBatches, readClusterIds, readCurrentLeaderEpochs, type WithConnection } from './record-log.js';
 import { listOffsetsAt, SPECIAL_TIMESTAMPS } from './records.js';
-import { errorReasonOf } from '../../../errors/reason.js';
-import type { ReadResult } from '../../../model/read-result.js';
+import { errorReasonOf } from '../../../errors/app-error.js';
 import { brokerErrorOf } from '../../../wire/kafka-4/errors.js';
 import { CONFIG_SOURCE_BY_CODE, describeConfigs, topicResource } from './configs.js';
 

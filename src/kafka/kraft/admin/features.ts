@@ -1,6 +1,5 @@
 // Reads and raises feature levels, such as metadata.version.
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../../model/queries/instances.js';
 import { AppError } from '../../../errors/app-error.js';
 import { requireScriptSuccess } from '../../../hosts/session/scripts.js';
 import type { FeatureAdmin } from '../../../model/kafka-admin.js';
@@ -13,7 +12,7 @@ import { defaultLevelsOf, featureTableOf } from '../releases/versions.js';
 import { kafkaToolConnectionArgs } from '../tool-commands.js';
 import { withAnyBroker, type AdminContext } from './connections.js';
 import { awaitMetadataPropagation } from './propagation.js';
-import { errorFieldsGuard, throwOnErrorCode } from './throw-on-error.js';
+import { errorFieldsGuard, throwOnErrorCode } from './error-codes.js';
 import { arrayField, booleanField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
 
 const describeFeatures = defineKafkaApiCall(

@@ -6,7 +6,7 @@ import { groupByTopic, partitionName, type PartitionId } from '../../../model/pl
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName, brokerErrorOf } from '../../../wire/kafka-4/errors.js';
-import { throwOnErrorCode } from './throw-on-error.js';
+import { throwOnErrorCode } from './error-codes.js';
 import { withCoordinator, retryWhileCoordinatorLoads } from './group-coordinator.js';
 import { LAST_VERSION_WITH_TOPIC_NAMES, readCommittedOffsets } from './group-offsets.js';
 import type { AdminContext } from './connections.js';

@@ -1,8 +1,8 @@
-import type { ReadResult } from '../../../model/read-result.js';
+import type { ReadResult } from '../../../model/observed.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName, brokerErrorOf } from '../../../wire/kafka-4/errors.js';
-import { throwOnErrorCode } from './throw-on-error.js';
+import { throwOnErrorCode } from './error-codes.js';
 import { withBroker, withAnyBroker, type AdminContext } from './connections.js';
 import { poll } from '../../../util/poll.js';
 import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';

@@ -1,8 +1,7 @@
 // Members of groups and their assignments. Each group type has its own request.
 import type { ConsumerGroupType } from '../../../model/groups.js';
-import type { GroupMember } from '../../../model/observed.js';
+import type { GroupMember, ReadResult } from '../../../model/observed.js';
 import type { PartitionId } from '../../../model/plan/replicas.js';
-import type { ReadResult } from '../../../model/read-result.js';
 import { ByteReader } from '../../../wire/bytes.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';

@@ -1,5 +1,4 @@
-import type { CommittedPartitionOffset } from '../../../model/observed.js';
-import type { ReadResult } from '../../../model/read-result.js';
+import type { CommittedPartitionOffset, ReadResult } from '../../../model/observed.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName } from '../../../wire/kafka-4/errors.js';

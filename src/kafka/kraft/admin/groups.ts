@@ -1,7 +1,7 @@
 // Groups of all types, with their members and offsets. Each broker coordinates some of them.
 import { OFFSETS_TOPIC } from '../../../model/queries/internal-topics.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
-import { errorMessageOf, errorReasonOf } from '../../../errors/reason.js';
+import { errorMessageOf, errorReasonOf } from '../../../errors/app-error.js';
 import { pluralize, formatList } from '../../../util/text.js';
 import type { ConsumerGroupType } from '../../../model/groups.js';
 import type {
@@ -15,7 +15,7 @@ import { partitionName } from '../../../model/plan/replicas.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
-import { throwOnErrorCode } from './throw-on-error.js';
+import { throwOnErrorCode } from './error-codes.js';
 import { retryWhileCoordinatorLoads } from './group-coordinator.js';
 import { CONSUMER_PROTOCOL, MEMBER_READER_BY_GROUP_TYPE, type MemberAssignment } from './group-members.js';
 import { toCommittedPartition, readCommittedOffsets, readShareOffsets } from './group-offsets.js';

@@ -1,9 +1,7 @@
 // Makes a running broker reload the keystore of its client listeners, and proves the result with TLS handshakes.
 import { certificatesIn } from '../../../certificates/parse.js';
-import { KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../../model/queries/instances.js';
-import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { KAFKA_COMPONENT, runningBrokerId, placedInstancesOf } from '../../../model/queries/instances.js';
+import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import type { HostName } from '../../../model/cluster.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { ListenerCertificate, ListenerEndpoint } from '../../../model/pki.js';
@@ -13,7 +11,7 @@ import { loadAdminCredentials } from './admin-certificate.js';
 import { alterConfigs, brokerResource, toAlterableConfig } from './configs.js';
 import { withBroker, type AdminContext } from './connections.js';
 import { readQuorum } from './quorum.js';
-import { throwOnErrorCode } from './throw-on-error.js';
+import { throwOnErrorCode } from './error-codes.js';
 import { poll, retry } from '../../../util/poll.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 

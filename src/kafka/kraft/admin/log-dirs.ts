@@ -1,11 +1,10 @@
 // The log directories of a broker. After an I/O error Kafka takes one offline until the broker is restarted.
-import type { LogDirectory } from '../../../model/observed.js';
+import type { LogDirectory, ReadResult } from '../../../model/observed.js';
 import { groupByTopic, partitionName, type PartitionId } from '../../../model/plan/replicas.js';
-import type { ReadResult } from '../../../model/read-result.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName } from '../../../wire/kafka-4/errors.js';
-import { throwOnErrorCode } from './throw-on-error.js';
+import { throwOnErrorCode } from './error-codes.js';
 import { arrayField, numberField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 const describeLogDirs = defineKafkaApiCall(

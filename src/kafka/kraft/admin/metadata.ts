@@ -1,12 +1,12 @@
 // Reads Kafka 4 cluster metadata into the model that both Kafka generations share.
 import type { BrokerMetadata, PartitionState, ClusterMetadata, TopicState } from '../../../model/observed.js';
-import { MIN_ISR_KEY, minIsr } from '../../../model/queries/min-insync-replicas.js';
+import { MIN_ISR_KEY, minIsr } from '../../../model/queries/topics.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { describeConfigs, CLUSTER_DEFAULT_RESOURCE, topicResource, CONFIG_SOURCE_BY_CODE } from './configs.js';
 import { readFeatures } from './features.js';
-import { throwOnErrorCode } from './throw-on-error.js';
+import { throwOnErrorCode } from './error-codes.js';
 import { effectiveMinIsr } from '../config/node-config.js';
 import type { Quorum } from './quorum.js';
 import { readEligibleLeaders } from './replicas.js';

@@ -1,7 +1,7 @@
 // Requests that list and unregister brokers and controllers, including those that are down.
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { errorFieldsGuard, throwOnErrorCode } from './throw-on-error.js';
+import { errorFieldsGuard, throwOnErrorCode } from './error-codes.js';
 import { booleanField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 export interface BrokerRegistration {

@@ -1,10 +1,11 @@
 // Round-trip probe: produces a record to a partition leader and fetches it back.
-import { PROBE_TOPIC } from '../../../model/queries/own-names.js';
+import { PROBE_TOPIC } from '../../../model/queries/internal-topics.js';
 import { produceRecord } from '../../../wire/kafka-4/produce.js';
 import type { ProbeRecordSenderFactory } from '../../live/probe.js';
 import { loadAdminCredentials } from './admin-certificate.js';
-import { withNodeConnection } from './connections.js';
+import { withNodeConnection, withBroker, type AdminContext } from './connections.js';
 import { readRecord } from './records.js';
+import type { ClusterMetadata } from '../../../model/observed.js';
 
 export const kraftProbeSender: ProbeRecordSenderFactory = (resolved, live, deadlineMs) => (leader, partition, text) => {
   const context = { resolved, live, deadlineMs, access: () => loadAdminCredentials(resolved, live) };
@@ -19,3 +20,19 @@ export const kraftProbeSender: ProbeRecordSenderFactory = (resolved, live, deadl
     return { ackMs, ms: performance.now() - startedAt };
   });
 };
+
+// Measures acks=all produce latency, the backpressure signal for operations that put load on the brokers.
+
+/** Produce latency of the slowest probe topic partition, in ms; null if any record was not acknowledged. */
+export async function measureProduceLatency(context: AdminContext, { topics }: ClusterMetadata): Promise<number | null> {
+  const partitions = topics.find(({ name }) => name === PROBE_TOPIC)?.partitions ?? [];
+  const times = await Promise.all(
+    partitions.map(({ partition, leader }) =>
+      withBroker(context, leader, async (broker) => {
+        const startedAt = performance.now();
+        return (await produceRecord(broker, PROBE_TOPIC, partition, 'fams-ops')).ok ? performance.now() - startedAt : null;
+      }).catch(() => null),
+    ),
+  );
+  return times.reduce<number | null>((max, ms) => (max === null || ms === null ? null : Math.max(max, ms)), 0);
+}

@@ -2,7 +2,7 @@
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { brokerErrorOf } from '../../../wire/kafka-4/errors.js';
-import { errorFieldsGuard, throwOnErrorCode } from './throw-on-error.js';
+import { errorFieldsGuard, throwOnErrorCode } from './error-codes.js';
 import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 /** A replica of the metadata log. A replaced controller appears twice: as a dead voter and as an observer with the same id. */

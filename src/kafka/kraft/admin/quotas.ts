@@ -3,7 +3,7 @@ import { quotaEntityName } from '../../../model/queries/quotas.js';
 import type { ClientQuota } from '../../../model/acls.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { throwOnErrorCode } from './throw-on-error.js';
+import { throwOnErrorCode } from './error-codes.js';
 import { withAnyBroker, type AdminContext } from './connections.js';
 import { awaitMetadataPropagation } from './propagation.js';
 import { booleanField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';

@@ -4,7 +4,7 @@ import { groupByTopic, partitionName, type PartitionId, type Reassignment, type 
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { brokerErrorOf, type KafkaErrorName } from '../../../wire/kafka-4/errors.js';
-import { throwOnErrorCode } from './throw-on-error.js';
+import { throwOnErrorCode } from './error-codes.js';
 import { withAnyBroker, type AdminContext } from './connections.js';
 import { readQuotaEntries, writeQuotaEntries } from './quota-store.js';
 import { readBrokerMetadata, readReassignments } from './metadata.js';

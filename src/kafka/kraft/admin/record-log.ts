@@ -1,6 +1,5 @@
 // Reads and writes whole record batches, for backups and restores.
-import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import {
   BatchNotWrittenError,
@@ -26,7 +25,7 @@ import { messageSetToBatches, requireReadable } from '../../live/message-batches
 import { withAnyBroker, withBroker, type AdminContext } from './connections.js';
 import { retryWhileCoordinatorLoads } from './group-coordinator.js';
 import { fetchFrom, READ_COMMITTED, type PartitionFetchResult } from './records.js';
-import { throwOnErrorCode } from './throw-on-error.js';
+import { throwOnErrorCode } from './error-codes.js';
 import { arrayField, booleanField, nullableField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
 
 /** Runs a callback on a connection, which turns whatever the callback throws into a retriable WIRE_FAILED. */

@@ -1,10 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { AppError } from '../../../errors/app-error.js';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import type { FetchedRecords, OffsetBounds } from '../../../model/kafka-admin.js';
-import type { TopicPartitionOffset } from '../../../model/observed.js';
+import type { TopicPartitionOffset, ReadResult } from '../../../model/observed.js';
 import { groupByTopic, partitionName, type PartitionId } from '../../../model/plan/replicas.js';
-import type { ReadResult } from '../../../model/source.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName, brokerErrorOf } from '../../../wire/kafka-4/errors.js';
@@ -16,7 +14,7 @@ import {
 } from '../../../wire/kafka-4/record-batch.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 import { withBroker, type AdminContext } from './connections.js';
-import { isRetriableLeaderError, leaderFailure } from './leader-errors.js';
+import { isRetriableLeaderError, leaderFailure } from './error-codes.js';
 import { bytesField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 /** Special ListOffsets timestamps for the earliest and latest offsets. */

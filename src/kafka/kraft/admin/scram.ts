@@ -6,9 +6,9 @@ import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { brokerErrorOf } from '../../../wire/kafka-4/errors.js';
 import type { ScramCredential, CredentialsAndAcls, PasswordLogin } from '../../../model/acls.js';
-import { bytesField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
-import { throwOnErrorCode } from './throw-on-error.js';
+import { throwOnErrorCode } from './error-codes.js';
 import { readAcls } from './acls.js';
+import { bytesField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 
 const SHA_512 = 2;
 const MECHANISMS: Readonly<Record<number, string>> = { 1: 'SCRAM-SHA-256', [SHA_512]: 'SCRAM-SHA-512' };

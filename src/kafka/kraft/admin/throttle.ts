@@ -1,6 +1,5 @@
 // Sets and removes the replication throttle for partition reassignments, with the same configs as kafka-reassign-partitions.sh.
-import { KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../../model/queries/instances.js';
+import { KAFKA_COMPONENT, runningBrokerId, placedInstancesOf } from '../../../model/queries/instances.js';
 import { FOLLOWER_THROTTLED_REPLICAS, LEADER_THROTTLED_REPLICAS, THROTTLE_RATE_KEYS } from '../../../model/queries/throttle.js';
 import { indexByName } from '../../../model/queries/topics.js';
 import type { ThrottleAdmin } from '../../../model/kafka-admin.js';
@@ -8,7 +7,7 @@ import type { ClusterMetadata, TopicState } from '../../../model/observed.js';
 import { groupByTopic, type Reassignment } from '../../../model/plan/replicas.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { alterConfigs, brokerResource, topicResource, readBrokerConfig, toAlterableConfig } from './configs.js';
-import { throwOnErrorCode } from './throw-on-error.js';
+import { throwOnErrorCode } from './error-codes.js';
 import { withBroker, withAnyBroker, type AdminContext } from './connections.js';
 import { writeQuotaEntries } from './quota-store.js';
 import { readClusterMetadata } from './metadata.js';

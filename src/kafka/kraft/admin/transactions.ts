@@ -1,14 +1,12 @@
 // Open transactions. Partition leaders know which producers have one; the transaction coordinators know its id and start time.
-import type { ClusterMetadata, TopicPartitionOffset } from '../../../model/observed.js';
+import type { ClusterMetadata, TopicPartitionOffset, ReadResult } from '../../../model/observed.js';
 import { groupByTopic, partitionName, type PartitionId } from '../../../model/plan/replicas.js';
-import type { ReadResult } from '../../../model/read-result.js';
 import type { OpenTransaction, OpenTransactions, TransactionAdmin } from '../../../model/transactions.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
-import { throwOnErrorCode } from './throw-on-error.js';
+import { throwOnErrorCode, leaderFailure } from './error-codes.js';
 import { withBroker, type AdminContext } from './connections.js';
-import { leaderFailure } from './leader-errors.js';
 import { findTransactionMarkers, readOffsets } from './records.js';
 import { arrayField, numberField, structField, stringField } from '../../../wire/kafka-4/shape.js';
 

@@ -1,6 +1,5 @@
 // Chooses the leaders for an unclean leader election on Kafka 4, from each replica's log end offset and last leader epoch.
-import { KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../../model/queries/instances.js';
+import { KAFKA_COMPONENT, runningBrokerId, placedInstancesOf } from '../../../model/queries/instances.js';
 import { toAppError } from '../../../errors/app-error.js';
 import { createUncleanLeaderChooser, logEndUnavailableError } from '../../live/unclean-election.js';
 import { loadAdminCredentials } from './admin-certificate.js';

@@ -1,12 +1,10 @@
 // kafka.certificates: are the CA and the mTLS certificates valid, or is a certificate rotation due?
 import { certificatesIn, parseCertificate, isoDate, commonNamesIn, type CertificateInfo } from '../../../certificates/parse.js';
-import { check } from '../../../model/checks/check.js';
-import { facts } from '../../../model/checks/sources.js';
+import { check, facts, CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostFacts } from '../../../model/facts.js';
 import { caKeyFilesOf, type PlannedCertificate } from '../../../model/membership.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../model/checks/findings.js';
 import { changes, conditional, forHost, on, ops, reads, remedy, restarts } from '../../../model/checks/remedy.js';
 import { DAY_MS } from '../../../util/units.js';
 import { nodeCertificatesSource, type PeerCertificate } from '../security/live/peer-certificates.js';

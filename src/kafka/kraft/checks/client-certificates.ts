@@ -1,19 +1,8 @@
 // kafka.client-certificates: is a client certificate that fams-ops issued, or a CA in `tls.clientCa`, about to expire?
 import { certificatesIn, commonNamesIn, isoDate, parseCertificate } from '../../../certificates/parse.js';
 import type { Finding, RemedyOrText } from '../../../model/check.js';
-import { check } from '../../../model/checks/check.js';
-import {
-  changes,
-  CLUSTER_FINDING_TARGET,
-  conditional,
-  crit,
-  ok,
-  okFindingWithAdvice,
-  ops,
-  remedy,
-  warn,
-} from '../../../model/checks/findings.js';
-import { facts } from '../../../model/checks/sources.js';
+import { check, CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn, facts } from '../../../model/checks/check.js';
+import { changes, conditional, ops, remedy } from '../../../model/checks/remedy.js';
 import { issuedCertificatesOf, type IssuedClientCertificate } from '../../../model/queries/issued-certificates.js';
 import { credentialOf, userPrincipalOf } from '../../../model/queries/users.js';
 import { DAY_MS } from '../../../util/units.js';

@@ -1,8 +1,7 @@
-import { check } from '../../../model/checks/check.js';
+import { check, crit, ok, unknown, remedy, ops, conditional } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostName } from '../../../model/cluster.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
-import { crit, ok, unknown, remedy, ops, conditional } from '../../../model/checks/findings.js';
 import { clientListenersSource, listenerProblems, type ClientListenerEvidence } from '../security/live/client-listeners.js';
 import { removeBrokerConfigsCommand } from '../security/removal-commands.js';
 

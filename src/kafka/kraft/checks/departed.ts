@@ -1,6 +1,5 @@
 // controller.departed: are nodes that have left the inventory still registered in the KRaft cluster?
-import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../../../model/checks/findings.js';
-import { check } from '../../../model/checks/check.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional, check } from '../../../model/checks/check.js';
 import { registeredNodes, metadata } from '../../live/sources.js';
 import { nodesRemovedFromInventory, holdsReplicas } from '../../../model/queries/departed-nodes.js';
 import { CONTROLLER } from '../controller-spec.js';

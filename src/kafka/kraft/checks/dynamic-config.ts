@@ -1,10 +1,9 @@
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
-import { MIN_ISR_KEY } from '../../../model/queries/min-insync-replicas.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/instances.js';
+import { MIN_ISR_KEY } from '../../../model/queries/topics.js';
 import { THROTTLE_RATE_KEYS } from '../../../model/queries/throttle.js';
-import { check } from '../../../model/checks/check.js';
+import { check, okFindingWithAdvice, CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
-import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../../model/checks/findings.js';
 import { brokerConfigSource } from '../../live/node-sources.js';
 import { metadata } from '../../live/sources.js';
 import { clusterWideConfigs } from '../config/cluster-settings.js';

@@ -1,9 +1,7 @@
 // kafka.features: is the last upgrade finalized?
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/instances.js';
 import { describeUnfinalized, isUnfinalized, METADATA_VERSION } from '../../../model/queries/features.js';
-import { CLUSTER_FINDING_TARGET, unknown, ok, okFindingWithAdvice, remedy, reads } from '../../../model/checks/findings.js';
-import { check } from '../../../model/checks/check.js';
-import { facts } from '../../../model/checks/sources.js';
+import { CLUSTER_FINDING_TARGET, unknown, ok, okFindingWithAdvice, remedy, reads, check, facts } from '../../../model/checks/check.js';
 import { metadata } from '../../live/sources.js';
 import { recordedFeatureFloor } from '../releases/feature-floor.js';
 

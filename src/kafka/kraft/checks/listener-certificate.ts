@@ -1,9 +1,8 @@
 // kafka.listener-certificate: is the certificate from the inventory's `tls` about to expire?
 import { certificatesIn, isoDate, parseCertificate, type CertificateInfo } from '../../../certificates/parse.js';
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
-import { check } from '../../../model/checks/check.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn, remedy, ops, conditional } from '../../../model/checks/findings.js';
-import { facts } from '../../../model/checks/sources.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/instances.js';
+import { check, CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn, facts } from '../../../model/checks/check.js';
+import { remedy, ops, conditional } from '../../../model/checks/remedy.js';
 import type { Finding } from '../../../model/check.js';
 import type { ListenerCertificate } from '../../../model/pki.js';
 import { DAY_MS } from '../../../util/units.js';

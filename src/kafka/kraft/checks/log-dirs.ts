@@ -1,8 +1,7 @@
-import { check } from '../../../model/checks/check.js';
+import { check, crit, ok, remedy, ops, conditional } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostName } from '../../../model/cluster.js';
 import type { LogDirectory } from '../../../model/observed.js';
-import { crit, ok, remedy, ops, conditional } from '../../../model/checks/findings.js';
 import { logDirs } from '../../live/node-sources.js';
 
 export const kafkaLogDirs = check({

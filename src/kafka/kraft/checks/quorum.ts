@@ -1,19 +1,10 @@
 // controller.quorum: is there an active KRaft controller, and are all others voters that follow it?
-import {
-  attributeToHostOutage,
-  CLUSTER_FINDING_TARGET,
-  crit,
-  ok,
-  restartRemedy,
-  warn,
-  remedy,
-  ops,
-} from '../../../model/checks/findings.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn, check } from '../../../model/checks/check.js';
+import { remedy, ops } from '../../../model/checks/remedy.js';
 import { formatList } from '../../../util/text.js';
-import { check } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import { countVoters } from '../../../model/queries/quorum.js';
-import { majorityOf } from '../../../model/queries/quorum-members.js';
+import { majorityOf } from '../../../model/queries/instances.js';
 import { CONTROLLER } from '../controller-spec.js';
 import { controllerStatusSource } from '../quorum/live/sources.js';
 import { toQuorumMembers } from '../quorum/live/voters.js';

@@ -1,10 +1,8 @@
 import { formatList } from '../../../util/text.js';
-import { check } from '../../../model/checks/check.js';
-import { facts } from '../../../model/checks/sources.js';
+import { check, facts, attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostFacts } from '../../../model/facts.js';
 import type { PlacedInstance } from '../../../model/resolved.js';
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../../model/checks/findings.js';
 import { conditional, ops, reads, remedy, restarts } from '../../../model/checks/remedy.js';
 import { readProperties } from '../../../service-files/formats/properties-parser.js';
 import { hasStoppedFetching, type Quorum } from '../admin/quorum.js';

@@ -1,12 +1,11 @@
 // kafka.throttle: is a replication throttle left over from a partition reassignment?
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/instances.js';
 import { THROTTLE_RATE_KEYS, THROTTLED_REPLICAS_KEYS } from '../../../model/queries/throttle.js';
 import { indexByName } from '../../../model/queries/topics.js';
-import { check } from '../../../model/checks/check.js';
+import { check, okFindingWithAdvice, CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../../model/checks/check.js';
 import type { Finding, Remedy } from '../../../model/check.js';
 import type { ClusterMetadata } from '../../../model/observed.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
-import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../../model/checks/findings.js';
 import { brokerConfigSource } from '../../live/node-sources.js';
 import { metadata } from '../../live/sources.js';
 import { dynamicConfigs, removeDynamicConfigCommand, type DynamicConfig } from '../config/dynamic-configs.js';

@@ -6,11 +6,10 @@ import {
 } from '../../../model/queries/transactions.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
 import { pluralize, formatList } from '../../../util/text.js';
-import { check } from '../../../model/checks/check.js';
+import { check, CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy } from '../../../model/checks/findings.js';
 import { abortHangingTransactionCommand, terminateTransactionCommand } from '../tool-commands.js';
 import { openTransactionsSource } from '../../live/sources.js';
 

@@ -4,12 +4,11 @@ import { competingQuotasOf, currentQuotaOf, describeQuota, hasQuotaDrift, quotaE
 import { describeUnmanagedPrincipal, findUnmanagedPrincipals, type UnmanagedPrincipal } from '../../../model/queries/unmanaged-access.js';
 import { diffUserAcls, describeAcls, isOptionalAcl, undeclaredPrincipals, type UndeclaredPrincipal } from '../../../model/queries/acls.js';
 import { formatList } from '../../../util/text.js';
-import { check } from '../../../model/checks/check.js';
+import { check, okFindingWithAdvice, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { KafkaUser } from '../../../model/cluster.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { CredentialsAndAcls, SuppliedPasswordState } from '../../../model/acls.js';
-import { okFindingWithAdvice, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../../model/checks/findings.js';
 import { changes, conditional, destroys, ops, reads, remedy } from '../../../model/checks/remedy.js';
 import { removeQuotaCommand, revokeUserAccessCommand } from '../security/removal-commands.js';
 import { usersAndAclsSource } from '../../live/sources.js';

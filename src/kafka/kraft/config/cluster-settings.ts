@@ -1,5 +1,5 @@
 // Inventory configs that apply to the whole cluster and cannot be set in a broker's properties file alone.
-import { MIN_ISR_KEY, defaultMinIsr } from '../../../model/queries/min-insync-replicas.js';
+import { MIN_ISR_KEY, defaultMinIsr } from '../../../model/queries/topics.js';
 import type { Host } from '../../../model/cluster.js';
 
 /** The cluster-wide dynamic configs; the controllers' files only set initial values. `kafka:` in the inventory overrides `controller:`. */

@@ -1,7 +1,6 @@
 // Dynamic broker configs, which kafka-configs.sh stores in the cluster metadata. They override the properties files and survive restarts.
 import type { Remedy } from '../../../model/check.js';
-import { KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../../model/queries/instances.js';
+import { KAFKA_COMPONENT, runningBrokerId, placedInstancesOf } from '../../../model/queries/instances.js';
 import type { HostName } from '../../../model/cluster.js';
 import type { NodeConfig } from '../../../model/kafka-config.js';
 import type { ClusterMetadata } from '../../../model/observed.js';

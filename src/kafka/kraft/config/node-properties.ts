@@ -1,7 +1,6 @@
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
-import { instanceEndpoint, instancesOf } from '../../../model/queries/instances.js';
+import { KAFKA_COMPONENT, instanceEndpoint, instancesOf } from '../../../model/queries/instances.js';
 import { defaultReplicationFactor } from '../../../model/queries/internal-topics.js';
-import { defaultMinIsr } from '../../../model/queries/min-insync-replicas.js';
+import { defaultMinIsr } from '../../../model/queries/topics.js';
 import type { ComponentName } from '../../../model/cluster.js';
 import type { Instance, ResolvedInstances } from '../../../model/component.js';
 import { formatPropertyLines, renderProperties } from '../../../service-files/formats/properties.js';

@@ -1,8 +1,7 @@
 // Plans the parts of a Kafka upgrade that are not restarts: recording the feature floor, finalizing, and removing obsolete releases.
 import { describeUnfinalized, formatLevels, isUnfinalized } from '../../../model/queries/features.js';
 import type { FeatureLevels } from '../../../model/observed.js';
-import { actionHead, type Action } from '../../../model/plan/action.js';
-import type { Stage } from '../../../model/plan/stage.js';
+import { actionHead, type Action, type Stage } from '../../../model/plan/action.js';
 import type { PlacedInstance, ObservedCluster } from '../../../model/resolved.js';
 import { previousSoftwareRemoval } from '../../../service-files/actions.js';
 import {

@@ -1,14 +1,12 @@
 // Plans the formatting of KRaft data directories, and decides whether it bootstraps a new cluster.
-import { majorityOf, quorumMembersOf } from '../../../model/queries/quorum-members.js';
+import { majorityOf, quorumMembersOf, instanceHoldsData } from '../../../model/queries/instances.js';
 import { formatList } from '../../../util/text.js';
-import type { AppError } from '../../../errors/app-error.js';
+import { refusal, type AppError } from '../../../errors/app-error.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { InitialQuorum } from '../../../model/membership.js';
 import type { Action } from '../../../model/plan/action.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
 import { findDamagedKraftFiles } from '../damaged-files.js';
-import { instanceHoldsData } from '../../../model/queries/instances.js';
-import { refusal } from '../../../errors/refusal.js';
 
 /**
  * Whether the controllers must bootstrap a new cluster. No metadata can be committed until a majority has started, so until then any

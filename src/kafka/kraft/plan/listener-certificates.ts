@@ -1,12 +1,10 @@
 // Plans the installation, renewal and removal of the certificates from the inventory's `tls`.
 import { chainCoversName } from '../../../certificates/listener.js';
 import { certificatesIn, isoDate, parseCertificate } from '../../../certificates/parse.js';
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../../model/queries/instances.js';
 import type { FactsByHost, HostFacts } from '../../../model/facts.js';
 import type { ClusterPki, ListenerEndpoint, LoadedListenerCertificate } from '../../../model/pki.js';
-import type { Action } from '../../../model/plan/action.js';
-import type { Stage } from '../../../model/plan/stage.js';
+import type { Action, Stage } from '../../../model/plan/action.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
 import { runsPlannedFiles } from '../../../service-files/fingerprint.js';
 import { deployedListenerCertificate, hasUnfinishedReload, listenerCaFileText, tlsListenerOf } from '../security/listener-certificate.js';

@@ -1,9 +1,7 @@
 // Reviews the certificates from the inventory's `tls`: which are refused, and which cut off clients that trust the deployed CA.
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../../model/queries/instances.js';
-import type { AppError } from '../../../errors/app-error.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../../model/queries/instances.js';
+import { refusal, type AppError } from '../../../errors/app-error.js';
 import { formatList } from '../../../util/text.js';
-import { refusal } from '../../../errors/refusal.js';
 import type { FactsByHost, HostFacts } from '../../../model/facts.js';
 import type { CertificateDefect, ClusterPki, ListenerCertificate, LoadedListenerCertificate, ProvisionScope } from '../../../model/pki.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';

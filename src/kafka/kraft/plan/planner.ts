@@ -1,7 +1,7 @@
 // The planning steps that only KRaft needs.
 import type { ObservedCluster, ResolvedCluster } from '../../../model/resolved.js';
 import type { FactsByHost } from '../../../model/facts.js';
-import type { Stage } from '../../../model/plan/stage.js';
+import type { Stage } from '../../../model/plan/action.js';
 import { checkVoterEndpointsUnchanged } from '../quorum/moved-voters.js';
 import { downgradeRefusals } from '../releases/feature-floor.js';
 import { isSecurityChangeInProgress } from '../security/pki.js';

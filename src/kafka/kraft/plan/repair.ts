@@ -3,14 +3,12 @@
 // A broker never votes and re-reports its replicas under a new directory id, so both files can simply be rewritten. A controller must not
 // vote twice in an epoch or under a directory id that is not its own, so it rejoins with a new directory id once the other controllers have
 // a quorum without it. If they cannot form one, it recovers its directory id from its own metadata log.
-import { majorityOf, quorumComponent } from '../../../model/queries/quorum-members.js';
+import { majorityOf, quorumComponent, instanceHoldsData } from '../../../model/queries/instances.js';
 import { formatList } from '../../../util/text.js';
 import type { ComponentName, HostName } from '../../../model/cluster.js';
 import type { FactsByHost } from '../../../model/facts.js';
-import type { Action, Risk } from '../../../model/plan/action.js';
-import type { Stage } from '../../../model/plan/stage.js';
+import type { Action, Risk, Stage } from '../../../model/plan/action.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
-import { instanceHoldsData } from '../../../model/queries/instances.js';
 import { startAction, stopAction, isServiceActive } from '../../../service-files/actions.js';
 import { findDamagedKraftFiles, quorumStatePath } from '../damaged-files.js';
 

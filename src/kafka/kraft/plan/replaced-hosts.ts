@@ -1,9 +1,8 @@
 // Notes and stages for the addresses of replaced hosts, which the controllers block. See ../quorum/replaced-hosts.ts.
-import { majorityOf, quorumMembersOf } from '../../../model/queries/quorum-members.js';
+import { majorityOf, quorumMembersOf } from '../../../model/queries/instances.js';
 import { formatList } from '../../../util/text.js';
 import type { FactsByHost } from '../../../model/facts.js';
-import type { Action, Risk } from '../../../model/plan/action.js';
-import type { Stage } from '../../../model/plan/stage.js';
+import type { Action, Risk, Stage } from '../../../model/plan/action.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
 import { restartAction } from '../../../service-files/restart.js';
 import { formerNodeAddresses, resolvedIps } from '../quorum/replaced-hosts.js';

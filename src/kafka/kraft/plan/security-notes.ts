@@ -1,8 +1,6 @@
 // Plan notes on security changes that affect clients: closed listeners and CA rotation.
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf, quorumWasInService } from '../../../model/queries/instances.js';
 import { certificatesIn, parseCertificate, isoDate } from '../../../certificates/parse.js';
-import { quorumWasInService } from '../../../model/queries/quorum-members.js';
 import { formatList } from '../../../util/text.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';

@@ -1,12 +1,9 @@
 // Refuses address and port changes that would break the KRaft quorum (exit code 5). Controllers find each other through the metadata log,
 // not their config files. A moved controller reports its endpoint to the active one, and none is elected if a majority moves.
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../../model/queries/instances.js';
-import { majorityOf, quorumComponent, quorumMembersOf } from '../../../model/queries/quorum-members.js';
-import type { AppError } from '../../../errors/app-error.js';
+import { KAFKA_COMPONENT, placedInstancesOf, majorityOf, quorumComponent, quorumMembersOf } from '../../../model/queries/instances.js';
+import { refusal, type AppError } from '../../../errors/app-error.js';
 import { formatList } from '../../../util/text.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
-import { refusal } from '../../../errors/refusal.js';
 
 /** The `address:port` that the controller last started with; null if it matches the inventory. */
 function previousEndpoint({ instance, layout, running, onDisk }: PlacedInstance): string | null {

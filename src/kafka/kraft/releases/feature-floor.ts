@@ -3,12 +3,10 @@
 // it runs.
 import { formatLevels, levelsAbove } from '../../../model/queries/features.js';
 import { instanceHoldsData } from '../../../model/queries/instances.js';
-import type { AppError } from '../../../errors/app-error.js';
-import { refusal } from '../../../errors/refusal.js';
+import { refusal, type AppError } from '../../../errors/app-error.js';
 import type { Layout } from '../../../model/component.js';
 import type { FactsByHost } from '../../../model/facts.js';
-import type { ClusterMetadata, FeatureLevels } from '../../../model/observed.js';
-import type { ReadResult } from '../../../model/read-result.js';
+import type { ClusterMetadata, FeatureLevels, ReadResult } from '../../../model/observed.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { readProperties } from '../../../service-files/formats/properties-parser.js';
 import { defaultLevelsOf, featureTableOf, minorOf, SHIPPED_VERSIONS } from './versions.js';

@@ -1,12 +1,10 @@
 // The CAs that the certificate listener trusts: the client CA of fams-ops, and those in `tls.clientCa`. No other listener trusts them.
 // The client CA is independent of the cluster CA, so that a rotation of the cluster CA leaves client certificates valid.
 import { clientCaName, parseCertificate } from '../../../certificates/parse.js';
-import { refusal } from '../../../errors/refusal.js';
-import type { AppError } from '../../../errors/app-error.js';
+import { refusal, type AppError } from '../../../errors/app-error.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { CertificateAuthority, ClientTrust, ClusterPki } from '../../../model/pki.js';
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../../model/queries/instances.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { hostDirsOf, type HostDirs } from '../../../service-files/paths.js';
 import { mostFrequent } from '../../../util/collections.js';

@@ -1,6 +1,6 @@
 // CA and certificate rotation for Kafka 4: derives the cluster id, the CA and the mTLS certificates from the files on the hosts.
 import { caName, certificatesIn, parseCertificate, isoDate, commonNamesIn, verifyCertificate } from '../../../certificates/parse.js';
-import { majorityOf, quorumMembersOf } from '../../../model/queries/quorum-members.js';
+import { majorityOf, quorumMembersOf } from '../../../model/queries/instances.js';
 import type { HostName } from '../../../model/cluster.js';
 import { mostFrequent } from '../../../util/collections.js';
 import type { DeployedConfig } from '../../../model/component.js';

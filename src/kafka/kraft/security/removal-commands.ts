@@ -1,8 +1,7 @@
 // Builds the commands that remove unmanaged ACLs, SCRAM credentials, quotas and configs, which fams-ops never deletes itself.
 import type { Remedy } from '../../../model/check.js';
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../../model/queries/instances.js';
 import { MAX_LISTED_ACLS, type AclWithOperations, type UnmanagedPrincipal } from '../../../model/queries/unmanaged-access.js';
-import { placedInstancesOf } from '../../../model/queries/instances.js';
 import type { ClientQuota } from '../../../model/acls.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { kafkaToolsCommand, type KafkaToolCall } from '../../tool-command.js';

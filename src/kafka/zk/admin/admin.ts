@@ -13,7 +13,7 @@ import { ZooKeeperError } from '../../../wire/zookeeper/server-error.js';
 import { ANY_ZNODE_VERSION, type ZooKeeperClient } from '../../../wire/zookeeper/client.js';
 import { withZooKeeper } from '../../../wire/zookeeper/with-zookeeper.js';
 import { readGroupOffsets } from './group-offsets.js';
-import { measureZkProduceLatency } from './produce-latency.js';
+import { measureZkProduceLatency } from './probe.js';
 import { registeredBrokerIds } from '../../../model/queries/topics.js';
 import { commitOffsets, deleteGroup } from './group-changes.js';
 import { chrootOf, ensembleEndpoints, readMetadataFromEndpoint } from './ensemble.js';

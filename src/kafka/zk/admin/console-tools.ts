@@ -1,6 +1,5 @@
 // Arguments for the Kafka 0.8 console tools. The producer connects to the brokers, and the consumer to ZooKeeper.
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
-import { instanceEndpoint, instancesOf } from '../../../model/queries/instances.js';
+import { KAFKA_COMPONENT, instanceEndpoint, instancesOf } from '../../../model/queries/instances.js';
 import { ZOOKEEPER } from '../zookeeper/serving.js';
 import type { ConsoleTools } from '../../live/console-round-trip.js';
 

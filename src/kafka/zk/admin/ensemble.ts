@@ -7,8 +7,7 @@ import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { ServerEndpoint } from '../../../wire/dial.js';
 import { fetchBrokerMetadata } from '../../../wire/kafka-0.8/queries.js';
 import { connectToZkServer, zookeeperServersOf } from '../zookeeper/live/servers.js';
-import { placedInstancesOf } from '../../../model/queries/instances.js';
-import { KAFKA_COMPONENT, desiredBrokerRegistration } from '../../../model/queries/brokers.js';
+import { placedInstancesOf, KAFKA_COMPONENT, desiredBrokerRegistration } from '../../../model/queries/instances.js';
 
 /** The broker's Metadata response for all topics. Throws on timeout. */
 export const readBrokerMetadata = (instance: Instance, live: LiveCluster, deadlineMs: number): Promise<BrokerMetadata> =>

@@ -1,11 +1,10 @@
 // Read-only access to a Kafka 0.8 cluster that fams-ops does not manage.
-import { sameBrokerRegistration } from '../../../model/queries/brokers.js';
+import { sameBrokerRegistration } from '../../../model/queries/instances.js';
 import { metadataOf } from '../../../model/queries/topics.js';
 import { AppError } from '../../../errors/app-error.js';
 import type { ReadOnlyCluster, TopicConfigs } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';
-import type { ClusterMetadata, RegisteredBroker, TopicState } from '../../../model/observed.js';
-import type { ReadResult } from '../../../model/read-result.js';
+import type { ClusterMetadata, RegisteredBroker, TopicState, ReadResult } from '../../../model/observed.js';
 import type { ZooKeeperClient } from '../../../wire/zookeeper/client.js';
 import { withZooKeeper } from '../../../wire/zookeeper/with-zookeeper.js';
 import type { ExternalEnsemble } from '../../live/broker-connection.js';

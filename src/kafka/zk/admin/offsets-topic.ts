@@ -1,7 +1,7 @@
 // Finds the groups that exist only in __consumer_offsets by reading that topic, because Kafka 0.8.2.1 has no API to list groups.
 import { formatList } from '../../../util/text.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
-import type { ReadResult } from '../../../model/read-result.js';
+import type { ReadResult } from '../../../model/observed.js';
 import { kafkaErrorName } from '../../../wire/kafka-0.8/error-names.js';
 import { sendRequests } from '../../../wire/kafka-0.8/exchange.js';
 import { fetchRequest } from '../../../wire/kafka-0.8/messages/fetch.js';

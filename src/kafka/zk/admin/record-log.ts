@@ -1,6 +1,6 @@
 // Reads and writes the messages of Kafka 0.8 as record batches, for backups and restores.
 import type { Duplex } from 'node:stream';
-import { errorMessageOf } from '../../../errors/reason.js';
+import { errorMessageOf } from '../../../errors/app-error.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import {
   BatchNotWrittenError,

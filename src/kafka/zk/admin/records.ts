@@ -1,8 +1,6 @@
-import { AppError } from '../../../errors/app-error.js';
-import { errorReasonOf } from '../../../errors/reason.js';
+import { AppError, errorReasonOf } from '../../../errors/app-error.js';
 import type { FetchedRecords, OffsetBounds } from '../../../model/kafka-admin.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
-import type { ReadResult } from '../../../model/source.js';
 import { MalformedDataError } from '../../../wire/bytes.js';
 import { KAFKA_ERROR, kafkaErrorName } from '../../../wire/kafka-0.8/error-names.js';
 import { sendRequest } from '../../../wire/kafka-0.8/exchange.js';
@@ -11,6 +9,7 @@ import { listOffsetsRequest, segmentOffsetsRequest, type OffsetSpec } from '../.
 import { readMessageSet, toMessage, type MessageSetSummary } from '../../../wire/kafka-0.8/messages/message-set.js';
 import { brokerConnectionFor, type BrokerRequestContext } from '../../live/broker-connection.js';
 import type { LeaderRouter, PartitionLeaderRequest } from '../../live/leader-router.js';
+import type { ReadResult } from '../../../model/observed.js';
 
 /** Larger records are skipped, because each record must fit in memory. */
 const MAX_RECORD_BYTES = 64 << 20;

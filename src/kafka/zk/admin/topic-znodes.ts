@@ -2,13 +2,13 @@
 // run therefore cannot leave a config change that the brokers were not notified of.
 import type { BrokerRacks } from '../../../model/queries/racks.js';
 import { AppError } from '../../../errors/app-error.js';
-import type { TopicChange } from '../../../model/plan/action.js';
 import type { Topic } from '../../../model/cluster.js';
 import { parseReplicaAssignment, parseTopicConfig } from './metadata-znodes.js';
 import type { ZooKeeperClient } from '../../../wire/zookeeper/client.js';
 import type { ZooKeeperRequest } from '../../../wire/zookeeper/request.js';
 import { createZNodeRequest, setZNodeDataRequest } from '../../../wire/zookeeper/requests.js';
 import { assignReplicas, partitionRange, type ReplicasByPartition } from './replica-assignment.js';
+import type { TopicChange } from '../../../model/kafka-admin.js';
 
 export interface ReplicaAssignmentInput {
   /** Ids of the registered brokers. */

@@ -2,8 +2,7 @@ import { toAppError } from '../../../errors/app-error.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import { kafkaErrorName } from '../../../wire/kafka-0.8/error-names.js';
 import { fetchReplicaEndOffsets } from '../../../wire/kafka-0.8/queries.js';
-import { instancesOf } from '../../../model/queries/instances.js';
-import { KAFKA_COMPONENT, desiredBrokerRegistration } from '../../../model/queries/brokers.js';
+import { instancesOf, KAFKA_COMPONENT, desiredBrokerRegistration } from '../../../model/queries/instances.js';
 import { createUncleanLeaderChooser, logEndUnavailableError, type ReplicaLogEndReader } from '../../live/unclean-election.js';
 
 const REQUEST_TIMEOUT_MS = 6000;

@@ -1,5 +1,4 @@
-import { crit, ok, unknown, remedy, ops, conditional, forHost, reads, restarts } from '../../../model/checks/findings.js';
-import { check } from '../../../model/checks/check.js';
+import { crit, ok, unknown, remedy, ops, conditional, forHost, reads, restarts, check } from '../../../model/checks/check.js';
 import type { Finding, Remedy } from '../../../model/check.js';
 import type { LogCleanerStatus } from '../../../model/observed.js';
 import type { PlacedInstance } from '../../../model/resolved.js';

@@ -1,5 +1,4 @@
-import { CLUSTER_FINDING_TARGET, crit, ok, remedy, ops, conditional, restarts } from '../../../model/checks/findings.js';
-import { check } from '../../../model/checks/check.js';
+import { CLUSTER_FINDING_TARGET, crit, ok, remedy, ops, conditional, restarts, check } from '../../../model/checks/check.js';
 import { metadata } from '../../live/sources.js';
 
 export const kafkaController = check({

@@ -1,6 +1,6 @@
 // Sizing rules for compaction. The Kafka 0.8.2.1 log cleaner loads all keys of a segment into its buffer, and dies if they do not fit.
 import type { Cluster, ComponentSettings } from '../../../model/cluster.js';
-import { heapSizeToKb } from '../../../service-files/heap.js';
+import { heapSizeToKb } from '../../../service-files/jvm.js';
 import type { ConfigProblem } from '../../generation.js';
 import { maxBrokerMessageBytes } from '../../message-size.js';
 

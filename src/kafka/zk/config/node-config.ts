@@ -1,7 +1,6 @@
 // The effective config of a Kafka 0.8 broker. The release has no DescribeConfigs API, so server.properties is the only source.
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../../model/queries/instances.js';
-import { MIN_ISR_KEY } from '../../../model/queries/min-insync-replicas.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../../model/queries/instances.js';
+import { MIN_ISR_KEY } from '../../../model/queries/topics.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { ConfigValue, NodeConfig, TopicDeletionPolicy } from '../../../model/kafka-config.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';

@@ -1,15 +1,13 @@
 // Renders the properties files on a broker host: the broker's own, and those for local producers and consumers.
 import type { ComponentSettings } from '../../../model/cluster.js';
 import type { Instance, ResolvedInstances } from '../../../model/component.js';
-import { instanceDirsOf, instanceEndpoint, instancesOf, portOf } from '../../../model/queries/instances.js';
+import { instanceDirsOf, instanceEndpoint, instancesOf, portOf, memoizePerCluster } from '../../../model/queries/instances.js';
 import { fillTemplate, readTemplate } from '../../../service-files/formats/templates.js';
 import { formatPropertyLines, renderProperties } from '../../../service-files/formats/properties.js';
-import { memoizePerCluster } from '../../../model/queries/once-per-cluster.js';
 import { zookeeperConnect } from '../zookeeper/connect-string.js';
 import { logCleanerConfig } from './compaction.js';
-import { isCompacted } from '../../../model/queries/topics.js';
+import { isCompacted, defaultMinIsr } from '../../../model/queries/topics.js';
 import { defaultReplicationFactor } from '../../../model/queries/internal-topics.js';
-import { defaultMinIsr } from '../../../model/queries/min-insync-replicas.js';
 import { maxRecordBytes, replicaFetchMaxBytes } from '../../message-size.js';
 
 const settingsOf = memoizePerCluster((resolved): readonly ComponentSettings[] =>

@@ -1,5 +1,4 @@
-import { instanceEndpoint, instancesOf } from '../../../model/queries/instances.js';
-import { memoizePerCluster } from '../../../model/queries/once-per-cluster.js';
+import { instanceEndpoint, instancesOf, memoizePerCluster } from '../../../model/queries/instances.js';
 
 /** All servers and the chroot: `h1:2181,h2:2181,h3:2181/kafka`. */
 export const zookeeperConnect = memoizePerCluster(

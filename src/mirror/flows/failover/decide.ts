@@ -1,6 +1,5 @@
 // Decides from the records what `failover` has to do, or refuses. It changes nothing: the result has the steps to run.
-import { AppError } from '../../../errors/app-error.js';
-import { throwIfRefused } from '../../../errors/refusal.js';
+import { AppError, throwIfRefused } from '../../../errors/app-error.js';
 import type { MirrorRecord } from '../../model/state.js';
 import { decideAbort, refuseLateAbort } from './abort.js';
 import {

@@ -7,9 +7,8 @@
 // 4. The same command finishes the job. Until the new primary has recorded its role, a run first takes back what an earlier one has done
 //    since the block, and starts again. From then on it only removes the block, for which it does not need the old primary.
 import { isDeepStrictEqual } from 'node:util';
-import { AppError } from '../../../errors/app-error.js';
+import { AppError, throwIfRefused } from '../../../errors/app-error.js';
 import { formatList, pluralize } from '../../../util/text.js';
-import { throwIfRefused } from '../../../errors/refusal.js';
 import { escapeInvisibleChars } from '../../../errors/visible-name.js';
 import type { TranslatedGroup } from '../../model/state.js';
 import { partitionName } from '../../../model/plan/replicas.js';

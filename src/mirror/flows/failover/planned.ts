@@ -1,10 +1,9 @@
 // Decides whether a planned failover can run, and refuses what it can know before it blocks writes.
 import { HEADROOM_KEYS } from '../../model/claims.js';
-import { AppError } from '../../../errors/app-error.js';
+import { AppError, throwIfRefused } from '../../../errors/app-error.js';
 import { formatList } from '../../../util/text.js';
-import { throwIfRefused } from '../../../errors/refusal.js';
 import type { MirrorRecord } from '../../model/state.js';
-import type { TopicAlteration } from '../../../model/topic-change.js';
+import type { TopicAlteration } from '../../../model/kafka-admin.js';
 import { abortAfterFailure } from './abort.js';
 import {
   failoverCommand,

@@ -2,11 +2,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ApplyDependencies } from '../../../apply/context.js';
 import type { ExecutorResult } from '../../../apply/executors/executor.js';
-import { writeFiles } from '../../../apply/executors/script-results.js';
 import { certificatesIn, isoDate, verifyCertificate } from '../../../certificates/parse.js';
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
-import { instancesOf, placedInstancesOf } from '../../../model/queries/instances.js';
-import { quorumMembersOf } from '../../../model/queries/quorum-members.js';
+import { KAFKA_COMPONENT, instancesOf, placedInstancesOf, quorumMembersOf } from '../../../model/queries/instances.js';
 import { AppError } from '../../../errors/app-error.js';
 import { loadRemoteScript } from '../../../hosts/session/scripts.js';
 import { mtlsClientConfig } from '../../../kafka/index.js';
@@ -24,6 +21,7 @@ import { formatComparisons, formatMirrorRecord, parseComparisons, parseMirrorRec
 import type { PairMember } from '../../model/member.js';
 import { isMajority, writeMajorityFile, readMajorityFile, type MajorityFile } from '../../../run/majority-file.js';
 import { writeCertificate } from '../../../apply/executors/certificate.js';
+import { writeFiles } from '../../../apply/executors/script-results.js';
 
 export interface MemberContext {
   readonly resolved: ResolvedCluster;

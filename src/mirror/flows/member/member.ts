@@ -1,12 +1,11 @@
 // A real cluster as a member of a pair.
 import { waitUntil } from '../../../apply/wait.js';
-import { AppError } from '../../../errors/app-error.js';
+import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { formatList } from '../../../util/text.js';
-import { errorMessageOf } from '../../../errors/reason.js';
 import { medianHostTime } from '../../../model/checks/cluster-clock.js';
 import type { KafkaAdmin, UserAdmin, WriteBlockAdmin } from '../../../model/kafka-admin.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
-import type { ReadResult } from '../../../model/read-result.js';
+import type { ReadResult } from '../../../model/observed.js';
 import type { TransactionAdmin } from '../../../model/transactions.js';
 import { digestOf, takeoverDigestOf } from './digest.js';
 import { hostStateOf, type MemberContext } from './host-state.js';
@@ -15,7 +14,7 @@ import { respondingBrokers } from './reach.js';
 import { aclsWithout } from '../../model/acls.js';
 import type { PairMember, Pause, Wait } from '../../model/member.js';
 import { createConnectAdmin } from '../../../connect/live/admin.js';
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { KAFKA_COMPONENT } from '../../../model/queries/instances.js';
 import { isServiceActive } from '../../../service-files/actions.js';
 
 /** A fetch of several megabytes over a slow link takes longer than an admin request. */

@@ -1,9 +1,8 @@
 // Reads the state of a real cluster that the mirror's planner needs.
 import { requiredAclsOf } from '../../../model/queries/acls.js';
-import { KAFKA_COMPONENT } from '../../../model/queries/brokers.js';
+import { KAFKA_COMPONENT, instanceEndpoint, instancesOf } from '../../../model/queries/instances.js';
 import { componentUsers } from '../../../model/queries/component-users.js';
 import { hasPassword } from '../../../model/queries/credentials.js';
-import { instanceEndpoint, instancesOf } from '../../../model/queries/instances.js';
 import { topicDefaults, withTopicDefaults } from '../../../model/queries/topic-settings.js';
 import { isPartitionOffline, isUnderReplicated } from '../../../model/queries/topics.js';
 import { namedAclOf, superUsersOf } from '../../../model/queries/unmanaged-access.js';

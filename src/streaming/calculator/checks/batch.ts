@@ -1,8 +1,6 @@
-import { check } from '../../../model/checks/check.js';
-import { facts } from '../../../model/checks/sources.js';
+import { check, facts, CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { StreamingJobState } from '../../../model/streaming.js';
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy, ops } from '../../../model/checks/findings.js';
 import { activeCalculators, NO_ACTIVE_CALCULATOR } from '../active-calculators.js';
 import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../spark/paths.js';

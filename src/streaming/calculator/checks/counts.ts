@@ -1,9 +1,7 @@
-import { check } from '../../../model/checks/check.js';
-import { facts } from '../../../model/checks/sources.js';
+import { check, facts, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, ops } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostFacts } from '../../../model/facts.js';
 import type { StreamingJobState } from '../../../model/streaming.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, ops } from '../../../model/checks/findings.js';
 import { formatList } from '../../../util/text.js';
 import { isFinding, recentJobStateOrFinding } from '../../checks/job-state.js';
 import { msSinceLastBatch } from '../active-calculators.js';

@@ -1,10 +1,8 @@
 // calculator.lag: checks the calculator's consumer lag.
-import { check } from '../../../model/checks/check.js';
-import { facts } from '../../../model/checks/sources.js';
+import { check, facts, CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { PageRankingJobSettings } from '../../../model/cluster.js';
 import type { StreamingJobState } from '../../../model/streaming.js';
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../model/checks/findings.js';
 import { pluralize } from '../../../util/text.js';
 import { activeCalculators, NO_ACTIVE_CALCULATOR, totalCalculatorLag } from '../active-calculators.js';
 import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';

@@ -1,11 +1,9 @@
 import { pluralize } from '../../../util/text.js';
-import { check } from '../../../model/checks/check.js';
-import { facts } from '../../../model/checks/sources.js';
+import { check, facts, CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostFacts } from '../../../model/facts.js';
 import type { PlacedInstance } from '../../../model/resolved.js';
 import type { StreamingJobState } from '../../../model/streaming.js';
-import { CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../model/checks/findings.js';
 import { ageByHostClockMs, jobStateOf } from '../../job-state.js';
 import { msSinceLastBatch, totalCalculatorLag } from '../active-calculators.js';
 import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';

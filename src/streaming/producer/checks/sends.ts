@@ -1,10 +1,8 @@
-import { check } from '../../../model/checks/check.js';
-import { facts } from '../../../model/checks/sources.js';
+import { check, facts, ok, warn, remedy, ops, conditional } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { ProducerSettings } from '../../../model/cluster.js';
 import type { HostFacts } from '../../../model/facts.js';
 import type { StreamingJobState } from '../../../model/streaming.js';
-import { ok, warn, remedy, ops, conditional } from '../../../model/checks/findings.js';
 import { isFinding, recentJobStateOrFinding } from '../../checks/job-state.js';
 import { ageByHostClockMs } from '../../job-state.js';
 import { PRODUCER_JOB } from '../../../model/queries/jobs.js';

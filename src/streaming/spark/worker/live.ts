@@ -4,8 +4,7 @@ import { SPARK_WORKER } from '../paths.js';
 import { sparkExecutors } from './checks/executors.js';
 import { sparkJavaOptions } from './checks/java-options.js';
 import { sparkSecret } from './checks/secret.js';
-import { sparkWorkers } from './checks/workers.js';
-import { missingSparkWorkers } from './registration.js';
+import { sparkWorkers, missingSparkWorkers } from './checks/workers.js';
 
 const READY_TIMEOUT_MS = 120_000;
 const REQUEST_TIMEOUT_MS = 4000;

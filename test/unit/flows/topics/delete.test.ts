@@ -2,8 +2,7 @@
 import { expect, it } from 'vitest';
 import { planTopicDeletion, recordCountText, producerActivityText, findTopicDeletionBlocker } from '../../../../src/flows/topics/delete.js';
 import type { Cluster } from '../../../../src/model/cluster.js';
-import type { ClusterMetadata } from '../../../../src/model/observed.js';
-import type { ReadResult } from '../../../../src/model/read-result.js';
+import type { ClusterMetadata, ReadResult } from '../../../../src/model/observed.js';
 import { undeclaredTopicNotes } from '../../../../src/plan/topics.js';
 import { resolvedCluster, topic } from '../../../support/fixtures/evidence.js';
 

@@ -1,7 +1,6 @@
 // Reading forwards or backwards never skips or repeats a record, for any offset gaps and fetch size.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { startOffsetOf } from '../../../../src/flows/topics/tail/start-offset.js';
 import { noRecordsMessage } from '../../../../src/flows/topics/tail.js';
 import {
   readLastRecords,
@@ -11,6 +10,7 @@ import {
   type PartitionSearchState,
 } from '../../../../src/flows/topics/tail/read-records.js';
 import type { FetchedRecord } from '../../../../src/model/kafka-admin.js';
+import { startOffsetOf } from '../../../../src/flows/topics/tail/start-offset.js';
 
 const PARTITION = { topic: 't', partition: 0 };
 

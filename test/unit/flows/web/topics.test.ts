@@ -1,9 +1,9 @@
 // The produce rate of a topic, from two polls of its log end offsets, and which topics are internal.
 import { describe, expect, it } from 'vitest';
 import { internalTopicFilter, produceRateOf } from '../../../../src/flows/web/topics.js';
-import type { ReadResult } from '../../../../src/model/source.js';
 import { CONNECT_TOPICS } from '../../../../src/connect/model/names.js';
 import { MIRROR_TOPICS } from '../../../../src/mirror/model/names.js';
+import type { ReadResult } from '../../../../src/model/observed.js';
 
 const at = (seconds: number, ...ends: readonly (number | null)[]) => ({
   at: seconds * 1000,

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { assessBrokerStopRisks } from '../../../../src/kafka/live/stop-risks.js';
 import { assessBrokerReadiness, type BrokerMetadataReply } from '../../../../src/kafka/live/readiness.js';
-import { desiredBrokerRegistration } from '../../../../src/model/queries/brokers.js';
-import { instancesOf } from '../../../../src/model/queries/instances.js';
+import { desiredBrokerRegistration, instancesOf } from '../../../../src/model/queries/instances.js';
 import type { DeployedConfig } from '../../../../src/model/component.js';
 import type { ClusterMetadata } from '../../../../src/model/observed.js';
 import type { ResolvedCluster } from '../../../../src/model/resolved.js';

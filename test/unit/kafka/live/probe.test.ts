@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { PROBE_TOPIC } from '../../../../src/model/queries/own-names.js';
+import { PROBE_TOPIC } from '../../../../src/model/queries/internal-topics.js';
 import { probePartitions, probePartitionsWithRetry, type ProbeRecordSender } from '../../../../src/kafka/live/probe.js';
 import type { BrokerMetadata } from '../../../../src/model/observed.js';
 import { metadata, metadataOf, resolvedCluster, topic } from '../../../support/fixtures/evidence.js';

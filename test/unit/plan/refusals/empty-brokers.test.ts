@@ -1,8 +1,7 @@
 // Empty hosts that replace hosts with data, and the start order of empty quorum members.
 import { describe, expect, it } from 'vitest';
 import type { HostFacts } from '../../../../src/model/facts.js';
-import type { ClusterMetadata } from '../../../../src/model/observed.js';
-import type { ReadResult } from '../../../../src/model/read-result.js';
+import type { ClusterMetadata, ReadResult } from '../../../../src/model/observed.js';
 import { planProvision } from '../../../../src/plan/plan.js';
 import { emptyBrokerRefusals, checkBrokerIdNotInUse } from '../../../../src/plan/refusals/empty-brokers.js';
 import { clusterFor, fresh, provisioned } from '../../../support/fixtures/facts.js';

@@ -2,8 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { componentTierFilter, filterComponents } from '../../../../src/plan/component-filter.js';
 import { specs } from '../../../support/fixtures/specs.js';
-import { AppError } from '../../../../src/errors/app-error.js';
-import { throwIfRefused } from '../../../../src/errors/refusal.js';
+import { AppError, throwIfRefused } from '../../../../src/errors/app-error.js';
 import { deployRefusals } from '../../../../src/plan/refusals/refusals.js';
 import { resolveCluster } from '../../../../src/plan/resolve/resolve.js';
 import { clusterFor, dirOf, fresh } from '../../../support/fixtures/facts.js';

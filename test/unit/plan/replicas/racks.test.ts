@@ -1,7 +1,7 @@
 // Rack-aware reassignment plans and replica assignment on Kafka 0.8, judged by a brute-force definition of the best spread.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { PROBE_TOPIC } from '../../../../src/model/queries/own-names.js';
+import { PROBE_TOPIC } from '../../../../src/model/queries/internal-topics.js';
 import { NO_RACKS, type BrokerRacks } from '../../../../src/model/queries/racks.js';
 import { assignReplicas, partitionRange } from '../../../../src/kafka/zk/admin/replica-assignment.js';
 import type { Reassignment, ReplicaAssignment } from '../../../../src/model/plan/replicas.js';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { AppError } from '../../../../src/errors/app-error.js';
 import { withClusterLock } from '../../../../src/run/reconcile/locked-run.js';
-import { SKIP_UNREACHABLE } from '../../../../src/run/unreachable-hosts.js';
+import { SKIP_UNREACHABLE } from '../../../../src/run/connections.js';
 import { withCommandRun } from '../../../../src/run/run.js';
 import { localCluster } from '../../flows/local-cluster.js';
 

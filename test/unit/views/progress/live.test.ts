@@ -1,6 +1,6 @@
 // Progress that is redrawn in place on a terminal.
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { Stage } from '../../../../src/model/plan/stage.js';
+import type { Stage } from '../../../../src/model/plan/action.js';
 import { createLiveProgressDisplay } from '../../../../src/views/progress/live.js';
 
 beforeEach(() => void vi.useFakeTimers());

@@ -1,7 +1,6 @@
 // The progress model and plain progress lines.
 import { expect, it } from 'vitest';
-import type { Action } from '../../../../src/model/plan/action.js';
-import type { Stage } from '../../../../src/model/plan/stage.js';
+import type { Action, Stage } from '../../../../src/model/plan/action.js';
 import { ProgressModel } from '../../../../src/views/progress/model.js';
 import { createPlainProgressDisplay } from '../../../../src/views/progress/plain.js';
 

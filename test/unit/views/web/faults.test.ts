@@ -1,18 +1,8 @@
 // The dashboard groups findings that share a remedy into one fault. The fixtures follow the findings of a real three-host cluster.
 import { describe, expect, it } from 'vitest';
 import type { Remedy } from '../../../../src/model/check.js';
-import {
-  changes,
-  conditional,
-  destroys,
-  NO_REMEDY,
-  on,
-  ops,
-  reads,
-  remedy,
-  restartRemedy,
-  toRemedy,
-} from '../../../../src/model/checks/findings.js';
+import { restartRemedy } from '../../../../src/model/checks/check.js';
+import { changes, conditional, destroys, NO_REMEDY, on, ops, reads, remedy, toRemedy } from '../../../../src/model/checks/remedy.js';
 import { quoteShellArg } from '../../../../src/errors/shell-quote.js';
 import { groupFindingsByRemedy } from '../../../../src/views/web/faults.js';
 import { splitRemedyAtCommands } from '../../../../src/views/web/state.js';

@@ -1,5 +1,5 @@
 // Polls the KRaft controllers. Only the active controller describes the quorum; the others just show that they are up.
-import { errorMessageOf } from '../../../../errors/reason.js';
+import { errorMessageOf } from '../../../../errors/app-error.js';
 import type { HostName } from '../../../../model/cluster.js';
 import type { LiveCluster } from '../../../../model/live.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../../model/resolved.js';

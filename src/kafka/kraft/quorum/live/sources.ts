@@ -1,6 +1,6 @@
 // Data sources for the KRaft controller checks.
 import { remedy, ops } from '../../../../model/checks/remedy.js';
-import { defineClusterDataSource } from '../../../../model/checks/sources.js';
+import { defineClusterDataSource } from '../../../../model/checks/check.js';
 import { pollControllersViaLeader } from './controllers.js';
 import { latestQuorum } from './voters.js';
 import { isIPv6 } from 'node:net';

@@ -6,12 +6,12 @@ import {
   KAFKA_COMPONENT,
   desiredBrokerRegistration,
   runningBrokerId,
-} from '../../../../model/queries/brokers.js';
+  placedInstancesOf,
+} from '../../../../model/queries/instances.js';
 import { advertisedAddressOf, clientPorts } from '../../../../model/queries/client-ports.js';
 import { SCRAM_SETTINGS } from '../../../../model/queries/credentials.js';
-import { placedInstancesOf } from '../../../../model/queries/instances.js';
-import { errorMessageOf } from '../../../../errors/reason.js';
-import { defineHostDataSource } from '../../../../model/checks/sources.js';
+import { errorMessageOf } from '../../../../errors/app-error.js';
+import { defineHostDataSource, restartRemedy } from '../../../../model/checks/check.js';
 import { isInconclusiveError } from '../../../../hosts/session/inconclusive.js';
 import type { ClientAccessMode, HostName } from '../../../../model/cluster.js';
 import type { LiveCluster } from '../../../../model/live.js';
@@ -21,7 +21,6 @@ import type { PlacedInstance, ResolvedCluster } from '../../../../model/resolved
 import type { BrokerClient } from '../../../../wire/kafka-4/broker.js';
 import { probeKafkaListener } from '../../../../wire/kafka-4/listener-probe.js';
 import { fetchPeerChain } from '../../../../wire/peer-certificate.js';
-import { restartRemedy } from '../../../../model/checks/findings.js';
 import { loadAdminCredentials } from '../../admin/admin-certificate.js';
 import { readBrokerConfig } from '../../admin/configs.js';
 import { withNodeConnection, type AdminContext } from '../../admin/connections.js';

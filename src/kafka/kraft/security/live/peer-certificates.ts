@@ -1,11 +1,11 @@
 // Reads the TLS certificates that running brokers and controllers present.
 import { remedy, ops } from '../../../../model/checks/remedy.js';
 import { portOf } from '../../../../model/queries/instances.js';
-import { errorMessageOf } from '../../../../errors/reason.js';
-import { defineClusterDataSource } from '../../../../model/checks/sources.js';
+import { errorMessageOf } from '../../../../errors/app-error.js';
+import { defineClusterDataSource } from '../../../../model/checks/check.js';
 import type { ComponentName, HostName } from '../../../../model/cluster.js';
 import type { PlacedInstance } from '../../../../model/resolved.js';
-import type { EvidenceReadContext } from '../../../../model/source.js';
+import type { EvidenceReadContext } from '../../../../model/check.js';
 import { fetchPeerCertificate } from '../../../../wire/peer-certificate.js';
 import { loadAdminCredentials } from '../../admin/admin-certificate.js';
 import { withNodeConnection, type AdminContext } from '../../admin/connections.js';

@@ -1,14 +1,13 @@
 // Reads the passwords that the inventory supplies, and compares them with the cluster's. Kafka returns no hash, so only a login can tell.
 import { isUtf8 } from 'node:buffer';
 import { readFileSync, statSync } from 'node:fs';
-import { errorMessageOf } from '../../../../errors/reason.js';
+import { errorMessageOf } from '../../../../errors/app-error.js';
 import type { SuppliedPasswordState, UnusablePassword } from '../../../../model/acls.js';
 import { ops, remedy } from '../../../../model/checks/remedy.js';
-import { defineClusterDataSource } from '../../../../model/checks/sources.js';
+import { defineClusterDataSource } from '../../../../model/checks/check.js';
 import type { PasswordSource } from '../../../../model/cluster.js';
 import type { UserAdmin } from '../../../../model/kafka-admin.js';
-import { KAFKA_COMPONENT } from '../../../../model/queries/brokers.js';
-import { placedInstancesOf } from '../../../../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../../../model/queries/instances.js';
 import { describePasswordSource, suppliedPasswordsOf } from '../../../../model/queries/users.js';
 import type { ResolvedCluster } from '../../../../model/resolved.js';
 

@@ -1,5 +1,4 @@
-import { ok, warn, remedy, conditional, forHost, reads, changes } from '../../../../model/checks/findings.js';
-import { check } from '../../../../model/checks/check.js';
+import { ok, warn, remedy, conditional, forHost, reads, changes, check } from '../../../../model/checks/check.js';
 import { evaluateZkMntrStats } from './mntr.js';
 import { zookeeperStatus } from '../live/sources.js';
 

@@ -1,7 +1,7 @@
 import type { Finding } from '../../../../model/check.js';
 import type { ZooKeeperStatus } from '../../../../model/observed.js';
 import type { PlacedInstance } from '../../../../model/resolved.js';
-import { unknown, remedy, forHost, reads } from '../../../../model/checks/findings.js';
+import { unknown, remedy, forHost, reads } from '../../../../model/checks/check.js';
 import { noZkServerFinding, zkCommandRefusedFinding } from './unavailable.js';
 
 interface MntrStats {

@@ -1,5 +1,4 @@
-import { ok, warn, remedy, on, reads } from '../../../../model/checks/findings.js';
-import { check } from '../../../../model/checks/check.js';
+import { ok, warn, remedy, on, reads, check } from '../../../../model/checks/check.js';
 import { evaluateZkMntrStats } from './mntr.js';
 import { zookeeperStatus } from '../live/sources.js';
 

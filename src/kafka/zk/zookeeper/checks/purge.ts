@@ -1,8 +1,6 @@
-import { ok, unknown, warn, remedy, ops, conditional, on, reads, destroys } from '../../../../model/checks/findings.js';
+import { ok, unknown, warn, remedy, ops, conditional, on, reads, destroys, check, facts } from '../../../../model/checks/check.js';
 import { pluralize } from '../../../../util/text.js';
 import { instanceDirOf } from '../../../../model/queries/instances.js';
-import { check } from '../../../../model/checks/check.js';
-import { facts } from '../../../../model/checks/sources.js';
 
 export const zookeeperPurge = check({
   id: 'zookeeper.purge',

@@ -1,13 +1,20 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn } from '../../../../model/checks/findings.js';
+import {
+  attributeToHostOutage,
+  CLUSTER_FINDING_TARGET,
+  crit,
+  ok,
+  restartRemedy,
+  warn,
+  check,
+  sshLoginTimeSource,
+} from '../../../../model/checks/check.js';
 import { conditional, ops, remedy } from '../../../../model/checks/remedy.js';
 import { formatList } from '../../../../util/text.js';
-import { check } from '../../../../model/checks/check.js';
-import { sshLoginTimeSource } from '../../../../model/checks/sources.js';
 import type { Finding } from '../../../../model/check.js';
 import type { ZooKeeperStatus } from '../../../../model/observed.js';
 import { zkCommandRefusedFinding } from './unavailable.js';
 import { isZkServingRequests } from '../serving.js';
-import { majorityOf } from '../../../../model/queries/quorum-members.js';
+import { majorityOf } from '../../../../model/queries/instances.js';
 import { zookeeperStatus } from '../live/sources.js';
 
 const SERVER_LIST_FIX = remedy`Run ${ops.plan} to check that zookeeper.properties lists all servers, then run ${conditional(ops.provision)}.`;

@@ -1,5 +1,4 @@
-import { crit, ok, unknown, warn, remedy, ops, conditional } from '../../../../model/checks/findings.js';
-import { check } from '../../../../model/checks/check.js';
+import { crit, ok, unknown, warn, remedy, ops, conditional, check } from '../../../../model/checks/check.js';
 import type { Finding } from '../../../../model/check.js';
 import { noZkServerFinding, zkCommandRefusedFinding } from './unavailable.js';
 import { zookeeperStatus } from '../live/sources.js';

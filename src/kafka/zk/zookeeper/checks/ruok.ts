@@ -1,6 +1,4 @@
-import { ok, restartRemedy, warn } from '../../../../model/checks/findings.js';
-import { check } from '../../../../model/checks/check.js';
-import { sshLoginTimeSource } from '../../../../model/checks/sources.js';
+import { ok, restartRemedy, warn, check, sshLoginTimeSource } from '../../../../model/checks/check.js';
 import { zkCommandRefusedFinding } from './unavailable.js';
 import { zookeeperStatus } from '../live/sources.js';
 

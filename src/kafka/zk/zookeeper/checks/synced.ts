@@ -1,7 +1,7 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, ops } from '../../../../model/checks/findings.js';
-import { check } from '../../../../model/checks/check.js';
+import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, check } from '../../../../model/checks/check.js';
+import { remedy, ops } from '../../../../model/checks/remedy.js';
 import { zkCommandRefusedFinding } from './unavailable.js';
-import { majorityOf } from '../../../../model/queries/quorum-members.js';
+import { majorityOf } from '../../../../model/queries/instances.js';
 import { zookeeperStatus } from '../live/sources.js';
 
 export const zookeeperSynced = check({

@@ -1,6 +1,6 @@
 import type { Finding } from '../../../../model/check.js';
 import type { ZooKeeperStatus } from '../../../../model/observed.js';
-import { CLUSTER_FINDING_TARGET, unknown } from '../../../../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET, unknown } from '../../../../model/checks/check.js';
 
 /** All four-letter commands that fams-ops uses. Since ZooKeeper 3.5.3, only srvr is enabled by default. */
 const WHITELIST = '4lw.commands.whitelist=ruok,srvr,mntr,conf,isro';

@@ -1,9 +1,15 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../../model/checks/findings.js';
+import {
+  attributeToHostOutage,
+  CLUSTER_FINDING_TARGET,
+  crit,
+  ok,
+  warn,
+  check,
+  sshLoginTimeSource,
+} from '../../../../model/checks/check.js';
 import { forHost, ops, reads, remedy } from '../../../../model/checks/remedy.js';
-import { check } from '../../../../model/checks/check.js';
-import { sshLoginTimeSource } from '../../../../model/checks/sources.js';
 import type { Finding } from '../../../../model/check.js';
-import { majorityOf } from '../../../../model/queries/quorum-members.js';
+import { majorityOf } from '../../../../model/queries/instances.js';
 import { zkTestWriteSource } from '../live/sources.js';
 
 export const zookeeperWrite = check({

@@ -1,6 +1,5 @@
-import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional } from '../../../../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, conditional, check } from '../../../../model/checks/check.js';
 import { pluralize, formatList } from '../../../../util/text.js';
-import { check } from '../../../../model/checks/check.js';
 import { noZkServerFinding } from './unavailable.js';
 import { zookeeperStatus } from '../live/sources.js';
 

@@ -1,4 +1,4 @@
-// Converts the responses of ZooKeeper servers into the quorum model of cluster/quorum.ts.
+// Converts the responses of ZooKeeper servers into the quorum model of model/queries/quorum.ts.
 import type { HostName } from '../../../../model/cluster.js';
 import { quorumStatus, quorumStopRisks, type QuorumMemberLabels, type QuorumMember } from '../../../../model/queries/quorum.js';
 import { isZkServingRequests } from '../serving.js';

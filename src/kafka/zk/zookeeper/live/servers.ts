@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import { errorMessageOf } from '../../../../errors/reason.js';
+import { errorMessageOf } from '../../../../errors/app-error.js';
 import type { HostName } from '../../../../model/cluster.js';
 import type { Instance } from '../../../../model/component.js';
 import type { LiveCluster } from '../../../../model/live.js';

@@ -1,9 +1,7 @@
-import type { Remedy } from '../../../../model/check.js';
-import { defineHostDataSource } from '../../../../model/checks/sources.js';
+import type { Remedy, EvidenceReadContext } from '../../../../model/check.js';
+import { defineHostDataSource, restartRemedy } from '../../../../model/checks/check.js';
 import type { HostName } from '../../../../model/cluster.js';
-import { restartRemedy } from '../../../../model/checks/findings.js';
 import { instanceOnHost, portOf } from '../../../../model/queries/instances.js';
-import type { EvidenceReadContext } from '../../../../model/source.js';
 import { queryZooKeeper, zookeeperServersOf, type ZkServerReply } from './servers.js';
 import { ZOOKEEPER } from '../serving.js';
 import { randomBytes } from 'node:crypto';

@@ -1,12 +1,10 @@
-import { check } from '../../../../model/checks/check.js';
-import { facts } from '../../../../model/checks/sources.js';
+import { check, facts, attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../../model/checks/check.js';
 import type { Finding } from '../../../../model/check.js';
 import type { FactsByHost } from '../../../../model/facts.js';
 import type { PlacedInstance } from '../../../../model/resolved.js';
 import type { SparkMasterStatus, SparkAppInfo } from '../../../../model/streaming.js';
 import { activeCalculators } from '../../../calculator/active-calculators.js';
 import { HOT_LIST_JOB } from '../../../../model/queries/jobs.js';
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../../model/checks/findings.js';
 import { conditional, ops, remedy } from '../../../../model/checks/remedy.js';
 import { placedInstancesOf } from '../../../../model/queries/instances.js';
 import { coreUsageOf, activeMasterOf } from '../../master-status.js';

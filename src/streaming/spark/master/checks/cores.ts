@@ -1,9 +1,8 @@
-import { check } from '../../../../model/checks/check.js';
+import { check, CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional } from '../../../../model/checks/check.js';
 import type { Finding } from '../../../../model/check.js';
 import type { ResolvedCluster } from '../../../../model/resolved.js';
 import type { SparkMasterStatus } from '../../../../model/streaming.js';
 import { HOT_LIST_JOB } from '../../../../model/queries/jobs.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional } from '../../../../model/checks/findings.js';
 import { pluralize } from '../../../../util/text.js';
 import { instancesOf } from '../../../../model/queries/instances.js';
 import { coreUsageOf, activeMasterOf } from '../../master-status.js';

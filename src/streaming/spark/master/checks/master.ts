@@ -1,10 +1,8 @@
-import { check } from '../../../../model/checks/check.js';
-import { facts } from '../../../../model/checks/sources.js';
+import { check, facts, crit, ok, unknown, warn, remedy, ops, conditional } from '../../../../model/checks/check.js';
 import type { Finding } from '../../../../model/check.js';
 import type { HostFacts } from '../../../../model/facts.js';
 import type { PlacedInstance } from '../../../../model/resolved.js';
 import type { SparkMasterStatus } from '../../../../model/streaming.js';
-import { crit, ok, unknown, warn, remedy, ops, conditional } from '../../../../model/checks/findings.js';
 import { formatList } from '../../../../util/text.js';
 import { instanceEndpoint } from '../../../../model/queries/instances.js';
 import { SPARK_MASTER } from '../../paths.js';

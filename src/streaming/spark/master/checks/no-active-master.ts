@@ -1,5 +1,5 @@
 import type { Finding } from '../../../../model/check.js';
-import { CLUSTER_FINDING_TARGET, unknown } from '../../../../model/checks/findings.js';
+import { CLUSTER_FINDING_TARGET, unknown } from '../../../../model/checks/check.js';
 
 /** Reported as unknown rather than critical, because the spark.master check already reports that no master is active. */
 export const noSparkMasterFinding = (): Finding =>

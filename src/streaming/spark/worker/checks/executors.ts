@@ -1,10 +1,8 @@
-import { check } from '../../../../model/checks/check.js';
-import { facts } from '../../../../model/checks/sources.js';
+import { check, facts, attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../../model/checks/check.js';
 import type { Finding } from '../../../../model/check.js';
 import type { HostFacts } from '../../../../model/facts.js';
 import { activeCalculators, NO_ACTIVE_CALCULATOR, type ActiveCalculator } from '../../../calculator/active-calculators.js';
 import { HOT_LIST_JOB } from '../../../../model/queries/jobs.js';
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, ok, unknown, warn } from '../../../../model/checks/findings.js';
 import { placedInstancesOf } from '../../../../model/queries/instances.js';
 import { sparkExecutorsOnHost } from '../../executors.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';

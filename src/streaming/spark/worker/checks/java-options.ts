@@ -1,12 +1,10 @@
 import type { ComponentName } from '../../../../model/cluster.js';
-import { check } from '../../../../model/checks/check.js';
-import { facts } from '../../../../model/checks/sources.js';
+import { check, facts, crit, ok, unknown, remedy, ops, conditional, on, reads } from '../../../../model/checks/check.js';
 import type { Finding } from '../../../../model/check.js';
 import type { HostFacts } from '../../../../model/facts.js';
 import type { PlacedInstance } from '../../../../model/resolved.js';
 import type { SparkGeneration } from '../../../../model/spark-generation.js';
 import { HOT_LIST_JOB } from '../../../../model/queries/jobs.js';
-import { crit, ok, unknown, remedy, ops, conditional, on, reads } from '../../../../model/checks/findings.js';
 import { formatList } from '../../../../util/text.js';
 import { sparkGenerationOf } from '../../generations.js';
 import { sparkExecutorsOnHost } from '../../executors.js';

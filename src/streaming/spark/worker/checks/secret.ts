@@ -1,11 +1,10 @@
-import { check } from '../../../../model/checks/check.js';
-import { facts } from '../../../../model/checks/sources.js';
+import { check, facts, crit, ok, unknown, warn } from '../../../../model/checks/check.js';
+import { remedy, ops, conditional, on, reads, changes, restarts } from '../../../../model/checks/remedy.js';
 import type { Finding } from '../../../../model/check.js';
 import type { PlannedSecret } from '../../../../model/membership.js';
 import type { HostFacts } from '../../../../model/facts.js';
 import type { Instance } from '../../../../model/component.js';
 import { HOT_LIST_JOB } from '../../../../model/queries/jobs.js';
-import { crit, ok, unknown, warn, remedy, ops, conditional, on, reads, changes, restarts } from '../../../../model/checks/findings.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
 
 export const sparkSecret = check({

@@ -1,14 +1,13 @@
-import { check } from '../../../../model/checks/check.js';
+import { check, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn, remedy, ops, conditional } from '../../../../model/checks/check.js';
 import type { Finding } from '../../../../model/check.js';
 import type { ResolvedCluster } from '../../../../model/resolved.js';
 import type { SparkMasterStatus } from '../../../../model/streaming.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn, remedy, ops, conditional } from '../../../../model/checks/findings.js';
-import { instancesOf } from '../../../../model/queries/instances.js';
+import { instancesOf, instanceEndpoint } from '../../../../model/queries/instances.js';
 import { activeMasterOf } from '../../master-status.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
 import { noSparkMasterFinding } from '../../master/checks/no-active-master.js';
-import { missingSparkWorkers, unmanagedSparkWorkers } from '../registration.js';
 import { sparkMasterStatusSource } from '../../../live/spark-masters.js';
+import type { ResolvedInstances } from '../../../../model/component.js';
 
 export const sparkWorkers = check({
   id: 'spark.workers',
@@ -57,3 +56,18 @@ function judgeUnmanagedWorkers(master: SparkMasterStatus, resolved: ResolvedClus
     warn(CLUSTER_FINDING_TARGET, address, `the worker at ${address} is registered but is not in the inventory`, fix),
   );
 }
+
+/** The hosts whose worker the master does not list as ALIVE at the expected address and port. */
+export const missingSparkWorkers = (resolved: ResolvedInstances, master: SparkMasterStatus): readonly string[] =>
+  instancesOf(resolved, SPARK_WORKER)
+    .filter((instance) => !aliveWorkerAddresses(master).includes(instanceEndpoint(instance, 'worker')))
+    .map(({ host }) => host.name);
+
+/** The `address:port` of each ALIVE worker that is not in the inventory. */
+export function unmanagedSparkWorkers(resolved: ResolvedInstances, master: SparkMasterStatus): readonly string[] {
+  const expected = instancesOf(resolved, SPARK_WORKER).map((instance) => instanceEndpoint(instance, 'worker'));
+  return aliveWorkerAddresses(master).filter((address) => !expected.includes(address));
+}
+
+const aliveWorkerAddresses = ({ workers }: SparkMasterStatus): readonly string[] =>
+  workers.filter(({ state }) => state === 'ALIVE').map(({ host, port }) => `${host}:${port}`);

@@ -7,7 +7,7 @@ import { parseCertificate } from '../../../../../src/certificates/parse.js';
 import { kafkaCertificates } from '../../../../../src/kafka/kraft/checks/certificates.js';
 import { nodeCertificatesSource } from '../../../../../src/kafka/kraft/security/live/peer-certificates.js';
 import { clusterEvidenceEntry, buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
-import { facts } from '../../../../../src/model/checks/sources.js';
+import { facts } from '../../../../../src/model/checks/check.js';
 import type { HostFacts, SecretFileFacts } from '../../../../../src/model/facts.js';
 import { resolvedFor } from '../../../../support/fixtures/cluster.js';
 import { clusterFor, fileOf, freshHost } from '../../../../support/fixtures/facts.js';

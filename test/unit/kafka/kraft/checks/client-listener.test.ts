@@ -13,7 +13,7 @@ import { kafkaClientListener } from '../../../../../src/kafka/kraft/checks/clien
 import { createCa, issueCertificate } from '../../../../../src/certificates/issue.js';
 import { clientEndpoints } from '../../../../../src/kafka/live/advertised-listeners.js';
 import { buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
-import type { ReadResult } from '../../../../../src/model/read-result.js';
+import type { ReadResult } from '../../../../../src/model/observed.js';
 import type { ResolvedCluster } from '../../../../../src/model/resolved.js';
 import { evaluateChecks } from '../../../../../src/verify/judge.js';
 import { selectChecks } from '../../../../../src/verify/select-checks.js';

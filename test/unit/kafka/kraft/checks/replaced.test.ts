@@ -10,7 +10,7 @@ import {
 import { voterHealthProblem } from '../../../../../src/kafka/kraft/quorum/live/voters.js';
 import type { Quorum, QuorumNode } from '../../../../../src/kafka/kraft/admin/quorum.js';
 import { clusterEvidenceEntry, buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
-import { facts as factsSource } from '../../../../../src/model/checks/sources.js';
+import { facts as factsSource } from '../../../../../src/model/checks/check.js';
 import { directoryIdOf, kraftCluster, kraftFacts } from '../../../../support/fixtures/kraft-facts.js';
 
 const HOSTS = ['10.0.0.1', '10.0.0.2', '10.0.0.4'];

@@ -8,7 +8,7 @@ import { usersAndAclsSource as usersSource } from '../../../../../src/kafka/live
 import { clusterEvidenceEntry, buildCheckEvidence } from '../../../../../src/model/checks/evidence.js';
 import type { ClientAccessMode, KafkaUser } from '../../../../../src/model/cluster.js';
 import type { MirrorRecord } from '../../../../../src/mirror/model/state.js';
-import type { ReadResult } from '../../../../../src/model/read-result.js';
+import type { ReadResult } from '../../../../../src/model/observed.js';
 import type { Acl, ClientQuota, ManagedAcl, ScramCredential, CredentialsAndAcls } from '../../../../../src/model/acls.js';
 import { evaluateChecks } from '../../../../../src/verify/judge.js';
 import { clusterFor } from '../../../../support/fixtures/facts.js';

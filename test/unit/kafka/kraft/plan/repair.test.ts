@@ -1,7 +1,7 @@
 // An empty or truncated meta.properties or quorum-state is detected, reported and repaired without endangering the quorum.
 import { describe, expect, it } from 'vitest';
 import { buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
-import { facts as factsSource } from '../../../../../src/model/checks/sources.js';
+import { facts as factsSource } from '../../../../../src/model/checks/check.js';
 import type { FactsByHost } from '../../../../../src/model/facts.js';
 import { findDamagedKraftFiles } from '../../../../../src/kafka/kraft/damaged-files.js';
 import { checkDirsBeforeStart } from '../../../../../src/plan/refusals/directories.js';

@@ -16,7 +16,7 @@ import { kafkaClientCertificates } from '../../../../../src/kafka/kraft/checks/c
 import { deployedClientTrust } from '../../../../../src/kafka/kraft/security/client-trust.js';
 import { usersAndAclsSource } from '../../../../../src/kafka/live/sources.js';
 import { buildCheckEvidence, clusterEvidenceEntry, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
-import { facts as factsSource } from '../../../../../src/model/checks/sources.js';
+import { facts as factsSource } from '../../../../../src/model/checks/check.js';
 import type { KafkaUser } from '../../../../../src/model/cluster.js';
 import type { HostFacts } from '../../../../../src/model/facts.js';
 import type { ClientTrust } from '../../../../../src/model/pki.js';

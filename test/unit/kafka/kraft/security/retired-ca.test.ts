@@ -5,7 +5,7 @@ import { commonNamesIn } from '../../../../../src/certificates/parse.js';
 import { consoleRoundTrip } from '../../../../../src/kafka/live/generations.js';
 import { nodesWithAdminCert } from '../../../../../src/kafka/kraft/admin/admin-certificate.js';
 import { buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
-import { facts } from '../../../../../src/model/checks/sources.js';
+import { facts } from '../../../../../src/model/checks/check.js';
 import type { LiveCluster } from '../../../../../src/model/live.js';
 import type { ResolvedCluster } from '../../../../../src/model/resolved.js';
 import { hostService } from '../../../../../src/verify/checks/service.js';

@@ -1,6 +1,24 @@
-// Which errors of a partition leader are retried, and for how long.
-import { protocolErrorName, type KafkaErrorName } from '../../../wire/kafka-4/errors.js';
+import { AppError } from '../../../errors/app-error.js';
+import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
+import { brokerErrorOf, protocolErrorName, type KafkaErrorName, type RequiredOperation } from '../../../wire/kafka-4/errors.js';
 import type { LeaderResult, LeaderRetry } from '../../live/leader-router.js';
+import { numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+
+export const errorFieldsGuard = structField({ errorCode: numberField, errorMessage: nullableField(stringField) });
+
+/** @param accepted error codes that count as success */
+export function throwOnErrorCode(
+  { host }: Pick<BrokerClient, 'host'>,
+  problem: string,
+  response: { readonly errorCode: number; readonly errorMessage?: string | null },
+  accepted: readonly KafkaErrorName[] = [],
+  operation?: RequiredOperation,
+): void {
+  const error = brokerErrorOf(response, accepted, operation);
+  if (error !== null) throw new AppError('WIRE_FAILED', `${problem}: ${error.message}`, { where: { host }, todo: error.todo });
+}
+
+// Which errors of a partition leader are retried, and for how long.
 
 /** The metadata names a leader before that broker has opened the log, and before its high watermark has caught up. */
 const RETRIABLE: readonly string[] = [

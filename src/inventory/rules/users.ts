@@ -1,4 +1,4 @@
-// Rules for the ways in which users authenticate.
+// Rules for users: their credentials and default consumer groups.
 import type { InventoryRuleContext } from './context.js';
 import { hasCertificateUsers, userPrincipalOf } from '../../model/queries/users.js';
 
@@ -20,4 +20,15 @@ export function checkCredentials({ inventory, cluster, problems }: InventoryRule
   }
   if (cluster.clientCa !== undefined && !hasCertificateUsers(cluster))
     problems.warning(['tls', 'clientCa'], 'has no effect: no user has a certificate', 'Set certificate for a user, or remove this key.');
+}
+
+/** Warns if a user's default group prefix covers another user's groups: `shop-*` lets user `shop` commit offsets for `shop-eu`. */
+export function checkGroupPrefixOverlap({ cluster: { users }, source, problems }: InventoryRuleContext): void {
+  for (const [i, { name, groups }] of users.entries()) {
+    if (groups.length === 0 || source.has(['users', i, 'groups'])) continue;
+    const other = users.find((user) => user.name !== name && user.groups.some((group) => group.startsWith(`${name}-`)));
+    if (other === undefined) continue;
+    const message = `the default group prefix ${name}-* also matches consumer groups of user ${other.name}`;
+    problems.warning(['users', i, 'name'], message, `List this user's groups explicitly, for example groups: [${name}].`);
+  }
 }

@@ -1,8 +1,7 @@
-// Shared by topic-create and topic-alter: applies all changes of a stage at once, then confirms them with every broker.
-import { KAFKA_COMPONENT, desiredBrokerRegistration, sameBrokerRegistration } from '../../model/queries/brokers.js';
+// Creates and alters topics: applies all changes of a stage at once, then confirms them with every broker.
+import { KAFKA_COMPONENT, desiredBrokerRegistration, sameBrokerRegistration, instancesOf } from '../../model/queries/instances.js';
 import { pluralize, formatList } from '../../util/text.js';
 import { indexByName, isPartitionOffline, registeredBrokerIds, topicCreationMs } from '../../model/queries/topics.js';
-import { instancesOf } from '../../model/queries/instances.js';
 import { toAppError, AppError } from '../../errors/app-error.js';
 import type { HostName } from '../../model/cluster.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
@@ -11,7 +10,8 @@ import type { BrokerMetadata, ClusterMetadata, TopicState } from '../../model/ob
 import type { GatePollResult } from '../../model/live.js';
 import { waitUntil } from '../wait.js';
 import type { ClusterActionContext, ExecutorResult } from './executor.js';
-import { sumOf } from '../../util/collections.js';
+import { sumOf, groupBy } from '../../util/collections.js';
+import { describeTopicDrift } from '../../model/queries/topic-drift.js';
 
 type TopicAction = ActionOfKind<'topic-create'> | ActionOfKind<'topic-alter'>;
 
@@ -34,7 +34,7 @@ const STALL_MS = 60_000;
 const FIX_AND_RERUN = 'Check "fams-ops plan" and "fams-ops verify --only kafka", fix the problem, then run the same command again.';
 const WAIT_FOR_DELETION = 'Wait for the deletion to finish ("fams-ops verify --only kafka.topics"), then run the same command again.';
 
-export const createTopicExecutor = <A extends TopicAction>(operation: TopicOperation<A>): TopicExecutor<A> => ({
+const createTopicExecutor = <A extends TopicAction>(operation: TopicOperation<A>): TopicExecutor<A> => ({
   run: async (actions, context) => {
     const [first] = actions;
     if (first === undefined) return [];
@@ -169,13 +169,7 @@ export interface TopicProblem {
 
 /** Combines topics that failed for the same reason into one error. */
 export function errorsByTopic(problems: readonly TopicProblem[], host: HostName): ReadonlyMap<string, AppError> {
-  const byReason = new Map<string, TopicProblem[]>();
-  for (const problem of problems) {
-    const key = JSON.stringify([problem.why, problem.todo]);
-    const group = byReason.get(key);
-    if (group === undefined) byReason.set(key, [problem]);
-    else group.push(problem);
-  }
+  const byReason = groupBy(problems, ({ why, todo }) => JSON.stringify([why, todo]));
   return new Map(
     [...byReason.values()].flatMap((group) => {
       const error = errorOf(group, host);
@@ -190,3 +184,41 @@ function errorOf(group: readonly TopicProblem[], host: HostName): AppError {
   const subject = names.length === 1 ? `Topic ${names.join()} does` : `${names.length} topics (${formatList(names, 3)}) do`;
   return new AppError('TOPIC_FAILED', `${subject} not match the inventory: ${why}.`, { where: { host }, todo: [todo] });
 }
+
+// Creates declared topics. An existing topic must already match its declaration; it is not altered here.
+
+export const topicCreateExecutor = createTopicExecutor<ActionOfKind<'topic-create'>>({
+  isDone: ({ topic }, current) => current !== undefined && describeTopicDrift(topic, current).length === 0,
+  refusal: ({ topic }, current, { brokers }) => {
+    const differences = current === undefined ? [] : describeTopicDrift(topic, current);
+    if (differences.length > 0) return `it already exists with differences: ${differences.join('; ')}`;
+    if (current !== undefined || topic.replicationFactor <= brokers.length) return null;
+    return `replication factor ${topic.replicationFactor} exceeds the number of registered brokers (${brokers.length})`;
+  },
+  write: (actions, admin, current) =>
+    admin.createTopics(
+      actions.map(({ topic }) => topic),
+      current,
+    ),
+});
+
+export const topicAlterExecutor = createTopicExecutor<ActionOfKind<'topic-alter'>>({
+  isDone: ({ change: { partitions, set, unset } }, current) =>
+    current !== undefined &&
+    (partitions === null || current.partitions.length === partitions) &&
+    Object.entries(set).every(([key, value]) => current.config[key] === value) &&
+    unset.every((key) => !(key in current.config)),
+  refusal: ({ topic, change: { partitions } }, current, { reassigning }) => {
+    if (current === undefined) return 'it does not exist';
+    const partitionCount = current.partitions.length;
+    if (partitions === null || partitionCount === partitions) return null;
+    if (partitionCount > partitions) return `it has ${partitionCount} partitions, and Kafka cannot reduce them to ${partitions}`;
+    // During a reassignment the controller rewrites the topic's assignment from memory, which would drop the new partitions.
+    const isReassigning = reassigning.some((name) => name.startsWith(`${topic.name}/`));
+    return isReassigning ? 'partitions cannot be added while a reassignment is in progress' : null;
+  },
+  write: (actions, admin, current) => {
+    const changes = actions.map(({ topic: { name }, change }) => ({ name, change }));
+    return admin.alterTopics(changes, current);
+  },
+});

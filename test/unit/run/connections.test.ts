@@ -1,8 +1,7 @@
 // Whether a command proceeds when some hosts are unreachable.
 import { describe, expect, it } from 'vitest';
 import { AppError } from '../../../src/errors/app-error.js';
-import type { HostConnections } from '../../../src/run/connections.js';
-import { requireReachableHosts, SKIP_UNREACHABLE, type UnreachableHostPolicy } from '../../../src/run/unreachable-hosts.js';
+import { requireReachableHosts, SKIP_UNREACHABLE, type HostConnections, type UnreachableHostPolicy } from '../../../src/run/connections.js';
 
 const HOSTS = ['n1', 'n2', 'n3'];
 const skipping = (without: readonly string[]): UnreachableHostPolicy => ({

@@ -1,6 +1,6 @@
 // The component specs determine the quorum members, whatever the component is called.
 import { expect, it } from 'vitest';
-import { majorityOf, quorumComponent, quorumMembersOf } from '../../../../src/model/queries/quorum-members.js';
+import { majorityOf, quorumComponent, quorumMembersOf } from '../../../../src/model/queries/instances.js';
 import { componentSpecsFor } from '../../../../src/registry/specs.js';
 import { clusterFor } from '../../../support/fixtures/facts.js';
 

@@ -1,8 +1,7 @@
 // Choosing among the Java installations of a host.
 import { specs } from '../../../support/fixtures/specs.js';
 import { expect, it } from 'vitest';
-import { chooseJava } from '../../../../src/hosts/facts/java-choice.js';
-import { javaMajor } from '../../../../src/hosts/facts/java-version.js';
+import { chooseJava, javaMajor } from '../../../../src/hosts/facts/java.js';
 import { supportedJavaRange, TESTED_JAVA_VERSIONS } from '../../../../src/plan/resolve/java-fit.js';
 
 const java = (version: string, home = `/j/${version}`) => ({ home, version, major: javaMajor(version) ?? 0 });

@@ -1,4 +1,0 @@
-export interface TextPosition {
-  readonly line: number;
-  readonly column: number;
-}
