@@ -25,6 +25,12 @@ export interface CommandInput<T extends typeof Command> {
   readonly json: boolean;
 }
 
+/** An example for the help page. @param args what follows the command's name */
+export const example = (args: string, description: string): { command: string; description: string } => ({
+  command: `<%= config.bin %> <%= command.id %> ${args}`.trimEnd(),
+  description,
+});
+
 export abstract class BaseCommand<T extends typeof Command, R extends object> extends Command {
   static override enableJsonFlag = true;
   static override baseFlags = {

@@ -1,5 +1,5 @@
 import { Args, Flags } from '@oclif/core';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { allowLostFilesFlag, excludedTopicsFlag, topicPatternsFlag } from '../cli/flags.js';
 import type { BackupResult } from '../backup/flows/backup/summary.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
@@ -10,12 +10,9 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
   static override description =
     'Saves committed records, topic configs, consumer group offsets, the totals of the example streaming job, ACLs and quotas to a local directory. Each further run adds only what is new, and fetches missing files again. Exits with 3 if something could not be saved.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> /backups/shop --keep 30d', description: 'Back up all topics and prune old files' },
-    { command: '<%= config.bin %> <%= command.id %> /backups/shop --check', description: 'Verify the files; needs no cluster' },
-    {
-      command: '<%= config.bin %> <%= command.id %> ./move --bootstrap-server old:9092',
-      description: 'Back up a cluster that fams-ops does not manage',
-    },
+    example('/backups/shop --keep 30d', 'Back up all topics and prune old files'),
+    example('/backups/shop --check', 'Verify the files; needs no cluster'),
+    example('./move --bootstrap-server old:9092', 'Back up a cluster that fams-ops does not manage'),
   ];
   static override args = { dir: Args.string({ required: true, description: 'Directory of the backup. It is created if necessary.' }) };
   static override flags = {

@@ -2,14 +2,14 @@ import * as Flags from '@oclif/core/flags';
 import type { BundleResult } from '../flows/bundle.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { formatSoftwareBundles } from '../views/bundle.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 
 export default class Bundle extends BaseCommand<typeof Bundle, BundleResult> {
   static override summary = 'Download and verify the software for the inventory';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %>', description: 'Download the software into the local cache' },
-    { command: '<%= config.bin %> <%= command.id %> --offline', description: 'Check that everything is cached' },
-    { command: '<%= config.bin %> <%= command.id %> --sbom fams.cdx.json', description: 'Also write an SBOM for a vulnerability scanner' },
+    example('', 'Download the software into the local cache'),
+    example('--offline', 'Check that everything is cached'),
+    example('--sbom fams.cdx.json', 'Also write an SBOM for a vulnerability scanner'),
   ];
   static override flags = {
     sbom: Flags.string({ helpValue: 'FILE', summary: 'Write a software bill of materials (CycloneDX JSON) to this file.' }),

@@ -2,17 +2,14 @@ import * as Flags from '@oclif/core/flags';
 import type { CheckCommandResult, CheckExplanations } from '../flows/check.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { formatPreflightResult, formatPreflightExplanations } from '../views/check.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { nonDefaultInventoryPath } from '../cli/flags.js';
 
 export default class Check extends BaseCommand<typeof Check, CheckCommandResult | CheckExplanations> {
   static override summary = 'Run preflight checks on the hosts';
   static override description =
     'Connects to every host and checks Java, disks, memory, ports, name resolution, clocks, data directories and connectivity between the hosts. Makes no changes. Exits with 0 if all checks pass, 3 if there are warnings or inconclusive checks, 1 if provisioning would fail, and 4 if no host is reachable.';
-  static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> --all', description: 'Include the checks that pass' },
-    { command: '<%= config.bin %> <%= command.id %> --explain host.reach', description: 'Explain a check' },
-  ];
+  static override examples = [example('--all', 'Include the checks that pass'), example('--explain host.reach', 'Explain a check')];
   static override flags = {
     all: Flags.boolean({ summary: 'Also show findings that are ok.' }),
     explain: Flags.string({ helpValue: 'ID', summary: 'Explain a check, or a group such as host.*. Needs no inventory or connection.' }),

@@ -3,18 +3,15 @@ import type { ClientConfigOutput } from '../flows/client-config.js';
 import { CLIENT_FORMATS } from '../flows/client-config/formats.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { clientConfigText } from '../views/client-config.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 
 export default class ClientConfig extends BaseCommand<typeof ClientConfig, ClientConfigOutput> {
   static override summary = 'Print client configuration, or write it with credentials';
   static override description =
     'With --user, writes the client configuration of a user in the inventory to a file that only you can read. Unless the inventory supplies the credential, it generates a password or issues a client certificate. That password or key is not stored anywhere else.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %>', description: 'Print the properties for producers and consumers' },
-    {
-      command: '<%= config.bin %> <%= command.id %> --user shop --format python',
-      description: 'Write a Python client config with credentials for user "shop" (Kafka 4)',
-    },
+    example('', 'Print the properties for producers and consumers'),
+    example('--user shop --format python', 'Write a Python client config with credentials for user "shop" (Kafka 4)'),
   ];
   static override flags = {
     user: Flags.string({ helpValue: 'NAME', summary: 'Inventory user that the application authenticates as.' }),

@@ -4,16 +4,16 @@ import type { FlowOptions, Outcome } from '../run/options.js';
 import { formatDemoResult } from '../views/demo.js';
 import { createTerminalScreen } from '../views/terminal/screen.js';
 import { deployErrorLines } from '../views/quiet-findings.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { kafkaVersionFlag } from '../cli/flags.js';
 import { streamHotList } from '../cli/hot-list-output.js';
 
 export default class Demo extends BaseCommand<typeof Demo, DemoResult> {
   static override summary = 'Run a three-node demo cluster on this machine';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> --kafka 4', description: 'Create a demo cluster with Kafka 4' },
-    { command: '<%= config.bin %> <%= command.id %>', description: 'Resume the demo cluster, or create one with Kafka 0.8.2.1' },
-    { command: '<%= config.bin %> <%= command.id %> --down', description: 'Remove the demo cluster' },
+    example('--kafka 4', 'Create a demo cluster with Kafka 4'),
+    example('', 'Resume the demo cluster, or create one with Kafka 0.8.2.1'),
+    example('--down', 'Remove the demo cluster'),
   ];
   static override flags = {
     down: Flags.boolean({ summary: 'Remove the demo cluster and delete its data.', exclusive: ['once'] }),

@@ -3,7 +3,7 @@ import type { ReassignResult } from '../flows/reassign/reassignment.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { reassignmentsText } from '../views/reassignments.js';
 import { reassignmentErrorLines } from '../views/quiet-findings.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { toRiskNames } from '../cli/flags.js';
 import { reassignmentFlags, parseReassignmentPace } from '../cli/reassignment-flags.js';
 
@@ -12,8 +12,8 @@ export default class Drain extends BaseCommand<typeof Drain, ReassignResult> {
   static override description =
     'Reassigns partitions in batches, one batch at a time, without downtime. If the command is interrupted or killed, Kafka completes the reassignments that have started; run the command again to resume.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> 192.168.1.3 --plan', description: 'Preview the reassignments and their sizes' },
-    { command: '<%= config.bin %> <%= command.id %> 192.168.1.3', description: 'Drain the host' },
+    example('192.168.1.3 --plan', 'Preview the reassignments and their sizes'),
+    example('192.168.1.3', 'Drain the host'),
   ];
   static override args = { host: Args.string({ required: true, description: 'Host to drain, as named in the inventory.' }) };
   static override flags = reassignmentFlags;

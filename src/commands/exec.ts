@@ -4,19 +4,16 @@ import { AppError } from '../errors/app-error.js';
 import type { ExecResult } from '../flows/exec.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { formatExecResult } from '../views/exec.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 
 export default class Exec extends BaseCommand<typeof Exec, ExecResult> {
   static override summary = 'Run a command on every host';
   static override description =
     'The arguments after -- are passed to the host unchanged and are not interpreted by a shell. To use a pipe, run a shell explicitly: -- sh -c "ps | wc -l".';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> -- df -h', description: 'Show free disk space on all hosts' },
-    {
-      command: '<%= config.bin %> <%= command.id %> --rolling -- sudo apt-get -y upgrade',
-      description: 'Patch the hosts without downtime',
-    },
-    { command: '<%= config.bin %> <%= command.id %> --rolling --reboot -- sudo reboot', description: 'Reboot the hosts without downtime' },
+    example('-- df -h', 'Show free disk space on all hosts'),
+    example('--rolling -- sudo apt-get -y upgrade', 'Patch the hosts without downtime'),
+    example('--rolling --reboot -- sudo reboot', 'Reboot the hosts without downtime'),
   ];
   static override strict = false;
   static override usage = '[FLAGS] -- COMMAND...';

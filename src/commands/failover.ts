@@ -1,5 +1,5 @@
 import * as Flags from '@oclif/core/flags';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { toRiskNames } from '../cli/flags.js';
 import type { FailoverResult } from '../mirror/flows/failover.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
@@ -10,12 +10,9 @@ export default class Failover extends BaseCommand<typeof Failover, FailoverResul
   static override description =
     'The inventory selects the new primary. Shows its plan and asks. Compares both logs, blocks writes on the primary, copies the last records, translates the group offsets, reverses the mirror and allows writes here. Stop the consumers first. Run it again to continue after an interruption, and with the other inventory to fail back.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> -i west.yaml --plan', description: 'Check that west can become the primary' },
-    { command: '<%= config.bin %> <%= command.id %> -i west.yaml', description: 'Make west the primary, without losing a record' },
-    {
-      command: '<%= config.bin %> <%= command.id %> -i west.yaml --source-lost --allow data-loss',
-      description: 'Take over from a primary that is gone',
-    },
+    example('-i west.yaml --plan', 'Check that west can become the primary'),
+    example('-i west.yaml', 'Make west the primary, without losing a record'),
+    example('-i west.yaml --source-lost --allow data-loss', 'Take over from a primary that is gone'),
   ];
   static override flags = {
     plan: Flags.boolean({ summary: 'Show the plan without applying it.' }),

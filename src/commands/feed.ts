@@ -9,15 +9,15 @@ import type { FlowOptions, Outcome } from '../run/options.js';
 import type { ScriptOutputChunk } from '../model/session.js';
 import { formatFeedResult } from '../views/feed.js';
 import { forwardProcessOutput } from '../views/terminal/terminal.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 
 export default class Feed extends BaseCommand<typeof Feed, FeedResult> {
   static override summary = "Send page-view events from a file to the producer's topic";
   static override description =
     'Reads one event per line from a local file or standard input and produces them with acks=all from a host with the producer role. The file can also be a CSV export with the columns page, clicks, minutes and like, and can be gzip-compressed. The producer service can be running or stopped. Malformed lines are reported and skipped. Exits with 3 if lines were skipped, and 1 if records may not have been delivered.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> events.txt', description: 'Send a file as fast as possible' },
-    { command: '<%= config.bin %> <%= command.id %> views.csv', description: 'Send a CSV export' },
+    example('events.txt', 'Send a file as fast as possible'),
+    example('views.csv', 'Send a CSV export'),
     { command: 'tail -F access.events | <%= config.bin %> <%= command.id %> - --rate 1000', description: 'Stream new lines until Ctrl-C' },
   ];
   static override args = {

@@ -2,7 +2,7 @@ import * as Flags from '@oclif/core/flags';
 import type { HistoryResult } from '../flows/history.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { formatClusterHistory } from '../views/history.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { commaSeparated } from '../cli/flags.js';
 
 export default class History extends BaseCommand<typeof History, HistoryResult> {
@@ -10,8 +10,8 @@ export default class History extends BaseCommand<typeof History, HistoryResult> 
   static override description =
     'Lists the fams-ops runs that changed the cluster, by any operator, and external events: service exits and restarts, host reboots, and topic changes made with other tools. "exec" is not recorded, because its effects are unknown. The history is stored on the hosts of the metadata quorum; "destroy" deletes it along with the logs.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %>', description: 'Show the last 20 events, newest first' },
-    { command: '<%= config.bin %> <%= command.id %> --since 2d --host 192.168.1.2', description: 'Show two days of events for one host' },
+    example('', 'Show the last 20 events, newest first'),
+    example('--since 2d --host 192.168.1.2', 'Show two days of events for one host'),
   ];
   static override flags = {
     since: Flags.string({ helpValue: 'TIME', summary: 'Show events since this time: 1w, 2d, 12h, 09:00, 2026-12-20 or 2026-12-20T09:00.' }),

@@ -6,7 +6,7 @@ import { jsonErrorEnvelope, jsonResultEnvelope } from '../views/envelope.js';
 import { formatHotList } from '../views/hot.js';
 import { createTerminalScreen } from '../views/terminal/screen.js';
 import { printResult } from '../views/terminal/terminal.js';
-import { BaseCommand, toReportedError, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, toReportedError, example, type CommandInput } from '../cli/base-command.js';
 import { streamHotList } from '../cli/hot-list-output.js';
 import { withDefaultFlagValue } from '../cli/flags.js';
 
@@ -17,10 +17,10 @@ export default class Hot extends BaseCommand<typeof Hot, HotListResult | WebResu
   static override description =
     'Reads the ranking that the calculator publishes, over SSH, and writes nothing. On a terminal, the list updates in place until Ctrl-C. With --json, prints one document per line for each batch. With --web, serves the "fams-ops web" dashboard, opened at the hot list, with trending pages and a chart of the last minutes.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %>', description: 'Watch the list' },
-    { command: '<%= config.bin %> <%= command.id %> --once --json', description: 'Print the latest list as JSON' },
-    { command: '<%= config.bin %> <%= command.id %> --web', description: `Serve the list at http://${DEFAULT_ADDRESS}/` },
-    { command: '<%= config.bin %> <%= command.id %> --web 127.0.0.1:9000', description: 'Use a different port' },
+    example('', 'Watch the list'),
+    example('--once --json', 'Print the latest list as JSON'),
+    example('--web', `Serve the list at http://${DEFAULT_ADDRESS}/`),
+    example('--web 127.0.0.1:9000', 'Use a different port'),
   ];
   static override flags = {
     once: Flags.boolean({ summary: 'Print the latest list and exit. Exits with 3 if it is older than three batch intervals.' }),

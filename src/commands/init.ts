@@ -4,21 +4,15 @@ import { AppError } from '../errors/app-error.js';
 import type { InitResult } from '../flows/init.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { withInventoryFlag } from '../views/verdict.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { kafkaVersionFlag, nonDefaultInventoryPath } from '../cli/flags.js';
 
 export default class Init extends BaseCommand<typeof Init, InitResult> {
   static override summary = 'Create an inventory file for your hosts';
   static override examples = [
-    {
-      command: '<%= config.bin %> <%= command.id %> --kafka 4 192.168.1.{1,2,3}',
-      description: 'Kafka 4 with TLS and ACLs, and the example Spark job',
-    },
-    { command: '<%= config.bin %> <%= command.id %> --kafka 4 --no-streaming 192.168.1.{1,2,3}', description: 'Kafka 4 alone' },
-    {
-      command: '<%= config.bin %> <%= command.id %> 192.168.1.{1,2,3}',
-      description: 'Kafka 0.8.2.1, without encryption or authentication',
-    },
+    example('--kafka 4 192.168.1.{1,2,3}', 'Kafka 4 with TLS and ACLs, and the example Spark job'),
+    example('--kafka 4 --no-streaming 192.168.1.{1,2,3}', 'Kafka 4 alone'),
+    example('192.168.1.{1,2,3}', 'Kafka 0.8.2.1, without encryption or authentication'),
   ];
   static override strict = false;
   static override usage = 'ADDRESS... [FLAGS]';

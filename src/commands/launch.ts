@@ -6,7 +6,7 @@ import type { ServiceControlResult } from '../flows/services.js';
 import { formatActionResults } from '../views/actions.js';
 import { DEFAULT_PROVISION_OUTPUT, formatProvisionResult, type ProvisionOutputOptions } from '../views/provision.js';
 import { deployErrorLines } from '../views/quiet-findings.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import {
   listAllChangesFlag,
   allowRiskFlag,
@@ -22,9 +22,9 @@ export default class Launch extends BaseCommand<typeof Launch, DeployResult | Se
   static override description =
     'Requires a provisioned cluster. Uploads Spark and the jobs, starts the master, the workers, the producer and the calculator, and waits for the first batch. Run it again after editing the inventory: affected services are restarted, and the calculator resumes from its snapshot.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %>', description: 'Start the streaming services on their hosts' },
-    { command: '<%= config.bin %> <%= command.id %> --plan', description: 'Preview the changes' },
-    { command: '<%= config.bin %> <%= command.id %> --stop producer', description: 'Stop only the producer' },
+    example('', 'Start the streaming services on their hosts'),
+    example('--plan', 'Preview the changes'),
+    example('--stop producer', 'Stop only the producer'),
   ];
   static override strict = false;
   static override usage = ['[FLAGS]', '--stop [COMPONENT...]'];

@@ -3,13 +3,13 @@ import * as Flags from '@oclif/core/flags';
 import type { LogLine, LogsResult } from '../flows/logs.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { printResult } from '../views/terminal/terminal.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { interruptState } from '../cli/signals.js';
 
 export default class Logs extends BaseCommand<typeof Logs, LogsResult> {
   static override summary = "Show a component's logs from all hosts";
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> kafka', description: 'Show the last lines from every broker' },
+    example('kafka', 'Show the last lines from every broker'),
     { command: '<%= config.bin %> <%= command.id %> kafka -f --limit 192.168.1.1', description: "Follow one broker's log" },
   ];
   static override args = { component: Args.string({ required: true, description: 'Component name, such as kafka or spark-worker.' }) };

@@ -3,22 +3,16 @@ import { realpathSync } from 'node:fs';
 import type { MonitorResult } from '../flows/monitor.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { formatTable } from '../views/terminal/table.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 
 export default class Monitor extends BaseCommand<typeof Monitor, MonitorResult> {
   static override summary = 'Generate alert rules, a Grafana dashboard and timers';
   static override description =
     'Writes configuration files for Prometheus, Grafana, Nagios, Icinga, systemd and cron. With metrics in the inventory, it adds a scrape configuration, alerts and a dashboard for the exporters. Run it on the machine that will monitor the cluster, because the files contain local paths and the current user name.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> --output monitoring', description: 'Write all files to a directory' },
-    {
-      command: '<%= config.bin %> <%= command.id %> --output monitoring --metrics /var/lib/node_exporter/fams.prom',
-      description: 'Set the path for the textfile collector',
-    },
-    {
-      command: '<%= config.bin %> <%= command.id %> --output monitoring --backup /backups/kafka',
-      description: 'Also schedule an hourly backup',
-    },
+    example('--output monitoring', 'Write all files to a directory'),
+    example('--output monitoring --metrics /var/lib/node_exporter/fams.prom', 'Set the path for the textfile collector'),
+    example('--output monitoring --backup /backups/kafka', 'Also schedule an hourly backup'),
   ];
   static override flags = {
     output: Flags.string({ char: 'o', required: true, helpValue: 'DIR', summary: 'Output directory.' }),

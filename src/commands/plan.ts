@@ -3,15 +3,12 @@ import type { FlowOptions, Outcome } from '../run/options.js';
 import type { DeployResult } from '../flows/provision/result.js';
 import { DEFAULT_PROVISION_OUTPUT, formatProvisionResult, type ProvisionOutputOptions } from '../views/provision.js';
 import { deployErrorLines } from '../views/quiet-findings.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { listAllChangesFlag, nonDefaultInventoryPath } from '../cli/flags.js';
 
 export default class Plan extends BaseCommand<typeof Plan, DeployResult> {
   static override summary = 'Show the changes that provision would make';
-  static override examples = [
-    { command: '<%= config.bin %> <%= command.id %>', description: 'Preview the changes' },
-    { command: '<%= config.bin %> <%= command.id %> --exit-code', description: 'Detect drift in a scheduled job' },
-  ];
+  static override examples = [example('', 'Preview the changes'), example('--exit-code', 'Detect drift in a scheduled job')];
   static override description = 'Makes no changes. If hosts are unreachable, lists them, plans for the remaining hosts and exits with 3.';
   static override flags = {
     'exit-code': Flags.boolean({ summary: 'Exit with 10 if the plan contains changes.' }),

@@ -2,7 +2,7 @@ import type { ReassignResult } from '../flows/reassign/reassignment.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { reassignmentsText } from '../views/reassignments.js';
 import { reassignmentErrorLines } from '../views/quiet-findings.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { toRiskNames } from '../cli/flags.js';
 import { reassignmentFlags, parseReassignmentPace } from '../cli/reassignment-flags.js';
 
@@ -11,8 +11,8 @@ export default class Rebalance extends BaseCommand<typeof Rebalance, ReassignRes
   static override description =
     'Use this after adding a broker, or when a broker holds too much data. Reassigns partitions in batches, one batch at a time, and copies as little data as possible. Also moves replicas off brokers that are no longer in the inventory.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> --plan', description: 'Preview the reassignments and their sizes' },
-    { command: '<%= config.bin %> <%= command.id %> --batch 2GB --pause-above 500', description: 'Rebalance faster during off-peak hours' },
+    example('--plan', 'Preview the reassignments and their sizes'),
+    example('--batch 2GB --pause-above 500', 'Rebalance faster during off-peak hours'),
   ];
   static override flags = reassignmentFlags;
 

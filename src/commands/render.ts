@@ -2,13 +2,11 @@ import { formatList } from '../util/text.js';
 import * as Flags from '@oclif/core/flags';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import type { RenderResult } from '../flows/render.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 
 export default class Render extends BaseCommand<typeof Render, RenderResult> {
   static override summary = "Write the hosts' generated files to a local directory";
-  static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> --output files', description: 'Render the files to review or diff them' },
-  ];
+  static override examples = [example('--output files', 'Render the files to review or diff them')];
   static override flags = {
     output: Flags.string({ char: 'o', required: true, helpValue: 'DIR', summary: 'Output directory. Each host gets a subdirectory.' }),
   };

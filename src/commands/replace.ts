@@ -4,7 +4,7 @@ import type { DeployResult } from '../flows/provision/result.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { DEFAULT_PROVISION_OUTPUT, formatProvisionResult, type ProvisionOutputOptions } from '../views/provision.js';
 import { deployErrorLines } from '../views/quiet-findings.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { listAllChangesFlag, allowRiskFlag, toRiskNames, nonDefaultInventoryPath } from '../cli/flags.js';
 
 export default class Replace extends BaseCommand<typeof Replace, DeployResult> {
@@ -12,11 +12,8 @@ export default class Replace extends BaseCommand<typeof Replace, DeployResult> {
   static override description =
     "Use this when a host and its disks are gone. Installs the software and configuration on the new host. Its broker keeps the old broker id and copies its replicas from the other brokers. Waits until all replicas are in sync. You are asked to confirm the fingerprint of the new host's SSH key.";
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> 192.168.1.3', description: 'Reuse the address of the lost host' },
-    {
-      command: '<%= config.bin %> <%= command.id %> 192.168.1.3 --with 192.168.1.9',
-      description: 'Use a new address and update the inventory',
-    },
+    example('192.168.1.3', 'Reuse the address of the lost host'),
+    example('192.168.1.3 --with 192.168.1.9', 'Use a new address and update the inventory'),
   ];
   static override args = { host: Args.string({ required: true, description: 'Host to replace, as named in the inventory.' }) };
   static override flags = {

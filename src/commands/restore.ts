@@ -1,5 +1,5 @@
 import { Args, Flags } from '@oclif/core';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { allowLostFilesFlag, excludedTopicsFlag, topicPatternsFlag } from '../cli/flags.js';
 import type { RestoreResult } from '../backup/flows/restore.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
@@ -10,12 +10,9 @@ export default class Restore extends BaseCommand<typeof Restore, RestoreResult> 
   static override description =
     'Shows its plan and asks, creates missing topics, writes each partition in order, and reads the records back. Refuses a topic that has other records. Run it again to continue after an interruption or a newer backup.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> /backups/shop', description: 'Restore all topics' },
-    { command: '<%= config.bin %> <%= command.id %> /backups/shop --topics orders', description: 'Recover a deleted topic' },
-    {
-      command: "<%= config.bin %> <%= command.id %> /backups/shop --topics orders --as orders-restored --until '2026-12-24 09:00'",
-      description: 'Restore one topic to a point in time',
-    },
+    example('/backups/shop', 'Restore all topics'),
+    example('/backups/shop --topics orders', 'Recover a deleted topic'),
+    example("/backups/shop --topics orders --as orders-restored --until '2026-12-24 09:00'", 'Restore one topic to a point in time'),
   ];
   static override args = { dir: Args.string({ required: true, description: 'Directory of the backup.' }) };
   static override flags = {

@@ -3,17 +3,14 @@ import type { FlowOptions, Outcome } from '../run/options.js';
 import type { ServiceControlResult } from '../flows/services.js';
 import { formatActionResults } from '../views/actions.js';
 import { unreachableHostErrorLines } from '../views/quiet.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { allowOlderReleaseFlag, toRiskNames } from '../cli/flags.js';
 
 export default class Start extends BaseCommand<typeof Start, ServiceControlResult> {
   static override summary = 'Start stopped services';
   static override description =
     'Starts the metadata quorum, then the brokers, then the streaming services. Each service waits until its dependencies are ready.';
-  static override examples = [
-    { command: '<%= config.bin %> <%= command.id %>', description: 'Start all stopped services' },
-    { command: '<%= config.bin %> <%= command.id %> kafka', description: 'Start only the brokers' },
-  ];
+  static override examples = [example('', 'Start all stopped services'), example('kafka', 'Start only the brokers')];
   static override strict = false;
   static override args = { component: Args.string({ description: 'Components to start, such as kafka or spark-worker. Default: all.' }) };
 

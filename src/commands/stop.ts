@@ -4,17 +4,14 @@ import type { FlowOptions, Outcome } from '../run/options.js';
 import type { ServiceControlResult } from '../flows/services.js';
 import { formatActionResults } from '../views/actions.js';
 import { unreachableHostErrorLines } from '../views/quiet.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { toRiskNames } from '../cli/flags.js';
 
 export default class Stop extends BaseCommand<typeof Stop, ServiceControlResult> {
   static override summary = 'Stop services in reverse start order';
   static override description =
     'If stopping part of the cluster would disrupt clients or lose the quorum, prints a warning and asks for confirmation. Without a terminal, prints the warning and continues.';
-  static override examples = [
-    { command: '<%= config.bin %> <%= command.id %>', description: 'Stop all services' },
-    { command: '<%= config.bin %> <%= command.id %> kafka --limit 192.168.1.2', description: 'Stop one broker' },
-  ];
+  static override examples = [example('', 'Stop all services'), example('kafka --limit 192.168.1.2', 'Stop one broker')];
   static override strict = false;
   static override args = { component: Args.string({ description: 'Components to stop, such as kafka or spark-worker. Default: all.' }) };
   static override flags = {

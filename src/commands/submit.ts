@@ -5,21 +5,15 @@ import type { FlowOptions, Outcome } from '../run/options.js';
 import type { SubmitResult } from '../flows/submit.js';
 import type { ScriptOutputChunk } from '../model/session.js';
 import { forwardProcessOutput, printNote } from '../views/terminal/terminal.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 
 export default class Submit extends BaseCommand<typeof Submit, SubmitResult> {
   static override summary = 'Run your own Spark application on the cluster';
   static override description =
     "Requires a launched cluster. Uploads the jar and runs the driver on a Spark host, with Spark's Kafka connector on the classpath of the driver and executors. Streams the driver's output; Ctrl-C stops the application. The arguments after -- are passed to the application unchanged.";
   static override examples = [
-    {
-      command: '<%= config.bin %> <%= command.id %> app.jar --class com.example.Top -- 192.168.1.1:2181 2',
-      description: 'Pass two arguments and use all free cores',
-    },
-    {
-      command: '<%= config.bin %> <%= command.id %> app.jar --class com.example.Top --cores 2 --conf spark.streaming.blockInterval=100',
-      description: 'Use two cores and set a Spark property',
-    },
+    example('app.jar --class com.example.Top -- 192.168.1.1:2181 2', 'Pass two arguments and use all free cores'),
+    example('app.jar --class com.example.Top --cores 2 --conf spark.streaming.blockInterval=100', 'Use two cores and set a Spark property'),
   ];
   static override strict = false;
   static override usage = 'JAR --class CLASS [FLAGS] [-- ARGUMENT...]';

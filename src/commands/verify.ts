@@ -12,7 +12,7 @@ import { printResult } from '../views/terminal/terminal.js';
 import { replaceFile } from '../util/replace-file.js';
 import { verdictText } from '../views/verdict.js';
 import { createVerifyWatchRenderer } from '../views/watch.js';
-import { BaseCommand, toReportedError, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, toReportedError, example, type CommandInput } from '../cli/base-command.js';
 import { commaSeparated, nonDefaultInventoryPath, withDefaultFlagValue } from '../cli/flags.js';
 import { interruptState } from '../cli/signals.js';
 
@@ -26,13 +26,13 @@ export default class Verify extends BaseCommand<typeof Verify, VerifyResult | He
   static override description =
     'Exits with 0 if the cluster is healthy, 3 if it is degraded or a check is inconclusive, 1 if a finding is critical, and 4 if no host is reachable. Your data is not modified: test records go to a dedicated topic and expire after ten minutes.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %>', description: 'Run the checks, including the console client round trip' },
-    { command: '<%= config.bin %> <%= command.id %> --fast', description: 'Skip checks that start a JVM (takes a second or two)' },
-    { command: '<%= config.bin %> <%= command.id %> --only kafka,host.disk', description: 'Run selected checks' },
-    { command: '<%= config.bin %> <%= command.id %> --explain kafka.isr', description: 'Explain a check and how to skip it' },
-    { command: '<%= config.bin %> <%= command.id %> --fast --format nagios', description: 'Run as a Nagios plugin' },
-    { command: '<%= config.bin %> <%= command.id %> --compare orders', description: 'Compare a whole topic with its copy on the standby' },
-    { command: '<%= config.bin %> <%= command.id %> --watch 5', description: 'Repeat every five seconds' },
+    example('', 'Run the checks, including the console client round trip'),
+    example('--fast', 'Skip checks that start a JVM (takes a second or two)'),
+    example('--only kafka,host.disk', 'Run selected checks'),
+    example('--explain kafka.isr', 'Explain a check and how to skip it'),
+    example('--fast --format nagios', 'Run as a Nagios plugin'),
+    example('--compare orders', 'Compare a whole topic with its copy on the standby'),
+    example('--watch 5', 'Repeat every five seconds'),
   ];
   static override flags = {
     only: Flags.string({

@@ -2,7 +2,7 @@ import * as Args from '@oclif/core/args';
 import * as Flags from '@oclif/core/flags';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import type { WebResult } from '../flows/web.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 
 const DEFAULT_ADDRESS = '127.0.0.1:8090';
 
@@ -11,9 +11,9 @@ export default class Web extends BaseCommand<typeof Web, WebResult> {
   static override description =
     'Shows cluster health with suggested fixes, followed by hosts, topics, consumer groups, the hot list and the history. Runs the same checks as "fams-ops verify --fast" and makes no changes. The hosts are polled only while someone is viewing the dashboard, and more viewers add no load. Runs until Ctrl-C.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %>', description: `Serve the dashboard at http://${DEFAULT_ADDRESS}/` },
-    { command: '<%= config.bin %> <%= command.id %> --open', description: 'Also open it in the browser' },
-    { command: '<%= config.bin %> <%= command.id %> 127.0.0.1:9000', description: 'Use a different port' },
+    example('', `Serve the dashboard at http://${DEFAULT_ADDRESS}/`),
+    example('--open', 'Also open it in the browser'),
+    example('127.0.0.1:9000', 'Use a different port'),
   ];
   static override args = {
     address: Args.string({

@@ -2,7 +2,7 @@ import * as Flags from '@oclif/core/flags';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import type { WhatifResult } from '../flows/whatif.js';
 import { formatHostFailureImpact } from '../views/whatif.js';
-import { BaseCommand, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { commaSeparated } from '../cli/flags.js';
 
 export default class Whatif extends BaseCommand<typeof Whatif, WhatifResult> {
@@ -10,12 +10,9 @@ export default class Whatif extends BaseCommand<typeof Whatif, WhatifResult> {
   static override description =
     'Reports which partitions would go offline, which would reject writes, whether the metadata quorum would keep its majority, and whether the hot list would keep updating. The prediction is based on the current in-sync replicas. Makes no changes.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %>', description: 'Simulate the loss of each host in turn' },
-    {
-      command: '<%= config.bin %> <%= command.id %> --lose 192.168.1.1,192.168.1.2',
-      description: 'Simulate the loss of two hosts at once',
-    },
-    { command: '<%= config.bin %> <%= command.id %> --lose a', description: 'Simulate the loss of all hosts in rack a' },
+    example('', 'Simulate the loss of each host in turn'),
+    example('--lose 192.168.1.1,192.168.1.2', 'Simulate the loss of two hosts at once'),
+    example('--lose a', 'Simulate the loss of all hosts in rack a'),
   ];
   static override flags = {
     lose: Flags.string({

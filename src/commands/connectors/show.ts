@@ -2,12 +2,12 @@ import * as Args from '@oclif/core/args';
 import type { ConnectorDetails } from '../../connect/flows/connectors.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import { formatConnectorDetails } from '../../connect/views/connectors.js';
-import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
 
 export default class ConnectorsShow extends BaseCommand<typeof ConnectorsShow, ConnectorDetails> {
   static override summary = 'Show the tasks, offsets and config of a connector';
   static override description = 'Each task is listed with its worker, its progress and its last error. Secrets appear only as references.';
-  static override examples = [{ command: '<%= config.bin %> <%= command.id %> orders-db', description: 'Show one connector' }];
+  static override examples = [example('orders-db', 'Show one connector')];
   static override args = { name: Args.string({ required: true, description: 'Connector name, as listed by "fams-ops connectors".' }) };
 
   protected override async act({ args }: CommandInput<typeof ConnectorsShow>, flow: FlowOptions): Promise<Outcome<ConnectorDetails>> {

@@ -3,15 +3,15 @@ import * as Flags from '@oclif/core/flags';
 import type { GroupDeleteResult } from '../../flows/groups/delete.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import { groupDeletedText } from '../../views/groups/reset-delete.js';
-import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
 
 export default class GroupsDelete extends BaseCommand<typeof GroupsDelete, GroupDeleteResult> {
   static override summary = 'Delete an unused consumer group';
   static override description =
     "Deletes the group's committed offsets, wherever they are stored. Records in the topics are not affected. Fails if the group has active consumers. Consumers that later use the same group id start as a new group.";
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> old-billing', description: 'Delete the group and all its offsets' },
-    { command: '<%= config.bin %> <%= command.id %> billing --topic orders', description: 'Delete its offsets for one topic' },
+    example('old-billing', 'Delete the group and all its offsets'),
+    example('billing --topic orders', 'Delete its offsets for one topic'),
   ];
   static override args = { group: Args.string({ required: true, description: 'Consumer group id, as listed by "fams-ops groups".' }) };
   static override flags = { topic: Flags.string({ char: 't', helpValue: 'NAME', summary: 'Delete only the offsets for this topic.' }) };

@@ -3,7 +3,7 @@ import * as Flags from '@oclif/core/flags';
 import type { GroupResetResult } from '../../flows/groups/reset.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import { offsetChangesText, formatOffsetResetResult } from '../../views/groups/reset-delete.js';
-import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
 import { commaSeparated } from '../../cli/flags.js';
 
 export default class GroupsReset extends BaseCommand<typeof GroupsReset, GroupResetResult> {
@@ -11,12 +11,9 @@ export default class GroupsReset extends BaseCommand<typeof GroupsReset, GroupRe
   static override description =
     'Shows the current and new offset of each partition and asks for confirmation. Partitions without a committed offset are included, except in a relative reset. Fails if the group has active consumers on the topic or a client keeps committing for it, because they would overwrite the new offsets. If records have no timestamps, a time maps to a range of offsets and the earliest is used, so that records are reprocessed rather than skipped.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> billing --topic orders --to 09:00', description: 'Reprocess records since 09:00' },
-    { command: '<%= config.bin %> <%= command.id %> billing --topic orders --to +1 --partition 3', description: 'Skip one record' },
-    {
-      command: '<%= config.bin %> <%= command.id %> billing --topic orders --to earliest --yes',
-      description: 'Reset to the earliest offset without prompting',
-    },
+    example('billing --topic orders --to 09:00', 'Reprocess records since 09:00'),
+    example('billing --topic orders --to +1 --partition 3', 'Skip one record'),
+    example('billing --topic orders --to earliest --yes', 'Reset to the earliest offset without prompting'),
   ];
   static override args = { group: Args.string({ required: true, description: 'Consumer group id, as listed by "fams-ops groups".' }) };
   static override flags = {

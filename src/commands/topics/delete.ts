@@ -2,15 +2,15 @@ import * as Args from '@oclif/core/args';
 import * as Flags from '@oclif/core/flags';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import type { TopicDeleteResult } from '../../flows/topics/delete.js';
-import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
 
 export default class TopicsDelete extends BaseCommand<typeof TopicsDelete, TopicDeleteResult> {
   static override summary = 'Delete a topic and all its records';
   static override description =
     'Shows which groups consume the topic and whether it is being written to, asks you to type its name, and waits until every broker has deleted it. Refuses to delete topics that the cluster itself needs.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> old-events', description: 'Delete a topic after confirming its name' },
-    { command: '<%= config.bin %> <%= command.id %> old-events --confirm old-events', description: 'Delete it without prompting' },
+    example('old-events', 'Delete a topic after confirming its name'),
+    example('old-events --confirm old-events', 'Delete it without prompting'),
   ];
   static override args = { topic: Args.string({ required: true, description: 'Topic name, as listed by "fams-ops topics".' }) };
   static override flags = {

@@ -2,16 +2,16 @@ import * as Flags from '@oclif/core/flags';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import type { TopicsResult } from '../../flows/topics.js';
 import { formatTopicList } from '../../views/topics.js';
-import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
 
 export default class Topics extends BaseCommand<typeof Topics, TopicsResult> {
   static override summary = 'List topics with their size, growth and a disk forecast';
   static override description =
     'Sizes include all replicas. If some partitions or replicas cannot be read, totals are marked "at least" and the command exits with 3.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %>', description: 'List all topics by name' },
-    { command: '<%= config.bin %> <%= command.id %> --sort size', description: 'List the largest topics first' },
-    { command: '<%= config.bin %> <%= command.id %> --json', description: 'Print the list as JSON' },
+    example('', 'List all topics by name'),
+    example('--sort size', 'List the largest topics first'),
+    example('--json', 'Print the list as JSON'),
   ];
 
   static override flags = {

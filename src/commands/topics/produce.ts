@@ -1,5 +1,5 @@
 import { Args, Flags } from '@oclif/core';
-import { BaseCommand, type CommandInput } from '../../cli/base-command.js';
+import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
 import { pluralize } from '../../util/text.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import { parseHeaderFlag } from '../../flows/topics/produce/input.js';
@@ -11,14 +11,8 @@ export default class TopicsProduce extends BaseCommand<typeof TopicsProduce, Pro
     "Writes one record per line with acks=all, and reports how many were acknowledged. A record with a key goes to the same partition as with Kafka's Java producer. After a failure, the error says which lines are stored and how to resume.";
   static override examples = [
     { command: 'echo hello | <%= config.bin %> <%= command.id %> orders', description: 'Write one record' },
-    {
-      command: '<%= config.bin %> <%= command.id %> orders orders.txt --key-separator :',
-      description: 'Write KEY:VALUE lines from a file',
-    },
-    {
-      command: '<%= config.bin %> <%= command.id %> orders saved.jsonl --input json',
-      description: 'Write the output of "topics tail --json"',
-    },
+    example('orders orders.txt --key-separator :', 'Write KEY:VALUE lines from a file'),
+    example('orders saved.jsonl --input json', 'Write the output of "topics tail --json"'),
   ];
   static override args = {
     topic: Args.string({ required: true, ignoreStdin: true, description: 'Topic name, as listed by "fams-ops topics".' }),

@@ -5,7 +5,7 @@ import type { TopicTailResult } from '../../flows/topics/tail.js';
 import { printResult } from '../../views/terminal/terminal.js';
 import { jsonErrorEnvelope } from '../../views/envelope.js';
 import { formatRecordAsJson, formatRecordAsLine } from '../../views/topics/record.js';
-import { BaseCommand, toReportedError, type CommandInput } from '../../cli/base-command.js';
+import { BaseCommand, toReportedError, example, type CommandInput } from '../../cli/base-command.js';
 import { commaSeparated } from '../../cli/flags.js';
 import { interruptState } from '../../cli/signals.js';
 
@@ -14,12 +14,9 @@ export default class TopicsTail extends BaseCommand<typeof TopicsTail, TopicTail
   static override description =
     'Each line shows partition/offset, the key if any, the value, and the headers in brackets. Like a read_committed consumer, it skips aborted transactions and stops at an open one. It stops at the end offsets taken at startup, unless --follow is given. No offsets are committed, so consumers are not affected. With --json, prints each record in full as one object per line, with binary data as {"base64": "..."}. Exits with 3 if a partition or a record cannot be read.';
   static override examples = [
-    { command: '<%= config.bin %> <%= command.id %> page-views', description: 'Print the last ten records of each partition' },
-    {
-      command: '<%= config.bin %> <%= command.id %> page-views --grep page37 -n 5',
-      description: 'Print the last five records that contain "page37"',
-    },
-    { command: '<%= config.bin %> <%= command.id %> page-views --from 09:00 --json', description: 'Print all records since 09:00 as JSON' },
+    example('page-views', 'Print the last ten records of each partition'),
+    example('page-views --grep page37 -n 5', 'Print the last five records that contain "page37"'),
+    example('page-views --from 09:00 --json', 'Print all records since 09:00 as JSON'),
   ];
   static override args = { topic: Args.string({ required: true, description: 'Topic name, as listed by "fams-ops topics".' }) };
   static override flags = {

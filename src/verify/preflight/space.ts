@@ -17,7 +17,6 @@ export const hostDiskSpace = check({
   title: 'There is enough disk space to start',
   phase: 'before',
   needs: { facts },
-  limits: {},
   explain:
     'Adds up, for each file system, the software that is not installed yet, its largest archive, and the space that a component ' +
     'allocates on first start. The sizes come from the lock files or the archives. host.disk monitors free space once the cluster is running.',

@@ -1,7 +1,7 @@
 // Typed definition of a Kafka API call: the request and response fields that fams-ops uses.
 import type { ProtocolStruct } from './codec.js';
 import type { KafkaApiName } from './names.js';
-import type { FieldTypeGuard } from './shape.js';
+import { structField, type FieldTypeGuard, type StructFields } from './shape.js';
 
 export interface KafkaApiCall<Req extends ProtocolStruct, Res extends ProtocolStruct> {
   readonly name: KafkaApiName;
@@ -14,7 +14,7 @@ export interface KafkaApiCall<Req extends ProtocolStruct, Res extends ProtocolSt
 
 export const defineKafkaApiCall = <Req extends ProtocolStruct, Res extends ProtocolStruct>(
   name: KafkaApiName,
-  request: FieldTypeGuard<Req>,
-  response: FieldTypeGuard<Res>,
+  request: StructFields<Req>,
+  response: StructFields<Res>,
   maxVersion = Infinity,
-): KafkaApiCall<Req, Res> => ({ name, request, response, maxVersion });
+): KafkaApiCall<Req, Res> => ({ name, request: structField(request), response: structField(response), maxVersion });

@@ -1,18 +1,18 @@
 // ApiVersions and SaslHandshake, the first requests on a connection.
 import { defineKafkaApiCall } from './call.js';
-import { arrayField, numberField, structField, stringField } from './shape.js';
+import { arrayField, numberField, stringField, structArray } from './shape.js';
 
 export const apiVersionsCall = defineKafkaApiCall(
   'ApiVersions',
-  structField({ clientSoftwareName: stringField, clientSoftwareVersion: stringField }),
-  structField({
+  { clientSoftwareName: stringField, clientSoftwareVersion: stringField },
+  {
     errorCode: numberField,
-    apiKeys: arrayField(structField({ apiKey: numberField, minVersion: numberField, maxVersion: numberField })),
-  }),
+    apiKeys: structArray({ apiKey: numberField, minVersion: numberField, maxVersion: numberField }),
+  },
 );
 
 export const saslHandshakeCall = defineKafkaApiCall(
   'SaslHandshake',
-  structField({ mechanism: stringField }),
-  structField({ errorCode: numberField, mechanisms: arrayField(stringField) }),
+  { mechanism: stringField },
+  { errorCode: numberField, mechanisms: arrayField(stringField) },
 );

@@ -4,7 +4,7 @@ import { encodeRecordBatch } from './batch-builder.js';
 import type { BrokerClient } from './broker.js';
 import { defineKafkaApiCall } from './call.js';
 import { protocolErrorName } from './errors.js';
-import { bytesField, arrayField, nullableField, numberField, structField, stringField } from './shape.js';
+import { bytesField, nullableField, numberField, stringField, structArray } from './shape.js';
 
 /** Produce v13+ requires topic ids. */
 const LAST_VERSION_WITH_NAMES = 12;
@@ -12,27 +12,21 @@ const ACKS_ALL = -1;
 
 const produce = defineKafkaApiCall(
   'Produce',
-  structField({
+  {
     acks: numberField,
     timeoutMs: numberField,
-    topicData: arrayField(
-      structField({ name: stringField, partitionData: arrayField(structField({ index: numberField, records: bytesField })) }),
-    ),
-  }),
-  structField({
-    responses: arrayField(
-      structField({
-        partitionResponses: arrayField(
-          structField({
-            errorCode: numberField,
-            baseOffset: numberField,
-            errorMessage: nullableField(stringField),
-            recordErrors: arrayField(structField({ batchIndexErrorMessage: nullableField(stringField) })),
-          }),
-        ),
+    topicData: structArray({ name: stringField, partitionData: structArray({ index: numberField, records: bytesField }) }),
+  },
+  {
+    responses: structArray({
+      partitionResponses: structArray({
+        errorCode: numberField,
+        baseOffset: numberField,
+        errorMessage: nullableField(stringField),
+        recordErrors: structArray({ batchIndexErrorMessage: nullableField(stringField) }),
       }),
-    ),
-  }),
+    }),
+  },
   LAST_VERSION_WITH_NAMES,
 );
 

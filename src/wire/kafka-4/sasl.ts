@@ -4,7 +4,7 @@ import { defineKafkaApiCall } from './call.js';
 import type { KafkaConnection } from './connection.js';
 import { saslHandshakeCall } from './handshake.js';
 import { protocolErrorName } from './errors.js';
-import { bytesField, nullableField, numberField, stringField, structField } from './shape.js';
+import { bytesField, nullableField, numberField, stringField } from './shape.js';
 
 export const SASL_MECHANISMS = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
 
@@ -16,8 +16,8 @@ export interface SaslLogin {
 
 const saslAuthenticate = defineKafkaApiCall(
   'SaslAuthenticate',
-  structField({ authBytes: bytesField }),
-  structField({ errorCode: numberField, errorMessage: nullableField(stringField), authBytes: bytesField }),
+  { authBytes: bytesField },
+  { errorCode: numberField, errorMessage: nullableField(stringField), authBytes: bytesField },
 );
 
 /** The broker does not know this user or password. */

@@ -3,7 +3,7 @@ import { isProtocolArray, isProtocolStruct, type ProtocolStruct, type ProtocolFi
 
 /** A type guard for a struct also accepts fields that it does not list. */
 export type FieldTypeGuard<T extends ProtocolFieldValue> = (value: ProtocolFieldValue | undefined) => value is T;
-type Fields<T extends ProtocolStruct> = { readonly [K in keyof T]: FieldTypeGuard<T[K]> };
+export type StructFields<T extends ProtocolStruct> = { readonly [K in keyof T]: FieldTypeGuard<T[K]> };
 
 export const numberField: FieldTypeGuard<number> = (value) => typeof value === 'number';
 export const booleanField: FieldTypeGuard<boolean> = (value) => typeof value === 'boolean';
@@ -20,7 +20,10 @@ export const arrayField =
   (value): value is readonly T[] =>
     isProtocolArray(value) && value.every(item);
 
-export function structField<T extends ProtocolStruct>(fields: Fields<T>): FieldTypeGuard<T> {
+export function structField<T extends ProtocolStruct>(fields: StructFields<T>): FieldTypeGuard<T> {
   const shapes = Object.entries<FieldTypeGuard<ProtocolFieldValue>>(fields);
   return (value): value is T => isProtocolStruct(value) && shapes.every(([name, shape]) => shape(value[name]));
 }
+
+export const structArray = <T extends ProtocolStruct>(fields: StructFields<T>): FieldTypeGuard<readonly T[]> =>
+  arrayField(structField(fields));

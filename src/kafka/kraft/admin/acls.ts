@@ -3,8 +3,8 @@ import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName } from '../../../wire/kafka-4/errors.js';
 import type { Acl, ManagedAcl, AclChange, CredentialsAndAcls } from '../../../model/acls.js';
-import { throwOnErrorCode } from './error-codes.js';
-import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { throwOnErrorCode, ERROR_FIELDS } from './error-codes.js';
+import { numberField, nullableField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 /** Numeric codes for ACL fields, as defined by the Kafka protocol. */
 const RESOURCES = { topic: 2, group: 3, cluster: 4, transactions: 5 } as const;
@@ -71,17 +71,10 @@ const filter = {
 };
 const acl = { principal: stringField, host: stringField, operation: numberField, permissionType: numberField };
 
-const describeCall = defineKafkaApiCall(
-  'DescribeAcls',
-  structField(filter),
-  structField({
-    errorCode: numberField,
-    errorMessage: nullableField(stringField),
-    resources: arrayField(
-      structField({ resourceType: numberField, resourceName: stringField, patternType: numberField, acls: arrayField(structField(acl)) }),
-    ),
-  }),
-);
+const describeCall = defineKafkaApiCall('DescribeAcls', filter, {
+  ...ERROR_FIELDS,
+  resources: structArray({ resourceType: numberField, resourceName: stringField, patternType: numberField, acls: structArray(acl) }),
+});
 
 /** Wildcard filters must be null; an empty string matches nothing. */
 const MATCH_ALL = { resourceTypeFilter: ANY, resourceNameFilter: null, patternTypeFilter: ANY, principalFilter: null, hostFilter: null };
@@ -147,10 +140,10 @@ const namedAcl = ({ principal, host, resourceName, ...codes }: ProtocolAcl): Acl
 
 const createCall = defineKafkaApiCall(
   'CreateAcls',
-  structField({
-    creations: arrayField(structField({ resourceType: numberField, resourceName: stringField, resourcePatternType: numberField, ...acl })),
-  }),
-  structField({ results: arrayField(structField({ errorCode: numberField, errorMessage: nullableField(stringField) })) }),
+  {
+    creations: structArray({ resourceType: numberField, resourceName: stringField, resourcePatternType: numberField, ...acl }),
+  },
+  { results: structArray(ERROR_FIELDS) },
 );
 
 const markerAcl = ({ user, owner }: Pick<AclChange, 'user' | 'owner'>) => ({
@@ -206,11 +199,7 @@ async function sendCreations(
     throwOnErrorCode(broker, `Could not create an ACL for ${creations[i]?.principal ?? ''}`, result);
 }
 
-const deleteCall = defineKafkaApiCall(
-  'DeleteAcls',
-  structField({ filters: arrayField(structField(filter)) }),
-  structField({ filterResults: arrayField(structField({ errorCode: numberField, errorMessage: nullableField(stringField) })) }),
-);
+const deleteCall = defineKafkaApiCall('DeleteAcls', { filters: structArray(filter) }, { filterResults: structArray(ERROR_FIELDS) });
 
 /** Deletes exact matches only. A missing ACL is not an error. */
 export async function deleteAcls(broker: BrokerClient, managedAcls: readonly ManagedAcl[]): Promise<void> {

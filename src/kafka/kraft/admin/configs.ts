@@ -1,8 +1,8 @@
 import type { ConfigSource, EffectiveConfig } from '../../../model/kafka-config.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { throwOnErrorCode } from './error-codes.js';
-import { arrayField, booleanField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { throwOnErrorCode, ERROR_FIELDS } from './error-codes.js';
+import { arrayField, booleanField, numberField, nullableField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 export const topicResource = (name: string) => ({ resourceType: 2, resourceName: name });
 export const brokerResource = (id: number) => ({ resourceType: 4, resourceName: String(id) });
@@ -10,24 +10,21 @@ export const CLUSTER_DEFAULT_RESOURCE = { resourceType: 4, resourceName: '' } as
 
 export const describeConfigs = defineKafkaApiCall(
   'DescribeConfigs',
-  structField({
-    resources: arrayField(
-      structField({ resourceType: numberField, resourceName: stringField, configurationKeys: nullableField(arrayField(stringField)) }),
-    ),
-  }),
-  structField({
-    results: arrayField(
-      structField({
-        errorCode: numberField,
-        errorMessage: nullableField(stringField),
-        resourceType: numberField,
-        resourceName: stringField,
-        configs: arrayField(
-          structField({ name: stringField, value: nullableField(stringField), configSource: numberField, isSensitive: booleanField }),
-        ),
-      }),
-    ),
-  }),
+  {
+    resources: structArray({
+      resourceType: numberField,
+      resourceName: stringField,
+      configurationKeys: nullableField(arrayField(stringField)),
+    }),
+  },
+  {
+    results: structArray({
+      ...ERROR_FIELDS,
+      resourceType: numberField,
+      resourceName: stringField,
+      configs: structArray({ name: stringField, value: nullableField(stringField), configSource: numberField, isSensitive: booleanField }),
+    }),
+  },
 );
 
 export const CONFIG_SOURCE_BY_CODE: Readonly<Record<number, ConfigSource>> = {
@@ -55,18 +52,16 @@ const DELETE = 1;
 
 export const alterConfigs = defineKafkaApiCall(
   'IncrementalAlterConfigs',
-  structField({
-    resources: arrayField(
-      structField({
-        resourceType: numberField,
-        resourceName: stringField,
-        configs: arrayField(structField({ name: stringField, configOperation: numberField, value: nullableField(stringField) })),
-      }),
-    ),
-  }),
-  structField({
-    responses: arrayField(structField({ resourceName: stringField, errorCode: numberField, errorMessage: nullableField(stringField) })),
-  }),
+  {
+    resources: structArray({
+      resourceType: numberField,
+      resourceName: stringField,
+      configs: structArray({ name: stringField, configOperation: numberField, value: nullableField(stringField) }),
+    }),
+  },
+  {
+    responses: structArray({ resourceName: stringField, ...ERROR_FIELDS }),
+  },
 );
 
 /** A null `value` deletes the override, which restores the inherited value. */

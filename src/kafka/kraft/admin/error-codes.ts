@@ -2,9 +2,9 @@ import { AppError } from '../../../errors/app-error.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { brokerErrorOf, protocolErrorName, type KafkaErrorName, type RequiredOperation } from '../../../wire/kafka-4/errors.js';
 import type { LeaderResult, LeaderRetry } from '../../live/leader-router.js';
-import { numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { numberField, nullableField, stringField } from '../../../wire/kafka-4/shape.js';
 
-export const errorFieldsGuard = structField({ errorCode: numberField, errorMessage: nullableField(stringField) });
+export const ERROR_FIELDS = { errorCode: numberField, errorMessage: nullableField(stringField) };
 
 /** @param accepted error codes that count as success */
 export function throwOnErrorCode(

@@ -12,16 +12,16 @@ import { listBrokerGroups, offlineCoordinatorWarnings, unreadableWarning, type L
 import { readBrokerMetadata, readTopicMetadata } from './metadata.js';
 import { readRegisteredBrokers } from './nodes.js';
 import type { WithConnection } from './record-log.js';
-import { arrayField, nullableField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
+import { arrayField, nullableField, numberField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 /** From v8 on, OffsetFetch has another layout, which brokers before Kafka 3.0 lack. */
 const offsetFetch = defineKafkaApiCall(
   'OffsetFetch',
-  structField({ groupId: stringField, topics: nullableField(arrayField(structField({ name: stringField }))) }),
-  structField({
+  { groupId: stringField, topics: nullableField(structArray({ name: stringField })) },
+  {
     errorCode: numberField,
-    topics: arrayField(structField({ name: stringField, partitions: arrayField(fetchedOffsetField) })),
-  }),
+    topics: structArray({ name: stringField, partitions: arrayField(fetchedOffsetField) }),
+  },
   7,
 );
 

@@ -12,17 +12,17 @@ import { defaultLevelsOf, featureTableOf } from '../releases/versions.js';
 import { kafkaToolConnectionArgs } from '../tool-commands.js';
 import { withAnyBroker, type AdminContext } from './connections.js';
 import { awaitMetadataPropagation } from './propagation.js';
-import { errorFieldsGuard, throwOnErrorCode } from './error-codes.js';
-import { arrayField, booleanField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
+import { ERROR_FIELDS, throwOnErrorCode } from './error-codes.js';
+import { booleanField, numberField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 const describeFeatures = defineKafkaApiCall(
   'ApiVersions',
-  structField({ clientSoftwareName: stringField, clientSoftwareVersion: stringField }),
-  structField({
-    supportedFeatures: arrayField(structField({ name: stringField, maxVersion: numberField })),
+  { clientSoftwareName: stringField, clientSoftwareVersion: stringField },
+  {
+    supportedFeatures: structArray({ name: stringField, maxVersion: numberField }),
     finalizedFeaturesEpoch: numberField,
-    finalizedFeatures: arrayField(structField({ name: stringField, maxVersionLevel: numberField })),
-  }),
+    finalizedFeatures: structArray({ name: stringField, maxVersionLevel: numberField }),
+  },
 );
 
 /** Null until the node has replayed the metadata log up to the high watermark. */
@@ -39,12 +39,12 @@ const UPGRADE = 1;
 
 const updateFeatures = defineKafkaApiCall(
   'UpdateFeatures',
-  structField({
+  {
     timeoutMs: numberField,
     validateOnly: booleanField,
-    featureUpdates: arrayField(structField({ feature: stringField, maxVersionLevel: numberField, upgradeType: numberField })),
-  }),
-  errorFieldsGuard,
+    featureUpdates: structArray({ feature: stringField, maxVersionLevel: numberField, upgradeType: numberField }),
+  },
+  ERROR_FIELDS,
 );
 
 const sendUpdate = (broker: BrokerClient, levels: FeatureLevels, validateOnly: boolean) =>

@@ -6,48 +6,40 @@ import { groupByTopic, partitionName, type PartitionId } from '../../../model/pl
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName, brokerErrorOf } from '../../../wire/kafka-4/errors.js';
-import { throwOnErrorCode } from './error-codes.js';
+import { throwOnErrorCode, ERROR_FIELDS } from './error-codes.js';
 import { withCoordinator, retryWhileCoordinatorLoads } from './group-coordinator.js';
 import { LAST_VERSION_WITH_TOPIC_NAMES, readCommittedOffsets } from './group-offsets.js';
 import type { AdminContext } from './connections.js';
-import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { arrayField, numberField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 const offsetCommit = defineKafkaApiCall(
   'OffsetCommit',
-  structField({
+  {
     groupId: stringField,
-    topics: arrayField(
-      structField({
-        name: stringField,
-        partitions: arrayField(structField({ partitionIndex: numberField, committedOffset: numberField, committedMetadata: stringField })),
-      }),
-    ),
-  }),
-  structField({
-    topics: arrayField(
-      structField({ name: stringField, partitions: arrayField(structField({ partitionIndex: numberField, errorCode: numberField })) }),
-    ),
-  }),
+    topics: structArray({
+      name: stringField,
+      partitions: structArray({ partitionIndex: numberField, committedOffset: numberField, committedMetadata: stringField }),
+    }),
+  },
+  {
+    topics: structArray({ name: stringField, partitions: structArray({ partitionIndex: numberField, errorCode: numberField }) }),
+  },
   LAST_VERSION_WITH_TOPIC_NAMES,
 );
 
 const alterShareOffsets = defineKafkaApiCall(
   'AlterShareGroupOffsets',
-  structField({
+  {
     groupId: stringField,
-    topics: arrayField(
-      structField({
-        topicName: stringField,
-        partitions: arrayField(structField({ partitionIndex: numberField, startOffset: numberField })),
-      }),
-    ),
-  }),
-  structField({
+    topics: structArray({
+      topicName: stringField,
+      partitions: structArray({ partitionIndex: numberField, startOffset: numberField }),
+    }),
+  },
+  {
     errorCode: numberField,
-    responses: arrayField(
-      structField({ topicName: stringField, partitions: arrayField(structField({ partitionIndex: numberField, errorCode: numberField })) }),
-    ),
-  }),
+    responses: structArray({ topicName: stringField, partitions: structArray({ partitionIndex: numberField, errorCode: numberField }) }),
+  },
 );
 
 type PartitionResult = PartitionId & { readonly errorCode: number };
@@ -124,26 +116,22 @@ async function writeStartOffsets(
   );
 }
 
-const deleteGroups = defineKafkaApiCall(
-  'DeleteGroups',
-  structField({ groupsNames: arrayField(stringField) }),
-  structField({ results: arrayField(structField({ errorCode: numberField, errorMessage: nullableField(stringField) })) }),
-);
+const deleteGroups = defineKafkaApiCall('DeleteGroups', { groupsNames: arrayField(stringField) }, { results: structArray(ERROR_FIELDS) });
 const offsetDelete = defineKafkaApiCall(
   'OffsetDelete',
-  structField({
+  {
     groupId: stringField,
-    topics: arrayField(structField({ name: stringField, partitions: arrayField(structField({ partitionIndex: numberField })) })),
-  }),
-  structField({
+    topics: structArray({ name: stringField, partitions: structArray({ partitionIndex: numberField }) }),
+  },
+  {
     errorCode: numberField,
-    topics: arrayField(structField({ partitions: arrayField(structField({ errorCode: numberField })) })),
-  }),
+    topics: structArray({ partitions: structArray({ errorCode: numberField }) }),
+  },
 );
 const deleteShareOffsets = defineKafkaApiCall(
   'DeleteShareGroupOffsets',
-  structField({ groupId: stringField, topics: arrayField(structField({ topicName: stringField })) }),
-  structField({ errorCode: numberField, responses: arrayField(structField({ errorCode: numberField })) }),
+  { groupId: stringField, topics: structArray({ topicName: stringField }) },
+  { errorCode: numberField, responses: structArray({ errorCode: numberField }) },
 );
 
 /** @throws AppError RISK_REFUSED if the group has active members; nothing is deleted then */

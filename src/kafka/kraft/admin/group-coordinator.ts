@@ -2,17 +2,17 @@ import type { ReadResult } from '../../../model/observed.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName, brokerErrorOf } from '../../../wire/kafka-4/errors.js';
-import { throwOnErrorCode } from './error-codes.js';
+import { throwOnErrorCode, ERROR_FIELDS } from './error-codes.js';
 import { withBroker, withAnyBroker, type AdminContext } from './connections.js';
 import { poll } from '../../../util/poll.js';
-import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { arrayField, numberField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 const findCoordinator = defineKafkaApiCall(
   'FindCoordinator',
-  structField({ keyType: numberField, coordinatorKeys: arrayField(stringField) }),
-  structField({
-    coordinators: arrayField(structField({ nodeId: numberField, errorCode: numberField, errorMessage: nullableField(stringField) })),
-  }),
+  { keyType: numberField, coordinatorKeys: arrayField(stringField) },
+  {
+    coordinators: structArray({ nodeId: numberField, ...ERROR_FIELDS }),
+  },
 );
 const GROUP = 0;
 /** The retries end when the connection is closed at its deadline. */

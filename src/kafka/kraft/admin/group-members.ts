@@ -6,7 +6,7 @@ import { ByteReader } from '../../../wire/bytes.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { requestResultsByGroup } from './group-coordinator.js';
-import { bytesField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { bytesField, arrayField, numberField, nullableField, structField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 export interface MemberAssignment {
   readonly member: GroupMember;
@@ -23,25 +23,26 @@ export const CONSUMER_PROTOCOL = 'consumer';
 
 const group = { groupId: stringField, errorCode: numberField };
 const client = { memberId: stringField, clientId: stringField, clientHost: stringField };
-const byIds = structField({ groupIds: arrayField(stringField) });
+const byIds = { groupIds: arrayField(stringField) };
 const assignment = structField({
-  topicPartitions: arrayField(structField({ topicName: stringField, partitions: arrayField(numberField) })),
+  topicPartitions: structArray({ topicName: stringField, partitions: arrayField(numberField) }),
 });
 
 const describeClassic = defineKafkaApiCall(
   'DescribeGroups',
-  structField({ groups: arrayField(stringField) }),
-  structField({
-    groups: arrayField(
-      structField({
-        ...group,
-        protocolType: stringField,
-        members: arrayField(
-          structField({ ...client, groupInstanceId: nullableField(stringField), memberMetadata: bytesField, memberAssignment: bytesField }),
-        ),
+  { groups: arrayField(stringField) },
+  {
+    groups: structArray({
+      ...group,
+      protocolType: stringField,
+      members: structArray({
+        ...client,
+        groupInstanceId: nullableField(stringField),
+        memberMetadata: bytesField,
+        memberAssignment: bytesField,
       }),
-    ),
-  }),
+    }),
+  },
 );
 
 const classicMembers: MemberReader = (broker, groups) =>
@@ -55,26 +56,18 @@ const classicMembers: MemberReader = (broker, groups) =>
       ),
   );
 
-const describeConsumer = defineKafkaApiCall(
-  'ConsumerGroupDescribe',
-  byIds,
-  structField({
-    groups: arrayField(
-      structField({
-        ...group,
-        members: arrayField(
-          structField({
-            ...client,
-            instanceId: nullableField(stringField),
-            subscribedTopicNames: arrayField(stringField),
-            subscribedTopicRegex: nullableField(stringField),
-            assignment,
-          }),
-        ),
-      }),
-    ),
+const describeConsumer = defineKafkaApiCall('ConsumerGroupDescribe', byIds, {
+  groups: structArray({
+    ...group,
+    members: structArray({
+      ...client,
+      instanceId: nullableField(stringField),
+      subscribedTopicNames: arrayField(stringField),
+      subscribedTopicRegex: nullableField(stringField),
+      assignment,
+    }),
   }),
-);
+});
 
 const consumerMembers: MemberReader = (broker, groupIds) =>
   requestResultsByGroup(
@@ -86,15 +79,9 @@ const consumerMembers: MemberReader = (broker, groupIds) =>
       }),
   );
 
-const describeShare = defineKafkaApiCall(
-  'ShareGroupDescribe',
-  byIds,
-  structField({
-    groups: arrayField(
-      structField({ ...group, members: arrayField(structField({ ...client, subscribedTopicNames: arrayField(stringField), assignment })) }),
-    ),
-  }),
-);
+const describeShare = defineKafkaApiCall('ShareGroupDescribe', byIds, {
+  groups: structArray({ ...group, members: structArray({ ...client, subscribedTopicNames: arrayField(stringField), assignment }) }),
+});
 
 const shareMembers: MemberReader = (broker, groupIds) =>
   requestResultsByGroup(
@@ -105,23 +92,17 @@ const shareMembers: MemberReader = (broker, groupIds) =>
 const subtopology = structField({
   subtopologyId: stringField,
   sourceTopics: arrayField(stringField),
-  repartitionSourceTopics: arrayField(structField({ name: stringField })),
+  repartitionSourceTopics: structArray({ name: stringField }),
 });
-const tasks = structField({ activeTasks: arrayField(structField({ subtopologyId: stringField, partitions: arrayField(numberField) })) });
+const tasks = structField({ activeTasks: structArray({ subtopologyId: stringField, partitions: arrayField(numberField) }) });
 
-const describeStreams = defineKafkaApiCall(
-  'StreamsGroupDescribe',
-  byIds,
-  structField({
-    groups: arrayField(
-      structField({
-        ...group,
-        topology: nullableField(structField({ subtopologies: nullableField(arrayField(subtopology)) })),
-        members: arrayField(structField({ ...client, instanceId: nullableField(stringField), assignment: tasks })),
-      }),
-    ),
+const describeStreams = defineKafkaApiCall('StreamsGroupDescribe', byIds, {
+  groups: structArray({
+    ...group,
+    topology: nullableField(structField({ subtopologies: nullableField(arrayField(subtopology)) })),
+    members: structArray({ ...client, instanceId: nullableField(stringField), assignment: tasks }),
   }),
-);
+});
 
 /** A Streams member is assigned tasks. A task reads one partition of each source topic of its subtopology. */
 const streamsMembers: MemberReader = (broker, groupIds) =>

@@ -3,7 +3,7 @@ import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName } from '../../../wire/kafka-4/errors.js';
 import { requestResultsByGroup } from './group-coordinator.js';
-import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { arrayField, numberField, nullableField, structField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 export type OffsetsByGroup = ReadonlyMap<string, ReadResult<readonly CommittedPartitionOffset[]>>;
 
@@ -19,23 +19,19 @@ export const fetchedOffsetField = structField({
 
 const offsetFetch = defineKafkaApiCall(
   'OffsetFetch',
-  structField({
-    groups: arrayField(structField({ groupId: stringField, topics: nullableField(arrayField(structField({ name: stringField }))) })),
-  }),
-  structField({
-    groups: arrayField(
-      structField({
-        groupId: stringField,
-        errorCode: numberField,
-        topics: arrayField(
-          structField({
-            name: stringField,
-            partitions: arrayField(fetchedOffsetField),
-          }),
-        ),
+  {
+    groups: structArray({ groupId: stringField, topics: nullableField(structArray({ name: stringField })) }),
+  },
+  {
+    groups: structArray({
+      groupId: stringField,
+      errorCode: numberField,
+      topics: structArray({
+        name: stringField,
+        partitions: arrayField(fetchedOffsetField),
       }),
-    ),
-  }),
+    }),
+  },
   LAST_VERSION_WITH_TOPIC_NAMES,
 );
 
@@ -64,25 +60,19 @@ export const committedPartitionsOf = (
 
 const describeShareOffsets = defineKafkaApiCall(
   'DescribeShareGroupOffsets',
-  structField({
-    groups: arrayField(structField({ groupId: stringField, topics: nullableField(arrayField(structField({ topicName: stringField }))) })),
-  }),
-  structField({
-    groups: arrayField(
-      structField({
-        groupId: stringField,
-        errorCode: numberField,
-        topics: arrayField(
-          structField({
-            topicName: stringField,
-            partitions: arrayField(
-              structField({ partitionIndex: numberField, startOffset: numberField, lag: numberField, errorCode: numberField }),
-            ),
-          }),
-        ),
+  {
+    groups: structArray({ groupId: stringField, topics: nullableField(structArray({ topicName: stringField })) }),
+  },
+  {
+    groups: structArray({
+      groupId: stringField,
+      errorCode: numberField,
+      topics: structArray({
+        topicName: stringField,
+        partitions: structArray({ partitionIndex: numberField, startOffset: numberField, lag: numberField, errorCode: numberField }),
       }),
-    ),
-  }),
+    }),
+  },
 );
 
 /** The start offset of a share group serves as its committed offset: all earlier records are settled. */

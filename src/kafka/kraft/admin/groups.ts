@@ -21,15 +21,15 @@ import { CONSUMER_PROTOCOL, MEMBER_READER_BY_GROUP_TYPE, type MemberAssignment }
 import { toCommittedPartition, readCommittedOffsets, readShareOffsets } from './group-offsets.js';
 import { withBroker, type AdminContext } from './connections.js';
 import { addEmptyGroupCommitTimes } from './standalone-commits.js';
-import { arrayField, numberField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { numberField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 const listGroups = defineKafkaApiCall(
   'ListGroups',
-  structField({}),
-  structField({
+  {},
+  {
     errorCode: numberField,
-    groups: arrayField(structField({ groupId: stringField, protocolType: stringField, groupType: stringField })),
-  }),
+    groups: structArray({ groupId: stringField, protocolType: stringField, groupType: stringField }),
+  },
 );
 
 export interface ListedGroup {

@@ -5,26 +5,22 @@ import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName } from '../../../wire/kafka-4/errors.js';
 import { throwOnErrorCode } from './error-codes.js';
-import { arrayField, numberField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { arrayField, numberField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 const describeLogDirs = defineKafkaApiCall(
   'DescribeLogDirs',
-  structField({ topics: arrayField(structField({ topic: stringField, partitions: arrayField(numberField) })) }),
-  structField({
+  { topics: structArray({ topic: stringField, partitions: arrayField(numberField) }) },
+  {
     errorCode: numberField,
-    results: arrayField(
-      structField({
-        errorCode: numberField,
-        logDir: stringField,
-        topics: arrayField(
-          structField({
-            name: stringField,
-            partitions: arrayField(structField({ partitionIndex: numberField, partitionSize: numberField })),
-          }),
-        ),
+    results: structArray({
+      errorCode: numberField,
+      logDir: stringField,
+      topics: structArray({
+        name: stringField,
+        partitions: structArray({ partitionIndex: numberField, partitionSize: numberField }),
       }),
-    ),
-  }),
+    }),
+  },
 );
 
 export async function readLogDirs(broker: BrokerClient): Promise<readonly LogDirectory[]> {

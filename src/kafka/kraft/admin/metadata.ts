@@ -6,36 +6,30 @@ import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { describeConfigs, CLUSTER_DEFAULT_RESOURCE, topicResource, CONFIG_SOURCE_BY_CODE } from './configs.js';
 import { readFeatures } from './features.js';
-import { throwOnErrorCode } from './error-codes.js';
+import { throwOnErrorCode, ERROR_FIELDS } from './error-codes.js';
 import { effectiveMinIsr } from '../config/node-config.js';
 import type { Quorum } from './quorum.js';
 import { readEligibleLeaders } from './replicas.js';
 import { isThrottleRemovable, readThrottleUndoRecords } from './throttle-records.js';
-import { booleanField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { booleanField, arrayField, numberField, nullableField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
-const metadata = defineKafkaApiCall(
-  'Metadata',
-  structField({ topics: nullableField(arrayField(structField({ name: stringField }))), allowAutoTopicCreation: booleanField }),
-  structField({
-    brokers: arrayField(structField({ nodeId: numberField, host: stringField, port: numberField })),
-    topics: arrayField(
-      structField({
-        errorCode: numberField,
-        name: stringField,
-        partitions: arrayField(
-          structField({
-            errorCode: numberField,
-            partitionIndex: numberField,
-            leaderId: numberField,
-            replicaNodes: arrayField(numberField),
-            isrNodes: arrayField(numberField),
-            offlineReplicas: arrayField(numberField),
-          }),
-        ),
-      }),
-    ),
+export const METADATA_REQUEST = { topics: nullableField(structArray({ name: stringField })), allowAutoTopicCreation: booleanField };
+
+const metadata = defineKafkaApiCall('Metadata', METADATA_REQUEST, {
+  brokers: structArray({ nodeId: numberField, host: stringField, port: numberField }),
+  topics: structArray({
+    errorCode: numberField,
+    name: stringField,
+    partitions: structArray({
+      errorCode: numberField,
+      partitionIndex: numberField,
+      leaderId: numberField,
+      replicaNodes: arrayField(numberField),
+      isrNodes: arrayField(numberField),
+      offlineReplicas: arrayField(numberField),
+    }),
   }),
-);
+});
 
 /** The metadata that this broker serves to clients. */
 export const readBrokerMetadata = (broker: BrokerClient): Promise<BrokerMetadata> => readTopicMetadata(broker, null);
@@ -78,19 +72,18 @@ export type ReassignmentTargets = ReadonlyMap<string, readonly number[]>;
 
 const listReassignments = defineKafkaApiCall(
   'ListPartitionReassignments',
-  structField({ timeoutMs: numberField }),
-  structField({
-    errorCode: numberField,
-    errorMessage: nullableField(stringField),
-    topics: arrayField(
-      structField({
-        name: stringField,
-        partitions: arrayField(
-          structField({ partitionIndex: numberField, replicas: arrayField(numberField), removingReplicas: arrayField(numberField) }),
-        ),
+  { timeoutMs: numberField },
+  {
+    ...ERROR_FIELDS,
+    topics: structArray({
+      name: stringField,
+      partitions: structArray({
+        partitionIndex: numberField,
+        replicas: arrayField(numberField),
+        removingReplicas: arrayField(numberField),
       }),
-    ),
-  }),
+    }),
+  },
 );
 
 export async function readReassignments(broker: BrokerClient): Promise<ReassignmentTargets> {

@@ -1,8 +1,8 @@
 // Requests that list and unregister brokers and controllers, including those that are down.
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { errorFieldsGuard, throwOnErrorCode } from './error-codes.js';
-import { booleanField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { ERROR_FIELDS, throwOnErrorCode } from './error-codes.js';
+import { booleanField, numberField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 export interface BrokerRegistration {
   readonly id: number;
@@ -14,13 +14,12 @@ export interface BrokerRegistration {
 
 const describeCluster = defineKafkaApiCall(
   'DescribeCluster',
-  structField({ includeFencedBrokers: booleanField }),
-  structField({
-    errorCode: numberField,
-    errorMessage: nullableField(stringField),
+  { includeFencedBrokers: booleanField },
+  {
+    ...ERROR_FIELDS,
     clusterId: stringField,
-    brokers: arrayField(structField({ brokerId: numberField, host: stringField, port: numberField, isFenced: booleanField })),
-  }),
+    brokers: structArray({ brokerId: numberField, host: stringField, port: numberField, isFenced: booleanField }),
+  },
 );
 
 /** Includes fenced brokers. */
@@ -36,12 +35,11 @@ export async function readRegisteredBrokers(
 const CONTROLLER_ENDPOINT_TYPE = 2;
 const describeControllers = defineKafkaApiCall(
   'DescribeCluster',
-  structField({ endpointType: numberField }),
-  structField({
-    errorCode: numberField,
-    errorMessage: nullableField(stringField),
-    brokers: arrayField(structField({ brokerId: numberField, host: stringField, port: numberField })),
-  }),
+  { endpointType: numberField },
+  {
+    ...ERROR_FIELDS,
+    brokers: structArray({ brokerId: numberField, host: stringField, port: numberField }),
+  },
 );
 
 /** Lists all registered controllers, voters or not. Only a controller can serve this request. */
@@ -51,7 +49,7 @@ export async function readRegisteredControllers(controller: BrokerClient): Promi
   return response.brokers.map(({ brokerId, host, port }) => ({ id: brokerId, host, port }));
 }
 
-const unregisterCall = defineKafkaApiCall('UnregisterBroker', structField({ brokerId: numberField }), errorFieldsGuard);
+const unregisterCall = defineKafkaApiCall('UnregisterBroker', { brokerId: numberField }, ERROR_FIELDS);
 
 /** Unregisters a decommissioned broker, which would otherwise block `metadata.version` upgrades. */
 export async function unregisterBroker(broker: BrokerClient, id: number): Promise<void> {
@@ -59,7 +57,7 @@ export async function unregisterBroker(broker: BrokerClient, id: number): Promis
   throwOnErrorCode(broker, `Could not unregister broker ${id}`, response, ['BROKER_ID_NOT_REGISTERED']);
 }
 
-const unregisterControllerCall = defineKafkaApiCall('UnregisterController', structField({ controllerId: numberField }), errorFieldsGuard);
+const unregisterControllerCall = defineKafkaApiCall('UnregisterController', { controllerId: numberField }, ERROR_FIELDS);
 
 /** Unregisters a decommissioned controller. It must be removed from the quorum first. */
 export async function unregisterController(broker: BrokerClient, id: number): Promise<void> {

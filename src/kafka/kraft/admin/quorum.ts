@@ -2,8 +2,8 @@
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { brokerErrorOf } from '../../../wire/kafka-4/errors.js';
-import { errorFieldsGuard, throwOnErrorCode } from './error-codes.js';
-import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { ERROR_FIELDS, throwOnErrorCode } from './error-codes.js';
+import { numberField, nullableField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 /** A replica of the metadata log. A replaced controller appears twice: as a dead voter and as an observer with the same id. */
 export interface QuorumNode {
@@ -50,40 +50,32 @@ export function isCaughtUpVoter(address: string, { voters, endpoints }: Pick<Quo
   return voters.some(({ id, caughtUpAt }) => endpoints.get(id)?.[0]?.host === address && now - caughtUpAt < MAX_LAG_MS);
 }
 
-const replicas = arrayField(
-  structField({
-    replicaId: numberField,
-    replicaDirectoryId: stringField,
-    logEndOffset: numberField,
-    lastFetchTimestamp: numberField,
-    lastCaughtUpTimestamp: numberField,
-  }),
-);
+const replicas = structArray({
+  replicaId: numberField,
+  replicaDirectoryId: stringField,
+  logEndOffset: numberField,
+  lastFetchTimestamp: numberField,
+  lastCaughtUpTimestamp: numberField,
+});
 const describeQuorum = defineKafkaApiCall(
   'DescribeQuorum',
-  structField({
-    topics: arrayField(structField({ topicName: stringField, partitions: arrayField(structField({ partitionIndex: numberField })) })),
-  }),
-  structField({
+  {
+    topics: structArray({ topicName: stringField, partitions: structArray({ partitionIndex: numberField }) }),
+  },
+  {
     errorCode: numberField,
-    topics: arrayField(
-      structField({
-        partitions: arrayField(
-          structField({
-            errorCode: numberField,
-            leaderId: numberField,
-            leaderEpoch: numberField,
-            highWatermark: numberField,
-            currentVoters: replicas,
-            observers: replicas,
-          }),
-        ),
+    topics: structArray({
+      partitions: structArray({
+        errorCode: numberField,
+        leaderId: numberField,
+        leaderEpoch: numberField,
+        highWatermark: numberField,
+        currentVoters: replicas,
+        observers: replicas,
       }),
-    ),
-    nodes: arrayField(
-      structField({ nodeId: numberField, listeners: arrayField(structField({ name: stringField, host: stringField, port: numberField })) }),
-    ),
-  }),
+    }),
+    nodes: structArray({ nodeId: numberField, listeners: structArray({ name: stringField, host: stringField, port: numberField }) }),
+  },
 );
 
 /** Any broker forwards this request to the active controller. Throws if there is no active controller. */
@@ -125,8 +117,8 @@ const ANY_CLUSTER = { clusterId: null };
 
 const removeRaftVoter = defineKafkaApiCall(
   'RemoveRaftVoter',
-  structField({ clusterId: nullableField(stringField), voterId: numberField, voterDirectoryId: stringField }),
-  errorFieldsGuard,
+  { clusterId: nullableField(stringField), voterId: numberField, voterDirectoryId: stringField },
+  ERROR_FIELDS,
 );
 
 /** It is not an error if the controller is not a voter. */

@@ -3,32 +3,29 @@ import { quotaEntityName } from '../../../model/queries/quotas.js';
 import type { ClientQuota } from '../../../model/acls.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
-import { throwOnErrorCode } from './error-codes.js';
+import { throwOnErrorCode, ERROR_FIELDS } from './error-codes.js';
 import { withAnyBroker, type AdminContext } from './connections.js';
 import { awaitMetadataPropagation } from './propagation.js';
-import { booleanField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { booleanField, numberField, nullableField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
-const entity = arrayField(structField({ entityType: stringField, entityName: nullableField(stringField) }));
+const entity = structArray({ entityType: stringField, entityName: nullableField(stringField) });
 const alterQuotas = defineKafkaApiCall(
   'AlterClientQuotas',
-  structField({
-    entries: arrayField(
-      structField({ entity, ops: arrayField(structField({ key: stringField, value: numberField, remove: booleanField })) }),
-    ),
-  }),
-  structField({ entries: arrayField(structField({ errorCode: numberField, errorMessage: nullableField(stringField) })) }),
+  {
+    entries: structArray({ entity, ops: structArray({ key: stringField, value: numberField, remove: booleanField }) }),
+  },
+  { entries: structArray(ERROR_FIELDS) },
 );
 const describeQuotas = defineKafkaApiCall(
   'DescribeClientQuotas',
-  structField({
-    components: arrayField(structField({ entityType: stringField, matchType: numberField, match: nullableField(stringField) })),
+  {
+    components: structArray({ entityType: stringField, matchType: numberField, match: nullableField(stringField) }),
     strict: booleanField,
-  }),
-  structField({
-    errorCode: numberField,
-    errorMessage: nullableField(stringField),
-    entries: nullableField(arrayField(structField({ entity, values: arrayField(structField({ key: stringField, value: numberField })) }))),
-  }),
+  },
+  {
+    ...ERROR_FIELDS,
+    entries: nullableField(structArray({ entity, values: structArray({ key: stringField, value: numberField }) })),
+  },
 );
 
 export async function readClientQuotas(broker: BrokerClient): Promise<readonly ClientQuota[]> {

@@ -4,35 +4,28 @@ import { groupByTopic, partitionName, type PartitionId, type Reassignment, type 
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { brokerErrorOf, type KafkaErrorName } from '../../../wire/kafka-4/errors.js';
-import { throwOnErrorCode } from './error-codes.js';
+import { throwOnErrorCode, ERROR_FIELDS } from './error-codes.js';
 import { withAnyBroker, type AdminContext } from './connections.js';
 import { readQuotaEntries, writeQuotaEntries } from './quota-store.js';
 import { readBrokerMetadata, readReassignments } from './metadata.js';
-import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { arrayField, numberField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 const alterReassignments = defineKafkaApiCall(
   'AlterPartitionReassignments',
-  structField({
+  {
     timeoutMs: numberField,
-    topics: arrayField(
-      structField({
-        name: stringField,
-        partitions: arrayField(structField({ partitionIndex: numberField, replicas: arrayField(numberField) })),
-      }),
-    ),
-  }),
-  structField({
-    errorCode: numberField,
-    errorMessage: nullableField(stringField),
-    responses: arrayField(
-      structField({
-        name: stringField,
-        partitions: arrayField(
-          structField({ partitionIndex: numberField, errorCode: numberField, errorMessage: nullableField(stringField) }),
-        ),
-      }),
-    ),
-  }),
+    topics: structArray({
+      name: stringField,
+      partitions: structArray({ partitionIndex: numberField, replicas: arrayField(numberField) }),
+    }),
+  },
+  {
+    ...ERROR_FIELDS,
+    responses: structArray({
+      name: stringField,
+      partitions: structArray({ partitionIndex: numberField, ...ERROR_FIELDS }),
+    }),
+  },
 );
 
 /** fams-ops runs one reassignment at a time, even on Kafka 4. @returns false if another one is in progress */
@@ -71,22 +64,18 @@ const UNCLEAN = 1;
 
 const electLeaders = defineKafkaApiCall(
   'ElectLeaders',
-  structField({
+  {
     electionType: numberField,
-    topicPartitions: arrayField(structField({ topic: stringField, partitions: arrayField(numberField) })),
+    topicPartitions: structArray({ topic: stringField, partitions: arrayField(numberField) }),
     timeoutMs: numberField,
-  }),
-  structField({
+  },
+  {
     errorCode: numberField,
-    replicaElectionResults: arrayField(
-      structField({
-        topic: stringField,
-        partitionResult: arrayField(
-          structField({ partitionId: numberField, errorCode: numberField, errorMessage: nullableField(stringField) }),
-        ),
-      }),
-    ),
-  }),
+    replicaElectionResults: structArray({
+      topic: stringField,
+      partitionResult: structArray({ partitionId: numberField, ...ERROR_FIELDS }),
+    }),
+  },
 );
 
 /** @param accepted error codes that count as success */

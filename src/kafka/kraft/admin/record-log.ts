@@ -26,7 +26,8 @@ import { withAnyBroker, withBroker, type AdminContext } from './connections.js';
 import { retryWhileCoordinatorLoads } from './group-coordinator.js';
 import { fetchFrom, READ_COMMITTED, type PartitionFetchResult } from './records.js';
 import { throwOnErrorCode } from './error-codes.js';
-import { arrayField, booleanField, nullableField, numberField, stringField, structField } from '../../../wire/kafka-4/shape.js';
+import { nullableField, numberField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
+import { METADATA_REQUEST } from './metadata.js';
 
 /** Runs a callback on a connection, which turns whatever the callback throws into a retriable WIRE_FAILED. */
 export type WithConnection = <T>(talk: (broker: BrokerClient) => Promise<T>) => Promise<T>;
@@ -43,11 +44,10 @@ export function kraftRecordLog(leaders: LeaderRouter, context: AdminContext): Re
   };
 }
 
-const describeIds = defineKafkaApiCall(
-  'Metadata',
-  structField({ topics: nullableField(arrayField(structField({ name: stringField }))), allowAutoTopicCreation: booleanField }),
-  structField({ clusterId: nullableField(stringField), topics: arrayField(structField({ name: stringField, topicId: stringField })) }),
-);
+const describeIds = defineKafkaApiCall('Metadata', METADATA_REQUEST, {
+  clusterId: nullableField(stringField),
+  topics: structArray({ name: stringField, topicId: stringField }),
+});
 
 /** Brokers before Kafka 2.8 have no topic ids, which reads as all zeros. */
 export async function readClusterIds(broker: BrokerClient): Promise<ClusterIds> {
@@ -55,15 +55,9 @@ export async function readClusterIds(broker: BrokerClient): Promise<ClusterIds> 
   return { cluster: clusterId, topics: new Map(topics.flatMap(({ name, topicId }) => (/^A*$/.test(topicId) ? [] : [[name, topicId]]))) };
 }
 
-const describeLeaderEpochs = defineKafkaApiCall(
-  'Metadata',
-  describeIds.request,
-  structField({
-    topics: arrayField(
-      structField({ name: stringField, partitions: arrayField(structField({ partitionIndex: numberField, leaderEpoch: numberField })) }),
-    ),
-  }),
-);
+const describeLeaderEpochs = defineKafkaApiCall('Metadata', METADATA_REQUEST, {
+  topics: structArray({ name: stringField, partitions: structArray({ partitionIndex: numberField, leaderEpoch: numberField }) }),
+});
 
 export async function readCurrentLeaderEpochs(broker: BrokerClient): Promise<ReadonlyMap<string, number>> {
   const { topics } = await broker.send(describeLeaderEpochs, { topics: null, allowAutoTopicCreation: false });
@@ -131,8 +125,8 @@ function epochsOf(firstBatch: Buffer, lastBatch: Buffer): Pick<FetchedBatches, '
 
 const initProducerIdCall = defineKafkaApiCall(
   'InitProducerId',
-  structField({ transactionalId: nullableField(stringField) }),
-  structField({ errorCode: numberField, producerId: numberField }),
+  { transactionalId: nullableField(stringField) },
+  { errorCode: numberField, producerId: numberField },
   5,
 );
 

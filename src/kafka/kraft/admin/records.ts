@@ -15,7 +15,7 @@ import {
 import type { LeaderRouter } from '../../live/leader-router.js';
 import { withBroker, type AdminContext } from './connections.js';
 import { isRetriableLeaderError, leaderFailure } from './error-codes.js';
-import { bytesField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { bytesField, numberField, nullableField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 /** Special ListOffsets timestamps for the earliest and latest offsets. */
 export const SPECIAL_TIMESTAMPS = { first: -2, end: -1, stable: -1 } as const;
@@ -29,21 +29,17 @@ export const READ_COMMITTED = 1;
 
 const listOffsets = defineKafkaApiCall(
   'ListOffsets',
-  structField({
+  {
     replicaId: numberField,
     isolationLevel: numberField,
-    topics: arrayField(
-      structField({ name: stringField, partitions: arrayField(structField({ partitionIndex: numberField, timestamp: numberField })) }),
-    ),
-  }),
-  structField({
-    topics: arrayField(
-      structField({
-        name: stringField,
-        partitions: arrayField(structField({ partitionIndex: numberField, errorCode: numberField, offset: numberField })),
-      }),
-    ),
-  }),
+    topics: structArray({ name: stringField, partitions: structArray({ partitionIndex: numberField, timestamp: numberField }) }),
+  },
+  {
+    topics: structArray({
+      name: stringField,
+      partitions: structArray({ partitionIndex: numberField, errorCode: numberField, offset: numberField }),
+    }),
+  },
 );
 
 /** Offsets by partition name. @throws AppError if the metadata cannot be read */
@@ -116,36 +112,30 @@ const LAST_VERSION_WITH_NAMES = 12;
 
 const fetch = defineKafkaApiCall(
   'Fetch',
-  structField({
+  {
     maxWaitMs: numberField,
     minBytes: numberField,
     maxBytes: numberField,
     isolationLevel: numberField,
-    topics: arrayField(
-      structField({
-        topic: stringField,
-        partitions: arrayField(structField({ partition: numberField, fetchOffset: numberField, partitionMaxBytes: numberField })),
-      }),
-    ),
-  }),
-  structField({
+    topics: structArray({
+      topic: stringField,
+      partitions: structArray({ partition: numberField, fetchOffset: numberField, partitionMaxBytes: numberField }),
+    }),
+  },
+  {
     errorCode: numberField,
     throttleTimeMs: numberField,
-    responses: arrayField(
-      structField({
-        topic: stringField,
-        partitions: arrayField(
-          structField({
-            partitionIndex: numberField,
-            errorCode: numberField,
-            lastStableOffset: numberField,
-            records: nullableField(bytesField),
-            abortedTransactions: nullableField(arrayField(structField({ producerId: numberField, firstOffset: numberField }))),
-          }),
-        ),
+    responses: structArray({
+      topic: stringField,
+      partitions: structArray({
+        partitionIndex: numberField,
+        errorCode: numberField,
+        lastStableOffset: numberField,
+        records: nullableField(bytesField),
+        abortedTransactions: nullableField(structArray({ producerId: numberField, firstOffset: numberField })),
       }),
-    ),
-  }),
+    }),
+  },
   LAST_VERSION_WITH_NAMES,
 );
 

@@ -3,7 +3,7 @@ import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import type { PartitionState } from '../../../model/observed.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
-import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { arrayField, numberField, nullableField, structField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 export interface ReplicaState extends PartitionId, Omit<PartitionState, 'target'> {
   /** The ELR: brokers outside the ISR that have every acknowledged record, and can become leader when the ISR is empty. */
@@ -16,30 +16,26 @@ const ids = nullableField(arrayField(numberField));
 const cursor = structField({ topicName: stringField, partitionIndex: numberField });
 const describePartitions = defineKafkaApiCall(
   'DescribeTopicPartitions',
-  structField({
-    topics: arrayField(structField({ name: stringField })),
+  {
+    topics: structArray({ name: stringField }),
     responsePartitionLimit: numberField,
     cursor: nullableField(cursor),
-  }),
-  structField({
-    topics: arrayField(
-      structField({
-        errorCode: numberField,
-        name: nullableField(stringField),
-        partitions: arrayField(
-          structField({
-            partitionIndex: numberField,
-            leaderId: numberField,
-            replicaNodes: arrayField(numberField),
-            isrNodes: arrayField(numberField),
-            eligibleLeaderReplicas: ids,
-            lastKnownElr: ids,
-          }),
-        ),
+  },
+  {
+    topics: structArray({
+      errorCode: numberField,
+      name: nullableField(stringField),
+      partitions: structArray({
+        partitionIndex: numberField,
+        leaderId: numberField,
+        replicaNodes: arrayField(numberField),
+        isrNodes: arrayField(numberField),
+        eligibleLeaderReplicas: ids,
+        lastKnownElr: ids,
       }),
-    ),
+    }),
     nextCursor: nullableField(cursor),
-  }),
+  },
 );
 
 /** Equals the broker's own limit on partitions per response. */

@@ -6,9 +6,9 @@ import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { brokerErrorOf } from '../../../wire/kafka-4/errors.js';
 import type { ScramCredential, CredentialsAndAcls, PasswordLogin } from '../../../model/acls.js';
-import { throwOnErrorCode } from './error-codes.js';
+import { throwOnErrorCode, ERROR_FIELDS } from './error-codes.js';
 import { readAcls } from './acls.js';
-import { bytesField, arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { bytesField, numberField, nullableField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 const SHA_512 = 2;
 const MECHANISMS: Readonly<Record<number, string>> = { 1: 'SCRAM-SHA-256', [SHA_512]: 'SCRAM-SHA-512' };
@@ -17,19 +17,15 @@ const SALT_BYTES = 24;
 
 const describeCall = defineKafkaApiCall(
   'DescribeUserScramCredentials',
-  structField({ users: nullableField(arrayField(structField({ name: stringField }))) }),
-  structField({
-    errorCode: numberField,
-    errorMessage: nullableField(stringField),
-    results: arrayField(
-      structField({
-        user: stringField,
-        errorCode: numberField,
-        errorMessage: nullableField(stringField),
-        credentialInfos: arrayField(structField({ mechanism: numberField, iterations: numberField })),
-      }),
-    ),
-  }),
+  { users: nullableField(structArray({ name: stringField })) },
+  {
+    ...ERROR_FIELDS,
+    results: structArray({
+      user: stringField,
+      ...ERROR_FIELDS,
+      credentialInfos: structArray({ mechanism: numberField, iterations: numberField }),
+    }),
+  },
 );
 
 export async function readScramCredentials(broker: BrokerClient): Promise<readonly ScramCredential[]> {
@@ -50,15 +46,19 @@ export async function readCredentialsAndAcls(broker: BrokerClient): Promise<Cred
 
 const alterCall = defineKafkaApiCall(
   'AlterUserScramCredentials',
-  structField({
-    deletions: arrayField(structField({ name: stringField, mechanism: numberField })),
-    upsertions: arrayField(
-      structField({ name: stringField, mechanism: numberField, iterations: numberField, salt: bytesField, saltedPassword: bytesField }),
-    ),
-  }),
-  structField({
-    results: arrayField(structField({ user: stringField, errorCode: numberField, errorMessage: nullableField(stringField) })),
-  }),
+  {
+    deletions: structArray({ name: stringField, mechanism: numberField }),
+    upsertions: structArray({
+      name: stringField,
+      mechanism: numberField,
+      iterations: numberField,
+      salt: bytesField,
+      saltedPassword: bytesField,
+    }),
+  },
+  {
+    results: structArray({ user: stringField, ...ERROR_FIELDS }),
+  },
 );
 
 /** Creates the user or changes its password. Existing connections stay authenticated. */

@@ -6,7 +6,7 @@ import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { brokerErrorOf } from '../../../wire/kafka-4/errors.js';
 import { alterConfigs, topicResource, toAlterableConfig } from './configs.js';
-import { arrayField, numberField, nullableField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { arrayField, numberField, nullableField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 /** One entry per input, in order; null means success. */
 type TopicErrors = readonly (Error | null)[];
@@ -16,18 +16,16 @@ const PARTITIONS_PER_REQUEST = 5000;
 
 const createCall = defineKafkaApiCall(
   'CreateTopics',
-  structField({
-    topics: arrayField(
-      structField({
-        name: stringField,
-        numPartitions: numberField,
-        replicationFactor: numberField,
-        configs: arrayField(structField({ name: stringField, value: stringField })),
-      }),
-    ),
+  {
+    topics: structArray({
+      name: stringField,
+      numPartitions: numberField,
+      replicationFactor: numberField,
+      configs: structArray({ name: stringField, value: stringField }),
+    }),
     timeoutMs: numberField,
-  }),
-  structField({ topics: arrayField(structField({ name: stringField, errorCode: numberField, errorMessage: nullableField(stringField) })) }),
+  },
+  { topics: structArray({ name: stringField, errorCode: numberField, errorMessage: nullableField(stringField) }) },
 );
 
 export async function createTopics(broker: BrokerClient, topics: readonly Topic[]): Promise<TopicErrors> {
@@ -61,19 +59,17 @@ function batchByPartitionCount(topics: readonly Topic[]): readonly (readonly Top
 
 const createPartitions = defineKafkaApiCall(
   'CreatePartitions',
-  structField({
-    topics: arrayField(
-      structField({
-        name: stringField,
-        count: numberField,
-        assignments: nullableField(arrayField(structField({ brokerIds: arrayField(numberField) }))),
-      }),
-    ),
+  {
+    topics: structArray({
+      name: stringField,
+      count: numberField,
+      assignments: nullableField(structArray({ brokerIds: arrayField(numberField) })),
+    }),
     timeoutMs: numberField,
-  }),
-  structField({
-    results: arrayField(structField({ name: stringField, errorCode: numberField, errorMessage: nullableField(stringField) })),
-  }),
+  },
+  {
+    results: structArray({ name: stringField, errorCode: numberField, errorMessage: nullableField(stringField) }),
+  },
 );
 
 /** Adds partitions first. If that fails for a topic, its configs are not changed. */
@@ -102,12 +98,10 @@ export async function alterTopics(broker: BrokerClient, changes: readonly TopicA
 
 const deleteCall = defineKafkaApiCall(
   'DeleteTopics',
-  structField({ topics: arrayField(structField({ name: nullableField(stringField) })), timeoutMs: numberField }),
-  structField({
-    responses: arrayField(
-      structField({ name: nullableField(stringField), errorCode: numberField, errorMessage: nullableField(stringField) }),
-    ),
-  }),
+  { topics: structArray({ name: nullableField(stringField) }), timeoutMs: numberField },
+  {
+    responses: structArray({ name: nullableField(stringField), errorCode: numberField, errorMessage: nullableField(stringField) }),
+  },
 );
 
 export async function deleteTopics(broker: BrokerClient, names: readonly string[]): Promise<TopicErrors> {

@@ -8,7 +8,7 @@ import type { LeaderRouter } from '../../live/leader-router.js';
 import { throwOnErrorCode, leaderFailure } from './error-codes.js';
 import { withBroker, type AdminContext } from './connections.js';
 import { findTransactionMarkers, readOffsets } from './records.js';
-import { arrayField, numberField, structField, stringField } from '../../../wire/kafka-4/shape.js';
+import { arrayField, numberField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 const TRANSACTIONS_TOPIC = '__transaction_state';
 
@@ -90,21 +90,17 @@ export function mergeOpenTransactions(starts: readonly OpenTransactionOffset[], 
 
 const describeProducers = defineKafkaApiCall(
   'DescribeProducers',
-  structField({ topics: arrayField(structField({ name: stringField, partitionIndexes: arrayField(numberField) })) }),
-  structField({
-    topics: arrayField(
-      structField({
-        name: stringField,
-        partitions: arrayField(
-          structField({
-            partitionIndex: numberField,
-            errorCode: numberField,
-            activeProducers: arrayField(structField({ producerId: numberField, currentTxnStartOffset: numberField })),
-          }),
-        ),
+  { topics: structArray({ name: stringField, partitionIndexes: arrayField(numberField) }) },
+  {
+    topics: structArray({
+      name: stringField,
+      partitions: structArray({
+        partitionIndex: numberField,
+        errorCode: numberField,
+        activeProducers: structArray({ producerId: numberField, currentTxnStartOffset: numberField }),
       }),
-    ),
-  }),
+    }),
+  },
 );
 
 async function readTransactionStarts(
@@ -144,26 +140,24 @@ async function startsAt(
 
 const listTransactions = defineKafkaApiCall(
   'ListTransactions',
-  structField({ producerIdFilters: arrayField(numberField) }),
-  structField({ errorCode: numberField, transactionStates: arrayField(structField({ transactionalId: stringField })) }),
+  { producerIdFilters: arrayField(numberField) },
+  { errorCode: numberField, transactionStates: structArray({ transactionalId: stringField }) },
 );
 
 const describeTransactions = defineKafkaApiCall(
   'DescribeTransactions',
-  structField({ transactionalIds: arrayField(stringField) }),
-  structField({
-    transactionStates: arrayField(
-      structField({
-        errorCode: numberField,
-        transactionalId: stringField,
-        transactionState: stringField,
-        transactionTimeoutMs: numberField,
-        transactionStartTimeMs: numberField,
-        producerId: numberField,
-        topics: arrayField(structField({ topic: stringField, partitions: arrayField(numberField) })),
-      }),
-    ),
-  }),
+  { transactionalIds: arrayField(stringField) },
+  {
+    transactionStates: structArray({
+      errorCode: numberField,
+      transactionalId: stringField,
+      transactionState: stringField,
+      transactionTimeoutMs: numberField,
+      transactionStartTimeMs: numberField,
+      producerId: numberField,
+      topics: structArray({ topic: stringField, partitions: arrayField(numberField) }),
+    }),
+  },
 );
 
 async function readCoordinators(

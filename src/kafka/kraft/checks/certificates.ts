@@ -17,7 +17,6 @@ interface Limits {
 export const kafkaCertificates = check({
   id: 'kafka.certificates',
   title: 'Certificates are valid and not about to expire',
-  phase: 'running',
   needs: { facts, certificates: nodeCertificatesSource },
   of: ['controller', 'kafka'],
   needsExtraReads: true,

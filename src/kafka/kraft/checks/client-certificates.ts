@@ -16,7 +16,6 @@ interface Limits {
 export const kafkaClientCertificates = check({
   id: 'kafka.client-certificates',
   title: 'Client certificates are not about to expire',
-  phase: 'running',
   needs: { facts, users: usersAndAclsSource },
   of: 'kafka',
   limits: { warnDays: 60, critDays: 14 },

@@ -8,11 +8,9 @@ import { removeBrokerConfigsCommand } from '../security/removal-commands.js';
 export const kafkaClientListener = check({
   id: 'kafka.client-listener',
   title: 'Brokers accept connections on their client listeners',
-  phase: 'running',
   needs: { clientListeners: clientListenersSource },
   of: 'kafka',
   transient: true,
-  limits: {},
   explain:
     'Other checks use the internal listener; this one connects through SSH to the listeners that applications use. The SASL_SSL ' +
     'listener must offer SCRAM-SHA-512 and complete a TLS handshake with a trusted certificate for the advertised ' +

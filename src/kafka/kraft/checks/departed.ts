@@ -7,10 +7,8 @@ import { CONTROLLER } from '../controller-spec.js';
 export const controllerDeparted = check({
   id: 'controller.departed',
   title: 'No removed node is still registered',
-  phase: 'running',
   needs: { listedNodes: registeredNodes, metadata },
   of: CONTROLLER,
-  limits: {},
   explain:
     'Kafka keeps every broker and controller registered until it is explicitly unregistered. Until then, a removed node blocks ' +
     'metadata.version upgrades, and a removed controller remains a voter, so the quorum tolerates fewer failures.',

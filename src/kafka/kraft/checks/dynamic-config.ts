@@ -12,10 +12,8 @@ import { dynamicConfigs, inventoryConfigValue, removeDynamicConfigCommand, type 
 export const kafkaDynamicConfig = check({
   id: 'kafka.dynamic-config',
   title: 'No dynamic config overrides the inventory',
-  phase: 'running',
   needs: { metadata, brokerConfig: brokerConfigSource },
   of: KAFKA_COMPONENT,
-  limits: {},
   explain:
     'A config that was set with kafka-configs.sh, for one broker or for the cluster, overrides server.properties and survives ' +
     'restarts. It is a warning if it changes a topic default or a value that the inventory or fams-ops sets. Other overrides are ' +

@@ -8,10 +8,8 @@ import { recordedFeatureFloor } from '../releases/feature-floor.js';
 export const kafkaFeatures = check({
   id: 'kafka.features',
   title: 'The feature levels match the release',
-  phase: 'running',
   needs: { metadata, facts },
   of: KAFKA_COMPONENT,
-  limits: {},
   explain:
     'After an upgrade to a new minor release, the cluster keeps its metadata.version until the upgrade is finalized. That keeps a rollback ' +
     'possible, but some features of the new release stay off. This is a note and does not change the exit code.',

@@ -14,7 +14,6 @@ const LOAD_REMEDY = remedy`Run ${conditional(ops.provision)} on a machine that h
 export const kafkaListenerCertificate = check({
   id: 'kafka.listener-certificate',
   title: 'Your own listener certificate is not about to expire',
-  phase: 'running',
   needs: { facts },
   of: KAFKA_COMPONENT,
   limits: { warnPercent: 25, critPercent: 10, warnDays: 60, critDays: 14 },

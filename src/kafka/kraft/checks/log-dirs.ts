@@ -7,10 +7,8 @@ import { logDirs } from '../../live/node-sources.js';
 export const kafkaLogDirs = check({
   id: 'kafka.log-dirs',
   title: 'Log directories are online',
-  phase: 'running',
   needs: { logDirs },
   of: 'kafka',
-  limits: {},
   explain:
     'After an I/O error, a broker with several log directories takes the failed one offline and keeps running. The replicas in it ' +
     'stay offline until the broker is restarted, even if the disk has recovered. This is critical.',

@@ -14,11 +14,9 @@ const START_REMEDY = remedy`Start the stopped controllers with ${ops.start('cont
 export const controllerQuorum = check({
   id: 'controller.quorum',
   title: 'The controllers have a quorum',
-  phase: 'running',
   needs: { controllers: controllerStatusSource },
   of: CONTROLLER,
   transient: true,
-  limits: {},
   explain:
     'The KRaft controllers store the cluster metadata. One is active; all others should be voters that follow it. An unavailable ' +
     'controller is a warning as long as a majority remains. Losing the majority is critical: no partition leader can be elected and ' +

@@ -13,10 +13,8 @@ import { latestQuorum } from '../quorum/live/voters.js';
 export const controllerReplaced = check({
   id: 'controller.replaced',
   title: 'No replaced host is running again',
-  phase: 'running',
   needs: { controllers: controllerStatusSource, controllerConnections, facts },
   of: [CONTROLLER, 'kafka'],
-  limits: {},
   explain:
     'A replaced host that is powered on again has the same node ids as its replacement. After "fams-ops replace --with", the ' +
     'controllers reject connections from its IP address, and its connection attempts are a warning. If they do not reject it, as ' +

@@ -14,10 +14,8 @@ import { removeTopicConfigCommand } from '../security/removal-commands.js';
 export const kafkaThrottle = check({
   id: 'kafka.throttle',
   title: 'No replication throttle is left over',
-  phase: 'running',
   needs: { metadata, brokerConfig: brokerConfigSource },
   of: KAFKA_COMPONENT,
-  limits: {},
   explain:
     'A replication throttle that outlives its reassignment slows down every replica that has to catch up. A throttle that an ' +
     'interrupted fams-ops run left behind is a warning, and the next command that changes the cluster removes it. A throttle that ' +

@@ -18,7 +18,6 @@ const SEE_LEADERS = 'See the kafka.leader and kafka.metadata checks.';
 export const kafkaTransactions = check({
   id: 'kafka.transactions',
   title: 'No transaction stays open',
-  phase: 'running',
   needs: { transactions: openTransactionsSource },
   of: 'kafka',
   subject: 'applications',

@@ -19,10 +19,8 @@ import { suppliedPasswordsSource } from '../security/live/supplied-passwords.js'
 export const kafkaUsers = check({
   id: 'kafka.users',
   title: 'User ACLs and quotas match the inventory',
-  phase: 'running',
   needs: { users: usersAndAclsSource, passwords: suppliedPasswordsSource },
   of: 'kafka',
-  limits: {},
   explain:
     'Compares the ACLs and quota of each user with the inventory. A missing ACL blocks an application, and an extra one grants too much; both ' +
     'are warnings that "fams-ops provision" fixes. A missing DescribeConfigs ACL for read is only a note. ' +
