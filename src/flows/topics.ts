@@ -4,9 +4,8 @@ import { readOffsetSamples } from '../kafka/live.js';
 import type { HostName } from '../model/cluster.js';
 import { withProgressMessage } from '../run/phase.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
-import { readBrokerConfigs } from '../run/broker-configs.js';
+import { readBrokerConfigs, withKafkaAdmin } from '../run/kafka-context.js';
 import { forecastFullDisks, topicGrowthBytesPerHour } from './topics/growth.js';
-import { withKafkaAdmin } from '../run/kafka-context.js';
 import { readReplicaSizes } from './topics/sizes.js';
 import {
   summarizeBrokerStorage,

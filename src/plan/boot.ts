@@ -2,13 +2,11 @@
 import type { Action, Stage } from '../model/plan/action.js';
 import type { HostFacts, ServiceFacts } from '../model/facts.js';
 import type { PlacedInstance } from '../model/resolved.js';
+import { flatMapWithFacts } from '../model/queries/instances.js';
 
 /** @param placed running services that the plan does not restart; the others are enabled at boot when they start or restart */
 export function enableAtBootStage(placed: readonly PlacedInstance[], facts: ReadonlyMap<string, HostFacts>): Stage {
-  const actions = placed.flatMap((service) => {
-    const host = facts.get(service.instance.host.name);
-    return host === undefined ? [] : bootAction(service, host);
-  });
+  const actions = flatMapWithFacts(placed, facts, bootAction);
   return { id: 'boot', title: 'Enable services at boot', actions, width: 'all', after: [] };
 }
 

@@ -3,8 +3,9 @@ import { refusal, type AppError } from '../errors/app-error.js';
 import type { CredentialsAndAcls, SuppliedPasswordState } from '../model/acls.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { Action } from '../model/plan/action.js';
-import { hasOurScramSettings, hasPassword } from '../model/queries/credentials.js';
 import {
+  hasOurScramSettings,
+  hasPassword,
   describePasswordSource,
   suppliedPasswordsOf,
   userPrincipalOf,

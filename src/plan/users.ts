@@ -1,6 +1,5 @@
 // Compares the inventory's users with the cluster's. Managed users get exactly the declared ACLs; other users' ACLs are never deleted.
 import { KAFKA_COMPONENT } from '../model/queries/instances.js';
-import { componentUsers } from '../model/queries/component-users.js';
 import { diffUserAcls, describeAcls, undeclaredPrincipals, type UndeclaredPrincipal } from '../model/queries/acls.js';
 import { describeQuota, hasQuotaDrift } from '../model/queries/quotas.js';
 import { formatList } from '../util/text.js';
@@ -11,7 +10,7 @@ import type { ReadResult } from '../model/observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { AclChange, CredentialsAndAcls } from '../model/acls.js';
 import { unmanagedAccessNotes } from './unmanaged-access.js';
-import { userPrincipalOf, describeCredential } from '../model/queries/users.js';
+import { componentUsers, userPrincipalOf, describeCredential } from '../model/queries/users.js';
 import { planPasswords, returningCertificateNotes, type SuppliedPasswords } from './credentials.js';
 
 const USERS_LATER = 'ACLs cannot be read yet; they will be compared once they are available.';

@@ -1,6 +1,6 @@
 // Setup for commands that use the Kafka API: observes the hosts, reads the metadata and creates an admin client. Read-only.
 import { createAdmin } from '../kafka/live.js';
-import { AppError } from '../errors/app-error.js';
+import { AppError, errorMessageOf } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster, HostName } from '../model/cluster.js';
@@ -13,6 +13,8 @@ import { requireReachableHosts, SKIP_UNREACHABLE, withConnections, type HostConn
 import { withProgressMessage } from './phase.js';
 import { observeCluster, type ClusterObservation } from './observe.js';
 import type { FlowOptions } from './options.js';
+import { KAFKA_COMPONENT, runningBrokerId, placedInstancesOf } from '../model/queries/instances.js';
+import type { BrokerConfigs } from '../model/queries/topic-settings.js';
 
 export interface KafkaAdminContext {
   readonly cluster: Cluster;
@@ -63,5 +65,28 @@ export function requireTopic(name: string, { topics }: ClusterMetadata): TopicSt
           ? 'The cluster has no topics yet. Run "fams-ops provision" to create the topics in the inventory.'
           : 'Run "fams-ops topics" to list the topics.',
     ],
+  });
+}
+
+/**
+ * Reads the running brokers' configs, from which topics inherit their defaults.
+ * If none is running, falls back to the config files, which do not include dynamic configs.
+ * @throws AppError NOT_READY if there are brokers and no config can be read, because a guessed retention would be misleading
+ */
+export async function readBrokerConfigs(admin: KafkaAdmin, resolved: ResolvedCluster, facts: FactsByHost): Promise<BrokerConfigs> {
+  const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT);
+  const running = brokers.filter((broker) => broker.running !== null);
+  const results = await Promise.allSettled(
+    (running.length > 0 ? running : brokers).map(async (broker) => {
+      const host = facts.get(broker.instance.host.name);
+      if (host === undefined) throw new Error(`${broker.instance.host.name} is unreachable`);
+      return [runningBrokerId(broker), await admin.nodeConfig(broker, host)] as const;
+    }),
+  );
+  const configs = new Map(results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : [])));
+  const failure = results.find((result) => result.status === 'rejected');
+  if (configs.size > 0 || failure === undefined) return configs;
+  throw new AppError('NOT_READY', `Could not read the config of any broker: ${errorMessageOf(failure.reason)}.`, {
+    todo: ['Run "fams-ops verify" to see what is wrong with the brokers.'],
   });
 }

@@ -1,9 +1,8 @@
 // Output of `groups`: a table of consumer groups, followed by notes. Columns without useful values are omitted.
 import { formatOpenTransactions } from '../model/queries/transactions.js';
-import { escapeInvisibleChars } from '../errors/visible-name.js';
+import { escapeInvisibleChars, pluralize, formatList } from '../util/text.js';
 import type { GroupsResult } from '../flows/groups.js';
 import type { GroupSummary } from '../flows/groups/summary.js';
-import { pluralize, formatList } from '../util/text.js';
 import { formatTableWithLongNames } from './terminal/table.js';
 import { colorize } from './terminal/terminal.js';
 import { wrapWithHangingIndent } from './terminal/wrap.js';

@@ -1,5 +1,5 @@
 // Nagios plugin output: a status line with performance data, then one line per finding. Exit codes are 0 to 3.
-import { escapeInvisibleChars } from '../errors/visible-name.js';
+import { escapeInvisibleChars } from '../util/text.js';
 import { consumerGroupsSource, metadata, zookeeperStatus } from '../kafka/live.js';
 import { instancesOf, majorityOf, quorumComponent, quorumMembersOf } from '../model/queries/instances.js';
 import { lagOf, withoutConsoleGroups } from '../model/queries/consumer-lag.js';

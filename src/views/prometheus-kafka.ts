@@ -2,7 +2,7 @@
 import { consumerGroupsSource, metadata } from '../kafka/live.js';
 import { lagOf, withoutConsoleGroups } from '../model/queries/consumer-lag.js';
 import { instancesOf } from '../model/queries/instances.js';
-import { isPartitionOffline, isUnderReplicated, activeTopics } from '../model/queries/topics.js';
+import { isPartitionOffline, isUnderReplicated, activeTopics, partitionStatesOf } from '../model/queries/topics.js';
 import type { VerifyOutcome } from '../flows/verify.js';
 import type { ConsumerGroup, GroupPartitionOffsets, PartitionState, ClusterMetadata } from '../model/observed.js';
 import type { ResolvedCluster } from '../model/resolved.js';
@@ -50,9 +50,10 @@ function partitionFamilies(metadata: ClusterMetadata): readonly MetricFamily[] {
     gauge(
       `kafka_topic_partition_${name}`,
       help,
-      topics.flatMap(({ name: topic, partitions }) =>
-        partitions.map((state) => ({ labels: { topic, partition: String(state.partition) }, value: valueOf(state) })),
-      ),
+      partitionStatesOf(topics).map((state) => ({
+        labels: { topic: state.topic, partition: String(state.partition) },
+        value: valueOf(state),
+      })),
     );
   return [
     gauge(

@@ -9,6 +9,7 @@ import { formatTable, displayWidth } from './terminal/table.js';
 import { terminalWidthOf, colorize as painted } from './terminal/terminal.js';
 import { wrapWithHangingIndent } from './terminal/wrap.js';
 import { pluralize } from '../util/text.js';
+import { groupBy } from '../util/collections.js';
 
 export const STATUS_COLOURS: Readonly<Record<CheckStatus, TextStyle>> = {
   crit: 'red',
@@ -47,14 +48,7 @@ export function verdictText(verdict: HealthVerdict, sentence: string, showAll: b
 }
 
 function byRemedy(shown: readonly MergedFinding[]): readonly (readonly MergedFinding[])[] {
-  const groups = new Map<string, MergedFinding[]>();
-  for (const [i, finding] of shown.entries()) {
-    const key = finding.report.fix || String(i);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [finding]);
-    else group.push(finding);
-  }
-  return [...groups.values()];
+  return [...groupBy(shown, ({ report }, i) => report.fix || String(i)).values()];
 }
 
 /** Prints each remedy once, below the findings that it fixes. */

@@ -1,5 +1,5 @@
 // Runs a backup, tells the ledgers what it was obliged and allowed to do, and checks the result.
-import { isStaging } from '../../src/model/queries/staging.js';
+import { isStaging } from '../../src/model/queries/topics.js';
 import { checkAllTopics } from './check-restores.js';
 import type { Exit } from './commands.js';
 import type { Ledger, Snapshot } from './ledger.js';

@@ -1,5 +1,5 @@
 // Compares what restores into an empty cluster give with what the ledgers expect.
-import { isStaging } from '../../src/model/queries/staging.js';
+import { isStaging } from '../../src/model/queries/topics.js';
 import { partitionName } from '../../src/model/plan/replicas.js';
 import { recordsOf, type Ledger } from './ledger.js';
 import type { MemoryTopic } from './memory-cluster.js';

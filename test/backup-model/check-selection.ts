@@ -1,5 +1,5 @@
 // Checks which copies a restore selects with --until, and without --topics.
-import { isStaging } from '../../src/model/queries/staging.js';
+import { isStaging } from '../../src/model/queries/topics.js';
 import { listCopies, probeCopies } from './check-restores.js';
 import type { Ledger } from './ledger.js';
 import { MemoryCluster, type MemoryTopic } from './memory-cluster.js';

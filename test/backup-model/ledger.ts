@@ -1,5 +1,5 @@
 // The oracle for one topic name: what the history so far says that a restore must give.
-import { isStaging } from '../../src/model/queries/staging.js';
+import { isStaging } from '../../src/model/queries/topics.js';
 import type { MemoryCluster, MemoryTopic } from './memory-cluster.js';
 import { isCommitted, type LogRecord } from './partition-log.js';
 import { idsOf, journalOf, keyStateOf, readableOf, without } from './records.js';

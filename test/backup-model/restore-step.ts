@@ -1,5 +1,5 @@
 // Runs a restore into the cluster that is being backed up, and tells the ledger what the topic now holds.
-import { isStaging } from '../../src/model/queries/staging.js';
+import { isStaging } from '../../src/model/queries/topics.js';
 import { checkRecords } from './check-restores.js';
 import type { Exit, RestoreFlags } from './commands.js';
 import { recordsOf, type Ledger, type Lineage } from './ledger.js';

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { isStaging } from '../../src/model/queries/staging.js';
+import { isStaging } from '../../src/model/queries/topics.js';
 import { applyClusterStep, runBackup } from './backup-step.js';
 import { checkUnnamedRestore, checkUntil } from './check-selection.js';
 import { damageFile } from './damage-step.js';

@@ -1,7 +1,7 @@
 // Waits until all replicas of a broker are in sync. Changes nothing.
 import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { largestReplicaBytes, readReplicaBytes } from '../../kafka/live.js';
-import { registeredBrokerIds, activeTopics } from '../../model/queries/topics.js';
+import { registeredBrokerIds, activePartitions } from '../../model/queries/topics.js';
 import { AppError } from '../../errors/app-error.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import type { ClusterMetadata } from '../../model/observed.js';
@@ -57,12 +57,8 @@ async function waitForCatchUp(
 /** Partitions assigned to the broker, and those where it is not in the ISR. Skips leaderless ones: there is no source to copy. */
 function replicasOf(id: number, metadata: ClusterMetadata): { readonly assigned: readonly string[]; readonly lagging: readonly string[] } {
   const registered = registeredBrokerIds(metadata);
-  const all = activeTopics(metadata).flatMap(({ name, partitions }) =>
-    partitions
-      .filter(({ replicas, isr }) => replicas.includes(id) && isr.some((other) => registered.has(other)))
-      .map(({ partition, isr }) => ({ name: partitionName({ topic: name, partition }), isr })),
-  );
-  return { assigned: all.map(({ name }) => name), lagging: all.filter(({ isr }) => !isr.includes(id)).map(({ name }) => name) };
+  const all = activePartitions(metadata).filter(({ replicas, isr }) => replicas.includes(id) && isr.some((other) => registered.has(other)));
+  return { assigned: all.map(partitionName), lagging: all.filter(({ isr }) => !isr.includes(id)).map(partitionName) };
 }
 
 const totalBytes = (names: readonly string[], sizes: ReadonlyMap<string, number> = new Map()): number =>

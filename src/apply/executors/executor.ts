@@ -1,5 +1,5 @@
 // An executor runs the actions of one kind on one host. It relies only on the host's current state, so it can be killed and rerun.
-import { toAppError, AppError } from '../../errors/app-error.js';
+import { toAppError, type AppError } from '../../errors/app-error.js';
 import type { ActionKind, ActionOfKind, CoreActionKind } from '../../model/plan/action.js';
 import type { Clock } from '../../util/clock.js';
 import type { EventSink } from '../../model/event.js';

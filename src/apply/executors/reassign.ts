@@ -1,5 +1,5 @@
 // Submits a batch of partition reassignments and waits. If killed, the controller continues and the next run replans from the result.
-import { registeredBrokerIds } from '../../model/queries/topics.js';
+import { registeredBrokerIds, partitionStatesOf } from '../../model/queries/topics.js';
 import { formatList } from '../../util/text.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
@@ -149,8 +149,8 @@ type PartitionTarget = PartitionId & Pick<Reassignment, 'to'>;
 
 /** Target replicas of every reassignment in progress, whoever started it. */
 const targetsOf = (metadata: ClusterMetadata): readonly PartitionTarget[] =>
-  metadata.topics.flatMap(({ name: topic, partitions }) =>
-    partitions.flatMap(({ partition, target }) => (target === undefined ? [] : [{ topic, partition, to: target }])),
+  partitionStatesOf(metadata.topics).flatMap(({ topic, partition, target }) =>
+    target === undefined ? [] : [{ topic, partition, to: target }],
   );
 
 /** Returns a function that lists offline target brokers and throws if they stay offline: the reassignment would never complete. */
@@ -185,11 +185,7 @@ const offlineTargetError = (offline: readonly number[], moves: readonly Partitio
 
 /** Keyed by `topic/partition`. */
 const statesOf = ({ topics }: ClusterMetadata): ReadonlyMap<string, PartitionState> =>
-  new Map(
-    topics.flatMap(({ name: topic, partitions }) =>
-      partitions.map((state) => [partitionName({ topic, partition: state.partition }), state] as const),
-    ),
-  );
+  new Map(partitionStatesOf(topics).map((state) => [partitionName(state), state]));
 
 const reassignmentError = (moves: readonly PartitionId[], why: string, todo: string): AppError =>
   new AppError('TOPIC_FAILED', `Could not reassign ${formatList(moves.map(partitionName), 3)}: ${why}.`, { todo: [todo] });

@@ -1,6 +1,5 @@
 // The copies of a topic: how one is named and begun, and which one holds the topic's latest state.
-import { isStaging } from '../../model/queries/staging.js';
-import { isCompacted } from '../../model/queries/topics.js';
+import { isStaging, isCompacted } from '../../model/queries/topics.js';
 import { groupBy } from '../../util/collections.js';
 import type { PartitionCopy, TopicCopy } from './manifest.js';
 import { sha256 } from '../../util/sha256.js';

@@ -1,7 +1,6 @@
 // Output of `restore`: the plan, and the result with the count and checksum of each partition.
 import { quotaEntityName } from '../../model/queries/quotas.js';
-import { formatList, pluralize } from '../../util/text.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import { formatList, pluralize, escapeInvisibleChars } from '../../util/text.js';
 import type { RestoreResult } from '../flows/restore.js';
 import { formatAcl } from '../flows/restore/access.js';
 import { formatDecimalBytes } from '../../util/units.js';

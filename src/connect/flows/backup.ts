@@ -3,9 +3,8 @@
 // Invariant: every record that a connector wrote before its saved offsets is in the same backup. So the offsets are read before the
 // topics, and replace the earlier ones only if this run has saved all topics of the connector.
 import type { SavedConnector } from '../../backup/model/manifest.js';
-import { formatList } from '../../util/text.js';
+import { formatList, escapeInvisibleChars } from '../../util/text.js';
 import { errorMessageOf } from '../../errors/app-error.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import type { ConnectAdmin } from '../model/admin.js';
 import { companionTopicsOf } from '../model/connector-topics.js';
 import { NO_BACKUP_PARTICIPANT, type BackupParticipant, type ParticipantState, type RunTopics } from '../../backup/flows/participants.js';

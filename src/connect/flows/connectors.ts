@@ -2,7 +2,7 @@
 import { setConnectorState, waitForConnector } from './connector-state.js';
 import { AppError, toAppError, errorMessageOf } from '../../errors/app-error.js';
 import { nearestName } from '../../errors/nearest.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import { escapeInvisibleChars } from '../../util/text.js';
 import type { Cluster } from '../../model/cluster.js';
 import { reportedTargetState, type ConnectAdmin, type ConnectorOffset, type DeployedConnector } from '../model/admin.js';
 import { applyAndRecordChange } from '../../run/reconcile/recorded-change.js';

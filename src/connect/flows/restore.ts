@@ -1,8 +1,7 @@
 // Restores the offsets of source connectors. Invariant: a connector never gets offsets beyond the records that the restore writes.
 import type { Manifest, SavedConnector } from '../../backup/model/manifest.js';
 import { AppError } from '../../errors/app-error.js';
-import { formatList } from '../../util/text.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import { formatList, escapeInvisibleChars } from '../../util/text.js';
 import { reportedTargetState, type ConnectAdmin } from '../model/admin.js';
 import type { RestoreScope, RestoreParticipant, RestoredCopy } from '../../backup/flows/participants.js';
 import type { LiveCluster } from '../../model/live.js';

@@ -1,5 +1,5 @@
 // The ACLs of the workers and of each connector.
-import { SUBJECT_PREFIX } from '../../model/queries/component-users.js';
+import { SUBJECT_PREFIX } from '../../model/queries/users.js';
 import type { Cluster, KafkaUser } from '../../model/cluster.js';
 import { ownTopicsOf } from './connector-topics.js';
 import type { Connector } from './settings.js';

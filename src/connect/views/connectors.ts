@@ -1,6 +1,5 @@
 // Output of `connectors` and its subcommands.
-import { formatList } from '../../util/text.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import { formatList, escapeInvisibleChars } from '../../util/text.js';
 import type { ConnectorDetails, ConnectorsResult } from '../flows/connectors.js';
 import { formatTable } from '../../views/terminal/table.js';
 import { colorize } from '../../views/terminal/terminal.js';

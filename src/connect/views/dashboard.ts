@@ -1,11 +1,10 @@
 // The dashboard's table of connectors.
-import { sanitizeDisplayText, sanitizeDisplayName } from '../../views/web/text.js';
+import { sanitizeDisplayText, sanitizeDisplayName, toSection, worstStatus } from '../../views/web/sections.js';
 import type { FindingView, ConnectorsView, DashboardSectionData } from '../../views/web/events.js';
 import type { CheckReport } from '../../model/check.js';
 import type { ConnectHealth } from '../checks/overview.js';
 import type { ConnectorSummary } from '../checks/health/summary.js';
 import type { DashboardSectionState } from '../../flows/web/overview.js';
-import { toSection, worstStatus } from '../../views/web/sections.js';
 import { sum } from '../../util/collections.js';
 
 const CONNECTOR_TARGET = 'connector ';

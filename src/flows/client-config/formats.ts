@@ -1,7 +1,7 @@
 // Pure: renders the client config for each supported Kafka client.
 import { escapePropertyValue } from '../../service-files/formats/properties.js';
 import { basename } from 'node:path';
-import { SCRAM_SETTINGS } from '../../model/queries/credentials.js';
+import { SCRAM_SETTINGS } from '../../model/queries/users.js';
 import { AppError } from '../../errors/app-error.js';
 import type { ClientLogin } from '../../model/acls.js';
 

@@ -1,6 +1,6 @@
 // Shared steps for changing a consumer group: read it, ask for confirmation, apply the change under the cluster lock, record it.
 import { readGroupsWithOffsets, readOffsetSamples, type GroupsWithOffsets, type OffsetSampleWindow } from '../../kafka/live.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import { escapeInvisibleChars } from '../../util/text.js';
 import type { ClusterChange } from '../../model/history.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';

@@ -1,10 +1,9 @@
 // groups delete: deletes an inactive consumer group, or its offsets for one topic, and verifies the deletion.
 import { reads } from '../../model/checks/remedy.js';
-import { pluralize, formatList } from '../../util/text.js';
+import { pluralize, formatList, escapeInvisibleChars } from '../../util/text.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { ConsumerGroupType } from '../../model/groups.js';
 import { groupNameArgs } from '../../kafka/live.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { AppError } from '../../errors/app-error.js';
 import { requireConfirmation } from '../../run/confirm.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../../run/options.js';

@@ -1,7 +1,6 @@
 // Pure: decides whether a consumer group is keeping up. Kafka 0.8 consumers commit once a minute and may skip unchanged offsets, so two
 // observations within a minute prove nothing, and an old commit does not mean that the consumer is dead.
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
-import { pluralize, formatList } from '../../util/text.js';
+import { escapeInvisibleChars, pluralize, formatList } from '../../util/text.js';
 import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { lagExcludingMarkers } from '../../model/queries/consumer-lag.js';
 import { hasMembers, isGroupActive, lastOffsetCommitTime, RECENT_COMMIT_MS } from '../../model/queries/group-activity.js';

@@ -1,7 +1,6 @@
 // Pure: resolves the group and topic that the user named, and refuses changes while the group has active consumers.
 import { isGroupActive, lastOffsetCommitTime } from '../../model/queries/group-activity.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
-import { pluralize, formatList } from '../../util/text.js';
+import { escapeInvisibleChars, pluralize, formatList } from '../../util/text.js';
 import type { GroupsWithOffsets } from '../../kafka/live.js';
 import { AppError } from '../../errors/app-error.js';
 import { nearestName } from '../../errors/nearest.js';

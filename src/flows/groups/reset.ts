@@ -1,6 +1,6 @@
 // groups reset: resets the committed offsets of a group for one topic, then reads them back to verify.
 import { AppError } from '../../errors/app-error.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import { escapeInvisibleChars } from '../../util/text.js';
 import type { OffsetBounds } from '../../model/kafka-admin.js';
 import type { GroupPartitionOffsets, ReadResult } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { commitInterval, RECENT_COMMIT_MS } from '../../model/queries/group-activity.js';
 import { AppError } from '../../errors/app-error.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import { escapeInvisibleChars } from '../../util/text.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { withProgressMessage } from '../../run/phase.js';
 import type { FlowOptions } from '../../run/options.js';

@@ -3,7 +3,7 @@ import { KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instance
 import { brokerRacksOf, maxReplicasPerRack, type BrokerRacks } from '../../model/queries/racks.js';
 import { pluralize } from '../../util/text.js';
 import { largestReplicaBytes, readReplicaBytes } from '../../kafka/live.js';
-import { brokersWithReplicas, registeredBrokerIds, activeTopics } from '../../model/queries/topics.js';
+import { brokersWithReplicas, registeredBrokerIds, activeTopics, activePartitions } from '../../model/queries/topics.js';
 import { DEFAULT_THROTTLE } from '../../model/queries/throttle.js';
 import { AppError } from '../../errors/app-error.js';
 import { sshLoginTimeSource } from '../../model/checks/check.js';
@@ -122,14 +122,12 @@ const SEE_VERIFY = 'Run "fams-ops verify" to diagnose the cluster.';
 
 /** Returns each partition's replicas. During a reassignment it uses the target replicas, as the current list includes old brokers. */
 const partitionsOf = (metadata: ClusterMetadata, bytes: ReadonlyMap<string, number>): readonly ReplicaAssignment[] =>
-  activeTopics(metadata).flatMap(({ name: topic, partitions }) =>
-    partitions.map(({ partition, replicas, target }) => ({
-      topic,
-      partition,
-      replicas: target ?? replicas,
-      bytes: bytes.get(partitionName({ topic, partition })) ?? 0,
-    })),
-  );
+  activePartitions(metadata).map(({ topic, partition, replicas, target }) => ({
+    topic,
+    partition,
+    replicas: target ?? replicas,
+    bytes: bytes.get(partitionName({ topic, partition })) ?? 0,
+  }));
 
 /** Reassignments still in progress that `moves` does not supersede. They are added to the plan so that the run waits for them. */
 const ongoingReassignments = (metadata: ClusterMetadata, moves: readonly Reassignment[]): readonly Reassignment[] => {

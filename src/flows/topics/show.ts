@@ -10,8 +10,7 @@ import type { TopicState } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { withProgressMessage } from '../../run/phase.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
-import { readBrokerConfigs } from '../../run/broker-configs.js';
-import { requireTopic, withKafkaAdmin } from '../../run/kafka-context.js';
+import { readBrokerConfigs, requireTopic, withKafkaAdmin } from '../../run/kafka-context.js';
 import { findTopicConsumerGroups, type TopicConsumerGroup } from './consumers.js';
 import { readReplicaSizes } from './sizes.js';
 import {

@@ -1,5 +1,5 @@
 // Polls cluster health more cheaply than a full verify: while nothing changes, each check's result is cached until it expires.
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import { escapeInvisibleChars } from '../../util/text.js';
 import { consumerGroupsSource, metadata } from '../../kafka/live.js';
 import { facts } from '../../model/checks/check.js';
 import type { Check, CheckReport } from '../../model/check.js';

@@ -7,7 +7,7 @@ import type { LiveCluster } from '../../model/live.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
 import { HOUR_MS } from '../../util/units.js';
-import { readBrokerConfigs } from '../../run/broker-configs.js';
+import { readBrokerConfigs } from '../../run/kafka-context.js';
 import { forecastFullDisks, topicGrowthBytesPerHour } from '../topics/growth.js';
 import { readReplicaSizes, type BrokerReplicaSizes } from '../topics/sizes.js';
 import { summarizeTopics, type OffsetsByPartition, type TopicSummary } from '../topics/summary.js';

@@ -1,6 +1,7 @@
 // Pure: parses script output printed by records.sh. File contents arrive in delimited blocks, so they cannot be mistaken for entries.
 import { gunzipSync } from 'node:zlib';
 import { AppError } from '../../errors/app-error.js';
+import { groupBy } from '../../util/collections.js';
 
 const HEADER = 'fams-facts 1';
 const TRAILER = 'end';
@@ -35,7 +36,7 @@ export class ParsedScriptOutput {
     const end = bytes.length - TRAILER.length - 1;
     if (bytes.toString('latin1', end - 1) !== `\n${TRAILER}\n`)
       this.fail(`unexpected last line "${lineAt(bytes.lastIndexOf(LINE_BREAK, bytes.length - 2) + 1)}"`);
-    this.byKey = groupByKey(this.parse(bytes.subarray(HEADER.length + 1, end)));
+    this.byKey = groupBy(this.parse(bytes.subarray(HEADER.length + 1, end)), ({ key }) => key);
   }
 
   of(key: string): readonly ScriptOutputEntry[] {
@@ -106,14 +107,4 @@ export class ParsedScriptOutput {
     }
     return records;
   }
-}
-
-function groupByKey(records: readonly ScriptOutputEntry[]): ReadonlyMap<string, readonly ScriptOutputEntry[]> {
-  const byKey = new Map<string, ScriptOutputEntry[]>();
-  for (const record of records) {
-    const group = byKey.get(record.key);
-    if (group === undefined) byKey.set(record.key, [record]);
-    else group.push(record);
-  }
-  return byKey;
 }

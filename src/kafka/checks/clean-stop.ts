@@ -3,6 +3,7 @@ import { formatList } from '../../util/text.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts, ListeningSocket } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
+import { flatMapWithFacts } from '../../model/queries/instances.js';
 
 export const kafkaCleanStop = check({
   id: 'kafka.clean-stop',
@@ -13,11 +14,7 @@ export const kafkaCleanStop = check({
     'After a clean shutdown, a broker leaves the file .kafka_cleanshutdown in each log directory. Without that file, the next start ' +
     'recovers every unflushed segment, which takes minutes with a lot of data, and records that were only in memory are fetched from ' +
     'the other replicas. A stopped broker without the file is a warning.',
-  judge: ({ facts }, _resolved, placed) =>
-    placed.flatMap((placement) => {
-      const host = facts.get(placement.instance.host.name);
-      return host === undefined ? [] : [judgeBroker(placement, host)];
-    }),
+  judge: ({ facts }, _resolved, placed) => flatMapWithFacts(placed, facts, judgeBroker),
 });
 
 const CLEAN_SHUTDOWN_FILE = '.kafka_cleanshutdown';

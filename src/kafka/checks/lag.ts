@@ -1,12 +1,11 @@
 // kafka.lag: consumer groups keep up with the producers.
 import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, conditional, destroys, reads, check } from '../../model/checks/check.js';
-import { pluralize, formatList } from '../../util/text.js';
+import { pluralize, formatList, escapeInvisibleChars } from '../../util/text.js';
 import type { Finding } from '../../model/check.js';
 import type { ConsumerGroup, GroupPartitionOffsets } from '../../model/observed.js';
-import { componentUsers } from '../../model/queries/component-users.js';
+import { componentUsers } from '../../model/queries/users.js';
 import { lagExcludingMarkers, lagOf, withoutConsoleGroups } from '../../model/queries/consumer-lag.js';
 import { hasMembers, isGroupActive } from '../../model/queries/group-activity.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
 import { groupNameArgs } from '../live/consumer-groups.js';
 import { consumerGroupsSource } from '../live/sources.js';
 import { featureResourcesOf } from '../../model/feature-resources.js';

@@ -3,8 +3,9 @@ import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, remedy, ops, c
 import { pluralize } from '../../util/text.js';
 import { brokerHosts } from '../../model/queries/instances.js';
 import { replicasWithAllRecords } from '../../model/queries/partition-losses.js';
-import { activeTopics } from '../../model/queries/topics.js';
+import { activeTopics, partitionStatesOf } from '../../model/queries/topics.js';
 import { metadata } from '../live/sources.js';
+import { partitionName } from '../../model/plan/replicas.js';
 
 export const OFFLINE_LOG_DIR_HINT = 'A replica is in an offline log directory: see the kafka.log-dirs check.';
 
@@ -19,9 +20,7 @@ export const kafkaLeader = check({
     'read, which is critical. It gets a new leader when a broker from its ISR comes back.',
   judge: ({ metadata }, _resolved, placed) => {
     const topics = activeTopics(metadata);
-    const partitions = topics.flatMap((topic) =>
-      topic.partitions.map((state) => ({ ...state, target: `${topic.name}/${state.partition}` })),
-    );
+    const partitions = partitionStatesOf(topics);
     const offline = partitions.filter(({ leader }) => !metadata.brokers.some((broker) => broker.id === leader));
     if (offline.length === 0)
       return [
@@ -32,7 +31,7 @@ export const kafkaLeader = check({
         ),
       ];
     return offline.map((partition) => {
-      const { target, leader, replicas } = partition;
+      const { leader, replicas } = partition;
       const eligible = replicasWithAllRecords(partition);
       const candidates = eligible.length > 0 ? eligible : replicas;
       const message = leader < 0 ? 'has no leader' : `its leader, broker ${leader}, is not registered`;
@@ -40,7 +39,7 @@ export const kafkaLeader = check({
         partition.offline !== undefined
           ? OFFLINE_LOG_DIR_HINT
           : remedy`Start one of its brokers (${candidates.join(', ')}) with ${ops.start('kafka')} and check ${ops.logs('kafka')}.`;
-      return attributeToHostOutage(brokerHosts(candidates, placed), crit(target, leader, message, fix));
+      return attributeToHostOutage(brokerHosts(candidates, placed), crit(partitionName(partition), leader, message, fix));
     });
   },
 });

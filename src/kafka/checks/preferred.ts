@@ -3,8 +3,9 @@ import { pluralize, formatList } from '../../util/text.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { kafkaGenerationOf } from '../generations.js';
-import { activeTopics } from '../../model/queries/topics.js';
+import { activePartitions } from '../../model/queries/topics.js';
 import { metadata } from '../live/sources.js';
+import { partitionName } from '../../model/plan/replicas.js';
 
 export const kafkaPreferred = check({
   id: 'kafka.preferred',
@@ -18,9 +19,7 @@ export const kafkaPreferred = check({
     'warnPercent of the partitions are led by another replica although the preferred one is in sync, and no broker was started in the ' +
     'last settleMinutes.',
   judge: ({ facts, metadata }, resolved, placed, limits) => {
-    const partitions = activeTopics(metadata).flatMap((topic) =>
-      topic.partitions.map((state) => ({ ...state, name: `${topic.name}/${state.partition}` })),
-    );
+    const partitions = activePartitions(metadata);
     const imbalanced = partitions.filter(
       ({ leader, replicas: [first], isr }) => first !== undefined && leader !== first && isr.includes(first),
     );
@@ -33,7 +32,7 @@ export const kafkaPreferred = check({
       ];
     const election = kafkaGenerationOf(resolved.cluster.software.kafka.version).toolCommands.electPreferred(resolved, placed);
     const fix = remedy`Leadership should rebalance automatically within 300 s (auto.leader.rebalance.enable). To rebalance now, run ${election}.`;
-    return [warn(CLUSTER_FINDING_TARGET, percent, `${message}: ${formatList(imbalanced.map(({ name }) => name))}`, fix)];
+    return [warn(CLUSTER_FINDING_TARGET, percent, `${message}: ${formatList(imbalanced.map(partitionName))}`, fix)];
   },
 });
 

@@ -1,8 +1,9 @@
 import { CLUSTER_FINDING_TARGET, ok, warn, remedy, ops, check } from '../../model/checks/check.js';
 import { formatList } from '../../util/text.js';
 import type { ClusterMetadata } from '../../model/observed.js';
-import { activeTopics } from '../../model/queries/topics.js';
+import { activePartitions } from '../../model/queries/topics.js';
 import { endOfRunMetadataSource, metadata } from '../live/sources.js';
+import { partitionName } from '../../model/plan/replicas.js';
 
 export const kafkaSteady = check({
   id: 'kafka.steady',
@@ -41,12 +42,10 @@ function brokerChanges(before: ClusterMetadata, after: ClusterMetadata): readonl
 function changedPartitions(before: ClusterMetadata, after: ClusterMetadata): readonly string[] {
   const states = (metadata: ClusterMetadata): ReadonlyMap<string, string> =>
     new Map(
-      activeTopics(metadata).flatMap(({ name, partitions }) =>
-        partitions.map(({ partition, leader, isr }) => [
-          `${name}/${partition}`,
-          `${leader} with ISR ${isr.toSorted((a, b) => a - b).join(',')}`,
-        ]),
-      ),
+      activePartitions(metadata).map(({ leader, isr, ...id }) => [
+        partitionName(id),
+        `${leader} with ISR ${isr.toSorted((a, b) => a - b).join(',')}`,
+      ]),
     );
   const laterStates = states(after);
   return [...states(before)].flatMap(([name, state]) => {

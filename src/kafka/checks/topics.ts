@@ -1,4 +1,4 @@
-import { isStaging } from '../../model/queries/staging.js';
+import { isStaging } from '../../model/queries/topics.js';
 import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn, remedy, ops, conditional, check } from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
 import type { Finding } from '../../model/check.js';

@@ -1,5 +1,5 @@
 // Reads consumer groups with their committed offsets and the start and end offsets of their partitions.
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import { escapeInvisibleChars } from '../../util/text.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type {
   GroupWithOffsets,

@@ -3,6 +3,8 @@ import { errorMessageOf } from '../../errors/app-error.js';
 import type { ClusterMetadata, ReadResult } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { systemClock } from '../../util/clock.js';
+import { groupBy } from '../../util/collections.js';
+import { partitionStatesOf } from '../../model/queries/topics.js';
 
 /** `retriable`: the broker has responded with an error that passes, as it does while it becomes the leader. */
 export type LeaderResult<T> = ReadResult<T> & { readonly retriable?: true };
@@ -93,13 +95,7 @@ async function requestFromLeaders<T>(
   send: PartitionLeaderRequest<T>,
 ): Promise<ReadonlyMap<string, LeaderResult<T>>> {
   const leaders = leadersIn(metadata);
-  const byBroker = new Map<number | undefined, PartitionId[]>();
-  for (const partition of partitions) {
-    const leader = leaders.get(partitionName(partition));
-    const led = byBroker.get(leader);
-    if (led === undefined) byBroker.set(leader, [partition]);
-    else led.push(partition);
-  }
+  const byBroker = groupBy(partitions, (partition) => leaders.get(partitionName(partition)));
   const results = await Promise.all(
     [...byBroker].map(async ([broker, led]) => {
       const failAll = (reason: string): ReadonlyMap<string, ReadResult<T>> =>
@@ -125,12 +121,7 @@ const leadersByMetadata = new WeakMap<ClusterMetadata, ReadonlyMap<string, numbe
 /** Cached, because a backup sends thousands of requests with the same metadata. */
 function leadersIn(metadata: ClusterMetadata): ReadonlyMap<string, number> {
   const leaders =
-    leadersByMetadata.get(metadata) ??
-    new Map(
-      metadata.topics.flatMap(({ name, partitions }) =>
-        partitions.map(({ partition, leader }) => [partitionName({ topic: name, partition }), leader]),
-      ),
-    );
+    leadersByMetadata.get(metadata) ?? new Map(partitionStatesOf(metadata.topics).map((state) => [partitionName(state), state.leader]));
   leadersByMetadata.set(metadata, leaders);
   return leaders;
 }

@@ -3,7 +3,7 @@ import type { BrokerMetadata, RegisteredBroker, ClusterMetadata } from '../../mo
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { pluralize, formatList } from '../../util/text.js';
 import { brokerAddress, sameBrokerRegistration } from '../../model/queries/instances.js';
-import { brokersWithReplicas, registeredBrokerIds, activeTopics } from '../../model/queries/topics.js';
+import { brokersWithReplicas, registeredBrokerIds, activePartitions } from '../../model/queries/topics.js';
 
 /** The expected address and the Metadata response of a broker that is being waited for. */
 export interface BrokerMetadataReply {
@@ -71,19 +71,15 @@ function metadataProblem(
 /** The out-of-sync replicas on these brokers, as `topic/partition on id`. */
 export function outOfSyncReplicas(ids: readonly number[], metadata: ClusterMetadata): readonly string[] {
   const brokerIds = new Set(ids);
-  return activeTopics(metadata).flatMap(({ name, partitions }) =>
-    partitions.flatMap(({ partition, replicas, isr }) =>
-      replicas.filter((id) => brokerIds.has(id) && !isr.includes(id)).map((id) => `${name}/${partition} on ${id}`),
-    ),
+  return activePartitions(metadata).flatMap(({ topic, partition, replicas, isr }) =>
+    replicas.filter((id) => brokerIds.has(id) && !isr.includes(id)).map((id) => `${topic}/${partition} on ${id}`),
   );
 }
 
 /** The partitions that have a replica on one of these brokers but no registered leader. */
 export function leaderlessPartitions(ids: readonly number[], metadata: ClusterMetadata): readonly PartitionId[] {
   const [brokerIds, registered] = [new Set(ids), registeredBrokerIds(metadata)];
-  return activeTopics(metadata).flatMap(({ name, partitions }) =>
-    partitions
-      .filter(({ leader, replicas }) => !registered.has(leader) && replicas.some((id) => brokerIds.has(id)))
-      .map(({ partition }) => ({ topic: name, partition })),
-  );
+  return activePartitions(metadata)
+    .filter(({ leader, replicas }) => !registered.has(leader) && replicas.some((id) => brokerIds.has(id)))
+    .map(({ topic, partition }) => ({ topic, partition }));
 }

@@ -1,6 +1,5 @@
 // mirror.groups: where each group would continue after --source-lost.
-import { formatList, pluralize } from '../../util/text.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import { formatList, pluralize, escapeInvisibleChars } from '../../util/text.js';
 import { check, ok, okFindingWithAdvice, warn, CLUSTER_FINDING_TARGET } from '../../model/checks/check.js';
 import { conditional, destroys, ops, reads, remedy } from '../../model/checks/remedy.js';
 import type { Finding } from '../../model/check.js';

@@ -1,6 +1,5 @@
 // mirror.lag: the acknowledged records that the standby does not have yet.
-import { formatList, pluralize } from '../../util/text.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import { formatList, pluralize, escapeInvisibleChars } from '../../util/text.js';
 import { check, CLUSTER_FINDING_TARGET as CLUSTER, conditional, crit, ok, ops, reads, remedy, warn } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import { groupBy, sumOf } from '../../util/collections.js';

@@ -1,6 +1,5 @@
 // mirror.*: the two clusters agree on their roles, and what a failover would lose or repeat now.
-import { formatList, pluralize } from '../../util/text.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import { formatList, pluralize, escapeInvisibleChars } from '../../util/text.js';
 import { check, CLUSTER_FINDING_TARGET as CLUSTER, crit, ok, unknown, warn } from '../../model/checks/check.js';
 import { changes, conditional, destroys, ops, reads, remedy } from '../../model/checks/remedy.js';
 import type { Check, Finding } from '../../model/check.js';

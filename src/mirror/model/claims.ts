@@ -4,7 +4,7 @@ import type { Acl, CredentialsAndAcls } from '../../model/acls.js';
 import type { Topic } from '../../model/cluster.js';
 import type { MirrorRecord } from './state.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { hasOurScramSettings } from '../../model/queries/credentials.js';
+import { hasOurScramSettings } from '../../model/queries/users.js';
 import { MIN_ISR_KEY } from '../../model/queries/topics.js';
 import { MIRROR_TOPICS, MIRROR_NAME } from './names.js';
 import type { FeatureResources } from '../../model/feature-resources.js';

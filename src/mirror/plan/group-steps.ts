@@ -1,5 +1,5 @@
 // The offsets that `provision` commits on the standby, where MirrorMaker 2 sets none or cannot correct them.
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import { escapeInvisibleChars } from '../../util/text.js';
 import { mapInParallel, sumOf } from '../../util/collections.js';
 import type { GroupWithOffsets, TopicPartitionOffset } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';

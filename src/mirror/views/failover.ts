@@ -1,6 +1,5 @@
 // Output of `failover`: its plan, or what it has done.
-import { formatList, pluralize } from '../../util/text.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import { formatList, pluralize, escapeInvisibleChars } from '../../util/text.js';
 import type { FailoverResult } from '../flows/failover.js';
 import { formatTable } from '../../views/terminal/table.js';
 

@@ -1,10 +1,9 @@
 // The cluster's role in a pair and the standby's lag, for `status` and the dashboard.
-import { sanitizeDisplayText, sanitizeDisplayName } from '../../views/web/text.js';
+import { sanitizeDisplayText, sanitizeDisplayName, toSection } from '../../views/web/sections.js';
 import type { MirrorSummary } from '../flows/summary.js';
 import type { DashboardSectionState } from '../../flows/web/overview.js';
 import { pluralize } from '../../util/text.js';
 import type { DashboardSectionData, MirrorView } from '../../views/web/events.js';
-import { toSection } from '../../views/web/sections.js';
 import { toSingleLine } from '../../views/terminal/sanitize.js';
 import { durationText } from '../../views/duration.js';
 

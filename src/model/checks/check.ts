@@ -8,12 +8,13 @@ import type {
   EvidenceSource,
   Remedy,
   RemedyOrText,
+  EvidenceReadContext,
 } from '../check.js';
 import type { HostName, ComponentName } from '../cluster.js';
 import type { PlacedInstance, ResolvedCluster } from '../resolved.js';
 import type { ReadResult } from '../observed.js';
 import { conditional, NO_REMEDY, ops, remedy, toRemedy } from './remedy.js';
-import type { HostFacts } from '../facts.js';
+import type { HostFacts, FactsByHost } from '../facts.js';
 
 export * from './remedy.js';
 
@@ -154,3 +155,9 @@ export const facts = defineHostDataSource<HostFacts>({
   deadlineMs: FACTS_TIMEOUT_MS,
   read: (host, context) => context.readFacts(host),
 });
+
+/** The facts of the hosts that could be read. */
+export async function readableFacts(context: EvidenceReadContext): Promise<FactsByHost> {
+  const reads = await Promise.all([...context.each(facts)].map(async ([host, read]) => [host, await read] as const));
+  return new Map(reads.flatMap(([host, read]) => (read.ok ? [[host, read.value] as const] : [])));
+}

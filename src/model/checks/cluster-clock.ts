@@ -1,5 +1,5 @@
 // The current time by the clocks of the hosts. Commits and transactions carry broker timestamps, and the operator's clock may be off.
-import { facts } from './check.js';
+import { readableFacts } from './check.js';
 import type { FactsByHost } from '../facts.js';
 import type { EvidenceReadContext } from '../check.js';
 
@@ -9,7 +9,4 @@ export function medianHostTime(hosts: FactsByHost): number {
   return Date.now() + (ahead[Math.floor(ahead.length / 2)] ?? 0);
 }
 
-export async function readClusterTime(context: EvidenceReadContext): Promise<number> {
-  const reads = await Promise.all([...context.each(facts)].map(async ([host, read]) => ({ host, read: await read })));
-  return medianHostTime(new Map(reads.flatMap(({ host, read }) => (read.ok ? [[host, read.value] as const] : []))));
-}
+export const readClusterTime = async (context: EvidenceReadContext): Promise<number> => medianHostTime(await readableFacts(context));

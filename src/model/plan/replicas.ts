@@ -1,3 +1,5 @@
+import { groupBy } from '../../util/collections.js';
+
 export interface PartitionId {
   readonly topic: string;
   readonly partition: number;
@@ -27,12 +29,5 @@ export interface UncleanElection extends PartitionId {
 
 export const partitionName = ({ topic, partition }: PartitionId): string => `${topic}/${partition}`;
 
-export function groupByTopic<T extends PartitionId>(partitions: readonly T[]): ReadonlyMap<string, readonly T[]> {
-  const topics = new Map<string, T[]>();
-  for (const partition of partitions) {
-    const others = topics.get(partition.topic);
-    if (others === undefined) topics.set(partition.topic, [partition]);
-    else others.push(partition);
-  }
-  return topics;
-}
+export const groupByTopic = <T extends PartitionId>(partitions: readonly T[]): ReadonlyMap<string, readonly T[]> =>
+  groupBy(partitions, ({ topic }) => topic);

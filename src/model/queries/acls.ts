@@ -1,8 +1,7 @@
 // Derives the ACLs that inventory users need, compares them with the cluster's, and formats them.
 import type { KafkaUser } from '../cluster.js';
-import { SUBJECT_PREFIX } from './component-users.js';
+import { SUBJECT_PREFIX, userPrincipalOf } from './users.js';
 import type { AclOperation, ManagedAcl, AclResourceType, CredentialsAndAcls } from '../acls.js';
-import { userPrincipalOf } from './users.js';
 
 export const EMPTY_SECURITY_STATE: CredentialsAndAcls = { credentials: [], acls: [], otherAcls: [], managedUsers: [] };
 

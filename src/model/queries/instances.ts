@@ -2,7 +2,7 @@
 import { AppError } from '../../errors/app-error.js';
 import type { ComponentName, HostName, Cluster } from '../cluster.js';
 import type { Instance, ResolvedInstances, ComponentSpec } from '../component.js';
-import type { FactsByHost } from '../facts.js';
+import type { FactsByHost, HostFacts } from '../facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../resolved.js';
 import type { RegisteredBroker, ClusterMetadata } from '../observed.js';
 
@@ -29,6 +29,17 @@ export function instancesOf(resolved: ResolvedInstances, component: ComponentNam
 
 export const placedInstancesOf = ({ placed }: Pick<ResolvedCluster, 'placed'>, component: string): readonly PlacedInstance[] =>
   placed.filter(({ instance }) => instance.component === component);
+
+/** Calls `visit` for each instance whose host has reported its facts. */
+export const flatMapWithFacts = <T>(
+  placed: readonly PlacedInstance[],
+  facts: FactsByHost,
+  visit: (placement: PlacedInstance, host: HostFacts) => T | readonly T[],
+): readonly T[] =>
+  placed.flatMap((placement) => {
+    const host = facts.get(placement.instance.host.name);
+    return host === undefined ? [] : visit(placement, host);
+  });
 
 /** @throws AppError BUG if the component's section has no such port */
 export function portOf({ component, settings }: Instance, name: string): number {

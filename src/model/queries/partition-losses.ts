@@ -1,7 +1,7 @@
 // Predicts how losing brokers affects each partition. Shared by stop, restart, whatif and destroy.
 import type { PartitionState, ClusterMetadata } from '../observed.js';
 import { partitionName, type PartitionId } from '../plan/replicas.js';
-import { minIsr, activeTopics } from './topics.js';
+import { minIsr, activeTopics, activePartitions } from './topics.js';
 
 /** `offline`: clients can neither read nor write. `read-only`: writes with acks=all are rejected. */
 export type PartitionOutage = 'offline' | 'read-only';
@@ -23,12 +23,8 @@ export const replicasWithAllRecords = ({
 
 /** Partitions whose in-sync replicas are all on these brokers. */
 export const partitionsInSyncOnlyOn = (ids: readonly number[], metadata: ClusterMetadata): readonly (PartitionState & PartitionId)[] =>
-  activeTopics(metadata).flatMap(({ name, partitions }) =>
-    partitions
-      .filter(
-        (partition) => replicasWithAllRecords(partition).length > 0 && replicasWithAllRecords(partition).every((id) => ids.includes(id)),
-      )
-      .map((partition) => ({ ...partition, topic: name })),
+  activePartitions(metadata).filter(
+    (partition) => replicasWithAllRecords(partition).length > 0 && replicasWithAllRecords(partition).every((id) => ids.includes(id)),
   );
 
 export interface PartitionOutages {

@@ -3,7 +3,7 @@ import type { ClusterMetadata } from '../observed.js';
 import { partitionName } from '../plan/replicas.js';
 import type { ResolvedCluster } from '../resolved.js';
 import { KAFKA_COMPONENT, placedInstancesOf } from './instances.js';
-import { activeTopics } from './topics.js';
+import { activePartitions } from './topics.js';
 
 /** Rack by broker id; empty if the cluster does not use racks. */
 export type BrokerRacks = ReadonlyMap<number, string>;
@@ -57,9 +57,7 @@ export function bestRackSpread(replicationFactor: number, brokers: readonly numb
 /** Names of the partitions with a replica on `broker` whose spread a reassignment can improve. */
 export function unevenlySpreadPartitionsOn(broker: number, metadata: ClusterMetadata, racks: BrokerRacks): readonly string[] {
   const brokers = [...racks.keys()];
-  return activeTopics(metadata).flatMap(({ name: topic, partitions }) =>
-    partitions.flatMap(({ partition, replicas, target = replicas }) =>
-      target.includes(broker) && canImproveRackSpread(target, brokers, racks) ? [partitionName({ topic, partition })] : [],
-    ),
-  );
+  return activePartitions(metadata)
+    .filter(({ replicas, target = replicas }) => target.includes(broker) && canImproveRackSpread(target, brokers, racks))
+    .map(partitionName);
 }

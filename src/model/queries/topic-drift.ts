@@ -2,7 +2,7 @@ import type { Topic } from '../cluster.js';
 import type { TopicState } from '../observed.js';
 import { pluralize } from '../../util/text.js';
 import { PROBE_TOPIC } from './internal-topics.js';
-import { isStaging, STAGING_CONFIGS } from './staging.js';
+import { isStaging, STAGING_CONFIGS } from './topics.js';
 import { THROTTLED_REPLICAS_KEYS } from './throttle.js';
 
 export const isReassigning = ({ partitions }: TopicState): boolean => partitions.some(({ target }) => target !== undefined);

@@ -8,6 +8,13 @@ export function activeTopics({ topics, deleting }: ClusterMetadata): readonly To
   return topics.filter(({ name }) => !marked.has(name));
 }
 
+/** The partitions of all these topics, each with the name of its topic. */
+export const partitionStatesOf = (topics: readonly Pick<TopicState, 'name' | 'partitions'>[]): readonly (PartitionState & PartitionId)[] =>
+  topics.flatMap(({ name, partitions }) => partitions.map((state) => ({ ...state, topic: name })));
+
+export const activePartitions = (metadata: ClusterMetadata): readonly (PartitionState & PartitionId)[] =>
+  partitionStatesOf(activeTopics(metadata));
+
 /** The replica assignment once these reassignments are complete. Leaders and ISRs stay as observed. */
 export function afterReassignments(metadata: ClusterMetadata, moves: readonly Reassignment[]): ClusterMetadata {
   if (moves.length === 0) return metadata;
@@ -32,13 +39,9 @@ export const registeredBrokerIds = ({ brokers }: Pick<ClusterMetadata, 'brokers'
 /** Partitions whose preferred replica is in sync and registered, but is not the leader. */
 export function partitionsNotLedByPreferred(metadata: ClusterMetadata): readonly PartitionId[] {
   const registered = registeredBrokerIds(metadata);
-  return activeTopics(metadata).flatMap(({ name, partitions }) =>
-    partitions
-      .filter(
-        ({ leader, replicas: [first], isr }) => first !== undefined && leader !== first && isr.includes(first) && registered.has(first),
-      )
-      .map(({ partition }) => ({ topic: name, partition })),
-  );
+  return activePartitions(metadata)
+    .filter(({ leader, replicas: [first], isr }) => first !== undefined && leader !== first && isr.includes(first) && registered.has(first))
+    .map(({ topic, partition }) => ({ topic, partition }));
 }
 
 /** Ids of the brokers that hold a replica. A Metadata response may omit all other brokers. */
@@ -94,3 +97,21 @@ export const minIsr = (
   { config, inherited }: Pick<TopicState, 'config' | 'inherited'>,
   partition: Pick<PartitionState, 'minIsr'>,
 ): number => partition.minIsr ?? Number(config[MIN_ISR_KEY] ?? inherited?.[MIN_ISR_KEY] ?? 1);
+
+// Topic configs that keep retention and compaction away from a topic while it is being restored.
+
+/** A century. The odd millisecond marks the topic, so that `provision` leaves these configs alone. */
+const STAGING_RETENTION_MS = '3153600000001';
+const NO_LIMIT = '9223372036854775807';
+
+/** Only the keys that the Kafka release knows are set. */
+export const STAGING_CONFIGS: Readonly<Record<string, string>> = {
+  'retention.ms': STAGING_RETENTION_MS,
+  'retention.bytes': '-1',
+  'cleanup.policy': 'delete',
+  'message.timestamp.type': 'CreateTime',
+  'message.timestamp.before.max.ms': NO_LIMIT,
+  'message.timestamp.after.max.ms': NO_LIMIT,
+};
+
+export const isStaging = ({ config }: Pick<TopicState, 'config'>): boolean => config['retention.ms'] === STAGING_RETENTION_MS;

@@ -1,5 +1,4 @@
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
-import { formatList } from '../../util/text.js';
+import { escapeInvisibleChars, formatList } from '../../util/text.js';
 import { partitionName } from '../plan/replicas.js';
 import type { OpenTransaction } from '../transactions.js';
 

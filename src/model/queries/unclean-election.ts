@@ -2,7 +2,7 @@
 import type { ClusterMetadata } from '../observed.js';
 import type { PartitionId, UncleanElection } from '../plan/replicas.js';
 import { replicasWithAllRecords } from './partition-losses.js';
-import { registeredBrokerIds, activeTopics } from './topics.js';
+import { registeredBrokerIds, activePartitions } from './topics.js';
 
 /** A partition without a leader and without an in-sync replica to elect. */
 export interface LeaderlessPartition extends PartitionId {
@@ -15,18 +15,16 @@ export interface LeaderlessPartition extends PartitionId {
 /** @param lost ids of brokers whose data is permanently lost */
 export function leaderlessPartitions(lost: readonly number[], metadata: ClusterMetadata): readonly LeaderlessPartition[] {
   const registered = registeredBrokerIds(metadata);
-  return activeTopics(metadata).flatMap(({ name, partitions }) =>
-    partitions
-      .filter((state) => replicasWithAllRecords(state).some((id) => lost.includes(id)) && !state.isr.some((id) => registered.has(id)))
-      .map((state): LeaderlessPartition => {
-        const { partition, replicas } = state;
-        const others = replicas.filter((id) => !lost.includes(id));
-        const down = others.filter((id) => !registered.has(id));
-        // If an in-sync replica is only temporarily down, electing an out-of-sync follower would lose records needlessly.
-        const hasInSyncSurvivor = replicasWithAllRecords(state).some((id) => down.includes(id));
-        return { topic: name, partition, followers: hasInSyncSurvivor ? [] : others.filter((id) => registered.has(id)), down };
-      }),
-  );
+  return activePartitions(metadata)
+    .filter((state) => replicasWithAllRecords(state).some((id) => lost.includes(id)) && !state.isr.some((id) => registered.has(id)))
+    .map((state): LeaderlessPartition => {
+      const { topic, partition, replicas } = state;
+      const others = replicas.filter((id) => !lost.includes(id));
+      const down = others.filter((id) => !registered.has(id));
+      // If an in-sync replica is only temporarily down, electing an out-of-sync follower would lose records needlessly.
+      const hasInSyncSurvivor = replicasWithAllRecords(state).some((id) => down.includes(id));
+      return { topic, partition, followers: hasInSyncSurvivor ? [] : others.filter((id) => registered.has(id)), down };
+    });
 }
 
 /** Predicts the metadata after the elections. Partitions without a surviving replica start empty, so their ISR is empty. */

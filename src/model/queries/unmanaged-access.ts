@@ -3,11 +3,16 @@ import { formatList } from '../../util/text.js';
 import { groupBy } from '../../util/collections.js';
 import type { ResolvedCluster } from '../resolved.js';
 import type { Acl, ManagedAcl, AclResourceType, ScramCredential, CredentialsAndAcls } from '../acls.js';
-import { hasOurScramSettings } from './credentials.js';
-import { isComponentUser, componentUsers, SUBJECT_PREFIX } from './component-users.js';
+import {
+  hasOurScramSettings,
+  isComponentUser,
+  componentUsers,
+  SUBJECT_PREFIX,
+  userPrincipalOf,
+  CERTIFICATE_PRINCIPAL_PREFIX,
+} from './users.js';
 import { requiredAclsOf, subtractAcls } from './acls.js';
 import { featureResourcesOf } from '../feature-resources.js';
-import { userPrincipalOf, CERTIFICATE_PRINCIPAL_PREFIX } from './users.js';
 
 /** ACLs that differ only in their operation. One kafka-acls.sh command removes exactly these. */
 export interface AclWithOperations extends Omit<Acl, 'operation'> {

@@ -1,5 +1,9 @@
 // The credential and the principal of a user. ACLs and quotas name the principal; the inventory and the command line name the user.
 import type { KafkaUser, UserCredential, Cluster, PasswordSource } from '../cluster.js';
+import type { CredentialsAndAcls, ScramCredential } from '../acls.js';
+import type { ComponentSpec } from '../component.js';
+import type { ResolvedCluster } from '../resolved.js';
+import { assignedSpecs } from './instances.js';
 
 type User = Pick<KafkaUser, 'name' | 'credential'>;
 
@@ -43,3 +47,29 @@ export const isIssuedByFamsOps = (principal: string): boolean => /,OU=revision-\
 /** Such as `password` or `certificate CN=erp`. */
 export const describeCredential = (principal: string): string =>
   principal.startsWith(CERTIFICATE_PRINCIPAL_PREFIX) ? `certificate ${principal.slice(CERTIFICATE_PRINCIPAL_PREFIX.length)}` : 'password';
+
+// The SCRAM credentials that fams-ops creates.
+
+/** The only mechanism that the SASL listener enables. Kafka's own tools default to 4096 iterations. */
+export const SCRAM_SETTINGS = { mechanism: 'SCRAM-SHA-512', iterations: 8192 } as const;
+
+export const hasOurScramSettings = ({ mechanism, iterations }: ScramCredential): boolean =>
+  mechanism === SCRAM_SETTINGS.mechanism && iterations === SCRAM_SETTINGS.iterations;
+
+/** A credential for another mechanism does not count: no listener accepts it. */
+export const hasPassword = (name: string, { credentials }: CredentialsAndAcls): boolean =>
+  credentials.some(({ user, mechanism }) => user === name && mechanism === SCRAM_SETTINGS.mechanism);
+
+// The Kafka 4 principals of the components that are clients of the brokers.
+
+/** Kafka uses a certificate's subject as the principal name. No name in the inventory can start like this. */
+export const SUBJECT_PREFIX = 'CN=';
+
+export const isComponentUser = (user: string, specs: readonly ComponentSpec[]): boolean =>
+  specs.some(({ name, acls }) => acls !== undefined && user === `${SUBJECT_PREFIX}${name}`);
+
+export const componentUsers = ({ cluster, specs }: Pick<ResolvedCluster, 'cluster' | 'specs'>): readonly KafkaUser[] =>
+  assignedSpecs({ cluster, specs }).flatMap(({ name, acls, principals }) => [
+    ...(acls ? [{ name: `${SUBJECT_PREFIX}${name}`, ...acls(cluster) }] : []),
+    ...(principals?.(cluster) ?? []),
+  ]);

@@ -7,6 +7,7 @@ import { partitionName } from '../../model/plan/replicas.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { KAFKA_COMPONENT, desiredBrokerRegistration, instancesOf } from '../../model/queries/instances.js';
 import { createAdmin, readFetchableEndOffsets } from '../../kafka/live.js';
+import { metadataOf } from '../../model/queries/topics.js';
 
 /** Enough for 100 hot lists of 1,000 pages each. */
 const MAX_FETCH_BYTES = 16 << 20;
@@ -62,6 +63,6 @@ async function metadataFromBrokers(resolved: ResolvedCluster, live: LiveCluster,
     const reasons = error instanceof AggregateError ? error.errors.map(errorMessageOf) : [];
     throw new Error(reasons[0] ?? 'the cluster has no brokers');
   });
-  const defaults = { controller: null, controllerEpoch: null, deleting: [], reassigning: [], electing: [] };
-  return { ...defaults, brokers, topics: topics.map((topic) => ({ ...topic, config: {} })) };
+  const states = topics.map((topic) => ({ ...topic, config: {} }));
+  return metadataOf(brokers, states);
 }

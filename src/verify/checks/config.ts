@@ -8,6 +8,7 @@ import type { FileFacts, HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { runsPlannedFiles } from '../../service-files/fingerprint.js';
 import { sha256 } from '../../util/sha256.js';
+import { flatMapWithFacts } from '../../model/queries/instances.js';
 
 export const hostConfig = check({
   id: 'host.config',
@@ -17,11 +18,7 @@ export const hostConfig = check({
     'Checks that every file rendered from the inventory exists on the host with the same content and mode, and that the running ' +
     'process was started with these files. Warns about any drift: the cluster is available, but is not configured as the inventory ' +
     'specifies.',
-  judge: ({ facts }, _resolved, placed) =>
-    placed.flatMap((placement) => {
-      const host = facts.get(placement.instance.host.name);
-      return host === undefined ? [] : [judgeFiles(placement, host)];
-    }),
+  judge: ({ facts }, _resolved, placed) => flatMapWithFacts(placed, facts, judgeFiles),
 });
 
 function judgeFiles({ instance, layout }: PlacedInstance, host: HostFacts): Finding {

@@ -5,6 +5,7 @@ import type { DataDir } from '../../model/component.js';
 import type { HostFacts, DataDirIdentity } from '../../model/facts.js';
 import { findDamagedKraftFiles } from '../../kafka/index.js';
 import { parseJsonObject } from '../../util/json.js';
+import { flatMapWithFacts } from '../../model/queries/instances.js';
 
 export const hostIdentity = check({
   id: 'host.identity',
@@ -16,9 +17,7 @@ export const hostIdentity = check({
     'another instance, because data may have been swapped or lost. It is also critical if data is in a directory that is not in the ' +
     'inventory or, on Kafka 4, if meta.properties or quorum-state is empty or truncated.',
   judge: ({ facts }, _resolved, placed) => {
-    const findings = placed.flatMap(({ instance, layout, running, onDisk }) => {
-      const host = facts.get(instance.host.name);
-      if (host === undefined) return [];
+    const findings = flatMapWithFacts(placed, facts, ({ instance, layout, running, onDisk }, host) => {
       const target = `${host.host}/${instance.component}`;
       const deployedDirs = (running ?? onDisk)?.dataDirs ?? [];
       const unlisted = deployedDirs.filter((path) => !layout.dataDirs.some((dir) => dir.path === path));

@@ -3,6 +3,7 @@ import { formatList } from '../../util/text.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts, ListeningSocket } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
+import { flatMapWithFacts } from '../../model/queries/instances.js';
 
 export const hostPorts = check({
   id: 'host.ports',
@@ -13,11 +14,7 @@ export const hostPorts = check({
     "Checks that each port that the inventory assigns to a component is free or used by that component's process. Critical if another " +
     'process uses the port: the service cannot start or has moved to another port, and clients reach the wrong process. Warns if a ' +
     'running service listens on none of its ports, which means that it is starting or stuck.',
-  judge: ({ facts }, _resolved, placed) =>
-    placed.flatMap((placement) => {
-      const host = facts.get(placement.instance.host.name);
-      return host === undefined ? [] : judgePorts(placement, host);
-    }),
+  judge: ({ facts }, _resolved, placed) => flatMapWithFacts(placed, facts, judgePorts),
 });
 
 const WILDCARD_ADDRESSES: readonly string[] = ['0.0.0.0', '::'];

@@ -1,5 +1,5 @@
 import { usesRetiredCa } from '../../kafka/index.js';
-import { KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf, flatMapWithFacts } from '../../model/queries/instances.js';
 import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional, on, changes, check, facts } from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
 import { deployCommandOf } from '../../registry/specs.js';
@@ -26,9 +26,7 @@ export const hostService = check({
     'a crash does.',
   judge: ({ facts }, resolved, placed, limits) => [
     ...judgeAllBrokersDown(placed, facts),
-    ...placed.flatMap((placement) => {
-      const host = facts.get(placement.instance.host.name);
-      if (host === undefined) return [];
+    ...flatMapWithFacts(placed, facts, (placement, host) => {
       const finding = judgeService(placement, host, limits);
       if (finding.status === 'ok' || !usesRetiredCa(placement, resolved)) return [finding];
       // The service's certificate is from the previous CA, which the other nodes reject, so advise redeploying instead of starting.

@@ -1,7 +1,5 @@
 // Data sources that preflight checks need in addition to the host facts.
-import { facts, defineHostDataSource, brokenShellRemedy } from '../../model/checks/check.js';
-import type { FactsByHost } from '../../model/facts.js';
-import type { EvidenceReadContext } from '../../model/check.js';
+import { defineHostDataSource, brokenShellRemedy, readableFacts } from '../../model/checks/check.js';
 import { probePreflightPorts } from './dial-ports.js';
 import { OS_LIMITS_READ_TIMEOUT_MS, readHostOsLimits } from './read-limits.js';
 
@@ -35,8 +33,3 @@ export const portProbeSource = defineHostDataSource({
     return probePreflightPorts(host, { resolved, live, reachable, hostFacts: await readableFacts(context) });
   },
 });
-
-async function readableFacts(context: EvidenceReadContext): Promise<FactsByHost> {
-  const reads = await Promise.all([...context.each(facts)].map(async ([host, read]) => [host, await read] as const));
-  return new Map(reads.flatMap(([host, read]) => (read.ok ? [[host, read.value] as const] : [])));
-}

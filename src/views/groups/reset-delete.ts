@@ -1,5 +1,4 @@
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
-import { pluralize, formatList } from '../../util/text.js';
+import { escapeInvisibleChars, pluralize, formatList } from '../../util/text.js';
 import type { GroupDeleteResult } from '../../flows/groups/delete.js';
 import type { GroupResetResult } from '../../flows/groups/reset.js';
 import type { OffsetReset } from '../../flows/groups/reset-offsets.js';

@@ -25,9 +25,8 @@ import type {
 } from './events.js';
 import { groupFindingsByRemedy, type FindingGroup } from './faults.js';
 import { dashboardRowOfFinding, toGroupsView, toHostsView, toTopicsView } from './tables.js';
-import { roundToHundredths, sanitizeDisplayName, sanitizeDisplayText } from './text.js';
+import { roundToHundredths, sanitizeDisplayName, sanitizeDisplayText, memoizeLast, toSection } from './sections.js';
 import { featureRowOfFinding, createFeatureSections } from '../../registry/views.js';
-import { memoizeLast, toSection } from './sections.js';
 import { commandLine, firstSafeStep } from '../../model/checks/remedy.js';
 import { withInventory } from '../verdict.js';
 

@@ -1,6 +1,6 @@
 // Dashboard tables of hosts, topics and consumer groups. Rows take their status from the findings, so that both agree.
 import { isOwnName } from '../../model/queries/internal-topics.js';
-import { escapeInvisibleChars } from '../../errors/visible-name.js';
+import { escapeInvisibleChars } from '../../util/text.js';
 import { CLUSTER_FINDING_TARGET } from '../../model/checks/check.js';
 import type { GroupSummary } from '../../flows/groups/summary.js';
 import type { HostOverview, HealthOverview, ServiceOverview } from '../../flows/web/overview.js';
@@ -9,8 +9,7 @@ import type { CheckReport } from '../../model/check.js';
 import { HOUR_MS } from '../../util/units.js';
 import { formatUnreadablePartitions } from '../groups.js';
 import type { FindingView, GroupView, GroupsView, HostView, HostsView, TopicView, TopicsView, DisplayStatus } from './events.js';
-import { roundToHundredths, sanitizeDisplayName, sanitizeDisplayText } from './text.js';
-import { worstStatus } from './sections.js';
+import { roundToHundredths, sanitizeDisplayName, sanitizeDisplayText, worstStatus } from './sections.js';
 import { sum } from '../../util/collections.js';
 
 type RowRef = NonNullable<FindingView['place']>;

@@ -12,9 +12,8 @@ import type { CredentialsAndAcls, SuppliedPasswordState } from '../../../src/mod
 import type { Cluster } from '../../../src/model/cluster.js';
 import type { Action } from '../../../src/model/plan/action.js';
 import { EMPTY_SECURITY_STATE, requiredAclsOf } from '../../../src/model/queries/acls.js';
-import { SCRAM_SETTINGS } from '../../../src/model/queries/credentials.js';
 import { namedAclOf } from '../../../src/model/queries/unmanaged-access.js';
-import { userPrincipalOf } from '../../../src/model/queries/users.js';
+import { SCRAM_SETTINGS, userPrincipalOf } from '../../../src/model/queries/users.js';
 import { passwordRefusals, revokedCertificateRefusals, cutOffCertificateRefusals } from '../../../src/plan/credentials.js';
 import { planUsers } from '../../../src/plan/users.js';
 import { componentSpecs } from '../../../src/registry/specs.js';

@@ -1,7 +1,6 @@
 // Compares the users in the inventory with the cluster: which ACLs are created, deleted or left alone.
 import { describe, expect, it } from 'vitest';
-import { componentUsers } from '../../../src/model/queries/component-users.js';
-import { SCRAM_SETTINGS } from '../../../src/model/queries/credentials.js';
+import { componentUsers, SCRAM_SETTINGS } from '../../../src/model/queries/users.js';
 import { EMPTY_SECURITY_STATE, requiredAclsOf } from '../../../src/model/queries/acls.js';
 import { componentSpecs } from '../../../src/registry/specs.js';
 import { parseInventory } from '../../../src/inventory/parse.js';

@@ -14,8 +14,7 @@ import { partitionName, type PartitionId } from '../../../model/plan/replicas.js
 import type { SubstituteTimes } from '../../../model/record-log.js';
 import { HOUR_MS } from '../../../util/units.js';
 import { readCommittedSnapshot } from '../../../streaming/live.js';
-import { readBrokerConfigs } from '../../../run/broker-configs.js';
-import type { KafkaAdminContext } from '../../../run/kafka-context.js';
+import { readBrokerConfigs, type KafkaAdminContext } from '../../../run/kafka-context.js';
 import { readRestoreRecords, type RestoreRecordsRead } from '../restore-record-store.js';
 import { DATA_REQUEST_MS } from '../../../run/transfer.js';
 import type { BackupParticipant } from '../participants.js';

@@ -1,11 +1,10 @@
 // The ACLs and quotas in a backup that the target lacks and that its inventory does not manage.
 import type { Manifest } from '../../model/manifest.js';
-import { componentUsers, isComponentUser } from '../../../model/queries/component-users.js';
+import { componentUsers, isComponentUser, userPrincipalOf, isIssuedByFamsOps } from '../../../model/queries/users.js';
 import { quotaEntityName } from '../../../model/queries/quotas.js';
 import { indexByName } from '../../../model/queries/topics.js';
 import type { Acl, ClientQuota } from '../../../model/acls.js';
 import type { RestoreTarget } from './target.js';
-import { userPrincipalOf, isIssuedByFamsOps } from '../../../model/queries/users.js';
 
 export interface UnmanagedAccess {
   readonly acls: readonly Acl[];

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Backup } from '../../live/directory.js';
 import { restoreIdOf, type RecordedPartition, type RestoreRecord } from '../../model/restore-record.js';
-import { isStaging } from '../../../model/queries/staging.js';
+import { isStaging } from '../../../model/queries/topics.js';
 import { AppError } from '../../../errors/app-error.js';
 import type { ClusterIds } from '../../../model/record-log.js';
 import { forEachInParallel, PARALLEL_WRITES, progressReporter } from '../../../run/transfer.js';

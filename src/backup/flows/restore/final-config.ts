@@ -2,8 +2,7 @@
 import { effectiveConfigOf } from '../../model/copies.js';
 import type { TopicCopy } from '../../model/manifest.js';
 import { KAFKA_COMPONENT, instancesOf } from '../../../model/queries/instances.js';
-import { defaultMinIsr, MIN_ISR_KEY } from '../../../model/queries/topics.js';
-import { isStaging, STAGING_CONFIGS } from '../../../model/queries/staging.js';
+import { defaultMinIsr, MIN_ISR_KEY, isStaging, STAGING_CONFIGS } from '../../../model/queries/topics.js';
 import { INVENTORY_DEFAULTS } from '../../../inventory/build/defaults.js';
 import { validateConfigValue } from '../../../inventory/rules/values.js';
 import { kafkaReleaseOf } from '../../../kafka/index.js';

@@ -1,7 +1,6 @@
 // Pure: what the plan of a restore says about the records that consumer groups will skip or read again.
 import type { PartitionCopy, SavedGroup } from '../../model/manifest.js';
-import { formatList, pluralize } from '../../../util/text.js';
-import { escapeInvisibleChars } from '../../../errors/visible-name.js';
+import { formatList, pluralize, escapeInvisibleChars } from '../../../util/text.js';
 import type { GroupWithOffsets } from '../../../model/observed.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import { decideGroup, groupsOf, wasInUse, type TranslatedGroup } from './groups.js';

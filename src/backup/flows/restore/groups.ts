@@ -9,8 +9,7 @@ import {
   lastOffsetCommitTime,
   RECENT_COMMIT_MS,
 } from '../../../model/queries/group-activity.js';
-import { isStaging } from '../../../model/queries/staging.js';
-import { indexByName } from '../../../model/queries/topics.js';
+import { isStaging, indexByName } from '../../../model/queries/topics.js';
 import { AppError } from '../../../errors/app-error.js';
 import type { GroupWithOffsets, OffsetToCommit, TopicPartitionOffset } from '../../../model/observed.js';
 import { groupByTopic, partitionName } from '../../../model/plan/replicas.js';

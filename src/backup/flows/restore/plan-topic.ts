@@ -5,9 +5,8 @@ import { inspectPartition, segmentsOf, withGaps } from '../../live/partition-fil
 import { BackupPartition, hasSameRecordIndexes } from '../../live/partition-reader.js';
 import { isVerified, startOffsetOf, type RecordedPartition, type RestoreRecord } from '../../model/restore-record.js';
 import { partitionDirOf } from '../../live/segments.js';
-import { isStaging } from '../../../model/queries/staging.js';
+import { isStaging, isRepartitionTopic } from '../../../model/queries/topics.js';
 import { retentionOf } from '../../../model/queries/topic-settings.js';
-import { isRepartitionTopic } from '../../../model/queries/topics.js';
 import { AppError } from '../../../errors/app-error.js';
 import { pluralize } from '../../../util/text.js';
 import type { Topic } from '../../../model/cluster.js';

@@ -15,8 +15,7 @@ import type { ResolvedCluster } from '../../../model/resolved.js';
 import { readRestoreRecords, requireMajority, saveRestoreRecords } from '../restore-record-store.js';
 import { DATA_REQUEST_MS, Retrier } from '../../../run/transfer.js';
 import type { Run } from '../../../run/run.js';
-import { readBrokerConfigs } from '../../../run/broker-configs.js';
-import { requireClusterMetadata } from '../../../run/kafka-context.js';
+import { readBrokerConfigs, requireClusterMetadata } from '../../../run/kafka-context.js';
 import type { RestoreParticipant } from '../participants.js';
 import { restoreParticipantOf } from '../../../registry/flows.js';
 

@@ -2,7 +2,7 @@
 import { compactionOf, effectiveConfigOf } from '../../model/copies.js';
 import { sumOver, type TopicCopy } from '../../model/manifest.js';
 import { startOffsetOf } from '../../model/restore-record.js';
-import { isStaging } from '../../../model/queries/staging.js';
+import { isStaging } from '../../../model/queries/topics.js';
 import { retentionOf } from '../../../model/queries/topic-settings.js';
 import { pluralize } from '../../../util/text.js';
 import { decodeContent, type RawRecord } from '../../../wire/kafka-4/raw-batch.js';

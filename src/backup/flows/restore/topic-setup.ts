@@ -1,7 +1,6 @@
 // Creates the topics of a restore, and turns their retention and compaction off and on again.
 import { waitUntil } from '../../../apply/wait.js';
-import { isStaging, STAGING_CONFIGS } from '../../../model/queries/staging.js';
-import { indexByName, isPartitionOffline, topicCreationMs } from '../../../model/queries/topics.js';
+import { isStaging, STAGING_CONFIGS, indexByName, isPartitionOffline, topicCreationMs } from '../../../model/queries/topics.js';
 import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { formatList, pluralize } from '../../../util/text.js';
 import { kafkaReleaseOf } from '../../../kafka/index.js';

@@ -1,6 +1,6 @@
 // Resetting and deleting the offsets of groups. Share groups have requests of their own for both.
 import { AppError } from '../../../errors/app-error.js';
-import { escapeInvisibleChars } from '../../../errors/visible-name.js';
+import { escapeInvisibleChars } from '../../../util/text.js';
 import type { GroupWithOffsets, OffsetToCommit, TopicPartitionOffset } from '../../../model/observed.js';
 import { groupByTopic, partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';

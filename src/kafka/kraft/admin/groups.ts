@@ -1,8 +1,7 @@
 // Groups of all types, with their members and offsets. Each broker coordinates some of them.
 import { OFFSETS_TOPIC } from '../../../model/queries/internal-topics.js';
-import { escapeInvisibleChars } from '../../../errors/visible-name.js';
+import { escapeInvisibleChars, pluralize, formatList } from '../../../util/text.js';
 import { errorMessageOf, errorReasonOf } from '../../../errors/app-error.js';
-import { pluralize, formatList } from '../../../util/text.js';
 import type { ConsumerGroupType } from '../../../model/groups.js';
 import type {
   BrokerMetadata,
@@ -22,6 +21,7 @@ import { toCommittedPartition, readCommittedOffsets, readShareOffsets } from './
 import { withBroker, type AdminContext } from './connections.js';
 import { addEmptyGroupCommitTimes } from './standalone-commits.js';
 import { numberField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
+import { partitionStatesOf } from '../../../model/queries/topics.js';
 
 const listGroups = defineKafkaApiCall(
   'ListGroups',
@@ -44,9 +44,7 @@ const TYPES: readonly ConsumerGroupType[] = ['classic', 'consumer', 'streams', '
 
 export async function readGroups(leaders: LeaderRouter, context: AdminContext): Promise<ConsumerGroupList> {
   const metadata = await leaders.metadata();
-  const existing = new Set(
-    metadata.topics.flatMap(({ name, partitions }) => partitions.map(({ partition }) => partitionName({ topic: name, partition }))),
-  );
+  const existing = new Set(partitionStatesOf(metadata.topics).map(partitionName));
   const lists = await Promise.all(metadata.brokers.map(({ id }) => readBrokerGroups(context, id, existing)));
   // While a coordinator moves, two brokers may list the same group.
   const distinct = new Map(lists.flatMap(({ groups }) => groups).map((group) => [group.name, group]));

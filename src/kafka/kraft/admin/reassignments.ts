@@ -9,6 +9,7 @@ import { withAnyBroker, type AdminContext } from './connections.js';
 import { readQuotaEntries, writeQuotaEntries } from './quota-store.js';
 import { readBrokerMetadata, readReassignments } from './metadata.js';
 import { arrayField, numberField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
+import { partitionStatesOf } from '../../../model/queries/topics.js';
 
 const alterReassignments = defineKafkaApiCall(
   'AlterPartitionReassignments',
@@ -105,9 +106,7 @@ export async function electPreferredLeaders(broker: BrokerClient, partitions: re
 /** Puts each chosen replica first, since the controller elects the first live one. @returns false if no partition is leaderless */
 export async function electUncleanLeaders(broker: BrokerClient, elections: readonly UncleanElection[]): Promise<boolean> {
   const { topics } = await readBrokerMetadata(broker);
-  const states = new Map(
-    topics.flatMap(({ name, partitions }) => partitions.map((one) => [partitionName({ topic: name, partition: one.partition }), one])),
-  );
+  const states = new Map(partitionStatesOf(topics).map((state) => [partitionName(state), state]));
   const leaderless = elections.filter((one) => (states.get(partitionName(one))?.leader ?? 0) < 0);
   if (leaderless.length === 0) return false;
   const reorderings = leaderless.flatMap(({ topic, partition, leader }) => {

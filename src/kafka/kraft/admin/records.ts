@@ -81,13 +81,11 @@ export async function listOffsetsAt(
   replicaId = CONSUMER_REPLICA_ID,
   isolationLevel = READ_UNCOMMITTED,
 ): Promise<ReadonlyMap<string, ReadResult<number>>> {
-  const topics = new Map<string, { partitionIndex: number; timestamp: number }[]>(partitions.map(({ topic }) => [topic, []]));
-  for (const { topic, partition } of partitions) topics.get(topic)?.push({ partitionIndex: partition, timestamp });
-  const response = await broker.send(listOffsets, {
-    replicaId,
-    isolationLevel,
-    topics: [...topics].map(([name, entries]) => ({ name, partitions: entries })),
-  });
+  const topics = [...groupByTopic(partitions)].map(([name, entries]) => ({
+    name,
+    partitions: entries.map(({ partition }) => ({ partitionIndex: partition, timestamp })),
+  }));
+  const response = await broker.send(listOffsets, { replicaId, isolationLevel, topics });
   return new Map(
     response.topics.flatMap(({ name, partitions: entries }) =>
       entries.map((one): [string, ReadResult<number>] => {

@@ -1,7 +1,7 @@
 // Manages SASL/SCRAM credentials. Passwords are salted and hashed locally and never sent to a broker.
 import { pbkdf2, randomBytes } from 'node:crypto';
 import { promisify } from 'node:util';
-import { SCRAM_SETTINGS } from '../../../model/queries/credentials.js';
+import { SCRAM_SETTINGS } from '../../../model/queries/users.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { brokerErrorOf } from '../../../wire/kafka-4/errors.js';

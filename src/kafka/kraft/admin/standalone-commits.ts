@@ -9,6 +9,7 @@ import type { LeaderRouter } from '../../live/leader-router.js';
 import type { AdminContext } from './connections.js';
 import { fetchRecords, readOffsets } from './records.js';
 import { readRange } from '../../../model/read-range.js';
+import { groupBy } from '../../../util/collections.js';
 
 /** Offsets to read in each pass backwards through __consumer_offsets. This limits the cost to about 300 kB per partition. */
 const WINDOWS = [200, 2800];
@@ -39,13 +40,7 @@ export async function addEmptyGroupCommitTimes(
   groups: readonly GroupWithOffsets[],
 ): Promise<readonly GroupWithOffsets[]> {
   const size = (await leaders.metadata()).topics.find(({ name }) => name === OFFSETS_TOPIC)?.partitions.length ?? 1;
-  const byPartition = new Map<number, GroupWithOffsets[]>();
-  for (const group of groups.filter(mayBeStandalone)) {
-    const partition = offsetsPartitionOf(group.name, size);
-    const samePartition = byPartition.get(partition) ?? [];
-    samePartition.push(group);
-    byPartition.set(partition, samePartition);
-  }
+  const byPartition = groupBy(groups.filter(mayBeStandalone), ({ name }) => offsetsPartitionOf(name, size));
   if (byPartition.size === 0) return groups;
   const logs = [...byPartition].map(([partition, groupsInLog]) => ({ id: { topic: OFFSETS_TOPIC, partition }, groupsInLog }));
   const ids = logs.map(({ id }) => id);

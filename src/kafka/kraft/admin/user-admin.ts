@@ -7,7 +7,7 @@ import { alterClientQuotas, readClientQuotas } from './quotas.js';
 import { readCredentialsAndAcls, deleteScramCredential, upsertScramCredential } from './scram.js';
 import type { HostName } from '../../../model/cluster.js';
 import { KAFKA_COMPONENT, placedInstancesOf, portOf } from '../../../model/queries/instances.js';
-import { SCRAM_SETTINGS } from '../../../model/queries/credentials.js';
+import { SCRAM_SETTINGS } from '../../../model/queries/users.js';
 import { isPasswordAccepted } from '../../../wire/kafka-4/listener-probe.js';
 import { SASL_LISTENER, MTLS_LISTENER } from '../config/listeners.js';
 import { clientCaCertificates, runningAdvertisedHost } from '../security/listener-certificate.js';

@@ -8,6 +8,7 @@ import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js
 import { changes, conditional, forHost, on, ops, reads, remedy, restarts } from '../../../model/checks/remedy.js';
 import { DAY_MS } from '../../../util/units.js';
 import { nodeCertificatesSource, type PeerCertificate } from '../security/live/peer-certificates.js';
+import { flatMapWithFacts } from '../../../model/queries/instances.js';
 
 interface Limits {
   readonly warnDays: number;
@@ -29,9 +30,7 @@ export const kafkaCertificates = check({
     'validity period. A node that was down during a CA rotation is rejected until "fams-ops provision" issues it a new certificate.',
   judge: ({ facts, certificates }, resolved, placed, limits) => {
     const nodes = placed.filter(({ layout }) => layout.membership !== undefined);
-    const findings = nodes.flatMap((placement) => {
-      const host = facts.get(placement.instance.host.name);
-      if (host === undefined) return [];
+    const findings = flatMapWithFacts(nodes, facts, (placement, host) => {
       return [judgeNode(placement, host, certificates, commonNamesIn(resolved.trust?.authorities ?? ''), limits)];
     });
     // If every certificate has expired, the cluster is down already, so the downtime is no longer the operator's decision.

@@ -4,8 +4,7 @@ import {
   transactionName,
   type TransactionSummary,
 } from '../../../model/queries/transactions.js';
-import { escapeInvisibleChars } from '../../../errors/visible-name.js';
-import { pluralize, formatList } from '../../../util/text.js';
+import { escapeInvisibleChars, pluralize, formatList } from '../../../util/text.js';
 import { check, CLUSTER_FINDING_TARGET, ok, unknown, warn, remedy } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import { partitionName } from '../../../model/plan/replicas.js';

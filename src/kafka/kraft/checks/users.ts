@@ -1,5 +1,5 @@
 // kafka.users: do the ACLs and SCRAM credentials in the cluster match the users in the inventory?
-import { hasPassword } from '../../../model/queries/credentials.js';
+import { hasPassword, userPrincipalOf, describePasswordSource, credentialOf, describeCredential } from '../../../model/queries/users.js';
 import { competingQuotasOf, currentQuotaOf, describeQuota, hasQuotaDrift, quotaEntityName } from '../../../model/queries/quotas.js';
 import { describeUnmanagedPrincipal, findUnmanagedPrincipals, type UnmanagedPrincipal } from '../../../model/queries/unmanaged-access.js';
 import { diffUserAcls, describeAcls, isOptionalAcl, undeclaredPrincipals, type UndeclaredPrincipal } from '../../../model/queries/acls.js';
@@ -13,7 +13,6 @@ import { changes, conditional, destroys, ops, reads, remedy } from '../../../mod
 import { removeQuotaCommand, revokeUserAccessCommand } from '../security/removal-commands.js';
 import { usersAndAclsSource } from '../../live/sources.js';
 import { sumOf } from '../../../util/collections.js';
-import { userPrincipalOf, describePasswordSource, credentialOf, describeCredential } from '../../../model/queries/users.js';
 import { suppliedPasswordsSource } from '../security/live/supplied-passwords.js';
 
 export const kafkaUsers = check({

@@ -1,5 +1,5 @@
 // Reviews the certificates from the inventory's `tls`: which are refused, and which cut off clients that trust the deployed CA.
-import { KAFKA_COMPONENT, placedInstancesOf } from '../../../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf, flatMapWithFacts } from '../../../model/queries/instances.js';
 import { refusal, type AppError } from '../../../errors/app-error.js';
 import { formatList } from '../../../util/text.js';
 import type { FactsByHost, HostFacts } from '../../../model/facts.js';
@@ -14,10 +14,9 @@ interface Review {
 }
 
 export function reviewListenerCertificates(resolved: ResolvedCluster, facts: FactsByHost, scope: ProvisionScope = 'all'): Review {
-  const reviews = placedInstancesOf(resolved, KAFKA_COMPONENT).flatMap((broker) => {
-    const host = facts.get(broker.instance.host.name);
-    return host === undefined ? [] : [reviewBroker(broker, host, resolved.trust, scope)];
-  });
+  const reviews = flatMapWithFacts(placedInstancesOf(resolved, KAFKA_COMPONENT), facts, (broker, host) =>
+    reviewBroker(broker, host, resolved.trust, scope),
+  );
   // The same file usually serves all brokers, so each problem is reported once.
   const refusals = [...new Map(reviews.flatMap((review) => review.refusals).map((error) => [error.message, error])).values()];
   return { refusals, notes: [...new Set(reviews.flatMap(({ notes }) => notes))] };

@@ -19,6 +19,7 @@ import { planStorageRepairs } from './repair.js';
 import { controllersBlockingJoin, planControllerUnblocking, replacedHostNotes, writeNodeIdListsLast } from './replaced-hosts.js';
 import { securityNotes } from './security-notes.js';
 import { reviewClientTrust } from '../security/client-trust.js';
+import { flatMapWithFacts } from '../../../model/queries/instances.js';
 
 /** The stages before and after those that provision plans for every generation. */
 function surroundProvision(observed: ObservedCluster) {
@@ -37,10 +38,7 @@ function surroundProvision(observed: ObservedCluster) {
 function planCertificateRenewal(resolved: ResolvedCluster, facts: FactsByHost) {
   const { placed, trust } = resolved;
   const reload = listenerReloadStage(placed, facts, trust, false);
-  const records = placed.flatMap((broker) => {
-    const host = facts.get(broker.instance.host.name);
-    return host === undefined ? [] : listenerCaRecordActions(broker, host, trust);
-  });
+  const records = flatMapWithFacts(placed, facts, (broker, host) => listenerCaRecordActions(broker, host, trust));
   const stages: readonly Stage[] = [reload, { id: 'prepare', title: 'Record the CA', actions: records, width: 'all', after: [] }];
   return {
     stages: stages.filter(({ actions }) => actions.length > 0),

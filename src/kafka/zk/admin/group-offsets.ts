@@ -10,6 +10,7 @@ import type { BrokerRequestContext } from '../../live/broker-connection.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 import { chrootOf, ensembleEndpoints } from './ensemble.js';
 import { readConsumerOffsetsTopic, type OffsetCommit, type ConsumerOffsetsTopic } from './offsets-topic.js';
+import { partitionStatesOf } from '../../../model/queries/topics.js';
 
 /** A group found in ZooKeeper or in __consumer_offsets. */
 interface DiscoveredGroup extends Pick<GroupWithOffsets, 'name' | 'members'> {
@@ -45,9 +46,7 @@ export async function readGroupOffsets(
     ...others.map((name) => ({ name, members: null, partitions: (log.commits.get(name) ?? []).map(withoutOffset) })),
   ];
   // Brokers return no offsets for deleted topics.
-  const existing = new Set(
-    context.metadata.topics.flatMap(({ name, partitions }) => partitions.map(({ partition }) => `${name}/${partition}`)),
-  );
+  const existing = new Set(partitionStatesOf(context.metadata.topics).map(partitionName));
   const requests = groups
     .map(({ name, partitions }) => ({ name, partitions: partitions.filter((entry) => existing.has(partitionName(entry))) }))
     .filter(({ partitions }) => partitions.length > 0);

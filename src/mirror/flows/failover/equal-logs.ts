@@ -1,7 +1,6 @@
 // A planned failover requires that the standby holds what the primary holds, and every record that a group has not read.
 import { AppError, throwIfRefused } from '../../../errors/app-error.js';
-import { pluralize } from '../../../util/text.js';
-import { escapeInvisibleChars } from '../../../errors/visible-name.js';
+import { pluralize, escapeInvisibleChars } from '../../../util/text.js';
 import { groupBy, mapInParallel, sumOf } from '../../../util/collections.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import { compareTopics, ENDS_ALLOWANCE, type TopicComparison } from '../../model/compare/compare.js';

@@ -8,8 +8,7 @@
 //    since the block, and starts again. From then on it only removes the block, for which it does not need the old primary.
 import { isDeepStrictEqual } from 'node:util';
 import { AppError, throwIfRefused } from '../../../errors/app-error.js';
-import { formatList, pluralize } from '../../../util/text.js';
-import { escapeInvisibleChars } from '../../../errors/visible-name.js';
+import { formatList, pluralize, escapeInvisibleChars } from '../../../util/text.js';
 import type { TranslatedGroup } from '../../model/state.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import { logStartsOf } from '../../model/compare/doubts.js';

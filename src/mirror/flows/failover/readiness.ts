@@ -1,7 +1,6 @@
 // Finds the reasons not to start a planned failover.
 import { AppError } from '../../../errors/app-error.js';
-import { formatList, pluralize } from '../../../util/text.js';
-import { escapeInvisibleChars } from '../../../errors/visible-name.js';
+import { formatList, pluralize, escapeInvisibleChars } from '../../../util/text.js';
 import type { GroupWithOffsets } from '../../../model/observed.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import type { RiskName } from '../../../model/plan/action.js';

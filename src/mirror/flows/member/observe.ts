@@ -1,10 +1,9 @@
 // Reads the state of a real cluster that the mirror's planner needs.
 import { requiredAclsOf } from '../../../model/queries/acls.js';
 import { KAFKA_COMPONENT, instanceEndpoint, instancesOf } from '../../../model/queries/instances.js';
-import { componentUsers } from '../../../model/queries/component-users.js';
-import { hasPassword } from '../../../model/queries/credentials.js';
+import { componentUsers, hasPassword } from '../../../model/queries/users.js';
 import { topicDefaults, withTopicDefaults } from '../../../model/queries/topic-settings.js';
-import { isPartitionOffline, isUnderReplicated } from '../../../model/queries/topics.js';
+import { isPartitionOffline, isUnderReplicated, partitionStatesOf } from '../../../model/queries/topics.js';
 import { namedAclOf, superUsersOf } from '../../../model/queries/unmanaged-access.js';
 import { AppError } from '../../../errors/app-error.js';
 import { formatList } from '../../../util/text.js';
@@ -12,7 +11,7 @@ import { bootstrapInfoOf, clientCaCertificates } from '../../../kafka/index.js';
 import type { KafkaAdmin, UserAdmin } from '../../../model/kafka-admin.js';
 import type { ClusterMetadata } from '../../../model/observed.js';
 import { partitionName } from '../../../model/plan/replicas.js';
-import { readBrokerConfigs } from '../../../run/broker-configs.js';
+import { readBrokerConfigs } from '../../../run/kafka-context.js';
 import type { MemberContext } from './host-state.js';
 import { CONNECT, sinkGroupsOf, type ConnectAdmin } from '../../model/connect.js';
 import { MIRROR_CONNECTOR_CLASS, MIRROR_TOPICS, MIRROR_NAME } from '../../model/names.js';
@@ -98,11 +97,9 @@ function clientCertificatesOf(
 function healthProblems(metadata: ClusterMetadata, selected: ClusterMetadata, { resolved, facts }: MemberContext): readonly string[] {
   const down = resolved.cluster.hosts.map(({ name }) => name).filter((name) => !facts.has(name));
   const missing = instancesOf(resolved, KAFKA_COMPONENT).filter(({ id }) => !metadata.brokers.some((broker) => broker.id === id));
-  const weak = selected.topics.flatMap(({ name, partitions }) =>
-    partitions
-      .filter((one) => isPartitionOffline(metadata, one) || (one.target === undefined && isUnderReplicated(one)))
-      .map(({ partition }) => partitionName({ topic: name, partition })),
-  );
+  const weak = partitionStatesOf(selected.topics)
+    .filter((one) => isPartitionOffline(metadata, one) || (one.target === undefined && isUnderReplicated(one)))
+    .map(partitionName);
   return [
     ...(down.length === 0 ? [] : [`${formatList(down)} cannot be reached`]),
     ...(missing.length === 0 ? [] : [`no broker is running on ${formatList(missing.map(({ host }) => host.name))}`]),

@@ -1,5 +1,5 @@
 // Whether the standby's workers can still reach the primary's brokers, for a primary whose hosts fams-ops cannot reach.
-import { SCRAM_SETTINGS } from '../../../model/queries/credentials.js';
+import { SCRAM_SETTINGS } from '../../../model/queries/users.js';
 import { instancesOf } from '../../../model/queries/instances.js';
 import { probeKafkaListener } from '../../../wire/kafka-4/listener-probe.js';
 import type { MemberContext } from './host-state.js';

@@ -7,6 +7,7 @@ import { isFinding, recentJobStateOrFinding } from '../../checks/job-state.js';
 import { msSinceLastBatch } from '../active-calculators.js';
 import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../spark/paths.js';
+import { flatMapWithFacts } from '../../../model/queries/instances.js';
 
 export const calculatorCounts = check({
   id: 'calculator.counts',
@@ -24,9 +25,7 @@ export const calculatorCounts = check({
   judge: ({ facts }, resolved, placed, limits) => {
     const { intervalMs } = resolved.cluster.streaming.calculator;
     const maxIdleMs = limits.batchSeconds * 1000 + 2 * intervalMs;
-    const replies = placed.flatMap((placement): readonly CalculatorReport[] => {
-      const host = facts.get(placement.instance.host.name);
-      if (host === undefined) return [];
+    const replies = flatMapWithFacts(placed, facts, (placement, host): readonly CalculatorReport[] => {
       const state = recentJobStateOrFinding(placement, host, limits.silentSeconds * 1000);
       const target = `${host.host}/${HOT_LIST_JOB}`;
       const report = isFinding(state) || state.state !== 'counting' ? state : judgeActiveCalculator(target, state, host, maxIdleMs);

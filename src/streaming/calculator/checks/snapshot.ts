@@ -8,6 +8,7 @@ import { ageByHostClockMs, jobStateOf } from '../../job-state.js';
 import { msSinceLastBatch, totalCalculatorLag } from '../active-calculators.js';
 import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../spark/paths.js';
+import { flatMapWithFacts } from '../../../model/queries/instances.js';
 
 export const calculatorSnapshot = check({
   id: 'calculator.snapshot',
@@ -48,10 +49,7 @@ function reportedSnapshot(placement: PlacedInstance, host: HostFacts | undefined
 
 /** The finding if no calculator reports a snapshot (its saved totals and offsets), as after a start or before the first record. */
 function judgeNoSnapshot(placed: readonly PlacedInstance[], facts: ReadonlyMap<string, HostFacts>): Finding {
-  const states = placed.flatMap((placement) => {
-    const host = facts.get(placement.instance.host.name);
-    return host === undefined ? [] : (jobStateOf(placement, host) ?? []);
-  });
+  const states = flatMapWithFacts(placed, facts, (placement, host) => jobStateOf(placement, host) ?? []);
   const hasLag = states.some((state) => (totalCalculatorLag(state) ?? 0) > 0);
   if (states.some(({ state }) => state === 'counting') && !hasLag) return ok(CLUSTER_FINDING_TARGET, null, 'nothing to commit yet');
   const fix = 'See the calculator.counts check. A calculator reports its snapshot after its first batch.';

@@ -6,6 +6,7 @@ import type { StreamingJobState } from '../../../model/streaming.js';
 import { isFinding, recentJobStateOrFinding } from '../../checks/job-state.js';
 import { ageByHostClockMs } from '../../job-state.js';
 import { PRODUCER_JOB } from '../../../model/queries/jobs.js';
+import { flatMapWithFacts } from '../../../model/queries/instances.js';
 
 const LIMITS = { silentSeconds: 60, leastPercent: 50, settleSeconds: 90 };
 
@@ -23,9 +24,7 @@ export const producerSends = check({
     'configured in streaming.producer. Problems are only warnings, because no Kafka client depends on the producer. A failed record ' +
     'is not in the topic, and stays in the failure count until the producer restarts.',
   judge: ({ facts }, resolved, placed, limits) =>
-    placed.flatMap((placement): readonly Finding[] => {
-      const host = facts.get(placement.instance.host.name);
-      if (host === undefined) return [];
+    flatMapWithFacts(placed, facts, (placement, host): readonly Finding[] => {
       const state = recentJobStateOrFinding(placement, host, limits.silentSeconds * 1000);
       return [isFinding(state) ? { ...state, status: 'warn' } : judgeState(host, state, resolved.cluster.streaming.producer, limits)];
     }),

@@ -9,7 +9,7 @@ import {
   placedInstancesOf,
 } from '../../../../model/queries/instances.js';
 import { advertisedAddressOf, clientPorts } from '../../../../model/queries/client-ports.js';
-import { SCRAM_SETTINGS } from '../../../../model/queries/credentials.js';
+import { SCRAM_SETTINGS } from '../../../../model/queries/users.js';
 import { errorMessageOf } from '../../../../errors/app-error.js';
 import { defineHostDataSource, restartRemedy } from '../../../../model/checks/check.js';
 import { isInconclusiveError } from '../../../../hosts/session/inconclusive.js';

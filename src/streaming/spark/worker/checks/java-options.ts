@@ -9,6 +9,7 @@ import { formatList } from '../../../../util/text.js';
 import { sparkGenerationOf } from '../../generations.js';
 import { sparkExecutorsOnHost } from '../../executors.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
+import { flatMapWithFacts } from '../../../../model/queries/instances.js';
 
 export const sparkJavaOptions = check({
   id: 'spark.java-options',
@@ -22,10 +23,7 @@ export const sparkJavaOptions = check({
     'drivers and executors. A missing option is critical: executors fail to start, or jobs fail while running. Java 8 needs no ' +
     'options.',
   judge: ({ facts }, { cluster }, placed) =>
-    placed.flatMap((placement) => {
-      const host = facts.get(placement.instance.host.name);
-      return host === undefined ? [] : judgeService(placement, host, sparkGenerationOf(cluster).javaOptions);
-    }),
+    flatMapWithFacts(placed, facts, (placement, host) => judgeService(placement, host, sparkGenerationOf(cluster).javaOptions)),
 });
 
 interface SparkProcess {

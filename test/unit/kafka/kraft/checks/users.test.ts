@@ -1,6 +1,6 @@
 // kafka.users: missing and extra ACLs, removed users, and unmanaged ACLs and credentials.
 import { describe, expect, it } from 'vitest';
-import { SCRAM_SETTINGS } from '../../../../../src/model/queries/credentials.js';
+import { SCRAM_SETTINGS } from '../../../../../src/model/queries/users.js';
 import { findUnmanagedPrincipals, superUsersOf } from '../../../../../src/model/queries/unmanaged-access.js';
 import { EMPTY_SECURITY_STATE, requiredAclsOf } from '../../../../../src/model/queries/acls.js';
 import { kafkaUsers } from '../../../../../src/kafka/kraft/checks/users.js';
