@@ -1,9 +1,10 @@
 // Finds what Java cannot serve, or current TLS clients reject, in a single certificate. A handshake with Node.js alone would miss several.
 import 'reflect-metadata';
-import type { X509Certificate } from 'node:crypto';
+import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { KeyUsageFlags, KeyUsagesExtension, X509Certificate as DecodedCertificate } from '@peculiar/x509';
 import type { CertificateDefect } from '../model/pki.js';
-import { subjectOf } from './listener.js';
+import { issuerOf, subjectOf } from './listener.js';
+import { certificatesIn, parseCertificate } from './parse.js';
 
 export type CertificateRole = 'server' | 'intermediate' | 'root';
 
@@ -14,6 +15,7 @@ const STRONG_HASHES: readonly string[] = ['SHA-256', 'SHA-384', 'SHA-512'];
 /** Ed25519 and Ed448, which have no separate hash. */
 const EDDSA = /^(?:Ed25519|Ed448|1\.3\.101\.11[23])$/;
 const SERVER_AUTH = '1.3.6.1.5.5.7.3.1';
+const CLIENT_AUTH = '1.3.6.1.5.5.7.3.2';
 
 export const isValidAt = ({ validFrom, validTo }: X509Certificate, now: number): boolean =>
   Date.parse(validFrom) <= now && now < Date.parse(validTo);
@@ -23,6 +25,31 @@ export function defectOf(certificate: X509Certificate, role: CertificateRole, no
   const defect =
     validityDefect(certificate, now) ?? keyDefect(certificate, role) ?? (role === 'root' ? null : issuanceDefect(certificate, role));
   return defect && { ...defect, reason: `the ${role} certificate ${subjectOf(certificate)} ${defect.reason}` };
+}
+
+/** Why a broker rejects this client certificate; its TLS alert gives no reason. All but `now` are PEM. */
+export function clientDefectOf(key: string, chain: string, trusted: string, now: number): CertificateDefect | null {
+  const parse = (pem: string): readonly X509Certificate[] =>
+    certificatesIn(pem).flatMap((one) => (parseCertificate(one) === null ? [] : [new X509Certificate(one)]));
+  const [leaf, sent, cas] = [new X509Certificate(chain), parse(chain), parse(trusted)];
+  const defect = validityDefect(leaf, now);
+  if (defect !== null) return defect;
+  if (!matchesKey(leaf, key)) return { reason: 'does not match the key', remedy: 'Use the key that the certificate was requested for.' };
+  if (!allows(leaf.keyUsage, CLIENT_AUTH))
+    return { reason: 'lacks clientAuth in its extended key usage', remedy: 'Request a TLS client certificate.' };
+  if (cas.length === 0 || sent.some((one) => cas.some((ca) => one.issuer === ca.subject))) return null;
+  return {
+    reason: `leads to ${issuerOf(sent.at(-1) ?? leaf)}, which the brokers do not trust`,
+    remedy: 'Append the intermediate certificates to the file, or add that CA to tls.clientCa and run "fams-ops provision".',
+  };
+}
+
+function matchesKey(certificate: X509Certificate, key: string): boolean {
+  try {
+    return certificate.checkPrivateKey(createPrivateKey(key));
+  } catch {
+    return false;
+  }
 }
 
 function validityDefect(certificate: X509Certificate, now: number): CertificateDefect | null {
@@ -54,7 +81,7 @@ function keyDefect({ publicKey }: X509Certificate, role: CertificateRole): Certi
 
 function issuanceDefect(certificate: X509Certificate, role: CertificateRole): CertificateDefect | null {
   const remedy = 'Request a TLS server certificate.';
-  if (!allowsServerAuth(certificate.keyUsage)) return { reason: 'lacks serverAuth in its extended key usage', remedy };
+  if (!allows(certificate.keyUsage, SERVER_AUTH)) return { reason: 'lacks serverAuth in its extended key usage', remedy };
   const decoded = decode(certificate);
   if (decoded === null) return { reason: 'is damaged', remedy: 'Copy the file again from your CA.' };
   const { signature, usages } = decoded;
@@ -68,7 +95,7 @@ function issuanceDefect(certificate: X509Certificate, role: CertificateRole): Ce
 }
 
 /** A certificate without the extension allows every use. */
-const allowsServerAuth = (usages: readonly string[] | undefined): boolean => usages?.includes(SERVER_AUTH) ?? true;
+const allows = (usages: readonly string[] | undefined, usage: string): boolean => usages?.includes(usage) ?? true;
 
 /** The library's own type depends on the DOM's, and has a hash even for algorithms that have none. */
 interface Algorithm {

@@ -44,7 +44,7 @@ export async function issuedCertificateLogin({ user, users, observation, live }:
 }
 
 /** The config refers to USER.pem beside it, which is tested if it exists. @throws AppError CERTIFICATE_REFUSED */
-export async function ownCertificateLogin({ user, path }: LoginRequest, subject: string): Promise<PreparedLogin> {
+export async function ownCertificateLogin({ user, path, observation }: LoginRequest, subject: string): Promise<PreparedLogin> {
   const keystore = join(dirname(path), `${user.name}.pem`);
   const pem = await readFile(keystore, 'utf8').catch(() => null);
   const contents = 'the unencrypted PKCS #8 key, the certificate and its intermediate certificates';
@@ -61,5 +61,8 @@ export async function ownCertificateLogin({ user, path }: LoginRequest, subject:
       `has the subject ${actual ?? '(unsupported)'}, but user ${user.name} has ${subject}`,
       'Use another certificate, or put this subject in the inventory and run "fams-ops provision".',
     );
+  const { clientDefectOf } = await import('../../certificates/defects.js');
+  const defect = clientDefectOf(key, certificate, observation.resolved.trust?.clients?.deployedCas ?? '', Date.now());
+  if (defect !== null) throw refuse(`has a certificate that ${defect.reason}`, defect.remedy);
   return { login: { keystore }, test: { key, certificate } };
 }

@@ -1,6 +1,6 @@
 // mirror.*: the two clusters agree on their roles, and what a failover would lose or repeat now.
 import { formatList, pluralize, escapeInvisibleChars } from '../../util/text.js';
-import { check, CLUSTER_FINDING_TARGET as CLUSTER, crit, ok, unknown, warn } from '../../model/checks/check.js';
+import { check, CLUSTER_FINDING_TARGET as CLUSTER, crit, ok, unknown, warn, okFindingWithAdvice } from '../../model/checks/check.js';
 import { changes, conditional, destroys, ops, reads, remedy } from '../../model/checks/remedy.js';
 import type { Check, Finding } from '../../model/check.js';
 import type { MirrorFlow, MirrorStatus, OrphanedTopic, MemberStatus } from './status.js';
@@ -127,17 +127,26 @@ const mirrorUsers = check({
   judge: ({ status }) =>
     judgeFlow(
       status,
-      ({ access }, all) =>
-        access.map(({ principal, lacks, isDenied }) =>
+      ({ access, otherPasswords = [] }, all) => [
+        ...otherPasswords.map((user) =>
+          okFindingWithAdvice(
+            `User:${user}`,
+            0,
+            'has another password on the standby',
+            'Its applications need that password after a failover. To avoid this, supply the same one in both inventories.',
+          ),
+        ),
+        ...access.map(({ principal, lacks, isDenied }) =>
           warn(
             escapeInvisibleChars(principal),
             lacks.length,
             `lacks ${formatList(lacks)} on the standby`,
             isDenied
               ? remedy`Remove the DENY ACL that ${reads('fams-ops verify --only kafka.users -i', standbyFileOf(all))} lists.`
-              : remedy`Add the user and its credential to the standby's inventory, provision it, and run ${conditional(changes('fams-ops client-config --user NAME'))} with it.`,
+              : remedy`Make sure that the standby's inventory has the user and its credential, provision it, and run ${conditional(changes('fams-ops client-config --user NAME'))} with it.`,
           ),
         ),
+      ],
       'the standby has every user of the mirrored topics',
     ),
 });

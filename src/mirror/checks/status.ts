@@ -4,7 +4,7 @@ import { mapInParallel, sumOf } from '../../util/collections.js';
 import type { MirrorRecord } from '../model/state.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import type { Remedy } from '../../model/check.js';
-import { missingAccess, writableTopics } from '../model/acls.js';
+import { missingAccess, writableTopics, usersWithOtherPassword } from '../model/acls.js';
 import { compareTopics, ENDS_ALLOWANCE, type CompareOptions, type TopicComparison } from '../model/compare/compare.js';
 import { takeSnapshots } from '../model/compare/snapshot.js';
 import { conflictRemedy } from '../plan/conflicts.js';
@@ -70,6 +70,8 @@ export interface MirrorFlow {
   readonly deletedGroups: readonly string[];
   readonly uncopiedGroups: readonly string[];
   readonly access: ReturnType<typeof missingAccess>;
+  /** The users to whom the two inventories supply different passwords. */
+  readonly otherPasswords?: readonly string[];
 }
 
 export interface MirrorStatus {
@@ -131,6 +133,7 @@ async function readFlow(pair: Planned, { pause, isCompared = () => false, onProg
     deletedGroups: pair.hasOffsets ? await readDeletedGroups(pair, groups, linked) : [],
     uncopiedGroups: groups.uncopied,
     access: missingAccess(primary, standby, names, groupNames),
+    otherPasswords: usersWithOtherPassword(primary, standby),
   };
   if (!isReadable) return { ...common, lags: null, stalled: new Map(), comparisons: null, groups: null };
   const snapshots = await takeSnapshots(pair, partitionsOf(linked), pause);

@@ -176,3 +176,8 @@ export function missingAccess(
     return lacks.length === 0 ? [] : [{ principal, lacks, isDenied: missing.some(({ isDenied }) => isDenied) }];
   });
 }
+
+type Passwords = Pick<MemberState, 'suppliedPasswords'>;
+
+export const usersWithOtherPassword = (primary: Passwords, standby: Passwords): readonly string[] =>
+  [...(primary.suppliedPasswords ?? [])].flatMap(([user, hash]) => ((standby.suppliedPasswords?.get(user) ?? hash) === hash ? [] : [user]));

@@ -91,6 +91,8 @@ export interface MemberState {
   readonly passwords: readonly string[];
   /** The lowest fetch quota that applies to the mirror's user, in bytes per second; null if there is none. */
   readonly fetchQuota: number | null;
+  /** By user name: the hash of each password that the inventory supplies and that is on this machine. */
+  readonly suppliedPasswords?: ReadonlyMap<string, string>;
   /** The principals for which this cluster has issued a client certificate that is still valid. */
   readonly certificates: readonly string[];
   /** The certificates from `tls.clientCa` that the brokers trust. */

@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { AppError } from '../../../src/errors/app-error.js';
 import { parseInventory } from '../../../src/inventory/parse.js';
 import { readSuppliedPassword } from '../../../src/kafka/kraft/security/live/supplied-passwords.js';
-import { missingAccess, planWriteBlock } from '../../../src/mirror/model/acls.js';
+import { missingAccess, planWriteBlock, usersWithOtherPassword } from '../../../src/mirror/model/acls.js';
 import type { CredentialsAndAcls, SuppliedPasswordState } from '../../../src/model/acls.js';
 import type { Cluster } from '../../../src/model/cluster.js';
 import type { Action } from '../../../src/model/plan/action.js';
@@ -179,4 +179,9 @@ describe.each([
     expect(missingAccess(primary, empty, ['orders'], [])).toMatchObject([{ principal, lacks: [lacking] }]);
     expect(missingAccess(primary, primary, ['orders'], [])).toEqual([]);
   });
+});
+
+it('finds the users to whom a primary and its standby supply different passwords', () => {
+  const supplying = (passwords: Record<string, string>) => ({ suppliedPasswords: new Map(Object.entries(passwords)) });
+  expect(usersWithOtherPassword(supplying({ a: '1', b: '2', c: '3' }), supplying({ a: '1', b: '4' }))).toEqual(['b']);
 });

@@ -84,7 +84,7 @@ const accessErrors = ({ primary, standby }: Pair, names: readonly string[], move
       `${escapeInvisibleChars(principal)} lacks ${formatList(lacks)} on ${standby.member.name}`,
       isDenied
         ? `Remove the DENY ACL that "fams-ops verify --only kafka.users -i ${standby.member.cluster.file}" lists.`
-        : `Add the user to ${standby.member.cluster.file}, then run "fams-ops provision" and "fams-ops client-config --user NAME" with that inventory.`,
+        : `Make sure that ${standby.member.cluster.file} has the user, then run "fams-ops provision" and "fams-ops client-config --user NAME" with that inventory.`,
     ),
   ),
 ];

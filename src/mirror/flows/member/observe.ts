@@ -1,11 +1,12 @@
 // Reads the state of a real cluster that the mirror's planner needs.
 import { requiredAclsOf } from '../../../model/queries/acls.js';
 import { KAFKA_COMPONENT, instanceEndpoint, instancesOf } from '../../../model/queries/instances.js';
-import { componentUsers, hasPassword } from '../../../model/queries/users.js';
+import { componentUsers, hasPassword, suppliedPasswordsOf } from '../../../model/queries/users.js';
 import { topicDefaults, withTopicDefaults } from '../../../model/queries/topic-settings.js';
 import { isPartitionOffline, isUnderReplicated, partitionStatesOf } from '../../../model/queries/topics.js';
 import { namedAclOf, superUsersOf } from '../../../model/queries/unmanaged-access.js';
 import { AppError } from '../../../errors/app-error.js';
+import { readSuppliedPassword } from '../../../kafka/live.js';
 import { formatList } from '../../../util/text.js';
 import { bootstrapInfoOf, clientCaCertificates } from '../../../kafka/index.js';
 import type { KafkaAdmin, UserAdmin } from '../../../model/kafka-admin.js';
@@ -21,6 +22,7 @@ import { commonNamesIn, certificatesIn } from '../../../certificates/parse.js';
 import { issuedCertificatesOf } from '../../../model/queries/issued-certificates.js';
 import type { CredentialsAndAcls } from '../../../model/acls.js';
 import type { ClientTrust } from '../../../model/pki.js';
+import { sha256 } from '../../../util/sha256.js';
 
 export async function observe(
   isSelected: (topic: string) => boolean,
@@ -60,6 +62,7 @@ export async function observe(
     acls,
     declaredAcls: [...cluster.users, ...componentUsers(resolved)].flatMap(requiredAclsOf).map(namedAclOf),
     passwords: users.map((user) => `User:${user}`),
+    suppliedPasswords: suppliedPasswordHashesOf(context),
     fetchQuota: fetchQuotaOf(MIRROR_NAME, security),
     ...clientCertificatesOf(trust?.clients, security),
     bypasses: [
@@ -80,6 +83,14 @@ export async function observe(
     },
   };
 }
+
+const suppliedPasswordHashesOf = ({ resolved, options }: MemberContext): ReadonlyMap<string, string> =>
+  new Map(
+    suppliedPasswordsOf(resolved.cluster).flatMap(({ name, source }) => {
+      const password = readSuppliedPassword(source, options.env);
+      return typeof password === 'string' ? [[name, sha256(password)] as const] : [];
+    }),
+  );
 
 function clientCertificatesOf(
   clients: ClientTrust | undefined,

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { createServer } from 'node:tls';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { loadClientCas } from '../../../../../src/certificates/client-ca.js';
+import { clientDefectOf } from '../../../../../src/certificates/defects.js';
 import { createCa } from '../../../../../src/certificates/issue.js';
 import { clientCaName } from '../../../../../src/certificates/parse.js';
 import { kafkaCertificates } from '../../../../../src/kafka/kraft/checks/certificates.js';
@@ -117,6 +118,19 @@ it('advises a new client CA, not a new cluster CA, if other users can read its k
   const trust = resolved.trust && { ...resolved.trust, authorities: clients.authority.certificates };
   const findings = kafkaCertificates.judge({ evidence, resolved: { ...resolved, trust }, hosts: ['a'], placed: resolved.placed });
   expect(findings.map(({ fix }) => fix).join()).toContain('fams-ops provision --new-client-ca');
+});
+
+it('says why a broker would reject a client certificate', () => {
+  pki.issue('middle', 'x1', CA_EXTENSIONS);
+  pki.issue('erp', 'middle', 'extendedKeyUsage=clientAuth');
+  pki.issue('web', 'x1', 'extendedKeyUsage=serverAuth');
+  const reason = (key: string, ...chain: readonly string[]): string =>
+    clientDefectOf(pki.read(`${key}.key`), pki.pem(...chain), pki.pem('x1'), Date.now())?.reason ?? 'none';
+  expect([reason('erp', 'erp', 'middle'), reason('leaf', 'leaf')]).toEqual(['none', 'none']);
+  expect(reason('erp', 'erp')).toContain('leads to "CN=middle"');
+  expect(reason('web', 'erp', 'middle')).toContain('does not match the key');
+  expect(reason('web', 'web')).toContain('lacks clientAuth');
+  expect(reason('expired', 'expired')).toContain('expired at');
 });
 
 it('takes only valid CAs from tls.clientCa, in any order, and keeps what is deployed', async () => {
