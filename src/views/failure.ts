@@ -7,7 +7,7 @@ export function printFailure(error: AppError, debug: boolean): void {
   if (debug) printNote(...causeChain(error));
 }
 
-function failureLines(error: AppError): readonly string[] {
+export function failureLines(error: AppError): readonly string[] {
   return [
     `${colorize('stderr', 'red', 'error:')} ${colorize('stderr', 'bold', error.message)}`,
     `  at: ${locationText(error)}`,
@@ -15,6 +15,7 @@ function failureLines(error: AppError): readonly string[] {
     ...error.causes.flatMap((cause) => [
       `  - ${cause.message}`,
       `    at: ${locationText(cause)}`,
+      ...cause.problems.map((problem) => `    ${problemLine(problem)}`),
       ...cause.todo.map((step) => `    do: ${step}`),
     ]),
     ...error.todo.map((step) => `  do: ${step}`),

@@ -2,6 +2,14 @@
 import { knownClientsOf } from './plugin-clients.js';
 import type { Claim, NamedConfig } from './plugins/family.js';
 import { profileOf } from './plugins/registry.js';
+import { isSink } from './connector-type.js';
+import { sinkGroupOf } from './names.js';
+
+const groupClaimOf = (connector: NamedConfig): Claim => ({
+  resource: `consumer group ${sinkGroupOf(connector)}`,
+  key: 'consumer.override.group.id',
+  ifShared: 'each gets only a part of the records of a topic that both read',
+});
 
 export const claimsOf = (connector: NamedConfig): readonly Claim[] => [
   ...(profileOf(connector.config)?.claims?.(connector) ?? []),
@@ -9,6 +17,7 @@ export const claimsOf = (connector: NamedConfig): readonly Claim[] => [
     .flatMap(({ topics }) => topics)
     .filter(({ use }) => use === 'state')
     .map(({ name, key }) => ({ resource: `topic ${name}`, key, ifShared: 'each takes the records of the other for its own state' })),
+  ...(isSink(connector) ? [groupClaimOf(connector)] : []),
 ];
 
 export const hasClaimOn = (connector: NamedConfig, { resource }: Claim): boolean =>

@@ -36,7 +36,10 @@ export function unknownClassErrors(
       const name = connector.config[key] ?? '';
       const isInUse = deployed.some((other) => other.name === connector.name && other.config[key] === name && other.type !== 'unknown');
       const guess = nearestName(name, classes);
-      const available = connectorClassesIn(classes).length === 0 ? '' : ` The plugins have ${formatList(connectorClassesIn(classes))}.`;
+      const available =
+        key !== 'connector.class' || connectorClassesIn(classes).length === 0
+          ? ''
+          : ` The plugins have ${formatList(connectorClassesIn(classes))}.`;
       return new AppError('INVENTORY_INVALID', `Connector ${connector.name} needs ${name}, which no plugin in the inventory has.`, {
         where: { file: cluster.file, ...(connector.positions[key] ?? connector.position) },
         todo: [

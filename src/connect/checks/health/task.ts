@@ -41,6 +41,7 @@ export function judgeUnit(unit: Unit, connector: DeployedConnector, limits: Limi
 function knownRemedy({ name, config }: DeployedConnector, error: string): Remedy | undefined {
   if (isFencingStuck(error)) return remedy`Run ${ops.restart(CONNECT)}: the leader of the workers does not recover from this.`;
   if (error.includes('RecordTooLargeException')) return remedy`${TOO_LARGE_FIX}, then run ${conditional(ops.provision)}.`;
+  if (profileOf(config)?.missingTopic?.test(error) === true) return remedy`Run ${conditional(ops.provision)} to create the topic.`;
   const lost = profileOf(config)?.lostPosition?.find((one) => one.error.test(error));
   if (lost === undefined) return undefined;
   return remedy`${lost.advice(config)} Then run ${conditional(destroys('fams-ops connectors reset', name))}, which copies everything again.`;

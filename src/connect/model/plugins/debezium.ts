@@ -128,6 +128,7 @@ const sourceWithHistory = {
     ...source.defaults(connector, context),
     ...(hasKafkaHistory(connector.config) && { [HISTORY_TOPIC]: historyTopicOf(connector) }),
   }),
+  missingTopic: /Creation of database schema history topic failed/,
   lostPosition: [
     ...source.lostPosition,
     {

@@ -33,6 +33,8 @@ export interface ConnectorProfile {
   readonly silentSkips?: (config: ConnectorConfig) => ConnectorConfig;
   /** Null if this config turns them off. */
   readonly heartbeats?: (config: ConnectorConfig) => Heartbeats | null;
+  /** The error of a task whose own topic does not exist. It is not allowed to create it. */
+  readonly missingTopic?: RegExp;
   /** The errors of a source that cannot continue from its offsets, and what to do before a reset. */
   readonly lostPosition?: readonly { readonly error: RegExp; readonly advice: (config: ConnectorConfig) => string }[];
 }

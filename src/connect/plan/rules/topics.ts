@@ -164,6 +164,6 @@ export const lostState: ConnectorRule = (connector, inputs) =>
   (inputs.withOffsets?.includes(connector.name) === true ? lostStateOf(connector, inputs) : []).map(({ name, key }) => ({
     key,
     message: `cannot continue from its offsets, because topic ${name} has been deleted`,
-    hint: `Run "fams-ops restore DIR --topics ${name}". Without a backup, run "fams-ops connectors reset ${connector.name}", which copies everything again.`,
+    hint: `Run "fams-ops restore DIR --topics ${name}". Without a backup, run "fams-ops connectors reset ${connector.name}". Its task fails until the next provision, and then copies everything again.`,
     severity: 'error',
   }));
