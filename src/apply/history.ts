@@ -14,7 +14,7 @@ import {
   type HistoryEndLine,
   type HistoryLine,
 } from './history-lines.js';
-import { diffMetadataSnapshots, parseMetadataSnapshot, type MetadataSnapshot } from '../kafka/index.js';
+import { diffMetadataSnapshots, parseMetadataSnapshot, newestSnapshot, type MetadataSnapshot } from '../kafka/index.js';
 import type { LockHolder } from './lock/holder.js';
 import type { LockHost } from './lock/host-lock.js';
 
@@ -57,7 +57,7 @@ export async function recordRun(places: readonly LockHost[], start: RunStartReco
   const id = randomBytes(8).toString('hex');
   const line: HistoryBeginLine = { kind: 'begin', id, at, user, machine, command, pid, ...truncateHistoryChanges(changes) };
   const begun = await runOnAll(places, 'begin', [formatHistoryLine(line)]);
-  const before = newest([...begun.answers.values()].flatMap(({ rest }) => parseMetadataSnapshot(rest) ?? []));
+  const before = newestSnapshot([...begun.answers.values()].flatMap(({ rest }) => parseMetadataSnapshot(rest) ?? []));
   const found = before === null || snapshot === null ? [] : diffMetadataSnapshots(before, snapshot);
   const findings = found.map(({ at, after, evidence, changes }, number): HistoryLine => {
     return { kind: 'found', id, number, at, after, evidence, ...truncateHistoryChanges(changes) };
@@ -82,9 +82,6 @@ export async function recordRun(places: readonly LockHost[], start: RunStartReco
     },
   };
 }
-
-const newest = (all: readonly MetadataSnapshot[]): MetadataSnapshot | null =>
-  all.toSorted((a, b) => Date.parse(b.at) - Date.parse(a.at))[0] ?? null;
 
 /** Writes the merged history to every host. Needed when a host was offline or is new. */
 async function syncHistories(places: readonly LockHost[]): Promise<void> {

@@ -63,6 +63,12 @@ export abstract class BaseCommand<T extends typeof Command, R extends object> ex
     return this.id?.replaceAll(':', ' ') ?? '';
   }
 
+  /** For a command that prints one JSON document per line. */
+  protected printErrorAsJsonLine(error: AppError): void {
+    printResult(JSON.stringify(jsonErrorEnvelope({ command: this.commandName, cluster: null }, error)));
+    process.exitCode = error.exitCode;
+  }
+
   protected abstract act(input: CommandInput<T>, flow: FlowOptions): Promise<Outcome<R>>;
   protected abstract show(result: R): string;
   /** Returns the lines that --quiet prints to stderr when the result is not ok. */

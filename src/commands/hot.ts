@@ -2,10 +2,9 @@ import * as Flags from '@oclif/core/flags';
 import type { HotListResult } from '../flows/hot/reader.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import type { WebResult } from '../flows/web.js';
-import { jsonErrorEnvelope, jsonResultEnvelope } from '../views/envelope.js';
+import { jsonResultEnvelope } from '../views/envelope.js';
 import { formatHotList } from '../views/hot.js';
 import { createTerminalScreen } from '../views/terminal/screen.js';
-import { printResult } from '../views/terminal/terminal.js';
 import { BaseCommand, toReportedError, example, type CommandInput } from '../cli/base-command.js';
 import { streamHotList } from '../cli/hot-list-output.js';
 import { withDefaultFlagValue } from '../cli/flags.js';
@@ -65,8 +64,6 @@ export default class Hot extends BaseCommand<typeof Hot, HotListResult | WebResu
 
   protected override async catch(thrown: Error): Promise<void> {
     if (!this.streaming || !this.jsonEnabled()) return super.catch(thrown);
-    const error = toReportedError(thrown);
-    printResult(JSON.stringify(jsonErrorEnvelope({ command: 'hot', cluster: null }, error)));
-    process.exitCode = error.exitCode;
+    this.printErrorAsJsonLine(toReportedError(thrown));
   }
 }

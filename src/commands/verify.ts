@@ -4,7 +4,7 @@ import type { FlowOptions, Outcome } from '../run/options.js';
 import type { HealthCheckCatalog, VerifyOutcome, VerifyOptions, VerifyResult } from '../flows/verify.js';
 import type { WatchResult } from '../flows/watch.js';
 import { formatCheckList, formatCheckExplanations } from '../views/check-list.js';
-import { jsonErrorEnvelope, jsonResultEnvelope } from '../views/envelope.js';
+import { jsonResultEnvelope } from '../views/envelope.js';
 import { errorToNagiosOutput, toNagiosOutput } from '../views/nagios.js';
 import { formatFailedRunMetrics, prometheusText } from '../views/prometheus.js';
 import { createTerminalScreen } from '../views/terminal/screen.js';
@@ -151,11 +151,7 @@ export default class Verify extends BaseCommand<typeof Verify, VerifyResult | He
       process.exitCode = exitCode;
       return;
     }
-    if (rawFlagValue(this.argv, '--watch') !== undefined && this.jsonEnabled()) {
-      printResult(JSON.stringify(jsonErrorEnvelope({ command: 'verify', cluster: null }, error)));
-      process.exitCode = error.exitCode;
-      return;
-    }
+    if (rawFlagValue(this.argv, '--watch') !== undefined && this.jsonEnabled()) return this.printErrorAsJsonLine(error);
     // Write the failure metrics, unless writing them is what failed or the user interrupted the run.
     if (error.code !== 'INTERRUPTED' && error.code !== 'COMMAND_FAILED')
       await this.writeMetrics?.(formatFailedRunMetrics(null, new Date(), this.config.version)).catch(() => undefined);

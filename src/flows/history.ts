@@ -5,6 +5,7 @@ import {
   diffMetadataSnapshots,
   parseMetadataSnapshot,
   toMetadataSnapshot,
+  newestSnapshot,
   type DetectedMetadataChange,
   type MetadataSnapshot,
 } from '../kafka/index.js';
@@ -95,7 +96,7 @@ export async function readHistory(cluster: Cluster, connections: HostConnections
   const recorded = lines.filter((line) => line.kind === 'found');
   const findings: readonly DetectedMetadataChange[] = [
     ...recorded,
-    ...changesSince(newest([...hosts.values()].flatMap((host) => parseMetadataSnapshot(host.seen) ?? [])), snapshot),
+    ...changesSince(newestSnapshot([...hosts.values()].flatMap((host) => parseMetadataSnapshot(host.seen) ?? [])), snapshot),
   ];
   const events = [...runs.map(({ entry }) => entry), ...deriveExternalEvents(hosts, findings, runs)];
   return { events: events.toSorted((a, b) => Date.parse(b.at) - Date.parse(a.at)), since: first.entry.at, unread };
@@ -105,9 +106,6 @@ async function readMetadataSnapshot(cluster: Cluster, live: HostConnections['liv
   const metadata = await createAdmin(resolveClusterFromInventory(cluster), live, METADATA_TIMEOUT_MS).metadata();
   return toMetadataSnapshot(metadata, cluster, new Date().toISOString());
 }
-
-const newest = (all: readonly MetadataSnapshot[]): MetadataSnapshot | null =>
-  all.toSorted((a, b) => Date.parse(b.at) - Date.parse(a.at))[0] ?? null;
 
 const changesSince = (before: MetadataSnapshot | null, now: MetadataSnapshot | null): readonly DetectedMetadataChange[] =>
   before === null || now === null ? [] : diffMetadataSnapshots(before, now);

@@ -113,7 +113,7 @@ function requireUnquotedPath(path: string): string {
 }
 
 /** The scrape configuration for the JMX exporters. */
-export function renderScrapeConfig(cluster: Cluster): string {
+function renderScrapeConfig(cluster: Cluster): string {
   const targets = componentSpecsFor(cluster.software).flatMap((spec) => {
     const port = metricsPortOf(cluster, spec)?.port;
     if (port === undefined) return [];

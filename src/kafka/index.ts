@@ -42,6 +42,7 @@ export {
   CONTROLLER_CHANGE_SUBJECT,
   diffMetadataSnapshots,
   parseMetadataSnapshot,
+  newestSnapshot,
   toMetadataSnapshot,
   type DetectedMetadataChange,
   type MetadataSnapshot,

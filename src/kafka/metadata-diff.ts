@@ -217,3 +217,6 @@ const isTopicSnapshot = ({ name, created, assigned, configured, config, replicas
   Object.values(config).every(isString) &&
   Array.isArray(replicas) &&
   replicas.every(Array.isArray);
+
+export const newestSnapshot = (all: readonly MetadataSnapshot[]): MetadataSnapshot | null =>
+  all.toSorted((a, b) => Date.parse(b.at) - Date.parse(a.at))[0] ?? null;

@@ -41,8 +41,11 @@ export interface SparkGeneration {
   readonly commitLines: (snapshots: SnapshotTopicSettings, instance: Instance, resolved: ResolvedInstances) => string;
 }
 
-/** A streaming component's spec, without the fields that depend on the Spark generation. */
-export type StreamingComponentSpec = Omit<ComponentSpec, 'keys' | 'minJava' | 'maxJava'>;
+/** A streaming component's spec, without the fields that all of them share or that depend on the Spark generation. */
+export type StreamingComponentSpec = Omit<
+  ComponentSpec,
+  'tier' | 'id' | 'roster' | 'formsQuorum' | 'deployedConfig' | 'keys' | 'minJava' | 'maxJava'
+>;
 
 /** The snapshot topic and the maximum snapshot size, as template values. */
 export type SnapshotTopicSettings = Readonly<Record<'snapshots' | 'snapshotMaxBytes', string>>;

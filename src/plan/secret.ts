@@ -5,12 +5,12 @@ import type { FactsByHost, SecretFileFacts } from '../model/facts.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { hasCurrentCertificate } from '../kafka/index.js';
 import { caKeyFilesOf } from '../model/membership.js';
+import { mostFrequent } from '../util/collections.js';
 
 /** SHA-256 of the cluster secret that most hosts have (on a tie, the first host's); null if no host has one. */
 export function deployedSecretHash({ placed }: Pick<ResolvedCluster, 'placed'>, facts: FactsByHost): string | null {
   const hashes = secretFiles({ placed }, facts).flatMap(({ file }) => (file.kind === 'there' ? (file.sha256 ?? []) : []));
-  const occurrences = (sha256: string): number => hashes.filter((other) => other === sha256).length;
-  return hashes.toSorted((a, b) => occurrences(b) - occurrences(a))[0] ?? null;
+  return mostFrequent(hashes);
 }
 
 export const exposedSecretRefusals = (resolved: ResolvedCluster, facts: FactsByHost): readonly AppError[] => [

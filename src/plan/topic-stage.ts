@@ -34,7 +34,7 @@ export function topicStage(
  * Derives the settings from all hosts in `cluster`, reachable or not: losing a host must not lower the required replica count.
  * @param lacksReplicas a topic has yet to get its new replicas, and a higher min.insync.replicas would block writes while they catch up
  */
-export function planClusterSettings(
+function planClusterSettings(
   reachable: Pick<ResolvedCluster, 'placed'>,
   cluster: Cluster,
   { settings: current }: ClusterMetadata,

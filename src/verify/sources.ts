@@ -16,7 +16,6 @@ const GRACE_MS = 2000;
 export const peerReachabilitySource = defineHostDataSource({
   id: 'reachability',
   maxAgeMs: 60_000,
-  of: null,
   what: 'the connectivity to other hosts',
   fix: (host) => `Check that sshd on ${host} allows port forwarding (AllowTcpForwarding).`,
   deadlineMs: PEER_TIMEOUT_MS + GRACE_MS,

@@ -9,6 +9,13 @@ export interface MetricFamily {
   readonly samples: readonly { readonly labels: MetricLabels; readonly value: number }[];
 }
 
+export const gauge = (name: string, help: string, samples: MetricFamily['samples']): MetricFamily => ({
+  name,
+  type: 'gauge',
+  help,
+  samples,
+});
+
 export function formatMetricFamilies(families: readonly MetricFamily[]): string {
   return families
     .filter(({ samples }) => samples.length > 0)

@@ -6,9 +6,7 @@ import { isPartitionOffline, isUnderReplicated, activeTopics, partitionStatesOf 
 import type { VerifyOutcome } from '../flows/verify.js';
 import type { ConsumerGroup, GroupPartitionOffsets, PartitionState, ClusterMetadata } from '../model/observed.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import type { MetricFamily, MetricLabels } from './exposition.js';
-
-type Sample = MetricFamily['samples'][number];
+import { gauge, type MetricFamily, type MetricLabels } from './exposition.js';
 
 export function kafkaMetricFamilies({ evidence, resolved }: VerifyOutcome): readonly MetricFamily[] {
   const [observed, consumers] = [evidence.cluster(metadata), evidence.cluster(consumerGroupsSource)];
@@ -17,8 +15,6 @@ export function kafkaMetricFamilies({ evidence, resolved }: VerifyOutcome): read
     ...(consumers.ok ? groupFamilies(withoutConsoleGroups(consumers.value.groups)) : []),
   ];
 }
-
-const gauge = (name: string, help: string, samples: readonly Sample[]): MetricFamily => ({ name, type: 'gauge', help, samples });
 
 function brokerFamilies(metadata: ClusterMetadata, resolved: ResolvedCluster): readonly MetricFamily[] {
   const { brokers, controller } = metadata;
@@ -105,4 +101,4 @@ function groupFamilies(groups: readonly ConsumerGroup[]): readonly MetricFamily[
   ];
 }
 
-const sample = (labels: MetricLabels, value: number | null): readonly Sample[] => (value === null ? [] : [{ labels, value }]);
+const sample = (labels: MetricLabels, value: number | null): MetricFamily['samples'] => (value === null ? [] : [{ labels, value }]);

@@ -2,7 +2,7 @@
 import { sshLoginTimeSource } from '../model/checks/check.js';
 import type { CheckReport, CheckStatus, HealthVerdict } from '../model/check.js';
 import type { VerifyOutcome } from '../flows/verify.js';
-import { formatMetricFamilies, type MetricFamily, type MetricLabels } from './exposition.js';
+import { formatMetricFamilies, gauge, type MetricFamily, type MetricLabels } from './exposition.js';
 import { kafkaMetricFamilies } from './prometheus-kafka.js';
 import { featureMetricFamilies } from '../registry/views.js';
 import { zookeeperStatus } from '../kafka/live.js';
@@ -38,12 +38,8 @@ const labelled = (family: MetricFamily, labels: MetricLabels): MetricFamily => (
   samples: family.samples.map((sample) => ({ ...sample, labels: { ...labels, ...sample.labels } })),
 });
 
-const singleGauge = (name: string, help: string, value: number, labels: MetricLabels = {}): MetricFamily => ({
-  name,
-  type: 'gauge',
-  help,
-  samples: [{ labels, value }],
-});
+const singleGauge = (name: string, help: string, value: number, labels: MetricLabels = {}): MetricFamily =>
+  gauge(name, help, [{ labels, value }]);
 
 const buildInfo = (version: string): MetricFamily => singleGauge('fams_ops_build_info', 'Version of fams-ops; always 1.', 1, { version });
 const up = (value: number): MetricFamily => singleGauge('fams_ops_up', 'Whether the last run reached at least one host.', value);
@@ -62,18 +58,16 @@ function runFamilies({ exitCode, result }: VerifyOutcome): readonly MetricFamily
 function hostFamilies({ evidence }: VerifyOutcome): readonly MetricFamily[] {
   const hosts = [...evidence.hosts(sshLoginTimeSource)];
   return [
-    {
-      name: 'fams_ops_host_up',
-      type: 'gauge',
-      help: 'Whether the SSH login to the host succeeded.',
-      samples: hosts.map(([host, read]) => ({ labels: { host }, value: read.ok ? 1 : 0 })),
-    },
-    {
-      name: 'fams_ops_host_login_seconds',
-      type: 'gauge',
-      help: 'Time to connect and log in over SSH, in seconds.',
-      samples: hosts.flatMap(([host, read]) => (read.ok ? [{ labels: { host }, value: read.value.ms / 1000 }] : [])),
-    },
+    gauge(
+      'fams_ops_host_up',
+      'Whether the SSH login to the host succeeded.',
+      hosts.map(([host, read]) => ({ labels: { host }, value: read.ok ? 1 : 0 })),
+    ),
+    gauge(
+      'fams_ops_host_login_seconds',
+      'Time to connect and log in over SSH, in seconds.',
+      hosts.flatMap(([host, read]) => (read.ok ? [{ labels: { host }, value: read.value.ms / 1000 }] : [])),
+    ),
   ];
 }
 
@@ -85,14 +79,13 @@ function statusFamily({ checks }: HealthVerdict): MetricFamily {
     const other = worst.get(key);
     if (other === undefined || SEVERITY[report.status] > SEVERITY[other.status]) worst.set(key, report);
   }
-  return {
-    name: 'fams_ops_check_status',
-    type: 'gauge',
-    help: 'Status per check and target: 0 ok, 1 warning, 2 critical, 3 unknown.',
-    samples: [...worst.values()].flatMap(({ id, target, status }) =>
+  return gauge(
+    'fams_ops_check_status',
+    'Status per check and target: 0 ok, 1 warning, 2 critical, 3 unknown.',
+    [...worst.values()].flatMap(({ id, target, status }) =>
       status === 'skip' ? [] : [{ labels: { check: id, target }, value: STATUS_VALUES[status] }],
     ),
-  };
+  );
 }
 
 interface ZooKeeperServer {
@@ -116,22 +109,18 @@ function zookeeperMetricFamilies({ evidence, resolved }: VerifyOutcome): readonl
     samples: responding.map(({ at, answers }) => ({ labels: { zk_host: at }, value: valueOf(answers) })),
   });
   return [
-    {
-      name: 'zk_up',
-      type: 'gauge',
-      help: 'Whether the ZooKeeper server is serving requests.',
-      samples: servers.map(({ at, read }) => ({ labels: { zk_host: at }, value: read.ok && read.value.mode !== null ? 1 : 0 })),
-    },
+    gauge(
+      'zk_up',
+      'Whether the ZooKeeper server is serving requests.',
+      servers.map(({ at, read }) => ({ labels: { zk_host: at }, value: read.ok && read.value.mode !== null ? 1 : 0 })),
+    ),
     serverGauge('zk_ruok', 'Whether the ZooKeeper server responds to ruok with imok.', ({ ruok }) => (ruok ? 1 : 0)),
     serverGauge('zk_server_leader', 'Whether the ZooKeeper server is the leader.', ({ mode }) => (mode === 'leader' ? 1 : 0)),
-    {
-      name: 'zk_version',
-      type: 'gauge',
-      help: 'ZooKeeper version; always 1.',
-      samples: responding.flatMap(({ at, answers: { version } }) =>
-        version === null ? [] : [{ labels: { zk_host: at, version }, value: 1 }],
-      ),
-    },
+    gauge(
+      'zk_version',
+      'ZooKeeper version; always 1.',
+      responding.flatMap(({ at, answers: { version } }) => (version === null ? [] : [{ labels: { zk_host: at, version }, value: 1 }])),
+    ),
     ...mntrFamilies(responding),
   ];
 }

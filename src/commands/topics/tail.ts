@@ -3,7 +3,6 @@ import * as Flags from '@oclif/core/flags';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import type { TopicTailResult } from '../../flows/topics/tail.js';
 import { printResult } from '../../views/terminal/terminal.js';
-import { jsonErrorEnvelope } from '../../views/envelope.js';
 import { formatRecordAsJson, formatRecordAsLine } from '../../views/topics/record.js';
 import { BaseCommand, toReportedError, example, type CommandInput } from '../../cli/base-command.js';
 import { commaSeparated } from '../../cli/flags.js';
@@ -84,8 +83,6 @@ export default class TopicsTail extends BaseCommand<typeof TopicsTail, TopicTail
   /** Prints a JSON error on a single line, like the records. */
   protected override async catch(thrown: Error): Promise<void> {
     if (!this.jsonEnabled()) return super.catch(thrown);
-    const error = toReportedError(thrown);
-    printResult(JSON.stringify(jsonErrorEnvelope({ command: 'topics tail', cluster: null }, error)));
-    process.exitCode = error.exitCode;
+    this.printErrorAsJsonLine(toReportedError(thrown));
   }
 }

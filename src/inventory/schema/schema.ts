@@ -180,7 +180,7 @@ export type HostEntryObject = Exclude<HostEntry, string>;
 export type InventorySection = z.output<ReturnType<typeof section>>;
 export type InventoryTopicEntry = z.output<typeof topicSchema>;
 
-export function metricsSchema(specs: readonly ComponentSpec[]) {
+function metricsSchema(specs: readonly ComponentSpec[]) {
   const ports = specs
     .flatMap(({ metrics }) => metrics ?? [])
     .toSorted((a, b) => a.port - b.port)

@@ -7,7 +7,7 @@ import { componentSpecsFor } from '../../registry/specs.js';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import { configKeyJsonSchemas } from './config-keys.js';
 import * as fields from './fields.js';
-import { hostPathSchema, schemaDefaultAnnotation, portSchema, validatedStringSchema } from './shared.js';
+import { hostPathSchema, schemaDefaultAnnotation, portSchema, validatedStringSchema, memorySchema } from './shared.js';
 import { inventorySectionSpecs, type InventorySectionSpec } from '../sections.js';
 
 const { FIELD_PATTERNS } = fields;
@@ -149,9 +149,6 @@ const kafka = {
   }).optional(),
 };
 
-const memory = (description: string, fallback: string) =>
-  validatedStringSchema(fields.validateHeap, description, { pattern: FIELD_PATTERNS.heap, default: fallback }).optional();
-
 const spark = {
   version: z
     .enum(supportedSparkVersions)
@@ -168,7 +165,7 @@ const spark = {
     .nullable()
     .meta({ description: 'Number of cores that each Spark worker offers to executors. If null, all cores of the host.' })
     .optional(),
-  workerMemory: memory('Memory that each Spark worker offers to executors.', INVENTORY_DEFAULTS.spark.workerMemory),
+  workerMemory: memorySchema('Memory that each Spark worker offers to executors.', INVENTORY_DEFAULTS.spark.workerMemory),
   programPorts: z
     .int()
     .min(1024)

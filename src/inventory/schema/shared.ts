@@ -105,3 +105,6 @@ export const javaSchema = z
       .optional(),
   })
   .meta({ description: 'Java runtime for the services.' });
+
+export const memorySchema = (description: string, fallback: string) =>
+  validatedStringSchema(fields.validateHeap, description, { pattern: FIELD_PATTERNS.heap, default: fallback }).optional();

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import * as fields from './fields.js';
-import { validatedStringSchema } from './shared.js';
+import { validatedStringSchema, memorySchema } from './shared.js';
 import { validateTimeZone } from '../build/time-zone.js';
 
 const { FIELD_PATTERNS } = fields;
@@ -11,8 +11,7 @@ const topic = (description: string, fallback: string) =>
   validatedStringSchema(fields.validateTopicName, description, { pattern: FIELD_PATTERNS.topic, default: fallback }).optional();
 const duration = (description: string, fallback: string) =>
   validatedStringSchema(fields.validateDuration, description, { pattern: FIELD_PATTERNS.duration, default: fallback }).optional();
-const memory = (description: string, fallback: string) =>
-  validatedStringSchema(fields.validateHeap, description, { pattern: FIELD_PATTERNS.heap, default: fallback }).optional();
+
 const count = (description: string, fallback: number, max = 1_000_000) =>
   z.int().min(1).max(max).meta({ description, default: fallback }).optional();
 const weight = (description: string, fallback: number) =>
@@ -85,8 +84,8 @@ const calculator = z
     ).optional(),
     output: topic('Topic that the calculator publishes the hot list to.', INVENTORY_DEFAULTS.calculator.output),
     cores: count("Total number of cores for the calculator's executors.", INVENTORY_DEFAULTS.calculator.cores, 1024),
-    driverMemory: memory("Heap size of the calculator's Spark driver.", INVENTORY_DEFAULTS.calculator.driverMemory),
-    executorMemory: memory("Heap size of each of the calculator's Spark executors.", INVENTORY_DEFAULTS.calculator.executorMemory),
+    driverMemory: memorySchema("Heap size of the calculator's Spark driver.", INVENTORY_DEFAULTS.calculator.driverMemory),
+    executorMemory: memorySchema("Heap size of each of the calculator's Spark executors.", INVENTORY_DEFAULTS.calculator.executorMemory),
     maxRatePerPartition: count(
       'Maximum number of records per second that the calculator reads from each partition. It limits the batch size while there is a backlog.',
       INVENTORY_DEFAULTS.calculator.maxRatePerPartition,

@@ -16,7 +16,7 @@ import { effectiveBrokerConfigs, checkCommonBrokerConfigs } from '../broker-rule
 import { clusterWideConfigs } from './config/cluster-settings.js';
 import { effectiveMinIsr } from './config/node-config.js';
 
-export const kraftConfigRules: KafkaConfigRules = {
+const kraftConfigRules: KafkaConfigRules = {
   clusterSettings: clusterWideConfigs,
   // Kafka 4 needs no segment size limit: its log cleaner handles segments that are larger than the dedupe buffer.
   compactedTopicDefaults: () => ({}),

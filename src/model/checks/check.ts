@@ -124,9 +124,9 @@ type Optional<S> = Partial<Pick<HostEvidenceSource<unknown>, 'round' | 'notBefor
 
 /** Defines a data source for checks that is read from every host, or from every host with a given role. */
 export const defineHostDataSource = <T>(
-  source: Optional<Pick<HostEvidenceSource<T>, 'id' | 'what' | 'of' | 'fix' | 'deadlineMs' | 'read'>> &
-    Partial<Pick<HostEvidenceSource<T>, 'shouldReread'>>,
-): HostEvidenceSource<T> => ({ kind: 'host', round: 0, notBeforeMs: 0, maxAgeMs: 0, shouldReread: () => false, ...source });
+  source: Optional<Pick<HostEvidenceSource<T>, 'id' | 'what' | 'fix' | 'deadlineMs' | 'read'>> &
+    Partial<Pick<HostEvidenceSource<T>, 'of' | 'shouldReread'>>,
+): HostEvidenceSource<T> => ({ kind: 'host', of: null, round: 0, notBeforeMs: 0, maxAgeMs: 0, shouldReread: () => false, ...source });
 
 export const defineClusterDataSource = <T>(
   source: Optional<Pick<ClusterEvidenceSource<T>, 'id' | 'what' | 'fix' | 'deadlineMs' | 'read' | 'repeats'>>,
@@ -136,7 +136,6 @@ export const defineClusterDataSource = <T>(
 export const sshLoginTimeSource = defineHostDataSource<{ readonly ms: number }>({
   id: 'reach',
   what: 'the host',
-  of: null,
   fix: (host) => `Check that ${host} is up and that you can log in to it with ssh.`,
   deadlineMs: 1000,
   read: (host, { loginMs }) => Promise.resolve({ ms: loginMs.get(host) ?? 0 }),
@@ -150,7 +149,6 @@ const FACTS_TIMEOUT_MS = 125_000;
 export const facts = defineHostDataSource<HostFacts>({
   id: 'facts',
   what: 'the host facts',
-  of: null,
   fix: brokenShellRemedy,
   deadlineMs: FACTS_TIMEOUT_MS,
   read: (host, context) => context.readFacts(host),

@@ -45,16 +45,11 @@ const SNAPSHOT_TOPIC_CONFIG = {
 export const calculatorSpec: StreamingComponentSpec = {
   name: HOT_LIST_JOB,
   title: 'Popularity calculator',
-  tier: 'streaming',
   needs: ['kafka', SPARK_WORKER],
   awaits: [SPARK_WORKER],
   placement: 'first',
   section: sparkInventorySection({ driverWeb: DRIVER_UI_PORT }),
-  id: null,
-  roster: null,
-  formsQuorum: false,
   softwareDirs: sparkInstallDirs,
-  deployedConfig: null,
   acls: (cluster) => ({
     read: [cluster.streaming.calculator.topic, HOT_LIST_SNAPSHOT_TOPIC],
     write: [HOT_LIST_SNAPSHOT_TOPIC, cluster.streaming.calculator.output],

@@ -21,15 +21,10 @@ export const PRODUCER_CONFIG_FILE = 'user-behavior.properties';
 export const producerSpec: StreamingComponentSpec = {
   name: PRODUCER_JOB,
   title: 'Page-view event producer',
-  tier: 'streaming',
   needs: ['kafka'],
   placement: 'last',
   section: sparkInventorySection({}),
-  id: null,
-  roster: null,
-  formsQuorum: false,
   softwareDirs: () => [],
-  deployedConfig: null,
   acls: ({ streaming }) => ({ read: [], write: [streaming.producer.topic], groups: [], transactions: [], readsNoConfigs: true }),
   layout,
 };

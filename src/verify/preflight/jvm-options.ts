@@ -16,7 +16,6 @@ interface JvmTrial {
 
 export const jvmTrialsSource = defineHostDataSource<readonly JvmTrial[]>({
   id: 'jvmOptions',
-  of: null,
   what: 'the result of starting Java with jvmOptions',
   fix: brokenShellRemedy,
   deadlineMs: 2 * START_MS,

@@ -10,7 +10,6 @@ const GRACE_MS = 2000;
 
 export const hostOsLimitsSource = defineHostDataSource({
   id: 'limits',
-  of: null,
   what: 'the process limits',
   fix: brokenShellRemedy,
   deadlineMs: OS_LIMITS_READ_TIMEOUT_MS + GRACE_MS,
@@ -24,7 +23,6 @@ export const hostOsLimitsSource = defineHostDataSource({
 /** Test connections from a host to the ports that its services will use, and to its own ports. */
 export const portProbeSource = defineHostDataSource({
   id: 'dials',
-  of: null,
   what: 'the connectivity to other hosts',
   fix: (host) => `Check that sshd on ${host} responds in time, then try again.`,
   deadlineMs: DIALS_TIMEOUT_MS,

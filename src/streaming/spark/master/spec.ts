@@ -14,15 +14,10 @@ import { sparkAppPortRange } from '../application-ports.js';
 export const sparkMasterSpec: StreamingComponentSpec = {
   name: SPARK_MASTER,
   title: 'Spark master',
-  tier: 'streaming',
   needs: ['zookeeper'],
   placement: 'first',
   section: sparkInventorySection({ master: 7077, masterWeb: 8080 }),
-  id: null,
-  roster: null,
-  formsQuorum: false,
   softwareDirs: sparkInstallDirs,
-  deployedConfig: null,
   layout,
 };
 

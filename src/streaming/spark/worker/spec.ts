@@ -16,15 +16,10 @@ import { sparkAppPortRange } from '../application-ports.js';
 export const sparkWorkerSpec: StreamingComponentSpec = {
   name: SPARK_WORKER,
   title: 'Spark worker',
-  tier: 'streaming',
   needs: [SPARK_MASTER],
   placement: 'all',
   section: sparkInventorySection({ worker: 7078, workerWeb: 8081 }),
-  id: null,
-  roster: null,
-  formsQuorum: false,
   softwareDirs: sparkInstallDirs,
-  deployedConfig: null,
   layout,
 };
 

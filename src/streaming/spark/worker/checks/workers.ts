@@ -64,7 +64,7 @@ export const missingSparkWorkers = (resolved: ResolvedInstances, master: SparkMa
     .map(({ host }) => host.name);
 
 /** The `address:port` of each ALIVE worker that is not in the inventory. */
-export function unmanagedSparkWorkers(resolved: ResolvedInstances, master: SparkMasterStatus): readonly string[] {
+function unmanagedSparkWorkers(resolved: ResolvedInstances, master: SparkMasterStatus): readonly string[] {
   const expected = instancesOf(resolved, SPARK_WORKER).map((instance) => instanceEndpoint(instance, 'worker'));
   return aliveWorkerAddresses(master).filter((address) => !expected.includes(address));
 }
