@@ -2,7 +2,6 @@
 import { mkdir } from 'node:fs/promises';
 import { userInfo } from 'node:os';
 import { join, resolve } from 'node:path';
-import { stringify } from 'yaml';
 import type { Cluster } from '../model/cluster.js';
 import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
@@ -17,8 +16,7 @@ import {
 } from './monitor/templates.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
 import { featureAlertsOf, featureMonitoringOf } from '../registry/plan.js';
-import { metricsPortOf } from '../model/queries/metrics.js';
-import { componentSpecsFor } from '../registry/specs.js';
+import { renderScrapeConfig } from './monitor/exporters.js';
 
 const ADD_RULES = 'add it to rule_files in prometheus.yml';
 const IMPORT_DASHBOARD = 'import it in Grafana: Dashboards > New > Import';
@@ -110,22 +108,4 @@ function requireUnquotedPath(path: string): string {
     where: { file: absolute },
     todo: ['Use a path that contains only letters, digits and /._-+@ characters.'],
   });
-}
-
-/** The scrape configuration for the JMX exporters. */
-function renderScrapeConfig(cluster: Cluster): string {
-  const targets = componentSpecsFor(cluster.software).flatMap((spec) => {
-    const port = metricsPortOf(cluster, spec)?.port;
-    if (port === undefined) return [];
-    return cluster.hosts
-      .filter(({ roles }) => roles.includes(spec.name))
-      .map(({ name, address }) => ({
-        targets: [`${address}:${port}`],
-        labels: { cluster: cluster.name, host: name, component: spec.name },
-      }));
-  });
-  const job = { job_name: `fams-ops-${cluster.name}`, scrape_interval: '30s', static_configs: targets };
-  const header = '# Add this file to scrape_config_files in prometheus.yml. Before Prometheus 2.43, copy the job to scrape_configs.';
-  // Prometheus reads YAML 1.1, in which more words need quotes.
-  return `${header}\n${stringify({ scrape_configs: [job] }, { version: '1.1' })}`;
 }
