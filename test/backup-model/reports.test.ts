@@ -12,7 +12,7 @@ import { readableOf } from './records.js';
 import { REPARTITION_TOPIC, type ClusterStep, type History } from './steps.js';
 import { World } from './world.js';
 import { NO_BACKUP_PARTICIPANT } from '../../src/backup/flows/participants.js';
-import { stateTopicsOf } from '../../src/connect/flows/backup.js';
+import { keptTopicsOf } from '../../src/connect/flows/backup.js';
 
 const topic = 'orders';
 let root: string;
@@ -69,7 +69,7 @@ describe('the plan of a restore', () => {
   });
 
   it('lacks no record of a schema history, whatever --keep says', async () => {
-    const keptTopics = stateTopicsOf(new Map([['db', [{ name: topic, key: '', use: 'state' }]]]));
+    const keptTopics = keptTopicsOf(new Map([['db', [{ name: topic, key: '', use: 'state' }]]]));
     world.commands.participant = { ...NO_BACKUP_PARTICIPANT, keptTopics };
     await backUp();
     happen({ do: 'wait', hours: 50 }, { do: 'produce', topic, keys: 'a' });

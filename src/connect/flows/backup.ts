@@ -25,7 +25,7 @@ export function connectBackupOf(resolved: ResolvedCluster, live: LiveCluster): B
   const admin = createConnectAdmin(resolved, live);
   const companions = new Map(connect.connectors.map((one) => [one.name, companionTopicsOf(one)]));
   return {
-    keptTopics: stateTopicsOf(companions),
+    keptTopics: keptTopicsOf(companions),
     async read(now, signal) {
       const { connectors, unread } = await readConnectorOffsets(admin, now, signal);
       return {
@@ -114,5 +114,5 @@ function withCompanions(
   return { topics: [...topics, ...companions.filter((topic) => existing.has(topic))], exclude };
 }
 
-export const stateTopicsOf = (byConnector: Companions): readonly string[] =>
+export const keptTopicsOf = (byConnector: Companions): readonly string[] =>
   [...byConnector.values()].flat().flatMap(({ name, use }) => (use === 'state' ? [name] : []));

@@ -1,4 +1,5 @@
 // The evidence for the Connect checks.
+import { stateTopicsOf } from '../model/plugin-clients.js';
 import { instanceOnHost, instancesOf } from '../../model/queries/instances.js';
 import { activeTopics } from '../../model/queries/topics.js';
 import { consumerGroupsSource, metadata, readFetchableEndOffsets } from '../../kafka/live.js';
@@ -76,7 +77,7 @@ export const connectorsSource = defineClusterDataSource<ConnectorsEvidence>({
   id: 'connectors',
   what: 'the connectors',
   fix: remedy`See the connect.workers check, and ${ops.logs(CONNECT)}.`,
-  deadlineMs: DEADLINE_MS + READ_MS + consumerGroupsSource.deadlineMs,
+  deadlineMs: DEADLINE_MS + 2 * READ_MS + consumerGroupsSource.deadlineMs,
   read: async (context) => {
     const { resolved, live } = context;
     if (instancesOf(resolved, CONNECT).length === 0) return { connectors: [], activity: new Map(), groups: [] };
@@ -87,7 +88,9 @@ export const connectorsSource = defineClusterDataSource<ConnectorsEvidence>({
       );
     // The lag is read first, so that a record that arrives in between does not make an idle sink look stalled.
     const groups = resolved.cluster.connect?.connectors.some(isSink) === true ? await readGroups() : undefined;
-    const state = await readConnectState(resolved, live);
+    const workers = await readConnectState(resolved, live);
+    // If Kafka cannot be read, its own checks say so.
+    const state = { ...workers, emptyTopics: await readEmptyStateTopics(workers, context).catch(() => []) };
     if (!state.connectors.some(isSink)) return { ...state, groups: groups ?? null };
     // The groups cannot be read without the metadata, so a sink is `unknown` if this fails.
     const topics = await context.once(metadata).then(
@@ -98,6 +101,19 @@ export const connectorsSource = defineClusterDataSource<ConnectorsEvidence>({
     return { ...state, topics, groups: read, stableOffsets: await readStableOffsets(state, read ?? [], context).catch(() => new Map()) };
   },
 });
+
+async function readEmptyStateTopics({ connectors }: ConnectState, context: EvidenceReadContext): Promise<readonly string[]> {
+  const wanted = new Set(connectors.flatMap(stateTopicsOf).map(({ name }) => name));
+  if (wanted.size === 0) return [];
+  const current = await context.once(metadata);
+  const partitions = activeTopics(current).flatMap(({ name }) => (wanted.has(name) ? [{ topic: name, partition: 0 }] : []));
+  const admin = context.createAdmin(context.resolved, context.live, READ_MS, current);
+  const [starts, ends] = await Promise.all([admin.listOffsets(partitions, 'first'), admin.listOffsets(partitions, 'end')]);
+  return partitions.flatMap((one) => {
+    const [start, end] = [starts.get(partitionName(one)), ends.get(partitionName(one))];
+    return start?.ok === true && end?.ok === true && start.value === end.value ? [one.topic] : [];
+  });
+}
 
 /** They only explain a stall, so the caller can do without them. */
 async function readStableOffsets(

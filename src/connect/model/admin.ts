@@ -98,6 +98,8 @@ export interface ConnectState {
   readonly activity: ReadonlyMap<HostName, ReadResult<readonly TaskActivity[]>>;
   /** The topics of the cluster; absent if they were not read. */
   readonly topics?: readonly string[];
+  /** The state topics of connectors, such as a schema history, that have no records. */
+  readonly emptyTopics?: readonly string[];
   /** The last stable offsets of the partitions in which a sink has consumer lag, by partition name. */
   readonly stableOffsets?: ReadonlyMap<string, ReadResult<number>>;
 }

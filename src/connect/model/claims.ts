@@ -1,5 +1,5 @@
 // The resources that only one connector can use, such as a replication slot.
-import { knownClientsOf } from './plugin-clients.js';
+import { stateTopicsOf } from './plugin-clients.js';
 import type { Claim, NamedConfig } from './plugins/family.js';
 import { profileOf } from './plugins/registry.js';
 import { isSink } from './connector-type.js';
@@ -13,10 +13,11 @@ const groupClaimOf = (connector: NamedConfig): Claim => ({
 
 export const claimsOf = (connector: NamedConfig): readonly Claim[] => [
   ...(profileOf(connector.config)?.claims?.(connector) ?? []),
-  ...knownClientsOf(connector)
-    .flatMap(({ topics }) => topics)
-    .filter(({ use }) => use === 'state')
-    .map(({ name, key }) => ({ resource: `topic ${name}`, key, ifShared: 'each takes the records of the other for its own state' })),
+  ...stateTopicsOf(connector).map(({ name, key }) => ({
+    resource: `topic ${name}`,
+    key,
+    ifShared: 'each takes the records of the other for its own state',
+  })),
   ...(isSink(connector) ? [groupClaimOf(connector)] : []),
 ];
 

@@ -2,7 +2,7 @@
 // so the connector's config stays the same when the brokers or the CA change.
 import type { Host } from '../../model/cluster.js';
 import type { Connector, ConnectorConfig } from './settings.js';
-import type { NamedConfig, PluginClient } from './plugins/family.js';
+import type { NamedConfig, PluginClient, PluginTopic } from './plugins/family.js';
 import { profileOf } from './plugins/registry.js';
 import { listIn, withSecretKeys } from './config-values.js';
 
@@ -16,6 +16,9 @@ export const isConnectionKey = (key: string, prefix: string): boolean =>
   key.startsWith(prefix) && /^(ssl\.|sasl\.|security\.|bootstrap\.servers$)/.test(key.slice(prefix.length));
 
 export const knownClientsOf = (connector: NamedConfig): readonly PluginClient[] => profileOf(connector.config)?.clients?.(connector) ?? [];
+
+export const stateTopicsOf = (connector: NamedConfig): readonly PluginTopic[] =>
+  knownClientsOf(connector).flatMap(({ topics }) => topics.filter(({ use }) => use === 'state'));
 
 /** The keys in which the config gives the client its brokers. */
 export const serverKeysOf = ({ serversKey, prefixes }: PluginClient, config: ConnectorConfig): readonly string[] =>

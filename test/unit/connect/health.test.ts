@@ -65,6 +65,7 @@ function judge({ task, activity, lag, config = {}, committed = 0, stable = Infin
       ['b.test', { ok: false, reason: 'connection refused' }],
     ]),
     topics: ['t', 'tt', 'fams-ops-probe', ...(config === DEAD_LETTERS ? ['dlq'] : [])],
+    emptyTopics: ['schema-history.db'],
     stableOffsets: new Map([['t/0', { ok: true, value: stable }]]),
   };
   const offsets = { topic: 't', partition: 0, owner: null, committed, committedAt: null, storage: 'kafka', reason: '' } as const;
@@ -147,6 +148,8 @@ describe('a connector that Connect reports as running', () => {
       { config: { ...POSTGRES, 'event.processing.failure.handling.mode': 'skip' } },
       /^warn: may drop.*\n.*set it to warn/,
     ],
+    ['works on with an emptied schema history', { config: { 'connector.class': 'MySqlConnector' } }, /^warn: will fail at its next start/],
+    ['is a sink that commits after repeats', { lag: 0, activity: { failureAgesMs: [20_000, 8000], committed: 9, repeats: 2 } }, /^ok/],
     ['skipped records more than a day ago', { lag: 0, activity: rejected(700, 0, 25 * 3_600_000) }, /^ok/],
     ['has dead-lettered some records', { lag: 0, config: DEAD_LETTERS, activity: rejected(0, 700, 9e12) }, /^ok/],
     [

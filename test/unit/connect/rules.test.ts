@@ -167,6 +167,19 @@ describe('two connectors on one resource', () => {
   });
 });
 
+it.each([
+  [{ 'table.include.list': 'public.a,public.b', 'publication.autocreate.mode': 'disabled' }, /rows of public\.b .*ALTER PUBLICATION/],
+  [{ 'slot.name': 'other' }, /in slot first, which will keep WAL/],
+  [{ 'consumer.override.auto.offset.reset': 'latest' }, /skips what a new partition/],
+])('warns of the change %j, which loses records', (change, note) => {
+  const config = { 'table.include.list': 'public.a', 'slot.name': 'first' };
+  const deployed = deployedFrom(clusterWith([postgresSource('a', config)]));
+  expect(review(clusterWith([postgresSource('a', { ...config, ...change })]), { deployed })).toEqual({
+    refusals: [],
+    notes: [expect.stringMatching(note)],
+  });
+});
+
 it('does not replace a deleted schema history with an empty one, unless the connector starts anew or rebuilds it', () => {
   const cluster = clusterWith([mysqlSource('a')]);
   const inputs = { deployed: deployedFrom(cluster), withOffsets: ['a'] };

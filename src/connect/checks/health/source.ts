@@ -1,10 +1,22 @@
-// Judges a source by its heartbeats. Without them, one that is frozen cannot be told from one that has nothing to read.
-import { remedy } from '../../../model/checks/remedy.js';
+// Judges a source by its state and its heartbeats. Without heartbeats, one that is frozen cannot be told from one that has nothing to read.
+import { stateTopicsOf } from '../../model/plugin-clients.js';
+import { conditional, destroys, remedy } from '../../../model/checks/remedy.js';
 import type { DeployedConnector } from '../../model/admin.js';
 import { profileOf } from '../../model/plugins/registry.js';
 import { checkAndRestart, secondsText, warning, type Limits, type Problem, type Unit } from './problem.js';
 
 const MISSED_HEARTBEATS = 3;
+/** A new connector has written its state by then. */
+const FIRST_STATE_MS = 120_000;
+
+/** A task reads its state only when it starts, so it works on after the loss. */
+export function judgeState(connector: DeployedConnector, tasks: readonly Unit[], emptyTopics: readonly string[]): readonly Problem[] {
+  if (!tasks.some(({ activity }) => (activity?.committed ?? 0) > 0 || (activity?.runningMs ?? 0) > FIRST_STATE_MS)) return [];
+  const fix = remedy`Restore the topic from a backup. Without one, run ${conditional(destroys('fams-ops connectors reset', connector.name))}, which copies everything again.`;
+  return stateTopicsOf(connector)
+    .filter(({ name, isRebuilt }) => emptyTopics.includes(name) && isRebuilt !== true)
+    .map(({ name }) => warning(`will fail at its next start, because topic ${name} has lost its records`, fix));
+}
 
 export function judgeSource({ name, config }: DeployedConnector, tasks: readonly Unit[], limits: Limits): readonly Problem[] {
   const heartbeats = profileOf(config)?.heartbeats?.(config) ?? null;

@@ -75,7 +75,7 @@ function judgeRunning(who: string, activity: TaskActivity, connector: DeployedCo
   const { failureAgesMs, failure, retrying, sending } = activity;
   const ages = failureAgesMs.filter((age) => age < RECENT_FAILURES_MS);
   const separate = ages.filter((age, i) => (ages[i - 1] ?? Infinity) - age > SEPARATE_FAILURES_MS);
-  const hasCommitted = (activity.committed ?? activity.records ?? 0) > 0 && activity.repeats === 0;
+  const hasCommitted = (activity.committed ?? activity.records ?? 0) > 0 && (activity.repeats === 0 || connector.type === 'sink');
   // A task may commit a few records at each start, such as heartbeats, and its restart may come a minute after its failure.
   const steadyMs = Math.min(ages.at(-1) ?? Infinity, activity.runningMs ?? Infinity);
   const hasRecovered =
@@ -93,6 +93,6 @@ function judgeRunning(who: string, activity: TaskActivity, connector: DeployedCo
   if (sending === null || sending.waitedMs < limits.waitSeconds * 1000) return null;
   return warning(
     `${who} has been waiting for topic ${sending.topic} for ${secondsText(sending.waitedMs)}`,
-    remedy`Check ${reads('fams-ops topics show', sending.topic)}. If the topic does not exist, add it to the inventory and run ${conditional(changes('fams-ops provision'))}.`,
+    remedy`Check ${reads('fams-ops topics show', sending.topic)}. If the topic does not exist, add it to the inventory and run ${conditional(changes('fams-ops provision'))}. If it was created again, it may lack the awaited partition: run ${restartOf(connector.name)}.`,
   );
 }

@@ -1,7 +1,17 @@
 // Debezium's connectors, as of its releases 2 and 3.
 import { crc32 } from 'node:zlib';
 import type { ConnectorConfig } from '../settings.js';
-import type { Claim, ConnectorProfile, Heartbeats, NamedConfig, PluginClient, PluginFamily, PluginTopic, SourceOutput } from './family.js';
+import type {
+  ChangeWarning,
+  Claim,
+  ConnectorProfile,
+  Heartbeats,
+  NamedConfig,
+  PluginClient,
+  PluginFamily,
+  PluginTopic,
+  SourceOutput,
+} from './family.js';
 import { listIn } from '../config-values.js';
 
 const HISTORY = 'schema.history.internal';
@@ -14,6 +24,8 @@ const SKIP_KEYS = ['event.processing.failure', 'event.deserialization.failure', 
 
 const classOf = (name: string): string => `io.debezium.connector.${name}Connector`;
 const prefixOf = (config: ConnectorConfig): string => config['topic.prefix'] ?? '';
+const slotOf = (config: ConnectorConfig): string => config['slot.name'] ?? 'debezium';
+const publicationOf = (config: ConnectorConfig): string => config['publication.name'] ?? 'dbz_publication';
 const isTrue = (value: string | undefined): boolean => value?.trim().toLowerCase() === 'true';
 const serverOf = (config: ConnectorConfig, port: string): string =>
   `${(config['database.hostname'] ?? '').toLowerCase()}:${config['database.port'] ?? port}`;
@@ -92,6 +104,25 @@ function heartbeatsOf(config: ConnectorConfig): Heartbeats | null {
   return intervalMs > 0 ? { intervalMs, advance: hasQuery ? advance : null } : null;
 }
 
+function addedTableWarnings(before: ConnectorConfig, after: ConnectorConfig, firstStep = ''): readonly ChangeWarning[] {
+  return ['table.include.list', 'collection.include.list'].flatMap((key) => {
+    const added = listIn(after[key]).filter((table) => before[key] !== undefined && !listIn(before[key]).includes(table));
+    const hint = `${firstStep}To copy them, send the connector a snapshot signal or reset it, or give the table a connector of its own.`;
+    return added.length === 0 ? [] : [{ key, message: `the existing rows of ${added.join(', ')} will not be copied`, hint }];
+  });
+}
+
+function postgresChangeWarnings(before: ConnectorConfig, after: ConnectorConfig): readonly ChangeWarning[] {
+  const isManual = after['publication.autocreate.mode'] === 'disabled';
+  const publish = `Its changes are skipped too, until you run ALTER PUBLICATION ${publicationOf(after)} ADD TABLE. `;
+  const slot = {
+    key: 'slot.name',
+    message: `the changes after its offsets are in slot ${slotOf(before)}, which will keep WAL until it is dropped`,
+    hint: 'Keep that name, unless the new slot is a copy of it. Otherwise the task fails until it is reset.',
+  };
+  return [...addedTableWarnings(before, after, isManual ? publish : ''), ...(slotOf(before) === slotOf(after) ? [] : [slot])];
+}
+
 const NO_LONGER_AVAILABLE = /but this is no longer available on the server/;
 
 const lostSlot = {
@@ -99,8 +130,8 @@ const lostSlot = {
     `${NO_LONGER_AVAILABLE.source}|Cannot obtain valid replication slot|slot has been invalidated|can no longer (get changes from|access) replication slot`,
   ),
   advice: (config: ConnectorConfig): string =>
-    'A restart does not help if PostgreSQL has given up the replication slot. If pg_replication_slots has wal_status "lost" for it, ' +
-    `drop it with SELECT pg_drop_replication_slot('${config['slot.name'] ?? 'debezium'}').`,
+    'If you have changed slot.name, change it back. A restart does not help if PostgreSQL has given up the replication slot. If pg_replication_slots has wal_status "lost" for it, ' +
+    `drop it with SELECT pg_drop_replication_slot('${slotOf(config)}').`,
 };
 
 const source = {
@@ -114,6 +145,7 @@ const source = {
   topics: metadataTopics,
   output: outputBy(null),
   heartbeats: heartbeatsOf,
+  changeWarnings: addedTableWarnings,
   silentSkips: (config) =>
     Object.fromEntries(SKIP_KEYS.filter((key) => /^(skip|ignore)$/i.test(config[key] ?? '')).map((key) => [key, 'warn'])),
   lostPosition: [
@@ -147,7 +179,7 @@ const sourceWithHistory = {
 } satisfies Omit<ConnectorProfile, 'classes'>;
 
 function postgresClaims({ config }: NamedConfig): readonly Claim[] {
-  const [server, slot] = [serverOf(config, '5432'), config['slot.name'] ?? 'debezium'];
+  const [server, slot] = [serverOf(config, '5432'), slotOf(config)];
   const slotClaim = {
     resource: `replication slot ${slot} on ${server}`,
     key: 'slot.name',
@@ -156,7 +188,7 @@ function postgresClaims({ config }: NamedConfig): readonly Claim[] {
     ifAbandoned: `makes PostgreSQL keep WAL until the disk is full. Drop it with SELECT pg_drop_replication_slot('${slot}')`,
   };
   const publicationClaim = {
-    resource: `publication ${config['publication.name'] ?? 'dbz_publication'} of ${server}/${config['database.dbname'] ?? ''}`,
+    resource: `publication ${publicationOf(config)} of ${server}/${config['database.dbname'] ?? ''}`,
     key: 'publication.name',
     ifShared: 'each removes the tables of the other from it',
   };
@@ -188,6 +220,7 @@ export const debezium: PluginFamily = {
       classes: [classOf('postgresql.Postgres')],
       output: outputBy('table.include.list'),
       claims: postgresClaims,
+      changeWarnings: postgresChangeWarnings,
       lostPosition: [lostSlot],
     },
     { ...source, classes: [classOf('mongodb.MongoDb')], output: outputBy('collection.include.list') },

@@ -33,10 +33,18 @@ export interface ConnectorProfile {
   readonly silentSkips?: (config: ConnectorConfig) => ConnectorConfig;
   /** Null if this config turns them off. */
   readonly heartbeats?: (config: ConnectorConfig) => Heartbeats | null;
+  /** The effects of a config change that users do not expect, each with the config key and what to do. */
+  readonly changeWarnings?: (before: ConnectorConfig, after: ConnectorConfig) => readonly ChangeWarning[];
   /** The error of a task whose own topic does not exist. It is not allowed to create it. */
   readonly missingTopic?: RegExp;
   /** The errors of a source that cannot continue from its offsets, and what to do before a reset. */
   readonly lostPosition?: readonly { readonly error: RegExp; readonly advice: (config: ConnectorConfig) => string }[];
+}
+
+export interface ChangeWarning {
+  readonly key: string;
+  readonly message: string;
+  readonly hint: string;
 }
 
 /** Records that a source writes also when it has no input. */

@@ -4,6 +4,7 @@ import { looksLikeSecret } from '../../model/plain-secrets.js';
 import { BROKERS_REFERENCE, knownClientsOf, listenersIn, serverKeysOf, TRUSTSTORE_REFERENCE } from '../../model/plugin-clients.js';
 import { severityOf, type ConnectorProblem, type ConnectorRule } from './rule.js';
 import { listIn, withSecretKeys } from '../../model/config-values.js';
+import { profileOf } from '../../model/plugins/registry.js';
 
 export const secretsUnderConfig: ConnectorRule = (connector, inputs) =>
   Object.entries(connector.config)
@@ -76,3 +77,17 @@ export const replacedConnections: ConnectorRule = ({ replacedKeys }) =>
     hint: `Remove ${formatList(replacedKeys, replacedKeys.length)}.`,
     severity: 'warning',
   }));
+
+export const surprisingChanges: ConnectorRule = ({ name, config }, { deployed }) => {
+  const before = deployed?.find((one) => one.name === name)?.config;
+  const warnings = before === undefined ? [] : (profileOf(config)?.changeWarnings?.(before, config) ?? []);
+  return warnings.map((one) => ({ ...one, severity: 'warning' }));
+};
+
+const OFFSET_RESET_KEY = 'consumer.override.auto.offset.reset';
+
+export const latestOffsetReset: ConnectorRule = ({ config }) => {
+  const message = 'also skips what a new partition or topic gets before the sink notices it, and such records are not counted';
+  const hint = 'Remove the key once the sink has committed offsets, or use by_duration:PT1H.';
+  return config[OFFSET_RESET_KEY]?.trim().toLowerCase() === 'latest' ? [{ key: OFFSET_RESET_KEY, message, hint, severity: 'warning' }] : [];
+};

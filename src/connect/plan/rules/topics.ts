@@ -1,4 +1,5 @@
 // Rules for the topics that a connector reads and writes.
+import { stateTopicsOf } from '../../model/plugin-clients.js';
 import { formatList } from '../../../util/text.js';
 import type { Cluster } from '../../../model/cluster.js';
 import type { Connector } from '../../model/settings.js';
@@ -17,7 +18,6 @@ import { severityOf, type ConnectorProblem, type ConnectorRule, type RuleInputs 
 import { isCreatedByFeature } from '../../../registry/plan.js';
 import { listIn } from '../../model/config-values.js';
 import { isSink, selectedTopics } from '../../model/connector-type.js';
-import { knownClientsOf } from '../../model/plugin-clients.js';
 
 /** Whether a topic can match both a pattern of `patterns` and `wanted`. Each is a name, or a prefix that ends with `*`. */
 const overlaps = (patterns: readonly string[], wanted: string): boolean =>
@@ -153,7 +153,7 @@ export const expiringState: ConnectorRule = (connector, inputs) =>
 /** The state topics that the deployed connector has used, and that no longer exist. */
 export function lostStateOf(connector: Connector, { deployed, topics }: Pick<RuleInputs, 'deployed' | 'topics'>): readonly PluginTopic[] {
   const before = deployed?.find(({ name }) => name === connector.name);
-  const used = before === undefined ? [] : knownClientsOf(before).flatMap((client) => client.topics.map(({ name }) => name));
+  const used = before === undefined ? [] : stateTopicsOf(before).map(({ name }) => name);
   return ownTopicsOf(connector).filter(
     ({ name, use, isRebuilt }) => use === 'state' && isRebuilt !== true && used.includes(name) && topics?.includes(name) === false,
   );

@@ -27,7 +27,7 @@ export interface MemberContext {
   readonly resolved: ResolvedCluster;
   readonly facts: FactsByHost;
   readonly live: LiveCluster;
-  readonly options: Pick<FlowOptions, 'signal' | 'sink'>;
+  readonly options: Pick<FlowOptions, 'signal' | 'sink' | 'env'>;
   readonly dependencies: ApplyDependencies;
 }
 

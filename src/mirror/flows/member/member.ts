@@ -27,7 +27,10 @@ export const waitOf =
   ({
     options: { signal, sink },
     dependencies: { clock },
-  }: Pick<MemberContext, 'options'> & { readonly dependencies: Pick<MemberContext['dependencies'], 'clock'> }): Wait =>
+  }: {
+    readonly options: Pick<MemberContext['options'], 'signal' | 'sink'>;
+    readonly dependencies: Pick<MemberContext['dependencies'], 'clock'>;
+  }): Wait =>
   async (waitsFor, poll) => {
     const todo = ['Run "fams-ops verify" on both clusters to find the cause, then run the same command again.'];
     const retried = () => poll().catch((error: unknown) => ({ done: false, detail: errorMessageOf(error) }));
