@@ -96,6 +96,16 @@ describeCluster('one set of credentials', { hosts: 2, generation: KAFKA_4, deplo
     expect(await send(path('billing-west.kcat'), 'orders', 'blocked')).toBe('denied');
   });
 
+  it('refuses a failover until the standby has a changed password', async () => {
+    const original = await readFile(path('password'));
+    await writeFile(path('password'), 'a changed password');
+    expect(JSON.stringify(await west.fams.fail(5, 'RISK_REFUSED', 'failover', '--yes'))).toContain('does not have its supplied password');
+    await west.fams.succeed('provision');
+    await west.fams.succeed('failover', '--plan');
+    await writeFile(path('password'), original);
+    await west.fams.succeed('provision');
+  });
+
   it('survives a failover', async () => {
     await west.fams.succeed('failover', '--yes');
     for (const user of [...APPLICATIONS, 'billing']) expect(await send(await configAt(east, user), 'orders', 'blocked')).toBe('denied');

@@ -180,6 +180,7 @@ export class SimulatedCluster {
       saveComparisons: (all) => call(() => void (this.compared = all)),
       observe: (isSelected) => call(() => this.state(isSelected)),
       acls: () => call(() => [...this.acls]),
+      rejectedPasswords: () => Promise.resolve([]),
       changeAcls: async (create, remove) => {
         const without = (acl: Acl): Acl[] => this.acls.filter((other) => JSON.stringify(other) !== JSON.stringify(acl));
         for (const acl of create) await call(() => (this.acls = [...without(acl), acl]));

@@ -123,11 +123,20 @@ const mirrorUsers = check({
   subject: 'applications',
   explain:
     'Each user that may read or write a mirrored topic on the primary needs the same ACLs on the standby, and a password, an issued ' +
-    'certificate or a common CA in tls.clientCa. None of these is copied. A planned failover is refused while one is missing.',
+    'certificate or a common CA in tls.clientCa. None of these is copied. A planned failover is refused while one is missing, ' +
+    'or while the standby still has a supplied password that has changed, or a certificate that the primary has shut out.',
   judge: ({ status }) =>
     judgeFlow(
       status,
-      ({ access, otherPasswords = [] }, all) => [
+      ({ access, otherPasswords = [], staleCredentials = [] }, all) => [
+        ...staleCredentials.map(({ principal, problem, needsRemoval }) =>
+          warn(
+            escapeInvisibleChars(principal),
+            1,
+            `${problem} on the standby`,
+            remedy`Make the same change there: run ${conditional(changes(`fams-ops provision ${needsRemoval ? '--remove-user NAME ' : ''}-i`, standbyFileOf(all)))}.`,
+          ),
+        ),
         ...otherPasswords.map((user) =>
           okFindingWithAdvice(
             `User:${user}`,

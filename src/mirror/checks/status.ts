@@ -4,7 +4,7 @@ import { mapInParallel, sumOf } from '../../util/collections.js';
 import type { MirrorRecord } from '../model/state.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import type { Remedy } from '../../model/check.js';
-import { missingAccess, writableTopics, usersWithOtherPassword } from '../model/acls.js';
+import { missingAccess, staleCredentials, writableTopics, usersWithOtherPassword, type StaleCredential } from '../model/acls.js';
 import { compareTopics, ENDS_ALLOWANCE, type CompareOptions, type TopicComparison } from '../model/compare/compare.js';
 import { takeSnapshots } from '../model/compare/snapshot.js';
 import { conflictRemedy } from '../plan/conflicts.js';
@@ -70,6 +70,7 @@ export interface MirrorFlow {
   readonly deletedGroups: readonly string[];
   readonly uncopiedGroups: readonly string[];
   readonly access: ReturnType<typeof missingAccess>;
+  readonly staleCredentials?: readonly StaleCredential[];
   /** The users to whom the two inventories supply different passwords. */
   readonly otherPasswords?: readonly string[];
 }
@@ -133,6 +134,7 @@ async function readFlow(pair: Planned, { pause, isCompared = () => false, onProg
     deletedGroups: pair.hasOffsets ? await readDeletedGroups(pair, groups, linked) : [],
     uncopiedGroups: groups.uncopied,
     access: missingAccess(primary, standby, names, groupNames),
+    staleCredentials: staleCredentials(primary, standby, await standby.member.rejectedPasswords()),
     otherPasswords: usersWithOtherPassword(primary, standby),
   };
   if (!isReadable) return { ...common, lags: null, stalled: new Map(), comparisons: null, groups: null };

@@ -181,3 +181,28 @@ type Passwords = Pick<MemberState, 'suppliedPasswords'>;
 
 export const usersWithOtherPassword = (primary: Passwords, standby: Passwords): readonly string[] =>
   [...(primary.suppliedPasswords ?? [])].flatMap(([user, hash]) => ((standby.suppliedPasswords?.get(user) ?? hash) === hash ? [] : [user]));
+
+export interface StaleCredential {
+  readonly principal: string;
+  /** A clause that ends before "on the standby". */
+  readonly problem: string;
+  readonly needsRemoval: boolean;
+}
+
+type Credentials = Pick<MemberState, 'acls' | 'revoked'>;
+
+/** Credentials that were changed on the primary only, so that a failover would bring the previous ones back. */
+export function staleCredentials(
+  primary: Credentials,
+  standby: Credentials,
+  rejectedPasswords: readonly string[],
+): readonly StaleCredential[] {
+  const hasAccess = ({ acls }: Credentials, principal: string): boolean =>
+    acls.some((acl) => acl.principal === principal && acl.permission === 'Allow');
+  const outdated = rejectedPasswords.map((user) => `User:${user}`).filter((one) => hasAccess(primary, one));
+  const shutOut = (primary.revoked ?? []).filter((one) => !hasAccess(primary, one) && hasAccess(standby, one));
+  return [
+    ...outdated.map((principal) => ({ principal, problem: 'does not have its supplied password', needsRemoval: false })),
+    ...shutOut.map((principal) => ({ principal, problem: 'was shut out on the primary, but has access', needsRemoval: true })),
+  ];
+}

@@ -31,6 +31,8 @@ export interface PairMember {
   /** @param isSelected the topics to describe */
   observe(isSelected: (topic: string) => boolean): Promise<MemberState>;
   acls(): Promise<readonly Acl[]>;
+  /** The users whose supplied password is on this machine, and is rejected by the brokers. */
+  rejectedPasswords(): Promise<readonly string[]>;
   /** Confirms the change on every broker. */
   changeAcls(create: readonly Acl[], remove: readonly Acl[]): Promise<void>;
   /** Deletes first. Topics that are already gone, or already exist, are no error. */
@@ -95,6 +97,8 @@ export interface MemberState {
   readonly suppliedPasswords?: ReadonlyMap<string, string>;
   /** The principals for which this cluster has issued a client certificate that is still valid. */
   readonly certificates: readonly string[];
+  /** The principals of the certificates that --remove-user has shut out at some time. */
+  readonly revoked?: readonly string[];
   /** The certificates from `tls.clientCa` that the brokers trust. */
   readonly clientCas: readonly string[];
   /** Ways to write that no ACL can block, each as a clause. */

@@ -3,6 +3,7 @@ import type { ClientQuota, CredentialsAndAcls } from '../acls.js';
 import { CERTIFICATE_PRINCIPAL_PREFIX, isIssuedByFamsOps } from './users.js';
 
 const VALUE = 'consumer_byte_rate';
+const REVOKED = 'fams-ops-revoked:';
 const ISSUED = /^fams-ops-issued:(\d+):([^:]+):(.+)$/;
 
 export interface IssuedClientCertificate {
@@ -17,8 +18,6 @@ export interface IssuedClientCertificate {
 const entry = (name: string, value: number | null): ClientQuota => ({ entity: { 'client-id': name }, values: { [VALUE]: value } });
 
 const nameOf = ({ principal, issuer, notAfter }: IssuedClientCertificate): string => `fams-ops-issued:${notAfter}:${issuer}:${principal}`;
-
-const revocationOf = (principal: string): string => `fams-ops-revoked:${principal}`;
 
 /** The last to expire comes last. */
 export const issuedCertificatesOf = (principal: string, { quotas = [] }: CredentialsAndAcls): readonly IssuedClientCertificate[] =>
@@ -41,9 +40,11 @@ export const recordIssuedCertificate = (issued: IssuedClientCertificate, securit
 export function recordRevocation(principal: string, security: CredentialsAndAcls): readonly ClientQuota[] {
   const issued = issuedCertificatesOf(principal, security);
   const isOwn = principal.startsWith(CERTIFICATE_PRINCIPAL_PREFIX) && !isIssuedByFamsOps(principal);
-  return issued.length === 0 && !isOwn ? [] : [entry(revocationOf(principal), 1), ...issued.map((one) => entry(nameOf(one), null))];
+  return issued.length === 0 && !isOwn ? [] : [entry(REVOKED + principal, 1), ...issued.map((one) => entry(nameOf(one), null))];
 }
 
+export const revokedPrincipalsOf = ({ quotas = [] }: CredentialsAndAcls): readonly string[] =>
+  quotas.flatMap(({ entity }) => (entity['client-id']?.startsWith(REVOKED) === true ? [entity['client-id'].slice(REVOKED.length)] : []));
+
 /** If so, new ACLs for the principal would let its old certificates back in. */
-export const isRevoked = (principal: string, { quotas = [] }: CredentialsAndAcls): boolean =>
-  quotas.some(({ entity }) => entity['client-id'] === revocationOf(principal));
+export const isRevoked = (principal: string, security: CredentialsAndAcls): boolean => revokedPrincipalsOf(security).includes(principal);

@@ -158,12 +158,12 @@ describe('two connectors on one resource', () => {
 
   it.each([
     ['server id 7', mysqlSource, { 'database.server.id': '7' }],
-    ['consumer group g', sink, { topics: 'orders', 'consumer.override.group.id': 'g' }],
+    ['consumer group g', sink, { topics: 'in.orders', 'consumer.override.group.id': 'g' }],
     ['topic history', mysqlSource, { [`${HISTORY}.topic`]: 'history' }],
     ['publication dbz_publication', postgresSource, { 'publication.autocreate.mode': 'filtered' }],
   ])('are refused for the %s', (resource, source, config) => {
     const connectors = ['a', 'b'].map((name) => source(name, { ...config, 'slot.name': name }));
-    expect(errorsOf(clusterWith(connectors), { topics: ['orders'] })).toEqual([expect.stringContaining(`also uses the ${resource}`)]);
+    expect(errorsOf(clusterWith(connectors), { topics: ['in.orders'] })).toEqual([expect.stringContaining(`also uses the ${resource}`)]);
   });
 });
 

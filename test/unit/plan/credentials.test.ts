@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { AppError } from '../../../src/errors/app-error.js';
 import { parseInventory } from '../../../src/inventory/parse.js';
 import { readSuppliedPassword } from '../../../src/kafka/kraft/security/live/supplied-passwords.js';
-import { missingAccess, planWriteBlock, usersWithOtherPassword } from '../../../src/mirror/model/acls.js';
+import { missingAccess, planWriteBlock, usersWithOtherPassword, staleCredentials } from '../../../src/mirror/model/acls.js';
 import type { CredentialsAndAcls, SuppliedPasswordState } from '../../../src/model/acls.js';
 import type { Cluster } from '../../../src/model/cluster.js';
 import type { Action } from '../../../src/model/plan/action.js';
@@ -184,4 +184,13 @@ describe.each([
 it('finds the users to whom a primary and its standby supply different passwords', () => {
   const supplying = (passwords: Record<string, string>) => ({ suppliedPasswords: new Map(Object.entries(passwords)) });
   expect(usersWithOtherPassword(supplying({ a: '1', b: '2', c: '3' }), supplying({ a: '1', b: '4' }))).toEqual(['b']);
+});
+
+it('finds the credentials that were changed on the primary only', () => {
+  const aclsOf = (...keys: readonly string[]) => keys.flatMap((one) => shopWith(one).users.flatMap(requiredAclsOf).map(namedAclOf));
+  const [password, leaked] = ['passwordEnv: A', 'certificate: CN=erp'];
+  const primary = { acls: aclsOf(password), revoked: ['User:cert:CN=erp'] };
+  const stale = staleCredentials(primary, { acls: aclsOf(password, leaked) }, ['shop', 'local']);
+  expect(stale.map(({ principal }) => principal)).toEqual(['User:shop', 'User:cert:CN=erp']);
+  expect(staleCredentials(primary, primary, [])).toEqual([]);
 });

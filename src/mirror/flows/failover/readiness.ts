@@ -4,7 +4,7 @@ import { formatList, pluralize, escapeInvisibleChars } from '../../../util/text.
 import type { GroupWithOffsets } from '../../../model/observed.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import type { RiskName } from '../../../model/plan/action.js';
-import { missingAccess, unblockableWriters } from '../../model/acls.js';
+import { missingAccess, staleCredentials, unblockableWriters } from '../../model/acls.js';
 import { groupsOn } from '../../model/groups.js';
 import { longTransactions, measureLag, stalledPartitions, type PartitionLag } from '../../model/lag.js';
 import { offsetOf, partitionsOf, type PairMember, type MirrorTopic, type Offsets, type Pair, type Pause } from '../../model/member.js';
@@ -89,6 +89,14 @@ const accessErrors = ({ primary, standby }: Pair, names: readonly string[], move
   ),
 ];
 
+const staleCredentialErrors = async ({ primary, standby }: Pair): Promise<readonly AppError[]> =>
+  staleCredentials(primary, standby, await standby.member.rejectedPasswords()).map(({ principal, problem, needsRemoval }) =>
+    refuse(
+      `${escapeInvisibleChars(principal)} ${problem} on ${standby.member.name}`,
+      `Make the same change there: run "fams-ops provision ${needsRemoval ? '--remove-user NAME ' : ''}-i ${standby.member.cluster.file}".`,
+    ),
+  );
+
 export interface Readiness {
   readonly lag: number;
   /** The offsets that each group has not read, which include transaction markers. */
@@ -141,6 +149,7 @@ export async function checkReadiness(
     ...(stalled.length > 0 ? [stalledError(standby, stalled)] : []),
     ...transactions,
     ...accessErrors({ primary, standby }, names, moved),
+    ...(pause === null ? [] : await staleCredentialErrors({ primary, standby })),
     ...activeGroupErrors(primary.member, sourceGroups, topics),
     ...activeGroupErrors(standby.member, targetGroups, topics, moved),
     ...(allow.includes('downtime') ? [] : slow).map((problem) =>

@@ -1,4 +1,5 @@
 // A real cluster as a member of a pair.
+import { compareSuppliedPasswords } from '../../../kafka/live.js';
 import { waitUntil } from '../../../apply/wait.js';
 import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { formatList } from '../../../util/text.js';
@@ -121,6 +122,10 @@ export function createPairMember(name: string, context: MemberContext): PairMemb
     now: () => Date.now() + clockOffsetMs,
     observe: (isSelected) => observe(isSelected, admin, connect, context),
     acls: () => admin.users.listAcls(),
+    async rejectedPasswords() {
+      const states = await compareSuppliedPasswords(resolved, () => admin.users, context.options.env);
+      return [...states].flatMap(([user, { kind }]) => (kind === 'differs' ? [user] : []));
+    },
     changeAcls: (create, remove) => changeAcls(name, create, remove, admin, context),
     changeTopics: (...changes) => changeTopics(name, changes, admin, context),
     respondingBrokers: (listener) => respondingBrokers(listener, context),

@@ -19,7 +19,7 @@ import { MIRROR_CONNECTOR_CLASS, MIRROR_TOPICS, MIRROR_NAME } from '../../model/
 import type { MemberState } from '../../model/member.js';
 import { fetchQuotaOf } from '../../../model/queries/quotas.js';
 import { commonNamesIn, certificatesIn } from '../../../certificates/parse.js';
-import { issuedCertificatesOf } from '../../../model/queries/issued-certificates.js';
+import { issuedCertificatesOf, revokedPrincipalsOf } from '../../../model/queries/issued-certificates.js';
 import type { CredentialsAndAcls } from '../../../model/acls.js';
 import type { ClientTrust } from '../../../model/pki.js';
 import { sha256 } from '../../../util/sha256.js';
@@ -95,12 +95,13 @@ const suppliedPasswordHashesOf = ({ resolved, options }: MemberContext): Readonl
 function clientCertificatesOf(
   clients: ClientTrust | undefined,
   security: CredentialsAndAcls,
-): Pick<MemberState, 'certificates' | 'clientCas'> {
+): Pick<MemberState, 'certificates' | 'clientCas' | 'revoked'> {
   const issuers = commonNamesIn(clients?.authority.certificates ?? '');
   const hasValidCertificate = (principal: string): boolean =>
     issuedCertificatesOf(principal, security).some(({ issuer, notAfter }) => notAfter > Date.now() && issuers.includes(issuer));
   return {
     certificates: security.managedUsers.filter(hasValidCertificate).map((principal) => `User:${principal}`),
+    revoked: revokedPrincipalsOf(security).map((principal) => `User:${principal}`),
     clientCas: certificatesIn(clients?.deployedCas ?? ''),
   };
 }
