@@ -63,6 +63,7 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
     await softwareJars(generation.kafka);
     bed = await startBed({ hosts: HOSTS.length, rootfs: 'java', jvm: 'untuned' });
     fams = new Fams(bed);
+    fams.usesLauncher = true;
     const topics = ['source', 'copy'].map((name) => `{ name: ${name}, partitions: ${PARTITIONS} }`).join(', ');
     await fams.write(
       HOSTS,

@@ -78,6 +78,8 @@ describe('the package', () => {
     symlinkSync(join(folder, 'package/bin/run.js'), join(folder, 'fams-ops'));
     const run = (...args: readonly string[]): ReturnType<CliSandbox['run']> => sandbox.command([join(folder, 'fams-ops'), ...args]).ended;
     expect(await run('--help')).toMatchObject({ code: 0, stderr: '' });
+    // This command starts Node with a heap option.
+    expect(await run('backup', '--help')).toMatchObject({ code: 0, stderr: '' });
     expect(await run('help', 'plan')).toMatchObject({ code: 0, stderr: '' });
     expect(await run('init', '192.168.1.1', '192.168.1.2', '192.168.1.3')).toMatchObject({ code: 0, stderr: '' });
     expect(parseDocument(await run('render', '-o', 'files', '--json'))).toMatchObject({ ok: true, cluster: 'fams' });

@@ -37,6 +37,8 @@ export class Fams {
   readonly inventory: string;
   /** Extra variables for each run, such as those that the inventory names in passwordEnv and passphraseEnv. */
   env: Readonly<Record<string, string>> = {};
+  /** Starts the program as an installed command does, with the heap options of its shell lines. */
+  usesLauncher = false;
 
   /** The layers beneath the changes of `writeInventory`. */
   baseInventory: readonly TestInventory[] = [];
@@ -69,7 +71,15 @@ export class Fams {
   argv(...args: readonly string[]): readonly string[] {
     const end = args.indexOf('--');
     const own = end === -1 ? args : args.slice(0, end);
-    return [process.execPath, this.program, ...own, '-i', this.inventory, '--json', ...(end === -1 ? [] : args.slice(end))];
+    return [
+      ...(this.usesLauncher ? [] : [process.execPath]),
+      this.program,
+      ...own,
+      '-i',
+      this.inventory,
+      '--json',
+      ...(end === -1 ? [] : args.slice(end)),
+    ];
   }
 
   /** As `argv`, for the text output. */
