@@ -18,6 +18,13 @@ export const certificatesIn = (pem: string): readonly string[] => pem.match(PEM_
 
 export const commonNamesIn = (pem: string): readonly string[] => certificatesIn(pem).map((one) => parseCertificate(one)?.name ?? '');
 
+/** The names of the certificates in `pem` whose key is in no certificate of `others`. A renewed CA keeps its key. */
+export function namesWithOtherKey(pem: string, others: string): readonly string[] {
+  const keyOf = (one: string): string | undefined => parseCached(one)?.publicKey.export({ type: 'spki', format: 'pem' }).toString();
+  const keys = certificatesIn(others).map(keyOf);
+  return certificatesIn(pem).flatMap((one) => (keys.includes(keyOf(one)) ? [] : commonNamesIn(one)));
+}
+
 export const privateKeyIn = (pem: string): string | null =>
   /-----BEGIN PRIVATE KEY-----[^-]+-----END PRIVATE KEY-----\n?/.exec(pem)?.[0] ?? null;
 

@@ -16,7 +16,7 @@ export { advertisedClientEndpoints, certificateBootstrapServers, INTERNAL_LISTEN
 export { findDamagedKraftFiles, quorumStatePath } from './kraft/damaged-files.js';
 export { formerHostnames } from './kraft/quorum/replaced-hosts.js';
 export { deployedVersions, featureFloorPath } from './kraft/releases/feature-floor.js';
-export { deployedClientTrust } from './kraft/security/client-trust.js';
+export { clientCaChangeOf, deployedClientTrust } from './kraft/security/client-trust.js';
 export {
   clientCaCertificates,
   deployedListenerCertificate,

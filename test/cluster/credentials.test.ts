@@ -15,6 +15,7 @@ import { startSteadyProducer, steadyRecords } from '../support/clients/steady-pr
 import { installLibrdkafka } from '../support/connect/mirror-pair.js';
 import { BASE } from '../support/faults/faults.js';
 import { CompanyCa } from '../support/fixtures/company-ca.js';
+import { createCa } from '../../src/certificates/issue.js';
 
 type User = NonNullable<TestInventory['users']>[number];
 
@@ -132,6 +133,14 @@ describeCluster('credentials', options, ({ bed, fams, faults, kcat }) => {
       }
     expect(await kcat.consume('orders')).toEqual(expect.arrayContaining(sent));
     canaries.addPrivateKeys('the key of billing', pki.read('billing.kcat.key.pem'));
+  });
+
+  it('refuses to replace the CA of a certificate user in one step', async () => {
+    pki.write('other-ca.crt', (await createCa(new Date(), new Date(Date.now() + 86_400_000))).certificate);
+    await fams.writeInventory({ users: [...users.values()], tls: { ...tls, clientCa: 'pki/other-ca.crt' } });
+    expect(JSON.stringify(await fams.fail(5, 'RISK_REFUSED', 'provision'))).toContain('Keep both CAs');
+    await declare();
+    expect(await provision()).toEqual([]);
   });
 
   it('gives nothing to a certificate that the inventory does not declare, whatever its subject', async () => {

@@ -2,9 +2,9 @@
 import { KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
 import { formatList } from '../../util/text.js';
-import { plannerOf } from '../../kafka/index.js';
+import { clientCaChangeOf, plannerOf } from '../../kafka/index.js';
 import { clientListenersSource, summarizeClientListeners } from '../../kafka/live.js';
-import type { ProvisionScope } from '../../model/pki.js';
+import type { ClusterPki, ProvisionScope } from '../../model/pki.js';
 import type { Action, ActionKind, Risk, Stage } from '../../model/plan/action.js';
 import type { ClusterObservation, ObservationWithReadCache } from '../../run/observe.js';
 import type { FlowOptions } from '../../run/options.js';
@@ -59,7 +59,8 @@ export function protectClients<S extends Stage>(
 function guardRestarts<S extends Stage>(stages: readonly S[], { resolved }: ClusterObservation): readonly S[] {
   const listeners = resolved.trust?.clientListeners;
   const failing = [...(listeners ?? [])].filter(([, { problem }]) => problem !== null);
-  if (failing.length === 0) return stages;
+  const caRisks = replacedClientCaRisks(resolved.trust);
+  if (failing.length + caRisks.length === 0) return stages;
   const repairs = stages
     .flatMap(({ actions }) => actions)
     .filter(({ kind, component }) => component === KAFKA_COMPONENT && REPAIRS.includes(kind));
@@ -77,9 +78,17 @@ function guardRestarts<S extends Stage>(stages: readonly S[], { resolved }: Clus
     ...stage,
     actions: [
       ...stage.actions.filter((action) => !stopsWorkingBroker(action)),
-      ...stage.actions.filter(stopsWorkingBroker).map((action) => ({ ...action, risks: [...action.risks, ...risks] })),
+      ...stage.actions.filter(stopsWorkingBroker).map((action) => ({ ...action, risks: [...action.risks, ...risks, ...caRisks] })),
     ],
   }));
+}
+
+/** If one edit adds a CA and removes another, no client has had a chance to move. */
+function replacedClientCaRisks(trust: ClusterPki | null): readonly Risk[] {
+  const { added, removed } = clientCaChangeOf(trust);
+  const detail = `clients with a certificate from the CA ${formatList(removed)} are cut off`;
+  const remedy = 'Keep both CAs in tls.clientCa until every client has moved.';
+  return added.length > 0 && removed.length > 0 ? [{ name: 'downtime', detail, lasting: true, remedy }] : [];
 }
 
 const REPAIRS: readonly ActionKind[] = ['service-start', 'service-restart', 'listener-certificate'];

@@ -1,6 +1,6 @@
 // The CAs that the certificate listener trusts: the client CA of fams-ops, and those in `tls.clientCa`. No other listener trusts them.
 // The client CA is independent of the cluster CA, so that a rotation of the cluster CA leaves client certificates valid.
-import { clientCaName, parseCertificate } from '../../../certificates/parse.js';
+import { clientCaName, namesWithOtherKey, parseCertificate } from '../../../certificates/parse.js';
 import { refusal, type AppError } from '../../../errors/app-error.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { CertificateAuthority, ClientTrust, ClusterPki } from '../../../model/pki.js';
@@ -59,9 +59,16 @@ export function deployedClientTrust(
   return { authority: known.find(({ key }) => key !== null) ?? assumed ?? null, newest, keyless: newest?.certificates ?? '', otherCas };
 }
 
+/** The names of the CAs that an edit of `tls.clientCa` adds and removes. */
+export function clientCaChangeOf(trust: ClusterPki | null): { readonly added: readonly string[]; readonly removed: readonly string[] } {
+  const { deployedCas = '', otherCas = '' } = trust?.clients ?? {};
+  return { added: namesWithOtherKey(otherCas, deployedCas), removed: namesWithOtherKey(deployedCas, otherCas) };
+}
+
 export function reviewClientTrust(trust: ClusterPki | null): { readonly refusals: readonly AppError[]; readonly notes: readonly string[] } {
   const problem = trust?.clients?.problem;
-  if (problem === undefined) return { refusals: [], notes: [] };
+  const notes = clientCaChangeOf(trust).removed.map((ca) => `warning: the brokers will reject the client certificates from the CA ${ca}`);
+  if (problem === undefined) return { refusals: [], notes };
   if (problem.isHarmless) return { refusals: [], notes: [`The brokers keep their current client CAs: ${problem.reason}.`] };
   return { refusals: refusal('CERTIFICATE_REFUSED', `Cannot use tls.clientCa: ${problem.reason}.`, { todo: [problem.remedy] }), notes: [] };
 }

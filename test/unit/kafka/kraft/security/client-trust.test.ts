@@ -14,7 +14,7 @@ import { clientCaName } from '../../../../../src/certificates/parse.js';
 import { kafkaCertificates } from '../../../../../src/kafka/kraft/checks/certificates.js';
 import { nodeCertificatesSource } from '../../../../../src/kafka/kraft/security/live/peer-certificates.js';
 import { kafkaClientCertificates } from '../../../../../src/kafka/kraft/checks/client-certificates.js';
-import { deployedClientTrust } from '../../../../../src/kafka/kraft/security/client-trust.js';
+import { deployedClientTrust, reviewClientTrust } from '../../../../../src/kafka/kraft/security/client-trust.js';
 import { usersAndAclsSource } from '../../../../../src/kafka/live/sources.js';
 import { buildCheckEvidence, clusterEvidenceEntry, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
 import { facts as factsSource } from '../../../../../src/model/checks/check.js';
@@ -131,6 +131,13 @@ it('says why a broker would reject a client certificate', () => {
   expect(reason('web', 'erp', 'middle')).toContain('does not match the key');
   expect(reason('web', 'web')).toContain('lacks clientAuth');
   expect(reason('expired', 'expired')).toContain('expired at');
+});
+
+it('names a CA that tls.clientCa loses', () => {
+  const notes = (...cas: readonly string[]) =>
+    reviewClientTrust(base.trust && { ...base.trust, clients: { ...clients, deployedCas: pki.pem('x1'), otherCas: pki.pem(...cas) } })
+      .notes;
+  expect([notes('x1', 'x2'), notes('x2')]).toEqual([[], [expect.stringContaining('from the CA x1')]]);
 });
 
 it('takes only valid CAs from tls.clientCa, in any order, and keeps what is deployed', async () => {
