@@ -37,6 +37,8 @@ export function clientDefectOf(key: string, chain: string, trusted: string, now:
   if (!matchesKey(leaf, key)) return { reason: 'does not match the key', remedy: 'Use the key that the certificate was requested for.' };
   if (!allows(leaf.keyUsage, CLIENT_AUTH))
     return { reason: 'lacks clientAuth in its extended key usage', remedy: 'Request a TLS client certificate.' };
+  if (((decode(leaf)?.usages ?? KeyUsageFlags.digitalSignature) & KeyUsageFlags.digitalSignature) === 0)
+    return { reason: 'lacks digitalSignature in its key usage', remedy: 'Request a TLS client certificate.' };
   if (cas.length === 0 || sent.some((one) => cas.some((ca) => one.issuer === ca.subject))) return null;
   return {
     reason: `leads to ${issuerOf(sent.at(-1) ?? leaf)}, which the brokers do not trust`,

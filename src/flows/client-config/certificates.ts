@@ -46,17 +46,23 @@ export async function issuedCertificateLogin({ user, users, observation, live }:
 /** The config refers to USER.pem beside it, which is tested if it exists. @throws AppError CERTIFICATE_REFUSED */
 export async function ownCertificateLogin({ user, path, observation }: LoginRequest, subject: string): Promise<PreparedLogin> {
   const keystore = join(dirname(path), `${user.name}.pem`);
-  const pem = await readFile(keystore, 'utf8').catch(() => null);
+  const pem = await readFile(keystore, 'utf8').then(
+    (text) => text.replaceAll('\r\n', '\n'),
+    () => null,
+  );
   const contents = 'the unencrypted PKCS #8 key, the certificate and its intermediate certificates';
   if (pem === null) return { login: { keystore }, test: null, todo: `Put ${contents} in ${keystore}.` };
   const refuse = (problem: string, todo: string): AppError =>
     new AppError('CERTIFICATE_REFUSED', `${keystore} ${problem}. Nothing was written.`, { where: { file: keystore }, todo: [todo] });
   const [key, certificate] = [privateKeyIn(pem), certificatesIn(pem).join('')];
   if (key === null || parseCertificate(certificate) === null)
-    throw refuse(`does not have ${contents}`, `Create it with "(openssl pkey -in KEY; cat CERTIFICATE) >${keystore}".`);
+    throw refuse(`does not have ${contents}`, `Create it with "(openssl pkey -in KEY; cat CERTIFICATE INTERMEDIATES) >${keystore}".`);
   // A handshake succeeds with any subject, so the login cannot show a mismatch.
-  const actual = subjectOfCertificate(certificate);
-  if (actual === null || withoutStringTypes(actual) !== withoutStringTypes(subject))
+  const subjects = certificatesIn(certificate).map(subjectOfCertificate);
+  const [actual] = subjects;
+  const position = subjects.findIndex((one) => one !== null && withoutStringTypes(one) === withoutStringTypes(subject));
+  if (position > 0) throw refuse('has its certificates in the wrong order', 'Put the client certificate before the intermediate ones.');
+  if (position < 0)
     throw refuse(
       `has the subject ${actual ?? '(unsupported)'}, but user ${user.name} has ${subject}`,
       'Use another certificate, or put this subject in the inventory and run "fams-ops provision".',

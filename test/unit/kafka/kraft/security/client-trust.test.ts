@@ -130,6 +130,8 @@ it('says why a broker would reject a client certificate', () => {
   expect(reason('erp', 'erp')).toContain('leads to "CN=middle"');
   expect(reason('web', 'erp', 'middle')).toContain('does not match the key');
   expect(reason('web', 'web')).toContain('lacks clientAuth');
+  pki.issue('cipher', 'x1', 'keyUsage=keyEncipherment');
+  expect(reason('cipher', 'cipher')).toContain('lacks digitalSignature');
   expect(reason('expired', 'expired')).toContain('expired at');
 });
 
