@@ -35,7 +35,7 @@ import { featureFlagsOf, provisionParticipantsOf, requireFeatureFlags } from '..
 import { hasCertificateUsers } from '../model/queries/users.js';
 import { newClientCaNotes, passwordRefusals, revokedCertificateRefusals, cutOffCertificateRefusals } from '../plan/credentials.js';
 
-export interface ProvisionOptions extends DeployOptions, ProvisionRequest {
+export interface ProvisionOptions extends DeployOptions, Omit<ProvisionRequest, 'allow'> {
   /** Also raise the feature levels to the defaults of the release. */
   readonly finalize?: boolean;
 }

@@ -4,6 +4,7 @@ import type { ProvisionStage } from '../plan/provision-order.js';
 import type { ClusterObservation } from './observe.js';
 import type { ReconcileDecision } from './reconcile/reconcile.js';
 import type { Run } from './run.js';
+import type { RiskName } from '../model/plan/action.js';
 
 export type ProvisionDecision = ReconcileDecision<ProvisionStage>;
 
@@ -11,6 +12,7 @@ export type ProvisionDecision = ReconcileDecision<ProvisionStage>;
 export interface ProvisionRequest {
   /** Users to delete from the cluster after they were removed from the inventory. */
   readonly removeUsers?: readonly string[];
+  readonly allow?: readonly RiskName[];
 }
 
 /** Lasts for one run, so that its executors can use the connections that its plan has opened. */

@@ -14,19 +14,22 @@ import { misspelledKeyNotes, unknownClassErrors, validationError } from '../plan
 import { planConnectors } from '../plan/connectors.js';
 import { pluginVersionNotes } from '../plan/workers.js';
 import { reviewConnectors } from '../plan/rules/review.js';
-import { createConnectAdmin } from '../live/admin.js';
+import { createConnectAdmin, READ_MS } from '../live/admin.js';
 import type { ProvisionRequest, ProvisionParticipant, ProvisionDecision } from '../../run/participants.js';
 import { connectorExecutors } from './executors.js';
 import { placeStages } from '../../plan/provision-order.js';
 import { protectWorkers } from './workers.js';
-import type { Connector } from '../model/settings.js';
 import { lostStateOf } from '../plan/rules/topics.js';
+import type { RuleInputs } from '../plan/rules/rule.js';
+import { reviewChanges } from '../plan/changes.js';
+import { readEmptyStateTopics } from '../live/sources.js';
 
 interface ConnectorRequest {
   /** Whether to let a worker validate the changed configs now. They are validated again when they are applied. */
   readonly validates: boolean;
   /** The names given with --remove-connector. */
   readonly toRemove: readonly string[];
+  readonly allowsDataLoss: boolean;
 }
 
 const LAST_WORKER_NOTE =
@@ -51,18 +54,26 @@ export function requireConnectFlags({ connect }: Cluster, { removeConnectors = [
     });
 }
 
-export const connectParticipant = ({ removeConnectors = [] }: ProvisionRequest): ProvisionParticipant => ({
+export const connectParticipant = ({ removeConnectors = [], allow = [] }: ProvisionRequest): ProvisionParticipant => ({
   executors: connectorExecutors(createConnectAdmin),
   plan: async (decision, observed, run, probing) =>
-    protectWorkers(await addConnectors(decision, observed, run, { validates: probing, toRemove: removeConnectors }), observed),
+    protectWorkers(
+      await addConnectors(decision, observed, run, {
+        validates: probing,
+        toRemove: removeConnectors,
+        allowsDataLoss: allow.includes('data-loss'),
+      }),
+      observed,
+    ),
 });
 
 async function addConnectors(
   decision: ProvisionDecision,
-  { resolved, facts, metadata }: ClusterObservation,
-  { cluster, connections, options, bundles }: Run,
-  { validates, toRemove }: ConnectorRequest,
+  observed: ClusterObservation,
+  run: Run,
+  { validates, toRemove, allowsDataLoss }: ConnectorRequest,
 ): Promise<ProvisionDecision> {
+  const [{ resolved, facts }, { cluster, connections, options, bundles }] = [observed, run];
   if (cluster.connect === undefined) {
     const hasWorker = [...facts.values()].some(({ services }) => services[CONNECT]?.state === 'running');
     return hasWorker ? { ...decision, notes: [...decision.notes, LAST_WORKER_NOTE] } : decision;
@@ -83,18 +94,9 @@ async function addConnectors(
     readConnectorFiles(cluster, facts, admin),
   ]);
   const plan = planConnectors({ cluster, deployed, ...files, host, env: options.env, toRemove });
-  const topics = metadata.ok ? activeTopics(metadata.value).map(({ name }) => name) : null;
-  const review = reviewConnectors({
-    cluster,
-    deployed,
-    toRemove,
-    installed: [...files.workers.values(), ...files.formerWorkers.values()].flatMap(({ certificates }) => certificates),
-    topics,
-    withOffsets: await namesWithOffsets(
-      cluster.connect.connectors.filter((one) => lostStateOf(one, { deployed, topics }).length > 0),
-      admin,
-    ),
-  });
+  const installed = [...files.workers.values(), ...files.formerWorkers.values()].flatMap(({ certificates }) => certificates);
+  const review = reviewConnectors({ cluster, deployed, toRemove, installed, ...(await readTopicState(observed, run, deployed, admin)) });
+  const changes = reviewChanges(cluster, deployed ?? []);
   const classes = Object.values(bundles).flatMap((bundle) => bundle.classes ?? []);
   const versionNotes = pluginVersionNotes(cluster, deployed ?? [], Object.values(bundles));
   const unknown = unknownClassErrors(cluster, deployed ?? [], classes);
@@ -110,15 +112,37 @@ async function addConnectors(
       ...placeStages('secrets', [plan.secrets]),
       ...placeStages('connectors', [plan.connectors, ...(options.limit.length === 0 ? [plan.cleanup] : [])]),
     ],
-    notes: [...decision.notes, ...review.notes, ...plan.notes, ...versionNotes, ...validated.flatMap(({ notes }) => notes)],
+    notes: [
+      ...decision.notes,
+      ...changes.warnings,
+      ...review.notes,
+      ...plan.notes,
+      ...versionNotes,
+      ...validated.flatMap(({ notes }) => notes),
+    ],
     refusals: [...decision.refusals, ...unknown, ...review.refusals, ...validated.flatMap(({ error }) => error ?? [])],
-    blockers: [...(decision.blockers ?? []), ...plan.blockers],
+    warnings: [...(decision.warnings ?? []), ...changes.warnings],
+    blockers: [...(decision.blockers ?? []), ...plan.blockers, ...(allowsDataLoss ? [] : changes.detaching)],
   };
 }
 
-async function namesWithOffsets(connectors: readonly Connector[], admin: ConnectAdmin): Promise<readonly string[]> {
-  const offsets = await Promise.all(connectors.map(({ name }) => admin.offsets(name).catch(() => null)));
-  return connectors.filter((_, i) => offsets[i]?.length !== 0).map(({ name }) => name);
+async function readTopicState(
+  { resolved, metadata }: ClusterObservation,
+  { cluster, connections, dependencies }: Run,
+  deployed: readonly DeployedConnector[] | null,
+  admin: ConnectAdmin,
+): Promise<Pick<RuleInputs, 'topics' | 'purgedTopics' | 'withOffsets'>> {
+  if (!metadata.ok) return { topics: null };
+  const open = () =>
+    Promise.resolve([dependencies.createAdmin(resolved, connections.live, READ_MS, metadata.value), metadata.value] as const);
+  const empty = await readEmptyStateTopics(deployed ?? [], open).catch(() => []);
+  const state = {
+    topics: activeTopics(metadata.value).map(({ name }) => name),
+    purgedTopics: [...empty].flatMap(([topic, end]) => (end > 0 ? [topic] : [])),
+  };
+  const affected = (cluster.connect?.connectors ?? []).filter((one) => lostStateOf(one, { deployed, ...state }).length > 0);
+  const offsets = await Promise.all(affected.map(({ name }) => admin.offsets(name).catch(() => null)));
+  return { ...state, withOffsets: affected.filter((_, i) => offsets[i]?.length !== 0).map(({ name }) => name) };
 }
 
 /** The secrets and certificates on the reachable hosts that are or were workers, and the secret files on the local machine. */

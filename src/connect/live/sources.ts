@@ -3,8 +3,8 @@ import { stateTopicsOf } from '../model/plugin-clients.js';
 import { instanceOnHost, instancesOf } from '../../model/queries/instances.js';
 import { activeTopics } from '../../model/queries/topics.js';
 import { consumerGroupsSource, metadata, readFetchableEndOffsets } from '../../kafka/live.js';
-import type { ConnectorFiles, ConnectState } from '../model/admin.js';
-import type { ConsumerGroup, ReadResult } from '../../model/observed.js';
+import type { ConnectorFiles, ConnectState, DeployedConnector } from '../model/admin.js';
+import type { ConsumerGroup, ReadResult, ClusterMetadata } from '../../model/observed.js';
 import { hostDirsOf } from '../../service-files/paths.js';
 import { CONNECT, sinkGroupOf } from '../model/names.js';
 import { createConnectAdmin, READ_MS, readConnectState, requireHealthy } from './admin.js';
@@ -16,6 +16,7 @@ import { errorMessageOf } from '../../errors/app-error.js';
 import { ops, remedy } from '../../model/checks/remedy.js';
 import { restartRemedy, defineClusterDataSource, defineHostDataSource } from '../../model/checks/check.js';
 import type { EvidenceReadContext } from '../../model/check.js';
+import type { KafkaAdmin } from '../../model/kafka-admin.js';
 
 /** Reading the certificate, then up to three requests. */
 const DEADLINE_MS = 5 * READ_MS;
@@ -90,7 +91,8 @@ export const connectorsSource = defineClusterDataSource<ConnectorsEvidence>({
     const groups = resolved.cluster.connect?.connectors.some(isSink) === true ? await readGroups() : undefined;
     const workers = await readConnectState(resolved, live);
     // If Kafka cannot be read, its own checks say so.
-    const state = { ...workers, emptyTopics: await readEmptyStateTopics(workers, context).catch(() => []) };
+    const empty = await readEmptyStateTopics(workers.connectors, () => openAdmin(context)).catch(() => null);
+    const state = { ...workers, emptyTopics: [...(empty?.keys() ?? [])] };
     if (!state.connectors.some(isSink)) return { ...state, groups: groups ?? null };
     // The groups cannot be read without the metadata, so a sink is `unknown` if this fails.
     const topics = await context.once(metadata).then(
@@ -102,17 +104,27 @@ export const connectorsSource = defineClusterDataSource<ConnectorsEvidence>({
   },
 });
 
-async function readEmptyStateTopics({ connectors }: ConnectState, context: EvidenceReadContext): Promise<readonly string[]> {
+/** The end offset of each state topic of these connectors that has no records. */
+export async function readEmptyStateTopics(
+  connectors: readonly DeployedConnector[],
+  open: () => Promise<readonly [KafkaAdmin, ClusterMetadata]>,
+): Promise<ReadonlyMap<string, number>> {
   const wanted = new Set(connectors.flatMap(stateTopicsOf).map(({ name }) => name));
-  if (wanted.size === 0) return [];
-  const current = await context.once(metadata);
+  if (wanted.size === 0) return new Map();
+  const [admin, current] = await open();
   const partitions = activeTopics(current).flatMap(({ name }) => (wanted.has(name) ? [{ topic: name, partition: 0 }] : []));
-  const admin = context.createAdmin(context.resolved, context.live, READ_MS, current);
   const [starts, ends] = await Promise.all([admin.listOffsets(partitions, 'first'), admin.listOffsets(partitions, 'end')]);
-  return partitions.flatMap((one) => {
-    const [start, end] = [starts.get(partitionName(one)), ends.get(partitionName(one))];
-    return start?.ok === true && end?.ok === true && start.value === end.value ? [one.topic] : [];
-  });
+  return new Map(
+    partitions.flatMap((one) => {
+      const [start, end] = [starts.get(partitionName(one)), ends.get(partitionName(one))];
+      return start?.ok === true && end?.ok === true && start.value === end.value ? [[one.topic, end.value] as const] : [];
+    }),
+  );
+}
+
+async function openAdmin(context: EvidenceReadContext): Promise<readonly [KafkaAdmin, ClusterMetadata]> {
+  const current = await context.once(metadata);
+  return [context.createAdmin(context.resolved, context.live, READ_MS, current), current];
 }
 
 /** They only explain a stall, so the caller can do without them. */
@@ -124,6 +136,6 @@ async function readStableOffsets(
   const names = new Set(connectors.filter(isSink).map(sinkGroupOf));
   const lagging = groups.flatMap(({ name, partitions }) => (names.has(name) ? partitions.filter((one) => lagOf(one) !== 0) : []));
   if (lagging.length === 0) return new Map();
-  const admin = context.createAdmin(context.resolved, context.live, READ_MS, await context.once(metadata));
+  const [admin] = await openAdmin(context);
   return readFetchableEndOffsets(admin, [...new Map(lagging.map((one) => [partitionName(one), one])).values()]);
 }

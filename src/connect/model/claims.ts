@@ -3,11 +3,11 @@ import { stateTopicsOf } from './plugin-clients.js';
 import type { Claim, NamedConfig } from './plugins/family.js';
 import { profileOf } from './plugins/registry.js';
 import { isSink } from './connector-type.js';
-import { sinkGroupOf } from './names.js';
+import { sinkGroupOf, SINK_GROUP_KEY } from './names.js';
 
 const groupClaimOf = (connector: NamedConfig): Claim => ({
   resource: `consumer group ${sinkGroupOf(connector)}`,
-  key: 'consumer.override.group.id',
+  key: SINK_GROUP_KEY,
   ifShared: 'each gets only a part of the records of a topic that both read',
 });
 

@@ -27,8 +27,9 @@ export const pluginBundleName = (plugin: string): string => `plugin-${plugin}`;
 /** The common name of the connector's certificate. */
 export const certificateNameOf = (connector: string): `connector-${string}` => `connector-${connector}`;
 
-export const sinkGroupOf = ({ name, config }: Pick<Connector, 'name' | 'config'>): string =>
-  config['consumer.override.group.id'] ?? `connect-${name}`;
+export const SINK_GROUP_KEY = 'consumer.override.group.id';
+
+export const sinkGroupOf = ({ name, config }: Pick<Connector, 'name' | 'config'>): string => config[SINK_GROUP_KEY] ?? `connect-${name}`;
 
 export const secretsDirOf = (cluster: Cluster, host: Host): string => `${hostDirsOf(cluster, host).conf}/connect-secrets`;
 

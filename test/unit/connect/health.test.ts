@@ -150,6 +150,11 @@ describe('a connector that Connect reports as running', () => {
     ],
     ['works on with an emptied schema history', { config: { 'connector.class': 'MySqlConnector' } }, /^warn: will fail at its next start/],
     ['is a sink that commits after repeats', { lag: 0, activity: { failureAgesMs: [20_000, 8000], committed: 9, repeats: 2 } }, /^ok/],
+    [
+      'is a MongoDB sink that tolerates errors',
+      { lag: 0, config: { 'connector.class': 'MongoSink', 'errors.tolerance': 'all' } },
+      /^warn: may drop/,
+    ],
     ['skipped records more than a day ago', { lag: 0, activity: rejected(700, 0, 25 * 3_600_000) }, /^ok/],
     ['has dead-lettered some records', { lag: 0, config: DEAD_LETTERS, activity: rejected(0, 700, 9e12) }, /^ok/],
     [

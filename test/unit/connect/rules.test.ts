@@ -168,22 +168,18 @@ describe('two connectors on one resource', () => {
 });
 
 it.each([
-  [{ 'table.include.list': 'public.a,public.b', 'publication.autocreate.mode': 'disabled' }, /rows of public\.b .*ALTER PUBLICATION/],
-  [{ 'slot.name': 'other' }, /in slot first, which will keep WAL/],
   [{ 'consumer.override.auto.offset.reset': 'latest' }, /skips what a new partition/],
-])('warns of the change %j, which loses records', (change, note) => {
-  const config = { 'table.include.list': 'public.a', 'slot.name': 'first' };
-  const deployed = deployedFrom(clusterWith([postgresSource('a', config)]));
-  expect(review(clusterWith([postgresSource('a', { ...config, ...change })]), { deployed })).toEqual({
-    refusals: [],
-    notes: [expect.stringMatching(note)],
-  });
+  [{ 'errors.tolerance': 'all' }, /may drop more than is counted/],
+])('warns of a sink with %j', (config, note) => {
+  const cluster = clusterWith([sink('a', { topics: 'in.orders', ...config })]);
+  expect(review(cluster)).toEqual({ refusals: [], notes: [expect.stringMatching(note)] });
 });
 
 it('does not replace a deleted schema history with an empty one, unless the connector starts anew or rebuilds it', () => {
   const cluster = clusterWith([mysqlSource('a')]);
   const inputs = { deployed: deployedFrom(cluster), withOffsets: ['a'] };
-  expect(errorsOf(cluster, inputs)).toEqual([expect.stringContaining('topic schema-history.a has been deleted')]);
+  expect(errorsOf(cluster, inputs)).toEqual([expect.stringContaining('topic schema-history.a have been deleted')]);
+  expect(errorsOf(cluster, { ...inputs, topics: ['schema-history.a'], purgedTopics: ['schema-history.a'] })).toHaveLength(1);
   expect(errorsOf(cluster, { ...inputs, topics: ['schema-history.a'] })).toEqual([]);
   expect(errorsOf(cluster, { ...inputs, withOffsets: [] })).toEqual([]);
   expect(errorsOf(clusterWith([mysqlSource('a', { 'snapshot.mode': 'recovery' })]), inputs)).toEqual([]);

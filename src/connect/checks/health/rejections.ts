@@ -43,7 +43,7 @@ export function judgeRejections(
     const count = sumOf(drops, ({ dropped }) => dropped);
     const keep = connector.type === 'sink' ? `Set ${DEAD_LETTER_KEY} to keep such records, and` : 'Set';
     const fix = !/^all$/i.test(connector.config['errors.tolerance']?.trim() ?? '')
-      ? remedy`${ops.logs(CONNECT)} has a warning for each record that its plugin has dropped. Check its config for a setting that allows that.`
+      ? remedy`${ops.logs(CONNECT)} has a warning for each record that its plugin has dropped. It says why.`
       : topic === ''
         ? remedy`${keep} errors.log.enable to see why they fail. Without errors.tolerance, the task stops at a bad record instead.`
         : remedy`Check ${ops.logs(CONNECT)}: records are dropped if topic ${topic} does not accept them, as without an ACL or above its max.message.bytes.`;
@@ -54,11 +54,11 @@ export function judgeRejections(
     const skipped = `has skipped ${pluralize(count - deleted, 'record')} that no dead letter topic holds, the last ${when} ago${cause}`;
     return warning(deleted === 0 ? skipped : `${skipped}; ${missed}`, fix);
   }
-  const [silent] = Object.entries(profileOf(connector.config)?.silentSkips?.(connector.config) ?? {});
+  const [silent] = profileOf(connector.config)?.silentSkips?.(connector.config) ?? [];
   if (silent !== undefined)
     return warning(
-      `may drop records without a trace, because of its ${silent[0]}`,
-      remedy`Remove that key, or set it to ${silent[1]} to have them counted. Then run ${conditional(ops.provision)}.`,
+      `may drop records without a trace, because of its ${silent.key}`,
+      remedy`Remove that key, or ${silent.fix} to have them counted. Then run ${conditional(ops.provision)}.`,
     );
   const inARow = Math.max(0, ...activities.map(({ records, rejectedInARow }) => (records === null ? 0 : rejectedInARow)));
   if (topic === '' || inARow < limits.deadLettersInARow) return null;

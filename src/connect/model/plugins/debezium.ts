@@ -104,12 +104,17 @@ function heartbeatsOf(config: ConnectorConfig): Heartbeats | null {
   return intervalMs > 0 ? { intervalMs, advance: hasQuery ? advance : null } : null;
 }
 
-function addedTableWarnings(before: ConnectorConfig, after: ConnectorConfig, firstStep = ''): readonly ChangeWarning[] {
-  return ['table.include.list', 'collection.include.list'].flatMap((key) => {
+function sourceChangeWarnings(before: ConnectorConfig, after: ConnectorConfig, firstStep = ''): readonly ChangeWarning[] {
+  const tables = ['table.include.list', 'collection.include.list'].flatMap((key) => {
     const added = listIn(after[key]).filter((table) => before[key] !== undefined && !listIn(before[key]).includes(table));
     const hint = `${firstStep}To copy them, send the connector a snapshot signal or reset it, or give the table a connector of its own.`;
-    return added.length === 0 ? [] : [{ key, message: `the existing rows of ${added.join(', ')} will not be copied`, hint }];
+    return added.length === 0
+      ? []
+      : [{ key, message: `the existing rows of ${added.join(', ')} will not be copied`, hint, detaches: false }];
   });
+  const message = `its offsets belong to the prefix ${prefixOf(before)}, and the topics with that prefix get no more records`;
+  const prefix = { key: 'topic.prefix', message, hint: 'Keep that prefix. Otherwise it takes a new snapshot.', detaches: true };
+  return prefixOf(before) === prefixOf(after) ? tables : [...tables, prefix];
 }
 
 function postgresChangeWarnings(before: ConnectorConfig, after: ConnectorConfig): readonly ChangeWarning[] {
@@ -119,8 +124,9 @@ function postgresChangeWarnings(before: ConnectorConfig, after: ConnectorConfig)
     key: 'slot.name',
     message: `the changes after its offsets are in slot ${slotOf(before)}, which will keep WAL until it is dropped`,
     hint: 'Keep that name, unless the new slot is a copy of it. Otherwise the task fails until it is reset.',
+    detaches: true,
   };
-  return [...addedTableWarnings(before, after, isManual ? publish : ''), ...(slotOf(before) === slotOf(after) ? [] : [slot])];
+  return [...sourceChangeWarnings(before, after, isManual ? publish : ''), ...(slotOf(before) === slotOf(after) ? [] : [slot])];
 }
 
 const NO_LONGER_AVAILABLE = /but this is no longer available on the server/;
@@ -145,9 +151,9 @@ const source = {
   topics: metadataTopics,
   output: outputBy(null),
   heartbeats: heartbeatsOf,
-  changeWarnings: addedTableWarnings,
+  changeWarnings: sourceChangeWarnings,
   silentSkips: (config) =>
-    Object.fromEntries(SKIP_KEYS.filter((key) => /^(skip|ignore)$/i.test(config[key] ?? '')).map((key) => [key, 'warn'])),
+    SKIP_KEYS.filter((key) => /^(skip|ignore)$/i.test(config[key] ?? '')).map((key) => ({ key, fix: 'set it to warn' })),
   lostPosition: [
     { error: NO_LONGER_AVAILABLE, advice: () => 'The database has deleted the changes after its offsets. Keep its log for longer.' },
   ],
@@ -230,7 +236,7 @@ export const debezium: PluginFamily = {
   ],
   // A snapshot starts over after a restart, unless it is incremental.
   unfinishedOffset: /"snapshot":(true|"(?!INCREMENTAL|false)\w+")(?!.*"snapshot_completed":true)/,
-  skipWarning: /The event will be ignored|and the event be skipped|^Error while processing event at offset/,
+  skipWarning: /The event will be ignored|and the event be skipped|^Error while processing event at offset|^Received DML /,
   // Each connector is published as an archive with its drivers, which its POM leaves out.
   packaging: (group, artifact) =>
     group === 'io.debezium' && artifact.startsWith('debezium-connector-') ? { type: 'tar.gz', classifier: 'plugin' } : undefined,

@@ -29,8 +29,8 @@ export interface ConnectorProfile {
   /** The topics of a source's data, before transformations; null if the config does not tell. */
   readonly output?: (config: ConnectorConfig) => SourceOutput | null;
   readonly claims?: (connector: NamedConfig) => readonly Claim[];
-  /** The keys with which this config lets the plugin drop records without a `skipWarning`, and the value that makes it log one. */
-  readonly silentSkips?: (config: ConnectorConfig) => ConnectorConfig;
+  /** The keys with which this config lets the plugin drop records that nothing counts, and how to have them counted. */
+  readonly silentSkips?: (config: ConnectorConfig) => readonly { readonly key: string; readonly fix: string }[];
   /** Null if this config turns them off. */
   readonly heartbeats?: (config: ConnectorConfig) => Heartbeats | null;
   /** The effects of a config change that users do not expect, each with the config key and what to do. */
@@ -45,6 +45,8 @@ export interface ChangeWarning {
   readonly key: string;
   readonly message: string;
   readonly hint: string;
+  /** Whether the connector cannot continue from its offsets afterwards. */
+  readonly detaches: boolean;
 }
 
 /** Records that a source writes also when it has no input. */

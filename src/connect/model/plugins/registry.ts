@@ -2,10 +2,11 @@
 import type { ConnectorConfig, MavenPackaging } from '../settings.js';
 import { apacheKafka } from './apache-kafka.js';
 import { debezium } from './debezium.js';
+import { mongodb } from './mongodb.js';
 import type { ConnectorProfile, PluginFamily } from './family.js';
 import { listIn, withPrefix } from '../config-values.js';
 
-const FAMILIES: readonly PluginFamily[] = [apacheKafka, debezium];
+const FAMILIES: readonly PluginFamily[] = [apacheKafka, debezium, mongodb];
 
 /** The connectors that every worker has without a plugin. */
 export const BUILT_IN_CONNECTORS = apacheKafka.connectors.flatMap(({ classes }) => classes);

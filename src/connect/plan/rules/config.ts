@@ -4,7 +4,6 @@ import { looksLikeSecret } from '../../model/plain-secrets.js';
 import { BROKERS_REFERENCE, knownClientsOf, listenersIn, serverKeysOf, TRUSTSTORE_REFERENCE } from '../../model/plugin-clients.js';
 import { severityOf, type ConnectorProblem, type ConnectorRule } from './rule.js';
 import { listIn, withSecretKeys } from '../../model/config-values.js';
-import { profileOf } from '../../model/plugins/registry.js';
 
 export const secretsUnderConfig: ConnectorRule = (connector, inputs) =>
   Object.entries(connector.config)
@@ -77,12 +76,6 @@ export const replacedConnections: ConnectorRule = ({ replacedKeys }) =>
     hint: `Remove ${formatList(replacedKeys, replacedKeys.length)}.`,
     severity: 'warning',
   }));
-
-export const surprisingChanges: ConnectorRule = ({ name, config }, { deployed }) => {
-  const before = deployed?.find((one) => one.name === name)?.config;
-  const warnings = before === undefined ? [] : (profileOf(config)?.changeWarnings?.(before, config) ?? []);
-  return warnings.map((one) => ({ ...one, severity: 'warning' }));
-};
 
 const OFFSET_RESET_KEY = 'consumer.override.auto.offset.reset';
 

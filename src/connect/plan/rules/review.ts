@@ -2,14 +2,7 @@
 import { AppError, type InventoryProblem } from '../../../errors/app-error.js';
 import { pluralize } from '../../../util/text.js';
 import { sharedResources } from './claims.js';
-import {
-  clientsWithoutTls,
-  replacedConnections,
-  secretsUnderConfig,
-  unknownProviders,
-  surprisingChanges,
-  latestOffsetReset,
-} from './config.js';
+import { clientsWithoutTls, replacedConnections, secretsUnderConfig, unknownProviders, latestOffsetReset } from './config.js';
 import type { ConnectorRule, RuleInputs } from './rule.js';
 import { deadLetterTopic, expiringState, lostState, missingSinkTopics, sourceTopics, unreadableSinkTopics } from './topics.js';
 
@@ -18,7 +11,6 @@ const RULES: readonly ConnectorRule[] = [
   unknownProviders,
   clientsWithoutTls,
   replacedConnections,
-  surprisingChanges,
   latestOffsetReset,
   sharedResources,
   sourceTopics,

@@ -13,6 +13,8 @@ export interface RuleInputs {
   readonly toRemove: readonly string[];
   /** The connectors of `lostStateOf` that have offsets, or whose offsets could not be read. */
   readonly withOffsets?: readonly string[];
+  /** The state topics whose records have all been deleted. */
+  readonly purgedTopics?: readonly string[];
   /** The topics that exist; null if they could not be read. */
   readonly topics: readonly string[] | null;
 }

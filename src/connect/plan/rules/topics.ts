@@ -118,9 +118,14 @@ export const unreadableSinkTopics: ConnectorRule = (connector, inputs) => {
 export const deadLetterTopic: ConnectorRule = (connector, inputs) => {
   const key = DEAD_LETTER_KEY;
   const bytes = deadLetterBytesOf(connector, inputs.cluster);
-  if (bytes === undefined) return [];
+  const isTolerant = connector.config['errors.tolerance']?.trim().toLowerCase() === 'all';
+  if (bytes === undefined) {
+    const message = 'drops bad records, and a plugin that reads this key itself may drop more than is counted';
+    const isUnknownSink = isSink(connector) && profileOf(connector.config) === undefined;
+    return isTolerant && isUnknownSink ? [{ key: 'errors.tolerance', message, hint: `Set ${key}.`, severity: 'warning' }] : [];
+  }
   const problems: ConnectorProblem[] = [];
-  if (connector.config['errors.tolerance']?.trim().toLowerCase() !== 'all')
+  if (!isTolerant)
     problems.push({
       key,
       message: 'does not keep a bad record from failing the task',
@@ -150,12 +155,16 @@ export const expiringState: ConnectorRule = (connector, inputs) =>
     ];
   });
 
-/** The state topics that the deployed connector has used, and that no longer exist. */
-export function lostStateOf(connector: Connector, { deployed, topics }: Pick<RuleInputs, 'deployed' | 'topics'>): readonly PluginTopic[] {
+/** The state topics that the deployed connector has used, and that were deleted or purged. */
+export function lostStateOf(
+  connector: Connector,
+  { deployed, topics, purgedTopics = [] }: Pick<RuleInputs, 'deployed' | 'topics' | 'purgedTopics'>,
+): readonly PluginTopic[] {
   const before = deployed?.find(({ name }) => name === connector.name);
   const used = before === undefined ? [] : stateTopicsOf(before).map(({ name }) => name);
   return ownTopicsOf(connector).filter(
-    ({ name, use, isRebuilt }) => use === 'state' && isRebuilt !== true && used.includes(name) && topics?.includes(name) === false,
+    ({ name, use, isRebuilt }) =>
+      use === 'state' && isRebuilt !== true && used.includes(name) && (topics?.includes(name) === false || purgedTopics.includes(name)),
   );
 }
 
@@ -163,7 +172,7 @@ export function lostStateOf(connector: Connector, { deployed, topics }: Pick<Rul
 export const lostState: ConnectorRule = (connector, inputs) =>
   (inputs.withOffsets?.includes(connector.name) === true ? lostStateOf(connector, inputs) : []).map(({ name, key }) => ({
     key,
-    message: `cannot continue from its offsets, because topic ${name} has been deleted`,
-    hint: `Run "fams-ops restore DIR --topics ${name}". Without a backup, run "fams-ops connectors reset ${connector.name}". Its task fails until the next provision, and then copies everything again.`,
+    message: `cannot continue from its offsets, because the records of topic ${name} have been deleted`,
+    hint: `Delete the topic if it exists, and run "fams-ops restore DIR --topics ${name}". Without a backup, run "fams-ops connectors reset ${connector.name}". It copies everything again once provision has created the topic.`,
     severity: 'error',
   }));
