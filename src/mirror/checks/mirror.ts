@@ -128,13 +128,21 @@ const mirrorUsers = check({
   judge: ({ status }) =>
     judgeFlow(
       status,
-      ({ access, otherPasswords = [], staleCredentials = [] }, all) => [
+      ({ access, otherPasswords = [], uncheckedPasswords = [], staleCredentials = [] }, all) => [
         ...staleCredentials.map(({ principal, problem, needsRemoval }) =>
           warn(
             escapeInvisibleChars(principal),
             1,
             `${problem} on the standby`,
             remedy`Make the same change there: run ${conditional(changes(`fams-ops provision ${needsRemoval ? '--remove-user NAME ' : ''}-i`, standbyFileOf(all)))}.`,
+          ),
+        ),
+        ...uncheckedPasswords.map((user) =>
+          okFindingWithAdvice(
+            `User:${user}`,
+            0,
+            'has a password on the standby that cannot be checked here',
+            'After a change, provision both clusters with it.',
           ),
         ),
         ...otherPasswords.map((user) =>

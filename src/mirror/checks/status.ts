@@ -4,7 +4,14 @@ import { mapInParallel, sumOf } from '../../util/collections.js';
 import type { MirrorRecord } from '../model/state.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import type { Remedy } from '../../model/check.js';
-import { missingAccess, staleCredentials, writableTopics, usersWithOtherPassword, type StaleCredential } from '../model/acls.js';
+import {
+  missingAccess,
+  staleCredentials,
+  writableTopics,
+  usersWithOtherPassword,
+  usersWithUncheckedPassword,
+  type StaleCredential,
+} from '../model/acls.js';
 import { compareTopics, ENDS_ALLOWANCE, type CompareOptions, type TopicComparison } from '../model/compare/compare.js';
 import { takeSnapshots } from '../model/compare/snapshot.js';
 import { conflictRemedy } from '../plan/conflicts.js';
@@ -70,6 +77,7 @@ export interface MirrorFlow {
   readonly deletedGroups: readonly string[];
   readonly uncopiedGroups: readonly string[];
   readonly access: ReturnType<typeof missingAccess>;
+  readonly uncheckedPasswords?: readonly string[];
   readonly staleCredentials?: readonly StaleCredential[];
   /** The users to whom the two inventories supply different passwords. */
   readonly otherPasswords?: readonly string[];
@@ -135,6 +143,7 @@ async function readFlow(pair: Planned, { pause, isCompared = () => false, onProg
     uncopiedGroups: groups.uncopied,
     access: missingAccess(primary, standby, names, groupNames),
     staleCredentials: staleCredentials(primary, standby, await standby.member.rejectedPasswords()),
+    uncheckedPasswords: usersWithUncheckedPassword(standby),
     otherPasswords: usersWithOtherPassword(primary, standby),
   };
   if (!isReadable) return { ...common, lags: null, stalled: new Map(), comparisons: null, groups: null };

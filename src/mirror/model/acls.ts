@@ -180,7 +180,12 @@ export function missingAccess(
 type Passwords = Pick<MemberState, 'suppliedPasswords'>;
 
 export const usersWithOtherPassword = (primary: Passwords, standby: Passwords): readonly string[] =>
-  [...(primary.suppliedPasswords ?? [])].flatMap(([user, hash]) => ((standby.suppliedPasswords?.get(user) ?? hash) === hash ? [] : [user]));
+  [...(primary.suppliedPasswords ?? [])].flatMap(([user, hash]) =>
+    hash === null || (standby.suppliedPasswords?.get(user) ?? hash) === hash ? [] : [user],
+  );
+
+export const usersWithUncheckedPassword = ({ suppliedPasswords = new Map() }: Passwords): readonly string[] =>
+  [...suppliedPasswords].flatMap(([user, hash]) => (hash === null ? [user] : []));
 
 export interface StaleCredential {
   readonly principal: string;

@@ -93,8 +93,8 @@ export interface MemberState {
   readonly passwords: readonly string[];
   /** The lowest fetch quota that applies to the mirror's user, in bytes per second; null if there is none. */
   readonly fetchQuota: number | null;
-  /** By user name: the hash of each password that the inventory supplies and that is on this machine. */
-  readonly suppliedPasswords?: ReadonlyMap<string, string>;
+  /** By user name: the hash of each password that the inventory supplies; null if it is not on this machine. */
+  readonly suppliedPasswords?: ReadonlyMap<string, string | null>;
   /** The principals for which this cluster has issued a client certificate that is still valid. */
   readonly certificates: readonly string[];
   /** The principals of the certificates that --remove-user has shut out at some time. */

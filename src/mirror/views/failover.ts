@@ -42,6 +42,13 @@ function keptGroupLines({ keptGroups, primary, standby }: FailoverResult): reado
   ];
 }
 
+const uncheckedPasswordLines = ({ uncheckedPasswords, primary }: FailoverResult): readonly string[] =>
+  uncheckedPasswords === undefined
+    ? []
+    : [
+        `The passwords of ${formatList(uncheckedPasswords, 20)} are not on this machine, so it is unknown whether ${primary} has the current ones.`,
+      ];
+
 function planLines(result: FailoverResult): readonly string[] {
   const { mode, primary, standby, epoch, topics, lag, groups } = result;
   if (mode === 'abort') return [`Abort the failover: allow writes on ${primary} again, and mirror it to ${standby}.`];
@@ -58,6 +65,7 @@ function planLines(result: FailoverResult): readonly string[] {
     `  5. Allow writes on ${primary}.`,
     ...table([['GROUP', 'LAG'], ...groups.map(({ name, unread }) => [escapeInvisibleChars(name), String(unread)])]),
     ...keptGroupLines(result),
+    ...uncheckedPasswordLines(result),
     ...differenceLines(result),
   ];
 }
@@ -91,6 +99,7 @@ function doneLines(result: FailoverResult): readonly string[] {
   return [
     ...groupLines,
     ...keptGroupLines(result),
+    ...uncheckedPasswordLines(result),
     ...differenceLines(result),
     `${head} ${standby} is its standby.${blockedMs === null ? '' : ` This run blocked writes for ${(blockedMs / 1000).toFixed(1)} s.`}`,
     `Start the producers and consumers with their client configs for ${primary}.`,

@@ -7,7 +7,13 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { AppError } from '../../../src/errors/app-error.js';
 import { parseInventory } from '../../../src/inventory/parse.js';
 import { readSuppliedPassword } from '../../../src/kafka/kraft/security/live/supplied-passwords.js';
-import { missingAccess, planWriteBlock, usersWithOtherPassword, staleCredentials } from '../../../src/mirror/model/acls.js';
+import {
+  missingAccess,
+  planWriteBlock,
+  usersWithOtherPassword,
+  staleCredentials,
+  usersWithUncheckedPassword,
+} from '../../../src/mirror/model/acls.js';
 import type { CredentialsAndAcls, SuppliedPasswordState } from '../../../src/model/acls.js';
 import type { Cluster } from '../../../src/model/cluster.js';
 import type { Action } from '../../../src/model/plan/action.js';
@@ -182,8 +188,10 @@ describe.each([
 });
 
 it('finds the users to whom a primary and its standby supply different passwords', () => {
-  const supplying = (passwords: Record<string, string>) => ({ suppliedPasswords: new Map(Object.entries(passwords)) });
+  const supplying = (passwords: Record<string, string | null>) => ({ suppliedPasswords: new Map(Object.entries(passwords)) });
   expect(usersWithOtherPassword(supplying({ a: '1', b: '2', c: '3' }), supplying({ a: '1', b: '4' }))).toEqual(['b']);
+  expect(usersWithOtherPassword(supplying({ a: null }), supplying({ a: '1' }))).toEqual([]);
+  expect(usersWithUncheckedPassword(supplying({ a: null, b: '2' }))).toEqual(['a']);
 });
 
 it('finds the credentials that were changed on the primary only', () => {

@@ -23,6 +23,7 @@ import { checkReadiness } from './readiness.js';
 import { activeRecordOf, hasCredentials, type PairMember, type ObservedMember } from '../../model/member.js';
 import { waitForMirror } from '../../live/steps.js';
 import { planTopics } from '../../plan/topics.js';
+import { usersWithUncheckedPassword } from '../../model/acls.js';
 
 export async function decideHandover({ pair, record, plan: base, request }: FailoverSituation): Promise<FailoverDecision> {
   const { allow, pause } = request;
@@ -49,6 +50,7 @@ export async function decideHandover({ pair, record, plan: base, request }: Fail
   throwIfRefused([...incomplete, ...readiness.refusals]);
   // A resumed run compares the logs only once the mirror has caught up again.
   const differences = isResumed ? [] : await checkLogs({ primary, standby, topics }, request);
+  const unchecked = usersWithUncheckedPassword(standby);
   const plan: FailoverReport = {
     ...base,
     differences,
@@ -57,6 +59,7 @@ export async function decideHandover({ pair, record, plan: base, request }: Fail
     lag: readiness.lag,
     groups: readiness.groups.map((group) => ({ ...group, reread: 0, missing: 0 })),
     keptGroups: readiness.keptGroups,
+    ...(unchecked.length > 0 && { uncheckedPasswords: unchecked }),
   };
   const run = async (context: FailoverContext): Promise<FailoverReport> => {
     const result = await handOver({ primary, standby, topics, epoch: record.epoch }, context).catch((error: unknown) =>

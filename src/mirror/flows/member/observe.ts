@@ -84,11 +84,11 @@ export async function observe(
   };
 }
 
-const suppliedPasswordHashesOf = ({ resolved, options }: MemberContext): ReadonlyMap<string, string> =>
+const suppliedPasswordHashesOf = ({ resolved, options }: MemberContext): ReadonlyMap<string, string | null> =>
   new Map(
-    suppliedPasswordsOf(resolved.cluster).flatMap(({ name, source }) => {
+    suppliedPasswordsOf(resolved.cluster).map(({ name, source }) => {
       const password = readSuppliedPassword(source, options.env);
-      return typeof password === 'string' ? [[name, sha256(password)] as const] : [];
+      return [name, typeof password === 'string' ? sha256(password) : null];
     }),
   );
 
