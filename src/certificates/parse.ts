@@ -18,11 +18,12 @@ export const certificatesIn = (pem: string): readonly string[] => pem.match(PEM_
 
 export const commonNamesIn = (pem: string): readonly string[] => certificatesIn(pem).map((one) => parseCertificate(one)?.name ?? '');
 
-/** The names of the certificates in `pem` whose key is in no certificate of `others`. A renewed CA keeps its key. */
-export function namesWithOtherKey(pem: string, others: string): readonly string[] {
-  const keyOf = (one: string): string | undefined => parseCached(one)?.publicKey.export({ type: 'spki', format: 'pem' }).toString();
-  const keys = certificatesIn(others).map(keyOf);
-  return certificatesIn(pem).flatMap((one) => (keys.includes(keyOf(one)) ? [] : commonNamesIn(one)));
+/** The names of the CAs in `pem` that are not in `others`. A renewed CA keeps both its subject and its key. */
+export function casMissingFrom(pem: string, others: string): readonly string[] {
+  const identityOf = (one: string): string =>
+    JSON.stringify([parseCached(one)?.subject, parseCached(one)?.publicKey.export({ type: 'spki', format: 'pem' })]);
+  const known = certificatesIn(others).map(identityOf);
+  return certificatesIn(pem).flatMap((one) => (known.includes(identityOf(one)) ? [] : commonNamesIn(one)));
 }
 
 export const privateKeyIn = (pem: string): string | null =>

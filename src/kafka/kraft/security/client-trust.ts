@@ -1,6 +1,6 @@
 // The CAs that the certificate listener trusts: the client CA of fams-ops, and those in `tls.clientCa`. No other listener trusts them.
 // The client CA is independent of the cluster CA, so that a rotation of the cluster CA leaves client certificates valid.
-import { clientCaName, namesWithOtherKey, parseCertificate } from '../../../certificates/parse.js';
+import { clientCaName, casMissingFrom, parseCertificate } from '../../../certificates/parse.js';
 import { refusal, type AppError } from '../../../errors/app-error.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { CertificateAuthority, ClientTrust, ClusterPki } from '../../../model/pki.js';
@@ -62,7 +62,7 @@ export function deployedClientTrust(
 /** The names of the CAs that an edit of `tls.clientCa` adds and removes. */
 export function clientCaChangeOf(trust: ClusterPki | null): { readonly added: readonly string[]; readonly removed: readonly string[] } {
   const { deployedCas = '', otherCas = '' } = trust?.clients ?? {};
-  return { added: namesWithOtherKey(otherCas, deployedCas), removed: namesWithOtherKey(deployedCas, otherCas) };
+  return { added: casMissingFrom(otherCas, deployedCas), removed: casMissingFrom(deployedCas, otherCas) };
 }
 
 export function reviewClientTrust(trust: ClusterPki | null): { readonly refusals: readonly AppError[]; readonly notes: readonly string[] } {

@@ -139,6 +139,10 @@ it('names a CA that tls.clientCa loses', () => {
   const notes = (...cas: readonly string[]) =>
     reviewClientTrust(base.trust && { ...base.trust, clients: { ...clients, deployedCas: pki.pem('x1'), otherCas: pki.pem(...cas) } })
       .notes;
+  pki.write('renamed.key', pki.read('x1.key'));
+  pki.issue('renamed', null, CA_EXTENSIONS);
+  pki.issue('renewed', null, CA_EXTENSIONS, { subject: 'x1' });
+  expect([notes('renamed').length, notes('renewed').length]).toEqual([1, 0]);
   expect([notes('x1', 'x2'), notes('x2')]).toEqual([[], [expect.stringContaining('from the CA x1')]]);
 });
 
