@@ -59,6 +59,8 @@ export interface AclChange {
   readonly user: string;
   /** The user's name, if it differs from the principal. */
   readonly owner?: string;
+  /** The name that the principal had so far, if the user was renamed. */
+  readonly previousOwner?: string;
   readonly toCreate: readonly ManagedAcl[];
   readonly toDelete: readonly ManagedAcl[];
   /** Whether fams-ops manages this user's ACLs after the change. */

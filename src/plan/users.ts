@@ -88,12 +88,15 @@ function diffUser(host: HostName, user: KafkaUser, security: CredentialsAndAcls)
   const [{ name }, principal] = [user, userPrincipalOf(user)];
   const { missing, extra, isManaged } = diffUserAcls(user, security);
   const hasUnmanagedAcls = !isManaged && extra.length > 0;
+  const { owners = {} } = security;
+  const previousOwner = Object.hasOwn(owners, principal) && owners[principal] !== name ? owners[principal] : undefined;
   const change: AclChange = {
     user: principal,
     ...(principal !== name && { owner: name }),
+    ...(previousOwner !== undefined && { previousOwner }),
     toCreate: missing,
     toDelete: isManaged ? extra : [],
-    isManaged: !isManaged && !hasUnmanagedAcls,
+    isManaged: previousOwner !== undefined || (!isManaged && !hasUnmanagedAcls),
   };
   const notes = hasUnmanagedAcls
     ? [
@@ -105,11 +108,12 @@ function diffUser(host: HostName, user: KafkaUser, security: CredentialsAndAcls)
 }
 
 function aclAction(host: HostName, change: AclChange): Action {
-  const { user, owner, toCreate, toDelete } = change;
+  const { user, owner, previousOwner, toCreate, toDelete } = change;
   const parts = [
+    ...(previousOwner === undefined ? [] : [`take over the certificate of user ${previousOwner}`]),
     ...(toCreate.length === 0 ? [] : [`create ACLs to ${describeAcls(toCreate).join(', ')}`]),
     ...(toDelete.length === 0 ? [] : [`delete ACLs to ${describeAcls(toDelete).join(', ')}`]),
-    ...(toCreate.length + toDelete.length === 0 ? ['start managing its ACLs from the inventory'] : []),
+    ...(toCreate.length + toDelete.length === 0 && previousOwner === undefined ? ['start managing its ACLs from the inventory'] : []),
   ];
   const [id, who] = [`${host}/kafka/user-rights/${user}`, owner === undefined ? user : `${owner} (${describeCredential(user)})`];
   return { id, host, component: 'kafka', kind: 'user-rights', summary: `user ${who}: ${parts.join('; ')}`, risks: [], change };

@@ -130,4 +130,16 @@ describeCluster('one set of credentials', { hosts: 2, generation: KAFKA_4, deplo
     await writeConfig(east, 'billing');
     for (const user of ['billing', 'erp']) expect(await send(path(`${user}.kcat`), 'orders', user)).toBe('sent');
   });
+
+  it('is removed by its new name after a rename', async () => {
+    const declare = (users: NonNullable<TestInventory['users']>): Promise<void> =>
+      east.fams.writeInventory({ hosts: [{ address: east.host, roles: ['controller', 'kafka'] }], connect: undefined, users });
+    const [shop = expect.unreachable(), erp = expect.unreachable(), billing = expect.unreachable()] = SHARED.users ?? [];
+    await declare([shop, { ...erp, name: 'sap' }, billing]);
+    await east.fams.succeed('provision');
+    expect((await east.fams.succeed('plan')).result.changes).toBe(0);
+    await declare([shop, billing]);
+    await east.fams.succeed('provision', '--remove-user', 'sap');
+    expect(await send(path('erp.kcat'), 'orders', 'removed')).toBe('denied');
+  });
 });

@@ -24,6 +24,9 @@ function takeoverLines(result: FailoverResult): readonly string[] {
   return [
     ...lastCopiedLines(result),
     ...differenceLines(result),
+    ...(result.rejectedPasswords ?? []).map(
+      (user) => `User ${user} has an earlier password on ${result.primary}. Run "fams-ops provision" to set it.`,
+    ),
     ...table([['GROUP', 'CONTINUES AT', 'LAG', 'OFFSETS'], ...rows]),
     ...(result.resumes === null ? [`The groups of ${result.primary} could not be read.`] : []),
     'A group without offsets starts where its auto.offset.reset or share.auto.offset.reset says. A recent reset to an earlier offset is lost.',

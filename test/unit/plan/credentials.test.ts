@@ -127,6 +127,13 @@ describe('a certificate that is no longer in the inventory', () => {
     expect([refusals().map(({ message }) => message), refusals('shop')]).toEqual([[expect.stringContaining(cause)], []]);
   });
 
+  it('is removed by its new name after a rename', () => {
+    const renamed = { ...own, users: own.users.map((user) => ({ ...user, name: 'erp' })) };
+    const after = plan(renamed, state).actions.reduce(apply, state);
+    expect(plan({ ...own, users: [] }, after, ['erp']).actions).toContainEqual(expect.objectContaining({ kind: 'user-remove' }));
+    expect(plan(renamed, state).actions).toMatchObject([{ change: { previousOwner: 'shop', isManaged: true } }]);
+  });
+
   it('is named if it returns after its removal', () => {
     const removed = plan(shopWith('certificate: CN=erp2'), state, ['shop']).actions.reduce(apply, state);
     const again = plan(own, removed);

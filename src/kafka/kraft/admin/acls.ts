@@ -123,7 +123,12 @@ export function classifyAcls(acls: readonly ProtocolAcl[]): ClassifiedAcls {
     else if (allowsOneUser && host === ANY_HOST && on && pattern && operation) managedAcls.push({ user, operation, on, name, pattern });
     else otherAcls.push(namedAcl(entry));
   }
-  return { acls: managedAcls, otherAcls, managedUsers, ...(owners.size > 0 && { owners: Object.fromEntries(owners) }) };
+  return {
+    acls: managedAcls,
+    otherAcls,
+    managedUsers: [...new Set(managedUsers)],
+    ...(owners.size > 0 && { owners: Object.fromEntries(owners) }),
+  };
 }
 
 const codeName = (table: Readonly<Record<string, number>>, code: number): string => keyOf(table, code) ?? `Unknown(${code})`;
@@ -202,13 +207,13 @@ async function sendCreations(
 const deleteCall = defineKafkaApiCall('DeleteAcls', { filters: structArray(filter) }, { filterResults: structArray(ERROR_FIELDS) });
 
 /** Deletes exact matches only. A missing ACL is not an error. */
-export async function deleteAcls(broker: BrokerClient, managedAcls: readonly ManagedAcl[]): Promise<void> {
+export async function deleteAcls(broker: BrokerClient, managedAcls: readonly ManagedAcl[], host = ANY_HOST): Promise<void> {
   const filters = managedAcls.map(({ user, operation, on, name, pattern }) => ({
     resourceTypeFilter: RESOURCES[on],
     resourceNameFilter: name,
     patternTypeFilter: PATTERNS[pattern],
     principalFilter: `${USER_PREFIX}${user}`,
-    hostFilter: ANY_HOST,
+    hostFilter: host,
     operation: OPERATIONS[operation],
     permissionType: ALLOW,
   }));
@@ -223,6 +228,12 @@ export async function applyAclChanges(broker: BrokerClient, changes: readonly Ac
   const managedUsers = changes.filter(({ isManaged }) => isManaged);
   const toDelete = changes.flatMap(({ toDelete }) => toDelete);
   if (toCreate.length + managedUsers.length > 0) await createAcls(broker, toCreate, managedUsers);
+  const oldMarkers = changes.flatMap(({ user, previousOwner: owner }): readonly ManagedAcl[] =>
+    owner === undefined
+      ? []
+      : [{ user, operation: 'describe', on: 'group', name: markerAcl({ user, owner }).resourceName, pattern: 'exactly' }],
+  );
+  if (oldMarkers.length > 0) await deleteAcls(broker, oldMarkers, MANAGED_MARKER.host);
   if (toDelete.length > 0) await deleteAcls(broker, toDelete);
 }
 

@@ -59,6 +59,8 @@ export interface FailoverReport {
   readonly keptGroups: readonly string[] | null;
   /** The users whose supplied password is not on this machine, so that the new primary may have an earlier one. */
   readonly uncheckedPasswords?: readonly string[];
+  /** Only with --source-lost: the users whose supplied password the new primary rejects. */
+  readonly rejectedPasswords?: readonly string[];
   /** How the new primary differs, or may differ, from the old one apart from the lag. --allow data-loss accepts them. */
   readonly differences: readonly TopicDifference[];
   /** Only with --source-lost; null if the groups could not be read. */

@@ -137,13 +137,21 @@ export async function decideTakeover({ pair, record, peerRecord, plan: base, req
       `If you can do neither, stop its producers and run ${failoverCommand(member, ' --source-lost --allow data-loss --allow split-brain')}.`,
     );
   const stable = await member.offsets(partitionsOf([...own.topics.values()]), 'stable');
-  const [takeover, differences, resumes] = await Promise.all([
+  const [takeover, differences, rejected, resumes] = await Promise.all([
     describeTakeover(own, record, stable),
     knownDifferences(own, record),
+    member.rejectedPasswords(),
     // Groups that cannot be read must not keep an operator from taking over.
     resumptionsOf(own, stable).catch((error: unknown) => (error instanceof AppError ? null : Promise.reject(toAppError(error)))),
   ]);
-  const plan = { ...base, epoch, topics: topicsOf(takeover), differences, resumes };
+  const plan = {
+    ...base,
+    epoch,
+    topics: topicsOf(takeover),
+    differences,
+    resumes,
+    ...(rejected.length > 0 && { rejectedPasswords: rejected }),
+  };
   const run = async (context: FailoverContext): Promise<FailoverReport> => {
     await takeOver(member, { ...record, phase: null, takeover: [] }, epoch, context);
     return { ...plan, topics: topicsOf(member.record()?.takeover ?? []) };
