@@ -151,7 +151,10 @@ export default class Verify extends BaseCommand<typeof Verify, VerifyResult | He
       process.exitCode = exitCode;
       return;
     }
-    if (rawFlagValue(this.argv, '--watch') !== undefined && this.jsonEnabled()) return this.printErrorAsJsonLine(error);
+    if (rawFlagValue(this.argv, '--watch') !== undefined && this.jsonEnabled()) {
+      this.printErrorAsJsonLine(error);
+      return;
+    }
     // Write the failure metrics, unless writing them is what failed or the user interrupted the run.
     if (error.code !== 'INTERRUPTED' && error.code !== 'COMMAND_FAILED')
       await this.writeMetrics?.(formatFailedRunMetrics(null, new Date(), this.config.version)).catch(() => undefined);

@@ -28,7 +28,9 @@ export function suggestNextCommand(
   return roles.includes(HOT_LIST_JOB) ? 'fams-ops hot' : 'fams-ops status';
 }
 
-type Invocation = Pick<Run, 'command' | 'subject'> & { readonly options: Pick<FlowOptions, 'limit' | 'newSecret' | 'caRotation' | 'newClientCa'> };
+type Invocation = Pick<Run, 'command' | 'subject'> & {
+  readonly options: Pick<FlowOptions, 'limit' | 'newSecret' | 'caRotation' | 'newClientCa'>;
+};
 
 /** The command line without the program name: `restart kafka --limit n1`. */
 export const commandLineOf = ({ command, subject, options: { limit } }: Invocation): string =>
