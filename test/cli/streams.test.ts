@@ -157,13 +157,13 @@ describe('SIGHUP', () => {
   });
 
   it('from a closed terminal stops the run cleanly', { tags: ['python3'] }, async () => {
-    // Once the pty master is closed, writes to the terminal fail with EIO.
+    // The first output shows that the signal handlers are installed. Once the pty master is closed, writes to the terminal fail with EIO.
     const script = `
-import os, pty, sys, time
+import os, pty, sys
 pid, master = pty.fork()
 if pid == 0:
     os.execv(sys.argv[1], sys.argv[1:])
-time.sleep(2)
+os.read(master, 1)
 os.close(master)
 _, status = os.waitpid(pid, 0)
 print(os.waitstatus_to_exitcode(status))
