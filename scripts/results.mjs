@@ -280,6 +280,7 @@ export const RESULTS = {
       '`lastCopied` is set with `--source-lost`: the timestamp of the last copied record. `lag` counts the records that were not copied when the plan was made.',
       '`unread` counts the records that a group had not read; in a plan, it includes transaction markers. `reread` is the most that it gets beyond those, and `missing` those that the new primary lacks.',
       '`keptGroups` have offsets on the new primary that the old one lacks, such as a group that was deleted only on the old primary. A planned failover leaves those offsets unchanged. It is null if the run did not compare the groups, as with `--source-lost`.',
+      '`uncheckedPasswords`, if present, lists the users whose supplied password is not on this machine. With `--source-lost`, `rejectedPasswords` lists those whose password the new primary rejects.',
       '`differences` has a `topic` and a `description` for each way in which the new primary differs or may differ, apart from the lag. Without `--allow data-loss`, a planned failover is refused instead.',
       '`resumes` is filled with `--source-lost`, or null if the groups could not be read. For each group it has the `name`, the `lag`, the timestamp `from` which it reads, the number of partitions `withoutOffsets`, and whether the mirror has kept its offsets current (`isCheckpointed`).',
       '`problems` lists what is left to do, and makes the exit code 3.',
