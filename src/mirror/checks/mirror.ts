@@ -134,7 +134,9 @@ const mirrorUsers = check({
             escapeInvisibleChars(principal),
             1,
             `${problem} on the standby`,
-            remedy`Make the same change there: run ${conditional(changes(`fams-ops provision ${needsRemoval ? '--remove-user NAME ' : ''}-i`, standbyFileOf(all)))}.`,
+            needsRemoval
+              ? remedy`Make the same change there: run ${conditional(changes('fams-ops provision --remove-user NAME -i', standbyFileOf(all)))}.`
+              : remedy`Make the same change there: run ${conditional(changes('fams-ops provision -i', standbyFileOf(all)))}.`,
           ),
         ),
         ...uncheckedPasswords.map((user) =>

@@ -94,8 +94,10 @@ function judgeNode(
     return warn(target, days, 'its certificate was issued by a previous CA, so the other nodes reject it', REISSUE_REMEDY);
   if (exposedKey !== undefined) {
     const chmod = on(host.host, changes('chmod 600', exposedKey.path));
-    const flag = exposedKey.path === membership?.clientCaKey?.path ? '--new-client-ca' : '--new-certificates';
-    const fix = remedy`Run ${chmod}. If the key may have leaked, then run ${conditional(restarts(`fams-ops provision ${flag}`))}.`;
+    const fix =
+      exposedKey.path === membership?.clientCaKey?.path
+        ? remedy`Run ${chmod}. If the key may have leaked, then run ${conditional(restarts('fams-ops provision --new-client-ca'))}.`
+        : remedy`Run ${chmod}. If the key may have leaked, then run ${conditional(restarts('fams-ops provision --new-certificates'))}.`;
     return warn(target, days, `the private key ${exposedKey.path} is readable by other users on ${host.host}`, fix);
   }
   if (missing.length > 0)
