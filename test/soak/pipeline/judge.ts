@@ -29,6 +29,8 @@ function isSteady(times: readonly number[], { from, to }: Report): boolean {
   return points.every((at, i) => at - (points[i - 1] ?? at) <= LONGEST_STEADY_GAP_MS);
 }
 
+const causeOf = (message = ''): string => message.replace(/\d+/g, '');
+
 export function judgeReports(deliveries: Deliveries, reports: readonly Report[]): readonly string[] {
   return (['source', 'sink'] as const).flatMap((end) => {
     const isFalseAlarm = (report: Report | undefined): boolean =>
@@ -38,8 +40,8 @@ export function judgeReports(deliveries: Deliveries, reports: readonly Report[])
       const [when, stalledMs] = [`after ${Math.round(report.from / 1000)} s`, report.from - stalledSince(end, deliveries, report)];
       if (status === 'ok' && stalledMs > REPORT_WITHIN_MS)
         return [`${when}, the ${end} was ok, but had delivered nothing for ${Math.round(stalledMs / 1000)} s`];
-      // A single report may fail to reach a worker, as when its SSH connection is cut.
-      return isFalseAlarm(report) && isFalseAlarm(reports[i - 1])
+      // A single report may fail to reach a worker, as when its SSH connection is cut. The next may catch a brief stop by `provision`.
+      return isFalseAlarm(report) && isFalseAlarm(reports[i - 1]) && causeOf(message) === causeOf(reports[i - 1]?.statuses[end]?.message)
         ? [`${when}, the ${end} was delivering, but was ${status}: ${message}`]
         : [];
     });
