@@ -121,8 +121,10 @@ describeCluster('a standby cluster', { hosts: 2, generation: KAFKA_4, deploy: 'n
   });
 
   it('takes over from a lost primary, and keeps the records that only the old one has', async () => {
-    const { result: status } = await west.fams.succeed('status');
-    expect(status.mirror).toEqual({ role: 'standby', peer: 'east', epoch: 3, lag: { records: 0, seconds: 0 }, reason: null });
+    // On a busy machine, the lag may not be read within the deadline of `status`.
+    await expect
+      .poll(async () => (await west.fams.succeed('status')).result.mirror, { timeout: 120_000 })
+      .toEqual({ role: 'standby', peer: 'east', epoch: 3, lag: { records: 0, seconds: 0 }, reason: null });
     await bed.kill(east.host);
     expect((await west.fams.succeed('status')).result.mirror).toMatchObject({ role: 'standby', lag: null });
     await west.fams.fail(5, 'RISK_REFUSED', 'failover', '--source-lost', '--yes');

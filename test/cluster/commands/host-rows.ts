@@ -83,6 +83,8 @@ export const HOST_ROWS: readonly Row[] = [
       const { bed, generation } = cluster;
       const [records, replicas] = [await sortedRecords(cluster.kcat), await replicasOn(cluster, 3)];
       await bed.reinstall(3);
+      // If the host led the quorum, nothing can be read until another leader is elected.
+      await expect.poll(async () => (await cluster.fams.run('provision')).code, { timeout: DEADLINE_MS }).toBe(5);
       await cluster.fams.fail(5, 'IDENTITY_REFUSED', 'provision');
       const { verify } = (await cluster.fams.succeed('replace', bed.address(3))).result;
       await cluster.connect();
