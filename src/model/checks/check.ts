@@ -1,4 +1,4 @@
-// What a check is defined with: `check`, which infers the types of its inputs and limits, its findings, and its data sources.
+// Builders for a check, its findings and its data sources. `check` infers the types of the inputs and limits.
 import type {
   Check,
   Finding,
