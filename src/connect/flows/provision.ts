@@ -22,7 +22,7 @@ import { protectWorkers } from './workers.js';
 import { lostStateOf } from '../plan/rules/topics.js';
 import type { RuleInputs } from '../plan/rules/rule.js';
 import { reviewChanges } from '../plan/changes.js';
-import { readEmptyStateTopics } from '../live/sources.js';
+import { readStateTopicOffsets } from '../live/sources.js';
 
 interface ConnectorRequest {
   /** Whether to let a worker validate the changed configs now. They are validated again when they are applied. */
@@ -135,10 +135,12 @@ async function readTopicState(
   if (!metadata.ok) return { topics: null };
   const open = () =>
     Promise.resolve([dependencies.createAdmin(resolved, connections.live, READ_MS, metadata.value), metadata.value] as const);
-  const empty = await readEmptyStateTopics(deployed ?? [], open).catch(() => []);
+  const stateTopics = await readStateTopicOffsets(deployed ?? [], open);
   const state = {
     topics: activeTopics(metadata.value).map(({ name }) => name),
-    purgedTopics: [...empty].flatMap(([topic, end]) => (end > 0 ? [topic] : [])),
+    purgedTopics: [...stateTopics].flatMap(([topic, range]) =>
+      range !== null && range.start > 0 && range.start === range.end ? [topic] : [],
+    ),
   };
   const affected = (cluster.connect?.connectors ?? []).filter((one) => lostStateOf(one, { deployed, ...state }).length > 0);
   const offsets = await Promise.all(affected.map(({ name }) => admin.offsets(name).catch(() => null)));

@@ -3,7 +3,7 @@ import { stateTopicsOf } from '../model/plugin-clients.js';
 import { instanceOnHost, instancesOf } from '../../model/queries/instances.js';
 import { activeTopics } from '../../model/queries/topics.js';
 import { consumerGroupsSource, metadata, readFetchableEndOffsets } from '../../kafka/live.js';
-import type { ConnectorFiles, ConnectState, DeployedConnector } from '../model/admin.js';
+import type { ConnectorFiles, ConnectState, DeployedConnector, StateTopicOffsets } from '../model/admin.js';
 import type { ConsumerGroup, ReadResult, ClusterMetadata } from '../../model/observed.js';
 import { hostDirsOf } from '../../service-files/paths.js';
 import { CONNECT, sinkGroupOf } from '../model/names.js';
@@ -90,9 +90,7 @@ export const connectorsSource = defineClusterDataSource<ConnectorsEvidence>({
     // The lag is read first, so that a record that arrives in between does not make an idle sink look stalled.
     const groups = resolved.cluster.connect?.connectors.some(isSink) === true ? await readGroups() : undefined;
     const workers = await readConnectState(resolved, live);
-    // If Kafka cannot be read, its own checks say so.
-    const empty = await readEmptyStateTopics(workers.connectors, () => openAdmin(context)).catch(() => null);
-    const state = { ...workers, emptyTopics: [...(empty?.keys() ?? [])] };
+    const state = { ...workers, stateTopics: await readStateTopicOffsets(workers.connectors, () => openAdmin(context)) };
     if (!state.connectors.some(isSink)) return { ...state, groups: groups ?? null };
     // The groups cannot be read without the metadata, so a sink is `unknown` if this fails.
     const topics = await context.once(metadata).then(
@@ -104,22 +102,26 @@ export const connectorsSource = defineClusterDataSource<ConnectorsEvidence>({
   },
 });
 
-/** The end offset of each state topic of these connectors that has no records. */
-export async function readEmptyStateTopics(
+/** Omits a topic that does not exist. */
+export async function readStateTopicOffsets(
   connectors: readonly DeployedConnector[],
   open: () => Promise<readonly [KafkaAdmin, ClusterMetadata]>,
-): Promise<ReadonlyMap<string, number>> {
+): Promise<StateTopicOffsets> {
   const wanted = new Set(connectors.flatMap(stateTopicsOf).map(({ name }) => name));
   if (wanted.size === 0) return new Map();
-  const [admin, current] = await open();
-  const partitions = activeTopics(current).flatMap(({ name }) => (wanted.has(name) ? [{ topic: name, partition: 0 }] : []));
-  const [starts, ends] = await Promise.all([admin.listOffsets(partitions, 'first'), admin.listOffsets(partitions, 'end')]);
-  return new Map(
-    partitions.flatMap((one) => {
-      const [start, end] = [starts.get(partitionName(one)), ends.get(partitionName(one))];
-      return start?.ok === true && end?.ok === true && start.value === end.value ? [[one.topic, end.value] as const] : [];
-    }),
-  );
+  try {
+    const [admin, current] = await open();
+    const partitions = activeTopics(current).flatMap(({ name }) => (wanted.has(name) ? [{ topic: name, partition: 0 }] : []));
+    const [starts, ends] = await Promise.all([admin.listOffsets(partitions, 'first'), admin.listOffsets(partitions, 'end')]);
+    return new Map(
+      partitions.map((one) => {
+        const [start, end] = [starts.get(partitionName(one)), ends.get(partitionName(one))];
+        return [one.topic, start?.ok === true && end?.ok === true ? { start: start.value, end: end.value } : null];
+      }),
+    );
+  } catch {
+    return new Map([...wanted].map((name) => [name, null]));
+  }
 }
 
 async function openAdmin(context: EvidenceReadContext): Promise<readonly [KafkaAdmin, ClusterMetadata]> {

@@ -93,13 +93,15 @@ export interface UncommittedRecords {
   readonly rereads: number;
 }
 
+export type StateTopicOffsets = ReadonlyMap<string, { readonly start: number; readonly end: number } | null>;
+
 export interface ConnectState {
   readonly connectors: readonly DeployedConnector[];
   readonly activity: ReadonlyMap<HostName, ReadResult<readonly TaskActivity[]>>;
   /** The topics of the cluster; absent if they were not read. */
   readonly topics?: readonly string[];
-  /** The state topics of connectors, such as a schema history, that have no records. */
-  readonly emptyTopics?: readonly string[];
+  /** The offsets of the state topics of connectors, such as a schema history; null for a topic whose offsets could not be read. */
+  readonly stateTopics?: StateTopicOffsets;
   /** The last stable offsets of the partitions in which a sink has consumer lag, by partition name. */
   readonly stableOffsets?: ReadonlyMap<string, ReadResult<number>>;
 }

@@ -52,11 +52,12 @@ interface Situation {
   readonly stable?: number;
   readonly task?: Partial<DeployedConnector['tasks'][number]>;
   readonly activity?: Partial<TaskActivity>;
+  readonly history?: { readonly start: number; readonly end: number } | null;
   /** Makes the connector a sink. */
   readonly lag?: number | 'unknown';
 }
 
-function judge({ task, activity, lag, config = {}, committed = 0, stable = Infinity }: Situation): string {
+function judge({ task, activity, lag, config = {}, committed = 0, stable = Infinity, history = { start: 4, end: 4 } }: Situation): string {
   const type = lag === undefined ? 'source' : 'sink';
   const state: ConnectState = {
     connectors: [{ name: 'db', type, config, ...RUNNING, tasks: [{ id: 0, ...RUNNING, ...task }] }],
@@ -65,7 +66,7 @@ function judge({ task, activity, lag, config = {}, committed = 0, stable = Infin
       ['b.test', { ok: false, reason: 'connection refused' }],
     ]),
     topics: ['t', 'tt', 'fams-ops-probe', ...(config === DEAD_LETTERS ? ['dlq'] : [])],
-    emptyTopics: ['schema-history.db'],
+    stateTopics: new Map([['schema-history.db', history]]),
     stableOffsets: new Map([['t/0', { ok: true, value: stable }]]),
   };
   const offsets = { topic: 't', partition: 0, owner: null, committed, committedAt: null, storage: 'kafka', reason: '' } as const;
@@ -148,6 +149,8 @@ describe('a connector that Connect reports as running', () => {
       { config: { ...POSTGRES, 'event.processing.failure.handling.mode': 'skip' } },
       /^warn: may drop.*\n.*set it to warn/,
     ],
+    ['has its schema history', { config: { 'connector.class': 'MySqlConnector' }, history: { start: 0, end: 4 } }, /^ok/],
+    ['has an unreadable schema history', { config: { 'connector.class': 'MySqlConnector' }, history: null }, /^unknown: the offsets of/],
     ['works on with an emptied schema history', { config: { 'connector.class': 'MySqlConnector' } }, /^warn: will fail at its next start/],
     ['is a sink that commits after repeats', { lag: 0, activity: { failureAgesMs: [20_000, 8000], committed: 9, repeats: 2 } }, /^ok/],
     [

@@ -1,7 +1,7 @@
 // Judges a source by its state and its heartbeats. Without heartbeats, one that is frozen cannot be told from one that has nothing to read.
 import { stateTopicsOf } from '../../model/plugin-clients.js';
 import { conditional, destroys, remedy } from '../../../model/checks/remedy.js';
-import type { DeployedConnector } from '../../model/admin.js';
+import type { DeployedConnector, StateTopicOffsets } from '../../model/admin.js';
 import { profileOf } from '../../model/plugins/registry.js';
 import { checkAndRestart, secondsText, warning, type Limits, type Problem, type Unit } from './problem.js';
 
@@ -10,12 +10,20 @@ const MISSED_HEARTBEATS = 3;
 const FIRST_STATE_MS = 120_000;
 
 /** A task reads its state only when it starts, so it works on after the loss. */
-export function judgeState(connector: DeployedConnector, tasks: readonly Unit[], emptyTopics: readonly string[]): readonly Problem[] {
+export function judgeState(
+  connector: DeployedConnector,
+  tasks: readonly Unit[],
+  offsets: StateTopicOffsets | undefined,
+): readonly Problem[] {
   if (!tasks.some(({ activity }) => (activity?.committed ?? 0) > 0 || (activity?.runningMs ?? 0) > FIRST_STATE_MS)) return [];
   const fix = remedy`Restore the topic from a backup. Without one, run ${conditional(destroys('fams-ops connectors reset', connector.name))}, which copies everything again.`;
-  return stateTopicsOf(connector)
-    .filter(({ name, isRebuilt }) => emptyTopics.includes(name) && isRebuilt !== true)
-    .map(({ name }) => warning(`will fail at its next start, because topic ${name} has lost its records`, fix));
+  return stateTopicsOf(connector).flatMap(({ name, isRebuilt }): readonly Problem[] => {
+    const range = isRebuilt === true ? undefined : offsets?.get(name);
+    if (range === null)
+      return [{ status: 'unknown', message: `the offsets of topic ${name} could not be read`, fix: remedy`See the kafka.leader check.` }];
+    if (range === undefined || range.start < range.end) return [];
+    return [warning(`will fail at its next start, because topic ${name} has lost its records`, fix)];
+  });
 }
 
 export function judgeSource({ name, config }: DeployedConnector, tasks: readonly Unit[], limits: Limits): readonly Problem[] {

@@ -78,7 +78,7 @@ export function summarizeProgress(
   const partitions = groups && (groups.find((group) => group.name === sinkGroupOf(connector))?.partitions ?? []);
   const judgeFlow = (): readonly Problem[] => {
     if (tasks.length === 0 && featureConnectorOf(name)?.mayHaveNoTasks !== true) return [warning('has no tasks', checkAndRestart(name))];
-    if (type !== 'sink') return [...judgeSource(connector, tasks, limits), ...judgeState(connector, tasks, state.emptyTopics ?? [])];
+    if (type !== 'sink') return [...judgeSource(connector, tasks, limits), ...judgeState(connector, tasks, state.stateTopics)];
     const commitIntervalMs = Number(instancesOf(resolved, CONNECT)[0]?.settings.config['offset.flush.interval.ms'] ?? COMMIT_INTERVAL_MS);
     return judgeSink(connector, tasks, { ...state, partitions, topics: state.topics ?? [], commitIntervalMs }, limits);
   };
