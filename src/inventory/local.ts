@@ -8,6 +8,8 @@ import { inventorySectionSpecs } from './sections.js';
 export const DEMO_NODE_COUNT = 3;
 /** Added to the default ports when all nodes share one address, because other software may already use the defaults there. */
 const PORT_OFFSET = 10_000;
+/** Between the ports of two such nodes. The listeners of a Kafka 4 node have consecutive ports. */
+const PORT_STEP = 10;
 
 interface LocalOptions {
   readonly name: string;
@@ -28,7 +30,7 @@ export function renderDemoInventory({ name, root, addresses, kafka = INVENTORY_D
     `    address: ${yamlScalar((sharesAddress ? undefined : addresses[i]) ?? first)}`,
     `    roles: [${demoRolesOf(specs, i).join(', ')}]`,
     `    paths: { home: ${JSON.stringify(`${root}/n${i + 1}`)} }`,
-    ...(sharesAddress ? portLines(specs, PORT_OFFSET + i, demoRolesOf(specs, i)) : []),
+    ...(sharesAddress ? portLines(specs, PORT_OFFSET + i * PORT_STEP, demoRolesOf(specs, i)) : []),
   ]);
   return [
     '# Three nodes on this machine. Each has its own directory and its own address or ports.',

@@ -169,6 +169,12 @@ describe('localInventory', () => {
     expect(hosts.map((host) => host.home)).toEqual([`${HOME}/demo/n1`, `${HOME}/demo/n2`, `${HOME}/demo/n3`]);
   });
 
+  it('keeps the listeners of Kafka 4 nodes on one address apart', () => {
+    const { hosts } = parse(renderDemoInventory({ name: 'demo', root: '~/demo', addresses: ['127.0.0.1'], kafka: '4.3.2' })).cluster;
+    const ports = hosts.flatMap((host) => Object.values(host.settings).flatMap((settings) => Object.values(settings.ports)));
+    expect(new Set(ports).size).toBe(ports.length);
+  });
+
   it('matches inventory/local.yaml', () => {
     const text = readFileSync(new URL('../../../inventory/local.yaml', import.meta.url), 'utf8');
     const made = renderDemoInventory({
