@@ -78,6 +78,7 @@ export const HOST_ROWS: readonly Row[] = [
   {
     command: 'replace',
     title: 'restores the replicas and the quorum membership of a host that lost its disk',
+    slow: true,
     essential: true,
     test: async (cluster) => {
       const { bed, generation } = cluster;

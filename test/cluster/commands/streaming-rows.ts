@@ -81,6 +81,7 @@ export const STREAMING_ROWS: readonly Row[] = [
   {
     command: 'feed',
     title: 'produces the valid lines of a file, and the calculator counts them',
+    slow: true,
     test: async (cluster) => {
       const stream = streamOf(cluster);
       const before = await stream.newest();
