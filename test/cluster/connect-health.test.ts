@@ -6,20 +6,19 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { connectRestApi } from '../../src/connect/live/admin.js';
-import type { ConnectSection } from '../../src/connect/inventory/schema.js';
 import type { HttpResponse } from '../../src/wire/http-json.js';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { CONNECT_CONTRACT, CONTRACT_CONNECTOR, type ConnectContractContext } from '../support/contracts/connect-contract.js';
 import { downloadSoftware, killWorker, sendWithCurl, type RestRequest } from '../support/connect/connect-example.js';
-import { buildFaultyPlugin, FAULTY_CLASS } from '../support/connect/faulty-plugin.js';
+import { faulty, sink, source } from '../support/connect/health-connectors.js';
+import type { ConnectorEntry } from '../support/connect/connect-inventory.js';
+import { buildFaultyPlugin } from '../support/connect/faulty-plugin.js';
 import type { TestInventory } from '../support/bed/inventory.js';
 import { clientCertificate } from '../support/clients/kafka-4-client.js';
 import { Postgres, postgresAvailable } from '../support/connect/postgres.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 import type { ConnectorSummary } from '../../src/connect/checks/health/summary.js';
-
-type Declared = NonNullable<ConnectSection['connectors']>[number];
 
 const DEADLINE_MS = 300_000;
 const PASSWORD = 'change-me';
@@ -43,39 +42,6 @@ const INVENTORY: TestInventory = {
   verify: { 'host.service': { warnRestarts: 1000, steadySeconds: 5 }, 'connect.tasks': { stalledSeconds: 30 } },
 };
 
-const source = (name: string, table: string, config: Declared['config'] = {}): Declared => ({
-  name,
-  user: 'cdc',
-  secretsEnv: { 'database.password': 'DB_PASSWORD' },
-  config: {
-    'connector.class': 'io.debezium.connector.postgresql.PostgresConnector',
-    'database.hostname': '192.168.1.250',
-    'database.dbname': 'shop',
-    'database.user': 'cdc',
-    'plugin.name': 'pgoutput',
-    'slot.name': name,
-    'topic.prefix': `db-${name}`,
-    'table.include.list': `public.${table}`,
-    ...config,
-  },
-});
-
-const sink = (name: string, config: Declared['config']): Declared => ({
-  name,
-  user: 'loader',
-  secretsEnv: { 'connection.password': 'DB_PASSWORD' },
-  config: {
-    'connector.class': 'io.debezium.connector.jdbc.JdbcSinkConnector',
-    'connection.url': 'jdbc:postgresql://192.168.1.250/shop',
-    'connection.username': 'cdc',
-    'schema.evolution': 'basic',
-    'collection.name.format': name,
-    ...config,
-  },
-});
-
-const faulty = (name: string, fault: string): Declared => ({ name, user: 'cdc', config: { 'connector.class': FAULTY_CLASS, fault } });
-
 const SCHEMA = { type: 'struct', fields: [{ type: 'int32', field: 'id' }] };
 const records = (count: number): readonly string[] =>
   Array.from({ length: count }, (_, id) => JSON.stringify({ schema: SCHEMA, payload: { id } }));
@@ -86,17 +52,17 @@ const options = { hosts: 2, generation: KAFKA_4, inventory: INVENTORY, needs: po
 describeCluster('the health of connectors', { ...options, deploy: 'nothing' }, ({ bed, fams, faults, kcatOn }) => {
   const postgres = new Postgres(bed);
   const kcat = kcatOn(1);
-  const declared = new Map<string, Declared>();
+  const declared = new Map<string, ConnectorEntry>();
   const sql = (statements: string): Promise<readonly string[]> => postgres.sql('shop', statements);
   const count = async (query: string): Promise<number> => Number((await sql(`SELECT ${query}`))[0]);
 
-  async function declare(connectors: readonly Declared[], more: TestInventory = {}): Promise<void> {
+  async function declare(connectors: readonly ConnectorEntry[], more: TestInventory = {}): Promise<void> {
     for (const connector of connectors) declared.set(connector.name, connector);
     await fams.writeInventory({ connect: { connectors: [...declared.values()] } }, more);
   }
 
   /** Its exit code judges the connectors, many of which are broken on purpose. */
-  async function deploy(...connectors: readonly Declared[]): Promise<void> {
+  async function deploy(...connectors: readonly ConnectorEntry[]): Promise<void> {
     await declare(connectors);
     expect((await fams.run('provision', '--yes')).error).toBeUndefined();
   }
@@ -236,6 +202,23 @@ describeCluster('the health of connectors', { ...options, deploy: 'nothing' }, (
     await sql('DELETE FROM big WHERE id > 10');
     await fams.run('connectors', 'restart', 'snapshot');
     await awaitHealth('snapshot', /^ok/);
+  });
+
+  it('gets an oversized record through with the remedy, and changes the topic prefix only with --allow data-loss', async () => {
+    const hasRecords = (topic: string) => async () => (await kcat.consume(topic)).join().includes('yyy') || 'not yet';
+    await sql("INSERT INTO big (body) VALUES (repeat('y', 1500000))");
+    expect((await awaitHealth('snapshot', /RecordTooLargeException/)).fix).toMatch(/max\.request\.size.*max\.message\.bytes/);
+    const larger = { 'producer.override.max.request.size': 2_000_000 };
+    const topics = [...TOPICS, { name: 'db-snapshot.public.big', partitions: 1, config: { 'max.message.bytes': 2_000_000 } }];
+    await declare([source('snapshot', 'big', larger)], { topics });
+    expect((await fams.run('provision', '--yes')).error).toBeUndefined();
+    await waitUntil('the record', DEADLINE_MS, hasRecords('db-snapshot.public.big'));
+
+    await sql("UPDATE big SET body = 'yyy'");
+    await declare([source('snapshot', 'big', { ...larger, 'topic.prefix': 'db-other' })], { topics });
+    await fams.fail(5, 'RISK_REFUSED', 'provision', '--yes');
+    await fams.run('provision', '--yes', '--allow', 'data-loss');
+    await waitUntil('a new snapshot', DEADLINE_MS, hasRecords('db-other.public.big'));
     await remove('snapshot');
     await sql("SELECT pg_drop_replication_slot('snapshot')");
   });

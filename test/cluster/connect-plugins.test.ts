@@ -210,6 +210,18 @@ describeCluster(
       await expectMysqlCopy('products');
     });
 
+    it('reports a purged schema history, and continues after its restore', async () => {
+      const [backup, history] = [join(bed.home, 'history'), 'schema-history.products-db'];
+      const all = JSON.stringify({ version: 1, partitions: [{ topic: history, partition: 0, offset: -1 }] });
+      await faults.run(1, ['sh', '-c', 'echo "$1" >/tmp/all.json', 'sh', all]);
+      await faults.adminTool(1, 'kafka-delete-records.sh', '--offset-json-file', '/tmp/all.json');
+      await waitUntil('the warning', FLOW_MS, async () => (await findings()).includes('has lost its records') || findings());
+      await fams.succeed('restore', backup, '--topics', history, '--yes');
+      expect(await findings()).not.toContain('has lost its records');
+      await fams.run('connectors', 'restart', 'products-db');
+      await expectMysqlCopy('products');
+    });
+
     it('counts the rows that Debezium drops by itself', async () => {
       await mysql.sql('CREATE TABLE shop.hidden (id int PRIMARY KEY)');
       const config = { 'table.include.list': 'shop.products,shop.hidden', 'inconsistent.schema.handling.mode': 'warn' };
