@@ -41,7 +41,7 @@ export function verdictText(verdict: HealthVerdict, sentence: string, showAll: b
   );
   const next = suggestNext ? nextCommand(problems, inventory) : null;
   return [
-    ...findings(shown, columns),
+    ...findings(shown, columns, inventory),
     wrapWithHangingIndent('', `${paint(verdict.status, sentence)} ${countsText(selected(verdict.checks))}`, columns),
     ...(next === null ? [] : [`Next: ${next}`]),
   ].join('\n');
@@ -52,7 +52,7 @@ function byRemedy(shown: readonly MergedFinding[]): readonly (readonly MergedFin
 }
 
 /** Prints each remedy once, below the findings that it fixes. */
-function findings(groups: readonly (readonly MergedFinding[])[], columns: number): readonly string[] {
+function findings(groups: readonly (readonly MergedFinding[])[], columns: number, inventory: string | null): readonly string[] {
   const lines = rows(groups.flat(), columns);
   const remedies = groups.filter(([first]) => first?.report.fix !== '');
   const more = remedies.length - MAX_REMEDIES;
@@ -60,12 +60,16 @@ function findings(groups: readonly (readonly MergedFinding[])[], columns: number
   let from = 0;
   const text = groups.flatMap((group) => {
     const groupLines = lines.slice(from, (from += group.length));
-    const fix = explained.has(group) ? group[0]?.report.fix : '';
+    const fix = explained.has(group) && group[0] !== undefined ? remedyText(group[0].report, inventory) : '';
     const head = group.length === 1 ? 'do: ' : `do (for all ${group.length}): `;
     return [...groupLines, ...(fix ? [wrapWithHangingIndent(`${MARGIN}${head}`, fix, columns)] : [])];
   });
   return [...text, ...(more > 0 ? [`(Fix these first. Use --json to see ${more} more suggested fixes.)`] : [])];
 }
+
+/** Without -i, a pasted command would act on the cluster of the default inventory. */
+const remedyText = ({ fix, commands }: CheckReport, inventory: string | null): string =>
+  commands.reduce((text, { argv }) => text.replaceAll(`"${commandLine({ argv })}"`, () => `"${withInventory(argv, inventory)}"`), fix);
 
 /** Formats each finding. The message goes on the same line if it fits, otherwise below. */
 function rows(shown: readonly MergedFinding[], columns: number): readonly string[] {

@@ -42,6 +42,15 @@ describe('a verdict as text', () => {
     expect(text('healthy', 80)).not.toContain('Next');
   });
 
+  it('adds the inventory to each fams-ops command of a remedy that names none', () => {
+    const fix = remedy`${destroys('fams-ops groups delete', '$&')}, ${ops.plan}, ${changes('fams-ops start -i east.yaml')}, ${ops.plan}, ${changes('sync')}`;
+    expect(
+      verdictText({ status: 'warn', checks: [report('warn', 'a.b', 'n1', 'x', fix)] }, '', false, { columns: 0, inventory: 'w.yaml' }),
+    ).toContain(
+      `"fams-ops groups delete '$&' -i w.yaml", "fams-ops plan -i w.yaml", "fams-ops start -i east.yaml", "fams-ops plan -i w.yaml", "sync"`,
+    );
+  });
+
   const nextFor = (fix: RemedyOrText): string | undefined =>
     verdictText({ status: 'warn', checks: [report('warn', 'a.b', 'n1', 'is wrong', fix)] }, '', false, { inventory: 'my.yaml' })
       .split('\n')
