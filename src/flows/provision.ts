@@ -9,7 +9,7 @@ import type { ResolvedCluster } from '../model/resolved.js';
 import type { Plan } from '../model/plan/action.js';
 import type { ReadResult } from '../model/observed.js';
 import type { CredentialsAndAcls } from '../model/acls.js';
-import { planProvision } from '../plan/plan.js';
+import { planProvision, TOPICS_LATER } from '../plan/plan.js';
 import { partialGrowthRefusals } from '../plan/quorum-growth.js';
 import { checkNoKeylessCompaction } from '../plan/refusals/compaction.js';
 import { deployRefusals } from '../plan/refusals/refusals.js';
@@ -17,7 +17,7 @@ import { filterComponents, componentTierFilter } from '../plan/component-filter.
 import { orphanedServiceNotes } from '../plan/orphans.js';
 import { undeclaredTopicNotes } from '../plan/topics.js';
 import { upgradeNotes } from '../plan/upgrade.js';
-import { planUsers, componentUsersIn } from '../plan/users.js';
+import { planUsers, componentUsersIn, USERS_LATER } from '../plan/users.js';
 import { probeClientListeners, protectClients } from './provision/client-listeners.js';
 import { addFinalization } from './provision/finalize.js';
 import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from './provision/result.js';
@@ -35,7 +35,7 @@ import { featureFlagsOf, provisionParticipantsOf, requireFeatureFlags } from '..
 import { hasCertificateUsers } from '../model/queries/users.js';
 import { newClientCaNotes, passwordRefusals, revokedCertificateRefusals, cutOffCertificateRefusals } from '../plan/credentials.js';
 
-export interface ProvisionOptions extends DeployOptions, Omit<ProvisionRequest, 'allow'> {
+export interface ProvisionOptions extends DeployOptions, Omit<ProvisionRequest, 'allow' | 'planOnly'> {
   /** Also raise the feature levels to the defaults of the release. */
   readonly finalize?: boolean;
 }
@@ -88,7 +88,9 @@ const deciderFor =
   async (observed, run, probing) => {
     const planned = await planKafkaTier(observed, run, probing, { participants, removeUsers });
     const notes = [...(newClientCa === true ? newClientCaNotes(run.cluster) : []), ...(planOnly ? await driftNotes(observed) : [])];
-    const decision = { ...planned, notes: [...planned.notes, ...notes] };
+    // The notes of a run come with its result, when these comparisons have been made.
+    const outdated = planOnly || planned.stages.length === 0 ? [] : [TOPICS_LATER, USERS_LATER];
+    const decision = { ...planned, notes: [...planned.notes.filter((note) => !outdated.includes(note)), ...notes] };
     if (finalize !== true) return decision;
     const finalized = await addFinalization(decision, observed, run);
     return { ...finalized, stages: inProvisionOrder(finalized.stages) };

@@ -139,7 +139,7 @@ function planServices(
   return deferGrowthFiles(stages, growth).filter((stage) => stage.actions.length > 0);
 }
 
-const TOPICS_LATER = 'The Kafka metadata cannot be read yet; topics will be compared once it is available.';
+export const TOPICS_LATER = 'The Kafka metadata cannot be read yet; topics will be compared once it is available.';
 
 const instancesToStart = (resolved: ResolvedCluster, component: ComponentName, facts: FactsByHost): readonly PlacedInstance[] =>
   placedInstancesOf(resolved, component).filter((placement) => requiredStep(placement, facts) === 'start');

@@ -13,7 +13,7 @@ import { unmanagedAccessNotes } from './unmanaged-access.js';
 import { componentUsers, userPrincipalOf, describeCredential } from '../model/queries/users.js';
 import { planPasswords, returningCertificateNotes, type SuppliedPasswords } from './credentials.js';
 
-const USERS_LATER = 'ACLs cannot be read yet; they will be compared once they are available.';
+export const USERS_LATER = 'ACLs cannot be read yet; they will be compared once they are available.';
 
 interface UserPlan {
   readonly actions: readonly Action[];

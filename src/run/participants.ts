@@ -13,6 +13,7 @@ export interface ProvisionRequest {
   /** Users to delete from the cluster after they were removed from the inventory. */
   readonly removeUsers?: readonly string[];
   readonly allow?: readonly RiskName[];
+  readonly planOnly?: boolean;
 }
 
 /** Lasts for one run, so that its executors can use the connections that its plan has opened. */

@@ -47,9 +47,11 @@ export class MirrorProvisioner {
   #pair: ReadPair | undefined;
   /** Until the new passwords are applied, so that a later round of the run does not replace them again. */
   #needsNewPasswords: boolean;
+  readonly #isPlanOnly: boolean;
 
-  constructor({ newMirrorPassword = false }: ProvisionRequest = {}) {
+  constructor({ newMirrorPassword = false, planOnly = false }: ProvisionRequest = {}) {
     this.#needsNewPasswords = newMirrorPassword;
+    this.#isPlanOnly = planOnly;
   }
 
   async add(
@@ -94,7 +96,8 @@ export class MirrorProvisioner {
       stages: [...stages, ...placeStages('mirror', [rest])],
       // Groups can be compared only in topics that are linked, and while the connectors exist.
       ...(plan.pair !== undefined && plan.block.length > 0 && { needsAnotherRound: true }),
-      notes: [...decision.notes, ...plan.notes],
+      // A preview is outdated when a run prints its notes.
+      notes: [...decision.notes, ...(isUp || this.#isPlanOnly ? plan.notes : [])],
       refusals: [...decision.refusals, ...plan.refusals],
     };
   }

@@ -29,6 +29,7 @@ export const BUILD_ROWS: readonly Row[] = [
     essential: true,
     test: async (cluster) => {
       const { result } = await cluster.fams.succeed('provision');
+      expect(result.notes.join()).not.toContain('will be compared');
       await cluster.connect();
       const { bed, kcat, generation } = cluster;
       expect(result.verify?.status).toBe('ok');
