@@ -59,7 +59,9 @@ describeCluster('a new user', options, ({ bed }) => {
   it('recovers a deleted topic, also after it was created again', async () => {
     expect(await follow(...step('5. Back up and restore'))).toContain(RECORD);
     const [restore = '', listAndRestore = ''] = manualBlocks('backup.md', 'sh', 'Recover a deleted topic');
-    await follow('fams-ops topics delete orders --confirm orders\nfams-ops provision\necho tea | fams-ops topics produce orders');
+    await follow('fams-ops topics delete orders --confirm orders');
+    expect(await follow('fams-ops verify --only kafka.topics || true')).toContain('restore it from a backup');
+    await follow('fams-ops provision\necho tea | fams-ops topics produce orders');
     await expect(follow(restore)).rejects.toThrow('exit code 5');
     const id = (await workstation.run('ls /backups/shop/topics/orders')).trim();
     expect(await follow(listAndRestore.replace('--copy ID', `--copy ${id}`))).toContain(id);

@@ -124,7 +124,7 @@ async function describeImpact(
 }
 
 const IN_INVENTORY =
-  'The topic is in the inventory, so the next "fams-ops provision" recreates it empty. To prevent that, remove it from topics: first.';
+  'The topic is in the inventory, so the next "fams-ops provision" recreates it empty, or on a standby copies it again. To prevent that, remove it from the inventory first.';
 const NEEDED_BY_CONNECTOR = 'A connector in the inventory needs the topic, so the next "fams-ops provision" recreates it empty.';
 
 type Offsets = ReadonlyMap<string, ReadResult<number>>;

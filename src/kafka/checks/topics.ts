@@ -38,6 +38,7 @@ const stagingNote = ({ name }: TopicState): Finding =>
   );
 
 const PROVISION_FIX = remedy`Preview the changes with ${ops.plan}, then apply them with ${ops.provision}.`;
+const MISSING_FIX = remedy`If it was deleted, stop its producers and restore it from a backup. To create it empty, check ${ops.plan}, then run ${ops.provision}.`;
 
 function judgeTopic(topic: Topic, { topics, deleting }: ClusterMetadata, resolved: ResolvedCluster): readonly Finding[] {
   const { name } = topic;
@@ -48,7 +49,7 @@ function judgeTopic(topic: Topic, { topics, deleting }: ClusterMetadata, resolve
     return [
       severe(name, 'deleting', 'is marked for deletion', remedy`Wait for the deletion to finish, then run ${conditional(ops.provision)}.`),
     ];
-  if (state === undefined) return [severe(name, null, 'does not exist', PROVISION_FIX)];
+  if (state === undefined) return [severe(name, null, 'does not exist', topic.internal ? PROVISION_FIX : MISSING_FIX)];
   const partitions = state.partitions.length;
   const mismatch = `has ${pluralize(partitions, 'partition')}, but the inventory declares ${topic.partitions}`;
   if (hasExtraPartitions(topic, state))

@@ -61,7 +61,9 @@ function judgeRoles({ own, peer, unfinished, isRemoved, refusals }: MirrorStatus
       unknown(
         CLUSTER,
         `${roles}; the other cluster is unknown: ${peer}`,
-        'Bring it back. If it is gone for good, see "Standby cluster and failover" in the manual.',
+        own.record?.role === 'standby'
+          ? remedy`Bring it back. To take over instead, keep producers away from it and run ${conditional(destroys('fams-ops failover --source-lost -i', own.file))}.`
+          : 'Bring it back. If it is gone for good, see "Standby cluster and failover" in the manual.',
       ),
     );
   else if (pairMembers.some(({ record }) => record === null) && !isRemoved) findings.push(warn(CLUSTER, epoch, roles, PROVISION));

@@ -15,7 +15,7 @@ function takeoverLines(result: FailoverResult): readonly string[] {
   const rows = (result.resumes ?? []).map(({ name, lag, from, withoutOffsets, isCheckpointed }) => [
     escapeInvisibleChars(name),
     from ?? 'the end',
-    String(lag),
+    withoutOffsets > 0 ? `at least ${lag}` : String(lag),
     [
       ...(isCheckpointed ? [] : ['as of the last provision or failover']),
       ...(withoutOffsets > 0 ? [`none for ${pluralize(withoutOffsets, 'partition')}`] : []),
@@ -87,7 +87,7 @@ function doneLines(result: FailoverResult): readonly string[] {
           ? lastCopiedLines(result)
           : []),
       READ_COMMITTED,
-      `If ${standby} returns, run "fams-ops provision" at once to block its writes.`,
+      `If ${standby} returns, run "fams-ops provision" with its inventory at once, to block its writes.`,
     ];
   const rows = groups.map(({ name, unread, reread, missing }) => [
     escapeInvisibleChars(name),

@@ -43,6 +43,14 @@ describe('verify', () => {
     expect(await findings(world, 'mirror.users')).toBe('');
   });
 
+  it('suggests a takeover only to the standby of a lost primary', async () => {
+    const world = await mirroredWorld(1);
+    world.east.isUp = false;
+    expect(await findings(world, 'mirror.roles')).toMatch(/^unknown .*"fams-ops failover --source-lost -i \S*west/);
+    await succeed(world.failover(world.west, 'source-lost'));
+    expect(await findings(world, 'mirror.roles')).not.toContain('--source-lost');
+  });
+
   it('has no lag while both clusters are primaries', async () => {
     const world = await mirroredWorld(1);
     world.east.isUp = false;

@@ -56,7 +56,7 @@ export const foreignDataError = (name: string, problem: string, ...remedies: rea
     todo: [
       ...remedies,
       'Restore under another name with --topics TOPIC --as NAME.',
-      `Or stop its producers, run "fams-ops backup" if you need its latest records, and delete it with "fams-ops topics delete ${name}".`,
+      `Or stop its producers, run "fams-ops backup" if you need its latest records, and delete it with "fams-ops topics delete ${name}". After such a backup, select the earlier copy with --copy.`,
     ],
   });
 

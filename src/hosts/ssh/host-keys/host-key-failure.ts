@@ -51,7 +51,7 @@ export function hostKeyError(host: string, hop: SshHop, { blob, verdict }: Prese
         : [`The key is looked up as ${address.host}; to use another known_hosts entry, set HostKeyAlias next to the ProxyCommand.`]),
       ...caRemedy,
       'Verify the fingerprint on the host itself (ssh-keygen -lf /etc/ssh/ssh_host_*_key.pub), then run the same command again in a terminal and type yes.',
-      'Or, on a network where connections cannot be intercepted, set knownHosts: accept-new under ssh: in the inventory.',
+      'Or, on a network where connections cannot be intercepted, add --accept-new-host-keys, or set knownHosts: accept-new under ssh: in the inventory.',
     ],
   });
 }
