@@ -34,11 +34,15 @@ bed_fill() {
     # A tmpfs of size 0 is unlimited.
     in_outer mount -o "remount,size=$((used + left > 0 ? used + left : 1))k" "$dir"
   else
-    in_outer rm -f "$dir/filler"
-    free=$(in_outer df -k --output=avail "$dir" | tail -n 1)
-    # The file's own metadata takes the last blocks, so fallocate can fail even though the disk is now full.
-    [ "$free" -le "$left" ] || in_outer fallocate -l "$((free - left))K" "$dir/filler" 2>/dev/null ||
-      [ "$(in_outer df -k --output=avail "$dir" | tail -n 1)" -le "$((left + 64))" ] || die "the disk of host $1 was not filled"
+    # The host may write or delete files between the measurement and the allocation.
+    for _ in 1 2 3 4 5; do
+      in_outer rm -f "$dir/filler"
+      free=$(in_outer df -k --output=avail "$dir" | tail -n 1)
+      # The file's own metadata takes the last blocks, so fallocate can fail even though the disk is now full.
+      if [ "$free" -le "$left" ] || in_outer fallocate -l "$((free - left))K" "$dir/filler" 2>/dev/null ||
+        [ "$(in_outer df -k --output=avail "$dir" | tail -n 1)" -le "$((left + 64))" ]; then return; fi
+    done
+    die "the disk of host $1 was not filled"
   fi
 }
 
