@@ -6,7 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { Fams } from '../support/bed/fams.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const TIMEOUT_MS = 1_200_000;
@@ -21,7 +23,9 @@ const commit = ((): string | null => {
   }
 })();
 
-describe.skipIf(commit === null)('npm install from a git URL', () => {
+const needs = commit === null ? ({ ok: false, reason: 'this is no git clone' } as const) : ({ ok: true } as const);
+
+describeCluster('npm install from a git URL', { hosts: 3, deploy: 'nothing', needs }, ({ bed, kcat }) => {
   let folder: string;
   const url = `git+file://${ROOT.slice(0, -1)}#${commit ?? ''}`;
   // This test may run as an npm script. Remove npm's variables, which a user's shell would not have.
@@ -53,8 +57,14 @@ describe.skipIf(commit === null)('npm install from a git URL', () => {
     await expectWorking(join(project, 'node_modules/.bin/fams-ops'));
   });
 
-  it('installs a working command globally', { timeout: TIMEOUT_MS }, async () => {
+  it('installs a global command that provisions a cluster', { timeout: TIMEOUT_MS }, async () => {
     await run('npm', ['install', '-g', '--prefix', join(folder, 'global'), url], { cwd: folder, env });
-    await expectWorking(join(folder, 'global/bin/fams-ops'));
+    const program = join(folder, 'global/bin/fams-ops');
+    await expectWorking(program);
+    const installed = new Fams(bed, 'fams', program);
+    installed.usesLauncher = true;
+    await installed.succeed('provision');
+    await kcat.produce('user-behavior-topic', ['one']);
+    expect(await kcat.consume('user-behavior-topic')).toEqual(['one']);
   });
 });
