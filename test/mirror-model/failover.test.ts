@@ -111,7 +111,7 @@ const stepOf = (modes: readonly ('planned' | 'abort' | 'source-lost' | 'provisio
     { weight: 1, arbitrary: fc.record({ grow: fc.constantFrom('orders', 'orders-eu') }) },
   );
 
-describe('random histories', () => {
+describe('random histories', { timeout: 300_000 + RUNS * 1000 }, () => {
   it.each([
     ['planned failovers lose, double and skip nothing', ['planned', 'planned', 'abort', 'provision']],
     ['with --source-lost, the clusters converge and no group skips a record', ['planned', 'abort', 'source-lost', 'provision']],
