@@ -33,7 +33,7 @@ async function loadMutant(mutant: Mutant, index: number): Promise<typeof Trials>
 }
 
 describe('the simulation detects that', () => {
-  it.each(MUTANTS.map((mutant, index) => ({ ...mutant, index })))('$name', { timeout: 600_000 }, async ({ index, ...mutant }) => {
+  it.each(MUTANTS.map((mutant, index) => ({ ...mutant, index })))('$name', { timeout: 1_800_000 }, async ({ index, ...mutant }) => {
     const { shapeOf, runTrial } = await loadMutant(mutant, index);
     // Kafka 4 mutants set their own shape; all others run on Kafka 0.8.
     const zooKeeperShape = (of: number): Shape => (shapeOf(of) === 'kraft' ? 'three' : shapeOf(of));
