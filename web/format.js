@@ -121,6 +121,8 @@ export class Format {
    * @param {number} [digits] maximum number of decimals
    */
   #unit(value, unit, digits = 0) {
-    return value.toLocaleString(this.#language, { style: 'unit', unit, unitDisplay: 'short', maximumFractionDigits: digits });
+    // The short form of byte has no plural.
+    const unitDisplay = unit === 'byte' ? 'long' : 'short';
+    return value.toLocaleString(this.#language, { style: 'unit', unit, unitDisplay, maximumFractionDigits: digits });
   }
 }

@@ -66,7 +66,7 @@ describe('the URL', () => {
 describe('numbers and times', () => {
   const english = new Format('en', 'UTC');
   it('are short and localized', () => {
-    expect([100, 12_345, 1.5e9].map((bytes) => english.bytes(bytes))).toEqual(['100 byte', '12 kB', '1.5 GB']);
+    expect([100, 12_345, 1.5e9].map((bytes) => english.bytes(bytes))).toEqual(['100 bytes', '12 kB', '1.5 GB']);
     expect([900, 59_000, 61_000, 3_600_000, 5_400_000, 200_000_000].map((ms) => english.span(ms))).toEqual([
       ...['1 sec', '59 sec', '1 min', '1 hr', '1 hr 30 min', '2 days'],
     ]);
