@@ -72,6 +72,8 @@ it('adds a connector and a consumer group', async () => {
     inventory.set('connect', { plugins: [plugin], connectors: [CONNECTOR] });
   });
   await fams.succeed('provision');
+  // Spark's web UIs admit the hosts of the cluster, so their config changes with the new host.
+  await fams.succeed('launch');
   await fams.succeed('client-config', '--user', 'shop', '--output', join(bed.home, 'shop.properties'));
   const consumer = bed.spawnOperator(['kcat', '-b', `${bed.address(1)}:9094`, ...(await adminKcatFlags(bed)), '-G', 'reports', TOPIC]);
   consumer.stdout.resume();
@@ -97,6 +99,7 @@ it('takes screenshots of the dashboard', async () => {
     // Tall enough to include the chart, which appears after the first minute of hot lists.
     await page.setViewportSize({ width: 1280, height: 950 });
     await page.waitForTimeout(180_000);
+    await page.getByText('The cluster is healthy').first().waitFor({ timeout: 120_000 });
     await page.screenshot({ path: join(PICTURES, 'hot-list.png'), fullPage: true });
     await page.locator('#cluster').click();
     await page.locator('#topics-title').waitFor();
