@@ -2,7 +2,7 @@
 exec 3>&1
 for dir; do
   [ -d "$dir" ] || continue
-  # Kafka deletes segments and replicas during the listing, so a missing file is no failure.
-  errors=$(LC_ALL=C find "$dir" -type f -name '*.log' -exec stat -c '%s %n' {} + 2>&1 >&3 | sed '/: No such file or directory$/d')
-  [ -z "$errors" ] || { printf '%s\n' "$errors" >&2; exit 1; }
+  errors=$(LC_ALL=C find "$dir" -type f -name '*.log' -exec stat -c '%s %n' {} + 2>&1 >&3) && continue
+  # Kafka deletes segments and replicas during the listing, so a missing file is no failure. A killed find prints nothing, and is one.
+  if printf '%s\n' "$errors" | grep -v ': No such file or directory$' >&2; then exit 1; fi
 done

@@ -42,14 +42,15 @@ describe.each(SHELLS)('%s', (shell) => {
   };
 
   it.each([
-    ['No such file or directory', 0],
-    ['Input/output error', 1],
+    ['stat: 1.log: No such file or directory', 0],
+    ['stat: 1.log: Input/output error', 1],
+    ['', 1],
   ])('replica-bytes exits after "%s" with %d', { timeout: TIMEOUT_MS }, async (error, code) => {
     const it = service();
     const [replica, bin] = [join(it.base, 'data', 't-0'), join(it.base, 'bin')];
     for (const dir of [replica, bin]) mkdirSync(dir, { recursive: true });
     writeFileSync(join(replica, '0.log'), '');
-    writeFileSync(join(bin, 'find'), `#!/bin/sh\necho "7 $1/t-0/0.log"; echo "stat: 1.log: ${error}" >&2; exit 1\n`, { mode: 0o755 });
+    writeFileSync(join(bin, 'find'), `#!/bin/sh\necho "7 $1/t-0/0.log"; echo "${error}" >&2; exit 1\n`, { mode: 0o755 });
     const script = `find() { "$stub/find" "$@"; }; stub=$1; shift\n${loadRemoteScript('replica-bytes')}`;
     const outcome = await it.host.session().run(script, [bin, join(it.base, 'data')], { deadlineMs: TIMEOUT_MS });
     expect(outcome).toMatchObject({ code, stdout: `7 ${join(replica, '0.log')}\n` });
