@@ -75,7 +75,8 @@ it('adds a connector and a consumer group', async () => {
   // Spark's web UIs admit the hosts of the cluster, so their config changes with the new host.
   await fams.succeed('launch');
   await fams.succeed('client-config', '--user', 'shop', '--output', join(bed.home, 'shop.properties'));
-  const consumer = bed.spawnOperator(['kcat', '-b', `${bed.address(1)}:9094`, ...(await adminKcatFlags(bed)), '-G', 'reports', TOPIC]);
+  const flags = [...(await adminKcatFlags(bed)), '-X', 'auto.offset.reset=earliest'];
+  const consumer = bed.spawnOperator(['kcat', '-b', `${bed.address(1)}:9094`, ...flags, '-G', 'reports', TOPIC]);
   consumer.stdout.resume();
   consumer.stderr.resume();
 });

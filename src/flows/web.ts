@@ -61,11 +61,13 @@ export async function web(options: WebOptions): Promise<Outcome<WebResult>> {
   const verifyOptions = { ...options, fast: true, only: [], skip: [], topic: null };
   const cluster = await loadClusterForChecks(verifyOptions);
   if (options.hot) requireCalculatorHost(cluster);
+  const hotPollMs = options.hot ? hotListPollIntervalMs(cluster) : HEALTH_POLL_MS;
   const dashboard = await options.open({
     cluster: cluster.name,
     zone: cluster.streaming.calculator.zone,
     verdictStaleMs: VERDICT_STALE_MS,
-    hotStaleMs: hotListStaleAfterMs(cluster),
+    // The list on the page also ages between two polls.
+    hotStaleMs: hotListStaleAfterMs(cluster) + hotPollMs,
   });
   const pool = new SshConnectionPool(cluster, options);
   const poller = new OverviewPoller(dashboard, options.signal);
@@ -85,9 +87,7 @@ export async function web(options: WebOptions): Promise<Outcome<WebResult>> {
       poller.poll('topics', OFFSETS_POLL_MS, pollTopics),
       poller.poll('groups', OFFSETS_POLL_MS, pollGroups),
       poller.poll('history', HISTORY_POLL_MS, () => readHistory(cluster, pool.connections, options.signal)),
-      ...(hasCalculator(cluster)
-        ? [poller.poll('hot', options.hot ? hotListPollIntervalMs(cluster) : HEALTH_POLL_MS, hotTrends(cluster, pool, options))]
-        : []),
+      ...(hasCalculator(cluster) ? [poller.poll('hot', hotPollMs, hotTrends(cluster, pool, options))] : []),
     ]);
   } catch (error) {
     if (!options.signal.aborted) throw error;

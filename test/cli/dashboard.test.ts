@@ -47,6 +47,14 @@ async function waitForInitialEvent(url: string, predicate: (initialEvent: string
   return initialEvent;
 }
 
+it('allows for its own poll interval before it calls a hot list stale', async () => {
+  const running = sandbox.start(['web', '127.0.0.1:0', '--json', '-i', 'bare.yaml']);
+  const [url = ''] = /http:[^"]+/.exec(await firstLine(running)) ?? [];
+  const [, staleMs] = /"hotStaleMs":(\d+)/.exec(await waitForInitialEvent(url, (text) => text.includes('hotStaleMs'))) ?? [];
+  // A list may be three batch intervals of 2 s old when it is read, plus 5 s of clock skew. The next poll comes after 10 s.
+  expect(Number(staleMs)).toBe(21_000);
+});
+
 describe('hot --web', () => {
   it('serves the dashboard with findings and errors, and exits with 0 on Ctrl-C', async () => {
     const port = await freePort('127.0.0.1');

@@ -109,14 +109,14 @@ export function toGroupsView(groups: readonly GroupSummary[], health: HealthOver
 }
 
 function polledGroup(group: GroupSummary): GroupView {
-  const { status, message, members, lag, partitionsUnread, withoutOffset, behindMs, topics } = group;
+  const { status, message, members, lag, partitionsUnread, recordsWithoutOffset, behindMs, topics } = group;
   return {
     status,
     message: sanitizeDisplayText(formatUnreadablePartitions(group) ?? message),
     topics: topics.slice(0, MAX_TOPICS_PER_GROUP).map(sanitizeDisplayName),
     ...(members !== null && { members }),
     ...(lag !== null && { lag }),
-    ...(partitionsUnread + withoutOffset > 0 && { atLeast: true }),
+    ...(partitionsUnread + recordsWithoutOffset > 0 && { atLeast: true }),
     ...(behindMs !== null && { behindMs }),
   };
 }

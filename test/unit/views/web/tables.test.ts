@@ -52,6 +52,13 @@ describe('groups', () => {
     expect(toGroupsView([], health).rows).toEqual({ 'eu/billing': row });
   });
 
+  it('show the lag as a lower bound only if a partition without an offset has records', () => {
+    const rowWith = (recordsWithoutOffset: number): object | undefined =>
+      toGroupsView([{ ...groupNamed('shop'), withoutOffset: 1, recordsWithoutOffset }], null).rows['shop'];
+    expect(rowWith(0)).not.toHaveProperty('atLeast');
+    expect(rowWith(1)).toHaveProperty('atLeast', true);
+  });
+
   it('show the polled values if no problem was found', () => {
     expect(toGroupsView([groupNamed('eu/billing')], healthOverview([other])).rows['eu/billing']).toMatchObject({
       status: 'ok',
