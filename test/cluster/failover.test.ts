@@ -128,7 +128,10 @@ describeCluster('a standby cluster', { hosts: 2, generation: KAFKA_4, deploy: 'n
     await bed.kill(east.host);
     expect((await west.fams.succeed('status')).result.mirror).toMatchObject({ role: 'standby', lag: null });
     await west.fams.fail(5, 'RISK_REFUSED', 'failover', '--source-lost', '--yes');
-    const { result } = await west.fams.succeed(...manual('failover -i west.yaml --source-lost --allow data-loss'), '--yes');
+    const takeover = manual('failover -i west.yaml --source-lost --allow data-loss');
+    const [roles] = (await west.fams.run('verify', '--only', 'mirror.roles')).result.checks.filter(({ id }) => id === 'mirror.roles');
+    expect(roles?.fix).toContain(`"fams-ops ${takeover.join(' ')} -i ${west.fams.inventory}"`);
+    const { result } = await west.fams.succeed(...takeover, '--yes');
     expect(result.topics).toEqual([{ name: 'orders', lastCopied: expect.stringMatching(/^\d{4}-/) as string }]);
     await produce(west, 20);
     await bed.boot(east.host);

@@ -62,7 +62,7 @@ function judgeRoles({ own, peer, unfinished, isRemoved, refusals }: MirrorStatus
         CLUSTER,
         `${roles}; the other cluster is unknown: ${peer}`,
         own.record?.role === 'standby'
-          ? remedy`Bring it back. To take over instead, keep producers away from it and run ${conditional(destroys('fams-ops failover --source-lost -i', own.file))}.`
+          ? remedy`Bring it back. To take over without the records that were not yet copied, keep producers away from it and run ${conditional(destroys('fams-ops failover --source-lost --allow data-loss -i', own.file))}.`
           : 'Bring it back. If it is gone for good, see "Standby cluster and failover" in the manual.',
       ),
     );

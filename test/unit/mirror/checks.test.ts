@@ -46,7 +46,7 @@ describe('verify', () => {
   it('suggests a takeover only to the standby of a lost primary', async () => {
     const world = await mirroredWorld(1);
     world.east.isUp = false;
-    expect(await findings(world, 'mirror.roles')).toMatch(/^unknown .*"fams-ops failover --source-lost -i \S*west/);
+    expect(await findings(world, 'mirror.roles')).toMatch(/^unknown .*"fams-ops failover --source-lost --allow data-loss -i \S*west/);
     await succeed(world.failover(world.west, 'source-lost'));
     expect(await findings(world, 'mirror.roles')).not.toContain('--source-lost');
   });
