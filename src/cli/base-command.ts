@@ -57,6 +57,8 @@ export abstract class BaseCommand<T extends typeof Command, R extends object> ex
   };
 
   private cluster: string | null = null;
+  /** Null if a command without -i would read the same inventory. */
+  private explicitInventory: string | null = null;
 
   /** Command name as the user types it, such as `topics show`. */
   private get commandName(): string {
@@ -81,6 +83,7 @@ export abstract class BaseCommand<T extends typeof Command, R extends object> ex
     const flags = parsed.flags as FlagsOf<T>;
     const args = parsed.args as Interfaces.InferredArgs<T['args']>;
     const input = { flags, args, argv: parsed.argv as string[], json: this.jsonEnabled() };
+    if (flags.inventory !== (process.env['FAMS_OPS_INVENTORY'] ?? DEFAULT_INVENTORY)) this.explicitInventory = flags.inventory;
     onStdoutClosed(interruptState.abort);
     const { sink, end } = createProgress(flags.quiet);
     const outcome = await this.act(input, flowOptions(flags, sink)).finally(end);
@@ -112,7 +115,8 @@ export abstract class BaseCommand<T extends typeof Command, R extends object> ex
   /** Reports the error without rethrowing it, so that oclif neither prints it again nor sets its own exit code. */
   protected override async catch(thrown: Error): Promise<void> {
     const debug = this.argv.includes('--debug');
-    reportError(thrown, { command: this.commandName, cluster: this.cluster, json: this.jsonEnabled(), debug });
+    const { commandName: command, cluster, explicitInventory: inventory } = this;
+    reportError(thrown, { command, cluster, inventory, json: this.jsonEnabled(), debug });
     return Promise.resolve();
   }
 }
@@ -148,6 +152,7 @@ function createProgress(quiet: boolean): ProgressDisplay {
 interface ReportContext {
   readonly command: string;
   readonly cluster: string | null;
+  readonly inventory: string | null;
   readonly json: boolean;
   readonly debug: boolean;
 }
@@ -156,12 +161,12 @@ interface ReportContext {
 export const toReportedError = (thrown: unknown): AppError =>
   interruptState.signal.aborted ? interruptionError(thrown) : toAppError(thrown);
 
-export function reportError(thrown: unknown, { command, cluster, json, debug }: ReportContext): void {
+export function reportError(thrown: unknown, { command, cluster, inventory, json, debug }: ReportContext): void {
   const error = toReportedError(thrown);
   process.exitCode = error.exitCode;
   if (json) printResult(toJsonText(jsonErrorEnvelope({ command, cluster }, error)));
   // If the run was aborted because writing the output failed, report only that failure, once.
-  if (stdoutWriteError() === null ? !json : error.code !== 'INTERRUPTED') printFailure(error, debug);
+  if (stdoutWriteError() === null ? !json : error.code !== 'INTERRUPTED') printFailure(error, debug, inventory);
 }
 
 /** Reports a failed write to the output. It overrides the exit code of the run, because the caller never received the result. */

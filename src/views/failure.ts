@@ -1,9 +1,11 @@
 // Prints an error: what happened, where, and what to do. The cause chain is printed only with --debug.
 import { AppError, type InventoryProblem } from '../errors/app-error.js';
+import { quoteShellArg } from '../errors/shell-quote.js';
 import { colorize, printNote } from './terminal/terminal.js';
 
-export function printFailure(error: AppError, debug: boolean): void {
-  printNote(...failureLines(error));
+/** @param inventory path that a suggested command needs with -i; null if it finds the inventory by itself */
+export function printFailure(error: AppError, debug: boolean, inventory: string | null = null): void {
+  printNote(...failureLines(error), ...inventoryReminder(error, inventory));
   if (debug) printNote(...causeChain(error));
 }
 
@@ -20,6 +22,16 @@ export function failureLines(error: AppError): readonly string[] {
     ]),
     ...error.todo.map((step) => `  do: ${step}`),
   ];
+}
+
+/** A command without -i, except those that read no inventory. */
+const COMMAND_WITHOUT_INVENTORY = /"fams-ops (?!init|demo)(?![^"]* -i )[^"]+"/;
+
+/** The path is not inserted into the commands, because some are meant for the other cluster of a pair or a migration. */
+export function inventoryReminder({ todo, causes }: AppError, inventory: string | null): readonly string[] {
+  const steps = [...todo, ...causes.flatMap((cause) => cause.todo)];
+  if (inventory === null || !steps.some((step) => COMMAND_WITHOUT_INVENTORY.test(step))) return [];
+  return [`  note: Commands for this cluster need -i ${quoteShellArg(inventory)}.`];
 }
 
 const problemLine = ({ file, line, column, path, message, hint }: InventoryProblem): string =>

@@ -219,6 +219,11 @@ describe('without a terminal', () => {
   });
 });
 
+it('says that a suggested command needs -i, if the failed command had it', async () => {
+  const { stderr } = await cli.run('connectors', '-i', 'closed.yaml');
+  expect(stderr).toMatch(/"fams-ops .*\n {2}note: Commands for this cluster need -i closed\.yaml\.\n$/);
+});
+
 describe('an unreachable host', () => {
   it('makes plan exit with 4 and print a remedy', async () => {
     const { plain, said: doc } = await runTextAndJson('plan', '-i', 'closed.yaml', '--offline');
