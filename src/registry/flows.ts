@@ -1,12 +1,18 @@
 // Registry of the features' parts in other commands. See "Add a feature" in CONTRIBUTING.md.
+import type { RestoreParticipant } from '../backup/flows/participants.js';
 import { connectHealthOf, type ConnectHealth } from '../connect/checks/overview.js';
 import { connectBackupOf } from '../connect/flows/backup.js';
 import { abandonedByConnectors } from '../connect/flows/destroy.js';
 import { connectFlagsOf, connectParticipant, requireConnectFlags } from '../connect/flows/provision.js';
 import { connectRestoreOf } from '../connect/flows/restore.js';
 import { mirrorParticipant, mirrorFlagsOf } from '../mirror/flows/provision.js';
+import { checkStandbyBeforeRestore } from '../mirror/flows/restore.js';
 import { readMirrorSummary, type MirrorSummary } from '../mirror/flows/summary.js';
 import { supplyMirrorStatus } from '../mirror/flows/verify.js';
+import type { LiveCluster } from '../model/live.js';
+import type { ClusterIds } from '../model/record-log.js';
+import type { ResolvedCluster } from '../model/resolved.js';
+import type { FlowOptions } from '../run/options.js';
 import type { ProvisionParticipant, ProvisionRequest } from '../run/participants.js';
 
 /** Each sees the stages of those before it. */
@@ -43,4 +49,12 @@ export const featureLeftoversOf = abandonedByConnectors;
 
 /** Saves and restores state that belongs with the records of topics. */
 export const backupParticipantOf = connectBackupOf;
-export const restoreParticipantOf = connectRestoreOf;
+
+export const restoreParticipantOf =
+  (resolved: ResolvedCluster, live: LiveCluster, ids: ClusterIds, options: FlowOptions): RestoreParticipant =>
+  async (manifest, topics, scope) => {
+    const unfinished = topics.filter(({ isFinished }) => !isFinished).map(({ name }) => [name, ids.topics.get(name)] as const);
+    const notes = await checkStandbyBeforeRestore(resolved, new Map(unfinished), options);
+    const connectors = await connectRestoreOf(resolved, live)(manifest, topics, scope);
+    return { ...connectors, notes: [...notes, ...connectors.notes] };
+  };

@@ -120,6 +120,30 @@ describeCluster('a standby cluster', { hosts: 2, generation: KAFKA_4, deploy: 'n
     }
   });
 
+  it('recovers a deleted topic from the standby, and does not append an older backup to that copy', async () => {
+    const older = join(bed.home, 'older');
+    await east.fams.succeed('backup', older, '--topics', 'orders');
+    await produce(east, 20);
+    await expectEqualLogs();
+    const before = await east.dump('orders');
+    await east.fams.succeed('topics', 'delete', 'orders', '--confirm', 'orders');
+    const { what } = await east.fams.fail(5, 'DATA_REFUSED', 'restore', older, '--yes');
+    expect(what).toContain('the standby west still has the records');
+
+    const [backup, dir = '', ...flags] = manual('backup west-orders -i west.yaml --topics orders');
+    await west.fams.succeed(backup, join(bed.home, dir), ...flags);
+    await west.fams.succeed(...manual('topics delete orders -i west.yaml --confirm orders'));
+    await east.fams.succeed(manual('restore west-orders -i east.yaml')[0], join(bed.home, dir), '--yes');
+    await west.fams.succeed(...manual('provision -i west.yaml'));
+    await expectEqualLogs();
+    expect(await east.dump('orders')).toEqual(before);
+    for (const group of Object.keys(GROUPS)) {
+      await consume(east, group, 0);
+      expect(new Set(read.get(group)), group).toEqual(new Set(acknowledged));
+    }
+    expect((await east.fams.succeed('provision')).result.changes).toBe(0);
+  });
+
   it('takes over from a lost primary, and keeps the records that only the old one has', async () => {
     // On a busy machine, the lag may not be read within the deadline of `status`.
     await expect
@@ -143,6 +167,9 @@ describeCluster('a standby cluster', { hosts: 2, generation: KAFKA_4, deploy: 'n
     expect(await findings(west)).toMatch(/mirror.topics crit .*only east has the records of orders\/0 at offsets/);
     expect((await east.dump('orders')).join()).toContain('only on east');
 
+    const [, offset = ''] = /orders\/0 at offsets (\d+)/.exec(await findings(west)) ?? [];
+    const tail = manual('topics tail orders -i east.yaml --partition 0 --from 106 --json >orders-0.json').slice(0, -3);
+    expect((await bed.operator(east.fams.argv(...tail, offset))).stdout).toMatch(/^[^\n]*only on east[^\n]*\n?$/);
     const [backup, dir = '', ...flags] = manual('backup east-only -i east.yaml --topics orders');
     await east.fams.succeed(backup, join(bed.home, dir), ...flags);
     await east.fams.succeed(...manual('topics delete orders -i east.yaml --confirm orders'));

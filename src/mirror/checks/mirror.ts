@@ -63,7 +63,7 @@ function judgeRoles({ own, peer, unfinished, isRemoved, refusals }: MirrorStatus
         `${roles}; the other cluster is unknown: ${peer}`,
         own.record?.role === 'standby'
           ? remedy`Bring it back. To take over without the records that were not yet copied, keep producers away from it and run ${conditional(destroys('fams-ops failover --source-lost --allow data-loss -i', own.file))}.`
-          : 'Bring it back. If it is gone for good, see "Standby cluster and failover" in the manual.',
+          : 'Bring it back, and run "fams-ops provision" with its inventory. If it is gone for good, see "Standby cluster and failover" in the manual.',
       ),
     );
   else if (pairMembers.some(({ record }) => record === null) && !isRemoved) findings.push(warn(CLUSTER, epoch, roles, PROVISION));
@@ -83,18 +83,21 @@ const mirrorRoles = check({
 
 function judgeOrphan({ name, wasCopied, records }: OrphanedTopic, file: string): Finding {
   const remove = conditional(destroys('fams-ops topics delete', name, '-i', file));
+  const save = conditional(reads('fams-ops backup DIR --topics', name, '-i', file));
   if (wasCopied || records === 0)
     return warn(
       `topic ${name}`,
       null,
       wasCopied ? 'was deleted on the primary, and is still on the standby' : 'exists only on the standby, and has no records',
-      remedy`If you no longer need that copy, run ${remove}.`,
+      records === 0
+        ? remedy`If you no longer need that copy, run ${remove}.`
+        : remedy`That copy may be newer than any backup. If you need its records, save them with ${save}, to restore them on the primary. Only then run ${remove}.`,
     );
   return warn(
     `topic ${name}`,
     records,
     `exists only on the standby, with up to ${pluralize(records, 'record')} from when that was the primary`,
-    remedy`Save them with ${conditional(reads('fams-ops backup DIR --topics', name, '-i', file))}, and restore them on the primary. Only then run ${remove}.`,
+    remedy`Save them with ${save}, and restore them on the primary. Only then run ${remove}.`,
   );
 }
 

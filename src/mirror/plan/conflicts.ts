@@ -46,7 +46,7 @@ export async function conflictRemedy(name: string, pair: Pair, isUnlinked: boole
   }
   if (isNewer) {
     const takeOver = conditional(changes('fams-ops failover --source-lost -i', file));
-    return remedy`${standby.member.name} has newer records than ${primary.member.name}, so save them with ${backup} and restore what ${primary.member.name} needs. If ${primary.member.name} went back to an older state as a whole, stop it and run ${takeOver}. Otherwise the topic is copied anew once it is gone from ${standby.member.name}.`;
+    return remedy`${standby.member.name} has newer records than ${primary.member.name}, so save them with ${backup}. If ${primary.member.name} went back to an older state as a whole, stop it and run ${takeOver}. Otherwise the topic is copied anew once it is gone from ${standby.member.name}, and you can restore what ${primary.member.name} needs from that backup.`;
   }
   const remove = conditional(destroys('fams-ops topics delete', name, '-i', file));
   return remedy`Save what you need with ${backup}. Then run ${remove} and ${conditional(ops.provision)}, which copies the topic anew.`;

@@ -15,7 +15,7 @@ describe('verify', () => {
     const world = await idleWorld();
     world.east.topics.delete('orders');
     await succeed(world.provision(world.west));
-    expect(await findings(world, 'mirror.topics')).toMatch(/^warn topic orders was deleted on the primary/);
+    expect(await findings(world, 'mirror.topics')).toMatch(/^warn topic orders was deleted on the primary.*backup DIR.*Only then/);
     world.west.topics.delete('orders');
     await succeed(world.provision(world.west));
     expect(await findings(world, 'mirror.topics')).toBe('');

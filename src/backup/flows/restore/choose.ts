@@ -86,6 +86,13 @@ export function otherCopyNotes(copies: TopicCopies, chosen: TopicCopy): readonly
   return others.length === 0 ? [] : [`The backup has other copies of ${chosen.topic}, which --copy selects: ${listed}.`];
 }
 
+/** For a refusal, which shows no plan: without the selected copy, the others would look like the only choice. */
+export const copyChoiceNotes = (copies: TopicCopies, chosen: TopicCopy): readonly string[] =>
+  otherCopyNotes(copies, chosen).map(
+    (others) =>
+      `The selected copy is ${chosen.directory} (${pluralize(sumOver(chosen, 'records'), 'record')}, last backup at ${formatLocalTime(chosen.lastBackup)}). ${others}`,
+  );
+
 /** A restore with --until may have left records out on purpose, and this one would bring them back. */
 export function restoredStateNotes(copies: TopicCopies, { topic, directory }: TopicCopy): readonly string[] {
   const newest = copies.at(-1);

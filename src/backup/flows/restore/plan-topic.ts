@@ -12,7 +12,7 @@ import { pluralize } from '../../../util/text.js';
 import type { Topic } from '../../../model/cluster.js';
 import type { TopicState } from '../../../model/observed.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
-import { otherCopyNotes, type RestoreSelection, type TopicCopies } from './choose.js';
+import { copyChoiceNotes, type RestoreSelection, type TopicCopies } from './choose.js';
 import { finalConfigOf, finalSettingsOf, type RestoredTopicName } from './final-config.js';
 import type { RestoreTarget } from './target.js';
 import { formatLocalTime } from '../../../util/local-time.js';
@@ -102,7 +102,7 @@ export async function planTopicRestore(copies: TopicCopies, chosen: TopicCopy, c
     if (continued !== null && !(isEmpty && mustStartOver(continued, chosen, context))) return continued;
   } else if (!isEmpty)
     throw begun === undefined
-      ? foreignDataError(name, 'it has records that no restore from this backup has written', ...otherCopyNotes(copies, chosen))
+      ? foreignDataError(name, 'it has records that no restore from this backup has written', ...copyChoiceNotes(copies, chosen))
       : foreignDataError(name, `it has records from copy ${begun.directory}, but this restore would use copy ${chosen.directory}`).withTodo(
           `--copy ${begun.directory} continues with the first copy, which has nothing from after ${formatLocalTime(begun.lastBackup)}.`,
         );

@@ -52,17 +52,18 @@ export async function observeTarget(run: Run): Promise<RestoreTarget> {
   const configs = await readBrokerConfigs(admin, resolved, facts);
   const [{ topicDefaults = new Map<string, ConfigValue>() } = {}] = configs.values();
   const { clock } = run.dependencies;
+  const ids = await admin.log.ids();
   return {
     sink: run.options.sink,
     clock,
     resolved,
     live,
     admin,
-    participant: restoreParticipantOf(resolved, live),
+    participant: restoreParticipantOf(resolved, live, ids, run.options),
     retrier: new Retrier(admin, live.signal, clock),
     metadata: withTopicDefaults(metadata, configs),
     defaults: Object.fromEntries([...topicDefaults].map(([key, { value }]) => [key, value ?? ''])),
-    ids: await admin.log.ids(),
+    ids,
     records: requireMajority(await readRestoreRecords(run.cluster, run.connections, live.signal)),
     saveRecords: (records) => saveRestoreRecords(run.cluster, run.connections, records),
     hasHeadersAndTimes: kafkaGenerationOf(run.cluster.software.kafka.version).supports.headersAndTimestamps,
