@@ -200,12 +200,13 @@ export const RESULTS = {
     example: {
       ...CLIENTS,
       authorities: '-----BEGIN CERTIFICATE-----...',
-      login: { name: 'shop', format: 'java', files: ['/home/me/shop.properties'], replaced: false },
+      login: { name: 'shop', format: 'java', files: ['/home/me/shop.properties'], replaced: false, kind: 'generated-password', todo: null },
     },
     notes: [
       '`zookeeper` is null on Kafka 4. On Kafka 0.8 it includes the chroot, if any.',
       '`authorities` has the CA certificates in PEM format. It is null without TLS, and with `--user`, whose files contain them.',
       '`login` is null without `--user`. The last entry of `files` is the client config, which is the only place that has the password. `replaced` is true if a previous password is no longer valid.',
+      '`login.kind` is `generated-password`, `supplied-password`, `issued-certificate` or `own-certificate`. `login.todo` is the step that remains if the secret is not on this machine; it is null if a login has proven the config.',
     ],
   },
   demo: {
