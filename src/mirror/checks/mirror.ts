@@ -63,7 +63,7 @@ function judgeRoles({ own, peer, unfinished, isRemoved, refusals }: MirrorStatus
         `${roles}; the other cluster is unknown: ${peer}`,
         own.record?.role === 'standby'
           ? remedy`Bring it back. To take over without the records that were not yet copied, keep producers away from it and run ${conditional(destroys('fams-ops failover --source-lost --allow data-loss -i', own.file))}.`
-          : 'Bring it back, and run "fams-ops provision" with its inventory. If it is gone for good, see "Standby cluster and failover" in the manual.',
+          : remedy`Bring it back, then run ${conditional(ops.provision)} with its inventory. If it is gone for good, see "Standby cluster and failover" in the manual.`,
       ),
     );
   else if (pairMembers.some(({ record }) => record === null) && !isRemoved) findings.push(warn(CLUSTER, epoch, roles, PROVISION));
