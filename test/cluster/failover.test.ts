@@ -1,5 +1,6 @@
 // Runs the commands of docs/failover.md on two clusters: mirror, killed failover, abort, failback, and a primary that is lost and returns.
 // @module-tag mvn
+import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { expectDocumented } from '../cli/documented.js';
@@ -129,6 +130,10 @@ describeCluster('a standby cluster', { hosts: 2, generation: KAFKA_4, deploy: 'n
     await east.fams.succeed('topics', 'delete', 'orders', '--confirm', 'orders');
     const { what } = await east.fams.fail(5, 'DATA_REFUSED', 'restore', older, '--yes');
     expect(what).toContain('the standby west still has the records');
+    await rename(west.fams.inventory, `${west.fams.inventory}.lost`);
+    const unread = await east.fams.run('restore', older, '--plan');
+    await rename(`${west.fams.inventory}.lost`, west.fams.inventory);
+    expect(unread.result.notes.join()).toMatch(/The standby west could not be read .* may have later records of orders/);
 
     const [backup, dir = '', ...flags] = manual('backup west-orders -i west.yaml --topics orders');
     await west.fams.succeed(backup, join(bed.home, dir), ...flags);

@@ -60,12 +60,14 @@ describeCluster('a new user', options, ({ bed }) => {
     expect(await follow(...step('5. Back up and restore'))).toContain(RECORD);
     const [restore = '', listAndRestore = ''] = manualBlocks('backup.md', 'sh', 'Recover a deleted topic');
     await follow('fams-ops topics delete orders --confirm orders');
-    expect(await follow('fams-ops verify --only kafka.topics || true')).toContain('restore it from a backup');
+    expect(await follow('fams-ops verify --only kafka.topics || true')).toContain('fams-ops restore DIR --topics orders');
     await follow('fams-ops provision\necho tea | fams-ops topics produce orders');
     await expect(follow(restore)).rejects.toThrow('exit code 5');
     const id = (await workstation.run('ls /backups/shop/topics/orders')).trim();
     expect(await follow(listAndRestore.replace('--copy ID', `--copy ${id}`))).toContain(id);
     expect(await follow('fams-ops topics tail orders-restored')).toContain(RECORD);
+    const refusal = await follow('fams-ops backup /backups/shop', `${restore.trim()} 2>&1 || true`);
+    expect(refusal).toMatch(new RegExp(`The selected copy is .*other copies of orders.*${id}`, 's'));
   });
 
   it('gets an alert for a stopped broker', async () => {

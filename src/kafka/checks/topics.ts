@@ -1,7 +1,18 @@
 import { isStaging } from '../../model/queries/topics.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, okFindingWithAdvice, warn, remedy, ops, conditional, check } from '../../model/checks/check.js';
+import {
+  CLUSTER_FINDING_TARGET,
+  crit,
+  ok,
+  okFindingWithAdvice,
+  warn,
+  remedy,
+  ops,
+  changes,
+  conditional,
+  check,
+} from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
-import type { Finding } from '../../model/check.js';
+import type { Finding, Remedy } from '../../model/check.js';
 import type { Topic } from '../../model/cluster.js';
 import type { ClusterMetadata, TopicState } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
@@ -38,7 +49,8 @@ const stagingNote = ({ name }: TopicState): Finding =>
   );
 
 const PROVISION_FIX = remedy`Preview the changes with ${ops.plan}, then apply them with ${ops.provision}.`;
-const MISSING_FIX = remedy`If it was deleted, stop its producers and restore it from a backup. To create it empty, check ${ops.plan}, then run ${ops.provision}.`;
+const missingFix = (name: string): Remedy =>
+  remedy`If it was deleted, stop its producers and restore it from a backup with ${conditional(changes('fams-ops restore DIR --topics', name))}. To create it empty, check ${ops.plan}, then run ${ops.provision}.`;
 
 function judgeTopic(topic: Topic, { topics, deleting }: ClusterMetadata, resolved: ResolvedCluster): readonly Finding[] {
   const { name } = topic;
@@ -49,7 +61,7 @@ function judgeTopic(topic: Topic, { topics, deleting }: ClusterMetadata, resolve
     return [
       severe(name, 'deleting', 'is marked for deletion', remedy`Wait for the deletion to finish, then run ${conditional(ops.provision)}.`),
     ];
-  if (state === undefined) return [severe(name, null, 'does not exist', topic.internal ? PROVISION_FIX : MISSING_FIX)];
+  if (state === undefined) return [severe(name, null, 'does not exist', topic.internal ? PROVISION_FIX : missingFix(name))];
   const partitions = state.partitions.length;
   const mismatch = `has ${pluralize(partitions, 'partition')}, but the inventory declares ${topic.partitions}`;
   if (hasExtraPartitions(topic, state))

@@ -91,7 +91,7 @@ function judgeOrphan({ name, wasCopied, records }: OrphanedTopic, file: string):
       wasCopied ? 'was deleted on the primary, and is still on the standby' : 'exists only on the standby, and has no records',
       records === 0
         ? remedy`If you no longer need that copy, run ${remove}.`
-        : remedy`That copy may be newer than any backup. If you need its records, save them with ${save}, to restore them on the primary. Only then run ${remove}.`,
+        : remedy`That copy may be newer than any backup. If you need its records, first save them with ${save}. Then run ${remove}, after which you can restore them on the primary.`,
     );
   return warn(
     `topic ${name}`,

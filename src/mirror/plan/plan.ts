@@ -161,6 +161,8 @@ async function planCopy(pair: Pair, ofPrimary: MirrorRecord, ofStandby: MirrorRe
   const configs = topics.mirrored.map((topic) => configToCopy(topic, standby));
   const blocked = blockSteps(standby, withCopiedConfigs(withTopics(ofStandby, names), configs));
   const isNew = activeRecordOf(standby.member) === null && !isSuperseded(standby.member, primary.member);
+  // The run that prints the notes may have created a declared topic by then.
+  const declared = primary.member.cluster.topics.filter(({ internal }) => !internal);
   const problems = topics.held.map(({ name, reason, fix }) => `Topic ${name} is not mirrored: ${reason}. ${fix.fix}`);
   return {
     block: [
@@ -178,7 +180,7 @@ async function planCopy(pair: Pair, ofPrimary: MirrorRecord, ofStandby: MirrorRe
       ...problems,
       ...shortfallsOf(topics.mirrored, standby).map(({ name, text }) => `Topic ${name} ${text}.`),
       ...patterns
-        .filter((one) => !selected.some(({ name }) => isSelectedTopic(name, [one])))
+        .filter((one) => ![...selected, ...declared].some(({ name }) => isSelectedTopic(name, [one])))
         .map((one) => `No topic of ${primary.member.name} matches ${one} in mirror.topics.`),
       ...[primary, standby]
         .filter(({ connectors }) => connectors === null)

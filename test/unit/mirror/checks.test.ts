@@ -15,7 +15,9 @@ describe('verify', () => {
     const world = await idleWorld();
     world.east.topics.delete('orders');
     await succeed(world.provision(world.west));
-    expect(await findings(world, 'mirror.topics')).toMatch(/^warn topic orders was deleted on the primary.*backup DIR.*Only then/);
+    expect(await findings(world, 'mirror.topics')).toMatch(
+      /^warn topic orders was deleted on the primary.*backup DIR.*topics delete orders.*restore them/,
+    );
     world.west.topics.delete('orders');
     await succeed(world.provision(world.west));
     expect(await findings(world, 'mirror.topics')).toBe('');

@@ -37,6 +37,14 @@ describe('a new mirror', () => {
     await expectRefusal(world, () => world.provision(world.west), message);
   });
 
+  it('names a pattern without a topic, unless the inventory declares one', async () => {
+    const world = new World(1);
+    world.west.mirror = { from: 'east.yaml', topics: ['orders*', 'pay*'] };
+    expect((await succeed(world.plan(world.west))).notes).toContain('No topic of east matches pay* in mirror.topics.');
+    world.east.declared = [{ name: 'payments', partitions: 1, replicationFactor: 1, config: {}, internal: false }];
+    expect((await succeed(world.plan(world.west))).notes.join()).not.toContain('No topic');
+  });
+
   it('leaves out internal topics', async () => {
     const world = new World(1);
     world.west.mirror = { from: 'east.yaml', topics: ['*'] };
