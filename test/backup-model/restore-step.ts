@@ -1,5 +1,5 @@
 // Runs a restore into the cluster that is being backed up, and tells the ledger what the topic now holds.
-import { isStaging } from '../../src/model/queries/topics.js';
+import { isRestoreUnfinished, isStaging } from '../../src/model/queries/topics.js';
 import { checkRecords } from './check-restores.js';
 import type { Exit, RestoreFlags } from './commands.js';
 import { recordsOf, type Ledger, type Lineage } from './ledger.js';
@@ -97,6 +97,17 @@ async function run(
   } else if (ledger.lineage !== undefined && file !== cluster.restoreRecordsFile) ledger.lineage.isAmbiguous = true;
 
   checkRecords(world, target);
+  if (
+    target !== undefined &&
+    written.length > 0 &&
+    exit.result === null &&
+    !flags.staging &&
+    isStaging(target) &&
+    !isRestoreUnfinished(target)
+  )
+    world.report('verify sees an unfinished restore', describeExit(exit));
+  if (target !== undefined && exit.result !== null && isRestoreUnfinished(target))
+    world.report('verify accepts a finished restore', describeExit(exit));
   if (flags.as !== null && offsetsOf(world, topic) !== offsets) world.report('--as leaves the groups alone', offsetsOf(world, topic));
   if (flags.as !== null && offsetsOf(world, flags.as) !== '') world.report('--as leaves the groups alone', offsetsOf(world, flags.as));
   if (wasPossible && !exit.wasInterrupted && world.damage.length === 0) {

@@ -195,6 +195,8 @@ describeGenerations('backup and restore', options, ({ bed, generation, fams, fau
     for (const host of HOSTS) await bed.slow(host, 1, '40mbit');
     for (const share of [0.1, 0.3])
       await killWhen(fams, 'restored records', async () => (await count('bulk')) > share * BULK_RECORDS, ...restore);
+    const { result: unfinished } = await fams.run('verify', '--only', 'kafka.topics');
+    expect(unfinished.checks.find(({ target }) => target === 'bulk')).toMatchObject({ id: 'kafka.topics', status: 'warn' });
     const [killedAt, running] = [await count('bulk'), fams.succeed(...restore)];
     await waitUntil('more restored records', WAIT_MS, async () => (await count('bulk')) > killedAt + 30_000 || 'not yet');
     await faults.signal(2, 'kafka', 'KILL');

@@ -138,7 +138,7 @@ describeCluster('a standby cluster', { hosts: 2, generation: KAFKA_4, deploy: 'n
     const [backup, dir = '', ...flags] = manual('backup west-orders -i west.yaml --topics orders');
     await west.fams.succeed(backup, join(bed.home, dir), ...flags);
     await west.fams.succeed(...manual('topics delete orders -i west.yaml --confirm orders'));
-    await east.fams.succeed(manual('restore west-orders -i east.yaml')[0], join(bed.home, dir), '--yes');
+    await east.fams.succeed(manual('restore west-orders -i east.yaml --topics orders')[0], join(bed.home, dir), ...flags, '--yes');
     await west.fams.succeed(...manual('provision -i west.yaml'));
     await expectEqualLogs();
     expect(await east.dump('orders')).toEqual(before);

@@ -154,7 +154,7 @@ async function apply(
   const began = target.clock.now();
   const { plan, result } = await prepare(backup, options, target);
   const ledger = new RestoreLedger(target);
-  await restoreRecords(plan.topics, backup, ledger, target);
+  await restoreRecords(plan.topics, backup, ledger, target, !options.staging);
   if (options.acls) await restoreAccess(result.access, target);
   const topics = result.topics.map((topic) => ({ ...topic, partitions: restoredPartitionsOf(ledger.get(topic.name)) }));
   const written = { ...result, applied: true, topics };

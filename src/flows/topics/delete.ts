@@ -133,12 +133,13 @@ type Offsets = ReadonlyMap<string, ReadResult<number>>;
 const total = (offsets: Offsets): number | null =>
   [...offsets.values()].reduce<number | null>((sum, read) => (sum === null || !read.ok ? null : sum + read.value), 0);
 
+/** The offsets give an upper bound, because transaction markers and compacted records have offsets too. */
 export function recordCountText(topic: string, first: Offsets, end: Offsets): string {
   const [from, to] = [total(first), total(end)];
   const partitions = pluralize(end.size, 'partition');
   return from === null || to === null
     ? `${topic} has ${partitions}; the record count could not be read.`
-    : `${topic} has ${pluralize(to - from, 'record')} in ${partitions}.`;
+    : `${topic} has ${to > from ? 'up to ' : ''}${pluralize(to - from, 'record')} in ${partitions}.`;
 }
 
 export function producerActivityText(end: Offsets, later: Offsets): string {

@@ -1,4 +1,4 @@
-import { isStaging } from '../../model/queries/topics.js';
+import { isRestoreUnfinished, isStaging } from '../../model/queries/topics.js';
 import {
   CLUSTER_FINDING_TARGET,
   crit,
@@ -28,25 +28,32 @@ export const kafkaTopics = check({
   explain:
     'Every topic in the inventory must exist with the declared partition count, replication factor and configs. A missing topic or a ' +
     'different partition count is critical, because keys then map to different partitions. A different replication factor or config ' +
-    'is a warning.',
+    'is a warning, and so is a topic whose restore has not finished, unless it ran with --staging.',
   judge: ({ metadata }, resolved) => {
     const { topics } = resolved.cluster;
     const problems = [
       ...topics.flatMap((topic) => judgeTopic(topic, metadata, resolved)),
-      ...metadata.topics.filter(isStaging).map(stagingNote),
+      ...metadata.topics.filter(isStaging).map(judgeStaged),
     ];
     if (topics.length + problems.length === 0) return [ok(CLUSTER_FINDING_TARGET, 0, 'no topics are declared')];
     return problems.length > 0 ? problems : [ok(CLUSTER_FINDING_TARGET, topics.length, `${pluralize(topics.length, 'topic')} as declared`)];
   },
 });
 
-const stagingNote = ({ name }: TopicState): Finding =>
-  okFindingWithAdvice(
-    name,
-    null,
-    'is being restored, so retention and compaction are off',
-    'Finish the restore: run the same "fams-ops restore" command without --staging.',
-  );
+const judgeStaged = (topic: TopicState): Finding =>
+  isRestoreUnfinished(topic)
+    ? warn(
+        topic.name,
+        null,
+        'may lack records and group offsets, because its restore is running or was interrupted',
+        remedy`Keep the backup. If the restore is not running, run the same ${conditional(changes('fams-ops restore DIR'))} command again.`,
+      )
+    : okFindingWithAdvice(
+        topic.name,
+        null,
+        'is being restored, so retention and compaction are off',
+        'Finish the restore: run the same "fams-ops restore" command without --staging.',
+      );
 
 const PROVISION_FIX = remedy`Preview the changes with ${ops.plan}, then apply them with ${ops.provision}.`;
 const missingFix = (name: string): Remedy =>

@@ -10,7 +10,7 @@ import { partitionName } from '../../model/plan/replicas.js';
 import type { Remedy } from '../../model/check.js';
 import { logStartsOf } from '../model/compare/doubts.js';
 import { alterationOf, declaredOn, newCopyOf } from '../model/configs.js';
-import { conflictRemedy } from './conflicts.js';
+import { conflictRemedy, recreatedRemedy } from './conflicts.js';
 import {
   firstRecordIn,
   lastRecordIn,
@@ -138,7 +138,8 @@ async function startOf(
   const start = { name, peerId, ...(standby.hasMirrorConnector && { logStarts: logStartsOf(source, starts) }) };
   if (partitions.every((one) => offsetOf(first, one) === offsetOf(end, one)))
     return { ...start, isFresh: true, from: starts.map(([from]) => from) };
-  if (wasLinked) return conflict(name, `it was deleted and created again on ${primary.member.name}`, pair);
+  if (wasLinked)
+    return { name, reason: `it was deleted and created again on ${primary.member.name}`, fix: await recreatedRemedy(name, pair) };
   const takeover = primary.member.record()?.takeover.find((one) => one.name === name && one.id === peerId && one.peerId === copy?.id);
   if (takeover === undefined) return conflict(name, `${standby.member.name} has records in it that the mirror has not written`, pair, true);
   const differences = await differencesSince(takeover, partitions.length, [first, end], pair);

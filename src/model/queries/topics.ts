@@ -115,3 +115,13 @@ export const STAGING_CONFIGS: Readonly<Record<string, string>> = {
 };
 
 export const isStaging = ({ config }: Pick<TopicState, 'config'>): boolean => config['retention.ms'] === STAGING_RETENTION_MS;
+
+/** Any negative size means no limit. This one tells a restore that must still finish from one that `--staging` leaves open on purpose. */
+const FINISHING_RETENTION_BYTES = '-2';
+
+export const stagingConfigsOf = (isLastRound: boolean): Readonly<Record<string, string>> =>
+  isLastRound ? { ...STAGING_CONFIGS, 'retention.bytes': FINISHING_RETENTION_BYTES } : STAGING_CONFIGS;
+
+/** Whether a restore without `--staging` is running or was interrupted. */
+export const isRestoreUnfinished = (state: Pick<TopicState, 'config'>): boolean =>
+  isStaging(state) && state.config['retention.bytes'] === FINISHING_RETENTION_BYTES;

@@ -57,13 +57,14 @@ export async function restoreRecords(
   backup: Backup,
   ledger: RestoreLedger,
   target: RestoreTarget,
+  isLastRound: boolean,
 ): Promise<void> {
   const { sink } = target;
   const open = topics.filter(({ isFinished }) => !isFinished);
   const producerId = await target.retrier.run(() => target.admin.log.newProducerId());
   // Staging overwrites the configs of an existing topic, so they are recorded first. A new topic has no id until it is created.
   await ledger.update(open, (topic) => recordOf(topic, backup, producerId, target.ids));
-  await stageTopics(open, target);
+  await stageTopics(open, target, isLastRound);
   const ids = await awaitTopicIds(open, target);
   await ledger.update(open, ({ name }, record) => record && { ...record, isPending: undefined, topicId: ids.topics.get(name) ?? null });
   const items = topics.flatMap((topic) => topic.partitions.filter(({ from, to }) => from <= to).map((partition) => ({ topic, partition })));

@@ -1,6 +1,14 @@
 // Creates the topics of a restore, and turns their retention and compaction off and on again.
 import { waitUntil } from '../../../apply/wait.js';
-import { isStaging, STAGING_CONFIGS, indexByName, isPartitionOffline, topicCreationMs } from '../../../model/queries/topics.js';
+import {
+  isRestoreUnfinished,
+  isStaging,
+  STAGING_CONFIGS,
+  stagingConfigsOf,
+  indexByName,
+  isPartitionOffline,
+  topicCreationMs,
+} from '../../../model/queries/topics.js';
 import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { formatList, pluralize } from '../../../util/text.js';
 import { kafkaReleaseOf } from '../../../kafka/index.js';
@@ -15,10 +23,11 @@ import type { RestoreTarget } from './target.js';
 const SETTLE_MS = 120_000;
 
 /** Returns once the topics exist with the staging configs and every partition has a leader. */
-export async function stageTopics(topics: readonly TopicRestore[], target: RestoreTarget): Promise<void> {
+export async function stageTopics(topics: readonly TopicRestore[], target: RestoreTarget, isLastRound: boolean): Promise<void> {
   const { admin, resolved } = target;
   const { known } = kafkaReleaseOf(resolved.cluster.software.kafka.version).topicKeys;
-  const staging = Object.fromEntries(Object.entries(STAGING_CONFIGS).filter(([key]) => Object.hasOwn(known, key)));
+  const staging = Object.fromEntries(Object.entries(stagingConfigsOf(isLastRound)).filter(([key]) => Object.hasOwn(known, key)));
+  const isStaged = (state: TopicState): boolean => isStaging(state) && isRestoreUnfinished(state) === isLastRound;
   const created = topics
     .filter(({ state }) => state === undefined)
     .map((topic): Topic => ({
@@ -29,7 +38,7 @@ export async function stageTopics(topics: readonly TopicRestore[], target: Resto
     }));
   const changes = topics.flatMap(({ name, copy, state }): readonly TopicAlteration[] => {
     const partitions = state !== undefined && state.partitions.length < copy.partitions.length ? copy.partitions.length : null;
-    return state === undefined || (partitions === null && isStaging(state))
+    return state === undefined || (partitions === null && isStaged(state))
       ? []
       : [{ name, change: { partitions, set: staging, unset: [] } }];
   });
@@ -40,7 +49,7 @@ export async function stageTopics(topics: readonly TopicRestore[], target: Resto
     target,
     'the topics to be ready',
     (state, { copy }, metadata) =>
-      isStaging(state) &&
+      isStaged(state) &&
       state.partitions.length >= copy.partitions.length &&
       !state.partitions.some((partition) => isPartitionOffline(metadata, partition)),
   );

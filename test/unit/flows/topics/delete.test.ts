@@ -62,7 +62,7 @@ it('does not treat unreadable offsets as zero', () => {
         value === null ? { ok: false, reason: 'no leader' } : { ok: true, value },
       ]),
     );
-  expect(recordCountText('t', at(10, 0), at(30, 1))).toBe('t has 21 records in 2 partitions.');
+  expect(recordCountText('t', at(10, 0), at(30, 1))).toBe('t has up to 21 records in 2 partitions.');
   expect(recordCountText('t', at(10, null), at(30, null))).toBe('t has 2 partitions; the record count could not be read.');
   expect(producerActivityText(at(1), at(3))).toBe('Producers are writing to the topic: 2 records in the last second.');
   expect(producerActivityText(at(1), at(1))).toBe('No records were produced in the last second.');

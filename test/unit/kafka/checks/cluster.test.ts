@@ -5,6 +5,7 @@ import { kafkaIsr } from '../../../../src/kafka/checks/isr.js';
 import { kafkaLeader } from '../../../../src/kafka/checks/leader.js';
 import { kafkaMetadata } from '../../../../src/kafka/checks/metadata.js';
 import { kafkaRegistered } from '../../../../src/kafka/checks/registered.js';
+import { stagingConfigsOf } from '../../../../src/model/queries/topics.js';
 import { kafkaTopics } from '../../../../src/kafka/checks/topics.js';
 import type { Check, CheckReport } from '../../../../src/model/check.js';
 import type { BrokerMetadata, PartitionState, ClusterMetadata, ProduceConsumeResult } from '../../../../src/model/observed.js';
@@ -176,6 +177,15 @@ describe('kafka.topics', () => {
       );
     expect(judgeAs('fams-ops-probe')).toEqual(['ok cluster']);
     expect(judgeAs('another')).toEqual(['warn another']);
+  });
+
+  it('warns of an unfinished restore, unless it ran with --staging', () => {
+    const staged = (isLastRound: boolean) => [
+      ...clusterMetadata.topics,
+      { name: 'other', partitions: [], config: stagingConfigsOf(isLastRound) },
+    ];
+    expect(brief(judge(kafkaTopics, { topics: staged(true) }))).toEqual(['warn other']);
+    expect(brief(judge(kafkaTopics, { topics: staged(false) }))).toEqual(['ok other']);
   });
 
   it('ignores undeclared topics, and is ok when none are declared', () => {
