@@ -66,7 +66,7 @@ describeCluster('a new user', options, ({ bed }) => {
     const id = (await workstation.run('ls /backups/shop/topics/orders')).trim();
     expect(await follow(listAndRestore.replace('--copy ID', `--copy ${id}`))).toContain(id);
     expect(await follow('fams-ops topics tail orders-restored')).toContain(RECORD);
-    const refusal = await follow('fams-ops backup /backups/shop', `${restore.trim()} 2>&1 || true`);
+    const refusal = await follow('fams-ops backup /backups/shop\n', `${restore.trim()} 2>&1 || true`);
     expect(refusal).toMatch(new RegExp(`The selected copy is .*other copies of orders.*${id}`, 's'));
   });
 
