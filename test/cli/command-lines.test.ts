@@ -33,7 +33,7 @@ function commandsOf(text: string): readonly string[] {
   const blocks = [...text.matchAll(/^ *```sh\n([^]*?)^ *```/gm)].map(([, block = '']) => block);
   return blocks
     .flatMap((block) => block.split('\n'))
-    .flatMap((line) => line.replace(/\s#\s.*$/, '').split(/\s(?:&&|\|\|?|>)\s/))
+    .flatMap((line) => line.replace(/\s#\s.*$/, '').split(/\s(?:&&|\|\|?|>)(?:\s|$)/))
     .map((command) => command.trim())
     .filter((command) => command.startsWith('fams-ops '));
 }

@@ -14,7 +14,8 @@ export function manualBlocks(page: string, language: string, heading?: string): 
 /** The `fams-ops` commands in the page's shell blocks, without comments. */
 export function manualCommands(page: string): readonly string[] {
   const lines = manualBlocks(page, 'sh').flatMap((block) => block.split('\n'));
-  return lines.map((line) => line.replace(/\s+#.*/, '').trim()).filter((line) => line.startsWith('fams-ops '));
+  const commands = lines.flatMap((line) => line.replace(/\s+#.*/, '').split('&&'));
+  return commands.map((command) => command.trim()).filter((command) => command.startsWith('fams-ops '));
 }
 
 type FirstWord<Text extends string> = Text extends `${infer Word} ${string}` ? Word : Text;
