@@ -92,6 +92,42 @@ describe('the package', () => {
   });
 });
 
+describe('a clone in which a user keeps an inventory and keys', () => {
+  const EXAMPLES = [
+    'article.yaml',
+    'connect.yaml',
+    'east.yaml',
+    'kafka-4.yaml',
+    'local.yaml',
+    'production.yaml',
+    'schema.json',
+    'west.yaml',
+  ];
+  let clone: string;
+  beforeAll(() => {
+    clone = join(folder, 'used-clone');
+    for (const name of ['package.json', '.gitignore', 'scripts']) cpSync(join(ROOT, name), join(clone, name), { recursive: true });
+    // The last three have the names of a packaged folder and of files that npm always packs.
+    const own = ['fams.yaml', 'next.yaml', 'pki/kafka.key', 'secrets/service-account.json', 'web/tls.key', 'README.md', 'LICENSE'];
+    for (const name of [...EXAMPLES, ...own]) {
+      mkdirSync(join(clone, 'inventory', name, '..'), { recursive: true });
+      writeFileSync(join(clone, 'inventory', name), 'secret');
+    }
+  });
+
+  it('packs only the examples of inventory/', () => {
+    const output = execFileSync('npm', ['pack', '--ignore-scripts', '--dry-run', '--json'], { cwd: clone, encoding: 'utf8' });
+    const paths = (JSON.parse(output) as readonly Packed[]).flatMap(({ files }) => files.map(({ path }) => path));
+    expect(paths.filter((path) => path.startsWith('inventory/')).toSorted()).toEqual(EXAMPLES.map((name) => `inventory/${name}`));
+  });
+
+  it('offers only the examples of inventory/ to git', { tags: ['git'] }, () => {
+    execFileSync('git', ['init', '--quiet'], { cwd: clone });
+    const output = execFileSync('git', ['ls-files', '--others', '--exclude-standard', 'inventory'], { cwd: clone, encoding: 'utf8' });
+    expect(output.trim().split('\n')).toEqual(EXAMPLES.map((name) => `inventory/${name}`));
+  });
+});
+
 describe('a clone in which the protocol schemas cannot be fetched', () => {
   const ERROR = 'Cannot package fams-ops without the Kafka 4 protocol schemas';
   const WARNING = 'this build cannot operate Kafka 4';
