@@ -9,18 +9,32 @@ import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { findInPath } from '../../../scripts/tools.mjs';
 import { KAFKA_4_SOFTWARE, kafkaBundle } from '../clients/kafka-jars.js';
+import { condaJdk } from './conda-forge.js';
 
 const testbed = fileURLToPath(new URL('../../testbed', import.meta.url));
 const bedScript = join(testbed, 'bed');
 const rootfsScript = join(testbed, 'rootfs.sh');
 const cdsScript = join(testbed, 'cds.sh');
 
-/** `java` and `bare`, which has no Java, use a shell as init. `systemd` is `java` with systemd. `workstation` has systemd and no Java. */
-export type Rootfs = 'java' | 'bare' | 'systemd' | 'workstation';
+/**
+ * `java` has the release's default Java, and `systemd` is `java` with systemd as init. The others have no Java: `bare`, `uutils` (in place
+ * of GNU coreutils; Debian 13 only) and `workstation`, which has systemd.
+ */
+export type Rootfs = 'java' | 'bare' | 'uutils' | 'systemd' | 'workstation';
 
-export interface BedOptions {
-  readonly hosts: number;
+/** The software of a host. */
+export interface HostSystem {
   readonly rootfs: Rootfs;
+  /** Default: 12, whose Java is 17. Debian 13 has Java 21. */
+  readonly debian?: 12 | 13;
+  /** The major version of a JDK from conda-forge, which the host has at /opt/java and as /usr/bin/java. Its JVMs are untuned. */
+  readonly jdk?: number;
+}
+
+export interface BedOptions extends HostSystem {
+  readonly hosts: number;
+  /** Hosts whose software differs from that of the others, by host number. */
+  readonly systems?: Readonly<Record<number, HostSystem>>;
   /** `512m` for an in-memory disk, or `loop:512m` for a real ext4. Only a limited disk can be filled. */
   readonly disk?: string;
   /** Content of each host's /etc/hosts: all hosts, only itself as 127.0.1.1 (as on Debian), or no names. */
@@ -80,19 +94,24 @@ export async function startBed(options: BedOptions): Promise<Bed> {
   return bed;
 }
 
-async function settings({ rootfs, disk, names, jvm }: Partial<BedOptions>): Promise<Record<string, string>> {
-  return { ...(rootfs && (await rootfsSettings(rootfs, jvm))), ...(disk && { DISK: disk }), ...(names && { NAMES: names }) };
+async function settings(options: Partial<BedOptions>): Promise<Record<string, string>> {
+  const { rootfs, disk, names, jvm, systems = {} } = options;
+  const variables = rootfs === undefined ? {} : await systemSettings({ ...options, rootfs }, jvm);
+  for (const [host, system] of Object.entries(systems))
+    for (const [name, value] of Object.entries(await systemSettings(system, jvm))) variables[`${name}_${host}`] = value;
+  return { ...variables, ...(disk && { DISK: disk }), ...(names && { NAMES: names }) };
 }
 
-async function rootfsSettings(rootfs: Rootfs, jvm: BedOptions['jvm']): Promise<Record<string, string>> {
+async function systemSettings({ rootfs, debian = 12, jdk }: HostSystem, jvm: BedOptions['jvm']): Promise<Record<string, string>> {
   const build = async (script: string, ...args: readonly string[]): Promise<string> =>
     (await execa(script, args, { stderr: 'inherit' })).stdout;
-  const dir = await build(rootfsScript, rootfs);
+  const dir = await build(rootfsScript, rootfs, String(debian));
   const isTuned = (rootfs === 'java' || rootfs === 'systemd') && jvm !== 'untuned';
   return {
     ROOTFS: dir,
     INIT: rootfs === 'systemd' || rootfs === 'workstation' ? 'systemd' : 'bash',
-    ...(isTuned && { CDS: await build(cdsScript, dir, (await kafkaBundle(KAFKA_4_SOFTWARE)).archive) }),
+    JAVA: jdk === undefined ? '' : await condaJdk(jdk),
+    CDS: isTuned ? await build(cdsScript, dir, (await kafkaBundle(KAFKA_4_SOFTWARE)).archive) : '',
   };
 }
 
@@ -216,7 +235,7 @@ export class Bed {
   clock = (host: number, offset: string) => this.#do('clock', host, offset);
 
   /** Also creates the host if the bed does not have it yet, optionally of a different kind. */
-  async boot(host: number, kind: Partial<Pick<BedOptions, 'disk' | 'names' | 'rootfs' | 'jvm'>> = {}): Promise<void> {
+  async boot(host: number, kind: Partial<Pick<BedOptions, 'disk' | 'names' | 'jvm' | keyof HostSystem>> = {}): Promise<void> {
     await this.#checked(['boot', String(host)], await settings(kind));
   }
 

@@ -46,6 +46,7 @@ check_settings() { # N
   matches "${NAMES:-full}" 'full|debian|ip' || usage "NAMES is full, debian or ip, not '$NAMES'"
   matches "${INIT:-bash}" 'bash|systemd' || usage "INIT is bash or systemd, not '$INIT'"
   [ "${INIT:-bash}" = bash ] || [ -x "${ROOTFS:-/}/lib/systemd/systemd" ] || usage "INIT: no systemd in '${ROOTFS:-/}'"
+  [ -z "${JAVA:-}" ] || [ -x "$JAVA/bin/java" ] || usage "JAVA: no bin/java in '$JAVA'"
   [ -z "${CDS:-}" ] || [ -f "$CDS" ] || usage "CDS: no file '$CDS'"
   matches "${SHARED:-}" '1?' || usage "SHARED is 1 or nothing, not '$SHARED'"
   matches "${LIFELINE:-0}" '[0-9]+' || usage "LIFELINE is the number of a file descriptor, not '$LIFELINE'"

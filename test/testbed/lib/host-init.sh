@@ -81,6 +81,13 @@ install_key() { # runs at every boot, because the key may have changed while the
   chmod 600 etc/ssh/ssh_host_ed25519_key
 }
 
+mount_java() {
+  [ -n "$java" ] || return 0
+  mkdir -p opt/java
+  mount --bind -o ro "$java" opt/java
+  ln -sfn /opt/java/bin/java usr/bin/java
+}
+
 tune_jvms() {
   [ -n "$cds" ] && [ -e etc/jvm-options ] || return 0
   touch etc/jvm-classes.jsa
@@ -141,6 +148,7 @@ hostname "$name"
 mount_root
 [ -e etc/fams-bed ] || first_boot
 install_key
+mount_java
 tune_jvms
 mount_kernel
 start_network

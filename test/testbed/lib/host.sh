@@ -8,12 +8,17 @@ bed_boot() {
 }
 
 boot_host() { # H
-  local h=$1 dir=$BED/h$1
+  local h=$1 dir=$BED/h$1 setting variable
   not_closing
   if [ ! -d "$dir" ]; then
     mkdir "$dir"
     . "$BED/settings"
     rootfs=${ROOTFS:-$rootfs} disk=${DISK:-$disk} names=${NAMES:-$names} init=${INIT:-$init} sshd_opts=${SSHD_OPTS:-$sshd_opts} cds=${CDS:-$cds}
+    java=${JAVA-$java}
+    for setting in rootfs init java cds; do
+      variable=${setting^^}_$h
+      printf -v "$setting" %s "${!variable-${!setting}}"
+    done
     save_settings "$dir/settings"
   fi
   [ -f "$dir/key" ] || new_key "$dir"

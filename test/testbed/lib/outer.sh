@@ -82,7 +82,7 @@ table bridge bed {
 }
 NFT
   operator_files
-  count=$1 rootfs=${ROOTFS:-/} disk=${DISK:-} names=${NAMES:-full} init=${INIT:-bash} shared=${SHARED:-} sshd_opts=${SSHD_OPTS:-} cds=${CDS:-}
+  count=$1 rootfs=${ROOTFS:-/} disk=${DISK:-} names=${NAMES:-full} init=${INIT:-bash} shared=${SHARED:-} sshd_opts=${SSHD_OPTS:-} cds=${CDS:-} java=${JAVA:-}
   password_hash=$(openssl passwd -6 -stdin <"$BED/op/password")
   save_settings "$BED/settings"
 }
@@ -108,7 +108,7 @@ CONFIG
 
 save_settings() { # FILE
   local name
-  for name in count rootfs disk names init shared sshd_opts cds password_hash; do printf '%s=%q\n' "$name" "${!name}"; done >"$1"
+  for name in count rootfs disk names init shared sshd_opts cds java password_hash; do printf '%s=%q\n' "$name" "${!name}"; done >"$1"
 }
 
 bed_down() {

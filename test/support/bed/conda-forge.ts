@@ -1,0 +1,41 @@
+// Java and Node releases that Debian lacks. micromamba installs them from conda-forge into the test cache.
+import { existsSync } from 'node:fs';
+import { mkdir } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { findInPath } from '../../../scripts/tools.mjs';
+import type { Availability } from './bed.js';
+
+const INSTALL_MS = 1_200_000;
+
+/** Runs under a lock, because two suites may need the same package at once. The marker tells a complete installation from a partial one. */
+const INSTALL = '[ -e "$0/.installed" ] || { rm -rf "$0" && micromamba create -y -q -p "$0" "$@" && touch "$0/.installed"; }';
+
+export const condaForgeAvailable = (): Availability =>
+  findInPath('micromamba') === undefined ? { ok: false, reason: 'packages from conda-forge need micromamba' } : { ok: true };
+
+/** The same directory as in test/testbed/rootfs.sh. */
+const testCache = (): string =>
+  process.env['FAMS_OPS_TEST_CACHE'] ?? join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'fams-ops-test');
+
+async function install(name: string, major: number, options: readonly string[]): Promise<string> {
+  const dir = join(testCache(), 'conda-forge');
+  const prefix = join(dir, `${name}-${major}`);
+  await mkdir(dir, { recursive: true });
+  const args = ['--override-channels', '-c', 'conda-forge', ...options, `${name}=${major}`];
+  await execa('flock', [`${prefix}.lock`, 'sh', '-c', INSTALL, prefix, ...args], { timeout: INSTALL_MS });
+  return prefix;
+}
+
+/** The home of a JDK, with bin/java in it. It can be moved or packed, and needs only the glibc, libstdc++ and libz of its host. */
+export async function condaJdk(major: number): Promise<string> {
+  const prefix = await install('openjdk', major, ['--no-deps']);
+  const nested = join(prefix, 'lib', 'jvm');
+  return existsSync(join(nested, 'bin', 'java')) ? nested : prefix;
+}
+
+/** The path of a `node` executable. */
+export async function condaNode(major: number): Promise<string> {
+  return join(await install('nodejs', major, []), 'bin', 'node');
+}
