@@ -272,11 +272,11 @@ describe('the preflight checks of provision', () => {
     expect([untested.errors, untested.notes]).toEqual([[], [expect.stringMatching(/^10\.0\.0\.1: found Java 25/)]]);
   });
 
-  it("refuse a Java that is too new for the host's components", () => {
+  it('set no upper limit on the Java of Spark 1.3.1', () => {
     const facts = (major: number) =>
       new Map([['h', freshHost('h', { names: { h: ['h'] }, java: { home: '/j', version: String(major), major } })]]);
     const spark = clusterFor({ hosts: [{ address: 'h', roles: ['zookeeper', 'spark-master', 'spark-worker'] }] });
-    expect(problemsOf(hostJavaFits, facts(24), spark)).toEqual(['crit h: found Java 24 (/j), but Spark master supports at most Java 23']);
+    expect(problemsOf(hostJavaFits, facts(24), spark)).toEqual([expect.stringMatching(/^warn h: found Java 24/)]);
     expect(problemsOf(hostJavaFits, facts(21), spark)).toEqual([]);
   });
 

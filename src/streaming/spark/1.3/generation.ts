@@ -1,11 +1,9 @@
 // Support for Spark 1.3.1, which is used with Kafka 0.8 and ZooKeeper.
 import type { SparkGeneration } from '../../../model/spark-generation.js';
+import { addOpensOptions, JAVA_THAT_WARNS, NO_WARNINGS_OPTIONS } from '../jdk-internals.js';
 import { zookeeperCommitConfig } from './commit.js';
 import { spark13ConfigKeys } from './keys.js';
 import type { JavaFacts } from '../../../model/facts.js';
-
-/** On Java 24 and later, Hadoop 2.2's login fails with `getSubject is not supported`, and no flag works around it. */
-const SPARK13_MAX_JAVA_VERSION = 23;
 
 /** Packages that Spark and its serializer access by reflection. Java 16 and later deny this by default. */
 const OPENED_PACKAGES = [
@@ -18,7 +16,8 @@ const OPENED_PACKAGES = [
 /** JDK_JAVA_OPTIONS for Spark 1.3.1; null on Java 8. Java 9+ must be told to ignore the -XX:MaxPermSize that workers give executors. */
 export function spark13JavaOptions({ major }: JavaFacts): string | null {
   if (major < 9) return null;
-  return ['-XX:+IgnoreUnrecognizedVMOptions', ...OPENED_PACKAGES.map((name) => `--add-opens=java.base/${name}=ALL-UNNAMED`)].join(' ');
+  const quiet = major >= JAVA_THAT_WARNS ? NO_WARNINGS_OPTIONS : [];
+  return ['-XX:+IgnoreUnrecognizedVMOptions', ...addOpensOptions(OPENED_PACKAGES, major), ...quiet].join(' ');
 }
 
 export const spark13Generation: SparkGeneration = {
@@ -27,7 +26,7 @@ export const spark13Generation: SparkGeneration = {
   jobs: 'spark-1.3',
   keys: spark13ConfigKeys,
   minJava: 8,
-  maxJava: SPARK13_MAX_JAVA_VERSION,
+  maxJava: null,
   javaOptions: spark13JavaOptions,
   environment: {},
   hostOption: '--ip',

@@ -1,6 +1,8 @@
 // Support for Spark 4, which is used with Kafka 4.
 import { INTERNAL_LISTENER, mtlsClientConfig } from '../../../kafka/index.js';
 import type { SparkGeneration, SnapshotTopicSettings } from '../../../model/spark-generation.js';
+import type { JavaFacts } from '../../../model/facts.js';
+import { addOpensOptions, NO_WARNINGS_OPTIONS } from '../jdk-internals.js';
 import { spark4ConfigKeys } from './keys.js';
 import { hotListJobGroupId } from '../../../model/queries/jobs.js';
 import { quoteShellArg } from '../../../errors/shell-quote.js';
@@ -44,17 +46,14 @@ const OPENED_PACKAGES = [
   ...['java.util.concurrent.atomic', 'jdk.internal.ref', 'sun.nio.ch', 'sun.nio.cs', 'sun.security.action', 'sun.util.calendar'],
 ];
 
-const OPTIONS = [
-  '-XX:+IgnoreUnrecognizedVMOptions',
-  ...OPENED_PACKAGES.map((name) => `--add-opens=java.base/${name}=ALL-UNNAMED`),
-  '-Dio.netty.tryReflectionSetAccessible=true',
-  // The next two flags suppress JVM warnings on Java 24 and later.
-  '--sun-misc-unsafe-memory-access=allow',
-  '--enable-native-access=ALL-UNNAMED',
-].join(' ');
-
 /** JVM options that Spark 4 needs, taken from its launcher (JavaModuleOptions). */
-const spark4JavaOptions = (): string => OPTIONS;
+const spark4JavaOptions = ({ major }: JavaFacts): string =>
+  [
+    '-XX:+IgnoreUnrecognizedVMOptions',
+    ...addOpensOptions(OPENED_PACKAGES, major),
+    '-Dio.netty.tryReflectionSetAccessible=true',
+    ...NO_WARNINGS_OPTIONS,
+  ].join(' ');
 
 export const spark4Generation: SparkGeneration = {
   release: '4.3.0',

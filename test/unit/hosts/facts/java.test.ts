@@ -41,6 +41,6 @@ it('falls back to the Java in use, or else the newest, if none is compatible', (
 
 it('requires a version that all roles of the host support', () => {
   expect(supportedJavaRange(['zookeeper', 'kafka'], specs)).toMatchObject({ min: 8, max: null });
-  expect(supportedJavaRange(['zookeeper', 'kafka', 'spark-worker'], specs)).toMatchObject({ min: 8, max: 23 });
+  expect(supportedJavaRange(['zookeeper', 'kafka', 'spark-worker'], specs)).toMatchObject({ min: 8, max: null });
   expect(supportedJavaRange([], specs)).toMatchObject({ min: 0, max: null });
 });

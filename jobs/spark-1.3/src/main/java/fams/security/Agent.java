@@ -10,5 +10,8 @@ public final class Agent {
   public static void premain(String options, Instrumentation jvm) {
     Authentication.configure(options);
     jvm.addTransformer(new ExecutorSecretTransformer());
+    jvm.addTransformer(CurrentSubject.transformer());
+    FileServerLogin.allowMd5();
+    FileServerLogin.transformers().forEach(jvm::addTransformer);
   }
 }
