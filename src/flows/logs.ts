@@ -9,6 +9,7 @@ import { withConnections } from '../run/connections.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { requireKnownComponents, requireHostsInInventory, hostAndComponentFilter } from '../run/scope.js';
 import { resolveClusterFromInventory } from '../run/assumed.js';
+import { maskSparkSecrets } from '../util/spark-secret.js';
 
 export interface LogLine {
   readonly host: HostName;
@@ -74,7 +75,7 @@ async function tail(
   let count = 0;
   const logLines = new LogLineSplitter((line) => {
     count += 1;
-    onLine({ host: session.host, line });
+    onLine({ host: session.host, line: maskSparkSecrets(line) });
   });
   try {
     const args = [String(lines), follow ? 'follow' : 'once', ...layout.service.logs];

@@ -1,4 +1,5 @@
 // Pure: redacts secrets from text and JSON. Errs on the safe side: after a keyword such as "password", the rest of the line is removed.
+import { maskSparkSecrets } from '../util/spark-secret.js';
 
 // Patterns for secrets passed as command-line arguments, as they appear in logs, process lists and shell histories.
 
@@ -96,7 +97,7 @@ export function createRedactor(secrets: readonly string[]): Redactor {
     (form) => new RegExp(form.length < MIN_SUBSTRING_LENGTH ? String.raw`(?<!\w)${escape(form)}(?!\w)` : escape(form), 'g'),
   );
   const text = (input: string): string => {
-    const masked = literals.reduce((result, literal) => result.replace(literal, REDACTED), input);
+    const masked = literals.reduce((result, literal) => result.replace(literal, REDACTED), maskSparkSecrets(input));
     return PATTERNS.reduce((result, [pattern, replacement]) => result.replace(pattern, replacement), masked);
   };
   /** Redacts an array item. The array may be a command line, where the preceding option marks an argument as secret. */

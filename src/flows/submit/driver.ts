@@ -4,6 +4,7 @@ import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scri
 import type { ScriptOutputChunk, StreamedScriptOutcome, HostSession } from '../../model/session.js';
 import { OutputTail } from '../../run/output-tail.js';
 import { systemClock } from '../../util/clock.js';
+import { SparkSecretMasker } from '../../util/spark-secret.js';
 
 /** The driver exits after one minute without a heartbeat. */
 const HEARTBEAT_MS = 5000;
@@ -32,6 +33,12 @@ export interface SparkDriverResult {
 export async function runSparkDriver(session: HostSession, driver: SparkDriverSpec): Promise<SparkDriverResult> {
   const { work, run, args, environment, onOutput, signal } = driver;
   const tails = { stdout: new OutputTail(), stderr: new OutputTail() };
+  const maskers = { stdout: new SparkSecretMasker(), stderr: new SparkSecretMasker() };
+  const forward = async (stream: ScriptOutputChunk['stream'], bytes: Buffer): Promise<void> => {
+    if (bytes.length === 0) return;
+    tails[stream].add(bytes);
+    await onOutput({ stream, bytes });
+  };
   const finished = new AbortController();
   const stopTimeout = new AbortController();
   let timer: NodeJS.Timeout | undefined;
@@ -48,14 +55,15 @@ export async function runSparkDriver(session: HostSession, driver: SparkDriverSp
     for (;;) {
       const next = await output.next();
       if (next.done === true) return { end: next.value, ...tails };
-      tails[next.value.stream].add(next.value.bytes);
-      await onOutput(next.value);
+      await forward(next.value.stream, maskers[next.value.stream].add(next.value.bytes));
     }
   } finally {
     finished.abort();
     clearTimeout(timer);
     signal.removeEventListener('abort', startStopTimer);
     await output.return?.();
+    await forward('stdout', maskers.stdout.end());
+    await forward('stderr', maskers.stderr.end());
   }
 }
 

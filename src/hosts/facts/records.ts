@@ -2,6 +2,7 @@
 import { gunzipSync } from 'node:zlib';
 import { AppError } from '../../errors/app-error.js';
 import { groupBy } from '../../util/collections.js';
+import { maskSparkSecretBytes } from '../../util/spark-secret.js';
 
 const HEADER = 'fams-facts 1';
 const TRAILER = 'end';
@@ -30,7 +31,7 @@ export class ParsedScriptOutput {
   /** `output` is raw bytes decoded as latin1. @throws AppError COMMAND_FAILED if it is truncated or not in the records.sh format */
   constructor(host: string, output: string) {
     this.host = host;
-    const bytes = this.decompress(Buffer.from(output, 'latin1'));
+    const bytes = maskSparkSecretBytes(this.decompress(Buffer.from(output, 'latin1')));
     const lineAt = (at: number): string => bytes.toString('utf8', at, at + 80).split('\n', 1)[0] ?? '';
     if (lineAt(0) !== HEADER) this.fail(`unexpected first line "${lineAt(0)}"`);
     const end = bytes.length - TRAILER.length - 1;

@@ -10,6 +10,7 @@ import type {
   RunScriptOptions,
   ScriptOutcome,
 } from '../../model/session.js';
+import { maskSparkSecrets } from '../../util/spark-secret.js';
 import { OutputBuffer } from './capture.js';
 import { OutputChunkQueue } from './chunk-queue.js';
 import { tcpConnectError } from '../ssh/dial-error.js';
@@ -17,7 +18,7 @@ import { ScriptExecution, type ScriptExecutionResult, type ScriptExecutionOption
 import type { HostTransport, TcpConnectOptions } from './transport.js';
 import { buildShellStdin, type ScriptInvocation } from './shell-text.js';
 import { Semaphore } from './semaphore.js';
-import { connectionLost, scriptNotStarted } from './scripts.js';
+import { connectionLost, loadRemoteScript, scriptNotStarted } from './scripts.js';
 import { uploadFile } from './upload.js';
 import { once } from 'node:events';
 
@@ -64,7 +65,10 @@ export class ShellSession implements HostSession {
     );
     const result = started instanceof ScriptExecution ? await started.result : started;
     const truncated = output.stdout.truncated || output.stderr.truncated;
-    return { ...result, stdout: output.stdout.text(encoding), stderr: output.stderr.text(), truncated };
+    // Many scripts quote a job's log or its last error. Only one is meant to print secrets.
+    const stdout = output.stdout.text(encoding);
+    const masked = script === loadRemoteScript('secret') ? stdout : maskSparkSecrets(stdout);
+    return { ...result, stdout: masked, stderr: maskSparkSecrets(output.stderr.text()), truncated };
   }
 
   put(from: string, to: string, options: FileUploadOptions): Promise<void> {

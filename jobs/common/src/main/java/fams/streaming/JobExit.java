@@ -35,7 +35,7 @@ final class JobExit {
 
   /** Never returns and never releases the lock, so only the first reason is reported. */
   synchronized void with(int code, String reason) {
-    String line = reason.replaceAll("\\s*[\\r\\n]+\\s*", " ");
+    String line = Redaction.redact(reason).replaceAll("\\s*[\\r\\n]+\\s*", " ");
     finalStateWriter.accept(code == OK ? "stopped" : "failed", code == OK ? null : line);
     System.err.flush();
     System.out.println(line);
@@ -54,7 +54,8 @@ final class JobExit {
 
   void with(Throwable failure) {
     int code = codeOf(failure);
-    if (code == RESTART) Logger.getLogger(JobExit.class).error("exiting; the supervisor will restart the job", failure);
+    if (code == RESTART)
+      Logger.getLogger(JobExit.class).error("exiting; the supervisor will restart the job\n" + Redaction.stackTraceOf(failure));
     with(code, reasonOf(failure));
   }
 

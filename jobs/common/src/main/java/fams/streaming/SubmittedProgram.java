@@ -47,7 +47,7 @@ public final class SubmittedProgram {
     } catch (Throwable failure) {
       String reason = SubmitDiagnostics.explain(failure);
       if (reason != null) reject(reason);
-      failure.printStackTrace(CONSOLE);
+      CONSOLE.println(Redaction.stackTraceOf(failure));
       // The application's non-daemon threads would keep the JVM alive.
       exit(EXIT_FAILED);
     }
