@@ -1,11 +1,13 @@
 // Assembles a bundle from the locked jars and the scripts and config files that ship with fams-ops.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import type { SoftwareArchiveIdentity } from '../model/component.js';
 import { bundleDigestOf, type UnpackedFile } from './identity.js';
 import { bundleTemplateDirOf, type BundleLockFile } from './lock.js';
 import type { SoftwareProduct } from './product.js';
+import { shippedFilesIn } from './shipped-files.js';
 import type { TarFile } from './archive/tarball.js';
 import { sha256 } from '../util/sha256.js';
 
@@ -35,11 +37,13 @@ function templateFiles(product: SoftwareProduct, lock: BundleLockFile): readonly
   const { templates: folders, jars } = product.foldersOf(lock);
   const files = Object.entries(folders).flatMap(([name, mode]) => {
     const folder = new URL(`${name}/`, own);
-    return readdirSync(folder).map((file) => ({
-      path: `${name}/${file}`,
-      mode,
-      content: withMainClasses(readFileSync(new URL(file, folder)), lock),
-    }));
+    return shippedFilesIn(fileURLToPath(folder))
+      .toSorted()
+      .map((file) => ({
+        path: `${name}/${file}`,
+        mode,
+        content: withMainClasses(readFileSync(new URL(file, folder)), lock),
+      }));
   });
   const licenses = licensesOf(jars, lock);
   return licenses === null ? files : [...files, { path: 'LICENSES.txt', mode: 0o644, content: Buffer.from(licenses) }];

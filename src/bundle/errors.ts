@@ -16,6 +16,10 @@ export function bundleMissingError(problem: string, where: ErrorLocation, todo: 
 export const missingArchiveRemedy = (product: SoftwareProduct, wanted: Pick<RequiredRelease, 'version' | 'scala'>): string =>
   `Set ${product.name}.bundle to the path or URL of the official archive (${product.officialArchiveName(wanted)}), or to auto to assemble it with Maven.`;
 
+/** Names no package of a fixed version on Debian, where each release has other ones. RHEL 10 has no Java 17, and RHEL 8 to 10 all have 21. */
+export const installJdkRemedy = (minVersion = '17'): string =>
+  `Install JDK ${minVersion} or later (apt-get install default-jdk-headless, dnf install java-21-openjdk-devel, brew install openjdk) and set JAVA_HOME to it.`;
+
 /** Returns an INTERRUPTED error if `signal` was aborted, otherwise `thrown`. */
 export function toInterruptedIfAborted(thrown: unknown, signal: AbortSignal | undefined, work: string): unknown {
   if (signal?.aborted !== true) return thrown;

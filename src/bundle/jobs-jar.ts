@@ -1,7 +1,7 @@
 // Builds the jar of a module in jobs/ with Maven when its sources change, and packages it as a bundle.
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { cp, mkdir, readFile } from 'node:fs/promises';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { AppError, errorMessageOf } from '../errors/app-error.js';
 import { writeFileAtomically } from '../util/atomic-write.js';
@@ -11,7 +11,8 @@ import { withTempDirectory } from './cache.js';
 import { bundleDigestOf } from './identity.js';
 import { runMaven } from './maven/maven.js';
 import type { Bundle, ObtainBundleOptions, SoftwareSource } from './obtain.js';
-import { bundleMissingError } from './errors.js';
+import { bundleMissingError, installJdkRemedy } from './errors.js';
+import { shippedFilesIn } from './shipped-files.js';
 import { sha256 } from '../util/sha256.js';
 
 /** Folder in jobs/ for one Spark generation. Shared sources are in jobs/common. */
@@ -24,7 +25,7 @@ const SOURCES = join('src', 'main');
 const JAR = 'fams-jobs.jar';
 const MODE = 0o644;
 
-export const SPARK_JOBS_BUNDLE = { name: 'jobs', version: '1', directory: 'fams-jobs' } as const;
+const SPARK_JOBS_BUNDLE = { name: 'jobs', version: '1', directory: 'fams-jobs' } as const;
 
 export interface JobsJar {
   readonly path: string;
@@ -32,56 +33,42 @@ export interface JobsJar {
   readonly bytes: number;
 }
 
-/** Packages the jar as an archive for hosts; the bundle digest depends only on the jar. Throws like obtainJobsJar. */
-export async function obtainSparkJobsBundle(
-  options: ObtainBundleOptions,
-  module: SparkJobsModule = 'spark-1.3',
-  jobsDir = JOBS_DIR,
-): Promise<Bundle> {
-  const jar = await obtainJobsJar(options, module, jobsDir);
-  return packJar(jar, identityOf(jar), options);
-}
+export const sparkJobsSource = (module: SparkJobsModule, jobsDir = JOBS_DIR): SoftwareSource =>
+  moduleSource(module, SPARK_JOBS_BUNDLE, jobsDir);
 
-/** The digest is that of the sources. Another JDK builds other bytes from them, which must not restart the services. */
-export function moduleSource(module: JavaModule, name: string): SoftwareSource {
-  const release = { name, version: '1', directory: name };
-  const identity = (): SoftwareArchiveIdentity => ({ ...release, digest: digestOfSources(module, JOBS_DIR) });
+/**
+ * The digest is that of the sources. Another JDK builds other bytes from them, which must not restart the services. A host detects a
+ * modified jar by the listing that it recorded when it unpacked the archive. `obtain` throws like obtainJobsJar.
+ */
+export function moduleSource(module: JavaModule, release: SoftwareSource['release'], jobsDir = JOBS_DIR): SoftwareSource {
+  const identity = (): SoftwareArchiveIdentity => ({ ...release, digest: digestOfSources(module, jobsDir) });
   return {
     release,
-    obtain: async (options) => packJar(await obtainJobsJar(options, module), identity(), options),
+    obtain: async (options) => packJar(await obtainJobsJar(options, module, jobsDir), identity(), options),
     identify: () => Promise.resolve(identity()),
   };
 }
 
 async function packJar({ path }: JobsJar, identity: SoftwareArchiveIdentity, options: ObtainBundleOptions): Promise<Bundle> {
-  const { directory, digest } = identity;
+  const { directory } = identity;
   const { packTarball } = await import('./archive/tarball.js');
   const packed = await packTarball(directory, [{ path: JAR, mode: MODE, content: await readFile(path) }]);
-  const archive = join(options.cacheDir, `${directory}-${digest.slice(0, 32)}.tgz`);
+  const checksum = sha256(packed);
+  // Named for its bytes, which depend on the JDK and on Node's zlib, so that no run replaces an archive that another is uploading.
+  const archive = join(options.cacheDir, `${directory}-${checksum.slice(0, 32)}.tgz`);
   const existing = await readFile(archive).catch(() => null);
   // withTempDirectory creates the cache, or explains why it is not writable.
   if (existing?.equals(packed) !== true) await withTempDirectory(options.cacheDir, () => writeFileAtomically(archive, packed));
   return {
     ...identity,
     archive,
-    sha256: sha256(packed),
+    sha256: checksum,
     bytes: packed.length,
     source: path,
     official: false,
     oldLibraries: [],
   };
 }
-
-/** Like obtainSparkJobsBundle, but returns only the bundle identity and creates no archive. */
-export const identifySparkJobsBundle = async (
-  options: ObtainBundleOptions,
-  module: SparkJobsModule = 'spark-1.3',
-): Promise<SoftwareArchiveIdentity> => identityOf(await obtainJobsJar(options, module));
-
-const identityOf = (jar: JobsJar): SoftwareArchiveIdentity => ({
-  ...SPARK_JOBS_BUNDLE,
-  digest: bundleDigestOf([{ path: JAR, mode: MODE, content: jar.sha256 }]),
-});
 
 /** @throws AppError BUNDLE_MISSING if the jar is missing or stale and cannot be built */
 export async function obtainJobsJar(options: ObtainBundleOptions, module: JavaModule = 'spark-1.3', jobsDir = JOBS_DIR): Promise<JobsJar> {
@@ -148,7 +135,7 @@ function explainOldJdk(error: unknown): unknown {
   if (match === null) return error;
   const wanted = match.groups?.['wanted'] ?? '17';
   return bundleMissingError(`Building the jobs jar requires JDK ${wanted} or later, but Maven uses an older JDK`, { command: 'mvn' }, [
-    `Install one (apt-get install openjdk-${wanted}-jdk-headless, dnf install java-${wanted}-openjdk-devel) and set JAVA_HOME to it.`,
+    installJdkRemedy(wanted),
   ]);
 }
 
@@ -163,17 +150,19 @@ const buildInputsOf = (module: JavaModule): readonly string[] => [
 function digestOfSources(module: JavaModule, jobsDir: string): string {
   try {
     const paths = buildInputsOf(module).flatMap((part) => filesOf(jobsDir, part));
-    return bundleDigestOf(paths.map((path) => ({ path, mode: MODE, content: sha256(readFileSync(join(jobsDir, path))) })));
+    return bundleDigestOf(paths.map((path) => ({ path, mode: MODE, content: hashOfSource(join(jobsDir, path)) })));
   } catch (error) {
     throw bundleMissingError(`Could not read the job sources: ${errorMessageOf(error)}`, { file: jobsDir }, ['Reinstall fams-ops.'], error);
   }
 }
 
+/** Ignores line endings, as the compiler does. */
+const hashOfSource = (file: string): string => sha256(Buffer.from(readFileSync(file, 'latin1').replaceAll('\r\n', '\n'), 'latin1'));
+
 /** Lists files recursively. Both `part` (a file or folder) and the results are relative to `jobsDir`. */
 function filesOf(jobsDir: string, part: string): readonly string[] {
-  if (!statSync(join(jobsDir, part)).isDirectory()) return [part];
-  const entries = readdirSync(join(jobsDir, part), { recursive: true, withFileTypes: true });
-  return entries.filter((entry) => entry.isFile()).map((entry) => relative(jobsDir, join(entry.parentPath, entry.name)));
+  const path = join(jobsDir, part);
+  return statSync(path).isDirectory() ? shippedFilesIn(path).map((file) => join(part, file)) : [part];
 }
 
 const stampPathOf = (jar: string): string => `${jar}.built-from`;

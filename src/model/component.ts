@@ -166,7 +166,7 @@ export interface SoftwareArchiveIdentity {
   readonly version: string;
   /** The top-level directory: `kafka_2.13-4.4.0`. */
   readonly directory: string;
-  /** SHA-256 of the sorted (path, mode, sha256) list of the archive's files. */
+  /** SHA-256 of the sorted (path, mode, sha256) list of the archive's files, or of the sources of a jar that fams-ops builds. */
   readonly digest: string;
   /** The archive's file paths, relative to the top-level directory; set only if they are known without reading the archive. */
   readonly files?: readonly string[];

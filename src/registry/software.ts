@@ -1,5 +1,5 @@
 // Registry of the software that components run. See "Add a component" in CONTRIBUTING.md.
-import { identifySparkJobsBundle, obtainSparkJobsBundle, SPARK_JOBS_BUNDLE } from '../bundle/jobs-jar.js';
+import { sparkJobsSource } from '../bundle/jobs-jar.js';
 import { productSource, type SoftwareSource } from '../bundle/obtain.js';
 import { identifyJmxExporterBundle, JMX_EXPORTER_RELEASE, jmxExporterProduct } from '../bundle/products/jmx-exporter.js';
 import { kafkaProduct } from '../bundle/products/kafka.js';
@@ -12,11 +12,7 @@ import { connectSoftware, connectLockFilesOf } from '../connect/live/software/so
 export const softwareSourcesOf = (cluster: Cluster): readonly SoftwareSource[] => [
   productSource(kafkaProduct, cluster.software.kafka),
   productSource(sparkProduct, cluster.software.spark),
-  {
-    release: SPARK_JOBS_BUNDLE,
-    obtain: (options) => obtainSparkJobsBundle(options, sparkGenerationOf(cluster).jobs),
-    identify: (options) => identifySparkJobsBundle(options, sparkGenerationOf(cluster).jobs),
-  },
+  sparkJobsSource(sparkGenerationOf(cluster).jobs),
   ...connectSoftware(cluster),
   ...(cluster.metrics === undefined
     ? []

@@ -5,7 +5,7 @@ import { mkdtemp, rename, rm } from 'node:fs/promises';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { obtainSparkJobsBundle } from '../../../src/bundle/jobs-jar.js';
+import { sparkJobsSource } from '../../../src/bundle/jobs-jar.js';
 import { readBundleLockFile } from '../../../src/bundle/lock.js';
 import { fetchJars } from '../../../src/bundle/maven/maven.js';
 import { obtainBundle } from '../../../src/bundle/obtain.js';
@@ -26,7 +26,7 @@ const options = () => ({
 export async function fillCache(generation = DEFAULT_GENERATION): Promise<void> {
   await softwareJars(generation.kafka);
   await obtainBundle(sparkProduct, { version: generation.spark, bundle: 'auto', sha256: null }, options());
-  await obtainSparkJobsBundle(options(), generation.jobs);
+  await sparkJobsSource(generation.jobs).obtain(options());
 }
 
 export async function cacheJmxExporter(): Promise<void> {

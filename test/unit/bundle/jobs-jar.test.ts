@@ -1,10 +1,11 @@
 // Building and caching the jobs jar, with a fake Maven.
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { extract } from 'tar';
 import { expect, it } from 'vitest';
-import { obtainSparkJobsBundle, obtainJobsJar } from '../../../src/bundle/jobs-jar.js';
+import { obtainJobsJar, sparkJobsSource, type SparkJobsModule } from '../../../src/bundle/jobs-jar.js';
+import type { Bundle, ObtainBundleOptions } from '../../../src/bundle/obtain.js';
 import { scratch } from './archives.js';
 import { failure, fakeMaven } from './obtain-helpers.js';
 
@@ -21,8 +22,11 @@ interface Jobs {
   builtOf(): readonly string[];
   /** Writes the source of the Spark 1.3 job. */
   write(source: string): void;
-  options(offline?: boolean): Parameters<typeof obtainSparkJobsBundle>[0];
+  options(offline?: boolean): ObtainBundleOptions;
 }
+
+const obtainSparkJobsBundle = (options: ObtainBundleOptions, module: SparkJobsModule, dir: string): Promise<Bundle> =>
+  sparkJobsSource(module, dir).obtain(options);
 
 function folder(script?: string): Jobs {
   const dir = join(scratch(), 'jobs');
@@ -71,15 +75,16 @@ it('builds the jar once, and again if a source or the jar has changed', async ()
   expect(readdirSync(jobs.cacheDir)).toEqual([]);
 });
 
-it('packs the jar into an archive whose digest depends only on the jar, and recreates a corrupt archive', async () => {
+it('packs the jar into an archive with the digest that it has without a build, and recreates a corrupt archive', async () => {
   const jobs = folder();
+  const identity = await sparkJobsSource('spark-1.3', jobs.dir).identify?.(jobs.options(true));
   const bundle = await obtainSparkJobsBundle(jobs.options(), 'spark-1.3', jobs.dir);
   const jar = await obtainJobsJar(jobs.options(), 'spark-1.3', jobs.dir);
   expect(bundle).toEqual({
     name: 'jobs',
     version: '1',
     directory: 'fams-jobs',
-    digest: createHash('sha256').update(`fams-jobs.jar 644 ${jar.sha256}\n`).digest('hex'),
+    digest: identity?.digest,
     archive: bundle.archive,
     sha256: createHash('sha256').update(readFileSync(bundle.archive)).digest('hex'),
     bytes: readFileSync(bundle.archive).length,
@@ -93,6 +98,32 @@ it('packs the jar into an archive whose digest depends only on the jar, and recr
   writeFileSync(bundle.archive, 'damaged');
   expect(await obtainSparkJobsBundle(jobs.options(true), 'spark-1.3', jobs.dir)).toEqual(bundle);
   expect(createHash('sha256').update(readFileSync(bundle.archive)).digest('hex')).toBe(bundle.sha256);
+});
+
+it.each(['spark-1.3', 'spark-4'] as const)('gives %s the same digest with another JDK and in another checkout', async (module) => {
+  const mine = folder();
+  const bundle = await obtainSparkJobsBundle(mine.options(), module, mine.dir);
+  const theirs = folder('mkdir target && echo built by another JDK > target/fams-jobs.jar');
+  const shared = join(theirs.dir, 'common/src/main/java/Shared.java');
+  writeFileSync(shared, 'class Shared {}\r\n');
+  utimesSync(shared, 0, 0);
+  for (const stray of ['.DS_Store', 'Job.java~']) writeFileSync(join(theirs.dir, module, 'src/main/java', stray), 'stray');
+  const other = await obtainSparkJobsBundle(theirs.options(), module, theirs.dir);
+  expect([other.digest === bundle.digest, other.sha256 === bundle.sha256]).toEqual([true, false]);
+
+  writeFileSync(shared, 'class Shared { int a; }\n');
+  expect((await obtainSparkJobsBundle(theirs.options(), module, theirs.dir)).digest).not.toBe(bundle.digest);
+});
+
+it('does not overwrite the archive of a run whose zlib compresses differently', async () => {
+  const jobs = folder();
+  const first = await obtainSparkJobsBundle(jobs.options(), 'spark-1.3', jobs.dir);
+  // The archive's name depends on its bytes alone, so another compiler stands in for another zlib.
+  rmSync(first.source);
+  fakeMaven('mkdir target && echo other bytes > target/fams-jobs.jar');
+  const second = await obtainSparkJobsBundle(jobs.options(), 'spark-1.3', jobs.dir);
+  expect([second.digest, basename(second.archive)]).toEqual([first.digest, `fams-jobs-${second.sha256.slice(0, 32)}.tgz`]);
+  expect(createHash('sha256').update(readFileSync(first.archive)).digest('hex')).toBe(first.sha256);
 });
 
 it('builds the Spark 4 jar on demand and stores it in the cache directory', async () => {
@@ -141,7 +172,10 @@ it('reports a JDK that is too old for the Spark version, without retrying', asyn
   const jobs = folder(`echo call >> '${calls}'; echo "[ERROR] Fatal error compiling: error: release version 17 not supported"; exit 1`);
   const { message, todo } = await failure(obtainSparkJobsBundle(jobs.options(), 'spark-4', jobs.dir));
   expect(message).toBe('Building the jobs jar requires JDK 17 or later, but Maven uses an older JDK');
-  expect([todo.join(), readFileSync(calls, 'utf8')]).toEqual([expect.stringContaining('openjdk-17-jdk'), 'call\n']);
+  expect([todo.join(), readFileSync(calls, 'utf8')]).toEqual([
+    expect.stringContaining('JDK 17 or later (apt-get install default-jdk-headless'),
+    'call\n',
+  ]);
 });
 
 it('fails offline, without Maven or without sources instead of using an outdated jar', async () => {

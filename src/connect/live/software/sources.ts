@@ -37,7 +37,7 @@ export function connectSoftware({ connect, file }: Cluster): readonly SoftwareSo
   if (connect === undefined) return [];
   return [
     productSource(connectProduct, { version: connect.version, bundle: 'auto', sha256: null }),
-    moduleSource('connect', CONNECT_EXTENSION),
+    moduleSource('connect', { name: CONNECT_EXTENSION, version: '1', directory: CONNECT_EXTENSION }),
     ...connect.plugins.map((plugin): SoftwareSource => {
       const name = pluginBundleName(plugin.name);
       const release = {
