@@ -2,10 +2,11 @@
 // warning. A compilation error fails the build.
 import { cacheDirectory } from '../dist/bundle/cache.js';
 import { obtainJobsJar } from '../dist/bundle/jobs-jar.js';
+import { createProgress } from './progress.mjs';
 
-const log = (text) => process.stderr.write(`${text}\n`);
+const { log, detail } = createProgress();
 try {
-  await obtainJobsJar({ offline: false, cacheDir: cacheDirectory(process.env), progress: log });
+  await obtainJobsJar({ offline: false, cacheDir: cacheDirectory(process.env), progress: log, detail });
 } catch (error) {
   const compiles = !error.message.includes('COMPILATION ERROR');
   log(`Could not build the jobs jar. ${error.message}. ${error.todo?.[0] ?? ''}`);

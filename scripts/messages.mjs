@@ -3,9 +3,10 @@
 import { cacheDirectory } from '../dist/bundle/cache.js';
 import { extractProtocolSchemas } from '../dist/bundle/messages.js';
 import { protocolSchemaNames } from '../dist/wire/kafka-4/names.js';
+import { createProgress } from './progress.mjs';
 import { findInPath } from './tools.mjs';
 
-const log = (text) => process.stderr.write(`${text}\n`);
+const { log, detail } = createProgress();
 
 function schemasRequired() {
   const { npm_lifecycle_event: event, npm_command: command } = process.env;
@@ -15,7 +16,7 @@ function schemasRequired() {
 }
 
 try {
-  await extractProtocolSchemas(protocolSchemaNames, { cacheDir: cacheDirectory(process.env), progress: log });
+  await extractProtocolSchemas(protocolSchemaNames, { cacheDir: cacheDirectory(process.env), progress: log, detail });
 } catch (error) {
   const cause = [error.message, ...(error.todo ?? [])].join('\n  ');
   if (schemasRequired()) {

@@ -1,11 +1,18 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { AppError } from '../../errors/app-error.js';
 import { combineAbortSignals } from '../../util/signals.js';
+import { downloadCounter } from './downloads.js';
 import { suggestsCorruptMavenRepo } from './local-repository.js';
-import { toInterruptedIfAborted, bundleMissingError } from '../errors.js';
+import { toInterruptedIfAborted, bundleMissingError, installJdkRemedy } from '../errors.js';
 
 /** How long Maven may print nothing. Generous, because in batch mode it is silent while it downloads a file. */
 const IDLE_TIMEOUT_MS = 5 * 60_000;
+
+/**
+ * Maven 4 also applies the dependencyManagement of dependencies, and so would write other versions into a new lock file than Maven 3.
+ * Maven 3 ignores the property.
+ */
+const MAVEN_3_RESOLUTION = '-Dmaven.resolver.dependencyManagerTransitivity=false';
 
 export interface MavenOptions {
   /** What Maven is run for, as a verb phrase for messages: `fetch the jars`. */
@@ -16,7 +23,7 @@ export interface MavenOptions {
   readonly secretVariables?: readonly string[] | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly progress: (text: string) => void;
-  /** Reports the file being downloaded. */
+  /** Reports how much Maven has downloaded. */
   readonly detail?: ((text: string) => void) | undefined;
 }
 
@@ -32,17 +39,17 @@ export async function runMavenOnce(args: readonly string[], cwd: string, options
   const idle = new AbortController();
   const timer = setTimeout(() => idle.abort(), IDLE_TIMEOUT_MS);
   const lines: string[] = [];
-  let downloads = 0;
+  const countDownload = downloadCounter();
   const onLine = function* (line: unknown): Generator<string> {
     const text = stripVTControlCharacters(String(line));
     timer.refresh();
-    const jar = /^\[INFO\] Downloading from .*\/(?<file>[^/]+\.jar)$/.exec(text)?.groups?.['file'];
-    if (jar !== undefined) detail?.(`download ${++downloads}: ${jar}`);
+    const downloaded = countDownload(text);
+    if (downloaded !== null) detail?.(downloaded);
     lines.push(text);
     yield text;
   };
   const { execa } = await import('execa');
-  const result = await execa('mvn', args, {
+  const result = await execa('mvn', [MAVEN_3_RESOLUTION, ...args], {
     cwd,
     env: Object.fromEntries(secretVariables.map((name) => [name, undefined])),
     stdin: 'ignore',
@@ -73,7 +80,7 @@ function toMavenError(code: string | undefined, exitCode: number | undefined, li
   }
   if (lines.some((line) => line.includes(NO_COMPILER)))
     return bundleMissingError(`Maven needs a JDK to ${purpose} but is running on a JRE`, { command: 'mvn' }, [
-      'Install one (apt-get install default-jdk-headless, dnf install java-17-openjdk-devel) and set JAVA_HOME to it.',
+      installJdkRemedy(),
       workaround,
     ]);
   const errors = lines.filter((line) => line.startsWith('[ERROR]')).map((line) => line.slice('[ERROR]'.length).trim());

@@ -88,6 +88,15 @@ describe('the local Maven repository', () => {
   });
 });
 
+it('reports the number and size of the downloads', async () => {
+  const sizes = ['700 B at 2 kB/s', '12 kB at 80 kB/s', '7.1 MB at 9.0 MB/s'];
+  const lines = sizes.map((size) => `echo '[INFO] Downloaded from central: http://127.0.0.1/a.jar (${size})'`);
+  fakeMaven([`echo '[INFO] Downloading from central: http://127.0.0.1/a.jar'`, ...lines].join('\n'));
+  const details: string[] = [];
+  await runMaven(['package'], scratch(), { ...options(), detail: (text) => details.push(text) });
+  expect(details).toEqual(['1 file, 0.0 MB', '2 files, 0.0 MB', '3 files, 7.1 MB'].map((total) => `Maven has downloaded ${total}`));
+});
+
 describe('an HTML page that the retry downloads again', () => {
   it('is reported with its likely cause', async () => {
     maven(write(PAGE), write(PAGE));
