@@ -1,10 +1,10 @@
 import * as Flags from '@oclif/core/flags';
 import type { DemoResult } from '../flows/demo.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
-import { formatDemoResult } from '../views/demo.js';
+import { demoRemovalHint, formatDemoResult } from '../views/demo.js';
 import { createTerminalScreen } from '../views/terminal/screen.js';
 import { deployErrorLines } from '../views/quiet-findings.js';
-import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
+import { BaseCommand, example, toReportedError, type CommandInput } from '../cli/base-command.js';
 import { kafkaVersionFlag } from '../cli/flags.js';
 import { streamHotList } from '../cli/hot-list-output.js';
 
@@ -22,8 +22,12 @@ export default class Demo extends BaseCommand<typeof Demo, DemoResult> {
   };
 
   protected override async act({ flags, json }: CommandInput<typeof Demo>, flow: FlowOptions): Promise<Outcome<DemoResult>> {
-    const { demo } = await import('../flows/demo.js');
-    const outcome = await demo({ ...flow, down: flags.down, kafka: flags.kafka ?? null });
+    const { demo, findDemoInventory } = await import('../flows/demo.js');
+    const outcome = await demo({ ...flow, down: flags.down, kafka: flags.kafka ?? null }).catch(async (thrown: unknown) => {
+      const error = toReportedError(thrown);
+      const existing = flags.down || error.code === 'USAGE' ? null : await findDemoInventory(flow.env);
+      throw existing === null ? error : error.withTodo(demoRemovalHint(existing, invocation()));
+    });
     const terminal = createTerminalScreen(flow.env);
     if (json || flags.once || flags.down || terminal === null || outcome.exitCode !== 0) return outcome;
     const { inventory } = outcome.result;
@@ -32,7 +36,10 @@ export default class Demo extends BaseCommand<typeof Demo, DemoResult> {
     return outcome;
   }
 
-  protected override readonly errors = deployErrorLines;
+  protected override readonly errors = (result: DemoResult): readonly string[] => [
+    ...deployErrorLines(result),
+    demoRemovalHint(result.inventory, invocation()),
+  ];
 
   protected override show(result: DemoResult): string {
     return formatDemoResult(result, invocation());

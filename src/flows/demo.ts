@@ -10,6 +10,7 @@ import { INVENTORY_DEFAULTS } from '../inventory/build/defaults.js';
 import { loadInventory } from '../inventory/load.js';
 import { renderDemoInventory, DEMO_NODE_COUNT } from '../inventory/local.js';
 import type { ComponentSpec } from '../model/component.js';
+import { requireDemoCanRun } from './demo/preflight.js';
 import { destroy } from './destroy.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
 import type { DeployResult } from './provision/result.js';
@@ -37,7 +38,7 @@ export async function demo(options: DemoOptions): Promise<Outcome<DemoResult>> {
     });
   const place = demoDirectory(options.env);
   const { root } = place;
-  const inventory = join(root, 'inventory.yaml');
+  const inventory = inventoryIn(place);
   if (options.down) return destroyDemo(place, inventory, options);
   await createDemoDirectory(place);
   if (place.note !== null) options.sink({ kind: 'note', text: place.note });
@@ -47,16 +48,26 @@ export async function demo(options: DemoOptions): Promise<Outcome<DemoResult>> {
     const addresses = await loopbackAddresses(specs);
     await writeFile(inventory, renderDemoInventory({ name: CLUSTER, root, addresses, ...(release !== null && { kafka: release }) }));
   }
-  const { version } = (await loadInventory(inventory)).cluster.software.kafka;
+  const { cluster } = await loadInventory(inventory);
+  const { version } = cluster.software.kafka;
   if (release !== null && release !== version)
     throw new AppError('USAGE', `The existing demo cluster runs Kafka ${version}.`, {
       where: { file: inventory },
       todo: ['Remove it and its data first: "fams-ops demo --down".'],
     });
   const provisionOptions = { ...options, inventory, limit: [], allow: [], planOnly: false, without: [] };
+  await requireDemoCanRun(cluster, provisionOptions);
   const provisioned = await provision(provisionOptions);
   if (provisioned.exitCode !== 0) return resultOf(provisioned, inventory, []);
   return resultOf(await launch(provisionOptions), inventory, provisioned.result.actions);
+}
+
+const inventoryIn = ({ root }: DemoDirectory): string => join(root, 'inventory.yaml');
+
+/** Null if there is no demo cluster. */
+export async function findDemoInventory(env: NodeJS.ProcessEnv): Promise<string | null> {
+  const inventory = inventoryIn(demoDirectory(env));
+  return (await exists(inventory)) ? inventory : null;
 }
 
 function resultOf(last: Outcome<DeployResult>, inventory: string, earlierActions: DeployResult['actions']): Outcome<DemoResult> {

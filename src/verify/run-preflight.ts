@@ -29,12 +29,13 @@ export function runPreflight(checks: readonly Check[], gathered: GatheredCheckEv
   );
   const errors = reports.filter(({ status }) => status === 'crit');
   return {
-    errors: errors.map(
-      ({ target, message, fix }) => new AppError('HOST_UNFIT', `${target}: ${message}`, { where: { host: target }, todo: [fix] }),
-    ),
+    errors: errors.map(hostUnfitError),
     notes: reports.filter((report) => !errors.includes(report)).map(formatNote),
   };
 }
+
+export const hostUnfitError = ({ target, message, fix }: CheckReport): AppError =>
+  new AppError('HOST_UNFIT', `${target}: ${message}`, { where: { host: target }, todo: [fix] });
 
 const formatNote = ({ id, target, status, message, fix }: CheckReport): string =>
   status === 'unknown' ? `${target}: ${id} was inconclusive: ${message}. ${fix}`.trim() : `${target}: ${message}. ${fix}`;

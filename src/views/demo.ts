@@ -1,6 +1,10 @@
 import type { DemoResult } from '../flows/demo.js';
 import { deploySummaryText } from './provision.js';
 
+/** Ends every failure, because services that have started keep running. */
+export const demoRemovalHint = (inventory: string, program: string): string =>
+  `The demo's inventory is ${inventory}. To stop any of its services and delete its data, run "${program} demo --down".`;
+
 export function formatDemoResult(result: DemoResult, program: string): string {
   if (result.removed) return 'Removed the demo cluster and its data.';
   const { inventory, changes = 0, actions = [], notes = [], consoles = [], unreachable = [] } = result;
