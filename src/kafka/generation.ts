@@ -57,6 +57,8 @@ export interface KafkaRelease {
   readonly sparkVersion: string;
   /** Matches `uname -m` of the architectures for which the bundled snappy-java has native code. */
   readonly snappyArchitectures: RegExp;
+  /** The compression codecs that need a native library. lz4 falls back to Java code. */
+  readonly nativeCodecs: readonly string[];
   /** The component specs of the metadata quorum (ZooKeeper or KRaft controllers) and of the brokers. */
   readonly specs: readonly ComponentSpec[];
   readonly topicKeys: ConfigKeyTable;

@@ -8,6 +8,8 @@ export interface SparkGeneration {
   readonly release: string;
   /** The jar directory, relative to the Spark home. */
   readonly jars: string;
+  /** The script that a worker executes to start an executor, relative to the Spark home; null if it needs none. */
+  readonly executorScript: string | null;
   /** The module in jobs/ that is built for this generation. */
   readonly jobs: 'spark-1.3' | 'spark-4';
   /** The config keys that Spark masters and workers accept under `config:` in the inventory. */

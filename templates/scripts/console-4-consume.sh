@@ -1,10 +1,9 @@
 # console-4-consume.sh BROKERS CONFIG TOPIC LINE RUN_DIR (after kafka-tool.sh): reads the topic from the beginning with the Kafka 4 console
 # consumer. Exits with 0 once LINE is found; otherwise prints the consumer's last output to stderr and exits through `conclude`.
-: "${bin:?}"
 work=$(mktemp -d "$5/console.XXXXXX") || could_not_run "cannot create a temporary directory in $5"
 trap 'rm -rf "$work"' EXIT
 mkfifo "$work/records" || could_not_run "cannot create a named pipe in $5"
-"$bin/kafka-console-consumer.sh" --bootstrap-server "$1" --command-config "$2" --topic "$3" --from-beginning \
+exec_tool kafka-console-consumer.sh --bootstrap-server "$1" --command-config "$2" --topic "$3" --from-beginning \
   >"$work/records" 2>"$work/said" &
 consumer=$!
 enforce_timeout "$consumer"

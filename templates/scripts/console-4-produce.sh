@@ -1,10 +1,9 @@
 # console-4-produce.sh BROKERS CONFIG TOPIC LINE RUN_DIR (after kafka-tool.sh): sends one line with the Kafka 4 console producer.
 # Exits with 0 once all in-sync replicas have it; otherwise exits through `conclude`.
-: "${bin:?}"
 work=$(mktemp -d "$5/console.XXXXXX") || could_not_run "cannot create a temporary directory in $5"
 trap 'rm -rf "$work"' EXIT
 printf '%s\n' "$4" |
-  "$bin/kafka-console-producer.sh" --bootstrap-server "$1" --command-config "$2" --topic "$3" --sync --request-required-acks all \
+  exec_tool kafka-console-producer.sh --bootstrap-server "$1" --command-config "$2" --topic "$3" --sync --request-required-acks all \
     >"$work/said" 2>&1 &
 producer=$!
 enforce_timeout "$producer"

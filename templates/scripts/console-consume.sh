@@ -1,13 +1,12 @@
 # console-consume.sh ZOOKEEPER TOPIC LINE RUN_DIR (after kafka-tool.sh): reads the topic from the beginning with the Kafka 0.8 console
 # consumer. Exits with 0 once LINE is found; otherwise prints the consumer's last output to stderr and exits through `conclude`.
-: "${bin:?}"
 work=$(mktemp -d "$4/console.XXXXXX") || could_not_run "cannot create a temporary directory in $4"
 trap 'rm -rf "$work"' EXIT
 mkfifo "$work/records" || could_not_run "cannot create a named pipe in $4"
 # Without consumer.id, the consumer derives an id from the hostname, and exits if the hostname does not resolve.
 echo "consumer.id=fams-ops-${work##*.}-$$" >"$work/properties" || could_not_run "cannot write to $4"
 
-"$bin/kafka-console-consumer.sh" --zookeeper "$1" --topic "$2" --from-beginning --consumer.config "$work/properties" \
+exec_tool kafka-console-consumer.sh --zookeeper "$1" --topic "$2" --from-beginning --consumer.config "$work/properties" \
   >"$work/records" 2>"$work/said" &
 consumer=$!
 enforce_timeout "$consumer"

@@ -1,5 +1,5 @@
 # Follows kafka-tool.sh. ARGUMENTs: the connection options. Prints the default level of each feature in this release as NAME=LEVEL.
-"$bin/kafka-features.sh" "$@" version-mapping &
+exec_tool kafka-features.sh "$@" version-mapping &
 tool=$!
 enforce_timeout "$tool"
 wait "$tool" || conclude $?

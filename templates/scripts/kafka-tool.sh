@@ -1,5 +1,5 @@
 # kafka-tool.sh KAFKA_DIR TOOLS_ENV SECONDS ARGUMENT...: prelude of every script that runs a Kafka tool. Leaves the ARGUMENTs for that
-# script and provides $bin (the tools directory), `enforce_timeout` (limits a tool to SECONDS) and `conclude` (maps a tool's exit status).
+# script and provides `exec_tool`, `enforce_timeout` (limits a tool to SECONDS) and `conclude` (maps a tool's exit status).
 # Prints the reason and exits with 75 if the tool could not run at all.
 bin=$1/bin
 tools_env=$2
@@ -25,6 +25,21 @@ began=$(now)
 KAFKA_JVM_PERFORMANCE_OPTS="${KAFKA_JVM_PERFORMANCE_OPTS-} -XX:TieredStopAtLevel=1"
 # If the login environment sets the same Java agent as the service, the agent would find its port in use.
 unset KAFKA_OPTS
+
+# exec_tool NAME ARGUMENT...: replaces this process with a tool of bin/, so call it in the background. On a file system that is mounted
+# noexec, neither the tool's script nor kafka-run-class.sh, which it executes, can be executed. An interpreter can still read them.
+exec_tool() {
+  script=$bin/$1
+  shift
+  class=$(sed -n 's/^exec .*kafka-run-class\.sh"* \([A-Za-z][A-Za-z0-9_.]*\) .*/\1/p' "$script" 2>/dev/null)
+  if [ -n "$class" ]; then
+    script=$bin/kafka-run-class.sh
+    set -- "$class" "$@"
+  fi
+  read -r shebang <"$script" || exit 127
+  # The scripts of Apache's archives need bash.
+  case $shebang in *bash*) exec bash "$script" "$@" ;; *) exec sh "$script" "$@" ;; esac
+}
 
 # enforce_timeout PID: terminates the tool after the timeout, even if this script has already exited. SIGTERM comes first, so that the Kafka
 # 0.8 console consumer deletes its group from ZooKeeper.

@@ -32,6 +32,7 @@ function releaseOf(version: string): KafkaRelease {
     scalaVersions: ['2.13'],
     sparkVersion: '4.3.0',
     snappyArchitectures: /^(x86_64|i[3-6]86|aarch64|armv[5-7].*|ppc64|ppc64le|s390x|riscv64|loongarch64)$/,
+    nativeCodecs: ['Snappy', 'zstd'],
     specs: [
       { ...controllerSpec, keys: keys.controller },
       { ...brokerSpec, keys: keys.broker },

@@ -47,6 +47,7 @@ export const kafka08: KafkaGeneration = {
           scalaVersions: ['2.10', '2.11'],
           sparkVersion: '1.3.1',
           snappyArchitectures: /^(x86_64|i[3-6]86|armv[5-7].*|ppc64|ppc64le)$/,
+          nativeCodecs: ['Snappy'],
           specs: [zookeeperSpec, zkBrokerSpec],
           topicKeys: zkTopicConfigKeys,
           isTested: true,

@@ -1,7 +1,9 @@
-import { check, facts, ok, warn } from '../../model/checks/check.js';
+import { check, crit, facts, ok, warn } from '../../model/checks/check.js';
 import { hostOsLimitsSource } from './sources.js';
 import { kafkaReleaseOf } from '../../kafka/index.js';
+import { sparkGenerationOf } from '../../streaming/index.js';
 import type { Finding } from '../../model/check.js';
+import type { Cluster } from '../../model/cluster.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import type { HostOsLimits } from './read-limits.js';
@@ -9,33 +11,51 @@ import { evaluateEachHost } from './hosts.js';
 
 export const hostNativeCode = check({
   id: 'host.native-code',
-  title: 'The native Snappy library can be loaded',
+  title: 'Native libraries can be loaded, and scripts executed',
   phase: 'before',
   needs: { facts, limits: hostOsLimitsSource },
   explain:
-    'Snappy compression needs a native library. Each Kafka release includes it for some CPU architectures, and only for glibc, not ' +
-    'for musl (Alpine). The library is extracted to a temporary directory and loaded from there. fams-ops puts that directory under ' +
-    'the home directory, so a full or noexec /tmp is harmless, but a noexec home directory is not. Warns if the library cannot be ' +
-    'loaded, because brokers then reject Snappy-compressed records and the calculator cannot read them.',
-  judge: ({ facts, limits }, resolved) => {
-    const { snappyArchitectures } = kafkaReleaseOf(resolved.cluster.software.kafka.version);
-    return evaluateEachHost(facts, resolved, (host, placed) => {
+    'Snappy and zstd compression need native libraries. Each Kafka release includes Snappy for some CPU architectures, and only for ' +
+    'glibc, not for musl (Alpine). The libraries are extracted to a temporary directory and loaded from there. fams-ops puts that ' +
+    'directory under the home directory, so a full or noexec /tmp is harmless, but a noexec home directory is not. Warns if a library ' +
+    'cannot be loaded, because brokers then reject records with that compression and the calculator cannot read them. Critical for a ' +
+    'worker of Spark 1.3.1 in a noexec home directory, because it executes a script there to start each executor.',
+  judge: ({ facts, limits }, resolved) =>
+    evaluateEachHost(facts, resolved, (host, placed) => {
       const hostLimits = limits.get(host.host);
-      return hostLimits === undefined || placed.length === 0 ? [] : [judgeHost(host, placed, hostLimits, snappyArchitectures)];
-    });
-  },
+      return hostLimits === undefined || placed.length === 0 ? [] : [judgeHost(host, placed, hostLimits, resolved.cluster)];
+    }),
 });
 
-function judgeHost(facts: HostFacts, placed: readonly PlacedInstance[], { mounts, musl }: HostOsLimits, architectures: RegExp): Finding {
+function judgeHost(facts: HostFacts, placed: readonly PlacedInstance[], { mounts, musl }: HostOsLimits, cluster: Cluster): Finding {
   const { host } = facts;
+  const mount = noexecMount(facts, placed, mounts);
+  if (mount !== undefined) return judgeNoexec(host, mount, placed, cluster);
   const processor = facts.system.split(' ').at(-1) ?? '';
-  if (!architectures.test(processor))
+  if (!kafkaReleaseOf(cluster.software.kafka.version).snappyArchitectures.test(processor))
     return unsupportedWarning(host, processor, `Snappy has no native library for the ${processor} architecture`);
   if (musl) return unsupportedWarning(host, 'musl', 'the native Snappy library requires glibc, but this host uses musl');
-  const mount = noexecMount(facts, placed, mounts);
-  if (mount === undefined) return ok(host, null, 'the native Snappy library can be loaded');
+  return ok(host, null, 'the native Snappy library can be loaded');
+}
+
+function judgeNoexec(host: string, mount: string, placed: readonly PlacedInstance[], cluster: Cluster): Finding {
+  const { nativeCodecs } = kafkaReleaseOf(cluster.software.kafka.version);
+  const { executorScript, release } = sparkGenerationOf(cluster);
+  const runsExecutors = placed.some(({ instance }) => instance.component === 'spark-worker');
+  const codecs = nativeCodecs.join(' or ');
+  const problem =
+    `${mount} is mounted noexec, so native libraries cannot be loaded: records compressed with ${codecs} will be rejected. ` +
+    'A Kafka tool that you run by hand, also from a remedy, needs "sh bin/kafka-run-class.sh CLASS" instead of its own script';
   const fix = `Remount ${mount} on ${host} without noexec, or set paths.home to a directory on another file system.`;
-  return warn(host, mount, `${mount} is mounted noexec, so the native Snappy library cannot be loaded: ${SNAPPY_IMPACT}`, fix);
+  if (!runsExecutors) return warn(host, mount, problem, fix);
+  if (executorScript === null)
+    return warn(
+      host,
+      mount,
+      `${problem}. Spark applications that shuffle or use RocksDB will fail, because they need native code too`,
+      fix,
+    );
+  return crit(host, mount, `${problem}. Spark ${release} cannot start executors, because its worker executes ${executorScript}`, fix);
 }
 
 const SNAPPY_IMPACT = 'Snappy-compressed records will be rejected';

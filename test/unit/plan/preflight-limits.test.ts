@@ -102,9 +102,7 @@ describe('checks based on the limits script', () => {
       return findingsWith(hostNativeCode, { musl, mounts: new Map([['/home', { kind: 'ext4', options }]]) }, ONE, home).map(summarize);
     };
     expect(at(['rw', 'nosuid'])).toEqual([expect.stringMatching(/^ok /)]);
-    expect(at(['rw', 'noexec'])).toEqual([
-      expect.stringMatching(/^warn \/home is mounted noexec.*Snappy-compressed records will be rejected/),
-    ]);
+    expect(at(['rw', 'noexec'])).toEqual([expect.stringMatching(/^warn \/home is mounted noexec.*with Snappy will be rejected/)]);
     expect(at(['rw'], { musl: true })).toEqual([
       expect.stringMatching(/^warn .*this host uses musl.*Snappy-compressed records will be rejected/),
     ]);
@@ -112,6 +110,17 @@ describe('checks based on the limits script', () => {
       expect(at(['rw'], { system: `Linux 6.1.0 ${processor}` })).toEqual([expect.stringContaining(`for the ${processor} architecture`)]);
     for (const processor of ['i686', 'armv7l', 'ppc64le'])
       expect(at(['rw'], { system: `Linux 6.1.0 ${processor}` })).toEqual([expect.stringMatching(/^ok /)]);
+  });
+
+  it.each([
+    ['0.8.2.1', 'zookeeper', /^crit \/home is mounted noexec.*with Snappy will be rejected.*Spark 1.3.1 cannot start executors/],
+    ['4.4.0', 'controller', /^warn \/home is mounted noexec.*with Snappy or zstd will be rejected.*Spark applications that shuffle/],
+  ] as const)('name all that a noexec home prevents with Kafka %s and Spark', (kafka, voter, expected) => {
+    const dirs = { '/home/fams/.fams-ops/fams': { kind: 'absent' as const, disk: { ...DISK, mount: '/home' } } };
+    const mounts = new Map([['/home', { kind: 'ext4', options: ['rw', 'noexec'] }]]);
+    const cluster = clusterFor({ kafka, hosts: [{ address: HOST, roles: [voter, 'kafka', 'spark-master', 'spark-worker'] }] });
+    const findings = findingsWith(hostNativeCode, { mounts }, cluster, new Map([[HOST, freshHost(HOST, { dirs })]]));
+    expect(findings.map(summarize)).toEqual([expect.stringMatching(expected)]);
   });
 
   it('accept more architectures for Snappy on Kafka 4', () => {

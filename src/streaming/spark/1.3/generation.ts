@@ -23,6 +23,7 @@ export function spark13JavaOptions({ major }: JavaFacts): string | null {
 export const spark13Generation: SparkGeneration = {
   release: '1.3.1',
   jars: 'lib',
+  executorScript: 'bin/compute-classpath.sh',
   jobs: 'spark-1.3',
   keys: spark13ConfigKeys,
   minJava: 8,

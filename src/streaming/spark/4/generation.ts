@@ -58,6 +58,7 @@ const spark4JavaOptions = ({ major }: JavaFacts): string =>
 export const spark4Generation: SparkGeneration = {
   release: '4.3.0',
   jars: 'jars',
+  executorScript: null,
   jobs: 'spark-4',
   keys: spark4ConfigKeys,
   minJava: 17,

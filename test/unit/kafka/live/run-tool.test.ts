@@ -109,6 +109,18 @@ describe.each(SHELLS)('in %s', (shell) => {
     return waitUntil(`process ${pid} to exit`, 20_000, () => Promise.resolve(!existsSync(`/proc/${pid}`) || 'still running'));
   };
 
+  it.each([
+    ['fams-ops', '#!/bin/sh', 'exec "${self%/*}/kafka-run-class.sh" kafka.tools.ConsoleProducer "$@"', 'true'],
+    ['Apache', '#!/bin/bash', 'exec $(dirname $0)/kafka-run-class.sh kafka.tools.ConsoleProducer $@', '[[ -n $BASH ]]'],
+  ])('runs a tool of the %s bundle although its scripts cannot be executed', async (_bundle, shebang, call, condition) => {
+    tool('kafka-console-producer.sh', call);
+    const bin = file('kafka_2.10-0.8.2.1/bin');
+    chmodSync(join(bin, 'kafka-console-producer.sh'), 0o644);
+    writeFileSync(join(bin, 'kafka-run-class.sh'), `${shebang}\n${condition} && echo "$1 $2 $(cat)" >'${file('ran')}'\n`);
+    expect(code(await run('console-produce', ['b1:9092', 'probe', 'token']))).toBe(0);
+    expect(lines('ran')).toEqual(['kafka.tools.ConsoleProducer --broker-list token']);
+  });
+
   describe('the consumer', () => {
     const consume = (line: string, seconds?: number) =>
       run('console-consume', ['z1:2181/kafka', 'probe', line, join(host.base, 'run')], seconds);
