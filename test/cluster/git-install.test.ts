@@ -12,6 +12,8 @@ import { Fams } from '../support/bed/fams.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const TIMEOUT_MS = 1_200_000;
+/** As in the README: npm 12 refuses a git URL without it. */
+const ALLOW_GIT = '--allow-git=all';
 const run = promisify(execFile);
 
 /** Null outside a git clone, for example in an unpacked source archive. */
@@ -53,12 +55,12 @@ describeCluster('npm install from a git URL', { hosts: 3, deploy: 'nothing', nee
     const project = join(folder, 'project');
     mkdirSync(project);
     writeFileSync(join(project, 'package.json'), '{ "private": true }');
-    await run('npm', ['install', url], { cwd: project, env });
+    await run('npm', ['install', ALLOW_GIT, url], { cwd: project, env });
     await expectWorking(join(project, 'node_modules/.bin/fams-ops'));
   });
 
   it('installs a global command that provisions a cluster', { timeout: TIMEOUT_MS }, async () => {
-    await run('npm', ['install', '-g', '--prefix', join(folder, 'global'), url], { cwd: folder, env });
+    await run('npm', ['install', '-g', ALLOW_GIT, '--prefix', join(folder, 'global'), url], { cwd: folder, env });
     const program = join(folder, 'global/bin/fams-ops');
     await expectWorking(program);
     const installed = new Fams(bed, 'fams', program);
