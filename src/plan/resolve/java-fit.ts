@@ -1,9 +1,12 @@
 import type { ComponentName } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import type { JavaVersionRange } from '../../model/facts.js';
+import { PLATFORMS } from '../../model/platforms.js';
 
-/** Java versions verified by the test suites or by long use. */
-export const TESTED_JAVA_VERSIONS: readonly number[] = [8, 11, 17, 21];
+/** The Java versions on which a platform suite runs, in ascending order. */
+export const TESTED_JAVA_VERSIONS: readonly number[] = [
+  ...new Set(PLATFORMS.flatMap(({ hosts }) => hosts.map(({ java }) => java))),
+].toSorted((a, b) => a - b);
 
 /** Considers both the Kafka and the Spark roles, whichever is being deployed, because all services on a host share one Java. */
 export function supportedJavaRange(roles: readonly ComponentName[], specs: readonly ComponentSpec[]): JavaVersionRange {

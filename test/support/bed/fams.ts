@@ -39,6 +39,8 @@ export class Fams {
   env: Readonly<Record<string, string>> = {};
   /** Starts the program as an installed command does, with the heap options of its shell lines. */
   usesLauncher = false;
+  /** The Node that runs the program, unless the launcher does. */
+  node = process.execPath;
 
   /** The layers beneath the changes of `writeInventory`. */
   baseInventory: readonly TestInventory[] = [];
@@ -72,7 +74,7 @@ export class Fams {
     const end = args.indexOf('--');
     const own = end === -1 ? args : args.slice(0, end);
     return [
-      ...(this.usesLauncher ? [] : [process.execPath]),
+      ...(this.usesLauncher ? [] : [this.node]),
       this.program,
       ...own,
       '-i',

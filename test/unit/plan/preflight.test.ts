@@ -71,8 +71,8 @@ describe('checks based on host facts', () => {
     const java = (version: string, major: number) => problemsOf(hostJavaFits, withFirstHost({ java: { home: '/opt/j', version, major } }));
     expect(problemsOf(hostJavaFits, withFirstHost({ java: null }))).toEqual(['crit 10.0.0.1: no Java was found']);
     expect(java('1.7.0_80', 7)).toEqual(['crit 10.0.0.1: found Java 1.7.0_80 (/opt/j), but Java 8 or later is required']);
-    for (const major of [8, 11, 17, 21]) expect(java(String(major), major)).toEqual([]);
-    for (const major of [9, 16, 22, 25])
+    for (const major of [8, 11, 17, 21, 25]) expect(java(String(major), major)).toEqual([]);
+    for (const major of [9, 16, 22, 26])
       expect(java(`${major}.0.1`, major)).toEqual([expect.stringMatching(/^warn .*not a tested major version/)]);
   });
 
@@ -268,8 +268,8 @@ describe('the preflight checks of provision', () => {
       ['HOST_UNFIT', 1, '10.0.0.1: no Java was found'],
     ]);
     expect(found.errors.every((error) => error.where.host === '10.0.0.1' && error.todo.length === 1)).toBe(true);
-    const untested = preflight(THREE, withFirstHost({ java: { home: '/opt/j', version: '25', major: 25 } }), null);
-    expect([untested.errors, untested.notes]).toEqual([[], [expect.stringMatching(/^10\.0\.0\.1: found Java 25/)]]);
+    const untested = preflight(THREE, withFirstHost({ java: { home: '/opt/j', version: '26', major: 26 } }), null);
+    expect([untested.errors, untested.notes]).toEqual([[], [expect.stringMatching(/^10\.0\.0\.1: found Java 26/)]]);
   });
 
   it('set no upper limit on the Java of Spark 1.3.1', () => {

@@ -1,0 +1,34 @@
+// The tested platforms. Each row is a suite, test/cluster/platform-ID.test.ts, and a row of the table in docs/platforms.md.
+
+export interface PlatformHost {
+  readonly debian: 12 | 13;
+  readonly coreutils: 'GNU' | 'uutils';
+  /** The major version. */
+  readonly java: number;
+  readonly javaFrom: 'Debian' | 'conda-forge';
+}
+
+export interface Platform {
+  readonly id: string;
+  /** The Kafka generation, which also selects the Spark version. */
+  readonly kafka: '0.8' | '4';
+  readonly hosts: readonly PlatformHost[];
+  /** The major version of Node on the operator's machine; null for the one that runs the tests. */
+  readonly node: number | null;
+}
+
+const DEBIAN_12: PlatformHost = { debian: 12, coreutils: 'GNU', java: 17, javaFrom: 'Debian' };
+const DEBIAN_13: PlatformHost = { debian: 13, coreutils: 'GNU', java: 21, javaFrom: 'Debian' };
+const UUTILS: PlatformHost = { debian: 13, coreutils: 'uutils', java: 25, javaFrom: 'conda-forge' };
+
+export const PLATFORMS: readonly Platform[] = [
+  { id: 'debian-13', kafka: '0.8', hosts: [DEBIAN_13, DEBIAN_13, DEBIAN_13], node: null },
+  { id: 'debian-12', kafka: '0.8', hosts: [DEBIAN_12], node: 24 },
+  {
+    id: 'mixed-java',
+    kafka: '0.8',
+    hosts: [UUTILS, { ...DEBIAN_12, java: 8, javaFrom: 'conda-forge' }, { ...DEBIAN_12, java: 11, javaFrom: 'conda-forge' }],
+    node: 20,
+  },
+  { id: 'kafka-4', kafka: '4', hosts: [UUTILS, DEBIAN_12, DEBIAN_13], node: 26 },
+];

@@ -1,0 +1,3 @@
+import { describePlatform } from './platforms/suite.js';
+
+describePlatform('mixed-java');
