@@ -47,7 +47,7 @@ machine() {
   if [ -d "$above" ] && [ -w "$above" ] && [ -x "$above" ]; then line home-writable yes; fi
 }
 
-# release HOME: sets $version from the `release` file that every JDK since 7 has. For a JRE inside a JDK, the file is one level up.
+# release HOME: sets $version from the `release` file of a JDK. For a JRE inside a JDK, the file is one level up.
 release() {
   for file in "$1/release" "$1/../release"; do
     [ -r "$file" ] || continue
@@ -65,8 +65,8 @@ release() {
   return 1
 }
 
-try_java() {
-  [ -n "$1" ] && [ -x "$1/bin/java" ] || return 1
+# java_version HOME: sets $version. Some builds, such as conda-forge's Java 8 and 11, lack the release file.
+java_version() {
   # Starting a JVM takes about 0.1 s and can hang, so do it only if there is no release file.
   release "$1" || {
     limit=''
@@ -76,6 +76,10 @@ try_java() {
     version=${output#*' version "'}
     version=${version%%\"*}
   }
+}
+
+try_java() {
+  [ -n "$1" ] && [ -x "$1/bin/java" ] && java_version "$1" || return 1
   line java-home "$1"
   line java-version "$version"
 }

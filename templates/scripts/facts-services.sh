@@ -42,7 +42,7 @@ runtime() {
   program "$1" || return 0
   case $jvm in *' (deleted)') replaced=yes jvm=${jvm%' (deleted)'} ;; esac
   jvm=${jvm%/bin/java}
-  release "$jvm" || version=''
+  java_version "$jvm" || version=''
 }
 
 # processes: searches all processes in one pass for:
