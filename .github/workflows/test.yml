@@ -1,4 +1,5 @@
-# Runs `npm test` on each push and pull request, and the shards of `npm run test:full` each night or on request.
+# On each push and pull request: `.ci/run` on Debian, and `npm test` on macOS.
+# Each night or on request: the shards of `npm run test:full`, and an audit of the runtime dependencies.
 name: test
 
 on:
@@ -16,12 +17,17 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  quick:
+  debian:
     if: github.event_name == 'push' || github.event_name == 'pull_request'
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        # The oldest supported release, and the current LTS.
+        node: [20, lts]
     container:
-      image: node:20-bookworm
+      image: node:${{ matrix.node }}-bookworm
       # The test bed needs root and namespaces. Its overlay file systems cannot be written to the container's own overlay, hence the volume.
       options: --privileged --init --volume /tmp
     steps:
@@ -32,6 +38,25 @@ jobs:
       # The runner's user owns the clone, so git would refuse it to root.
       - run: git config --global --add safe.directory '*'
       - run: .ci/run
+
+  macos:
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
+    runs-on: macos-15
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: lts/*
+      - run: npm test
+
+  audit:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v5
+      - run: npm audit --omit=dev
 
   full:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

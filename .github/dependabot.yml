@@ -1,0 +1,24 @@
+version: 2
+updates:
+  - package-ecosystem: npm
+    directory: /
+    schedule:
+      interval: weekly
+    groups:
+      development:
+        dependency-type: development
+        update-types: [minor, patch]
+    ignore:
+      # node-ssh requires ssh2 1.x.
+      - dependency-name: ssh2
+        update-types: ['version-update:semver-major']
+      # Later major versions of these do not fit Node 20, the oldest that fams-ops supports.
+      - dependency-name: tar
+        update-types: ['version-update:semver-major']
+      - dependency-name: '@types/node'
+        update-types: ['version-update:semver-major']
+
+  - package-ecosystem: github-actions
+    directory: /
+    schedule:
+      interval: monthly
