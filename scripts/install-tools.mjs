@@ -1,7 +1,7 @@
-// First step of `npm test`: as root on Debian, installs the tools that the tests need. Otherwise prints the install command.
+// `install-tools.mjs ci|full`: as root on Debian, installs the tools that the tests up to that tier need. Otherwise prints the install command.
 import { spawnSync } from 'node:child_process';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
-import { addSbinToPath, installAdvice, findInPath, missingPackages } from './tools.mjs';
+import { addSbinToPath, installAdvice, findInPath, missingPackages, toolsOf } from './tools.mjs';
 
 const POLICY = '/usr/sbin/policy-rc.d';
 const DEADLINE_MS = 1_200_000;
@@ -34,9 +34,10 @@ function install(packages) {
 }
 
 addSbinToPath();
-const packages = missingPackages();
+const tools = toolsOf(process.argv[2]);
+const packages = missingPackages(tools);
 const mayInstall = process.getuid?.() === 0 && findInPath('apt-get') !== undefined && process.env.FAMS_OPS_NO_INSTALL !== '1';
 const failed = packages.length > 0 && mayInstall && !install(packages);
-process.stderr.write(installAdvice());
+process.stderr.write(installAdvice(tools));
 // CI must not pass because tests were skipped.
 if (failed && process.env.CI === 'true') process.exitCode = 1;

@@ -31,6 +31,9 @@ export const TOOLS = {
   sysctl: 'procps',
 };
 
+/** PostgreSQL is the source database of Debezium's suites. */
+const ONLY_IN_FULL_TIER = ['pg_createcluster'];
+
 /**
  * @param {string} command
  * @returns {string | undefined} its path, if it is in PATH
@@ -47,21 +50,27 @@ export function findInPath(command) {
   });
 }
 
-/** @returns {string[]} */
-export const missingTools = () => Object.keys(TOOLS).filter((command) => findInPath(command) === undefined);
+/**
+ * @param {'ci' | 'full'} tier
+ * @returns {string[]}
+ */
+export const toolsOf = (tier) => Object.keys(TOOLS).filter((command) => tier === 'full' || !ONLY_IN_FULL_TIER.includes(command));
 
-/** @returns {string[]} */
-export function missingPackages() {
-  const missing = missingTools();
-  return [...new Set(Object.entries(TOOLS).flatMap(([command, name]) => (missing.includes(command) ? [name] : [])))];
-}
+/** @type {(wanted: readonly string[]) => [command: string, name: string][]} */
+const missingAmong = (wanted) => Object.entries(TOOLS).filter(([command]) => wanted.includes(command) && findInPath(command) === undefined);
 
-/** @returns {string} what to install so that no test is skipped for lack of a program; empty if nothing is missing */
-export function installAdvice() {
-  const packages = missingPackages();
-  if (packages.length === 0) return '';
-  const command = `${process.getuid?.() === 0 ? '' : 'sudo '}apt-get install --no-install-recommends ${packages.join(' ')}`;
-  return `Not installed: ${missingTools().join(', ')}. Tests that need them are skipped. On Debian or Ubuntu, run:\n  ${command}\n`;
+/** @type {(wanted: readonly string[]) => string[]} */
+export const missingPackages = (wanted) => [...new Set(missingAmong(wanted).map(([, name]) => name))];
+
+/**
+ * @param {readonly string[]} wanted
+ * @returns {string} what to install so that no test is skipped for lack of these programs; empty if none is missing
+ */
+export function installAdvice(wanted) {
+  const missing = missingAmong(wanted).map(([command]) => command);
+  if (missing.length === 0) return '';
+  const command = `${process.getuid?.() === 0 ? '' : 'sudo '}apt-get install --no-install-recommends ${missingPackages(wanted).join(' ')}`;
+  return `Not installed: ${missing.join(', ')}. Tests that need them are skipped. On Debian or Ubuntu, run:\n  ${command}\n`;
 }
 
 /** Debian leaves these directories out of PATH for ordinary users, and after a plain `su`. */

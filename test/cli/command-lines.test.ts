@@ -1,4 +1,5 @@
 // Runs every command line in the docs and the help against unreachable hosts, to check that the CLI accepts it.
+// @module-tag linux
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

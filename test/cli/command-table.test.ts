@@ -8,6 +8,6 @@ const manifest = JSON.parse(readFileSync(new URL('../../oclif.manifest.json', im
 const commands = Object.keys(manifest.commands).map((id) => id.replaceAll(':', ' '));
 
 it.each(GENERATIONS)('every command has a row for $id or is exempt', (generation) => {
-  const covered = new Set(rowsOf(generation, true).map(({ command }) => command));
+  const covered = new Set(rowsOf(generation).map(({ command }) => command));
   expect([...covered, ...Object.keys(WITHOUT_KAFKA)].toSorted(), 'see test/cluster/commands/table.ts').toEqual(commands.toSorted());
 });

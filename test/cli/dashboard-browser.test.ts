@@ -1,4 +1,5 @@
 // The dashboard in a real browser at phone and desktop widths: layout, contrast, escaping and keyboard access.
+// @module-tag chromium
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { changes, ops, remedy } from '../../src/model/checks/remedy.js';
 import type { MirrorSummary } from '../../src/mirror/flows/summary.js';
@@ -37,7 +38,7 @@ const LOW_CONTRAST_SCRIPT = `(() => {
   });
 })()`;
 
-describe.skipIf(chromium === undefined)(`the dashboard in a browser${chromium === undefined ? ' (chromium is not installed)' : ''}`, () => {
+describe('the dashboard in a browser', () => {
   let dashboard: RunningDashboard;
   let browsing: Browsing;
   beforeAll(async () => {

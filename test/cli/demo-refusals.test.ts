@@ -1,4 +1,5 @@
 // The demo refuses before it starts Kafka if `launch` could not work, and a failure names the command that removes the demo.
+// @module-tag linux
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';

@@ -7,14 +7,12 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { findInPath } from '../support/clients/browser.js';
 import { parseExposition } from '../unit/views/parse-exposition.js';
 import { expectDocumented } from './documented.js';
 import { CliSandbox, parseDocument, type CliResult } from './cli-process.js';
 
 const EXPECTED = fileURLToPath(new URL('../unit/views/expected/', import.meta.url));
 const ARTICLE = fileURLToPath(new URL('../../inventory/article.yaml', import.meta.url));
-const PROMTOOL = findInPath('promtool');
 
 interface Rule {
   readonly alert: string;
@@ -79,8 +77,8 @@ describe('the monitoring kit', () => {
     expect(readKitFile('fams-ops.service')).toContain(`-i ${ARTICLE}\n`);
   });
 
-  it.skipIf(PROMTOOL === undefined)('has rules that promtool accepts (requires promtool from the prometheus package)', () => {
-    const output = execFileSync(PROMTOOL ?? '', ['check', 'rules', join(sandbox.dir, 'kit/prometheus-rules.yaml')], { encoding: 'utf8' });
+  it('has rules that promtool accepts', { tags: ['promtool'] }, () => {
+    const output = execFileSync('promtool', ['check', 'rules', join(sandbox.dir, 'kit/prometheus-rules.yaml')], { encoding: 'utf8' });
     expect(output).toContain(`SUCCESS: ${rules().length} rules found`);
   });
 

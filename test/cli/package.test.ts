@@ -1,6 +1,6 @@
 // The npm package: its contents, and that it runs once installed.
 import { execFileSync, spawnSync, type SpawnSyncReturns } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -55,6 +55,15 @@ describe('the package', () => {
     const generated = ['jobs/spark-1.3/target/fams-jobs.jar', 'protocol/messages.json', 'protocol/NOTICE'];
     expect(paths).toEqual(expect.arrayContaining([...required, ...generated]));
     expect(paths.filter((path) => /^(?:src|test|scripts|bench|node_modules)\/|\.ts$|\.stamp|^jobs\/.*\/test\//.test(path))).toEqual([]);
+  });
+
+  it('contains every file that its pages link to', () => {
+    const paths = packed?.files.map(({ path }) => path) ?? [];
+    const linksOf = (page: string): readonly string[] =>
+      readFileSync(join(folder, 'package', page), 'utf8').match(/(?<=\]\()[^):#\s]+(?=[)#])/g) ?? [];
+    const targets = paths.filter((path) => path.endsWith('.md')).flatMap((page) => linksOf(page).map((link) => join(page, '..', link)));
+    expect(targets).toContain('CONTRIBUTING.md');
+    expect(targets.filter((target) => !existsSync(join(folder, 'package', target)))).toEqual([]);
   });
 
   it('bundles no library, so that `npm audit` sees all of them', () => {

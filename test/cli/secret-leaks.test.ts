@@ -1,4 +1,5 @@
 // Runs commands with canary secrets, and searches for them in process arguments, output and written files.
+// @module-tag linux
 import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -167,21 +168,17 @@ it('covers every command', () => {
   expect(Object.keys(COMMAND_ARGS).toSorted()).toEqual(Object.keys(manifest.commands).toSorted());
 });
 
-it.runIf(process.platform === 'linux').each(Object.keys(HOSTS))(
-  'no command leaks a secret when the hosts %s',
-  { timeout: 550_000 },
-  async (name) => {
-    const fixture = await setUp(HOSTS[name] ?? []);
-    const { desk: sandbox, canaries } = fixture;
-    const before = filesWithCanaries(fixture);
-    const stop = watchArguments(sandbox);
-    const results = await runAll(sandbox, name === 'fail' ? COMMANDS_FOR_FAILING_HOSTS : COMMANDS_FOR_WORKING_HOSTS);
-    const leaking = [...results].filter(([, { stdout, stderr }]) => canaries.some((text) => (stdout + stderr).includes(text)));
-    expect(leaking.map(([command]) => command)).toEqual([]);
-    expect(filesWithCanaries(fixture).filter((path) => !before.includes(path))).toEqual([]);
-    // Plant a leak to prove that the watcher works. It must be the only one found.
-    const planted = spawn('sleep', ['1'], { argv0: PASSWORD });
-    await new Promise((resolve) => planted.once('close', resolve));
-    expect(new Set((await stop()).split('\n').filter(Boolean))).toEqual(new Set([`${PASSWORD}\u00001\u0000`]));
-  },
-);
+it.each(Object.keys(HOSTS))('no command leaks a secret when the hosts %s', { timeout: 550_000 }, async (name) => {
+  const fixture = await setUp(HOSTS[name] ?? []);
+  const { desk: sandbox, canaries } = fixture;
+  const before = filesWithCanaries(fixture);
+  const stop = watchArguments(sandbox);
+  const results = await runAll(sandbox, name === 'fail' ? COMMANDS_FOR_FAILING_HOSTS : COMMANDS_FOR_WORKING_HOSTS);
+  const leaking = [...results].filter(([, { stdout, stderr }]) => canaries.some((text) => (stdout + stderr).includes(text)));
+  expect(leaking.map(([command]) => command)).toEqual([]);
+  expect(filesWithCanaries(fixture).filter((path) => !before.includes(path))).toEqual([]);
+  // Plant a leak to prove that the watcher works. It must be the only one found.
+  const planted = spawn('sleep', ['1'], { argv0: PASSWORD });
+  await new Promise((resolve) => planted.once('close', resolve));
+  expect(new Set((await stop()).split('\n').filter(Boolean))).toEqual(new Set([`${PASSWORD}\u00001\u0000`]));
+});

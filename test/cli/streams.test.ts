@@ -1,4 +1,5 @@
 // Closed streams, lost terminals and full disks on the local machine never abort a run halfway or cause a stack trace.
+// @module-tag linux
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync } from 'node:fs';

@@ -1,18 +1,11 @@
 // Untrusted text in the CLI's output, on a terminal and in a pipe.
-import { execFileSync } from 'node:child_process';
+// @module-tag linux
+// @module-tag python3
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { onTerminal } from './on-terminal.js';
 import { CliSandbox, parseDocument } from './cli-process.js';
 
 const CLIPBOARD = '\u001b]52;c;cm0gLXJm\u0007';
-const hasPython = (() => {
-  try {
-    execFileSync('python3', ['-c', 'import pty']);
-    return true;
-  } catch {
-    return false;
-  }
-})();
 
 let sandbox: CliSandbox;
 beforeAll(() => {
@@ -26,7 +19,7 @@ afterAll(() => {
 /** Removes the control sequences of the terminal and of the CLI itself: CR LF, colours and erased progress lines. */
 const withoutOwnEscapes = (text: string): string => text.replaceAll('\r\n', '\n').replace(/\u001b\[(?:\d+m|\d+A\u001b\[0J)/g, '');
 
-describe.skipIf(!hasPython)('on a terminal', () => {
+describe('on a terminal', () => {
   it('control characters in host output are replaced', async () => {
     const script = `printf '%s' '${CLIPBOARD}'; printf 'a\\r\\b\\033[2J\\302\\233x\\n' >&2`;
     const ended = await onTerminal(sandbox, ['exec', '-i', 'here.yaml', '--', 'sh', '-c', script]);

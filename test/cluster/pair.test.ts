@@ -1,4 +1,4 @@
-// Starts Connect and the mirror in every `npm test`: a source connector, a failover and a failback on two one-host clusters.
+// Starts Connect and the mirror in every `.ci/run`: a source connector, a failover and a failback on two one-host clusters.
 // @module-tag mvn
 import { beforeAll, expect, it } from 'vitest';
 import { describeCluster } from '../support/bed/cluster-fixture.js';

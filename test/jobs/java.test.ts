@@ -1,4 +1,6 @@
 // Runs the Java unit tests of the jobs and reports each one as a vitest test.
+// @module-tag mvn
+// @module-tag javac
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runJavaTests, type JavaRun } from '../support/clients/java-tests.js';

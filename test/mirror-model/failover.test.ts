@@ -10,7 +10,7 @@ import { GROUPS, mirroredWorld, succeed, World, type Fault } from './world.js';
 const SEED = Number(process.env['MIRROR_MODEL_SEED'] ?? 1);
 const RUNS = Number(process.env['MIRROR_MODEL_RUNS'] ?? (IS_FULL_RUN ? 600 : 30));
 
-/** Calls `trial` with a fault at each moment of a command (in `npm test`, at some), until the command ends before its fault. */
+/** Calls `trial` with a fault at each moment of a command (outside test:full, at some), until the command ends before its fault. */
 async function atEveryMoment(kind: Fault['kind'], trial: (world: World, fault: Fault) => Promise<boolean>): Promise<void> {
   const stride = IS_FULL_RUN ? 1 : kind === 'kill' ? 3 : 11;
   let after = 0;

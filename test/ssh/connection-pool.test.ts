@@ -1,4 +1,5 @@
 // SshConnectionPool shares one connection per host and reconnects after a loss.
+// @module-tag linux
 import { setMaxListeners } from 'node:events';
 import { join } from 'node:path';
 import { writeFileSync } from 'node:fs';

@@ -1,4 +1,5 @@
 // The exit status and stdin of a followed script, over SSH and locally.
+// @module-tag linux
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ScriptOutputChunk, HostSession } from '../../src/model/session.js';
 import { localHost, operator, sessionTo, sshHost, type Operator } from '../support/bed/operator.js';

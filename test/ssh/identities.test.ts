@@ -23,7 +23,7 @@ async function startAgent(user: Operator, keys: readonly string[]): Promise<Node
 }
 const eightOthers = (): readonly string[] => Array.from({ length: 8 }, () => newKey('ed25519').private);
 
-describe.skipIf(!OPENSSH)('a configured key that is in ssh-agent', () => {
+describe('a configured key that is in ssh-agent', { tags: ['ssh'] }, () => {
   it.each(['IdentitiesOnly yes\n', ''])(
     'is offered before eight other keys when the identity file is its public key (%j)',
     async (more) => {
@@ -109,7 +109,7 @@ describe('a key file', () => {
     expect(await errorForKey('what is this')).toMatch(/ssh-keygen -p -f \S+odd/);
   });
 
-  it.skipIf(!OPENSSH)('is usable after running the conversion command from the error', async () => {
+  it('is usable after running the conversion command from the error', { tags: ['ssh'] }, async () => {
     const server = await start();
     const user = as([server]);
     const file = user.write('id_ed25519', server.clientKey);
@@ -123,7 +123,7 @@ describe('a key file', () => {
   });
 });
 
-it.skipIf(!OPENSSH)('reports that a certificate was skipped', async () => {
+it('reports that a certificate was skipped', { tags: ['ssh'] }, async () => {
   const server = await start();
   const user = as([server]);
   const ca = user.write('ca', newKey('ed25519').private);

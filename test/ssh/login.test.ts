@@ -149,7 +149,7 @@ describe('SSH authentication', () => {
   });
 });
 
-describe.skipIf(spawnSync('ssh-add', ['-l']).error !== undefined)('ssh-agent', () => {
+describe('ssh-agent', { tags: ['ssh'] }, () => {
   it('offers all its keys, or only the configured ones with IdentitiesOnly', async () => {
     const server = await start();
     const other = await start();

@@ -1,4 +1,6 @@
 // Host-to-host file transfer with the host's own OpenSSH client, in each supported shell.
+// @module-tag linux
+// @module-tag ssh
 import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 // Upload to a full disk, simulated by a `cat` that fails with ENOSPC.
+// @module-tag linux
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -22,7 +22,7 @@ const hasExited = (pidFile: string) => (): Promise<true | string> => {
 const text = (chunks: readonly ScriptOutputChunk[], stream: ScriptOutputChunk['stream']): string =>
   Buffer.concat(chunks.filter((chunk) => chunk.stream === stream).map(({ bytes }) => bytes)).toString();
 
-describe.each(['ssh', 'local'] as const)('a session over %s', (kind) => {
+describe.each(['ssh', 'local'] as const)('a session over %s', { tags: ['linux'] }, (kind) => {
   let user: Operator;
   let server: TestServer | undefined;
   let session: HostSession;

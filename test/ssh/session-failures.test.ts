@@ -1,4 +1,5 @@
 // Session behaviour when the connection, the server or the login shell fails.
+// @module-tag linux
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

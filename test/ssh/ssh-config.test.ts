@@ -36,7 +36,7 @@ describe('ssh.host', () => {
 });
 
 describe('ProxyCommand', () => {
-  it('carries the connection and exits when it closes', async () => {
+  it('carries the connection and exits when it closes', { tags: ['linux'] }, async () => {
     const server = await start();
     const user = as([server]);
     const pid = join(user.home, 'pid');

@@ -1,4 +1,5 @@
 // Runs the same lock scenarios against templates/scripts/lock.sh and against its simulated model.
+// @module-tag linux
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

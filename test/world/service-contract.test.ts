@@ -1,4 +1,5 @@
 // Runs the same service scenarios against templates/service/service.sh and against its simulated model.
+// @module-tag linux
 import { describe, expect, it } from 'vitest';
 import type { ServiceDefinition } from '../../src/model/component.js';
 import { SHELLS, type ShellName } from '../support/fakes/test-shells.js';

@@ -28,7 +28,6 @@ export const HOST_ROWS: readonly Row[] = [
   {
     command: 'rebalance',
     title: 'moves replicas to a new broker',
-    slow: true,
     test: async (cluster) => {
       const records = await sortedRecords(cluster.kcat);
       await cluster.bed.boot(EXTRA_HOST);
@@ -45,7 +44,6 @@ export const HOST_ROWS: readonly Row[] = [
   {
     command: 'drain',
     title: 'moves all replicas off a host and removes the throttle',
-    slow: true,
     test: async (cluster) => {
       const { bed, kcat, tools, generation } = cluster;
       const records = await sortedRecords(kcat);
@@ -61,7 +59,6 @@ export const HOST_ROWS: readonly Row[] = [
   {
     command: 'destroy',
     title: 'removes the drained host from the running cluster',
-    slow: true,
     essential: true,
     test: async (cluster) => {
       const { bed, kcat } = cluster;
@@ -78,7 +75,6 @@ export const HOST_ROWS: readonly Row[] = [
   {
     command: 'replace',
     title: 'restores the replicas and the quorum membership of a host that lost its disk',
-    slow: true,
     essential: true,
     test: async (cluster) => {
       const { bed, generation } = cluster;
@@ -102,7 +98,6 @@ export const TEARDOWN_ROWS: readonly Row[] = [
   {
     command: 'destroy',
     title: 'keeps the data, which is available again after the next provision',
-    slow: true,
     test: async (cluster) => {
       expect((await cluster.fams.run('destroy')).code).toBe(2);
       await cluster.fams.succeed('destroy', '--confirm', 'fams');

@@ -113,7 +113,6 @@ export const CHANGE_ROWS: readonly Row[] = [
   {
     command: 'provision',
     title: 'refuses an inventory with different data directories',
-    slow: true,
     test: async (cluster) => {
       const before = await cluster.fams.processes();
       await cluster.writeInventory({ brokerConfig: { ...RETENTION, 'log.dirs': '/home/fams/elsewhere' } });

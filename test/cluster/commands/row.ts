@@ -8,8 +8,6 @@ export interface Row {
   readonly title: string;
   /** Restricts the row to one generation. It then does not count as coverage of the other one. */
   readonly only?: Generation['id'];
-  /** Runs only in `npm run test:full`. */
-  readonly slow?: true;
   /** If this row fails, the remaining rows have no usable cluster and fail immediately. */
   readonly essential?: true;
   readonly test: (cluster: SharedCluster) => Promise<void>;

@@ -81,7 +81,6 @@ export const SERVICE_ROWS: readonly Row[] = [
   {
     command: 'restart',
     title: 'restarts only the selected services on one host, and waits until the replicas are in sync',
-    slow: true,
     test: async (cluster) => {
       const { bed, fams, generation } = cluster;
       const before = await cluster.fams.processes();
@@ -99,7 +98,6 @@ export const SERVICE_ROWS: readonly Row[] = [
   {
     command: 'history',
     title: 'lists who changed what, including changes made outside fams-ops',
-    slow: true,
     test: async (cluster) => {
       const { bed, tools, generation } = cluster;
       const { voter, kafka, configure } = generation.software;

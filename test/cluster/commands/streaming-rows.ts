@@ -43,7 +43,6 @@ export const STREAMING_ROWS: readonly Row[] = [
   {
     command: 'launch',
     title: 'and provision change nothing the second time',
-    slow: true,
     test: async (cluster) => {
       expect((await cluster.fams.succeedDespite(LATE_BATCHES, 'launch')).result.changes).toBe(0);
       expect((await cluster.fams.succeed('provision')).result.changes).toBe(0);
@@ -81,7 +80,6 @@ export const STREAMING_ROWS: readonly Row[] = [
   {
     command: 'feed',
     title: 'produces the valid lines of a file, and the calculator counts them',
-    slow: true,
     test: async (cluster) => {
       const stream = streamOf(cluster);
       const before = await stream.newest();

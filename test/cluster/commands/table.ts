@@ -1,6 +1,5 @@
 // The command table: every command that reads or changes Kafka, run on both generations. The rows of one generation share a cluster and
 // run in this order. test/cli/command-table.test.ts fails for a command that is neither here nor in WITHOUT_KAFKA.
-import { IS_FULL_RUN } from '../../support/runner/full-run.js';
 import type { Generation } from './generations.js';
 import { BACKUP_ROWS } from './backup-rows.js';
 import { CONNECTOR_ROWS, FAILOVER_ROW } from './connector-rows.js';
@@ -28,8 +27,7 @@ const ROWS = [
   ...TEARDOWN_ROWS,
 ];
 
-export const rowsOf = ({ id }: Generation, withSlow = IS_FULL_RUN): readonly Row[] =>
-  ROWS.filter(({ only = id, slow }) => only === id && (withSlow || !slow));
+export const rowsOf = ({ id }: Generation): readonly Row[] => ROWS.filter(({ only = id }) => only === id);
 
 /** Commands that need no row, each with the reason. */
 export const WITHOUT_KAFKA: Readonly<Record<string, string>> = {

@@ -10,8 +10,8 @@ import { IS_FULL_RUN } from '../runner/full-run.js';
 
 export type ShellName = 'dash' | 'bash' | 'busybox';
 
-const WANTED_SHELLS: readonly ShellName[] = IS_FULL_RUN ? ['dash', 'bash', 'busybox'] : ['dash'];
-export const SHELLS = WANTED_SHELLS.filter((name) => findInPath(name) !== undefined);
+const INSTALLED_SHELLS: readonly ShellName[] = (['dash', 'bash', 'busybox'] as const).filter((name) => findInPath(name) !== undefined);
+export const SHELLS = IS_FULL_RUN ? INSTALLED_SHELLS : INSTALLED_SHELLS.slice(0, 1);
 
 /** A temporary directory with that shell as `sh` first in PATH. */
 export class TestHost {

@@ -50,6 +50,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/kraft-upgrade': 460,
   'cluster/log-cleaner': 20,
   'cluster/lost-host': 110,
+  'cluster/main-job': 100,
   'cluster/many-hosts': 60,
   'cluster/metrics': 310,
   'cluster/migration': 170,

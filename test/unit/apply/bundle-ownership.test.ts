@@ -1,4 +1,5 @@
 // Unmanaged software is reported in the facts and never changed. Runs on real directories in every supported shell.
+// @module-tag linux
 import { spawn } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 // Kills each executor before each of its commands and reruns it. The result must always be the same, with no leftover files.
+// @module-tag linux
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';

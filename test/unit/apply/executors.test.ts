@@ -1,4 +1,5 @@
 // The executors, on real directories in every supported shell.
+// @module-tag linux
 import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 // The cluster history, with local directories standing in for hosts.
+// @module-tag linux
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 // Removal of the directory that contains the cluster lock.
+// @module-tag linux
 import { mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 // The cluster lock, with local directories standing in for three hosts.
+// @module-tag linux
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 // The executor of exec --rolling on two hosts, with real supervisors and stand-in processes for the JVMs.
+// @module-tag linux
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';

@@ -1,4 +1,5 @@
 // The remove executor, on real directories, symlinks and mounts in every supported shell.
+// @module-tag linux
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -166,7 +167,7 @@ describe.each(SHELLS)('%s', (shell) => {
 
   test.skipIf(!mayMount)(
     'empties a mount point except for lost+found, and keeps data that contains another mount point',
-    { timeout: LONG },
+    { timeout: LONG, tags: ['root'] },
     async () => {
       const at = host();
       const path = join(at.home, 'kafka logs');
@@ -266,7 +267,7 @@ describe.each(SHELLS)('%s', (shell) => {
     );
   });
 
-  describe.skipIf(process.getuid?.() !== 0)('as a non-root user', () => {
+  describe('as a non-root user', { tags: ['root'] }, () => {
     /** A host whose commands run as the user nobody. */
     const unprivilegedHost = (): TestHost => {
       const at = Object.assign(host(), { uid: 65534 });

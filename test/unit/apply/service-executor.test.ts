@@ -1,4 +1,5 @@
 // The service executors, with a real supervisor and a stand-in process for the JVM.
+// @module-tag linux
 import { afterEach, expect, test } from 'vitest';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 // The scripts of the assembled Kafka 0.8 bundle.
+// @module-tag linux
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';

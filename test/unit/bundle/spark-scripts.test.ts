@@ -1,4 +1,5 @@
 // The scripts of the assembled Spark 1.3 bundle.
+// @module-tag linux
 import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 // The `check` command: preflight checks on local hosts, and their output.
+// @module-tag linux
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';

@@ -1,4 +1,5 @@
 // The `diag` archive: its contents, missing items and redaction.
+// @module-tag linux
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 // The host scripts of check, diag and replace, run in every supported shell.
+// @module-tag linux
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 // Reading the hot list from a topic that other clients also write to, using a fake broker and ZooKeeper server.
+// @module-tag linux
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

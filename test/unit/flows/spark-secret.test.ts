@@ -1,4 +1,5 @@
 // A host can hold the Spark secret in logs and status files that an earlier release wrote, or that an application writes.
+// @module-tag linux
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';

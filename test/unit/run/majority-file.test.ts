@@ -1,4 +1,5 @@
 // Tests the file on a majority of hosts with real shells.
+// @module-tag linux
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
 import { readMajorityFile, writeMajorityFile, type MajorityFile } from '../../../src/run/majority-file.js';

@@ -1,4 +1,5 @@
 // Services outlive the SSH session that started them and start again after a reboot.
+// @module-tag linux
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';

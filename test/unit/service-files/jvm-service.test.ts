@@ -1,4 +1,5 @@
 // The start script and the fingerprint, tested with real shells.
+// @module-tag linux
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,5 @@
 // The host scripts of exec --rolling, around a real supervised service.
+// @module-tag linux
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';

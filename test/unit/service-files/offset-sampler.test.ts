@@ -1,4 +1,5 @@
 // The offset sampler, run against a simulated broker data directory in every supported shell.
+// @module-tag linux
 import { mkdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 // A restart runs as one action on the host: once it has begun, losing the caller cannot leave the service stopped.
+// @module-tag linux
 import { spawn, type ChildProcess } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 // How the supervisor retries a service that cannot start, and what it waits for, in every supported shell.
+// @module-tag linux
 import { mkdirSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 // The supervisor, with stand-in processes for the JVM, in every supported shell.
+// @module-tag linux
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

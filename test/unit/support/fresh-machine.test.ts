@@ -1,4 +1,4 @@
-// `npm test` on a machine that lacks programs: what it installs, what it advises, and how it reports the skipped tests.
+// The tests on a machine that lacks programs: what is installed, what is advised, and how the skipped tests are reported.
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { formatTestSummary } from '../../../scripts/summary.mjs';
-import { TOOLS } from '../../../scripts/tools.mjs';
+import { TOOLS, toolsOf } from '../../../scripts/tools.mjs';
 
 const INSTALL = fileURLToPath(new URL('../../../scripts/install-tools.mjs', import.meta.url));
 const ADVICE = /^ {2}(?:sudo )?apt-get install --no-install-recommends busybox mmdebstrap$/m;
@@ -26,8 +26,7 @@ afterEach(() => {
 
 describe('missing programs', () => {
   const install = (env: NodeJS.ProcessEnv = {}): SpawnSyncReturns<string> =>
-    spawnSync(process.execPath, [INSTALL], { env: { PATH: bin, ...env }, encoding: 'utf8' });
-  const asRoot = it.skipIf(process.getuid?.() !== 0);
+    spawnSync(process.execPath, [INSTALL, 'ci'], { env: { PATH: bin, ...env }, encoding: 'utf8' });
 
   it('are listed in one install command if automatic installation is disabled', () => {
     program('apt-get', `: >'${bin}/called'`);
@@ -35,18 +34,22 @@ describe('missing programs', () => {
     expect([status, stderr, existsSync(join(bin, 'called'))]).toEqual([0, expect.stringMatching(ADVICE), false]);
   });
 
-  asRoot('are installed with apt-get: needs root', () => {
+  it('are installed with apt-get', { tags: ['root'] }, () => {
     program('apt-get', `echo "$*" >>'${bin}/called'`);
     expect(install().status).toBe(0);
     expect(readFileSync(join(bin, 'called'), 'utf8')).toMatch(/ update\n.* install -y --no-install-recommends busybox mmdebstrap\n$/);
   });
 
-  asRoot('fail the run only in CI if apt-get fails: needs root', () => {
+  it('fail the run only in CI if apt-get fails', { tags: ['root'] }, () => {
     program('apt-get', 'echo "E: no network" >&2; exit 100');
     const { status, stderr } = install();
     expect([status, stderr, stderr]).toEqual([0, expect.stringContaining('E: no network'), expect.stringMatching(ADVICE)]);
     expect(install({ CI: 'true' }).status).toBe(1);
   });
+});
+
+it('PostgreSQL is installed only for test:full', () => {
+  expect(toolsOf('full').filter((tool) => !toolsOf('ci').includes(tool))).toEqual(['pg_createcluster']);
 });
 
 it('an unavailable test bed is a skip, but a failure with CI=true', async () => {
@@ -63,7 +66,8 @@ it('skipped tests are summarised by reason', () => {
     { file: 'a.test.ts', passed: 2, failed: 0, skipped: ['no bed', 'no bed', 'no busybox'] },
     { file: 'b.test.ts', passed: 1, failed: 1, skipped: ['no bed'] },
   ];
-  expect(formatTestSummary(files, 1)).toBe(
-    'skipped 3 tests in 2 files: no bed\nskipped 1 test in a.test.ts: no busybox\n\n3 passed, 2 failed, 4 skipped\n',
+  expect(formatTestSummary([...files, { file: 'lint', passed: 0, failed: 1, skipped: [] }])).toBe(
+    'skipped 3 tests in 2 files: no bed\n  a.test.ts\n  b.test.ts\nskipped 1 test in a.test.ts: no busybox\n' +
+      'failed: b.test.ts\nfailed: lint\n\n3 passed, 2 failed, 4 skipped\n',
   );
 });

@@ -1,30 +1,26 @@
 // The shards of `npm run test:full -- --shard K/N`.
-import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { durationOf, DURATIONS, splitIntoShards } from '../../support/runner/durations.js';
-
-const FILES = readdirSync(new URL('../..', import.meta.url), { recursive: true, encoding: 'utf8' })
-  .filter((name) => name.endsWith('.test.ts'))
-  .map((name) => `test/${name}`);
+import { TEST_FILES } from '../../support/runner/test-files.js';
 
 describe('the shards', () => {
   it.each([1, 2, 3, 7, 40])('run every file exactly once, also one without a duration: %i shards', (count) => {
-    const files = [...FILES, 'test/cluster/new.test.ts'];
+    const files = [...TEST_FILES, 'test/cluster/new.test.ts'];
     const shards = splitIntoShards(files, count);
     expect(shards).toHaveLength(count);
     expect(shards.flat().toSorted()).toEqual(files.toSorted());
   });
 
   it('do not depend on the order in which a machine finds the files', () => {
-    expect(splitIntoShards(FILES.toReversed(), 5)).toEqual(splitIntoShards(FILES, 5));
+    expect(splitIntoShards(TEST_FILES.toReversed(), 5)).toEqual(splitIntoShards(TEST_FILES, 5));
   });
 
   it.each([2, 4, 8])('have similar durations: %i shards', (count) => {
-    const seconds = splitIntoShards(FILES, count).map((files) => files.reduce((sum, file) => sum + durationOf(file), 0));
+    const seconds = splitIntoShards(TEST_FILES, count).map((files) => files.reduce((sum, file) => sum + durationOf(file), 0));
     expect(Math.min(...seconds) / Math.max(...seconds)).toBeGreaterThan(0.85);
   });
 
   it('have durations only of files that exist', () => {
-    expect(Object.keys(DURATIONS).filter((name) => !FILES.includes(`test/${name}.test.ts`))).toEqual([]);
+    expect(Object.keys(DURATIONS).filter((name) => !TEST_FILES.includes(`test/${name}.test.ts`))).toEqual([]);
   });
 });

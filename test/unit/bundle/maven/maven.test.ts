@@ -1,5 +1,5 @@
 // Recovery from a corrupt local Maven repository, and detection of captive portals.
-import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -43,7 +43,7 @@ const options = (messages: string[] = []) => ({
   progress: (text: string) => messages.push(text),
 });
 const locked = (): BundleLockFile => {
-  const sha256 = execFileSync('sha256sum', { input: GOOD, encoding: 'utf8' }).slice(0, 64);
+  const sha256 = createHash('sha256').update(GOOD).digest('hex');
   return { ...LOCK, jars: LOCK.jars.map((jar) => ({ ...jar, sha256 })) };
 };
 

@@ -1,4 +1,5 @@
 // The facts about the JVMs of a service, in each supported shell.
+// @module-tag linux
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';

@@ -30,7 +30,7 @@ afterEach(async () => {
   for (const cleanup of cleanups.splice(0)) await cleanup();
 });
 
-describe.each(SHELLS)('%s', (shell) => {
+describe.each(SHELLS)('%s', { tags: ['linux'] }, (shell) => {
   function host(): TestHost {
     const created = new TestHost(shell);
     cleanups.push(() => created.remove());

@@ -1,4 +1,5 @@
 // Detection of other fams-ops installations on a host, in each supported shell.
+// @module-tag linux
 import { spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';

@@ -1,4 +1,5 @@
 // Java detection by facts.sh, in each supported shell.
+// @module-tag linux
 import { chmodSync, existsSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';

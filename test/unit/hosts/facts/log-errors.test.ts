@@ -1,4 +1,5 @@
 // The errors that facts.sh finds in log4j logs, in each supported shell.
+// @module-tag linux
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';

@@ -1,4 +1,5 @@
 // The mirror record grows with the number of topics, so facts.sh reports more of it than of other files.
+// @module-tag linux
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';

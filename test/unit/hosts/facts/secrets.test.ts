@@ -1,4 +1,5 @@
 // facts.sh reports the metadata of secret files but never their content, in each supported shell.
+// @module-tag linux
 import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';

@@ -1,4 +1,5 @@
 // The facts about a service that is starting, in each supported shell.
+// @module-tag linux
 import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

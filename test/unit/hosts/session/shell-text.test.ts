@@ -1,4 +1,5 @@
 // The wrapper that sends a script to a shell over stdin.
+// @module-tag linux
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, it } from 'vitest';

@@ -50,7 +50,7 @@ const CASES: readonly (readonly [since: number, name: string, host: string, text
   [10, 'tokens after an alias', 'node1', 'HostKeyAlias cluster\nUser x\nUserKnownHostsFile /%k/%C/%j/%r\n'],
 ];
 
-describe.skipIf(version === null)('the route matches OpenSSH', () => {
+describe('the route matches OpenSSH', { tags: ['ssh'] }, () => {
   let home: string;
   const env = { PATH: process.env['PATH'], FAMS_TEAM: 'blue' };
   beforeAll(() => {

@@ -1,4 +1,5 @@
 // The wrapper scripts for Kafka's console tools, run in every supported shell with fake tools.
+// @module-tag linux
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';

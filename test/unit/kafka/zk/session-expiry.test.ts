@@ -1,4 +1,5 @@
 // The broker start script waits until the previous ZooKeeper session has expired. Run in each shell with a fake java.
+// @module-tag linux
 import { execFile, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

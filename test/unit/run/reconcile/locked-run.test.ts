@@ -1,4 +1,5 @@
 // A run that holds the cluster lock.
+// @module-tag linux
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { AppError } from '../../../../src/errors/app-error.js';

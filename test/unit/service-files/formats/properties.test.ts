@@ -1,5 +1,5 @@
 // Rendered properties files are checked against a real java.util.Properties.
-import { execFileSync, spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
+import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { createInterface, type Interface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
@@ -12,15 +12,6 @@ import {
 } from '../../../../src/service-files/formats/properties.js';
 
 const READER = fileURLToPath(new URL('../../../support/java/ReadProperties.java', import.meta.url));
-
-const hasJdk = ((): boolean => {
-  try {
-    execFileSync('javac', ['-version'], { stdio: 'ignore' });
-    return true;
-  } catch {
-    return false;
-  }
-})();
 
 const units = (text: string): string =>
   [...Array(text.length).keys()].map((i) => text.charCodeAt(i).toString(16).padStart(4, '0')).join('');
@@ -39,7 +30,7 @@ const text = fc.oneof(
   fc.array(fc.integer({ min: 0, max: 0xffff })).map((codes) => String.fromCharCode(...codes)),
 );
 
-describe.skipIf(!hasJdk)('against java.util.Properties', () => {
+describe('against java.util.Properties', { tags: ['javac'] }, () => {
   let java: ChildProcessWithoutNullStreams;
   let answers: Interface;
   const read = (file: string): Promise<string> =>

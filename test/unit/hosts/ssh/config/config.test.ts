@@ -1,5 +1,5 @@
 // Parsing and evaluation of ssh_config.
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
@@ -221,7 +221,7 @@ Host *
 });
 
 /** OpenSSH uses the account's home directory, not HOME, so the paths here are absolute. */
-describe.skipIf(spawnSync('ssh', ['-V']).status !== 0)('matches ssh -G', () => {
+describe('matches ssh -G', { tags: ['ssh'] }, () => {
   const CONFIGS: readonly (readonly [name: string, host: string, text: string])[] = [
     [
       'plain',

@@ -1,5 +1,5 @@
 // Looking up host keys in known_hosts.
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { createHmac, randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -87,20 +87,17 @@ describe('a host key', () => {
   });
 });
 
-it.skipIf(spawnSync('ssh-keygen', ['-?']).error !== undefined)(
-  'agrees with ssh-keygen about fingerprints, and writes lines that ssh-keygen finds',
-  () => {
-    const dir = mkdtempSync(join(tmpdir(), 'fams-ops-known-'));
-    const file = join(dir, 'known_hosts');
-    writeFileSync(file, `${knownHostsLine('::1', 2222, blob)}\n`);
-    writeFileSync(join(dir, 'key.pub'), key);
-    try {
-      expect(execFileSync('ssh-keygen', ['-lf', join(dir, 'key.pub')], { encoding: 'utf8' })).toContain(sshKeyFingerprint(blob));
-      expect(execFileSync('ssh-keygen', ['-F', '[::1]:2222', '-f', file], { encoding: 'utf8' })).toContain('found: line 1');
-      execFileSync('ssh-keygen', ['-H', '-f', file], { stdio: 'ignore' });
-    } finally {
-      rmSync(dir, { recursive: true });
-    }
-    expect(sshKeyType(blob)).toBe('ssh-ed25519');
-  },
-);
+it('agrees with ssh-keygen about fingerprints, and writes lines that ssh-keygen finds', { tags: ['ssh'] }, () => {
+  const dir = mkdtempSync(join(tmpdir(), 'fams-ops-known-'));
+  const file = join(dir, 'known_hosts');
+  writeFileSync(file, `${knownHostsLine('::1', 2222, blob)}\n`);
+  writeFileSync(join(dir, 'key.pub'), key);
+  try {
+    expect(execFileSync('ssh-keygen', ['-lf', join(dir, 'key.pub')], { encoding: 'utf8' })).toContain(sshKeyFingerprint(blob));
+    expect(execFileSync('ssh-keygen', ['-F', '[::1]:2222', '-f', file], { encoding: 'utf8' })).toContain('found: line 1');
+    execFileSync('ssh-keygen', ['-H', '-f', file], { stdio: 'ignore' });
+  } finally {
+    rmSync(dir, { recursive: true });
+  }
+  expect(sshKeyType(blob)).toBe('ssh-ed25519');
+});

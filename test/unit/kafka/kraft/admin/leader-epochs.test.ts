@@ -1,4 +1,5 @@
 // Leader epochs from the checkpoint files, and their effect on an unclean election.
+// @module-tag linux
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

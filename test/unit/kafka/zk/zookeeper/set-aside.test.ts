@@ -1,4 +1,5 @@
 // Renaming transaction logs that a power loss left empty, in every supported shell.
+// @module-tag linux
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
