@@ -8,11 +8,11 @@ export function createProgress(stream = process.stderr, env = process.env) {
   /** When the last line was written, if it was a detail. */
   let loggedAt = null;
   return {
-    log(text) {
+    log: (text) => {
       stream.write(`${text}\n`);
       loggedAt = null;
     },
-    detail(text) {
+    detail: (text) => {
       if (loggedAt !== null && !canRedraw && performance.now() - loggedAt < LOG_INTERVAL_MS) return;
       // A redrawn line ends with a newline too, so that the next step's output needs no clean-up.
       stream.write(`${loggedAt !== null && canRedraw ? ERASE_PREVIOUS_LINE : ''}  ${text}\n`);
