@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdtemp, rename, rm } from 'node:fs/promises';
-import { homedir, tmpdir } from 'node:os';
+import { homedir, tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { sparkJobsSource } from '../../../src/bundle/jobs-jar.js';
@@ -39,7 +39,8 @@ export const kafkaBundle = (software = DEFAULT_GENERATION.kafka): ReturnType<typ
 /** @returns the directory that contains the jars */
 export async function softwareJars(software = DEFAULT_GENERATION.kafka): Promise<string> {
   const bundle = await kafkaBundle(software);
-  const unpacked = join(tmpdir(), `fams-ops-software-${bundle.digest.slice(0, 16)}`);
+  // Only the user who unpacked a copy can read it.
+  const unpacked = join(tmpdir(), `fams-ops-software-${userInfo().uid}-${bundle.digest.slice(0, 16)}`);
   if (!existsSync(unpacked)) {
     const dir = await mkdtemp(join(tmpdir(), 'fams-ops-unpacking-'));
     await promisify(execFile)('tar', ['-xzf', bundle.archive, '-C', dir]);

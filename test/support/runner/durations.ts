@@ -2,16 +2,19 @@
 
 /** By path below `test`, without `.test.ts`. */
 export const DURATIONS: Readonly<Record<string, number>> = {
+  'cli/cli': 30,
   'cli/secret-leaks': 90,
   'cli/streams': 50,
   'cli/verify': 40,
   'backup-model/random-histories': 400,
+  'jobs/java': 120,
   'mirror-model/failover': 150,
   'mirror-model/histories': 200,
   'unit/apply/executors-killed': 200,
   'unit/inventory/any-text': 40,
   'unit/service-files/supervise': 150,
   'world/mutations': 600,
+  'world/steps': 40,
   'world/world': 150,
   'cluster/add-broker': 80,
   'cluster/backup': 520,
