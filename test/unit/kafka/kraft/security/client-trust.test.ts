@@ -164,7 +164,7 @@ it('takes only valid CAs from tls.clientCa, in any order, and keeps what is depl
 it.each([
   [true, 'refused'],
   [false, 'the test without a client certificate failed'],
-])('takes only a TLS alert as a refusal (client certificate required: %s)', async (requestCert, outcome) => {
+])('takes only a TLS alert as a refusal (client certificate required: %s)', { tags: ['mvn'] }, async (requestCert, outcome) => {
   const options = { key: pki.read('leaf.key'), cert: pki.pem('leaf'), ca: pki.pem('x1'), requestCert };
   const server = createServer(options, (socket) => socket.on('error', () => undefined).once('data', () => socket.end()));
   onTestFinished(() => void server.close());
