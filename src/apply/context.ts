@@ -15,6 +15,7 @@ import type { recordRun } from './history.js';
 import type { openJournal } from './journal.js';
 import type { RollingRestartPacer } from './pacing.js';
 import type { ArchiveDistributor } from './relay.js';
+import type { tryJava } from '../hosts/java-trial.js';
 
 /** All I/O needed to apply a plan. Tests inject simulated implementations. */
 export interface ApplyDependencies {
@@ -25,6 +26,7 @@ export interface ApplyDependencies {
   readonly runtimeOf: (component: ComponentName) => ComponentRuntime;
   /** Returns the error of a service that keeps crashing, or null while its supervisor has not given up. */
   readonly serviceFailure: (live: LiveCluster, host: HostName, service: ServiceDefinition) => Promise<AppError | null>;
+  readonly tryJava: typeof tryJava;
   readonly clock: Clock;
   /** Returns this process's identity, which other runs see as the holder of the cluster lock. */
   readonly holder: typeof currentProcessAsLockHolder;

@@ -1,6 +1,7 @@
 // A product (such as Kafka) whose bundles can be obtained. Each has an object in products/ and a folder in templates/bundle.
 import type { ArchiveChecksums } from '../model/official-archives.js';
 import type { UnpackedFile } from './identity.js';
+import type { JavaPlatform } from '../model/component.js';
 
 export interface RequiredRelease {
   readonly version: string;
@@ -19,6 +20,15 @@ export interface DetectedRelease {
   readonly scala?: string;
   /** Spark only: whether the Kafka connector is included. */
   readonly connector?: boolean;
+  /** Java only. */
+  readonly platform?: JavaPlatform;
+  readonly unpackedBytes?: number;
+}
+
+export interface ArchiveContents {
+  /** The first bytes of each of the product's `inspectedFiles`. */
+  readonly heads: ReadonlyMap<string, Buffer>;
+  readonly unpackedBytes: number;
 }
 
 export interface BundleFolders {
@@ -37,10 +47,14 @@ export interface SoftwareProduct {
   readonly officialChecksums: ArchiveChecksums;
   /** The remedy for a failed download, for a product without a `bundle` key in the inventory. */
   readonly downloadWorkaround?: string;
+  /** The remedy for a missing archive, for a product that cannot be assembled. */
+  readonly missingRemedy?: string;
+  /** The files, relative to the top-level directory, whose content `recognise` needs. */
+  readonly inspectedFiles?: readonly string[];
   /** Whether the jars of a release without a shipped lock file can be resolved with Maven. */
   readonly isResolvable?: (wanted: RequiredRelease) => boolean;
   /** @throws UnrecognisedBundleError if the files are not this product */
-  recognise(top: string, files: readonly UnpackedFile[]): DetectedRelease;
+  recognise(top: string, files: readonly UnpackedFile[], contents: ArchiveContents): DetectedRelease;
   /** Returns null on a match; otherwise the required release, and the inventory settings that would match the archive. */
   mismatch(actual: DetectedRelease, wanted: RequiredRelease): { readonly wanted: string; readonly keys: string } | null;
 }

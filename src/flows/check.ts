@@ -21,7 +21,7 @@ import { successOutcome, type FlowOptions, type Outcome } from '../run/options.j
 import { createReadCache } from '../run/reads.js';
 import { requireHostsInInventory } from '../run/scope.js';
 import { declaredSoftwareVersions, type SoftwareBundleIds } from '../run/assumed.js';
-import { identifySoftwareBundles } from '../run/software.js';
+import { identifySoftwareBundles, prefetchJava } from '../run/software.js';
 
 export type CheckCommandResult = HealthVerdict & { readonly sentence: string };
 
@@ -35,6 +35,8 @@ export async function check(options: FlowOptions): Promise<Outcome<CheckCommandR
 }
 
 async function checkHosts(cluster: Cluster, connections: HostConnections, options: FlowOptions): Promise<Outcome<CheckCommandResult>> {
+  // Only the archive tells whether a java.bundle fits a host.
+  await prefetchJava(cluster, options);
   // Resolve without the node ids stored on the hosts: paths and ports do not depend on them, and host.data checks them.
   const resolved = resolveClusterOffline(cluster, await localSoftware(cluster, options));
   const gathered = await gatherCheckEvidence(hostChecks, createReadCache(cluster, connections, options).withResolved(resolved));

@@ -23,6 +23,7 @@ import { addFinalization } from './provision/finalize.js';
 import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from './provision/result.js';
 import type { ObservationWithReadCache, ClusterObservation } from '../run/observe.js';
 import { describeDynamicOverrides } from './provision/config-notes.js';
+import { launchWarnings } from './provision/launch-warnings.js';
 import { addPreflightResults } from './provision/preflight.js';
 import { addUnregisterNodesStage } from './provision/unregister-nodes.js';
 import type { Outcome } from '../run/options.js';
@@ -87,10 +88,16 @@ const deciderFor =
   ): Reconciler<DeployResult>['decide'] =>
   async (observed, run, probing) => {
     const planned = await planKafkaTier(observed, run, probing, { participants, removeUsers });
-    const notes = [...(newClientCa === true ? newClientCaNotes(run.cluster) : []), ...(planOnly ? await driftNotes(observed) : [])];
+    const forLaunch = probing ? await launchWarnings(planned, observed, run) : [];
+    const notes = [
+      ...(newClientCa === true ? newClientCaNotes(run.cluster) : []),
+      ...(planOnly ? await driftNotes(observed) : []),
+      ...forLaunch,
+    ];
     // The notes of a run come with its result, when these comparisons have been made.
     const outdated = planOnly || planned.stages.length === 0 ? [] : [TOPICS_LATER, USERS_LATER];
-    const decision = { ...planned, notes: [...planned.notes.filter((note) => !outdated.includes(note)), ...notes] };
+    const warnings = [...(planned.warnings ?? []), ...forLaunch];
+    const decision = { ...planned, warnings, notes: [...planned.notes.filter((note) => !outdated.includes(note)), ...notes] };
     if (finalize !== true) return decision;
     const finalized = await addFinalization(decision, observed, run);
     return { ...finalized, stages: inProvisionOrder(finalized.stages) };

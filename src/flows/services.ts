@@ -65,7 +65,8 @@ export const decideServiceActions =
     const refusals = firstNonEmptyRefusals(notInstalledErrors(stages, facts), checkDirsBeforeStart(chosen, facts, stages));
     // Without --limit or a component, "stop" stops the whole cluster, so the outage is intended.
     const warnBeforeStop = request.verb === 'stop' && request.limit.length + request.components.length > 0;
-    return { stages: [...stages, ...electionStagesAfter(stages, chosen, facts)], notes: [], refusals, warnBeforeStop };
+    const elections = electionStagesAfter(stages, chosen, facts);
+    return { stages: [...stages, ...elections], notes: [], refusals, warnBeforeStop, stopsAreTemporary: true };
   };
 
 function buildResult({ actions }: ApplyResult, { cluster, skippedHosts, options }: Run): Outcome<ServiceControlResult> {

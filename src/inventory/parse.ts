@@ -19,7 +19,7 @@ import { checkGroupPrefixOverlap } from './rules/users.js';
 import { checkKafkaVersionSupport } from './rules/generation.js';
 import { checkInventoryHosts, checkDuplicateHosts, checkHostRolesExist } from './rules/hosts.js';
 import { checkKafkaInventoryRules } from './rules/kafka.js';
-import { checkUrlsHaveChecksum } from './rules/software.js';
+import { checkJavaSettings, checkUrlsHaveChecksum } from './rules/software.js';
 import { checkStreamingSettings } from './rules/streaming.js';
 import { checkThresholdNames, type ThresholdNamesByCheck } from './rules/thresholds.js';
 import { checkDeclaredTopics } from './rules/topics.js';
@@ -116,6 +116,7 @@ function validate(source: YamlSource, problems: InventoryProblemCollector, optio
   checkStreamingSettings(context);
   checkClientListeners(context);
   checkUrlsHaveChecksum(context);
+  checkJavaSettings(context);
   for (const check of FEATURE_RULES) check(context);
   if (options.limits) checkThresholdNames(context, options.limits);
   return cluster;

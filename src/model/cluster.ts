@@ -100,7 +100,7 @@ export interface Host {
   readonly ssh: SshAccess;
   /** Absolute path under which fams-ops installs everything, unless the inventory overrides a directory. */
   readonly home: string;
-  readonly java: JavaHomeSetting;
+  readonly java: JavaSetting;
   readonly roles: readonly ComponentName[];
   /** Set if the inventory lists no roles for the host, so that it has the default roles. */
   readonly byDefault?: true;
@@ -136,9 +136,17 @@ export interface SshAccess {
   readonly given: readonly ('host' | 'port' | 'user' | 'identityFile' | 'jump' | 'knownHosts' | 'knownHostsFile')[];
 }
 
-export interface JavaHomeSetting {
-  /** JAVA_HOME on the host; null to detect it. */
+export interface JavaSetting {
+  /** JAVA_HOME on the host; null to detect it, or if there is a bundle. */
   readonly home: string | null;
+  readonly bundle?: ArchiveSource;
+}
+
+export interface ArchiveSource {
+  /** A local path or a URL. For Kafka and Spark, also `auto`. */
+  readonly bundle: string;
+  readonly sha256: string | null;
+  readonly sha512?: string;
 }
 
 /** A component's inventory section. All components share this shape, so that generic code can handle any of them. */
@@ -159,12 +167,8 @@ export interface SoftwareVersions {
   readonly spark: SparkSoftware;
 }
 
-export interface SparkSoftware {
+export interface SparkSoftware extends ArchiveSource {
   readonly version: string;
-  /** Source of the Spark archive: `auto`, a local path or a URL. */
-  readonly bundle: string;
-  readonly sha256: string | null;
-  readonly sha512?: string;
 }
 
 /** Resources that every Spark worker offers to applications. */

@@ -123,8 +123,6 @@ export interface ComponentSpec {
   /** Names of the directories, under the host's `home` path, that the component's software is unpacked into. */
   softwareDirs(software: SoftwareVersions): readonly string[];
   readonly minJava: number;
-  /** Newest supported major version of Java; null if there is no known limit. */
-  readonly maxJava: number | null;
   /** Null for a component without data directories. */
   readonly deployedConfig: DeployedConfigReader | null;
   /** The port of its Prometheus exporter: the key under `metrics` in the inventory, the default, and who listens on it. */
@@ -147,6 +145,23 @@ export interface Instance {
   readonly id: number;
   readonly idSource: 'recorded' | 'inventory' | 'assumed';
   readonly java: JavaFacts;
+  /** Set if fams-ops installs that Java, from `java.bundle`. */
+  readonly javaBundle?: SoftwareInstallPaths;
+}
+
+/** What a Java archive was built for. */
+export interface JavaPlatform {
+  /** As `uname -m` prints it. */
+  readonly cpu: string;
+  readonly libc: 'glibc' | 'musl';
+}
+
+/** A start of Java without a service. */
+export interface JavaTrial {
+  readonly home: string;
+  /** The host's java-home.sh and the major version to pass to it, if Java is to be found as a start script finds it. */
+  readonly finder?: { readonly script: string; readonly major: number };
+  readonly options: readonly string[];
 }
 
 export interface ResolvedInstances {
@@ -172,10 +187,12 @@ export interface SoftwareArchiveIdentity {
   readonly files?: readonly string[];
   /** The size of the archive; absent until it is on the local machine. */
   readonly bytes?: number;
-  /** The size of the jars, if a lock file lists them. */
+  /** The size of the jars, if a lock file lists them; for Java, of all files. */
   readonly unpackedBytes?: number;
   /** Bundled libraries with known vulnerabilities; absent until the archive is on the local machine. */
   readonly oldLibraries?: readonly string[];
+  /** For Java; absent until the archive is on the local machine. */
+  readonly platform?: JavaPlatform;
 }
 
 export interface Layout {

@@ -8,7 +8,7 @@ export interface HostFactsRequest {
   readonly home: string;
   /** `<home>/.fams-ops/<cluster>` */
   readonly base: string;
-  /** JAVA_HOME from the inventory; null to detect it. */
+  /** JAVA_HOME from the inventory, or the directory of its `java.bundle`; null to detect it. */
   readonly javaHome: string | null;
   /** Selects among the host's Java installations; the default is the newest. */
   readonly javaRange?: JavaVersionRange;
@@ -33,8 +33,6 @@ export interface HostFactsRequest {
 /** The major versions of Java that all components of a host support. */
 export interface JavaVersionRange {
   readonly min: number;
-  /** Null: no known limit. */
-  readonly max: number | null;
   /** Java versions that fams-ops was tested with, which are preferred. */
   readonly tested: readonly number[];
 }
@@ -46,6 +44,10 @@ export interface HostFacts {
   readonly hostname: string;
   /** `Linux 6.1.0 x86_64` */
   readonly system: string;
+  /** Absent if the host has no /etc/os-release. */
+  readonly os?: OsRelease;
+  /** Absent for glibc. */
+  readonly libc?: 'musl';
   readonly bootId: string;
   /** The host's clock in epoch ms. The measurement error is half the round-trip time. */
   readonly clockMs: number;
@@ -78,6 +80,13 @@ export interface HostFacts {
   readonly resolver: boolean;
 }
 
+export interface OsRelease {
+  /** ID, then the words of ID_LIKE: `rocky`, `rhel`, `fedora`. */
+  readonly ids: readonly string[];
+  /** VERSION_ID; empty if there is none. */
+  readonly version: string;
+}
+
 export interface AutostartFacts {
   /**
    * How services start at boot: `systemd` (a user instance that needs no login) or `cron`. Otherwise, why they do not: `idle` (no cron
@@ -105,6 +114,8 @@ export interface MemoryFacts {
 
 export interface JavaFacts {
   readonly home: string;
+  /** A symlink to `home` that survives updates, if `home` has the patch level in its name: `/usr/lib/jvm/jre-21`. */
+  readonly link?: string;
   /** `17.0.15` or `1.8.0_412` */
   readonly version: string;
   readonly major: number;
@@ -230,6 +241,8 @@ export interface ServiceFacts {
   readonly processState: string | null;
   /** The Java that the process runs on, which may differ from the one detected now; null if unknown. */
   readonly runtime: RunningJvmFacts | null;
+  /** The directory of the Java that the process runs on, if an update has removed it. */
+  readonly removedJava?: string;
   /** Swap used by the JVM; null if unknown. */
   readonly swapKb: number | null;
   /** The JDK_JAVA_OPTIONS that the JVM was started with; empty if unset, null if unknown. */

@@ -15,8 +15,6 @@ export interface SparkGeneration {
   /** The config keys that Spark masters and workers accept under `config:` in the inventory. */
   readonly keys: ConfigKeyTable;
   readonly minJava: number;
-  /** The newest supported Java major version; null if there is no known limit. */
-  readonly maxJava: number | null;
   /** The value of JDK_JAVA_OPTIONS, which a worker's executors inherit; null if this Java needs none. */
   readonly javaOptions: (java: JavaFacts) => string | null;
   /** Additional environment variables for the Spark services. */
@@ -44,10 +42,7 @@ export interface SparkGeneration {
 }
 
 /** A streaming component's spec, without the fields that all of them share or that depend on the Spark generation. */
-export type StreamingComponentSpec = Omit<
-  ComponentSpec,
-  'tier' | 'id' | 'roster' | 'formsQuorum' | 'deployedConfig' | 'keys' | 'minJava' | 'maxJava'
->;
+export type StreamingComponentSpec = Omit<ComponentSpec, 'tier' | 'id' | 'roster' | 'formsQuorum' | 'deployedConfig' | 'keys' | 'minJava'>;
 
 /** The snapshot topic and the maximum snapshot size, as template values. */
 export type SnapshotTopicSettings = Readonly<Record<'snapshots' | 'snapshotMaxBytes', string>>;

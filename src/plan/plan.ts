@@ -269,12 +269,13 @@ const FULL_RESTART_RISK: Risk = {
 
 type ServiceStep = 'nothing' | 'start' | 'restart';
 
-function requiredStep({ instance, layout }: PlacedInstance, facts: FactsByHost): ServiceStep {
+function requiredStep(placed: PlacedInstance, facts: FactsByHost): ServiceStep {
+  const { instance } = placed;
   const host = facts.get(instance.host.name);
   const service = host?.services[instance.component];
   // A start script that is still waiting to launch the JVM has already read its config files, so a change needs a restart.
   const isWaiting = service?.state === 'starting' && service.fingerprint !== null;
   if (host === undefined || (service?.state !== 'running' && !isWaiting)) return 'start';
-  if (restartReason(service, layout, host) !== null) return 'restart';
+  if (restartReason(service, placed, host) !== null) return 'restart';
   return isWaiting ? 'start' : 'nothing';
 }

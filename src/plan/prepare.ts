@@ -1,7 +1,7 @@
 import { createTwoFilesPatch } from 'diff/lib/patch/create.js';
 import { KAFKA_COMPONENT, placedInstancesOf } from '../model/queries/instances.js';
-import type { Action } from '../model/plan/action.js';
-import type { DataDir, PlannedFile } from '../model/component.js';
+import type { Action, ActionOfKind } from '../model/plan/action.js';
+import type { DataDir, PlannedFile, SoftwareInstallPaths } from '../model/component.js';
 import type { PlannedSecret, CaKeyFile } from '../model/membership.js';
 import type { FileFacts, HostFacts } from '../model/facts.js';
 import type { PlacedInstance } from '../model/resolved.js';
@@ -10,6 +10,7 @@ import { clusterWithSameBuild } from './refusals/software.js';
 import { fingerprintRecordOf } from '../service-files/fingerprint.js';
 import { hasCurrentCertificate, runningAdvertisedHost, type GenerationPlanner } from '../kafka/index.js';
 import { hideFeatureSecrets } from '../registry/plan.js';
+import { javaTrialsOf, unusedJavaRemovals } from './java-bundle.js';
 
 /** Plans a host's directories, software and files. A data directory gets its identity file before anything else is written to it. */
 export function planHostSetup(
@@ -23,7 +24,9 @@ export function planHostSetup(
   return [
     ...placed.flatMap((placement) => dirActions(placement, facts)),
     ...placed.flatMap((placement) => placement.layout.dataDirs.flatMap((dir) => identityActions(placement, dir, facts))),
-    ...placed.flatMap((placement) => bundleActions(placement, facts)),
+    // Java comes first: if it does not start, the host gets nothing else.
+    ...javaActions(placed, facts),
+    ...placed.flatMap((placement) => placement.layout.bundles.flatMap((use) => bundleActions(placement, use, facts))),
     ...placed.flatMap((placement) => secretActions(placement, facts, trust)),
     ...placed.flatMap((placement) => certificateActions(placement, broker, facts, trust)),
     ...placed.flatMap((placement) => planner?.listenerInstallActions(placement, facts, trust) ?? []),
@@ -63,24 +66,29 @@ function identityActions(placed: PlacedInstance, dir: DataDir, facts: HostFacts)
   return [{ ...actionBase(placed, 'identity', path), kind: 'identity', summary, path, record: dir.record, expected: dir.allowedEntries }];
 }
 
-function bundleActions(placed: PlacedInstance, facts: HostFacts): readonly Action[] {
-  return placed.layout.bundles.flatMap((use): readonly Action[] => {
-    const current = facts.bundles[use.dir];
-    if (current?.kind === 'ours' && current.intact && current.digest === use.bundle.digest) return [];
+/** All services of a host share one Java. */
+function javaActions(placed: readonly PlacedInstance[], facts: HostFacts): readonly Action[] {
+  const [first] = placed;
+  const use = first?.instance.javaBundle;
+  if (first === undefined || use === undefined) return [];
+  const install = bundleActions(first, use, facts).map((action) => ({ ...action, javaTrials: javaTrialsOf(placed) }));
+  return install.length === 0 ? [] : [...unusedJavaRemovals(first, use, facts), ...install];
+}
+
+function bundleActions(placed: PlacedInstance, use: SoftwareInstallPaths, facts: HostFacts): readonly ActionOfKind<'bundle'>[] {
+  const action = (summary: string): ActionOfKind<'bundle'> => ({ ...actionBase(placed, 'bundle', use.dir), kind: 'bundle', summary, use });
+  const { directory, digest } = use.bundle;
+  const current = facts.bundles[use.dir];
+  if (current?.kind !== 'ours') {
     const sharedWith = clusterWithSameBuild(facts, use);
-    if (current?.kind !== 'ours' && sharedWith !== undefined) {
-      const summary = `reuse ${use.bundle.directory} installed by cluster "${sharedWith}"`;
-      return [{ ...actionBase(placed, 'bundle', use.dir), kind: 'bundle', summary, use }];
-    }
-    if (current?.kind === 'ours' && current.inactive === true && current.digest === use.bundle.digest) {
-      const summary = `switch to ${use.bundle.directory}, which is already installed`;
-      return [{ ...actionBase(placed, 'bundle', use.dir), kind: 'bundle', summary, use }];
-    }
-    let why = '';
-    if (current?.kind === 'ours')
-      why = current.digest === use.bundle.digest ? ' again: its files were modified' : ' to replace a different build';
-    return [{ ...actionBase(placed, 'bundle', use.dir), kind: 'bundle', summary: `upload and unpack ${use.bundle.directory}${why}`, use }];
-  });
+    return [
+      action(sharedWith === undefined ? `upload and unpack ${directory}` : `reuse ${directory} installed by cluster "${sharedWith}"`),
+    ];
+  }
+  if (current.digest !== digest) return [action(`upload and unpack ${directory} to replace a different build`)];
+  if (current.intact) return [];
+  if (current.inactive === true) return [action(`switch to ${directory}, which is already installed`)];
+  return [action(`upload and unpack ${directory} again: its files were modified`)];
 }
 
 function secretActions(placed: PlacedInstance, facts: HostFacts, trust: ClusterPki | null): readonly Action[] {
@@ -150,8 +158,8 @@ function fileActions(placed: PlacedInstance, file: PlannedFile, facts: HostFacts
 }
 
 function fingerprintRecordActions(placed: PlacedInstance, facts: HostFacts): readonly Action[] {
-  const record = fingerprintRecordOf(placed.layout, facts);
-  const summary = `record which files ${placed.instance.component} has loaded, so that new comments leave it running`;
+  const record = fingerprintRecordOf(placed, facts);
+  const summary = `record which files ${placed.instance.component} has loaded, so that equivalent files leave it running`;
   return record === null ? [] : fileActions(placed, record, facts).map((action) => ({ ...action, summary }));
 }
 

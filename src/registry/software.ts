@@ -1,12 +1,14 @@
 // Registry of the software that components run. See "Add a component" in CONTRIBUTING.md.
 import { sparkJobsSource } from '../bundle/jobs-jar.js';
-import { productSource, type SoftwareSource } from '../bundle/obtain.js';
+import { obtainBundle, productSource, type SoftwareSource } from '../bundle/obtain.js';
 import { identifyJmxExporterBundle, JMX_EXPORTER_RELEASE, jmxExporterProduct } from '../bundle/products/jmx-exporter.js';
 import { kafkaProduct } from '../bundle/products/kafka.js';
 import { sparkProduct } from '../bundle/products/spark.js';
 import type { Cluster } from '../model/cluster.js';
 import { sparkGenerationOf } from '../streaming/index.js';
 import { connectSoftware, connectLockFilesOf } from '../connect/live/software/sources.js';
+import { javaProduct } from '../bundle/products/java.js';
+import { javaBundleNameOf } from '../model/queries/java.js';
 
 /** Only the software that a layout names is obtained. */
 export const softwareSourcesOf = (cluster: Cluster): readonly SoftwareSource[] => [
@@ -14,10 +16,20 @@ export const softwareSourcesOf = (cluster: Cluster): readonly SoftwareSource[] =
   productSource(sparkProduct, cluster.software.spark),
   sparkJobsSource(sparkGenerationOf(cluster).jobs),
   ...connectSoftware(cluster),
+  ...javaSoftware(cluster),
   ...(cluster.metrics === undefined
     ? []
     : [{ ...productSource(jmxExporterProduct, JMX_EXPORTER_RELEASE), identify: identifyJmxExporterBundle }]),
 ];
+
+/** One bundle for each archive that a host's `java.bundle` names. Its version is unknown until the archive is read. */
+export function javaSoftware({ hosts }: Cluster): readonly SoftwareSource[] {
+  const archives = new Map(hosts.flatMap(({ java: { bundle } }) => (bundle === undefined ? [] : [[javaBundleNameOf(bundle), bundle]])));
+  return [...archives].map(([name, archive]) => ({
+    release: { name, version: '', directory: name },
+    obtain: async (options) => ({ ...(await obtainBundle(javaProduct, { ...archive, version: '' }, options)), name }),
+  }));
+}
 
 /** By bundle name, for the SBOM. */
 export const featureLockFilesOf = connectLockFilesOf;

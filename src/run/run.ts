@@ -18,6 +18,7 @@ import type { FlowOptions } from './options.js';
 import { requireHostsInInventory } from './scope.js';
 import { obtainSoftware, type SoftwareBundles } from './software.js';
 import { systemClock } from '../util/clock.js';
+import { tryJava } from '../hosts/java-trial.js';
 
 export interface Run {
   /** Command name, as recorded in the lock and the journal. */
@@ -54,6 +55,7 @@ export const REAL_DEPENDENCIES: ApplyDependencies = {
   createAdmin,
   runtimeOf,
   serviceFailure: detectServiceFailure,
+  tryJava,
   clock: systemClock,
   holder: currentProcessAsLockHolder,
   isDead: isLockHolderDead,

@@ -4,7 +4,7 @@ import { cacheDirectory } from '../bundle/cache.js';
 import type { Bundle, ObtainBundleOptions, SoftwareSource } from '../bundle/obtain.js';
 import { bundleRefusedError } from '../bundle/errors.js';
 import { HOT_LIST_JOB } from '../model/queries/jobs.js';
-import { softwareSourcesOf } from '../registry/software.js';
+import { javaSoftware, softwareSourcesOf } from '../registry/software.js';
 import { componentSpecs } from '../registry/specs.js';
 import { AppError } from '../errors/app-error.js';
 import type { Cluster } from '../model/cluster.js';
@@ -35,6 +35,15 @@ export async function obtainSoftware(cluster: Cluster, tier: DeploymentTier | nu
     bundles[name] = bundle;
   }
   return bundles;
+}
+
+/** Fetches only the archives of `java.bundle`, as far as they can be had. @throws AppError BUNDLE_REFUSED */
+export async function prefetchJava(cluster: Cluster, options: FlowOptions): Promise<void> {
+  for (const { release } of javaSoftware(cluster)) {
+    await obtain(OBTAIN, release.name, cluster, options).catch((error: unknown) => {
+      if (!(error instanceof AppError) || error.code !== 'BUNDLE_MISSING') throw error;
+    });
+  }
 }
 
 /** Bundles that are not available locally, each with its error. Downloads nothing. */

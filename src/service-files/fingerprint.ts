@@ -1,13 +1,16 @@
-// Decides whether a running service has the planned files. Its supervisor hashes them byte by byte, but comments must not cause a restart.
-// Before comments are rewritten, the host therefore gets a record of what the service's fingerprint is without them. The record is a fact
-// about two hashes, not about a process, so it stays true whenever a run is interrupted and whatever has restarted since.
+// Decides whether a running service has the planned files. Its supervisor hashes them byte by byte, but a new comment or another name for
+// the same Java must not cause a restart. Before such a change, the host therefore gets a record of what the service's fingerprint is
+// equivalent to. The record is a fact about two hashes, not about a process, so it stays true whenever a run is interrupted and whatever
+// has restarted since.
+import type { PlacedInstance } from '../model/resolved.js';
+import { readScriptedJava, withoutJavaHome } from './java-home.js';
 import type { Layout, PlannedFile, ServiceDefinition } from '../model/component.js';
 import type { HostFacts } from '../model/facts.js';
 import { withoutComments } from './formats/comments.js';
 import { sha256 } from '../util/sha256.js';
 
 type WatchedFile = Pick<PlannedFile, 'path' | 'text'>;
-type ServiceFiles = Pick<Layout, 'service' | 'files' | 'bundles'>;
+type Service = Pick<PlacedInstance, 'instance' | 'layout'>;
 
 const hashes = new Map<string, string>();
 
@@ -27,36 +30,62 @@ const fingerprintWithoutComments = (files: readonly WatchedFile[]): string =>
 
 export const fingerprintRecordPath = ({ base, component }: ServiceDefinition): string => `${base}/run/${component}.equivalent`;
 
-export const differsOnlyInComments = ({ path, text }: WatchedFile, deployed: string | null): boolean =>
-  deployed !== null && deployed !== text && withoutComments(path, deployed) === withoutComments(path, text);
+/** Whether the planned file can replace the deployed one without a restart of the service. */
+export function isEquivalentChange({ path, text }: WatchedFile, service: Service, host: HostFacts): boolean {
+  const deployed = textOf(path, host);
+  if (deployed === null || deployed === text) return false;
+  const planned = withoutComments(path, text);
+  const current = withoutComments(path, deployed);
+  if (current === planned) return true;
+  return /\.(?:run|before)$/.test(path) && withoutJavaHome(current) === withoutJavaHome(planned) && keepsItsJava(service, host);
+}
 
-/** Whether the service was started with the planned files, apart from comments. False if that cannot be told. */
-export function runsPlannedFiles(layout: ServiceFiles, host: HostFacts): boolean {
+/**
+ * Whether the planned start script names the Java that the service has. If an update has removed that Java, its successor counts too,
+ * unless the inventory selects it: the restart is then the operator's decision, as after an update in place.
+ */
+function keepsItsJava({ instance, layout }: Service, host: HostFacts): boolean {
+  const { home, link } = instance.java;
+  const service = host.services[instance.component];
+  const scripted = readScriptedJava(textOf(layout.service.run, host) ?? '')?.home;
+  if (scripted === (link ?? home) || service?.runtime?.home === home) return true;
+  return service?.removedJava !== undefined && instance.host.java.home === null && instance.javaBundle === undefined;
+}
+
+/** Whether the service was started with the planned files, or equivalent ones. False if that cannot be told. */
+export function runsPlannedFiles(service: Service, host: HostFacts): boolean {
+  const { layout } = service;
   const running = host.services[layout.service.component]?.fingerprint ?? null;
   if (running === layout.service.fingerprint) return true;
-  const record = recordFromFiles(layout, host) ?? textOf(fingerprintRecordPath(layout.service), host);
+  const record = recordFromFiles(service, host) ?? textOf(fingerprintRecordPath(layout.service), host);
   return running !== null && record === formatRecord(running, plannedFiles(layout));
 }
 
-/** The record to write before the service's files; null if no comment changes, or the files are no longer those that it started with. */
-export function fingerprintRecordOf(layout: ServiceFiles, host: HostFacts): PlannedFile | null {
-  const isReworded = plannedFiles(layout).some((file) => differsOnlyInComments(file, textOf(file.path, host)));
-  const text = isReworded ? recordFromFiles(layout, host) : null;
-  return text === null ? null : { path: fingerprintRecordPath(layout.service), text, mode: 0o644 };
+/** The record to write before the service's files; null without an equivalent change, or if the service does not run the deployed files. */
+export function fingerprintRecordOf(service: Service, host: HostFacts): PlannedFile | null {
+  const hasEquivalentChange = plannedFiles(service.layout).some((file) => isEquivalentChange(file, service, host));
+  const text = hasEquivalentChange ? recordFromFiles(service, host) : null;
+  return text === null ? null : { path: fingerprintRecordPath(service.layout.service), text, mode: 0o644 };
 }
 
 const formatRecord = (fingerprint: string, files: readonly WatchedFile[]): string =>
   `${fingerprint} ${fingerprintWithoutComments(files)}\n`;
 
-/** Null unless the fingerprint proves that the service was started with the files that are on the host now. */
-function recordFromFiles(layout: ServiceFiles, host: HostFacts): string | null {
+/** Null unless the fingerprint or an earlier record proves that the service runs the files that are on the host now. */
+function recordFromFiles(service: Service, host: HostFacts): string | null {
+  const { layout } = service;
+  const running = host.services[layout.service.component]?.fingerprint ?? null;
+  if (running === null) return null;
   // The facts lack the digest files. If one differs from the plan, the fingerprint does not match.
-  const deployed = plannedFiles(layout).map(({ path, text }) => ({ path, text: textOf(path, host) ?? text }));
-  const fingerprint = fingerprintFiles(deployed);
-  return fingerprint === host.services[layout.service.component]?.fingerprint ? formatRecord(fingerprint, deployed) : null;
+  const asDeployed = ({ path, text }: WatchedFile): WatchedFile => ({ path, text: textOf(path, host) ?? text });
+  const deployed = plannedFiles(layout).map(asDeployed);
+  const isRecorded = (): boolean => textOf(fingerprintRecordPath(layout.service), host) === formatRecord(running, deployed);
+  if (fingerprintFiles(deployed) !== running && !isRecorded()) return null;
+  const equivalent = plannedFiles(layout).map((file) => (isEquivalentChange(file, service, host) ? file : asDeployed(file)));
+  return formatRecord(running, equivalent);
 }
 
-function plannedFiles({ service, files, bundles }: ServiceFiles): readonly WatchedFile[] {
+function plannedFiles({ service, files, bundles }: Layout): readonly WatchedFile[] {
   const all = [...files, ...bundles.map(digestFileOf)];
   return service.watched.flatMap((watched) => all.find(({ path }) => path === watched) ?? []);
 }

@@ -7,6 +7,7 @@ import { fillTemplate, readTemplate } from './formats/templates.js';
 import { serviceJvmFlags, tmpDirFlag, withUserOptions } from './jvm.js';
 import type { HostDirs } from './paths.js';
 import { digestFileOf, fingerprintFiles } from './fingerprint.js';
+import { javaHomeExpression } from './java-home.js';
 
 export interface JvmService {
   readonly mainClass: string;
@@ -45,7 +46,7 @@ export function buildJvmService(
 ): { service: ServiceDefinition; files: readonly PlannedFile[] } {
   const { component } = instance;
   const start: PlannedFile = { path: `${dirs.bin}/${component}.run`, text: startScript(instance, dirs, jvm), mode: 0o755 };
-  const digests = jvm.software.map(digestFileOf);
+  const digests = [...jvm.software, ...(instance.javaBundle === undefined ? [] : [instance.javaBundle])].map(digestFileOf);
   const preStart = jvm.preStart === undefined ? [] : [jvm.preStart];
   const watched = [...jvm.configFiles, jvm.log4j, ...preStart, start, ...digests];
   const paths = watched.map((file) => file.path);
@@ -61,6 +62,8 @@ export function buildJvmService(
       hasOffsetSampler: jvm.sampledDirs !== undefined,
     },
     files: [
+      // The start script runs this script, so it is written first.
+      script('service/java-home.sh', dirs),
       ...jvm.configFiles,
       jvm.log4j,
       ...preStart,
@@ -149,7 +152,7 @@ function startScript(instance: Instance, dirs: HostDirs, jvm: JvmService): strin
     logDir: quoteShellArg(dirs.log),
     before: jvm.preStart === undefined ? '' : `. ${quoteShellArg(jvm.preStart.path)}\n`,
     started: saveConfigLines(instance, dirs, jvm),
-    java: quoteShellArg(`${java.home}/bin/java`),
+    javaHome: javaHomeExpression(java, dirs),
     arguments: args.map(quoteShellArg).join(' \\\n  '),
   });
 }

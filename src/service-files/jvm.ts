@@ -2,6 +2,7 @@
 import type { ComponentSettings } from '../model/cluster.js';
 import type { JavaFacts } from '../model/facts.js';
 import type { HostDirs } from './paths.js';
+import type { Instance, JavaTrial } from '../model/component.js';
 
 /** Versions with unified logging (`-Xlog`) reject most of the old GC logging flags, and vice versa. */
 const UNIFIED_LOGGING_SINCE = 9;
@@ -70,6 +71,12 @@ const selectsCollector = (flag: string): boolean =>
 export function withUserOptions(flags: readonly string[], { jvmOptions = [] }: ComponentSettings): readonly string[] {
   return [...flags.filter((flag) => !selectsCollector(flag) || !jvmOptions.some(selectsCollector)), ...jvmOptions];
 }
+
+/** Starts `java` with the options of the instance's service. */
+export const jvmOptionsTrialOf = ({ component, settings }: Instance, java: JavaFacts): JavaTrial => ({
+  home: java.home,
+  options: withUserOptions(serviceJvmFlags(java, settings.heap, component), settings),
+});
 
 const UNITS: Readonly<Record<string, number>> = { k: 1, m: 1024, g: 1024 * 1024 };
 

@@ -1,6 +1,7 @@
 import type { Cluster, Host } from '../model/cluster.js';
 import type { SoftwareInstallPaths, Instance, Layout, ResolvedInstances } from '../model/component.js';
 import { AppError } from '../errors/app-error.js';
+import { javaBundleNameOf } from '../model/queries/java.js';
 
 /** The base directory, which holds everything except data and software. */
 export const baseDirOf = (cluster: Cluster, host: Host): string => `${host.home}/.fams-ops/${cluster.name}`;
@@ -46,4 +47,14 @@ export function planBundleInstall(name: string, instance: Instance, resolved: Re
   const { bundles } = hostDirsOf(resolved.cluster, instance.host);
   const installDir = dir ?? `${instance.host.home}/${bundle.directory}`;
   return { bundle, dir: installDir, record: `${bundles}/${name}.record`, digestFile: `${bundles}/${name}.digest` };
+}
+
+/** Undefined unless the host has a `java.bundle`. All its archives share one install record, so that the earlier ones can be found. */
+export function planJavaInstall(cluster: Cluster, host: Host, bundles: ResolvedInstances['bundles']): SoftwareInstallPaths | undefined {
+  if (host.java.bundle === undefined) return undefined;
+  const name = javaBundleNameOf(host.java.bundle);
+  const bundle = bundles[name];
+  if (bundle === undefined) throw new AppError('BUG', `unknown bundle "${name}"`, { todo: ['Report this bug.'] });
+  const parent = hostDirsOf(cluster, host).bundles;
+  return { bundle, dir: `${parent}/${name}`, record: `${parent}/java.record`, digestFile: `${parent}/java.digest` };
 }

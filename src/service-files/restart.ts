@@ -1,10 +1,10 @@
 import { basename } from 'node:path/posix';
 import { formatList } from '../util/text.js';
-import type { Layout, PlannedFile } from '../model/component.js';
+import type { PlannedFile } from '../model/component.js';
 import type { FactsByHost, HostFacts, ServiceFacts } from '../model/facts.js';
 import type { Action } from '../model/plan/action.js';
 import type { PlacedInstance } from '../model/resolved.js';
-import { differsOnlyInComments, runsPlannedFiles } from './fingerprint.js';
+import { isEquivalentChange, runsPlannedFiles } from './fingerprint.js';
 
 /** A process with a different secret, or with none, cannot authenticate to those that have the current one. */
 export function hasStaleSecret({ instance, layout }: Pick<PlacedInstance, 'instance' | 'layout'>, facts: FactsByHost): boolean {
@@ -13,20 +13,21 @@ export function hasStaleSecret({ instance, layout }: Pick<PlacedInstance, 'insta
 }
 
 /** Null if no restart is needed. */
-export function restartReason(service: ServiceFacts, layout: Layout, host: HostFacts): string | null {
-  if (!runsPlannedFiles(layout, host)) return 'its files have changed since it started';
+export function restartReason(service: ServiceFacts, placed: PlacedInstance, host: HostFacts): string | null {
+  if (!runsPlannedFiles(placed, host)) return 'its files have changed since it started';
   if (service.supervisorPid === null) return 'its supervisor is not running';
   if (stopsAtLogout(service, host)) return `it would stop when ${host.user} logs out, because lingering is now disabled`;
   return null;
 }
 
 /** Names of the files and software that this plan changes and that the service reads at startup. */
-export function changedStartupFiles({ instance, layout }: PlacedInstance, facts: FactsByHost): readonly string[] {
+export function changedStartupFiles(placed: PlacedInstance, facts: FactsByHost): readonly string[] {
+  const { instance, layout } = placed;
   const host = facts.get(instance.host.name);
   const { watched } = layout.service;
   const isOutdated = ({ path, text }: PlannedFile): boolean => {
     const current = host?.files[path];
-    return current?.kind !== 'file' || (current.text !== text && !differsOnlyInComments({ path, text }, current.text));
+    return host === undefined || current?.kind !== 'file' || (current.text !== text && !isEquivalentChange({ path, text }, placed, host));
   };
   const files = layout.files.filter((file) => watched.includes(file.path) && isOutdated(file));
   const software = layout.bundles.filter(({ digestFile, dir, bundle }) => {
@@ -37,13 +38,14 @@ export function changedStartupFiles({ instance, layout }: PlacedInstance, facts:
 }
 
 /** @param inputs changed files that cause the restart; empty if it has another cause */
-export function restartAction({ instance, layout }: PlacedInstance, facts: FactsByHost, inputs: readonly string[] = []): Action {
+export function restartAction(placed: PlacedInstance, facts: FactsByHost, inputs: readonly string[] = []): Action {
+  const { instance, layout } = placed;
   const { component, host } = instance;
   const hostFacts = facts.get(host.name);
   const service = hostFacts?.services[component];
   const secretReason = hasStaleSecret({ instance, layout }, facts) ? 'it is running without the current cluster secret' : null;
   const filesReason = inputs.length === 0 ? null : `to load the new ${formatList(inputs)}`;
-  const why = secretReason ?? filesReason ?? (hostFacts && service && restartReason(service, layout, hostFacts));
+  const why = secretReason ?? filesReason ?? (hostFacts && service && restartReason(service, placed, hostFacts));
   const id = `${host.name}/${component}/service-restart`;
   const summary = `restart ${component}${why ? `: ${why}` : ''}`;
   return { id, host: host.name, component, kind: 'service-restart', summary, risks: [], service: layout.service };

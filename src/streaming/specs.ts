@@ -11,8 +11,8 @@ const STATELESS = { tier: 'streaming', id: null, roster: null, formsQuorum: fals
 
 /** The specs of Spark and the jobs, with the settings of the Spark version that goes with this Kafka release. */
 export function streamingSpecsFor({ specs: kafka, sparkVersion }: KafkaRelease): readonly ComponentSpec[] {
-  const { keys, minJava, maxJava } = sparkGenerationOf({ software: { spark: { version: sparkVersion } } });
+  const { keys, minJava } = sparkGenerationOf({ software: { spark: { version: sparkVersion } } });
   const specs = [sparkMasterSpec, sparkWorkerSpec, producerSpec, calculatorSpec];
   const known = [...kafka, ...specs].map(({ name }) => name);
-  return specs.map((spec) => ({ ...spec, ...STATELESS, keys, minJava, maxJava, needs: spec.needs.filter((name) => known.includes(name)) }));
+  return specs.map((spec) => ({ ...spec, ...STATELESS, keys, minJava, needs: spec.needs.filter((name) => known.includes(name)) }));
 }

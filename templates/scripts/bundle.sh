@@ -1,5 +1,6 @@
-# bundle.sh HOME DIR TOP RECORD DIGEST_FILE DIGEST ARCHIVE SHA256: installs the directory TOP of ARCHIVE as DIR, completely unpacked.
+# bundle.sh HOME DIR TOP RECORD DIGEST_FILE DIGEST ARCHIVE SHA256 [JAVA]: installs the directory TOP of ARCHIVE as DIR, completely unpacked.
 # Prints `need` if ARCHIVE is required but missing. SHA256 is empty if ARCHIVE was just verified during its transfer.
+# JAVA is the path within TOP of a java program, which must start on this host; otherwise this prints `cannot-start REASON`.
 #
 # The install record, with the listing hash that DIR will have, is written first; the digest file that services watch is written last. If
 # the script is killed at any point, a DIR that fams-ops unpacked therefore has a record, and counts as intact only if it is complete and
@@ -12,6 +13,7 @@ digest_file=$5
 digest=$6
 archive=$7
 sha256=$8
+java=${9:-}
 record_for "$4" "$dir"
 manifest=${record%.record}.manifest
 
@@ -101,6 +103,17 @@ unpack() {
   [ -d "$tree/$top" ] || fail "$archive does not contain the directory $top"
 }
 
+# try_java: the host may lack a library, have too old a glibc, or have its home directory mounted noexec.
+try_java() {
+  output=$(
+    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+    "$tree/$top/$java" -Xmx32m -version 2>&1
+  ) && return
+  rm -rf -- "$tree" "$archive"
+  answer "cannot-start $(printf '%s' "$output" | tr '\n' ' ' | cut -c 1-1000)"
+  exit 0
+}
+
 # keep_logs: moves the logs that the bundled tools wrote from the old tree to the new one.
 keep_logs() {
   for name in logs work; do
@@ -143,6 +156,7 @@ if ! arrived; then
   exit 0
 fi
 unpack
+[ -z "$java" ] || try_java
 # The manifest must also list the files of the old tree until that tree is deleted.
 put "$manifest" "$({
   contents "$tree/$top"

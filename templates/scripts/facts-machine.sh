@@ -47,6 +47,17 @@ machine() {
   if [ -d "$above" ] && [ -w "$above" ] && [ -x "$above" ]; then line home-writable yes; fi
 }
 
+# distribution: reports the names and version of the Linux distribution, and its C library unless that is glibc.
+distribution() {
+  while IFS= read -r entry; do
+    case $entry in ID=* | ID_LIKE=* | VERSION_ID=*) line os-release "$entry" ;; esac
+  done 2>/dev/null </etc/os-release
+  # Another system may have the musl loader as a package, but its shell does not use it.
+  for loader in /lib/ld-musl-*; do
+    if [ -e "$loader" ] && grep -q /ld-musl- /proc/self/maps; then line libc musl; fi
+  done
+}
+
 # release HOME: sets $version from the `release` file of a JDK. For a JRE inside a JDK, the file is one level up.
 release() {
   for file in "$1/release" "$1/../release"; do
@@ -84,7 +95,7 @@ try_java() {
   line java-version "$version"
 }
 
-# candidate HOME: reports a Java installation once, by its real path.
+# candidate HOME: reports a Java installation once, by its real path, and each link to it.
 candidates=''
 candidate() {
   [ -n "$1" ] && [ -x "$1/bin/java" ] || return 0
@@ -94,6 +105,7 @@ candidate() {
     real=$(readlink -f "$1/bin/java") || return 0
   fi
   case $real in */bin/java) real=${real%/bin/java} ;; *) real=$1 ;; esac
+  [ "$real" = "$1" ] || block java-link printf '%s\000%s' "$1" "$real"
   case :$candidates in *":$real:"*) return 0 ;; esac
   candidates=$candidates$real:
   try_java "$real"

@@ -165,6 +165,7 @@ a_service() {
     line runtime "$1 $replaced $version"
     line runtime-home "$1 $jvm"
   fi
+  if [ -n "$jvm" ] && [ "$replaced" = yes ] && [ ! -e "$jvm/bin/java" ]; then line removed-java "$1 $jvm"; fi
   if [ -n "$waits" ]; then
     line waits "$1 $waits"
   elif [ "$now" = starting ] && { read -r next reason <"$run.retry"; } 2>/dev/null; then

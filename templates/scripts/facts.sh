@@ -52,6 +52,7 @@ facts() {
   clock
   tools
   machine
+  distribution
   find_java
   resolver
   listeners

@@ -92,6 +92,7 @@ function dependenciesOf(operator: Operator): ApplyDependencies {
     createAdmin: () => simulatedAdmin(operator),
     runtimeOf: (component) => recordRiskChecks(runtimes.find(({ name }) => name === component) ?? runtimeOf(component), operator),
     serviceFailure: () => Promise.resolve(null),
+    tryJava: () => Promise.resolve(null),
     clock: operator,
     holder: () => Promise.resolve(operator.holder()),
     isDead: (holder, us) => operator.gone(holder, us),

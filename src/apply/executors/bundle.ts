@@ -6,6 +6,7 @@ import type { SoftwareInstallPaths } from '../../model/component.js';
 import { fetchFromPeer, measurePeerSpeed, type PeerHost } from '../../hosts/session/peer.js';
 import { sequentialExecutor, type LocalBundleArchive, type ExecutorResult, type ExecutorContext } from './executor.js';
 import { runScriptStep } from './script-results.js';
+import { tryJava } from '../../hosts/java-trial.js';
 
 const UNPACK_MS = 600_000;
 /** Time without progress after which an upload fails. */
@@ -15,19 +16,37 @@ const FETCH_STALL_MS = 10_000;
 /** Timeout for one host to log in to another and measure the transfer speed. */
 const LOGIN_MS = 5000;
 
+const OTHER_JAVA = "Set java.bundle to an archive for this host's distribution, or install the library that it lacks.";
+
 export const bundleExecutor = sequentialExecutor<'bundle', ExecutorContext>(installBundle);
 
-async function installBundle({ use }: ActionOfKind<'bundle'>, context: ExecutorContext): Promise<ExecutorResult> {
+async function installBundle(action: ActionOfKind<'bundle'>, context: ExecutorContext): Promise<ExecutorResult> {
+  const installed = await uploadAndUnpack(action, context);
+  if (installed.result === 'failed') return installed;
+  for (const trial of action.javaTrials ?? []) {
+    const rejection = await tryJava(context.session, trial, context.signal);
+    if (rejection !== null) return unfitJava(context, `rejects the jvmOptions: ${rejection}`, 'Correct jvmOptions in the inventory.');
+  }
+  return installed;
+}
+
+function unfitJava({ session: { host } }: ExecutorContext, problem: string, remedy: string): ExecutorResult {
+  const todo = [remedy, 'No service was stopped.'];
+  return { result: 'failed', error: new AppError('HOST_UNFIT', `${host}: the Java of java.bundle ${problem}`, { where: { host }, todo }) };
+}
+
+async function uploadAndUnpack(action: ActionOfKind<'bundle'>, context: ExecutorContext): Promise<ExecutorResult> {
+  const { use } = action;
   const archive = context.bundles[use.bundle.name];
   if (archive === undefined)
     throw new AppError('BUG', `no archive for bundle "${use.bundle.name}"`, {
       todo: ['Run the command again with --debug and report the output.'],
     });
   const remote = `${context.base}/bundles/${use.bundle.name}-${use.bundle.digest.slice(0, 12)}.tgz`;
-  const first = await unpack(use, remote, archive.sha256, context);
+  const first = await unpack(action, remote, archive.sha256, context);
   if (first.result !== 'not-run') return first;
   await transfer(use, remote, archive, context);
-  const second = await unpack(use, remote, '', context);
+  const second = await unpack(action, remote, '', context);
   if (second.result !== 'not-run') return second;
   throw new AppError('UPLOAD_FAILED', `${remote} on ${context.session.host} disappeared right after the upload.`, {
     where: { host: context.session.host, file: remote },
@@ -63,13 +82,18 @@ async function transfer(use: SoftwareInstallPaths, to: string, archive: LocalBun
 }
 
 /** Returns `not-run` if the archive must be uploaded first. @param sha256 checksum to verify; empty if the upload just did so */
-async function unpack(use: SoftwareInstallPaths, remote: string, sha256: string, context: ExecutorContext): Promise<ExecutorResult> {
-  const { bundle, dir, record, digestFile } = use;
+async function unpack(action: ActionOfKind<'bundle'>, remote: string, sha256: string, context: ExecutorContext): Promise<ExecutorResult> {
+  const { bundle, dir, record, digestFile } = action.use;
+  const java = action.javaTrials === undefined ? [] : ['bin/java'];
   return runScriptStep(context, `unpack ${bundle.directory} to ${dir}`, {
     scripts: ['placing', 'listing', 'ownership', 'bundle'],
     // The base directory is `<home>/.fams-ops/<cluster>`, two levels below the home.
-    args: [dirname(dirname(context.base)), dir, bundle.directory, record, digestFile, bundle.digest, remote, sha256],
+    args: [dirname(dirname(context.base)), dir, bundle.directory, record, digestFile, bundle.digest, remote, sha256, ...java],
     deadlineMs: UNPACK_MS,
-    parseOther: (_i, answer) => (answer === 'need' ? { result: 'not-run' } : undefined),
+    parseOther: (_i, answer) => {
+      if (answer === 'need') return { result: 'not-run' };
+      const reason = /^cannot-start (.*)/.exec(answer)?.[1];
+      return reason === undefined ? undefined : unfitJava(context, `does not start: ${reason.trim()}`, OTHER_JAVA);
+    },
   });
 }

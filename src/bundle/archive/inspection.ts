@@ -6,9 +6,10 @@ import { UnrecognisedBundleError, type DetectedRelease, type SoftwareProduct, ty
 import { readFileHead, isHtml } from '../maven/local-repository.js';
 import { missingArchiveRemedy, toInterruptedIfAborted, bundleRefusedError } from '../errors.js';
 import { ArchiveError, readArchiveTree } from './tar-reader.js';
+import type { ArchiveTree } from './tree.js';
 
 export interface ArchiveInspection extends DetectedRelease {
-  /** `kafka` or `spark`. */
+  /** The product's name, such as `kafka`. */
   readonly name: string;
   /** Digest of the extracted files; see bundleDigestOf. */
   readonly digest: string;
@@ -35,14 +36,11 @@ export async function inspectArchive(
 ): Promise<ArchiveInspection> {
   const { sha256, sha512, bytes } = await hashFile(path, { todo: [missingArchiveRemedy(product, wanted)], signal });
   checkChecksums(product, name, { sha256, sha512 }, wanted);
-  let top: string;
+  let tree: ArchiveTree;
   let files: readonly UnpackedFile[];
-  let oldLibraries: readonly string[];
   try {
-    const tree = await readArchiveTree(path, bytes, signal);
-    top = tree.top ?? '';
+    tree = await readArchiveTree(path, bytes, signal, product.inspectedFiles);
     files = tree.files();
-    oldLibraries = [...tree.oldLibraries].toSorted();
   } catch (error) {
     const isHtmlPage = isHtml(await readFileHead(path));
     throw toInterruptedIfAborted(
@@ -51,7 +49,8 @@ export async function inspectArchive(
       `Reading ${name}`,
     );
   }
-  const contents = recogniseContents(product, name, top, files);
+  const contents = recogniseContents(product, name, tree, files);
+  const oldLibraries = [...tree.oldLibraries].toSorted();
   const inspection = { ...contents, name: product.name, digest: bundleDigestOf(files), sha256, sha512, bytes, oldLibraries };
   requireMatchingRelease(product, name, inspection, wanted);
   return inspection;
@@ -90,9 +89,9 @@ function checkChecksums(
   ]);
 }
 
-function recogniseContents(product: SoftwareProduct, archive: string, top: string, files: readonly UnpackedFile[]): DetectedRelease {
+function recogniseContents(product: SoftwareProduct, archive: string, tree: ArchiveTree, files: readonly UnpackedFile[]): DetectedRelease {
   try {
-    return product.recognise(top, files);
+    return product.recognise(tree.top ?? '', files, tree);
   } catch (error) {
     throw error instanceof UnrecognisedBundleError ? bundleRefusedError(archive, error.message) : error;
   }

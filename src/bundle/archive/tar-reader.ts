@@ -5,7 +5,7 @@ import { open } from 'node:fs/promises';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import type { Parser, ReadEntry } from 'tar';
-import { TarEntryError, MAX_UNPACKED_BYTES } from './entry-rules.js';
+import { splitTarEntryPath, TarEntryError, MAX_UNPACKED_BYTES } from './entry-rules.js';
 import { VulnerabilityScanner } from './vulnerable-libraries.js';
 import { ArchiveTree } from './tree.js';
 import { fileFormatOf, SIGNATURE_BYTES } from '../../util/file-signatures.js';
@@ -15,17 +15,27 @@ export class ArchiveError extends Error {
 }
 
 const CHUNK_BYTES = 1 << 18;
+const HEAD_BYTES = 1 << 20;
 const TOO_LARGE = `it extracts to more than ${MAX_UNPACKED_BYTES / 1024 ** 3} GiB`;
 
-/** Throws ArchiveError, TarEntryError, or a zlib or file system error. @param bytes size of the archive file */
-export async function readArchiveTree(path: string, bytes: number, signal?: AbortSignal): Promise<ArchiveTree> {
+/**
+ * Throws ArchiveError, TarEntryError, or a zlib or file system error.
+ * @param bytes size of the archive file
+ * @param inspected the files whose first bytes are kept
+ */
+export async function readArchiveTree(
+  path: string,
+  bytes: number,
+  signal?: AbortSignal,
+  inspected: readonly string[] = [],
+): Promise<ArchiveTree> {
   const tree = new ArchiveTree();
   const gunzip = (await isGzipFile(path)) ? createGunzip({ chunkSize: CHUNK_BYTES }) : undefined;
   const source = createReadStream(path, { highWaterMark: CHUNK_BYTES });
   let outcome: { readonly failure?: unknown } | undefined;
   const sink = async (chunks: AsyncIterable<Buffer>): Promise<void> => {
     try {
-      await readTar(chunks, tree);
+      await readTar(chunks, tree, inspected);
       outcome = {};
     } catch (failure) {
       outcome = { failure };
@@ -55,9 +65,9 @@ async function isGzipFile(path: string): Promise<boolean> {
   }
 }
 
-async function readTar(chunks: AsyncIterable<Buffer>, tree: ArchiveTree): Promise<void> {
+async function readTar(chunks: AsyncIterable<Buffer>, tree: ArchiveTree, inspected: readonly string[]): Promise<void> {
   const { Parser: TarParser } = await import('tar');
-  const tar = new TarReader(tree, TarParser);
+  const tar = new TarReader(tree, inspected, TarParser);
   let total = 0;
   for await (const chunk of chunks) {
     // Reject nested gzip: the tar parser would decompress it and bypass the size limit, whereas tar on a host would not.
@@ -71,14 +81,15 @@ async function readTar(chunks: AsyncIterable<Buffer>, tree: ArchiveTree): Promis
 
 class TarReader {
   private readonly tree: ArchiveTree;
+  private readonly inspected: readonly string[];
   private readonly parser: Parser;
   private entries = 0;
-  private declaredBytes = 0;
   private nullBlocks = 0;
   private complete = false;
 
-  constructor(tree: ArchiveTree, TarParser: typeof Parser) {
+  constructor(tree: ArchiveTree, inspected: readonly string[], TarParser: typeof Parser) {
     this.tree = tree;
+    this.inspected = inspected;
     this.parser = new TarParser({
       brotli: false,
       zstd: false,
@@ -110,12 +121,17 @@ class TarReader {
     if (!this.complete) throw new ArchiveError('it is truncated (no end-of-archive marker)');
   }
 
+  private keepHead(path: string, chunk: Buffer): void {
+    const head = this.tree.heads.get(path) ?? Buffer.alloc(0);
+    if (head.length < HEAD_BYTES) this.tree.heads.set(path, Buffer.concat([head, chunk]));
+  }
+
   private onEntry(entry: ReadEntry): void {
     const { path, type, mode = 0, linkpath: target = '', size } = entry;
     this.entries += 1;
     if (this.nullBlocks > 0) throw new TarEntryError(path, 'it follows the end-of-archive marker');
-    this.declaredBytes += size;
-    if (this.declaredBytes > MAX_UNPACKED_BYTES) throw new ArchiveError(TOO_LARGE);
+    this.tree.unpackedBytes += size;
+    if (this.tree.unpackedBytes > MAX_UNPACKED_BYTES) throw new ArchiveError(TOO_LARGE);
     if (size > 0 && !type.endsWith('File')) throw new TarEntryError(path, `it has content, which type ${type} does not allow`);
     const node = this.tree.add({ path, type, mode, target });
     const hash = createHash('sha256');
@@ -124,6 +140,8 @@ class TarReader {
       hash.update(chunk);
       libraries?.update(chunk);
     });
+    const relative = splitTarEntryPath(path).slice(1).join('/');
+    if (this.inspected.includes(relative)) entry.on('data', (chunk) => this.keepHead(relative, chunk));
     entry.on('end', () => {
       for (const library of libraries?.vulnerableLibraries() ?? []) this.tree.oldLibraries.add(library);
       if (node !== undefined && type.endsWith('File')) node.content = hash.digest('hex');

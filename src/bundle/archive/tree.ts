@@ -26,6 +26,9 @@ const MAX_LINKS_FOLLOWED = 40;
 export class ArchiveTree {
   /** Names of the libraries with known vulnerabilities, across all jars. */
   readonly oldLibraries = new Set<string>();
+  /** The first bytes of selected files, by path relative to the top-level directory. */
+  readonly heads = new Map<string, Buffer>();
+  unpackedBytes = 0;
   private topName: string | undefined;
   /** Keyed by path relative to the extraction directory. */
   private readonly nodes = new Map<string, TreeNode>();

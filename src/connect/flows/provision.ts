@@ -82,7 +82,13 @@ async function addConnectors(
     const host = facts.get(instance.host.name);
     return host === undefined
       ? []
-      : [{ name: host.host, isRunning: host.services[CONNECT]?.state === 'running', isCurrent: runsPlannedFiles(layout, host) }];
+      : [
+          {
+            name: host.host,
+            isRunning: host.services[CONNECT]?.state === 'running',
+            isCurrent: runsPlannedFiles({ instance, layout }, host),
+          },
+        ];
   });
   // A connector needs its files on every worker, so --limit skips it unless it includes them all.
   const host = (reachable.find(({ name }) => options.limit.length > 0 && !options.limit.includes(name)) ?? reachable[0])?.name;

@@ -37,7 +37,6 @@ const spec: ComponentSpec = {
   keys: WORKER_KEYS,
   softwareDirs: () => [],
   minJava: 17,
-  maxJava: null,
   deployedConfig: null,
   metrics: { key: 'connectPort', port: 9406, of: 'the Kafka Connect workers' },
   acls: workerAcls,

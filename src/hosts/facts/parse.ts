@@ -7,7 +7,10 @@ import { ParsedScriptOutput } from './records.js';
 import { dirsToInspect } from './request.js';
 import { parseServiceFacts } from './services.js';
 import { MEMINFO_PATH, parseProcFileNumber, splitConcatenatedFiles, UPTIME_PATH } from './file-contents.js';
-import { chooseJava, javaMajor } from './java.js';
+import { chooseJava, withStableLink, type JavaInUse } from './java.js';
+import { javaMajor } from '../../model/queries/java.js';
+import { isServiceActive } from '../../service-files/actions.js';
+import { readScriptedJava } from '../../service-files/java-home.js';
 import { sum } from '../../util/collections.js';
 
 /** Local times at which the script was sent and its output arrived, in epoch ms. */
@@ -26,22 +29,23 @@ export function parseFacts(host: string, request: HostFactsRequest, output: stri
   const system = records.required('system');
   const texts = splitConcatenatedFiles(records, request);
   const services = parseServiceFacts(records, request, texts);
-  const inUse = Object.values(services).flatMap(({ runtime }) => runtime?.home ?? []);
+  const files = parseFileFacts(records, request, texts);
   return {
     host,
     user: records.required('user'),
     uid: records.number(records.required('uid')),
     hostname: records.required('hostname'),
     system,
+    ...parseDistribution(records),
     bootId: records.required('boot'),
     ...parseClock(records, texts, roundTrip),
     cpus: parseCpus(records),
     memory: parseMemory(texts.get(MEMINFO_PATH)),
-    java: chooseJava(parseJavas(records), request.javaRange, inUse),
+    java: chooseJava(parseJavas(records), request.javaRange, javaInUse(request.base, { services, files })),
     missingTools: records.of('missing').map(({ text }) => text),
     homeWritable: records.text('home-writable') === 'yes',
     listeners: parseListeningSockets(records, system, texts),
-    files: parseFileFacts(records, request, texts),
+    files,
     secrets: parseSecretFileFacts(records, request),
     dirs: parseDirFacts(records, dirsToInspect(request), texts),
     bundles: parseSoftwareFacts(records, request),
@@ -120,11 +124,33 @@ function parseMemory(text: Buffer | undefined): MemoryFacts {
 
 function parseJavas(records: ParsedScriptOutput): readonly JavaFacts[] {
   const versions = records.of('java-version');
+  const links = records.of('java-link').map(({ block }) => parseLink(block));
   return records.of('java-home').flatMap(({ text: home }, i) => {
     const version = versions[i]?.text ?? '';
     const major = javaMajor(version);
-    return major === null ? [] : [{ home, version, major }];
+    const linksToHome = links.flatMap(([link, real]) => (real === home ? [link] : []));
+    return major === null ? [] : [withStableLink({ home, version, major }, linksToHome)];
   });
+}
+
+function javaInUse(base: string, { services, files }: Pick<HostFacts, 'services' | 'files'>): JavaInUse {
+  const scripts = Object.entries(services).flatMap(([name, service]) =>
+    isServiceActive(service) ? [files[`${base}/bin/${name}.run`]] : [],
+  );
+  return {
+    running: Object.values(services).flatMap(({ runtime }) => runtime?.home ?? []),
+    scripted: scripts.flatMap((file) => (file?.kind === 'file' ? (readScriptedJava(file.text ?? '') ?? []) : [])),
+  };
+}
+
+function parseDistribution(records: ParsedScriptOutput): Pick<HostFacts, 'os' | 'libc'> {
+  const lines = records.of('os-release').map(({ text }) => text.replace(/["']/g, ''));
+  const valueOf = (key: string): string => lines.find((line) => line.startsWith(`${key}=`))?.slice(key.length + 1) ?? '';
+  const ids = `${valueOf('ID')} ${valueOf('ID_LIKE')}`.split(' ').filter((id) => id !== '');
+  return {
+    ...(ids.length > 0 && { os: { ids, version: valueOf('VERSION_ID') } }),
+    ...(records.text('libc') === 'musl' && { libc: 'musl' }),
+  };
 }
 
 function parseLink(block: Buffer | null): readonly [string, string] {

@@ -1,7 +1,7 @@
 import type { ComponentName } from '../../model/cluster.js';
 import type { ChildJvm, HostFactsRequest, RunningJvmFacts, ServiceFacts, LogErrors } from '../../model/facts.js';
 import type { ParsedScriptOutput } from './records.js';
-import { javaMajor } from './java.js';
+import { javaMajor } from '../../model/queries/java.js';
 import { procLimitsPath, parseProcFileNumber, procStatusPath } from './file-contents.js';
 
 const STATES = ['running', 'starting', 'stopped', 'failed', 'absent'] as const;
@@ -23,6 +23,7 @@ export function parseServiceFacts(
   const withSampler = records.numbered('marks');
   const bootedBy = records.numbered('booted-by');
   const runtimes = parseRuntimes(records);
+  const removedJavas = records.numbered('removed-java');
   const options = textBlocks(records, 'java-options');
   const children = parseChildren(records, options);
   const logErrorsOf = parseLogErrors(records);
@@ -33,6 +34,7 @@ export function parseServiceFacts(
       const state = STATES.find((candidate) => candidate === word) ?? records.fail(`no entry for service ${name}`);
       const sinceSeconds = numberOrNull(since);
       const version = /-(\d[\d.]{0,20})/.exec(software.get(Number(pid)) ?? '')?.[1];
+      const removedJava = removedJavas.get(i);
       const facts: ServiceFacts = {
         state,
         ...(down.has(i) && { stoppedOnPurpose: true }),
@@ -53,6 +55,7 @@ export function parseServiceFacts(
         openFilesLimit: parseProcFileNumber(files.get(procLimitsPath(pid)), 'Max open files'),
         processState: /^[A-Za-z]$/.test(processState ?? '') ? (processState ?? null) : null,
         runtime: runtimes.get(i) ?? null,
+        ...(removedJava !== undefined && { removedJava }),
         swapKb: parseProcFileNumber(files.get(procStatusPath(pid)), 'VmSwap:'),
         javaOptions: options.get(Number(pid)) ?? null,
         children: children.get(Number(pid)) ?? [],

@@ -1,7 +1,17 @@
 // Applies defaults to an inventory (host, then section, then built-in default). Never fails: the rules reject invalid values later.
 import { dirname, isAbsolute, join } from 'node:path';
 import { kafkaGenerationOf, kafkaReleaseOf } from '../../kafka/index.js';
-import type { Cluster, ComponentName, ComponentSettings, Host, SoftwareVersions, SshAccess, TlsFiles } from '../../model/cluster.js';
+import type {
+  ArchiveSource,
+  JavaSetting,
+  Cluster,
+  ComponentName,
+  ComponentSettings,
+  Host,
+  SoftwareVersions,
+  SshAccess,
+  TlsFiles,
+} from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { parseSha512 } from '../schema/fields.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
@@ -83,7 +93,6 @@ function buildHost(host: HostEntryObject, i: number, roles: readonly ComponentNa
   const operatorHome = connection === 'local' ? context.home : null;
   const fallback = operatorHome ?? `/home/${ssh.user}`;
   const home = resolveHostPath(host.paths?.home ?? inventory.paths?.home ?? fallback, operatorHome);
-  const javaHome = host.java?.home !== undefined ? host.java.home : (inventory.java?.home ?? null);
   const hostSpecs = specs.filter((spec) => roles.includes(spec.name));
   const settings = Object.fromEntries(hostSpecs.map((spec) => [spec.name, buildSettings(spec, host, i, { home, operatorHome }, context)]));
   return {
@@ -92,7 +101,7 @@ function buildHost(host: HostEntryObject, i: number, roles: readonly ComponentNa
     connection,
     ssh,
     home,
-    java: { home: javaHome === null ? null : resolveHostPath(javaHome, operatorHome) },
+    java: buildJava(host, operatorHome, context),
     roles,
     ...(host.roles === undefined && { byDefault: true }),
     ids: Object.fromEntries(
@@ -104,6 +113,13 @@ function buildHost(host: HostEntryObject, i: number, roles: readonly ComponentNa
     settings,
     ...buildHostNetwork(host, settings['kafka'], inventory, (path) => resolveLocalPath(path, context.file, context.home)),
   };
+}
+
+/** A checksum belongs to its archive, so a host that selects its own Java inherits nothing. */
+function buildJava(host: HostEntryObject, operatorHome: string | null, { inventory, file, home }: BuildContext): JavaSetting {
+  const java = (host.java?.home !== undefined || host.java?.bundle !== undefined ? host.java : inventory.java) ?? {};
+  if (typeof java.bundle === 'string') return { home: null, bundle: buildArchiveSource(java, file, home) };
+  return { home: typeof java.home === 'string' ? resolveHostPath(java.home, operatorHome) : null };
 }
 
 const OVERRIDING_SSH_KEYS = ['host', 'port', 'user', 'identityFile', 'jump', 'knownHosts', 'knownHostsFile'] as const;
@@ -166,17 +182,21 @@ function mergePorts(defaults: Ports, ...sections: readonly (InventorySection | u
 function buildSoftware(inventory: Inventory, file: string, home: string): SoftwareVersions {
   const kafka = kafkaSectionOf(inventory);
   const spark = sparkSectionOf(inventory);
-  const archive = ({ bundle, sha256, sha512 }: typeof kafka | typeof spark) => ({
-    bundle: bundle === undefined ? 'auto' : resolveBundlePath(bundle, file, home),
-    sha256: sha256?.toLowerCase() ?? null,
-    ...(typeof sha512 === 'string' && { sha512: parseSha512(sha512) ?? '' }),
-  });
+  const archive = (section: ArchiveKeys): ArchiveSource => buildArchiveSource(section, file, home);
   const version = kafka.version ?? INVENTORY_DEFAULTS.kafka.version;
   return {
     kafka: { version, scala: kafka.scala ?? kafkaReleaseOf(version).scalaVersions[0] ?? '', ...archive(kafka) },
     spark: { version: spark.version ?? kafkaReleaseOf(version).sparkVersion, ...archive(spark) },
   };
 }
+
+type ArchiveKeys = Partial<Record<keyof ArchiveSource, string | null | undefined>>;
+
+const buildArchiveSource = ({ bundle, sha256, sha512 }: ArchiveKeys, file: string, home: string): ArchiveSource => ({
+  bundle: resolveBundlePath(bundle ?? 'auto', file, home),
+  sha256: sha256?.toLowerCase() ?? null,
+  ...(typeof sha512 === 'string' && { sha512: parseSha512(sha512) ?? '' }),
+});
 
 const resolveBundlePath = (bundle: string, file: string, home: string): string =>
   bundle === 'auto' || /^https?:/i.test(bundle) ? bundle : resolveLocalPath(bundle, file, home);

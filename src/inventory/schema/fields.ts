@@ -164,6 +164,11 @@ export const validateArchiveSource: FieldValidator = (text) => {
     : undefined;
 };
 
+export const validateJavaArchiveSource: FieldValidator = (text) =>
+  ['', 'auto'].includes(text.trim())
+    ? { message: 'names no archive', hint: "Use the path or URL of a vendor's tar.gz, or omit the key to use the host's own Java." }
+    : validateArchiveSource(text);
+
 export const validateHeap: FieldValidator = (text) => {
   if (!isHeapSize(text)) return { message: 'is not a valid heap size', hint: 'Use JVM notation, such as 512m or 2g.' };
   if (heapSizeToKb(text) < MIN_HEAP_KB)

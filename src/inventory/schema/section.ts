@@ -7,7 +7,7 @@ import { componentSpecsFor } from '../../registry/specs.js';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import { configKeyJsonSchemas } from './config-keys.js';
 import * as fields from './fields.js';
-import { hostPathSchema, schemaDefaultAnnotation, portSchema, validatedStringSchema, memorySchema } from './shared.js';
+import { checksumFields, hostPathSchema, schemaDefaultAnnotation, portSchema, validatedStringSchema, memorySchema } from './shared.js';
 import { inventorySectionSpecs, type InventorySectionSpec } from '../sections.js';
 
 const { FIELD_PATTERNS } = fields;
@@ -113,19 +113,7 @@ const archiveFields = (fallback: string) => ({
     'Software archive to install: a path (relative to the inventory), a URL, or auto to let fams-ops assemble the archive.',
     { default: fallback },
   ).optional(),
-  sha256: validatedStringSchema(
-    fields.validateSha256,
-    'SHA-256 checksum of the archive that `bundle` names. A URL needs sha256 or sha512, except for the official archives of Kafka 0.8.2.1 and Spark 1.3.1.',
-    { pattern: FIELD_PATTERNS.sha256 },
-  )
-    .nullable()
-    .optional(),
-  sha512: validatedStringSchema(
-    fields.validateSha512,
-    'SHA-512 checksum of the archive that `bundle` names. The content of the .sha512 file that Apache publishes can be pasted as is.',
-  )
-    .nullable()
-    .optional(),
+  ...checksumFields('A URL needs sha256 or sha512, except for the official archives of Kafka 0.8.2.1 and Spark 1.3.1.', 'Apache'),
 });
 
 const kafka = {

@@ -96,6 +96,22 @@ export const pathsSchema = z
     ).optional(),
   })
   .meta({ description: 'Directories on the hosts.' });
+
+/** The checksums of the archive that a `bundle` key names. */
+export const checksumFields = (whenRequired: string, publisher: string) => ({
+  sha256: validatedStringSchema(fields.validateSha256, `SHA-256 checksum of the archive that \`bundle\` names. ${whenRequired}`, {
+    pattern: FIELD_PATTERNS.sha256,
+  })
+    .nullable()
+    .optional(),
+  sha512: validatedStringSchema(
+    fields.validateSha512,
+    `SHA-512 checksum of the archive that \`bundle\` names. The content of the .sha512 file that ${publisher} publishes can be pasted as is.`,
+  )
+    .nullable()
+    .optional(),
+});
+
 export const javaSchema = z
   .strictObject({
     home: hostPathSchema(
@@ -103,8 +119,15 @@ export const javaSchema = z
     )
       .nullable()
       .optional(),
+    bundle: validatedStringSchema(
+      fields.validateJavaArchiveSource,
+      "A vendor's JRE or JDK for Linux (tar.gz) to install on the host, without root: a path (relative to the inventory) or a URL. A change is a rolling restart.",
+    )
+      .nullable()
+      .optional(),
+    ...checksumFields('A URL needs sha256 or sha512.', 'the vendor'),
   })
-  .meta({ description: 'Java runtime for the services.' });
+  .meta({ description: "Java runtime for the services. A host's home or bundle replaces this whole section." });
 
 export const memorySchema = (description: string, fallback: string) =>
   validatedStringSchema(fields.validateHeap, description, { pattern: FIELD_PATTERNS.heap, default: fallback }).optional();

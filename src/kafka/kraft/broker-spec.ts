@@ -17,6 +17,7 @@ import { renderNodeProperties, renderNodeIdList } from './config/node-properties
 import { kraftConfigReader } from './config/deployed-config.js';
 import { hasCertificateUsers } from '../../model/queries/users.js';
 import { clientTruststoreText, clientTruststorePath } from './security/client-trust.js';
+import { javaHomeExpression } from '../../service-files/java-home.js';
 
 export const brokerSpec: ComponentSpec = {
   name: 'kafka',
@@ -41,7 +42,6 @@ export const brokerSpec: ComponentSpec = {
   keys: NEWEST_RELEASE_CONFIG_KEYS.broker,
   softwareDirs: kafkaDistributionDirs,
   minJava: 17,
-  maxJava: null,
   deployedConfig: kraftConfigReader,
   layout,
 };
@@ -78,7 +78,7 @@ const holdsPartitions = (entries: readonly string[]): boolean =>
 const toolsEnvFile = ({ java }: Instance, places: HostDirs): PlannedFile => ({
   path: `${places.conf}/tools.env`,
   text: fillTemplate(readTemplate('kafka/4/tools.env'), {
-    javaHome: shellQuote(java.home),
+    javaHome: javaHomeExpression(java, places),
     jvmFlags: shellQuote([...consoleToolJvmFlags(java), tmpDirFlag(places)].join(' ')),
   }),
   mode: 0o644,

@@ -43,7 +43,6 @@ export const controllerSpec: ComponentSpec = {
   keys: NEWEST_RELEASE_CONFIG_KEYS.controller,
   softwareDirs: kafkaDistributionDirs,
   minJava: 17,
-  maxJava: null,
   deployedConfig: kraftConfigReader,
   layout,
 };

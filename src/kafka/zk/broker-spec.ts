@@ -21,6 +21,7 @@ import { zkSessionExpiryWaitScript } from './session-expiry.js';
 import { renderBrokerIdList, consumerProperties, producerProperties, serverProperties } from './config/properties.js';
 import { kafkaDistributionDirs } from '../distribution.js';
 import { readProperties, splitList } from '../../service-files/formats/properties-parser.js';
+import { javaHomeExpression } from '../../service-files/java-home.js';
 
 const numberOf = (text: string | undefined): number | null => (text !== undefined && /^\d+$/.test(text.trim()) ? Number(text) : null);
 
@@ -67,7 +68,6 @@ export const zkBrokerSpec: ComponentSpec = {
   keys: zkBrokerConfigKeys,
   softwareDirs: kafkaDistributionDirs,
   minJava: 8,
-  maxJava: null,
   deployedConfig: zkBrokerConfigReader,
   layout,
 };
@@ -118,7 +118,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
 function toolFiles({ java }: Instance, places: HostDirs): readonly PlannedFile[] {
   const log4j = { path: `${places.conf}/tools-log4j.properties`, text: readTemplate('kafka/tools-log4j.properties'), mode: 0o644 };
   const env = fillTemplate(readTemplate('kafka/tools.env'), {
-    javaHome: shellQuote(java.home),
+    javaHome: javaHomeExpression(java, places),
     jvmFlags: shellQuote([...consoleToolJvmFlags(java), tmpDirFlag(places)].join(' ')),
     log4j: shellQuote(`-Dlog4j.configuration=${fileUrl(log4j.path)}`),
     logDir: shellQuote(places.log),

@@ -30,7 +30,6 @@ export function zkSessionExpiryWaitScript(
     address: host.address,
     port: String(portOf(instance, 'broker')),
     id: String(id),
-    java: quoteShellArg(`${java.home}/bin/java`),
     flags: flags.map(quoteShellArg).join(' '),
     classPath: quoteShellArg(`${software}/libs/*`),
     connect: quoteShellArg(connect),

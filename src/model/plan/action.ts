@@ -1,6 +1,6 @@
 // Actions are plain data: `plan` prints them, `apply` executes the same values, and the journal records them.
 import type { ComponentName, HostName, Topic, UserQuota, PasswordSource } from '../cluster.js';
-import type { SoftwareInstallPaths, ServiceDefinition, PlannedFile } from '../component.js';
+import type { JavaTrial, SoftwareInstallPaths, ServiceDefinition, PlannedFile } from '../component.js';
 import type { PlannedCertificate, StorageFormatSpec } from '../membership.js';
 import type { DataDirIdentity } from '../facts.js';
 import type { AclChange } from '../acls.js';
@@ -24,7 +24,8 @@ interface ActionHead {
 /** The fields of each action kind. */
 interface CoreActionFields {
   readonly dir: { readonly path: string; readonly mode: number };
-  readonly bundle: { readonly use: SoftwareInstallPaths };
+  /** `javaTrials` is set for a Java, which must start before it is installed, and then pass these trials. */
+  readonly bundle: { readonly use: SoftwareInstallPaths; readonly javaTrials?: readonly JavaTrial[] };
   readonly file: { readonly path: string; readonly text: string; readonly mode: number };
   /** The plan has only the secret's hash. When the action runs, the content comes from memory or from a host that has the file. */
   readonly secret: { readonly path: string; readonly sha256: string };

@@ -1,14 +1,14 @@
 // Combines the inventory with the facts: gives every instance its actual id, its Java and its layout.
-import { baseDirOf, hostDirsOf } from '../../service-files/paths.js';
+import { baseDirOf, hostDirsOf, planJavaInstall } from '../../service-files/paths.js';
 import { componentSpecsFor } from '../../registry/specs.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError, firstNonEmptyRefusals, throwIfRefused } from '../../errors/app-error.js';
 import type { Cluster, Host, HostName } from '../../model/cluster.js';
 import type { SoftwareArchiveIdentity, ComponentSpec, Instance, Layout, ResolvedInstances } from '../../model/component.js';
-import type { FactsByHost, HostFactsRequest, HostFacts, JavaFacts } from '../../model/facts.js';
+import type { FactsByHost, HostFactsRequest, HostFacts } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import type { ClusterPki } from '../../model/pki.js';
-import { supportedJavaRange } from './java-fit.js';
+import { javaOf, supportedJavaRange } from './java-fit.js';
 import { assignNodeIds, checkNodeIdConflicts, readNodeIdentities, type KnownNodeIds } from './ids.js';
 import { featureFloorPath, quorumStatePath } from '../../kafka/index.js';
 import { sortByStartOrder } from '../order.js';
@@ -19,10 +19,6 @@ import { readFeatureState, featureStatePathsOf } from '../../registry/plan.js';
 import { mostFrequent } from '../../util/collections.js';
 import { caKeyFilesOf } from '../../model/membership.js';
 
-/** The Java to assume when the hosts have not been inspected: in the `render` command, and when building the facts request. */
-const ASSUMED_JAVA: JavaFacts = { home: '/usr', version: '17', major: 17 };
-const assumedJavaOf = ({ java }: Host): JavaFacts => (java.home === null ? ASSUMED_JAVA : { ...ASSUMED_JAVA, home: java.home });
-
 type Bundles = Readonly<Record<string, SoftwareArchiveIdentity>>;
 
 /** Resolves without contacting hosts, so Java and any ids not in the inventory are assumed. @throws AppError IDENTITY_REFUSED */
@@ -32,7 +28,7 @@ export function resolveClusterOffline(cluster: Cluster, bundles: Bundles): Resol
   const ids = new Map(specs.map((spec) => [spec.name, assignNodeIds(cluster, spec, NO_KNOWN_IDS)]));
   return placeInstances(cluster, specs, { bundles, secret: '', trust: null }, (spec, host) => ({
     ...(ids.get(spec.name)?.get(host.name) ?? NO_ID),
-    java: assumedJavaOf(host),
+    ...javaOf(cluster, host, bundles, undefined),
   }));
 }
 
@@ -70,7 +66,7 @@ export function resolveCluster(
   );
   const detailsOf = (spec: ComponentSpec, host: Host): InstanceDetails => ({
     ...(ids.get(spec.name)?.get(host.name) ?? NO_ID),
-    java: facts.get(host.name)?.java ?? assumedJavaOf(host),
+    ...javaOf(cluster, host, bundles, facts.get(host.name)),
   });
   return placeInstances(cluster, specs, { bundles, secret, trust }, detailsOf, facts);
 }
@@ -85,7 +81,7 @@ const deployedIds = ({ placed }: ResolvedCluster, spec: ComponentSpec, facts: Fa
     }),
   );
 
-type InstanceDetails = Pick<Instance, 'id' | 'idSource' | 'java'>;
+type InstanceDetails = Pick<Instance, 'id' | 'idSource' | 'java' | 'javaBundle'>;
 
 function placeInstances(
   cluster: Cluster,
@@ -106,12 +102,18 @@ function placeInstances(
       }),
   );
   const instances: ResolvedInstances = { cluster, ...given, instances: drafts.map((draft) => draft.instance) };
-  const layouts = cachedLayouts(instances, () => drafts.map(({ spec, instance }) => spec.layout(instance, instances)));
+  const layouts = cachedLayouts(instances, () => drafts.map(({ spec, instance }) => layoutOf(spec, instance, instances)));
   const placed = drafts.map(({ spec, instance }, i): PlacedInstance => {
-    const layout = layouts[i] ?? spec.layout(instance, instances);
+    const layout = layouts[i] ?? layoutOf(spec, instance, instances);
     return { instance, layout, ...deployedConfigsOf(facts.get(instance.host.name), spec, layout) };
   });
   return Object.freeze({ ...instances, specs, components: ordered.map((spec) => spec.name), placed, ...readFeatureState(cluster, facts) });
+}
+
+/** The component's own software comes first, and Java last. */
+function layoutOf(spec: ComponentSpec, instance: Instance, resolved: ResolvedInstances): Layout {
+  const layout = spec.layout(instance, resolved);
+  return instance.javaBundle === undefined ? layout : { ...layout, bundles: [...layout.bundles, instance.javaBundle] };
 }
 
 const layoutCache = new WeakMap<Cluster, Map<string, readonly Layout[]>>();
@@ -181,7 +183,7 @@ export function buildHostFactsRequest(
   return {
     home: host.home,
     base: baseDirOf(assumed.cluster, host),
-    javaHome: host.java.home,
+    javaHome: planJavaInstall(assumed.cluster, host, assumed.bundles)?.dir ?? host.java.home,
     javaRange: supportedJavaRange(host.roles, assumed.specs),
     files: [
       ...all((layout) => [

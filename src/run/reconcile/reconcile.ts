@@ -5,7 +5,7 @@ import type { ApplyContext } from '../../apply/context.js';
 import { actionReportOf } from '../../apply/ledger.js';
 import { withToolVersionRecorded } from '../../apply/release-file.js';
 import { ArchiveDistributor } from '../../apply/relay.js';
-import { AppError, throwIfRefused } from '../../errors/app-error.js';
+import { AppError, firstNonEmptyRefusals, throwIfRefused } from '../../errors/app-error.js';
 import type { Action, ActionReport, RiskName, Stage } from '../../model/plan/action.js';
 import { mergeStartStages } from '../../plan/order.js';
 import { famsOpsUpgradeNotes, famsOpsDowngradeRefusal } from '../../plan/release.js';
@@ -24,6 +24,7 @@ import { refuseUnacceptedRisks, addRestartRisks } from './risks.js';
 import { confirmServiceStops } from './stop-warnings.js';
 import type { Run } from '../run.js';
 import { applyHostLimit } from '../scope.js';
+import { guardAgainstBrokenJava } from './java-guard.js';
 
 /** The work that a command plans from an observation. */
 export interface ReconcileDecision<S extends Stage = Stage> {
@@ -37,6 +38,8 @@ export interface ReconcileDecision<S extends Stage = Stage> {
   readonly needsAnotherRound?: boolean;
   /** True if the stopped instances leave the cluster permanently; stopping them is then checked for risks like a restart. */
   readonly removesInstances?: true;
+  /** True if the user expects to start the stopped services again, so their Java must still work. */
+  readonly stopsAreTemporary?: boolean;
   /** Warn about the risks of stopping the services, and prompt for confirmation on a terminal. */
   readonly warnBeforeStop?: boolean;
   /** A question that the user must answer with yes before anything is changed. */
@@ -158,11 +161,15 @@ async function decide<R extends object>(
     live,
     runtimeOf: run.dependencies.runtimeOf,
   });
+  const withAppRisks = await addSparkAppRisks(assessed, observation, live);
+  const java = await guardAgainstBrokenJava(withAppRisks, decision.stopsAreTemporary === true, observation, { ...run.dependencies, live });
   return {
     ...decision,
+    // A preflight check that finds no Java says more than the services that lack it.
+    blockers: firstNonEmptyRefusals(decision.blockers ?? [], java.blockers),
     notes: [...famsOpsUpgradeNotes(run.dependencies.release, run.cluster, observation.facts, stages), ...decision.notes],
     observation,
-    stages: await addSparkAppRisks(assessed, observation, live),
+    stages: java.stages,
     skipped: skipped.map((action: Action) => ({ ...actionReportOf(action), outcome: 'skipped' })),
   };
 }

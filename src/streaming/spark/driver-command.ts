@@ -99,7 +99,7 @@ export function sparkDriverCommand(
     app.jar,
     ...app.arguments,
   ];
-  return { argv, environment: sparkBaseEnvironment(instance, places, spark.dir) };
+  return { argv, environment: { JAVA_HOME: java.home, ...sparkBaseEnvironment(instance, places, spark.dir) } };
 }
 
 /** Splits an option string as Spark does: at whitespace outside quotes. */

@@ -40,9 +40,8 @@ export function sparkEnvironment(
 }
 
 /** Spark's environment variables for paths and addresses, without JVM options. */
-export function sparkBaseEnvironment({ host, java }: Instance, places: HostDirs, sparkHome: string): Readonly<Record<string, string>> {
+export function sparkBaseEnvironment({ host }: Instance, places: HostDirs, sparkHome: string): Readonly<Record<string, string>> {
   return {
-    JAVA_HOME: java.home,
     SPARK_HOME: sparkHome,
     SPARK_LOCAL_IP: host.address,
     SPARK_PUBLIC_DNS: host.address,

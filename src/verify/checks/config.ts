@@ -37,7 +37,7 @@ function judgeFiles({ instance, layout }: PlacedInstance, host: HostFacts): Find
   if (unreadable.length > 0)
     return unknown(target, `cannot read ${formatList(unreadable)}`, remedy`Check ${on(host.host, reads('ls -l', unreadable[0] ?? ''))}.`);
   const service = host.services[instance.component];
-  if (service?.state === 'running' && !runsPlannedFiles(layout, host)) {
+  if (service?.state === 'running' && !runsPlannedFiles({ instance, layout }, host)) {
     const fix = remedy`Restart it safely with ${ops[command]} or ${ops.restart(instance.component, host.host)}.`;
     return warn(target, 'restart pending', 'restart pending: the running process was started with different files', fix);
   }

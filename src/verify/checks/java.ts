@@ -4,6 +4,8 @@ import type { ComponentName } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import type { HostFacts, ServiceFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
+import { deployCommandOf } from '../../registry/specs.js';
+import { installJavaRemedy } from '../java-remedy.js';
 
 export const hostJava = check({
   id: 'host.java',
@@ -11,15 +13,17 @@ export const hostJava = check({
   needs: { facts },
   explain:
     'Inspects the Java runtime of each running process through /proc, not the one on the PATH. Warns if it is older than the ' +
-    'component requires, if an update replaced it while the process was running, or if its major version differs from the other ' +
-    'hosts, which can make the hosts behave differently.',
+    'component requires, if an update replaced or removed it while the process was running, or if its major version differs from the other ' +
+    'hosts although the inventory does not select it. Also warns if the host no longer has a Java to start the service with.',
   judge: ({ facts }, { specs }, placed) => {
     const majors = commonMajors(facts, placed);
     return placed.flatMap((placement) => {
       const { component, host } = placement.instance;
-      const service = facts.get(host.name)?.services[component];
+      const hostFacts = facts.get(host.name);
+      const service = hostFacts?.services[component];
       const spec = specs.find(({ name }) => name === component);
-      return service === undefined || spec === undefined ? [] : [judgeService(placement, spec, service, majors.get(component))];
+      if (hostFacts === undefined || service === undefined || spec === undefined) return [];
+      return [judgeMissingJava(placement, service, hostFacts) ?? judgeService(placement, spec, service, majors.get(component))];
     });
   },
 });
@@ -40,6 +44,27 @@ function commonMajors(facts: ReadonlyMap<string, HostFacts>, placed: readonly Pl
   );
 }
 
+/** Null unless the service has lost its Java, or its start script names a directory that an update has renamed. */
+function judgeMissingJava({ instance, layout }: PlacedInstance, { state, removedJava }: ServiceFacts, host: HostFacts): Finding | null {
+  const { component } = instance;
+  const target = `${host.host}/${component}`;
+  const deploy = ops[deployCommandOf(component)];
+  if (state === 'absent') return null;
+  // host.bundle reports a java.bundle that is not installed.
+  if (host.java === null && instance.javaBundle === undefined) {
+    const configured = instance.host.java.home;
+    const fix = configured === null ? installJavaRemedy(host) : 'Correct java.home, or remove it to let fams-ops find Java.';
+    const problem = configured === null ? 'cannot start again, because the host has no Java' : `java.home has no Java: ${configured}`;
+    return warn(target, null, problem, remedy`${fix} Then run ${conditional(deploy)}.`);
+  }
+  if (removedJava === undefined) return null;
+  const script = host.files[layout.service.run];
+  const isCurrent = script?.kind === 'file' && layout.files.some(({ path, text }) => path === layout.service.run && text === script.text);
+  const restart = ops.restart(component, host.host);
+  const fix = isCurrent ? remedy`Restart it with ${restart}.` : remedy`Run ${deploy} to switch to the installed Java, then ${restart}.`;
+  return warn(target, null, `runs on the Java of ${removedJava}, which was removed after the process started`, fix);
+}
+
 function judgeService(
   { instance }: PlacedInstance,
   { minJava, title }: ComponentSpec,
@@ -53,9 +78,10 @@ function judgeService(
   if (runtime === null) return unknown(target, 'could not determine the Java runtime of the process', inspect);
   const { home, version, major, replaced } = runtime;
   const message = `runs on Java ${version} in ${home}`;
-  const fix = remedy`Set "java.home" for ${host.name} in the inventory to a different Java, then run ${conditional(ops.provision)}.`;
+  const fix = remedy`Set java.bundle or java.home for ${host.name} in the inventory to a different Java, then run ${conditional(ops.provision)}.`;
   if (major < minJava) return warn(target, version, `${message}, but ${title} requires Java ${minJava}`, fix);
-  if (major !== common) return warn(target, version, `${message}, but other hosts use Java ${common}`, fix);
+  const isSelected = (host.java.home !== null || host.java.bundle !== undefined) && major === instance.java.major;
+  if (major !== common && !isSelected) return warn(target, version, `${message}, but other hosts use Java ${common}`, fix);
   const restart = remedy`Restart it with ${ops.restart(component, host.name)}.`;
   if (replaced) return warn(target, version, `${message}, which was replaced after the process started`, restart);
   return ok(target, version, message);

@@ -1,10 +1,14 @@
-import { check, facts, crit, ok, warn, remedy, conditional, forHost, changes } from '../../model/checks/check.js';
+import { check, facts, crit, ok, unknown, warn, remedy, reads } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
-import type { ComponentSpec } from '../../model/component.js';
-import type { HostFacts } from '../../model/facts.js';
+import type { ComponentSpec, Instance, SoftwareArchiveIdentity } from '../../model/component.js';
+import type { HostFacts, JavaFacts } from '../../model/facts.js';
+import { installedJavaOf } from '../../model/queries/java.js';
 import type { PlacedInstance } from '../../model/resolved.js';
-import { TESTED_JAVA_VERSIONS } from '../../plan/resolve/java-fit.js';
+import { TESTED_JAVA_VERSIONS, supportedJavaRange } from '../../plan/resolve/java-fit.js';
+import { installJavaRemedy } from '../java-remedy.js';
 import { evaluateEachHost } from './hosts.js';
+
+const TESTED = TESTED_JAVA_VERSIONS.join(', ');
 
 export const hostJavaFits = check({
   id: 'host.java-fits',
@@ -12,32 +16,53 @@ export const hostJavaFits = check({
   phase: 'before',
   needs: { facts },
   explain:
-    'fams-ops uses java.home from the inventory if it is set, and otherwise searches JAVA_HOME, the PATH, /usr/lib/jvm, /usr/java and ' +
+    'fams-ops uses java.bundle or java.home from the inventory, and otherwise searches JAVA_HOME, the PATH, /usr/lib/jvm, /usr/java and ' +
     '/opt. Services keep their current Java. Otherwise fams-ops picks the newest tested version that all roles of the host support, ' +
-    'or else the newest compatible one. Java 8, 11, 17 and 21 are tested; another compatible version will probably work and is a ' +
-    'warning. Critical if Java is missing, too old or too new for a component.',
+    `or else the newest compatible one. Java ${TESTED} are tested; another compatible version is a warning. Critical if Java is ` +
+    'missing or too old for a component, or if java.bundle is built for another CPU or C library.',
   judge: ({ facts }, resolved) => evaluateEachHost(facts, resolved, (host, placed) => judgeJava(host, placed, resolved.specs)),
 });
 
-function judgeJava({ host, java }: HostFacts, placed: readonly PlacedInstance[], specs: readonly ComponentSpec[]): readonly Finding[] {
-  const hostSpecs = specs.filter(({ name }) => placed.some(({ instance }) => instance.component === name));
-  const minMajor = Math.max(0, ...hostSpecs.map(({ minJava }) => minJava));
-  if (minMajor === 0) return [];
-  const [strictest] = hostSpecs.filter(({ maxJava }) => maxJava !== null).toSorted((a, b) => (a.maxJava ?? 0) - (b.maxJava ?? 0));
-  const tested = TESTED_JAVA_VERSIONS.join(', ');
-  const installHint = remedy`Install a Java runtime on ${host} (tested: ${tested}), for example with ${conditional(forHost(host, changes('apt-get install openjdk-17-jre-headless')))}, or set java.home to an existing one.`;
-  const configuredHome = placed[0]?.instance.host.java.home ?? null;
-  if (java === null) return [crit(host, null, `no Java was found${configuredHome === null ? '' : ` in ${configuredHome}`}`, installHint)];
-  const { major, version, home } = java;
-  const found = `found Java ${version} (${home})`;
-  if (major < minMajor) return [crit(host, major, `${found}, but Java ${minMajor} or later is required`, installHint)];
-  if (strictest !== undefined && strictest.maxJava !== null && major > strictest.maxJava) {
-    const fix = `Install an older Java alongside it (tested: ${tested}) and set java.home to its directory.`;
-    return [crit(host, major, `${found}, but ${strictest.title} supports at most Java ${strictest.maxJava}`, fix)];
+function judgeJava(host: HostFacts, placed: readonly PlacedInstance[], specs: readonly ComponentSpec[]): readonly Finding[] {
+  const roles = placed.map(({ instance }) => instance.component);
+  const { min } = supportedJavaRange(roles, specs);
+  const instance = placed[0]?.instance;
+  if (instance === undefined || min === 0) return [];
+  if (instance.javaBundle !== undefined) return [judgeBundle(host, instance, instance.javaBundle.bundle, min)];
+  const configured = instance.host.java.home;
+  const fix =
+    configured === null
+      ? installJavaRemedy(host)
+      : remedy`Correct java.home, or remove it to let fams-ops find Java. If the host has none: ${installJavaRemedy(host)}`;
+  if (host.java === null) return [crit(host.host, null, `no Java was found${configured === null ? '' : ` in ${configured}`}`, fix)];
+  const { major, version, home } = host.java;
+  if (major < min) return [crit(host.host, major, `found Java ${version} (${home}), but Java ${min} or later is required`, fix)];
+  return [judgeTested(host.host, host.java, home)];
+}
+
+function judgeBundle(host: HostFacts, instance: Instance, { platform }: SoftwareArchiveIdentity, min: number): Finding {
+  const installed = installedJavaOf(instance, host);
+  if (platform === undefined && installed === null)
+    return unknown(host.host, 'the archive of java.bundle is not on this machine', remedy`Fetch it with ${reads('fams-ops bundle')}.`);
+  const cpu = host.system.split(' ').at(-1) ?? '';
+  const libc = host.libc ?? 'glibc';
+  const { major, version } = installed ?? instance.java;
+  if (platform !== undefined && installed === null && (platform.cpu !== cpu || platform.libc !== libc)) {
+    const problem = `java.bundle is built for ${platform.cpu} with ${platform.libc}, but this host is ${cpu} with ${libc}`;
+    return crit(host.host, major, problem, `Set java.bundle for ${host.host} to the vendor's archive for Linux on ${cpu} with ${libc}.`);
   }
-  if (!TESTED_JAVA_VERSIONS.includes(major)) {
-    const fix = `It will probably work. To be safe, set java.home to a tested version (${tested}).`;
-    return [warn(host, major, `${found}, which is not a tested major version (${tested})`, fix)];
-  }
-  return [ok(host, major, `Java ${version} in ${home}`)];
+  if (major < min)
+    return crit(
+      host.host,
+      major,
+      `java.bundle has Java ${version}, but Java ${min} or later is required`,
+      'Set java.bundle to a newer Java.',
+    );
+  return judgeTested(host.host, installed ?? instance.java, 'java.bundle');
+}
+
+function judgeTested(host: string, { major, version }: JavaFacts, where: string): Finding {
+  if (TESTED_JAVA_VERSIONS.includes(major)) return ok(host, major, `Java ${version} in ${where}`);
+  const problem = `found Java ${version} (${where}), which is not a tested major version (${TESTED})`;
+  return warn(host, major, problem, 'Set java.bundle or java.home to a tested version, or try this one on a test cluster first.');
 }

@@ -1,12 +1,10 @@
 // host.jvm-options: does the host's Java accept the jvmOptions of each service?
 import { check, crit, ok, brokenShellRemedy, defineHostDataSource, facts } from '../../model/checks/check.js';
-import { requireScriptSuccess, loadRemoteScript } from '../../hosts/session/scripts.js';
+import { JAVA_TRIAL_MS, tryJava } from '../../hosts/java-trial.js';
 import type { ComponentName } from '../../model/cluster.js';
-import type { Instance } from '../../model/component.js';
-import type { LiveCluster } from '../../model/live.js';
-import { serviceJvmFlags, withUserOptions } from '../../service-files/jvm.js';
-
-const START_MS = 60_000;
+import { installedJavaOf } from '../../model/queries/java.js';
+import { jvmOptionsTrialOf } from '../../service-files/jvm.js';
+import { instancesPlacedOnHost } from './hosts.js';
 
 interface JvmTrial {
   readonly component: ComponentName;
@@ -14,37 +12,31 @@ interface JvmTrial {
   readonly rejection: string | null;
 }
 
-export const jvmTrialsSource = defineHostDataSource<readonly JvmTrial[]>({
+/** Null for a host that has jvmOptions but no Java yet. host.java-fits reports it, or the installation of java.bundle tries them. */
+export const jvmTrialsSource = defineHostDataSource<readonly JvmTrial[] | null>({
   id: 'jvmOptions',
   what: 'the result of starting Java with jvmOptions',
   fix: brokenShellRemedy,
-  deadlineMs: 2 * START_MS,
+  deadlineMs: 2 * JAVA_TRIAL_MS,
   read: async (host, context) => {
+    const instances = instancesPlacedOnHost(context.resolved, host)
+      .map(({ instance }) => instance)
+      .filter(({ settings }) => settings.jvmOptions !== undefined);
+    if (instances[0] === undefined) return [];
     const hostFacts = await context.each(facts).get(host);
-    // The host.java-fits check reports a host without Java.
-    if (hostFacts?.ok === true && hostFacts.value.java === null) return [];
-    const services = context.resolved.placed.filter(
-      ({ instance }) => instance.host.name === host && instance.settings.jvmOptions !== undefined,
+    if (hostFacts?.ok !== true) throw new Error('the Java of the host is unknown');
+    // `check` resolves the cluster without facts, so the instances have only an assumed Java.
+    const java = installedJavaOf(instances[0], hostFacts.value);
+    if (java === null) return null;
+    const { live } = context;
+    return Promise.all(
+      instances.map(async (instance) => ({
+        component: instance.component,
+        rejection: await tryJava(live.session(host), jvmOptionsTrialOf(instance, java), live.signal),
+      })),
     );
-    return Promise.all(services.map(({ instance }) => tryOptions(instance, context.live)));
   },
 });
-
-async function tryOptions({ component, host, java, settings }: Instance, live: LiveCluster): Promise<JvmTrial> {
-  // Without -Xms, an option such as AlwaysPreTouch cannot take memory from the running service.
-  const flags = withUserOptions(
-    [...serviceJvmFlags(java, settings.heap, component).filter((flag) => !flag.startsWith('-Xms')), '-Xms16m'],
-    settings,
-  );
-  const session = live.session(host.name);
-  const outcome = await session.run(loadRemoteScript('jvm-options'), [`${java.home}/bin/java`, ...flags], {
-    deadlineMs: START_MS,
-    signal: live.signal,
-  });
-  if (outcome.kind !== 'exit') requireScriptSuccess(session, outcome, 'start Java');
-  const lines = outcome.stdout.split('\n').filter((line) => line.trim() !== '' && !/^Error: (?:Could not create|A fatal)/.test(line));
-  return { component, rejection: outcome.kind === 'exit' && outcome.code === 0 ? null : lines.slice(0, 3).join(' ').slice(0, 500) };
-}
 
 export const hostJvmOptions = check({
   id: 'host.jvm-options',
@@ -53,12 +45,12 @@ export const hostJvmOptions = check({
   needs: { trials: jvmTrialsSource },
   explain:
     'Runs java -version with the options of each service that has jvmOptions, so that a bad option is found before any restart. ' +
-    'Agents are not loaded; only their files must exist.',
+    'Agents are not loaded; only their files must exist. A java.bundle is tried as soon as it is installed.',
   judge: ({ trials }) =>
     [...trials].flatMap(([host, results]) =>
-      results.length === 0
+      results?.length === 0
         ? [ok(host, 0, 'no jvmOptions are set')]
-        : results.map(({ component, rejection }) =>
+        : (results ?? []).map(({ component, rejection }) =>
             rejection === null
               ? ok(`${host}/${component}`, 0, 'Java starts with the jvmOptions')
               : crit(

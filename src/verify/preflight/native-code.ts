@@ -47,6 +47,8 @@ function judgeNoexec(host: string, mount: string, placed: readonly PlacedInstanc
     `${mount} is mounted noexec, so native libraries cannot be loaded: records compressed with ${codecs} will be rejected. ` +
     'A Kafka tool that you run by hand, also from a remedy, needs "sh bin/kafka-run-class.sh CLASS" instead of its own script';
   const fix = `Remount ${mount} on ${host} without noexec, or set paths.home to a directory on another file system.`;
+  if (placed.some(({ instance }) => instance.javaBundle !== undefined))
+    return crit(host, mount, `${mount} is mounted noexec, so the Java of java.bundle cannot start`, fix);
   if (!runsExecutors) return warn(host, mount, problem, fix);
   if (executorScript === null)
     return warn(

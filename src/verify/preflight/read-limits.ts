@@ -6,6 +6,7 @@ import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { instancesPlacedOnHost } from './hosts.js';
 import type { HostName } from '../../model/cluster.js';
+import { installedJavaOf } from '../../model/queries/java.js';
 
 /** Process limits and system settings of a host, and the result of starting its Java. */
 export interface HostOsLimits {
@@ -42,7 +43,9 @@ export async function readHostOsLimits(facts: HostFacts, resolved: ResolvedClust
   const directories = [
     ...new Set(instancesPlacedOnHost(resolved, facts.host).flatMap(({ layout }) => layout.dataDirs.map(({ path }) => path))),
   ];
-  const args = [facts.java?.home ?? '', largest, ...directories];
+  const [first] = instancesPlacedOnHost(resolved, facts.host);
+  const java = first === undefined ? facts.java : installedJavaOf(first.instance, facts);
+  const args = [java?.home ?? '', largest, ...directories];
   const session = live.session(facts.host);
   const outcome = await session.run(loadRemoteScript('reach-limits'), args, { deadlineMs: OS_LIMITS_READ_TIMEOUT_MS, signal: live.signal });
   const { stdout } = requireScriptSuccess(session, outcome, 'report its process limits');

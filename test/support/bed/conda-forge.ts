@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { findInPath } from '../../../scripts/tools.mjs';
 import type { Availability } from './bed.js';
@@ -38,4 +38,16 @@ export async function condaJdk(major: number): Promise<string> {
 /** The path of a `node` executable. */
 export async function condaNode(major: number): Promise<string> {
   return join(await install('nodejs', major, []), 'bin', 'node');
+}
+
+const PACK =
+  '[ -e "$0" ] || { tar -c --dereference --exclude=jmods --exclude=src.zip -C "$1" "$2" | gzip -1 >"$0.part" && mv "$0.part" "$0"; }';
+
+/** The path of a tar.gz of that JDK, in the layout of a vendor's archive. */
+export async function condaJdkArchive(major: number): Promise<string> {
+  const home = await condaJdk(major);
+  const archive = join(testCache(), 'conda-forge', `openjdk-${major}.tar.gz`);
+  const args = [archive, dirname(home), basename(home)];
+  await execa('flock', [`${archive}.lock`, 'bash', '-o', 'pipefail', '-c', PACK, ...args], { timeout: INSTALL_MS });
+  return archive;
 }

@@ -38,7 +38,6 @@ const spec: ComponentSpec = {
   keys: { of: 'the heartbeat producer', known: {}, owned: {}, patterns: [] },
   softwareDirs: () => [],
   minJava: 17,
-  maxJava: null,
   deployedConfig: null,
   metrics: { key: 'heartbeatPort', port: 9499, of: 'the heartbeat producers' },
   acls: () => ({ read: [], write: [TOPIC], groups: [], transactions: [] }),

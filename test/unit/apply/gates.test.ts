@@ -48,6 +48,7 @@ function contextOf(kafka: Partial<ComponentRuntime>, allow: readonly Risk['name'
     createAdmin,
     runtimeOf: (component: ComponentName) => (component === 'kafka' ? { ...stub, ...kafka } : runtimeOf(component)),
     serviceFailure: () => Promise.resolve(null),
+    tryJava: () => Promise.resolve(null),
     clock: instantClock(),
     holder: currentProcessAsLockHolder,
     isDead: isLockHolderDead,

@@ -51,7 +51,11 @@ describe('withoutComments', () => {
     for (const path of paths) {
       const name = path.replace('/visitors', '.visitors');
       // That placeholder is empty unless a user has a certificate, which no earlier release allows. The golden files show it.
-      const template = readTemplate(path).replace('${moreProtocols}', '');
+      const template = readTemplate(path)
+        .replace('${moreProtocols}', '')
+        // Another way to name the same Java restarts nothing; see java-home.test.ts.
+        .replace('JAVA_HOME=${javaHome} || exit 1\nexport JAVA_HOME\n', '')
+        .replace('"$JAVA_HOME/bin/java"', '${java}');
       expect(withoutComments(name, template), path).toBe(withoutComments(name, git('show', `${RELEASE}:templates/${path}`)));
     }
   });

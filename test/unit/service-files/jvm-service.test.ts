@@ -148,13 +148,16 @@ describe('start script of a component with data', () => {
 describe('tools.env', () => {
   it('can be read by any shell', () => {
     const home = join(root, "to ol's");
-    const layout = layoutOf(resolvedFor({ hosts: [{ address: '127.0.0.1', home }] }), 'kafka', '127.0.0.1');
+    const java = { ...JAVA_17, home: join(home, 'jdk') };
+    mkdirSync(join(java.home, 'bin'), { recursive: true });
+    writeFileSync(join(java.home, 'bin', 'java'), '', { mode: 0o755 });
+    const layout = layoutOf(resolvedFor({ hosts: [{ address: '127.0.0.1', home }], java }), 'kafka', '127.0.0.1');
     write(layout);
     const script = '. "$1" && printf "%s\\n" "$JAVA_HOME" "$LOG_DIR" "$KAFKA_LOG4J_OPTS"';
     for (const [shell, ...args] of SHELLS.filter(isInstalled)) {
       const output = execFileSync(shell, [...args, '-c', script, 'sh', join(home, '.fams-ops/fams/conf/tools.env')], { encoding: 'utf8' });
       expect(output.split('\n')).toEqual([
-        '/usr/lib/jvm/java-17',
+        java.home,
         join(home, '.fams-ops/fams/log'),
         `-Dlog4j.configuration=${fileUrl(join(home, '.fams-ops/fams/conf/tools-log4j.properties'))}`,
         '',
@@ -195,7 +198,10 @@ describe('fingerprint', () => {
     const of = (component: 'zookeeper' | 'kafka'): string => {
       const { files, service } = layoutOf(article, component, '192.168.1.1');
       const watched = files.filter(({ path }) => service.watched.includes(path));
-      return fingerprintFiles(watched.map(({ path, text }) => ({ path, text: withoutComments(path, text) })));
+      // Another way to name the same Java restarts nothing; see java-home.test.ts.
+      const asReleased = (text: string): string =>
+        text.replace(/^JAVA_HOME=.*\nexport JAVA_HOME\n/m, '').replace('"$JAVA_HOME/bin/java"', `${JAVA_17.home}/bin/java`);
+      return fingerprintFiles(watched.map(({ path, text }) => ({ path, text: withoutComments(path, asReleased(text)) })));
     };
     expect(of('zookeeper')).toBe('31cb22a760aea0f34f56569185f6380f5b456fbd540446fd792dbf40e0399fd0');
     expect(of('kafka')).toBe('30b187f1be49bb6d4a478842b2df7f8125d874d6e8852c4ef5d81128ad97a3ae');

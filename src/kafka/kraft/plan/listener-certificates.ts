@@ -31,7 +31,7 @@ export function reloadableListener({ instance, running }: PlacedInstance, chain:
   return listener !== null && chainCoversName(chain, listener.name) ? listener : null;
 }
 
-const willRestart = ({ layout }: PlacedInstance, facts: HostFacts): boolean => !runsPlannedFiles(layout, facts);
+const willRestart = (placed: PlacedInstance, facts: HostFacts): boolean => !runsPlannedFiles(placed, facts);
 
 /** A broker starts with its previous certificate if that still works, because only a reload can be rolled back. */
 function listenerAfterStart(

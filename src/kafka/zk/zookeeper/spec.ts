@@ -71,7 +71,6 @@ export const zookeeperSpec: ComponentSpec = {
   keys: zookeeperConfigKeys,
   softwareDirs: kafkaDistributionDirs,
   minJava: 8,
-  maxJava: null,
   deployedConfig: zookeeperConfigReader,
   layout,
 };

@@ -27,7 +27,6 @@ export const spark13Generation: SparkGeneration = {
   jobs: 'spark-1.3',
   keys: spark13ConfigKeys,
   minJava: 8,
-  maxJava: null,
   javaOptions: spark13JavaOptions,
   environment: {},
   hostOption: '--ip',

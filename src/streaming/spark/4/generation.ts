@@ -62,7 +62,6 @@ export const spark4Generation: SparkGeneration = {
   jobs: 'spark-4',
   keys: spark4ConfigKeys,
   minJava: 17,
-  maxJava: null,
   javaOptions: spark4JavaOptions,
   // Without SPARK_SCALA_VERSION, a worker looks for the build directories of a Spark source tree and fails to start executors.
   environment: { SPARK_SCALA_VERSION: '2.13' },

@@ -13,6 +13,9 @@ import { sparkGenerationOf } from '../generations.js';
 import { JOBS_JAR, streamingJobsBundle, sparkInstallDirs, sparkJarsClasspath, sparkBundle } from '../software.js';
 import { sparkAppPortRange } from '../application-ports.js';
 
+/** By default, Java starts a process through its jspawnhelper. After an update of Java, that is gone or rejects the running JVM. */
+const FORK_FLAG = '-Djdk.lang.Process.launchMechanism=FORK';
+
 export const sparkWorkerSpec: StreamingComponentSpec = {
   name: SPARK_WORKER,
   title: 'Spark worker',
@@ -37,7 +40,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   const [port, web] = [portOf(instance, 'worker'), portOf(instance, 'workerWeb')];
   const { service, files } = buildJvmService(instance, places, {
     mainClass: 'org.apache.spark.deploy.worker.Worker',
-    flags: [JIT_C1_ONLY_FLAG, ...Object.entries(settings.config).map(([key, value]) => `-D${key}=${value}`)],
+    flags: [JIT_C1_ONLY_FLAG, FORK_FLAG, ...Object.entries(settings.config).map(([key, value]) => `-D${key}=${value}`)],
     arguments: [
       ...[hostOption, host.address, '--port', String(port), '--webui-port', String(web)],
       ...(workerCores === null ? [] : ['-c', String(workerCores)]),

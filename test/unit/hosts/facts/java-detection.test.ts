@@ -6,6 +6,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { gatherFacts } from '../../../../src/hosts/facts/gather.js';
 import type { HostFactsRequest, HostFacts } from '../../../../src/model/facts.js';
 import { SHELLS, TestHost } from '../../../support/fakes/test-shells.js';
+import { TESTED_JAVA_VERSIONS } from '../../../../src/plan/resolve/java-fit.js';
 
 const TIMEOUT_MS = 180_000;
 const cleanups: (() => unknown)[] = [];
@@ -60,16 +61,16 @@ describe.each(SHELLS)('%s', (shell) => {
     symlinkSync(join(old, 'bin', 'java'), join(testHost.fakes, 'java'));
     symlinkSync(future, join(testHost.home, 'default'));
     testHost.env = { ...testHost.env, JAVA_HOME: join(testHost.home, 'default') };
-    const chosen = async (min: number, max: number | null): Promise<unknown> => {
-      const { java } = await gather(testHost, { javaRange: { min, max, tested: [] } });
+    const chosen = async (min: number, tested: readonly number[] = []): Promise<unknown> => {
+      const { java } = await gather(testHost, { javaRange: { min, tested } });
       return java?.home;
     };
-    expect(await chosen(0, 7)).toBe(old);
-    expect(await chosen(99, null)).toBe(future);
-    expect(await chosen(0, null)).toBe(future);
-    // Neither JAVA_HOME nor the PATH is compatible, so a system installation is used if there is one.
-    if (existsSync('/usr/lib/jvm')) expect(await chosen(8, 98)).toMatch(/^\/(usr\/lib\/jvm|opt)\//);
+    expect(await chosen(0, [7])).toBe(old);
+    expect(await chosen(99)).toBe(future);
+    expect(await chosen(0)).toBe(future);
+    // Neither JAVA_HOME nor the PATH has a tested Java, so a system installation is used if there is one.
+    if (existsSync('/usr/lib/jvm')) expect(await chosen(8, TESTED_JAVA_VERSIONS)).toMatch(/^\/(usr\/lib\/jvm|opt)\//);
     // If none is compatible, the newest one is reported.
-    expect(await chosen(200, null)).toBe(future);
+    expect(await chosen(200)).toBe(future);
   });
 });

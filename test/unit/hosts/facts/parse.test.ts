@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { decodeProcNetAddress } from '../../../../src/hosts/facts/listeners.js';
 import { parseFacts } from '../../../../src/hosts/facts/parse.js';
-import { javaMajor } from '../../../../src/hosts/facts/java.js';
+import { javaMajor } from '../../../../src/model/queries/java.js';
 import type { HostFacts } from '../../../../src/model/facts.js';
 import { factsBlock as block } from '../../../support/fixtures/facts-answer.js';
 

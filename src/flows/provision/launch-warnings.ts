@@ -1,0 +1,38 @@
+// Tells before Kafka is installed what would keep `launch` from working.
+import type { AppError } from '../../errors/app-error.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
+import { filterComponents, launchedComponentFilter } from '../../plan/component-filter.js';
+import { componentSpecs } from '../../registry/specs.js';
+import type { ObservationWithReadCache } from '../../run/observe.js';
+import type { ReconcileDecision } from '../../run/reconcile/reconcile.js';
+import type { Run } from '../../run/run.js';
+import { findMissingSoftware } from '../../run/software.js';
+import { checkSoftwareAvailable } from '../doctor/software.js';
+import { addPreflightResults, changesHost } from './preflight.js';
+
+const warning = (problem: string, remedy: string): string => `warning: "fams-ops launch" will not work: ${problem}. ${remedy}`;
+
+/** Empty once the streaming tier is launched, and for a run that changes no host or is refused anyway. */
+export async function launchWarnings(
+  decision: ReconcileDecision,
+  observed: ObservationWithReadCache,
+  run: Run,
+): Promise<readonly string[]> {
+  const { resolved, facts } = observed;
+  const isLaunched = launchedComponentFilter(componentSpecs, facts.values());
+  const pending = filterComponents(resolved, (component) => !isLaunched(component));
+  const isRefused = decision.refusals.length > 0 || (decision.blockers ?? []).length > 0;
+  if (pending.placed.length === 0 || isRefused || !decision.stages.some(({ actions }) => actions.some(changesHost))) return [];
+  const blockersIn = async (scope: ResolvedCluster, probing: boolean): Promise<readonly AppError[]> =>
+    (await addPreflightResults(decision, scope, observed, probing)).blockers ?? [];
+  // Both tiers share the memory and the disks. The hosts were already probed for Kafka.
+  const [shared, own, software] = await Promise.all([blockersIn(resolved, false), blockersIn(pending, true), softwareWarnings(run)]);
+  return [...new Set([...shared, ...own].map(({ message, todo }) => warning(message, todo.join(' ')))), ...software];
+}
+
+/** Spark and the jobs jar must be on this machine, or Maven must be there to fetch them. */
+async function softwareWarnings({ cluster, options }: Run): Promise<readonly string[]> {
+  const missing = await findMissingSoftware(cluster, options);
+  const { status, message, fix } = await checkSoftwareAvailable(missing, [], options.signal);
+  return status === 'crit' ? [warning(message, fix)] : [];
+}

@@ -1,0 +1,92 @@
+// A cluster of either Kafka generation that was built by fams-ops 0.7.0 keeps its brokers and totals, and then survives updates of Java.
+import { beforeAll, expect, it } from 'vitest';
+import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { LATE_BATCHES } from '../support/bed/fams.js';
+import { hostsWith, STREAMING_ROLES } from '../support/bed/inventory.js';
+import { releaseAvailable, deployWithRelease } from '../support/bed/previous-release.js';
+import { listed, recount } from '../support/clients/recount.js';
+import { TOPIC, type StreamingGeneration } from '../support/bed/streaming-generations.js';
+import { updateJava } from '../support/faults/java-update.js';
+import { waitUntil } from '../support/runner/wait-until.js';
+
+const RELEASE = 'b7c945c0';
+const RECORDS = Array.from({ length: 1000 }, (_, i) => `record ${i}`);
+/** Warns of each process whose Java was removed. */
+const REMOVED_JAVA = ['host.java'];
+
+const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
+  hosts: 3,
+  inventory: {
+    hosts: hostsWith([voter, 'kafka'], [STREAMING_ROLES, [], []]),
+    spark: { workerCores: 2 },
+    topics: [
+      { name: TOPIC, partitions: 3 },
+      { name: 'orders', partitions: 2 },
+    ],
+    streaming: { producer: { every: '200ms', messages: [20, 40] }, calculator: { top: 200, interval: '2s', cores: 1 } },
+  },
+  deploy: 'nothing',
+  needs: releaseAvailable(RELEASE),
+});
+
+describeGenerations('upgrade from 0.7.0', options, ({ bed, generation, fams, faults, stream }) => {
+  const kafkaProcesses = async (): Promise<readonly string[]> =>
+    (await fams.processes()).filter((line) => ['kafka', generation.voter].includes(line.split(' ')[1] ?? ''));
+
+  beforeAll(async () => {
+    await updateJava(faults, 1, 1, 'with-links');
+    await deployWithRelease(RELEASE, bed, fams);
+    await stream.kcat.produce('orders', RECORDS);
+  }, 1_800_000);
+
+  it('stops no service whose start script names a Java that is gone', async () => {
+    const before = await kafkaProcesses();
+    await updateJava(faults, 2, 2, 'without-links');
+    const limit = ['--limit', bed.address(2)];
+    const restart = await fams.fail(1, 'HOST_UNFIT', 'restart', 'kafka', ...limit, '--allow', 'downtime');
+    expect(restart.what).toMatch(/kafka could not start again.*bin\/java does not exist/);
+    expect(restart.todo.join()).toContain('fams-ops provision');
+    await fams.fail(1, 'HOST_UNFIT', 'exec', '--rolling', ...limit, '--', 'true');
+    await fams.fail(5, 'RISK_REFUSED', 'stop', 'kafka', ...limit);
+    expect(await kafkaProcesses()).toEqual(before);
+  });
+
+  it('provision rewrites the start scripts and restarts nothing, also where Java was updated', async () => {
+    const before = await kafkaProcesses();
+    expect((await fams.run('plan')).result.actions.filter(({ kind }) => kind !== 'file')).toEqual([]);
+    await fams.succeedDespite(REMOVED_JAVA, 'provision');
+    expect([(await fams.run('plan')).result.actions, await kafkaProcesses()]).toEqual([[], before]);
+    await fams.succeed('restart', generation.voter, 'kafka', '--limit', bed.address(2));
+    expect((await fams.succeed('provision')).result.changes).toBe(0);
+  });
+
+  it('a broker that crashes after an update starts on the new Java, and provision leaves it running', async () => {
+    await updateJava(faults, 3, 3, 'without-links');
+    const crashed = await faults.pidOf(3, 'kafka');
+    await faults.signal(3, 'kafka', 'KILL');
+    await waitUntil('the broker to return', 240_000, async () => {
+      const { checks } = (await fams.run('verify', '--only', 'host.service,kafka.isr,kafka.registered')).result;
+      const problems = checks.filter(({ id, status }) => id.startsWith('kafka.') && status !== 'ok' && status !== 'skip');
+      return (problems.length === 0 && (await faults.pidOf(3, 'kafka')) !== crashed) || JSON.stringify(problems);
+    });
+    const before = await kafkaProcesses();
+    await fams.run('provision');
+    expect([(await fams.run('plan')).result.actions, await kafkaProcesses()]).toEqual([[], before]);
+    await fams.succeed('restart', generation.voter, 'kafka', '--limit', bed.address(3));
+    expect((await stream.kcat.consume('orders')).toSorted()).toEqual(RECORDS.toSorted());
+  });
+
+  it('the calculator keeps its totals through launch, and through a crash after an update of Java', async () => {
+    const { epoch: released } = await stream.newest();
+    await fams.succeedDespite(LATE_BATCHES, 'launch');
+    const { epoch } = await stream.listOf('a new epoch', (document) => document.epoch > released || `epoch ${document.epoch}`);
+    // The worker keeps running, and has to start an executor for the new driver.
+    await updateJava(faults, 1, 4, 'with-links');
+    await faults.signal(1, 'calculator', 'KILL');
+    await stream.listOf('a new epoch', (document) => document.epoch > epoch || `epoch ${document.epoch}`);
+    await fams.succeed('launch', '--stop', 'producer');
+    const document = await stream.caughtUp();
+    const lines = await stream.kcat.consume(TOPIC);
+    expect([document.records, document.malformed, listed(document)]).toEqual([lines.length, 0, recount(lines)]);
+  });
+});
