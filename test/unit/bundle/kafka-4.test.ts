@@ -12,7 +12,7 @@ import { lines, scriptsOf, SHELLS } from './script-helpers.js';
 const SUBFOLDER = '4/';
 const WANTED = { version: '4.4.0', scala: '2.13', sha256: null };
 
-describe.each(SHELLS)('in %s', (...shell) => {
+describe.each(SHELLS)('in %s', { tags: ['linux'] }, (...shell) => {
   it('passes arguments through unchanged, and uses separate log configs for tools and servers', () => {
     const { home, env } = scriptsOf(kafkaProduct, SUBFOLDER);
     const args = ['--topic', 'a b', '*', '', "it's $HOME"];

@@ -1,5 +1,6 @@
 // The truststore of backup --command-config, against a TLS server.
 // @module-tag openssl
+// @module-tag mvn
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -33,7 +33,7 @@ const options = (): FlowOptions => ({
   env: { XDG_CACHE_HOME: scratch() },
 });
 
-it('accepts the official Spark archive, unless the calculator needs the Kafka connector', async () => {
+it('accepts the official Spark archive, unless the calculator needs the Kafka connector', { tags: ['mvn', 'javac'] }, async () => {
   const archive = officialSpark();
   const withoutCalculator = await clusterWith('zookeeper, kafka, spark-master, spark-worker', archive);
   expect(await obtainSoftware(withoutCalculator, 'streaming', options())).toMatchObject({

@@ -1,3 +1,4 @@
+// @module-tag mvn
 import { Duplex } from 'node:stream';
 import { expect, it } from 'vitest';
 import { ByteWriter } from '../../../src/wire/bytes.js';

@@ -1,4 +1,5 @@
 // Fuzz tests for Kafka 4 responses, generated from Kafka's schemas for every API and version, and for their frames.
+// @module-tag mvn
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteReader, ByteWriter, MalformedDataError } from '../../../src/wire/bytes.js';

@@ -1,4 +1,5 @@
 // Offset reads and fetches from a broker that the metadata names as the leader before it serves the partition.
+// @module-tag mvn
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { KafkaErrorName } from '../../../../../src/wire/kafka-4/errors.js';
 import { errorCodeOf, startFakeKafka4, type FakeKafka4, type Handlers } from '../../../../support/fakes/fake-kafka-4.js';

@@ -1,4 +1,5 @@
 // The configs and groups of a cluster that fams-ops does not manage, when parts of them cannot be read.
+// @module-tag mvn
 import { expect, it, onTestFinished } from 'vitest';
 import { readGroupsWithOffsets } from '../../../../../src/kafka/live/consumer-groups.js';
 import type { ProtocolStruct } from '../../../../../src/wire/kafka-4/codec.js';

@@ -1,4 +1,5 @@
 // Leader epochs, and the errors of fetching and producing batches as the caller sees them.
+// @module-tag mvn
 import { describe, expect, it, onTestFinished } from 'vitest';
 import {
   BatchNotWrittenError,
