@@ -53,6 +53,8 @@ export interface SparkSubmitSettings {
   /** Whether the driver serves its local files to the executors, so that a checkpoint can be local. Otherwise it needs shared storage. */
   readonly sharesFiles: boolean;
   readonly scala: string;
+  /** JVM options that only the driver of a submitted application gets. */
+  readonly javaOptions: (java: JavaFacts) => readonly string[];
 }
 
 export interface JobKafkaClientFiles {

@@ -83,6 +83,7 @@ export function sparkDriverCommand(
     ...ports.map(([key, port]) => `-D${key}=${port}`),
     // JVM options go on the command line, because the java launcher prints a notice when it uses JDK_JAVA_OPTIONS.
     ...(javaOptions(java)?.split(' ') ?? []),
+    ...submitted.javaOptions(java),
     consoleLog,
     ...splitJavaOptions(conf.get('spark.driver.extraJavaOptions') ?? ''),
     ...[

@@ -20,6 +20,10 @@ export function spark13JavaOptions({ major }: JavaFacts): string | null {
   return ['-XX:+IgnoreUnrecognizedVMOptions', ...addOpensOptions(OPENED_PACKAGES, major), ...quiet].join(' ');
 }
 
+/** Java 9 to 15 allow Hadoop's lookup of the Kerberos realm, but warn of it in the application's output. */
+const submittedJavaOptions = ({ major }: JavaFacts): readonly string[] =>
+  major >= 9 && major <= 15 ? ['--add-opens=java.security.jgss/sun.security.krb5=ALL-UNNAMED'] : [];
+
 export const spark13Generation: SparkGeneration = {
   release: '1.3.1',
   jars: 'lib',
@@ -42,7 +46,12 @@ export const spark13Generation: SparkGeneration = {
     'fams.files.port',
   ],
   consoleLog: '-Dlog4j.configuration=submitted-log4j.properties',
-  submitted: { listeners: ['fams.streaming.ProgramListener', 'fams.streaming.LostCores'], sharesFiles: true, scala: '2.10' },
+  submitted: {
+    listeners: ['fams.streaming.ProgramListener', 'fams.streaming.LostCores'],
+    sharesFiles: true,
+    scala: '2.10',
+    javaOptions: submittedJavaOptions,
+  },
   hasLegacyClient: true,
   brokerPort: 'broker',
   clientFilesOf: () => null,

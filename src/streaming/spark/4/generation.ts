@@ -72,7 +72,7 @@ export const spark4Generation: SparkGeneration = {
   logging: { template: 'spark/4/log4j2.properties', suffix: 'log4j2.properties', log4j2: true },
   programPorts: ['spark.driver.port', 'spark.driver.blockManager.port', 'spark.blockManager.port'],
   consoleLog: '-Dlog4j2.configurationFile=submitted-log4j2.properties',
-  submitted: { listeners: ['fams.streaming.ProgramListener'], sharesFiles: false, scala: '2.13' },
+  submitted: { listeners: ['fams.streaming.ProgramListener'], sharesFiles: false, scala: '2.13', javaOptions: () => [] },
   hasLegacyClient: false,
   brokerPort: INTERNAL_LISTENER.port,
   clientFilesOf: mtlsClientConfig,
