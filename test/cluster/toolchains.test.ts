@@ -24,6 +24,7 @@ const available = condaForgeAvailable();
 describe.skipIf(!available.ok)(`Maven 4 with JDK 25${available.ok ? '' : `: ${available.reason}`}`, () => {
   let dir: string;
   let jdk: string;
+  let trustStore: string;
 
   const optionsOf = (operator: string): ObtainBundleOptions => ({
     offline: false,
@@ -34,6 +35,8 @@ describe.skipIf(!available.ok)(`Maven 4 with JDK 25${available.ok ? '' : `: ${av
   beforeAll(async () => {
     dir = mkdtempSync(join(tmpdir(), 'fams-toolchains-'));
     jdk = await condaJdk(25);
+    const runtime = /runtime: (.*)/.exec((await execa('mvn', ['-B', '--version'])).stdout)?.[1] ?? jdk;
+    trustStore = join(runtime, 'lib/security/cacerts');
     const { plugin } = await newestKafkaLock();
     const args = ['-B', `${plugin}:copy`, `-Dartifact=org.apache.maven:apache-maven:${MAVEN}:tar.gz:bin`, `-DoutputDirectory=${dir}`];
     await runMaven(args, dir, { ...optionsOf('first'), purpose: 'fetch Maven 4', workaround: '' });
@@ -46,6 +49,8 @@ describe.skipIf(!available.ok)(`Maven 4 with JDK 25${available.ok ? '' : `: ${av
   function useSecondToolchain(): void {
     vi.stubEnv('PATH', [join(dir, `apache-maven-${MAVEN}`, 'bin'), process.env['PATH']].join(delimiter));
     vi.stubEnv('JAVA_HOME', jdk);
+    // The downloaded JDK does not know the CA of a TLS proxy, which the machine's own JDK does.
+    vi.stubEnv('MAVEN_OPTS', `-Djavax.net.ssl.trustStore=${trustStore} ${process.env['MAVEN_OPTS'] ?? ''}`);
     // Maven 4 would otherwise contact every repository that the POM of a dependency names.
     vi.stubEnv('MAVEN_ARGS', '-Daether.remoteRepositoryFilter.prefixes=false');
   }
