@@ -42,7 +42,7 @@ public class DriverFileServerTest {
   private FileSystem files(int port) throws IOException {
     Configuration conf = new Configuration();
     DriverFileSystem.configure(conf, "127.0.0.1", port, "secret", folder.getRoot().getPath());
-    return FileSystem.newInstance(FileSystem.getDefaultUri(conf), conf);
+    return DriverFileSystems.openDefault(conf);
   }
 
   private Socket connectWithoutToken(int port) throws IOException {

@@ -39,7 +39,7 @@ public class DriverFileSystemTest {
   private FileSystem files(String token) throws IOException {
     Configuration conf = new Configuration();
     DriverFileSystem.configure(conf, "127.0.0.1", server.port(), token, folder.getRoot().getPath());
-    return FileSystem.newInstance(FileSystem.getDefaultUri(conf), conf);
+    return DriverFileSystems.openDefault(conf);
   }
 
   private void write(String path, String text) throws IOException {
