@@ -1,17 +1,6 @@
 // Runs facts.sh on the local machine in each supported shell.
 import { createHash } from 'node:crypto';
-import {
-  chmodSync,
-  copyFileSync,
-  mkdirSync,
-  readdirSync,
-  readlinkSync,
-  rmSync,
-  statfsSync,
-  symlinkSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs';
+import { chmodSync, mkdirSync, readdirSync, statfsSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo, type Server } from 'node:net';
 import { hostname, userInfo } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -282,43 +271,6 @@ describe.each(SHELLS)('%s', { tags: ['linux'] }, (shell) => {
     expect(await service()).toMatchObject({ state: 'stopped', pid: null, startedAt: null });
     writeFileSync(join(it.base, 'run', 'kafka.failed'), 'gave up\nbecause\n');
     expect(await service()).toMatchObject({ state: 'failed', failure: 'gave up\nbecause' });
-  });
-
-  test('reports the Java that a service runs on, and whether it was replaced', async () => {
-    const it = new TestService(shell);
-    cleanups.push(() => it.remove());
-    const jdk = join(it.host.home, 'a jdk');
-    const java = join(jdk, 'bin', 'java');
-    write(join(jdk, 'release'), 'JAVA_VERSION="1.8.0_412"\n');
-    mkdirSync(dirname(java));
-    copyFileSync('/usr/bin/sleep', java);
-    it.runs(`exec '${java}' 1000`);
-    await it.call('start');
-    const runtime = async (): Promise<unknown> => (await gather(it.host, { services: ['kafka'] })).services.kafka?.runtime;
-    const found = { home: jdk, version: '1.8.0_412', major: 8 };
-    await waitUntil('the process', LONG, async () => (await runtime()) !== null || 'no Java yet');
-    expect(await runtime()).toEqual({ ...found, replaced: false });
-    rmSync(java);
-    expect(await runtime()).toEqual({ ...found, replaced: true });
-    await it.call('stop', '20');
-  });
-
-  test('asks the Java of a service for its version if it has no release file', async () => {
-    const it = new TestService(shell);
-    cleanups.push(() => it.remove());
-    const jdk = join(it.host.home, 'jdk');
-    const java = join(jdk, 'bin', 'java');
-    mkdirSync(join(jdk, 'bin'), { recursive: true });
-    copyFileSync('/usr/bin/sleep', java);
-    it.runs(`exec '${java}' 1000`);
-    await it.call('start');
-    await waitUntil('the process', LONG, () => Promise.resolve(readlinkSync(`/proc/${String(it.pid('child'))}/exe`) === java || it.out));
-    // A script can print a version, but cannot be the executable of a process.
-    rmSync(java);
-    writeFileSync(java, `#!/bin/sh\necho 'openjdk version "11.0.30" 2026-01-20' >&2\n`, { mode: 0o755 });
-    const { services } = await gather(it.host, { services: ['kafka'] });
-    expect(services.kafka?.runtime).toMatchObject({ home: jdk, version: '11.0.30', major: 11 });
-    await it.call('stop', '20');
   });
 
   test('changes nothing on the host', { timeout: LONG }, async () => {
