@@ -191,7 +191,7 @@ export const RESULTS = {
       ],
     },
     notes: [
-      '`digest` covers the files and their modes, not the compressed bytes.',
+      '`digest` covers the files and their modes, not the compressed bytes. For a jar that fams-ops builds, it covers the sources, so it does not depend on the JDK.',
       '`official` is true for the exact archive that the upstream project published.',
     ],
   },

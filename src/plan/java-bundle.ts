@@ -4,7 +4,7 @@ import type { HostFacts } from '../model/facts.js';
 import { actionHead, type Action } from '../model/plan/action.js';
 import type { PlacedInstance } from '../model/resolved.js';
 import { previousSoftwareRemoval } from '../service-files/actions.js';
-import { readScriptedJava } from '../service-files/java-home.js';
+import { scriptedJavaOf } from '../model/queries/scripted-java.js';
 import { jvmOptionsTrialOf } from '../service-files/jvm.js';
 
 /** The jvmOptions that the new Java must accept before any service is switched to it. */
@@ -14,7 +14,7 @@ export const javaTrialsOf = (placed: readonly PlacedInstance[]): readonly JavaTr
 /** Removes the earlier Java bundles that no service uses. The one that the new bundle replaces is still in use, so it stays for a rollback. */
 export function unusedJavaRemovals({ instance }: PlacedInstance, { record }: SoftwareInstallPaths, facts: HostFacts): readonly Action[] {
   const inUse = [
-    ...Object.values(facts.files).map((file) => (file.kind === 'file' ? readScriptedJava(file.text ?? '')?.home : undefined)),
+    ...Object.values(facts.files).map((file) => scriptedJavaOf(file)?.home),
     ...Object.values(facts.services).map(({ runtime }) => runtime?.home),
   ];
   const isInUse = (dir: string): boolean => inUse.some((home) => home !== undefined && `${home}/`.startsWith(`${dir}/`));

@@ -3,11 +3,12 @@
 // equivalent to. The record is a fact about two hashes, not about a process, so it stays true whenever a run is interrupted and whatever
 // has restarted since.
 import type { PlacedInstance } from '../model/resolved.js';
-import { readScriptedJava, withoutJavaHome } from './java-home.js';
+import { withoutJavaHome } from './java-home.js';
 import type { Layout, PlannedFile, ServiceDefinition } from '../model/component.js';
 import type { HostFacts } from '../model/facts.js';
 import { withoutComments } from './formats/comments.js';
 import { sha256 } from '../util/sha256.js';
+import { scriptedJavaOf } from '../model/queries/scripted-java.js';
 
 type WatchedFile = Pick<PlannedFile, 'path' | 'text'>;
 type Service = Pick<PlacedInstance, 'instance' | 'layout'>;
@@ -47,7 +48,7 @@ export function isEquivalentChange({ path, text }: WatchedFile, service: Service
 function keepsItsJava({ instance, layout }: Service, host: HostFacts): boolean {
   const { home, link } = instance.java;
   const service = host.services[instance.component];
-  const scripted = readScriptedJava(textOf(layout.service.run, host) ?? '')?.home;
+  const scripted = scriptedJavaOf(host.files[layout.service.run])?.home;
   if (scripted === (link ?? home) || service?.runtime?.home === home) return true;
   return service?.removedJava !== undefined && instance.host.java.home === null && instance.javaBundle === undefined;
 }

@@ -65,12 +65,13 @@ describeGenerations('upgrade from 0.7.0', options, ({ bed, generation, fams, fau
     const crashed = await faults.pidOf(3, 'kafka');
     await faults.signal(3, 'kafka', 'KILL');
     await waitUntil('the broker to return', 240_000, async () => {
-      const { checks } = (await fams.run('verify', '--only', 'host.service,kafka.isr,kafka.registered')).result;
-      const problems = checks.filter(({ id, status }) => id.startsWith('kafka.') && status !== 'ok' && status !== 'skip');
-      return (problems.length === 0 && (await faults.pidOf(3, 'kafka')) !== crashed) || JSON.stringify(problems);
+      const { services } = (await fams.run('status')).result;
+      const broker = services.find(({ host, component }) => host === bed.address(3) && component === 'kafka');
+      if (broker?.state !== 'running' || broker.pid === crashed) return JSON.stringify(broker);
+      return (await fams.run('verify', '--only', 'kafka.isr,kafka.registered')).code === 0 || 'not in sync';
     });
     const before = await kafkaProcesses();
-    await fams.run('provision');
+    await fams.succeedDespite([...REMOVED_JAVA, 'host.service'], 'provision');
     expect([(await fams.run('plan')).result.actions, await kafkaProcesses()]).toEqual([[], before]);
     await fams.succeed('restart', generation.voter, 'kafka', '--limit', bed.address(3));
     expect((await stream.kcat.consume('orders')).toSorted()).toEqual(RECORDS.toSorted());

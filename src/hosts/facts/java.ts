@@ -1,6 +1,6 @@
 // Pure: selects the Java installation for a host's services. The choice is deterministic, so a second run changes nothing.
 import type { JavaFacts, JavaVersionRange } from '../../model/facts.js';
-import type { ScriptedJava } from '../../service-files/java-home.js';
+import type { ScriptedJava } from '../../model/queries/scripted-java.js';
 
 /** What the active services of a host run on, or are set up to run on. */
 export interface JavaInUse {

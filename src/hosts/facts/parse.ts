@@ -9,8 +9,7 @@ import { parseServiceFacts } from './services.js';
 import { MEMINFO_PATH, parseProcFileNumber, splitConcatenatedFiles, UPTIME_PATH } from './file-contents.js';
 import { chooseJava, withStableLink, type JavaInUse } from './java.js';
 import { javaMajor } from '../../model/queries/java.js';
-import { isServiceActive } from '../../service-files/actions.js';
-import { readScriptedJava } from '../../service-files/java-home.js';
+import { scriptedJavaOf } from '../../model/queries/scripted-java.js';
 import { sum } from '../../util/collections.js';
 
 /** Local times at which the script was sent and its output arrived, in epoch ms. */
@@ -134,12 +133,10 @@ function parseJavas(records: ParsedScriptOutput): readonly JavaFacts[] {
 }
 
 function javaInUse(base: string, { services, files }: Pick<HostFacts, 'services' | 'files'>): JavaInUse {
-  const scripts = Object.entries(services).flatMap(([name, service]) =>
-    isServiceActive(service) ? [files[`${base}/bin/${name}.run`]] : [],
-  );
+  const active = Object.entries(services).filter(([, { state }]) => state === 'running' || state === 'starting');
   return {
     running: Object.values(services).flatMap(({ runtime }) => runtime?.home ?? []),
-    scripted: scripts.flatMap((file) => (file?.kind === 'file' ? (readScriptedJava(file.text ?? '') ?? []) : [])),
+    scripted: active.flatMap(([name]) => scriptedJavaOf(files[`${base}/bin/${name}.run`]) ?? []),
   };
 }
 

@@ -2,7 +2,7 @@ import type { Cluster, ComponentName, Host } from '../../model/cluster.js';
 import type { ComponentSpec, Instance, ResolvedInstances } from '../../model/component.js';
 import type { HostFacts, JavaFacts, JavaVersionRange } from '../../model/facts.js';
 import { javaMajor } from '../../model/queries/java.js';
-import { readScriptedJava } from '../../service-files/java-home.js';
+import { scriptedJavaOf } from '../../model/queries/scripted-java.js';
 import { hostDirsOf, planJavaInstall } from '../../service-files/paths.js';
 import { PLATFORMS } from '../../model/platforms.js';
 
@@ -42,7 +42,7 @@ export function javaOf(
 /** A host that has lost its Java keeps the one in its start scripts, so that they are not reported as drift too. */
 function missingJavaOf(cluster: Cluster, host: Host, facts: HostFacts | undefined): JavaFacts {
   const scripts = host.roles.map((role) => facts?.files[`${hostDirsOf(cluster, host).bin}/${role}.run`]);
-  const [scripted] = scripts.flatMap((file) => (file?.kind === 'file' ? (readScriptedJava(file.text ?? '') ?? []) : []));
+  const [scripted] = scripts.flatMap((file) => scriptedJavaOf(file) ?? []);
   const major = scripted?.major ?? ASSUMED_JAVA.major;
   return { home: host.java.home ?? scripted?.home ?? ASSUMED_JAVA.home, version: String(major), major };
 }

@@ -6,8 +6,9 @@ import type { JavaTrial } from '../../model/component.js';
 import { componentsRestartedBy, type Action, type Risk, type Stage } from '../../model/plan/action.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { deployCommandOf } from '../../registry/specs.js';
-import { javaHomeScriptPath, readScriptedJava } from '../../service-files/java-home.js';
+import { javaHomeScriptPath } from '../../service-files/java-home.js';
 import type { ClusterObservation } from '../observe.js';
+import { scriptedJavaOf } from '../../model/queries/scripted-java.js';
 
 export interface JavaGuardResult {
   readonly stages: readonly Stage[];
@@ -72,8 +73,7 @@ function trialOfDeployedScript(
   const hostFacts = facts.get(host);
   if (placed === undefined || hostFacts?.services[component]?.state !== 'running') return null;
   const { run, base } = placed.layout.service;
-  const file = hostFacts.files[run];
-  const java = file?.kind === 'file' ? readScriptedJava(file.text ?? '') : null;
+  const java = scriptedJavaOf(hostFacts.files[run]);
   if (java === null || actions.some((action) => action.host === host && replacesJavaOf(placed, action))) return null;
   const { home, major, options } = java;
   return { home, options, ...(major !== null && { finder: { script: javaHomeScriptPath(`${base}/bin`), major } }) };

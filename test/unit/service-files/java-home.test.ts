@@ -14,7 +14,7 @@ import { planProvision } from '../../../src/plan/plan.js';
 import { resolveCluster } from '../../../src/plan/resolve/resolve.js';
 import { digestFileOf, fingerprintFiles } from '../../../src/service-files/fingerprint.js';
 import { readTemplate } from '../../../src/service-files/formats/templates.js';
-import { readScriptedJava } from '../../../src/service-files/java-home.js';
+import { scriptedJavaOf } from '../../../src/model/queries/scripted-java.js';
 import { SHELLS, TestHost } from '../../support/fakes/test-shells.js';
 import { clusterFor, fileOf, freshHost, provisioned, runningService } from '../../support/fixtures/facts.js';
 
@@ -104,7 +104,7 @@ describe.each([
 
   it('reads their Java back', () => {
     const { layout } = resolvedWith(OLD).placed[0] ?? expect.fail('no service');
-    const java = readScriptedJava(edit(layout.files.find(({ path }) => path === layout.service.run)?.text ?? ''));
+    const java = scriptedJavaOf(hostWith(edit, {}).files[layout.service.run]);
     expect([java?.home, java?.options.includes('-XX:+UseG1GC'), java?.options.includes('-cp')]).toEqual([OLD.home, true, false]);
   });
 
