@@ -11,8 +11,8 @@ import { waitUntil } from '../support/runner/wait-until.js';
 
 const RELEASE = 'b7c945c0';
 const RECORDS = Array.from({ length: 1000 }, (_, i) => `record ${i}`);
-/** Warns of each process whose Java was removed. */
-const REMOVED_JAVA = ['host.java'];
+/** A process runs on a removed Java until its restart, and the streaming tier has its old files until `launch`. */
+const PENDING = ['host.java', 'host.config', 'host.bundle'];
 
 const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
   hosts: 3,
@@ -54,7 +54,7 @@ describeGenerations('upgrade from 0.7.0', options, ({ bed, generation, fams, fau
   it('provision rewrites the start scripts and restarts nothing, also where Java was updated', async () => {
     const before = await kafkaProcesses();
     expect((await fams.run('plan')).result.actions.filter(({ kind }) => kind !== 'file')).toEqual([]);
-    await fams.succeedDespite(REMOVED_JAVA, 'provision');
+    await fams.succeedDespite(PENDING, 'provision');
     expect([(await fams.run('plan')).result.actions, await kafkaProcesses()]).toEqual([[], before]);
     await fams.succeed('restart', generation.voter, 'kafka', '--limit', bed.address(2));
     expect((await fams.succeed('provision')).result.changes).toBe(0);
@@ -71,7 +71,7 @@ describeGenerations('upgrade from 0.7.0', options, ({ bed, generation, fams, fau
       return (await fams.run('verify', '--only', 'kafka.isr,kafka.registered')).code === 0 || 'not in sync';
     });
     const before = await kafkaProcesses();
-    await fams.succeedDespite([...REMOVED_JAVA, 'host.service'], 'provision');
+    await fams.succeedDespite([...PENDING, 'host.service'], 'provision');
     expect([(await fams.run('plan')).result.actions, await kafkaProcesses()]).toEqual([[], before]);
     await fams.succeed('restart', generation.voter, 'kafka', '--limit', bed.address(3));
     expect((await stream.kcat.consume('orders')).toSorted()).toEqual(RECORDS.toSorted());
