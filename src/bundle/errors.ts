@@ -14,7 +14,7 @@ export function bundleMissingError(problem: string, where: ErrorLocation, todo: 
 }
 
 export const missingArchiveRemedy = (product: SoftwareProduct, wanted: Pick<RequiredRelease, 'version' | 'scala'>): string =>
-  product.missingRemedy ??
+  product.archiveRemedy ??
   `Set ${product.name}.bundle to the path or URL of the official archive (${product.officialArchiveName(wanted)}), or to auto to assemble it with Maven.`;
 
 /** Names no package of a fixed version on Debian, where each release has other ones. RHEL 10 has no Java 17, and RHEL 8 to 10 all have 21. */

@@ -47,8 +47,8 @@ export interface SoftwareProduct {
   readonly officialChecksums: ArchiveChecksums;
   /** The remedy for a failed download, for a product without a `bundle` key in the inventory. */
   readonly downloadWorkaround?: string;
-  /** The remedy for a missing archive, for a product that cannot be assembled. */
-  readonly missingRemedy?: string;
+  /** The remedy for a missing or unsuitable archive, for a product that has no single official one. */
+  readonly archiveRemedy?: string;
   /** The files, relative to the top-level directory, whose content `recognise` needs. */
   readonly inspectedFiles?: readonly string[];
   /** Whether the jars of a release without a shipped lock file can be resolved with Maven. */

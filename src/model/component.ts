@@ -162,6 +162,8 @@ export interface JavaTrial {
   /** The host's java-home.sh and the major version to pass to it, if Java is to be found as a start script finds it. */
   readonly finder?: { readonly script: string; readonly major: number };
   readonly options: readonly string[];
+  /** The oldest major version that can run the service. */
+  readonly minMajor?: number;
 }
 
 export interface ResolvedInstances {

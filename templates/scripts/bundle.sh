@@ -94,8 +94,10 @@ arrived() {
 }
 
 unpack() {
+  gunzip=''
+  [ "$(head -c 2 "$archive")" != "$(printf '\037\213')" ] || gunzip=z
   # If this is interrupted, the next run removes $tree like any other leftover temporary path.
-  output=$(mkdir "$tree" 2>&1 && tar -xzpovf "$archive" -C "$tree" 2>&1 >"$tree/.names") || fail "$output"
+  output=$(mkdir "$tree" 2>&1 && tar "-x${gunzip}povf" "$archive" -C "$tree" 2>&1 >"$tree/.names") || fail "$output"
   wanted=$(grep -c -v '/$' "$tree/.names")
   # Do not count the .names file.
   unpacked=$(($(find "$tree" ! -type d | wc -l) - 1))

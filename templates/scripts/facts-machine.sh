@@ -89,8 +89,13 @@ java_version() {
   }
 }
 
+# has_classes HOME: false for a half-installed Java, whose class library is missing. As in service/java-home.sh.
+has_classes() {
+  [ ! -d "$1/lib" ] || [ -e "$1/lib/modules" ] || [ -e "$1/lib/rt.jar" ] || [ -d "$1/jre" ] || [ ! -e "$1/release" ]
+}
+
 try_java() {
-  [ -n "$1" ] && [ -x "$1/bin/java" ] && java_version "$1" || return 1
+  [ -n "$1" ] && [ -x "$1/bin/java" ] && has_classes "$1" && java_version "$1" || return 1
   line java-home "$1"
   line java-version "$version"
 }

@@ -4,7 +4,14 @@
 # the next newer one. Java 8 has no newer substitute, because later versions reject its GC logging options.
 home=$1
 wanted=$2
-if [ -x "$home/bin/java" ]; then
+
+# is_java HOME: false also for a half-installed Java, whose class library is missing.
+is_java() {
+  [ -n "$1" ] && [ -x "$1/bin/java" ] || return 1
+  [ ! -d "$1/lib" ] || [ -e "$1/lib/modules" ] || [ -e "$1/lib/rt.jar" ] || [ -d "$1/jre" ] || [ ! -e "$1/release" ]
+}
+
+if is_java "$home"; then
   printf '%s\n' "$home"
   exit 0
 fi
@@ -24,7 +31,7 @@ on_path=$(readlink -f "$(command -v java)" 2>/dev/null)
 best='' best_major=''
 # The directories that facts-machine.sh searches, and the one that held HOME.
 for found in "${on_path%/bin/java}" "${home%/*}"/* /usr/lib/jvm/* /usr/lib/jvm/*/jre /usr/java/* /opt/*; do
-  [ -n "$found" ] && [ -x "$found/bin/java" ] && major_of "$found" || continue
+  is_java "$found" && major_of "$found" || continue
   [ "$major" -eq "$wanted" ] || { [ "$wanted" -gt 8 ] && [ "$major" -gt "$wanted" ]; } || continue
   if [ -z "$best" ] || [ "$major" -lt "$best_major" ]; then best=$found best_major=$major; fi
 done

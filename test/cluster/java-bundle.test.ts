@@ -13,6 +13,8 @@ import { listed, recount } from '../support/clients/recount.js';
 import { elfProgram, writeJavaArchive } from '../support/fixtures/java-archive.js';
 
 const BUNDLES = '/home/fams/.fams-ops/fams/bundles';
+/** The streaming tier is stopped after its test. */
+const STOPPED_JOBS = ['host.service'];
 const C1 = { jvmOptions: ['-XX:TieredStopAtLevel=1'] };
 
 const options: ClusterOptions = {
@@ -132,7 +134,7 @@ describeGenerations('java.bundle', options, ({ bed, generation, fams, faults, st
     await writeInventory(java21);
     await faults.run(3, ['sh', '-c', `rm ${BUNDLES}/java-${java21.sha256?.slice(0, 12) ?? ''}/lib/jvm.cfg`]);
     await fams.fail(1, 'HOST_UNFIT', 'restart', 'kafka', '--limit', bed.address(3));
-    await fams.succeedDespite(['host.java'], 'provision');
+    await fams.succeedDespite(['host.java', ...STOPPED_JOBS], 'provision');
     await fams.succeed('restart', ...roles, '--limit', bed.address(3));
     await fams.succeed('provision');
   });

@@ -82,7 +82,7 @@ describeGenerations('upgrade from 0.7.0', options, ({ bed, generation, fams, fau
     await fams.succeedDespite(LATE_BATCHES, 'launch');
     const { epoch } = await stream.listOf('a new epoch', (document) => document.epoch > released || `epoch ${document.epoch}`);
     // The worker keeps running, and has to start an executor for the new driver.
-    await updateJava(faults, 1, 4, 'with-links');
+    await updateJava(faults, 1, 4, 'without-links');
     await faults.signal(1, 'calculator', 'KILL');
     await stream.listOf('a new epoch', (document) => document.epoch > epoch || `epoch ${document.epoch}`);
     await fams.succeed('launch', '--stop', 'producer');

@@ -44,7 +44,7 @@ export async function inspectArchive(
   } catch (error) {
     const isHtmlPage = isHtml(await readFileHead(path));
     throw toInterruptedIfAborted(
-      isHtmlPage ? bundleRefusedError(name, HTML_REASON, HTML_REMEDY) : toBundleError(name, error),
+      isHtmlPage ? bundleRefusedError(name, HTML_REASON, HTML_REMEDY) : toBundleError(product, name, error),
       signal,
       `Reading ${name}`,
     );
@@ -93,15 +93,19 @@ function recogniseContents(product: SoftwareProduct, archive: string, tree: Arch
   try {
     return product.recognise(tree.top ?? '', files, tree);
   } catch (error) {
-    throw error instanceof UnrecognisedBundleError ? bundleRefusedError(archive, error.message) : error;
+    throw error instanceof UnrecognisedBundleError ? bundleRefusedError(archive, error.message, remedyFor(product)) : error;
   }
 }
 
 const HTML_REASON = 'it is an HTML page, not an archive; a captive portal or proxy responded instead of the server';
 const HTML_REMEDY = ['Sign in to the network with a browser, then download the archive again.'];
 
-function toBundleError(archive: string, error: unknown): unknown {
-  if (error instanceof TarEntryError || error instanceof ArchiveError) return bundleRefusedError(archive, error.message);
+const remedyFor = ({ archiveRemedy }: SoftwareProduct): readonly string[] | undefined =>
+  archiveRemedy === undefined ? undefined : [archiveRemedy];
+
+function toBundleError(product: SoftwareProduct, archive: string, error: unknown): unknown {
+  if (error instanceof TarEntryError || error instanceof ArchiveError)
+    return bundleRefusedError(archive, error.message, remedyFor(product));
   const { code = '', message } = error as NodeJS.ErrnoException;
   // zlib error codes: Z_BUF_ERROR for a truncated file, Z_DATA_ERROR for a corrupt one.
   return code.startsWith('Z_') ? bundleRefusedError(archive, `its gzip data is corrupt: ${message}`) : error;

@@ -12,7 +12,7 @@ export const javaProduct: SoftwareProduct = {
   officialArchiveName: () => 'a JRE or JDK for Linux, as tar.gz',
   officialChecksums: {},
   downloadWorkaround: "Or set java.bundle to the path of a vendor's JRE or JDK for Linux (tar.gz).",
-  missingRemedy: "Set java.bundle to the path or URL of a vendor's JRE or JDK for Linux (tar.gz).",
+  archiveRemedy: "Set java.bundle to the path or URL of a vendor's JRE or JDK for Linux (tar.gz).",
   inspectedFiles: [PROGRAM, RELEASE_FILE],
 
   recognise(top, files, { heads, unpackedBytes }) {

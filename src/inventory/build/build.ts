@@ -13,7 +13,7 @@ import type {
   TlsFiles,
 } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
-import { parseSha512 } from '../schema/fields.js';
+import { parseSha256, parseSha512 } from '../schema/fields.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
 import { assignRoles, type DefaultRoleScope } from './roles.js';
 import { buildStreamingSettings } from './streaming.js';
@@ -194,7 +194,7 @@ type ArchiveKeys = Partial<Record<keyof ArchiveSource, string | null | undefined
 
 const buildArchiveSource = ({ bundle, sha256, sha512 }: ArchiveKeys, file: string, home: string): ArchiveSource => ({
   bundle: resolveBundlePath(bundle ?? 'auto', file, home),
-  sha256: sha256?.toLowerCase() ?? null,
+  sha256: typeof sha256 === 'string' ? parseSha256(sha256) : null,
   ...(typeof sha512 === 'string' && { sha512: parseSha512(sha512) ?? '' }),
 });
 

@@ -62,6 +62,12 @@ export const validateSha256 = patternValidator(
   'is not a valid SHA-256 checksum',
   'Use the 64 hexadecimal digits that sha256sum prints.',
 );
+/** Drops the file name that sha256sum prints after the digits. */
+export const parseSha256 = (text: string): string =>
+  text
+    .trim()
+    .replace(/(?<=^[0-9a-f]{64})\s+\S+$/i, '')
+    .toLowerCase();
 /** Extracts the digits from the output of sha512sum or of gpg, which puts the file name first and splits the digits into groups. */
 export function parseSha512(text: string): string | null {
   const digits = text.replace(/^[^:]*:|(?<=^\s*[0-9a-f]{128})\s.*/is, '').replace(/\s/g, '');

@@ -99,9 +99,11 @@ export const pathsSchema = z
 
 /** The checksums of the archive that a `bundle` key names. */
 export const checksumFields = (whenRequired: string, publisher: string) => ({
-  sha256: validatedStringSchema(fields.validateSha256, `SHA-256 checksum of the archive that \`bundle\` names. ${whenRequired}`, {
-    pattern: FIELD_PATTERNS.sha256,
-  })
+  sha256: validatedStringSchema(
+    (text) => fields.validateSha256(fields.parseSha256(text)),
+    `SHA-256 checksum of the archive that \`bundle\` names. ${whenRequired}`,
+    { pattern: '^[0-9a-fA-F]{64}(\\s+\\S+)?\\s*$' },
+  )
     .nullable()
     .optional(),
   sha512: validatedStringSchema(

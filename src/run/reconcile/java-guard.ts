@@ -1,4 +1,4 @@
-// Keeps a plan from stopping a service that could not start again, because its Java was removed or no longer accepts its options.
+// Keeps a plan from stopping a service that could not start again, because its Java is gone, broken or too old.
 import type { ApplyContext } from '../../apply/context.js';
 import { AppError } from '../../errors/app-error.js';
 import type { ComponentName, HostName } from '../../model/cluster.js';
@@ -9,6 +9,7 @@ import { deployCommandOf } from '../../registry/specs.js';
 import { javaHomeScriptPath } from '../../service-files/java-home.js';
 import type { ClusterObservation } from '../observe.js';
 import { scriptedJavaOf } from '../../model/queries/scripted-java.js';
+import { supportedJavaRange } from '../../plan/resolve/java-fit.js';
 
 export interface JavaGuardResult {
   readonly stages: readonly Stage[];
@@ -36,8 +37,8 @@ export async function guardAgainstBrokenJava(
     const trial = trialOfDeployedScript(action.host, component, actions, observation);
     const reason = trial === null ? null : await tryJava(live.session(action.host), trial, live.signal);
     if (reason === null) return [];
-    const problem = `${component} could not start again, because its Java does not start: ${reason}`;
-    const remedy = `Run "fams-ops ${deployCommandOf(component)}", which switches to an installed Java or says how to install one.`;
+    const problem = `${component} could not start again on its Java: ${reason}`;
+    const remedy = `Run "fams-ops ${deployCommandOf(component)}" to switch to another installed Java. If it changes nothing, reinstall this Java, or set java.home or java.bundle.`;
     return [{ action, problem, remedy }];
   };
   const stoppedBy = (action: Action): readonly ComponentName[] =>
@@ -76,7 +77,8 @@ function trialOfDeployedScript(
   const java = scriptedJavaOf(hostFacts.files[run]);
   if (java === null || actions.some((action) => action.host === host && replacesJavaOf(placed, action))) return null;
   const { home, major, options } = java;
-  return { home, options, ...(major !== null && { finder: { script: javaHomeScriptPath(`${base}/bin`), major } }) };
+  const minMajor = supportedJavaRange([component], resolved.specs).min;
+  return { home, options, minMajor, ...(major !== null && { finder: { script: javaHomeScriptPath(`${base}/bin`), major } }) };
 }
 
 const replacesJavaOf = ({ instance, layout }: PlacedInstance, action: Action): boolean =>

@@ -6,6 +6,7 @@ import type { HostFacts, ServiceFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { deployCommandOf } from '../../registry/specs.js';
 import { installJavaRemedy } from '../java-remedy.js';
+import { scriptedJavaOf } from '../../model/queries/scripted-java.js';
 
 export const hostJava = check({
   id: 'host.java',
@@ -23,7 +24,7 @@ export const hostJava = check({
       const service = hostFacts?.services[component];
       const spec = specs.find(({ name }) => name === component);
       if (hostFacts === undefined || service === undefined || spec === undefined) return [];
-      return [judgeMissingJava(placement, service, hostFacts) ?? judgeService(placement, spec, service, majors.get(component))];
+      return [judgeNextStart(placement, spec, service, hostFacts) ?? judgeService(placement, spec, service, majors.get(component))];
     });
   },
 });
@@ -44,8 +45,13 @@ function commonMajors(facts: ReadonlyMap<string, HostFacts>, placed: readonly Pl
   );
 }
 
-/** Null unless the service has lost its Java, or its start script names a directory that an update has renamed. */
-function judgeMissingJava({ instance, layout }: PlacedInstance, { state, removedJava }: ServiceFacts, host: HostFacts): Finding | null {
+/** Null unless the service has lost its Java, or would get one that is too old. */
+function judgeNextStart(
+  { instance, layout }: PlacedInstance,
+  { minJava, title }: ComponentSpec,
+  { state, removedJava }: ServiceFacts,
+  host: HostFacts,
+): Finding | null {
   const { component } = instance;
   const target = `${host.host}/${component}`;
   const deploy = ops[deployCommandOf(component)];
@@ -54,8 +60,20 @@ function judgeMissingJava({ instance, layout }: PlacedInstance, { state, removed
   if (host.java === null && instance.javaBundle === undefined) {
     const configured = instance.host.java.home;
     const fix = configured === null ? installJavaRemedy(host) : 'Correct java.home, or remove it to let fams-ops find Java.';
-    const problem = configured === null ? 'cannot start again, because the host has no Java' : `java.home has no Java: ${configured}`;
-    return warn(target, null, problem, remedy`${fix} Then run ${conditional(deploy)}.`);
+    const hasBundle = scriptedJavaOf(host.files[layout.service.run])?.home.startsWith(`${layout.service.base}/bundles/`) === true;
+    const missing = hasBundle
+      ? 'java.bundle is no longer set, and the host has no other Java'
+      : 'cannot start again, because the host has no Java';
+    return warn(
+      target,
+      null,
+      configured === null ? missing : `java.home has no Java: ${configured}`,
+      remedy`${fix} Then run ${conditional(deploy)}.`,
+    );
+  }
+  if (host.java !== null && host.java.major < minJava) {
+    const problem = `${host.java.home} has Java ${host.java.version}, but ${title} requires Java ${minJava} at its next start`;
+    return warn(target, host.java.version, problem, remedy`${installJavaRemedy(host)} Then run ${conditional(deploy)}.`);
   }
   if (removedJava === undefined) return null;
   const script = host.files[layout.service.run];

@@ -19,7 +19,7 @@ export const hostJvm = check({
 function judgeJvm(host: HostName, { exitCode, output }: NonNullable<HostOsLimits['java']>): Finding {
   const last = output.trim().split('\n').at(-1) ?? '';
   if (exitCode !== 0) {
-    const fix = `Run Java manually on ${host}. If it cannot reserve enough memory, configure smaller heaps.`;
+    const fix = `Run Java manually on ${host}. If it cannot reserve enough memory, configure smaller heaps. Otherwise, reinstall it.`;
     return crit(host, exitCode, `Java fails to start (exit code ${exitCode}): ${firstError(output)}`, fix);
   }
   if (/\b64-bit\b/i.test(output)) return ok(host, 64, last);

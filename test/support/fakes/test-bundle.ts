@@ -15,7 +15,7 @@ export interface TestBundle {
 const TOP = 'kafka_2.10-0.8.2.1';
 
 /** @param text distinguishes builds; the same text gives the same files and timestamps */
-export function testBundle(host: TestHost, text: string): TestBundle {
+export function testBundle(host: TestHost, text: string, compression: 'gzip' | 'none' = 'gzip'): TestBundle {
   const use = testUse(host.home, text);
   const from = join(host.dir, use.bundle.digest);
   const write = (path: string, content: string, mode: number): void => {
@@ -29,7 +29,7 @@ export function testBundle(host: TestHost, text: string): TestBundle {
   write('libs/a b.jar', text.repeat(50_000), 0o644);
   write('bin/kafka-topics.sh', '#!/bin/sh\n', 0o755);
   const archive = `${from}.tgz`;
-  execFileSync('tar', ['-czf', archive, '-C', from, TOP]);
+  execFileSync('tar', [compression === 'gzip' ? '-czf' : '-cf', archive, '-C', from, TOP]);
   const bytes = readFileSync(archive);
   mkdirSync(dirname(use.record), { recursive: true });
   return { use, bundles: { kafka: { archive, sha256: sha256(bytes), bytes: bytes.length } } };

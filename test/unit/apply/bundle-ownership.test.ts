@@ -47,6 +47,13 @@ describe.each(SHELLS)('%s', (shell) => {
     return done?.result === 'failed' ? done.error.message : `it was not refused: ${String(done?.result)}`;
   }
 
+  test('unpacks an uncompressed archive too', async () => {
+    const at = host();
+    const plain = testBundle(at, 'one', 'none');
+    expect(await install(at, plain)).toEqual([{ result: 'changed' }]);
+    expect((await readFacts(at, plain.use)).bundles[plain.use.dir]).toMatchObject({ kind: 'ours', intact: true });
+  });
+
   /** The same bundle as recorded by another cluster in the same home directory. */
   function forOtherCluster(at: TestHost, one: ReturnType<typeof testBundle>): ReturnType<typeof testBundle> {
     const bundles = join(at.home, '.fams-ops', 'other', 'bundles');

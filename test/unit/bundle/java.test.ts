@@ -44,6 +44,11 @@ hosts:
     ]);
   });
 
+  it('accepts the line that sha256sum prints', () => {
+    const { hosts } = parse(`cluster: fams\njava: { bundle: j.tar.gz, sha256: "${SUM}  j.tar.gz" }\nhosts: [10.0.0.1]`).cluster;
+    expect(hosts[0]?.java.bundle?.sha256).toBe(SUM);
+  });
+
   it.each([
     ['{ bundle: "https://example.org/j.tar.gz" }', 'is downloaded without a checksum'],
     ['{ bundle: j.tar.gz, home: /opt/java }', 'cannot be set together'],
@@ -70,6 +75,7 @@ describe('the archive', () => {
   it('is refused unless it is a Java for Linux', async () => {
     const program = elfProgram('x86_64', 'glibc');
     await expect(inspect(program, '21', 'jdk/Contents/Home')).rejects.toThrow('it is a Java for macOS');
+    await expect(inspect(program, '')).rejects.toMatchObject({ todo: [javaProduct.archiveRemedy] });
     await expect(inspect(program, '21', 'jdk/nested')).rejects.toThrow('jdk/bin/java is missing');
     await expect(inspect(program, '')).rejects.toThrow('has no JAVA_VERSION');
     await expect(inspect(Buffer.from('#!/bin/sh\n'))).rejects.toThrow('is not a Linux executable');

@@ -17,6 +17,7 @@ import { readTemplate } from '../../../src/service-files/formats/templates.js';
 import { scriptedJavaOf } from '../../../src/model/queries/scripted-java.js';
 import { SHELLS, TestHost } from '../../support/fakes/test-shells.js';
 import { clusterFor, fileOf, freshHost, provisioned, runningService } from '../../support/fixtures/facts.js';
+import { tryJava } from '../../../src/hosts/java-trial.js';
 
 describe.each(SHELLS)('java-home.sh in %s', (shell) => {
   /** The versions are far above those of the machine's own Java, which the script finds too. */
@@ -26,6 +27,7 @@ describe.each(SHELLS)('java-home.sh in %s', (shell) => {
     for (const [name, version] of Object.entries(installed)) {
       mkdirSync(join(host.home, name, 'bin'), { recursive: true });
       writeFileSync(join(host.home, name, 'bin', 'java'), `#!/bin/sh\necho 'openjdk version "${version}"' >&2\n`, { mode: 0o755 });
+      if (name === 'half') mkdirSync(join(host.home, name, 'lib'));
       if (name !== 'bare') writeFileSync(join(host.home, name, 'release'), `JAVA_VERSION="${version}"\n`);
     }
     const args = ['-c', readTemplate('service/java-home.sh'), 'sh', join(host.home, home), String(major)];
@@ -36,9 +38,21 @@ describe.each(SHELLS)('java-home.sh in %s', (shell) => {
   it('keeps a Java that exists', () => expect(find({ a: '91.0.1', b: '91.0.2' }, 'b', 91)).toEqual([0, 'b']));
   it('prefers the same major version', () => expect(find({ a: '92', 'b c': '91.0.2', d: '90' }, 'gone', 91)).toEqual([0, 'b c']));
   it('else takes the next newer one', () => expect(find({ a: '95', bare: '93.0.1', d: '90' }, 'gone', 91)).toEqual([0, 'bare']));
+  it('passes over a half-installed one', () => expect(find({ half: '91', b: '92' }, 'half', 91)).toEqual([0, 'b']));
   it('takes no older one', () => expect(find({ d: '90' }, 'gone', 91)).toEqual([1, '']));
   it('takes no newer one for a Java with the old GC options', () => expect(find({ a: '11.0.2' }, 'gone', 6)).toEqual([1, '']));
   it('reads the version of Java 8 and earlier', () => expect(find({ a: '1.6.0_45' }, 'gone', 6)).toEqual([0, 'a']));
+});
+
+it('a trial fails for a Java that starts but is too old', async () => {
+  const host = new TestHost(SHELLS[0] ?? 'dash');
+  onTestFinished(() => host.remove());
+  mkdirSync(join(host.home, 'bin'));
+  writeFileSync(join(host.home, 'bin', 'java'), `#!/bin/sh\necho 'openjdk version "11.0.2"' >&2\n`, { mode: 0o755 });
+  const session = host.session();
+  onTestFinished(() => session.close());
+  const trial = (minMajor: number): Promise<string | null> => tryJava(session, { home: host.home, options: [], minMajor });
+  expect([await trial(8), await trial(17)]).toEqual([null, 'it is Java 11.0.2, but Java 17 or later is required']);
 });
 
 it('splits any quoted command line into its arguments', () => {

@@ -12,6 +12,8 @@ import { sparkInventorySection } from '../section.js';
 import { sparkGenerationOf } from '../generations.js';
 import { JOBS_JAR, streamingJobsBundle, sparkInstallDirs, sparkJarsClasspath, sparkBundle } from '../software.js';
 import { sparkAppPortRange } from '../application-ports.js';
+import { quoteShellArg } from '../../../errors/shell-quote.js';
+import { fillTemplate, readTemplate } from '../../../service-files/formats/templates.js';
 
 /** By default, Java starts a process through its jspawnhelper. After an update of Java, that is gone or rejects the running JVM. */
 const FORK_FLAG = '-Djdk.lang.Process.launchMechanism=FORK';
@@ -38,6 +40,11 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   const client = clientFilesOf(HOT_LIST_JOB, instance, resolved);
   const { workerCores, workerMemory } = cluster.spark;
   const [port, web] = [portOf(instance, 'worker'), portOf(instance, 'workerWeb')];
+  const preStart = fillTemplate(readTemplate('spark/spark-worker.before'), {
+    base: quoteShellArg(places.base),
+    major: String(instance.java.major),
+  });
+  const executorJava = { path: `${places.bin}/java`, text: readTemplate('service/java.sh'), mode: 0o755 };
   const { service, files } = buildJvmService(instance, places, {
     mainClass: 'org.apache.spark.deploy.worker.Worker',
     flags: [JIT_C1_ONLY_FLAG, FORK_FLAG, ...Object.entries(settings.config).map(([key, value]) => `-D${key}=${value}`)],
@@ -47,6 +54,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
       ...['-m', workerMemory, '-d', `${scratch}/work`, masterUrl(resolved)],
     ],
     heap: settings.heap,
+    preStart: { path: `${places.bin}/${SPARK_WORKER}.before`, text: preStart, mode: 0o755 },
     configFiles: [uiAllowListFile(instance, resolved)],
     ...sparkLogConfig(SPARK_WORKER, places, resolved),
     // The jobs jar comes first to override Spark's FileAppender class with one that lets executors survive a full disk.
@@ -69,7 +77,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     dataDirs: [],
     // The jobs jar is needed for the Java agent and for drivers of submitted applications.
     bundles: [software, jobs],
-    files: [...files, ...jobClientConfigFiles(client), ...clientCaFiles(client)],
+    files: [executorJava, ...files, ...jobClientConfigFiles(client), ...clientCaFiles(client)],
     ...clientCertificates(client),
     secret: sparkSecretFileOf(instance, resolved),
     service,

@@ -48,6 +48,10 @@ describe.each(SHELLS)('%s', (shell) => {
     write(join(jre, 'bin', 'java'), '', 0o755);
     expect(await java(jre)).toEqual({ home: jre, version: '1.8.0_412', major: 8 });
     expect(await java(join(testHost.home, 'none'))).toBeNull();
+    // An interrupted update has left this Java without its class library.
+    write(join(jre, 'release'), 'JAVA_VERSION="21"\n');
+    mkdirSync(join(jre, 'lib'));
+    expect(await java(jre)).toBeNull();
   });
 
   test('picks the newest compatible Java from any location, by its real path', { timeout: TIMEOUT_MS }, async () => {
