@@ -1,7 +1,7 @@
 // A product (such as Kafka) whose bundles can be obtained. Each has an object in products/ and a folder in templates/bundle.
 import type { ArchiveChecksums } from '../model/official-archives.js';
 import type { UnpackedFile } from './identity.js';
-import type { JavaPlatform } from '../model/component.js';
+import type { JavaPlatform } from '../model/java.js';
 
 export interface RequiredRelease {
   readonly version: string;

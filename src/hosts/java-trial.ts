@@ -1,6 +1,6 @@
 // Starts a host's Java without a service, to learn beforehand whether the service could start.
 import { loadRemoteScript, requireScriptSuccess } from './session/scripts.js';
-import type { JavaTrial } from '../model/component.js';
+import type { JavaTrial } from '../model/java.js';
 import type { HostSession } from '../model/session.js';
 import { javaMajor } from '../model/queries/java.js';
 

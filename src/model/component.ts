@@ -3,6 +3,7 @@ import type { Cluster, ComponentName, ComponentSettings, Host, SoftwareVersions,
 import type { DataDirIdentity, JavaFacts } from './facts.js';
 import type { PlannedCertificate, ClusterMembershipFiles, PlannedSecret } from './membership.js';
 import type { ClusterPki, ListenerCertificateFiles } from './pki.js';
+import type { JavaPlatform } from './java.js';
 
 /** The defaults of a component's inventory section, from which its schema and settings are derived. */
 export interface InventorySectionDefaults {
@@ -147,23 +148,6 @@ export interface Instance {
   readonly java: JavaFacts;
   /** Set if fams-ops installs that Java, from `java.bundle`. */
   readonly javaBundle?: SoftwareInstallPaths;
-}
-
-/** What a Java archive was built for. */
-export interface JavaPlatform {
-  /** As `uname -m` prints it. */
-  readonly cpu: string;
-  readonly libc: 'glibc' | 'musl';
-}
-
-/** A start of Java without a service. */
-export interface JavaTrial {
-  readonly home: string;
-  /** The host's java-home.sh and the major version to pass to it, if Java is to be found as a start script finds it. */
-  readonly finder?: { readonly script: string; readonly major: number };
-  readonly options: readonly string[];
-  /** The oldest major version that can run the service. */
-  readonly minMajor?: number;
 }
 
 export interface ResolvedInstances {

@@ -1,5 +1,6 @@
 // Plans what goes with the installation of `java.bundle`.
-import type { JavaTrial, SoftwareInstallPaths } from '../model/component.js';
+import type { SoftwareInstallPaths } from '../model/component.js';
+import type { JavaTrial } from '../model/java.js';
 import type { HostFacts } from '../model/facts.js';
 import { actionHead, type Action } from '../model/plan/action.js';
 import type { PlacedInstance } from '../model/resolved.js';

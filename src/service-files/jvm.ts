@@ -2,7 +2,8 @@
 import type { ComponentSettings } from '../model/cluster.js';
 import type { JavaFacts } from '../model/facts.js';
 import type { HostDirs } from './paths.js';
-import type { Instance, JavaTrial } from '../model/component.js';
+import type { Instance } from '../model/component.js';
+import type { JavaTrial } from '../model/java.js';
 
 /** Versions with unified logging (`-Xlog`) reject most of the old GC logging flags, and vice versa. */
 const UNIFIED_LOGGING_SINCE = 9;

@@ -15,6 +15,9 @@ beforeAll(async () => {
   await sim.begin();
   const request = requested('provision');
   await runToEnd(sim.world, sim.attempt(request, 'alice'));
+  // As on the real cluster, only the contract writes. A record between two fetches would move the end offset.
+  sim.world.producing = false;
+  await sim.world.time.run(sim.world.time.sleep(60_000), LIMIT_MS);
   const [host] = sim.cluster.hosts;
   const until = async (condition: () => Promise<boolean>): Promise<void> => {
     for (let polls = 0; !(await condition()); polls++) {

@@ -58,7 +58,8 @@ export class World {
   /** Operators that are changing hosts, with their number of running scripts. */
   readonly acting = new Map<Operator, number>();
   private readonly cluster: Cluster;
-  private producing = true;
+  /** Whether the simulated clients keep writing. */
+  producing = true;
 
   constructor(cluster: Cluster, seed: number) {
     this.cluster = cluster;

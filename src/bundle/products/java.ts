@@ -1,5 +1,5 @@
 // A vendor's Java runtime for Linux, as `java.bundle` names it.
-import type { JavaPlatform } from '../../model/component.js';
+import type { JavaPlatform } from '../../model/java.js';
 import { UnrecognisedBundleError, requireExecutableScript, type SoftwareProduct } from '../product.js';
 
 const PROGRAM = 'bin/java';

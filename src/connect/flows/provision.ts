@@ -78,17 +78,10 @@ async function addConnectors(
     const hasWorker = [...facts.values()].some(({ services }) => services[CONNECT]?.state === 'running');
     return hasWorker ? { ...decision, notes: [...decision.notes, LAST_WORKER_NOTE] } : decision;
   }
-  const reachable = placedInstancesOf(resolved, CONNECT).flatMap(({ instance, layout }) => {
-    const host = facts.get(instance.host.name);
-    return host === undefined
-      ? []
-      : [
-          {
-            name: host.host,
-            isRunning: host.services[CONNECT]?.state === 'running',
-            isCurrent: runsPlannedFiles({ instance, layout }, host),
-          },
-        ];
+  const reachable = placedInstancesOf(resolved, CONNECT).flatMap((worker) => {
+    const host = facts.get(worker.instance.host.name);
+    if (host === undefined) return [];
+    return [{ name: host.host, isRunning: host.services[CONNECT]?.state === 'running', isCurrent: runsPlannedFiles(worker, host) }];
   });
   // A connector needs its files on every worker, so --limit skips it unless it includes them all.
   const host = (reachable.find(({ name }) => options.limit.length > 0 && !options.limit.includes(name)) ?? reachable[0])?.name;

@@ -7,7 +7,6 @@ import type { ObservationWithReadCache } from '../../run/observe.js';
 import type { ReconcileDecision } from '../../run/reconcile/reconcile.js';
 import type { Run } from '../../run/run.js';
 import { findMissingSoftware } from '../../run/software.js';
-import { checkSoftwareAvailable } from '../doctor/software.js';
 import { addPreflightResults, changesHost } from './preflight.js';
 
 const warning = (problem: string, remedy: string): string => `warning: "fams-ops launch" will not work: ${problem}. ${remedy}`;
@@ -33,6 +32,9 @@ export async function launchWarnings(
 /** Spark and the jobs jar must be on this machine, or Maven must be there to fetch them. */
 async function softwareWarnings({ cluster, options }: Run): Promise<readonly string[]> {
   const missing = await findMissingSoftware(cluster, options);
+  if (missing.size === 0) return [];
+  // Loaded on demand, because it needs execa.
+  const { checkSoftwareAvailable } = await import('../doctor/software.js');
   const { status, message, fix } = await checkSoftwareAvailable(missing, [], options.signal);
   return status === 'crit' ? [warning(message, fix)] : [];
 }

@@ -1,6 +1,7 @@
 // Actions are plain data: `plan` prints them, `apply` executes the same values, and the journal records them.
 import type { ComponentName, HostName, Topic, UserQuota, PasswordSource } from '../cluster.js';
-import type { JavaTrial, SoftwareInstallPaths, ServiceDefinition, PlannedFile } from '../component.js';
+import type { SoftwareInstallPaths, ServiceDefinition, PlannedFile } from '../component.js';
+import type { JavaTrial } from '../java.js';
 import type { PlannedCertificate, StorageFormatSpec } from '../membership.js';
 import type { DataDirIdentity } from '../facts.js';
 import type { AclChange } from '../acls.js';

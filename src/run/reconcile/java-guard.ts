@@ -2,7 +2,7 @@
 import type { ApplyContext } from '../../apply/context.js';
 import { AppError } from '../../errors/app-error.js';
 import type { ComponentName, HostName } from '../../model/cluster.js';
-import type { JavaTrial } from '../../model/component.js';
+import type { JavaTrial } from '../../model/java.js';
 import { componentsRestartedBy, type Action, type Risk, type Stage } from '../../model/plan/action.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { deployCommandOf } from '../../registry/specs.js';

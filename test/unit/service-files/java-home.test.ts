@@ -58,7 +58,9 @@ it('a trial fails for a Java that starts but is too old', async () => {
 it('splits any quoted command line into its arguments', () => {
   const words = fc.array(fc.string({ unit: fc.constantFrom('a', ' ', "'", '\\', '\n', '$', '"', '/') }));
   fc.assert(
-    fc.property(words, (args) => void expect(splitShellWords(args.map(quoteShellArg).join(' \\\n  '))).toEqual(args)),
+    fc.property(words, (args) => {
+      expect(splitShellWords(args.map(quoteShellArg).join(' \\\n  '))).toEqual(args);
+    }),
     { seed: 1 },
   );
 });

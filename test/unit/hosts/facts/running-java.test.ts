@@ -3,7 +3,7 @@ import { copyFileSync, mkdirSync, readlinkSync, rmSync, writeFileSync } from 'no
 import { dirname, join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { gatherFacts } from '../../../../src/hosts/facts/gather.js';
-import type { HostFacts } from '../../../../src/model/facts.js';
+import type { HostFacts, HostFactsRequest } from '../../../../src/model/facts.js';
 import { SHELLS } from '../../../support/fakes/test-shells.js';
 import { TestService } from '../../../support/fakes/test-service.js';
 import { waitUntil } from '../../../support/runner/wait-until.js';
@@ -17,7 +17,7 @@ afterEach(async () => {
 
 function gather({ host, base }: TestService): Promise<HostFacts> {
   const nothing = { files: [], dirs: [], dataDirs: [], bundles: [], names: [] };
-  const request = { home: host.home, base, javaHome: null, services: ['kafka'], ...nothing };
+  const request: HostFactsRequest = { home: host.home, base, javaHome: null, services: ['kafka'], ...nothing };
   return gatherFacts(host.session(), request, { deadlineMs: LONG, signal: new AbortController().signal });
 }
 
