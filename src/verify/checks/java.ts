@@ -24,7 +24,9 @@ export const hostJava = check({
       const service = hostFacts?.services[component];
       const spec = specs.find(({ name }) => name === component);
       if (hostFacts === undefined || service === undefined || spec === undefined) return [];
-      return [judgeNextStart(placement, spec, service, hostFacts) ?? judgeService(placement, spec, service, majors.get(component))];
+      return [
+        judgeNextStart(placement, spec, service, hostFacts) ?? judgeService(placement, spec, service, hostFacts, majors.get(component)),
+      ];
     });
   },
 });
@@ -56,10 +58,11 @@ function judgeNextStart(
   const target = `${host.host}/${component}`;
   const deploy = ops[deployCommandOf(component)];
   if (state === 'absent') return null;
+  const configured = instance.host.java.home;
+  const fix =
+    configured === null ? installJavaRemedy(host) : 'Reinstall that Java, correct java.home, or remove it to let fams-ops find Java.';
   // host.bundle reports a java.bundle that is not installed.
   if (host.java === null && instance.javaBundle === undefined) {
-    const configured = instance.host.java.home;
-    const fix = configured === null ? installJavaRemedy(host) : 'Correct java.home, or remove it to let fams-ops find Java.';
     const hasBundle = scriptedJavaOf(host.files[layout.service.run])?.home.startsWith(`${layout.service.base}/bundles/`) === true;
     const missing = hasBundle
       ? 'java.bundle is no longer set, and the host has no other Java'
@@ -67,26 +70,29 @@ function judgeNextStart(
     return warn(
       target,
       null,
-      configured === null ? missing : `java.home has no Java: ${configured}`,
+      configured === null ? missing : `java.home has no complete Java: ${configured}`,
       remedy`${fix} Then run ${conditional(deploy)}.`,
     );
   }
   if (host.java !== null && host.java.major < minJava) {
     const problem = `${host.java.home} has Java ${host.java.version}, but ${title} requires Java ${minJava} at its next start`;
-    return warn(target, host.java.version, problem, remedy`${installJavaRemedy(host)} Then run ${conditional(deploy)}.`);
+    return warn(target, host.java.version, problem, remedy`${fix} Then run ${conditional(deploy)}.`);
   }
   if (removedJava === undefined) return null;
   const script = host.files[layout.service.run];
   const isCurrent = script?.kind === 'file' && layout.files.some(({ path, text }) => path === layout.service.run && text === script.text);
   const restart = ops.restart(component, host.host);
-  const fix = isCurrent ? remedy`Restart it with ${restart}.` : remedy`Run ${deploy} to switch to the installed Java, then ${restart}.`;
-  return warn(target, null, `runs on the Java of ${removedJava}, which was removed after the process started`, fix);
+  const nextSteps = isCurrent
+    ? remedy`Restart it with ${restart}.`
+    : remedy`Run ${deploy} to switch to the installed Java, then ${restart}.`;
+  return warn(target, null, `runs on the Java of ${removedJava}, which was removed after the process started`, nextSteps);
 }
 
 function judgeService(
   { instance }: PlacedInstance,
   { minJava, title }: ComponentSpec,
   { state, pid, runtime }: ServiceFacts,
+  { java: installed }: HostFacts,
   common = 0,
 ): Finding {
   const { component, host } = instance;
@@ -98,9 +104,13 @@ function judgeService(
   const message = `runs on Java ${version} in ${home}`;
   const fix = remedy`Set java.bundle or java.home for ${host.name} in the inventory to a different Java, then run ${conditional(ops.provision)}.`;
   if (major < minJava) return warn(target, version, `${message}, but ${title} requires Java ${minJava}`, fix);
-  const isSelected = (host.java.home !== null || host.java.bundle !== undefined) && major === instance.java.major;
-  if (major !== common && !isSelected) return warn(target, version, `${message}, but other hosts use Java ${common}`, fix);
   const restart = remedy`Restart it with ${ops.restart(component, host.name)}.`;
+  const isSelected = host.java.home !== null || host.java.bundle !== undefined;
+  if (isSelected && installed !== null && version !== installed.version) {
+    const switchOver = remedy`Run ${ops[deployCommandOf(component)]}. If that restarts nothing: ${conditional(restart)}`;
+    return warn(target, version, `${message}, but the inventory selects Java ${installed.version}`, switchOver);
+  }
+  if (major !== common && !isSelected) return warn(target, version, `${message}, but other hosts use Java ${common}`, fix);
   if (replaced) return warn(target, version, `${message}, which was replaced after the process started`, restart);
   return ok(target, version, message);
 }

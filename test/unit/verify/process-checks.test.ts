@@ -40,6 +40,18 @@ describe('host.java', () => {
     expect(onN2({ state: 'stopped', pid: null, runtime: null })?.status).toBe('ok');
   });
 
+  it('warns if the service runs on another Java than the inventory selects', () => {
+    const java = { home: '/opt/selected' };
+    const placed = resolved.placed.map((one) => ({ ...one, instance: { ...one.instance, host: { ...one.instance.host, java } } }));
+    const selecting = (version: string): CheckReport | undefined => {
+      const facts = { ...withKafka('n2', { runtime: runtime() }), java: { ...java, version, major: 17 } };
+      const reports = reportsOf(hostJava, withHost(healthy(resolved), 'facts', 'n2', read(facts)), { ...resolved, placed });
+      return reports.find(({ target }) => target === 'n2/kafka');
+    };
+    expect(selecting('17.0.9')?.status).toBe('ok');
+    expect(selecting('17.0.20')?.message).toBe('runs on Java 17.0.9 in /opt/java, but the inventory selects Java 17.0.20');
+  });
+
   it('is unknown if the runtime cannot be determined', () => {
     expect(onN2({ runtime: null })).toMatchObject({ status: 'unknown', fix: 'Check "ls -l /proc/100/exe" on n2.' });
   });
