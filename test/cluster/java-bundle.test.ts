@@ -140,7 +140,7 @@ describeGenerations('java.bundle', options, ({ bed, generation, fams, faults, st
   });
 
   it('destroy removes it', async () => {
-    await fams.succeed('destroy', '--yes');
+    await fams.succeed('destroy', '--confirm', 'fams');
     for (const host of [1, 3]) expect(await faults.run(host, ['find', '/home/fams', '-name', 'java*'])).toBe('');
   });
 });
