@@ -16,7 +16,7 @@ beforeAll(async () => {
   const request = requested('provision');
   await runToEnd(sim.world, sim.attempt(request, 'alice'));
   // As on the real cluster, only the contract writes. A record between two fetches would move the end offset.
-  sim.world.producing = false;
+  sim.world.end();
   await sim.world.time.run(sim.world.time.sleep(60_000), LIMIT_MS);
   const [host] = sim.cluster.hosts;
   const until = async (condition: () => Promise<boolean>): Promise<void> => {

@@ -58,8 +58,7 @@ export class World {
   /** Operators that are changing hosts, with their number of running scripts. */
   readonly acting = new Map<Operator, number>();
   private readonly cluster: Cluster;
-  /** Whether the simulated clients keep writing. */
-  producing = true;
+  private producing = true;
 
   constructor(cluster: Cluster, seed: number) {
     this.cluster = cluster;
