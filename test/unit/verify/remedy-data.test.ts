@@ -55,7 +55,14 @@ describe('the remedies in the source', () => {
 
   it('have no command that is only text', () => {
     /** These name a command or a setting, or are in a message instead of a remedy. */
-    const mentions = ['"fams-ops restore"', '"fams-ops logs"', '"fams-ops verify"', '"provision --finalize"', '"ulimit -n"'];
+    const mentions = [
+      '"fams-ops restore"',
+      '"fams-ops logs"',
+      '"fams-ops verify"',
+      '"provision --finalize"',
+      '"ulimit -n"',
+      '"sh bin/kafka-run-class.sh CLASS"',
+    ];
     const buildsFindings = sourceFiles(() => true).filter(({ text }) =>
       /checks\/(?:findings|remedy|check)\.js|define\w+DataSource/.test(text),
     );
