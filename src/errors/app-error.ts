@@ -22,6 +22,12 @@ export interface InventoryProblem {
   readonly severity: 'error' | 'warning';
 }
 
+interface ErrorWarning {
+  readonly kind: string;
+  readonly text: string;
+  readonly needsConfirmation: boolean;
+}
+
 export interface JsonErrorOutput {
   readonly code: ErrorCode;
   readonly what: string;
@@ -31,6 +37,8 @@ export interface JsonErrorOutput {
   readonly problems?: readonly InventoryProblem[];
   /** The individual errors, if several hosts or actions failed. */
   readonly causes?: readonly JsonErrorOutput[];
+  /** The warnings of a change that was not confirmed. */
+  readonly warnings?: readonly ErrorWarning[];
 }
 
 interface Details {
@@ -38,6 +46,7 @@ interface Details {
   readonly todo: readonly string[];
   readonly problems?: readonly InventoryProblem[];
   readonly causes?: readonly AppError[];
+  readonly warnings?: readonly ErrorWarning[];
   readonly cause?: unknown;
   /** Why a login failed, for a message that has already named the host as unreachable. */
   readonly loginReason?: string | undefined;
@@ -53,6 +62,7 @@ export class AppError extends Error {
   readonly todo: readonly string[];
   readonly problems: readonly InventoryProblem[];
   readonly causes: readonly AppError[];
+  readonly warnings: readonly ErrorWarning[];
   /** The full message, for --debug, if JVM output in it was shortened; otherwise null. */
   readonly fullMessage: string | null;
   readonly loginReason: Details['loginReason'];
@@ -68,16 +78,18 @@ export class AppError extends Error {
     this.todo = details.todo;
     this.problems = details.problems ?? [];
     this.causes = details.causes ?? [];
+    this.warnings = details.warnings ?? [];
     this.loginReason = details.loginReason;
   }
 
   withTodo(...lines: readonly string[]): AppError {
-    const { where, problems, causes, cause } = this;
-    return new AppError(this.code, this.fullMessage ?? this.message, { where, problems, causes, cause, todo: [...this.todo, ...lines] });
+    const { where, problems, causes, warnings, cause } = this;
+    const todo = [...this.todo, ...lines];
+    return new AppError(this.code, this.fullMessage ?? this.message, { where, problems, causes, warnings, cause, todo });
   }
 
   toDocument(): JsonErrorOutput {
-    const { code, message: what, where, todo, exitCode, problems, causes } = this;
+    const { code, message: what, where, todo, exitCode, problems, causes, warnings } = this;
     return {
       code,
       what,
@@ -86,6 +98,7 @@ export class AppError extends Error {
       exitCode,
       ...(problems.length > 0 && { problems }),
       ...(causes.length > 0 && { causes: causes.map((cause) => cause.toDocument()) }),
+      ...(warnings.length > 0 && { warnings }),
     };
   }
 }

@@ -1,6 +1,7 @@
 // Formats the notes of a run. A note that applies to several hosts is printed once.
 import { wrapWithHangingIndent } from './terminal/wrap.js';
 import { stdoutWidth } from './verdict.js';
+import type { PlanWarning } from '../model/plan/consequence.js';
 
 const PREFIX = 'note: ';
 const HOST = /^(\S+): /;
@@ -28,3 +29,17 @@ const withoutHost = (note: string, host: string): string =>
     .split(' ')
     .filter((word) => word.replace(/[.,:;]+$/, '') !== host)
     .join(' ');
+
+const formatWarning = ({ text }: PlanWarning): string => wrapWithHangingIndent('warning: ', text, stdoutWidth());
+
+export const formatSupersededInventory = (warnings: readonly PlanWarning[]): readonly string[] =>
+  warnings.filter(({ kind }) => kind === 'superseded-inventory').map(formatWarning);
+
+/** One paragraph, with the gravest last. Warnings of kind `other` are among the notes. */
+export function formatConsequences(warnings: readonly PlanWarning[]): readonly string[] {
+  const consequences = warnings.filter(({ kind }) => kind !== 'superseded-inventory' && kind !== 'other');
+  if (consequences.length === 0) return [];
+  const grave = consequences.filter(({ needsConfirmation }) => needsConfirmation);
+  const lines = [...consequences.filter(({ needsConfirmation }) => !needsConfirmation), ...grave].map(formatWarning);
+  return [[...lines, ...(grave.length === 0 ? [] : ['Applying this plan requires a confirmation, or --yes.'])].join('\n')];
+}

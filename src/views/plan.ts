@@ -5,7 +5,7 @@ import { indentContinuationLines } from './terminal/sanitize.js';
 import type { TextStyle } from './terminal/style.js';
 import { formatTable } from './terminal/table.js';
 import { colorize as painted } from './terminal/terminal.js';
-import { formatRunNotes } from './notes.js';
+import { formatConsequences, formatRunNotes, formatSupersededInventory } from './notes.js';
 import { FEATURE_ACTION_LABELS } from '../registry/views.js';
 import { pluralize } from '../util/text.js';
 
@@ -29,7 +29,7 @@ const SUMMARY_LABELS: Readonly<Partial<Record<ActionKind, string>>> = {
   'topic-create': 'topics to create',
 };
 
-export function formatDeployPlan({ changes, actions, notes, unreachable }: DeployResult, showAll: boolean): string {
+export function formatDeployPlan({ changes, actions, notes, warnings = [], unreachable }: DeployResult, showAll: boolean): string {
   const canSummarize = ({ kind, risks }: ActionReport): boolean => SUMMARY_LABELS[kind] !== undefined && risks.length === 0;
   const summarized = showAll || actions.length <= MAX_LISTED ? [] : actions.filter(canSummarize);
   const shown = actions.filter((action) => !summarized.includes(action));
@@ -39,9 +39,11 @@ export function formatDeployPlan({ changes, actions, notes, unreachable }: Deplo
   );
   const count = changes === 0 ? 'No changes needed.' : `${pluralize(changes, 'change')} on ${pluralize(hosts(actions).length, 'host')}.`;
   return [
+    ...formatSupersededInventory(warnings),
     ...(summarized.length === 0 ? [] : [summary(summarized)]),
     ...blocks,
     ...formatRunNotes(notes),
+    ...formatConsequences(warnings),
     ...unreachable.map((host) => `${host} is unreachable, so its changes could not be planned.`),
     summarized.length === 0 ? count : `${count} Use --all to list every change with its diff.`,
   ].join('\n\n');

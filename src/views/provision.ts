@@ -7,7 +7,7 @@ import { formatTable } from './terminal/table.js';
 import { verdictForTier, verdictWithoutStreaming } from '../verify/tier.js';
 import { changeCountText, formatChangesApplied } from './actions.js';
 import { webUiLines } from './web-uis.js';
-import { formatRunNotes } from './notes.js';
+import { formatRunNotes, formatSupersededInventory } from './notes.js';
 import { formatDeployPlan } from './plan.js';
 import { formatPostChangeVerdict } from './run-verdict.js';
 import { withInventoryFlag } from './verdict.js';
@@ -58,8 +58,10 @@ function finalVerdictText(
 }
 
 export function deploySummaryText(result: Omit<DeployResult, 'next'>, inventory: string | null): string {
-  const { changes, notes, verify } = result;
+  const { changes, notes, warnings = [], verify } = result;
   return [
+    // A run that changes something has printed this before its first action.
+    ...(changes === 0 ? formatSupersededInventory(warnings) : []),
     ...formatRunNotes(notes),
     formatChangesApplied(changes),
     ...(verify === null ? [] : [finalVerdictText(result, verify, inventory)]),

@@ -21,6 +21,7 @@ import { SKIP_UNREACHABLE, type UnreachableHostPolicy } from '../../run/connecti
 import { suggestNextCommand, commandToApplyPlan } from '../../run/reconcile/next-command.js';
 import type { Reconciler } from '../../run/reconcile/reconcile.js';
 import { checkHealthAfterSettling, waitForClusterToSettle } from './settle.js';
+import type { PlanWarning } from '../../model/plan/consequence.js';
 
 export interface DeployOptions extends ClusterChangeOptions {
   readonly planOnly: boolean;
@@ -42,6 +43,8 @@ export interface DeployResult {
   readonly changes: number;
   readonly actions: readonly ActionReport[];
   readonly notes: readonly string[];
+  /** What the plan does to existing data and to clients; absent if there is nothing to warn of. */
+  readonly warnings?: readonly PlanWarning[];
   /** Nothing was planned or changed on these hosts. */
   readonly unreachable: readonly HostName[];
   /** Web UIs of the tier's running services. */
@@ -76,13 +79,14 @@ export const verifyDeployedTier =
   async (applied, run) => {
     const { kind, actions } = applied;
     const notes = [...run.warnings, ...applied.notes];
+    const warned = applied.warnings !== undefined && applied.warnings.length > 0 && { warnings: applied.warnings };
     const { name } = run.cluster;
     const unreachable = [...run.skippedHosts];
     if (kind === 'planned') {
       const changes = actions.filter(({ outcome }) => outcome === undefined).length;
       const complete = unreachable.length === 0;
       const next = commandToApplyPlan(run);
-      const result = { changes, actions, notes, unreachable, consoles: [], clients: null, aside: null, next, verify: null };
+      const result = { changes, actions, notes, ...warned, unreachable, consoles: [], clients: null, aside: null, next, verify: null };
       return { cluster: name, ok: complete, exitCode: complete ? 0 : 3, result };
     }
     const timing = { clock: run.dependencies.clock, absent: unreachable.length > 0 };
@@ -101,6 +105,6 @@ export const verifyDeployedTier =
     const streaming = tier === 'storage' ? summarizeStreamingProblems(streamingCheckReports(verdict), facts) : null;
     const next = suggestNextCommand(tier, run.cluster, resolved, streaming);
     const aside = streaming?.fix ?? null;
-    const result = { changes, actions, notes, unreachable, consoles, clients, aside, next, verify: { ...verdict, sentence } };
+    const result = { changes, actions, notes, ...warned, unreachable, consoles, clients, aside, next, verify: { ...verdict, sentence } };
     return { cluster: name, ok: exitCode === 0, exitCode, result };
   };

@@ -9,6 +9,7 @@ import type { FeatureLevels } from '../observed.js';
 import type { ListenerCertificate, ListenerCertificateFiles, ListenerEndpoint } from '../pki.js';
 import type { TopicChange } from '../kafka-admin.js';
 import type { Reassignment, UncleanElection } from './replicas.js';
+import type { Consequence } from './consequence.js';
 
 interface ActionHead {
   /** Unique in a plan and stable from run to run: `host/component/kind/what`. */
@@ -20,6 +21,8 @@ interface ActionHead {
   /** Unified diff, if the file already exists. */
   readonly diff?: string;
   readonly risks: readonly Risk[];
+  /** Those that only its planner can see. src/plan/effects.ts derives the others. */
+  readonly consequences?: readonly Consequence[];
 }
 
 /** The fields of each action kind. */

@@ -11,12 +11,11 @@ import { mergeStartStages } from '../../plan/order.js';
 import { famsOpsUpgradeNotes, famsOpsDowngradeRefusal } from '../../plan/release.js';
 import { withDependencyGates } from '../../plan/readiness-gates.js';
 import { unthrottleStages } from '../../plan/throttle.js';
-import { requireConfirmation } from '../confirm.js';
+import { Confirmations, warningsOf, type WarnedPlan } from './confirmations.js';
 import { awaitStartingBrokers, observeAfterBrokersStart } from './await-brokers.js';
 import { withClusterLock } from './locked-run.js';
 import { requireAllHostFacts, type ObservationWithReadCache } from '../observe.js';
 import type { Outcome } from '../options.js';
-import { commandLineOf } from './next-command.js';
 import { recordInHistory } from './record-history.js';
 import { createRollingRestartPacer, type RollingRestartOptions } from './pacing.js';
 import { addSparkAppRisks } from './spark-app-risks.js';
@@ -25,6 +24,7 @@ import { confirmServiceStops } from './stop-warnings.js';
 import type { Run } from '../run.js';
 import { applyHostLimit } from '../scope.js';
 import { guardAgainstBrokenJava } from './java-guard.js';
+import type { PlanWarning } from '../../model/plan/consequence.js';
 
 /** The work that a command plans from an observation. */
 export interface ReconcileDecision<S extends Stage = Stage> {
@@ -55,6 +55,7 @@ export interface ApplyResult {
   readonly observation: ObservationWithReadCache | null;
   readonly actions: readonly ActionReport[];
   readonly notes: readonly string[];
+  readonly warnings?: readonly PlanWarning[];
 }
 
 /** The command-specific steps of `reconcile`: planning the changes and verifying the result. */
@@ -74,24 +75,26 @@ export interface ReconcileOptions extends RollingRestartOptions {
 export async function reconcile<R extends object>(run: Run, reconciler: Reconciler<R>, flags: ReconcileOptions): Promise<Outcome<R>> {
   const first = await decideFirst(run, reconciler, flags);
   const { observation, notes } = first;
+  const warnings = warningsOf(first);
   if (flags.planOnly) {
     const refused =
       first.stages.length > 0 ? blockersOf(first, run, flags).map(({ message }) => `applying this plan would be refused: ${message}`) : [];
-    return reconciler.finish({ kind: 'planned', observation, actions: reports(first), notes: [...notes, ...refused] }, run);
+    return reconciler.finish({ kind: 'planned', observation, actions: reports(first), notes: [...notes, ...refused], warnings }, run);
   }
-  if (first.stages.length === 0) return reconciler.finish({ kind: 'unchanged', observation, actions: first.skipped, notes }, run);
+  if (first.stages.length === 0) return reconciler.finish({ kind: 'unchanged', observation, actions: first.skipped, notes, warnings }, run);
   requireSafeToApply(first, run, flags);
-  for (const text of first.warnings ?? []) run.options.sink({ kind: 'note', text });
-  if (first.confirmation !== undefined) await requireConfirmation(run.options, commandLineOf(run), first.confirmation);
+  const confirmations = new Confirmations();
+  await confirmations.require(first, run);
   const warned = await confirmStopsIfNeeded(first, run, flags, []);
   return withClusterLock(run, async (locked) => {
     // Another run may have changed the cluster before the lock was acquired.
     const prepared = await decide(await locked.observe(locked.options), locked, reconciler, false);
     requireSafeToApply(prepared, locked, flags);
+    await confirmations.require(prepared, locked);
     await confirmStopsIfNeeded(prepared, locked, flags, warned);
     return recordInHistory(locked, prepared, async (current) => {
-      const actions = await applyInRounds(current, reconciler, prepared, flags);
-      return reconciler.finish({ kind: 'changed', observation: null, actions, notes }, current);
+      const actions = await applyInRounds(current, { reconciler, confirmations }, prepared, flags);
+      return reconciler.finish({ kind: 'changed', observation: null, actions, notes, warnings: confirmations.shown }, current);
     });
   });
 }
@@ -117,27 +120,33 @@ const confirmStopsIfNeeded = async (
 /** A run that needs more plan-and-apply rounds than this is not converging. */
 const MAX_ROUNDS = 3;
 
+interface Planning<R extends object> {
+  readonly reconciler: Reconciler<R>;
+  readonly confirmations: Confirmations;
+}
+
 /** Plans each round from the state that the previous one left. Stops after a round that was not fully applied. */
 async function applyInRounds<R extends object>(
   run: Run,
-  reconciler: Reconciler<R>,
+  planning: Planning<R>,
   first: PreparedPlan,
   flags: ReconcileOptions,
 ): Promise<readonly ActionReport[]> {
   const done: ActionReport[] = [];
   let prepared = first;
   for (let round = 1; ; round += 1) {
-    const actions = [...(await applyPlan(run, reconciler, prepared, flags)), ...prepared.skipped];
+    const actions = [...(await applyPlan(run, planning, prepared, flags)), ...prepared.skipped];
     done.push(...actions);
     const complete = actions.every(({ outcome }) => outcome === 'changed' || outcome === 'ok');
     if (prepared.needsAnotherRound !== true || !complete || round === MAX_ROUNDS) return done;
-    prepared = await decide(await run.observe(run.options), { ...run, hasChanged: true }, reconciler, false);
+    prepared = await decide(await run.observe(run.options), { ...run, hasChanged: true }, planning.reconciler, false);
     if (prepared.stages.length === 0) return done;
     requireSafeToApply(prepared, run, flags);
+    await planning.confirmations.require(prepared, { ...run, hasChanged: true });
   }
 }
 
-interface PreparedPlan extends ReconcileDecision {
+interface PreparedPlan extends ReconcileDecision, Pick<WarnedPlan, 'consequences' | 'superseded'> {
   readonly observation: ObservationWithReadCache;
   /** Actions on hosts excluded by --limit. */
   readonly skipped: readonly ActionReport[];
@@ -203,7 +212,12 @@ function requireSafeToApply(prepared: PreparedPlan, run: Run, flags: ReconcileOp
   refuseUnacceptedRisks(prepared.stages, flags.allow);
 }
 
-function applyPlan<R extends object>(run: Run, reconciler: Reconciler<R>, prepared: PreparedPlan, { allow, ...pace }: ReconcileOptions) {
+function applyPlan<R extends object>(
+  run: Run,
+  { reconciler, confirmations }: Planning<R>,
+  prepared: PreparedPlan,
+  { allow, ...pace }: ReconcileOptions,
+) {
   const { command, cluster, options, bundles, dependencies } = run;
   const { sink, signal } = options;
   const { stages, observation } = prepared;
@@ -217,6 +231,7 @@ function applyPlan<R extends object>(run: Run, reconciler: Reconciler<R>, prepar
         todo: ['Run "fams-ops verify", fix the reported problems, then run the same command again.'],
       });
     refuseUnacceptedRisks([replanned], allow);
+    await confirmations.require(now, { ...run, hasChanged: true });
     return replanned;
   };
   const context: ApplyContext = {

@@ -1,0 +1,25 @@
+// What a change does to existing data and to clients. A run shows its consequences before it changes anything, and asks once.
+
+/**
+ * `deletes-data`: Kafka drops existing records or group offsets. `restores-access`: a retired credential works again.
+ * `removes-access`: a client loses a permission or its login. `affects-clients`: clients may fail or behave differently.
+ * `weakens-durability`: nothing is lost now, but records are less protected.
+ */
+export type ConsequenceKind = 'deletes-data' | 'restores-access' | 'removes-access' | 'affects-clients' | 'weakens-durability';
+
+export interface Consequence {
+  readonly kind: ConsequenceKind;
+  /** A sentence that names its subject. */
+  readonly text: string;
+  /** Identifies it across the plans of one run, in which the figures in `text` change. By default, its action does. */
+  readonly key?: string;
+}
+
+/** Shown before anything is changed. */
+export interface PlanWarning {
+  /** `superseded-inventory`: a later run has applied another inventory. */
+  readonly kind: ConsequenceKind | 'superseded-inventory' | 'other';
+  readonly text: string;
+  /** Whether the run asks before it makes the change, unless --yes is given. */
+  readonly needsConfirmation: boolean;
+}

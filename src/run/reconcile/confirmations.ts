@@ -1,0 +1,91 @@
+// Shows the warnings of a plan, and asks before a change that deletes data or that an outdated inventory or secret may have caused.
+import { AppError } from '../../errors/app-error.js';
+import type { Stage } from '../../model/plan/action.js';
+import type { Consequence, PlanWarning } from '../../model/plan/consequence.js';
+import type { Run } from '../run.js';
+import { commandLineOf } from './next-command.js';
+
+export interface WarnedPlan {
+  readonly stages: readonly Stage[];
+  /** Those that belong to no single action. */
+  readonly consequences?: readonly Consequence[];
+  /** Says who has applied a newer inventory. */
+  readonly superseded?: string;
+  readonly warnings?: readonly string[];
+  readonly confirmation?: string;
+}
+
+interface KeyedWarning extends PlanWarning {
+  readonly key: string;
+}
+
+function keyedWarningsOf({ stages, consequences = [], superseded, warnings = [] }: WarnedPlan): readonly KeyedWarning[] {
+  const ofActions = stages
+    .flatMap(({ actions }) => actions)
+    .flatMap(({ id, summary, consequences: own = [] }) => own.map((one) => ({ key: `${id} ${summary}`, ...one })));
+  const needsConfirmation = ({ kind }: Consequence): boolean =>
+    kind === 'deletes-data' || kind === 'restores-access' || (kind === 'removes-access' && superseded !== undefined);
+  const plain = (kind: PlanWarning['kind'], text: string): KeyedWarning => ({ kind, text, key: text, needsConfirmation: false });
+  return [
+    ...(superseded === undefined ? [] : [plain('superseded-inventory', superseded)]),
+    ...warnings.map((text) => plain('other', text.replace(/^warning: /, ''))),
+    ...[...ofActions, ...consequences].map((one) => ({
+      kind: one.kind,
+      text: one.text,
+      key: `${one.kind} ${one.key ?? one.text}`,
+      needsConfirmation: needsConfirmation(one),
+    })),
+  ];
+}
+
+/** The same text on several hosts' actions counts once. */
+const distinct = (warnings: readonly KeyedWarning[]): readonly PlanWarning[] => [
+  ...new Map(warnings.map(({ kind, text, needsConfirmation }) => [text, { kind, text, needsConfirmation }])).values(),
+];
+
+export const warningsOf = (plan: WarnedPlan): readonly PlanWarning[] => distinct(keyedWarningsOf(plan));
+
+const QUESTIONS: Readonly<Partial<Record<PlanWarning['kind'], string>>> = {
+  'deletes-data': 'deletes existing data',
+  'restores-access': 'brings back retired access',
+  'removes-access': 'takes away access that a newer inventory has granted',
+};
+
+/** Lasts for one run. A run plans again under the lock and before each late stage, and only what is new then is shown or asked. */
+export class Confirmations {
+  readonly #shown = new Map<string, KeyedWarning>();
+  #isFirstPlan = true;
+
+  get shown(): readonly PlanWarning[] {
+    return distinct([...this.#shown.values()]);
+  }
+
+  /** @throws AppError QUESTION_UNANSWERED */
+  async require(plan: WarnedPlan, run: Run): Promise<void> {
+    const { sink, questions } = run.options;
+    const isFirstPlan = this.#isFirstPlan;
+    this.#isFirstPlan = false;
+    const isNew = ({ kind, key, needsConfirmation }: KeyedWarning): boolean => {
+      const earlier = this.#shown.get(key);
+      return earlier === undefined ? isFirstPlan || kind !== 'other' : needsConfirmation && !earlier.needsConfirmation;
+    };
+    const fresh = keyedWarningsOf(plan).filter(isNew);
+    for (const warning of fresh) this.#shown.set(warning.key, warning);
+    for (const { text } of distinct(fresh)) sink({ kind: 'note', text: `warning: ${text}` });
+
+    const effects = new Set(fresh.flatMap(({ kind, needsConfirmation }) => (needsConfirmation ? (QUESTIONS[kind] ?? []) : [])));
+    const statement = effects.size === 0 ? [] : [`This change ${[...effects].join(' and ')}.`];
+    const own = isFirstPlan ? plan.confirmation : undefined;
+    if (statement.length === 0 && own === undefined) return;
+    if (await questions.confirm([...statement, own ?? 'Apply it?'].join(' '))) return;
+    const reason = questions.interactive ? [] : [`${commandLineOf(run)} requires confirmation, but the session is not interactive.`];
+    const state = run.hasChanged === true ? 'The run stopped before making this change.' : 'Nothing was changed.';
+    throw new AppError('QUESTION_UNANSWERED', [...statement, ...reason, state].join(' '), {
+      todo: [
+        ...(statement.length === 0 ? [] : ['If you do not intend this, correct the inventory, or update your checkout and its secrets.']),
+        questions.interactive ? 'To go ahead, run the command again and answer yes.' : 'Pass --yes to skip the confirmation.',
+      ],
+      warnings: this.shown,
+    });
+  }
+}
