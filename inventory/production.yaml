@@ -26,7 +26,7 @@ metrics: true
 # tls: { certificate: pki/kafka.crt, key: pki/kafka.key, ca: pki/company-ca.crt }
 
 topics:
-  - { name: orders, partitions: 12, config: { retention.ms: 604800000 } }
+  - { name: orders, partitions: 12, config: { retention.ms: 7d } }
   - { name: customers, partitions: 6, config: { cleanup.policy: compact } }
 
 users:

@@ -1,6 +1,7 @@
 // Formats a plan. Large plans are summarized by action kind, but risky actions are always listed in full.
 import type { DeployResult } from '../flows/provision/result.js';
 import type { ActionKind, ActionReport } from '../model/plan/action.js';
+import { describeConfigValue } from '../model/queries/config-units.js';
 import { indentContinuationLines } from './terminal/sanitize.js';
 import type { TextStyle } from './terminal/style.js';
 import { formatTable } from './terminal/table.js';
@@ -29,7 +30,9 @@ const SUMMARY_LABELS: Readonly<Partial<Record<ActionKind, string>>> = {
   'topic-create': 'topics to create',
 };
 
-export function formatDeployPlan({ changes, actions, notes, warnings = [], unreachable }: DeployResult, showAll: boolean): string {
+type ShownPlan = Pick<DeployResult, 'changes' | 'actions' | 'notes' | 'warnings' | 'unreachable'>;
+
+export function formatDeployPlan({ changes, actions, notes, warnings = [], unreachable }: ShownPlan, showAll: boolean): string {
   const canSummarize = ({ kind, risks }: ActionReport): boolean => SUMMARY_LABELS[kind] !== undefined && risks.length === 0;
   const summarized = showAll || actions.length <= MAX_LISTED ? [] : actions.filter(canSummarize);
   const shown = actions.filter((action) => !summarized.includes(action));
@@ -72,7 +75,13 @@ function actionLines(action: ActionReport): readonly string[] {
 
 function diffLine(line: string): string {
   const colour = line.startsWith('+') ? 'green' : line.startsWith('-') ? 'red' : undefined;
-  return `    ${colour === undefined ? line : paint(colour, line)}`;
+  return `    ${colour === undefined ? line : paint(colour, withUnit(line))}`;
+}
+
+/** Turns `+log.retention.hours=720` into `+log.retention.hours=720 (30 d)`. */
+function withUnit(line: string): string {
+  const [, key, value] = /^[-+]([\w.]+)=(-?\d+)$/.exec(line) ?? [];
+  return key === undefined || value === undefined ? line : `${line.slice(0, -value.length)}${describeConfigValue(key, value)}`;
 }
 
 const paint = (style: TextStyle, text: string): string => painted('stdout', style, text);

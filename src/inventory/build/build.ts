@@ -30,7 +30,7 @@ import type { HostEntryObject, Inventory, InventorySection } from '../schema/sch
 import type { YamlSource } from '../text/source.js';
 import { buildUsers } from './users.js';
 import { buildFeatureSettings } from '../../registry/inventory.js';
-import { formatConfigValues } from '../text/config-values.js';
+import { formatConfigValues, withPlainNumbers } from '../text/config-values.js';
 import { parseAdvertise } from '../schema/client-listener.js';
 
 export interface ClusterModelOptions {
@@ -165,7 +165,7 @@ function buildSettings(spec: ComponentSpec, host: HostEntryObject, i: number, ho
     heap: hostSection?.heap ?? shared?.heap ?? defaults.heap,
     ports: mergePorts(defaults.ports, shared, hostSection),
     dirs: Object.fromEntries(Object.entries(defaults.dirs).map(([key, fallback]) => [key, dir(key, fallback)])),
-    config: Object.fromEntries(Object.entries(texts).filter(([key]) => !defaults.configDirs.includes(key))),
+    config: withPlainNumbers(Object.fromEntries(Object.entries(texts).filter(([key]) => !defaults.configDirs.includes(key))), spec.keys),
   };
 }
 

@@ -1,7 +1,7 @@
 import { assignedSpecs } from '../../model/queries/instances.js';
 import { isCompacted, MIN_ISR_KEY, defaultMinIsr } from '../../model/queries/topics.js';
 import { PROBE_TOPIC } from '../../model/queries/internal-topics.js';
-import type { KafkaConfigRules, KafkaGeneration } from '../../kafka/index.js';
+import { kafkaReleaseOf, type KafkaConfigRules, type KafkaGeneration } from '../../kafka/index.js';
 import type { Host, Topic, Cluster } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
@@ -9,7 +9,7 @@ import { topLevelBrokerConfig } from '../text/accessors.js';
 import type { Inventory, InventoryTopicEntry } from '../schema/schema.js';
 import type { YamlSource } from '../text/source.js';
 import { featureTopicsOf } from '../../registry/inventory.js';
-import { formatConfigValues } from '../text/config-values.js';
+import { formatConfigValues, withPlainNumbers } from '../text/config-values.js';
 
 type Config = Topic['config'];
 
@@ -31,9 +31,10 @@ export function buildTopicList(
   const shared = formatConfigValues(topLevelBrokerConfig(inventory), ['kafka', 'config'], source)[MIN_ISR_KEY];
   const inherited = rules.clusterSettings(hosts)[MIN_ISR_KEY];
   const entries: readonly InventoryTopicEntry[] = inventory.topics ?? (inventory.streaming === false ? [] : INVENTORY_DEFAULTS.topics);
+  const { topicKeys } = kafkaReleaseOf(cluster.software.kafka.version);
   const declared = entries.map((topic, i): Topic => {
     const replicationFactor = topic.replicationFactor ?? defaultFactor;
-    const explicit = formatConfigValues(topic.config, ['topics', i, 'config'], source);
+    const explicit = withPlainNumbers(formatConfigValues(topic.config, ['topics', i, 'config'], source), topicKeys);
     const segmentConfig = isCompacted(explicit) ? compactedSegmentConfig(hosts, rules) : {};
     const config = { ...minIsrConfig(replicationFactor, inherited, shared), ...segmentConfig, ...explicit };
     return {

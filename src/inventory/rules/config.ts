@@ -1,6 +1,8 @@
 // Rules for `config:`. Each key must be known to the release or listed in `allowUnknown`, and each value must have the right type.
 import { nearestName } from '../../errors/nearest.js';
 import type { ConfigKey, ConfigKeyTable } from '../../model/component.js';
+import { configUnitOf, describeConfigValue } from '../../model/queries/config-units.js';
+import { convertConfigValue } from '../text/config-quantities.js';
 import { validatePlainText, type FieldValidationError } from '../schema/fields.js';
 import { formatYamlKey, type KeyPath } from '../text/path.js';
 import type { InventoryProblemCollector } from '../text/problems.js';
@@ -54,7 +56,7 @@ export function checkConfigMapping(
       problems.keyError(at, `unknown config for ${table.of}`, () => unknownKeyHint(key, rules));
     else if (Array.isArray(value) && kind?.type !== 'list') problems.error(at, 'must be a single value, not a list', 'Specify one value.');
     else {
-      problems.fault(at, validateValue(formatConfigValue(value, at, source), kind));
+      problems.fault(at, validateValue(key, formatConfigValue(value, at, source), kind));
       if (kind === undefined && allowed?.includes(key) !== true)
         problems.warning(at, `${key} is unknown to this fams-ops and is passed to ${table.of} unchecked`, unknownKeyHint(key, rules));
       if (kind?.unused !== undefined) problems.warning(at, 'has no effect', kind.unused);
@@ -62,8 +64,14 @@ export function checkConfigMapping(
   }
 }
 
-const validateValue = (text: string, kind: ConfigKey | undefined) =>
-  validatePlainText(text) ?? (kind && (validateConfigValue(text, kind) ?? excludedValueFault(text, kind)));
+function validateValue(key: string, written: string, kind: ConfigKey | undefined): FieldValidationError | undefined {
+  const { text, fault: unitFault } = convertConfigValue(key, written, kind);
+  const textFault = validatePlainText(written) ?? unitFault;
+  if (textFault !== undefined || kind === undefined) return textFault;
+  const fault = validateConfigValue(text, kind, (limit) => describeConfigValue(key, limit)) ?? excludedValueFault(text, kind);
+  if (fault === undefined || text === written) return fault;
+  return { ...fault, hint: `${written} is ${text} ${configUnitOf(key)?.name ?? ''}.` };
+}
 
 const excludedValueFault = (text: string, { except = [] }: ConfigKey): FieldValidationError | undefined =>
   except.includes(Number(text)) ? { message: `must not be ${text}` } : undefined;

@@ -5,12 +5,15 @@ import type { FieldValidationError } from '../schema/fields.js';
 const INT_MAX = 2n ** 31n - 1n;
 const LONG_MAX = 2n ** 63n - 1n;
 
-export function validateConfigValue(text: string, key: ConfigKey): FieldValidationError | undefined {
+/** Formats a limit for a message. */
+type LimitFormat = (limit: string) => string;
+
+export function validateConfigValue(text: string, key: ConfigKey, format: LimitFormat = String): FieldValidationError | undefined {
   switch (key.type) {
     case 'int':
-      return integerFault(text, key, INT_MAX);
+      return integerFault(text, key, INT_MAX, format);
     case 'long':
-      return integerFault(text, key, LONG_MAX);
+      return integerFault(text, key, LONG_MAX, format);
     case 'double':
       return doubleFault(text, key);
     case 'boolean':
@@ -36,13 +39,15 @@ function booleanFault(text: string): FieldValidationError | undefined {
   return { message: 'must be true or false', ...(suggestion !== null && { hint: `Use ${suggestion}.` }) };
 }
 
-function integerFault(text: string, { min, max }: ConfigKey, limit: bigint): FieldValidationError | undefined {
+function integerFault(text: string, { min, max }: ConfigKey, limit: bigint, format: LimitFormat): FieldValidationError | undefined {
   const lowerBound = min === undefined ? -limit - 1n : BigInt(min);
   const upperBound = max === undefined ? limit : BigInt(max);
-  if (/^-?\d{1,19}$/.test(text)) {
+  if (/^-?\d{1,19}$|^[1-9]\d{19,39}$/.test(text)) {
     const value = BigInt(text);
-    if (value < lowerBound) return { message: `must be at least ${lowerBound}` };
-    return value > upperBound ? { message: `must be at most ${upperBound}` } : undefined;
+    if (value < lowerBound) return { message: `must be at least ${format(String(lowerBound))}` };
+    return value > upperBound
+      ? { message: `must be at most ${upperBound === LONG_MAX ? upperBound : format(String(upperBound))}` }
+      : undefined;
   }
   const suggestion = /^[-+]?[\d.]+(?:[eE]\+?\d{1,2})?$|^0[xo][\da-fA-F]{1,12}$/.test(text) ? Number(text) : Number.NaN;
   const hint = Number.isSafeInteger(suggestion) && { hint: `Java cannot parse this notation. Use ${suggestion}.` };

@@ -1,4 +1,6 @@
 // Converts the values of a `config` mapping to the text that Kafka reads.
+import type { ConfigKeyTable } from '../../model/component.js';
+import { convertConfigValue } from './config-quantities.js';
 import type { YamlSource } from './source.js';
 import type { KeyPath } from './path.js';
 
@@ -18,3 +20,7 @@ export function formatConfigValues(
 ): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(config ?? {}).map(([key, value]) => [key, formatConfigValue(value, [...path, key], source)]));
 }
+
+/** Replaces units with Kafka's plain numbers, so that `30d` and `2592000000` give the same cluster. */
+export const withPlainNumbers = (config: Readonly<Record<string, string>>, { known }: ConfigKeyTable): Readonly<Record<string, string>> =>
+  Object.fromEntries(Object.entries(config).map(([key, text]) => [key, convertConfigValue(key, text, known[key]).text]));

@@ -34,7 +34,7 @@ it.each([
   ['log.cleaner.min.cleanable.ratio', '0.3', undefined],
   ['log.cleaner.min.cleanable.ratio', '1.5', 'must be between 0 and 1'],
   ['log.segment.bytes', '1048576', undefined],
-  ['log.segment.bytes', '1048575', 'must be at least 1048576'],
+  ['log.segment.bytes', '1048575', 'must be at least 1048576 (1 MiB)'],
   ['offsets.topic.replication.factor', '32768', 'must be at most 32767'],
   ['compression.type', 'zstd', undefined],
   ['compression.type', 'brotli', 'must be one of uncompressed, zstd, lz4, snappy, gzip, producer'],
