@@ -52,13 +52,27 @@ export interface SoftwareSource {
   readonly pinnedBytes?: (lockDir: string) => Promise<number | undefined>;
   /** Finds the digest without building the archive. If absent, read-only commands use `obtain` offline. */
   readonly identify?: (options: ObtainBundleOptions) => Promise<SoftwareArchiveIdentity>;
+  /** What `obtain` would assemble, from the lock file alone. Undefined if only the archive can tell. */
+  readonly pinnedIdentity?: (options: ObtainBundleOptions) => Promise<SoftwareArchiveIdentity | undefined>;
 }
 
 export const productSource = (product: SoftwareProduct, request: BundleRequest): SoftwareSource => ({
   release: { name: product.name, version: request.version, directory: product.directoryOf(request) },
   obtain: (options) => obtainBundle(product, request, options),
   pinnedBytes: (lockDir) => findLockFile(product, request, lockDir).then((lock) => lock && pinnedBytesOf(lock)),
+  pinnedIdentity: ({ lockDir }) => pinnedIdentityOf(product, request, lockDir),
 });
+
+async function pinnedIdentityOf(
+  product: SoftwareProduct,
+  request: BundleRequest,
+  lockDir: string | undefined,
+): Promise<SoftwareArchiveIdentity | undefined> {
+  // A checksum in the inventory can be verified only on the archive.
+  if (request.bundle !== 'auto' || request.sha256 !== null || request.sha512 !== undefined) return undefined;
+  const lock = await findLockFile(product, request, lockDir);
+  return lock && { ...assembledBundleIdentity(product, lock), unpackedBytes: pinnedBytesOf(lock) };
+}
 
 /** @throws AppError BUNDLE_MISSING if no archive can be obtained, BUNDLE_REFUSED if it is corrupt, unsafe or not the required release */
 export async function obtainBundle(product: SoftwareProduct, request: BundleRequest, options: ObtainBundleOptions): Promise<Bundle> {

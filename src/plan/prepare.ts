@@ -75,7 +75,14 @@ function javaActions(placed: readonly PlacedInstance[], facts: HostFacts): reado
   return install.length === 0 ? [] : [...unusedJavaRemovals(first, use, facts), ...install];
 }
 
+/** Whether the host has exactly this build, unmodified. Otherwise a `bundle` action is planned, which needs the archive. */
+export function isInstalled({ dir, bundle }: SoftwareInstallPaths, facts: HostFacts): boolean {
+  const current = facts.bundles[dir];
+  return current?.kind === 'ours' && current.digest === bundle.digest && current.intact;
+}
+
 function bundleActions(placed: PlacedInstance, use: SoftwareInstallPaths, facts: HostFacts): readonly ActionOfKind<'bundle'>[] {
+  if (isInstalled(use, facts)) return [];
   const action = (summary: string): ActionOfKind<'bundle'> => ({ ...actionBase(placed, 'bundle', use.dir), kind: 'bundle', summary, use });
   const { directory, digest } = use.bundle;
   const current = facts.bundles[use.dir];
@@ -86,7 +93,6 @@ function bundleActions(placed: PlacedInstance, use: SoftwareInstallPaths, facts:
     ];
   }
   if (current.digest !== digest) return [action(`upload and unpack ${directory} to replace a different build`)];
-  if (current.intact) return [];
   if (current.inactive === true) return [action(`switch to ${directory}, which is already installed`)];
   return [action(`upload and unpack ${directory} again: its files were modified`)];
 }

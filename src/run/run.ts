@@ -16,7 +16,7 @@ import { withProgressMessage } from './phase.js';
 import { observeCluster, type ObservationWithReadCache } from './observe.js';
 import type { FlowOptions } from './options.js';
 import { requireHostsInInventory } from './scope.js';
-import { obtainSoftware, type SoftwareBundles } from './software.js';
+import { SoftwareSupply, type SoftwareBundles } from './software.js';
 import { systemClock } from '../util/clock.js';
 import { tryJava } from '../hosts/java-trial.js';
 
@@ -32,7 +32,7 @@ export interface Run {
   readonly connections: HostConnections;
   /** Unreachable hosts that the command skips. They count as down. */
   readonly skippedHosts: ReadonlySet<HostName>;
-  /** Empty if the command installs no software. */
+  /** The archives on this machine, including all that a host lacked when it was last observed. Empty if the command installs none. */
   readonly bundles: SoftwareBundles;
   readonly dependencies: ApplyDependencies;
   /** Set once the run has changed a host, so that errors no longer claim that nothing was changed. */
@@ -78,10 +78,14 @@ export async function withCommandRun<R>(
   await validate?.(cluster);
   return withConnections(cluster, options, async (connections) => {
     requireReachableHosts(connections, options.limit, hostPolicy);
-    const bundles =
+    const software =
       installs === null
-        ? {}
-        : await withProgressMessage(options.sink, 'Fetching software', () => obtainSoftware(cluster, installs, options));
+        ? null
+        : await withProgressMessage(options.sink, 'Fetching software', () => SoftwareSupply.prepare(cluster, installs, options));
+    const inspect: Run['observe'] = (current) =>
+      withProgressMessage(current.sink, 'Inspecting hosts', () =>
+        observeCluster(cluster, connections, software?.identities ?? null, current),
+      );
     return work({
       command,
       subject,
@@ -90,12 +94,13 @@ export async function withCommandRun<R>(
       options,
       connections,
       skippedHosts: new Set(connections.failures.keys()),
-      bundles,
+      bundles: software?.bundles ?? {},
       dependencies: REAL_DEPENDENCIES,
-      observe: (current) =>
-        withProgressMessage(current.sink, 'Inspecting hosts', () =>
-          observeCluster(cluster, connections, installs === null ? null : bundles, current),
-        ),
+      observe: async (current) => {
+        const observed = await inspect(current);
+        // A download can take minutes, in which the hosts may change.
+        return (await software?.fetchLacking(observed.resolved, observed.facts, current)) === true ? inspect(current) : observed;
+      },
     });
   });
 }

@@ -13,6 +13,7 @@ import type { SoftwareArchiveIdentity, DeploymentTier } from '../model/component
 import type { FactsByHost } from '../model/facts.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { filterComponents, componentTierFilter } from '../plan/component-filter.js';
+import { isInstalled } from '../plan/prepare.js';
 import { resolveClusterFromInventory, declaredSoftwareVersions, type SoftwareBundleIds } from './assumed.js';
 import { withProgressMessage } from './phase.js';
 import type { FlowOptions } from './options.js';
@@ -24,6 +25,62 @@ type Loader<T> = (source: SoftwareSource, options: ObtainBundleOptions) => Promi
 
 const OBTAIN: Loader<Bundle> = (source, options) => source.obtain(options);
 const IDENTIFY: Loader<SoftwareArchiveIdentity> = (source, options) => (source.identify ?? source.obtain)(options);
+const IDENTIFY_PINNED: Loader<SoftwareArchiveIdentity | undefined> = async (source, options) =>
+  (source.identify ?? source.pinnedIdentity)?.(options);
+
+const fromCacheOnly = (options: FlowOptions): FlowOptions => ({ ...options, offline: true, sink: () => undefined });
+
+/** The software of a command that installs it. An archive that is not cached is fetched only once a host turns out to lack it. */
+export class SoftwareSupply {
+  /** The archives on this machine. Grows with `fetchLacking`. */
+  readonly bundles: Record<string, Bundle> = {};
+  private readonly cluster: Cluster;
+  private readonly deferred = new Map<string, SoftwareArchiveIdentity>();
+
+  private constructor(cluster: Cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Fetches at once what cannot be identified without its archive. @throws AppError BUNDLE_MISSING or BUNDLE_REFUSED */
+  static async prepare(cluster: Cluster, tier: DeploymentTier, options: FlowOptions): Promise<SoftwareSupply> {
+    const supply = new SoftwareSupply(cluster);
+    for (const name of softwareNames(resolveClusterFromInventory(cluster), tier)) await supply.fetchOrDefer(name, options);
+    return supply;
+  }
+
+  get identities(): SoftwareBundleIds {
+    return { ...Object.fromEntries(this.deferred), ...this.bundles };
+  }
+
+  /** @returns whether anything was fetched @throws AppError BUNDLE_MISSING or BUNDLE_REFUSED */
+  async fetchLacking({ placed }: Pick<ResolvedCluster, 'placed'>, facts: FactsByHost, options: FlowOptions): Promise<boolean> {
+    const lacking = placed.flatMap(({ instance, layout }) => {
+      const host = facts.get(instance.host.name);
+      return host === undefined ? [] : layout.bundles.filter((use) => !isInstalled(use, host)).map(({ bundle }) => bundle.name);
+    });
+    const names = [...this.deferred.keys()].filter((name) => lacking.includes(name));
+    for (const name of names) await this.fetch(name, options);
+    return names.length > 0;
+  }
+
+  private async fetchOrDefer(name: string, options: FlowOptions): Promise<void> {
+    const identity = await obtain(IDENTIFY_PINNED, name, this.cluster, fromCacheOnly(options));
+    if (identity === undefined) return this.fetch(name, options);
+    try {
+      await this.fetch(name, fromCacheOnly(options));
+    } catch (error) {
+      if (!(error instanceof AppError) || error.code !== 'BUNDLE_MISSING') throw error;
+      this.deferred.set(name, identity);
+    }
+  }
+
+  private async fetch(name: string, options: FlowOptions): Promise<void> {
+    const bundle = await obtain(OBTAIN, name, this.cluster, options);
+    requireConnector(bundle, this.cluster);
+    this.bundles[name] = bundle;
+    this.deferred.delete(name);
+  }
+}
 
 /** Downloads or assembles missing software unless `offline`. A null tier means both. @throws AppError BUNDLE_MISSING or BUNDLE_REFUSED */
 export async function obtainSoftware(cluster: Cluster, tier: DeploymentTier | null, options: FlowOptions): Promise<SoftwareBundles> {
@@ -47,11 +104,15 @@ export async function prefetchJava(cluster: Cluster, options: FlowOptions): Prom
 }
 
 /** Bundles that are not available locally, each with its error. Downloads nothing. */
-export async function findMissingSoftware(cluster: Cluster, options: FlowOptions): Promise<ReadonlyMap<string, AppError>> {
+export async function findMissingSoftware(
+  cluster: Cluster,
+  options: FlowOptions,
+  tier: DeploymentTier | null = null,
+): Promise<ReadonlyMap<string, AppError>> {
   const missing = new Map<string, AppError>();
-  for (const name of softwareNames(resolveClusterFromInventory(cluster), null)) {
+  for (const name of softwareNames(resolveClusterFromInventory(cluster), tier)) {
     try {
-      await obtain(OBTAIN, name, cluster, { ...options, offline: true, sink: () => undefined });
+      await obtain(OBTAIN, name, cluster, fromCacheOnly(options));
     } catch (error) {
       if (!(error instanceof AppError)) throw error;
       missing.set(name, error);
@@ -112,7 +173,7 @@ export async function identifySoftwareBundles(
   const names = softwareNames(resolveClusterFromInventory(cluster), null).filter((name) => identified[name] === undefined);
   const identities = names.map(async (name): Promise<readonly (readonly [string, SoftwareArchiveIdentity])[]> => {
     try {
-      return [[name, await obtain(IDENTIFY, name, cluster, { ...options, offline: true, sink: () => undefined })]];
+      return [[name, await obtain(IDENTIFY, name, cluster, fromCacheOnly(options))]];
     } catch (error) {
       if (!(error instanceof AppError) || error.code !== 'BUNDLE_MISSING') throw error;
       const identity = declared[name];

@@ -31,7 +31,7 @@ export async function launchWarnings(
 
 /** Spark and the jobs jar must be on this machine, or Maven must be there to fetch them. */
 async function softwareWarnings({ cluster, options }: Run): Promise<readonly string[]> {
-  const missing = await findMissingSoftware(cluster, options);
+  const missing = await findMissingSoftware(cluster, options, 'streaming');
   if (missing.size === 0) return [];
   // Loaded on demand, because it needs execa.
   const { checkSoftwareAvailable } = await import('../doctor/software.js');
