@@ -22,7 +22,7 @@ kafka: { version: 4.4.0 } # omit for Kafka 0.8.2.1 with ZooKeeper
 - Quote a version that looks like a number: YAML reads \`2.10\` as 2.1.
 - The inventory holds no secrets. Keys such as \`passwordEnv\` and \`passphraseEnv\` name environment variables.
 - \`<home>\` stands for the host's \`paths.home\`.
-- For completion and validation in an editor, add \`# yaml-language-server: $schema=schema.json\`, with the path of [schema.json](../inventory/schema.json) relative to the inventory.
+- For completion and validation in an editor, \`init\` copies [schema.json](../inventory/schema.json) beside the inventory and adds the line \`# yaml-language-server: $schema=fams-ops.schema.json\`. Copy it again after you update fams-ops.
 
 Examples: [Kafka 4](../inventory/kafka-4.yaml), [production](../inventory/production.yaml), [Kafka Connect](../inventory/connect.yaml), a [primary](../inventory/east.yaml) and its [standby](../inventory/west.yaml), [Kafka 0.8](../inventory/article.yaml), [three nodes on one machine](../inventory/local.yaml).`;
 
@@ -32,7 +32,7 @@ These are the keys that the [inventory](inventory.md) accepts under \`config:\`.
 
 - An unknown key is an error. To use one anyway, add it to \`allowUnknown\` in the same section. Topics have no \`allowUnknown\`.
 - Managed keys are derived from other settings, and cannot be set under \`config:\`.
-- Values are written as typed, except that booleans become lowercase and lists are joined with commas.
+- Values are written as typed, except that booleans become lowercase, lists are joined with commas, and [units](configuration.md#durations-and-sizes) become plain numbers.
 - fams-ops overrides some upstream defaults: see [configuration.md](configuration.md). \`fams-ops render\` shows the resulting files.`;
 
 const CONNECT_NOTE =

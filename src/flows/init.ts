@@ -1,17 +1,20 @@
 // init: writes a commented inventory for the given addresses.
-import { mkdir, open, rm, stat, type FileHandle } from 'node:fs/promises';
-import { dirname } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { mkdir, open, readFile, rm, stat, type FileHandle } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { hasErrorCode, AppError } from '../errors/app-error.js';
 import { quoteShellArg } from '../errors/shell-quote.js';
 import { resolveKafkaVersion } from '../kafka/index.js';
 import { renderStarterInventory } from '../inventory/init.js';
+import { writeFileAtomically } from '../util/atomic-write.js';
 import { packageFileUrl } from '../util/package-files.js';
 import { successOutcome, type Outcome } from '../run/options.js';
 
 export interface InitResult {
   readonly path: string;
 }
+
+/** Copied beside the inventory, because the path of the package differs on every machine that checks the inventory out. */
+const SCHEMA_COPY = 'fams-ops.schema.json';
 
 /** @throws AppError USAGE if the file already exists; it is never overwritten */
 export async function init(
@@ -20,12 +23,10 @@ export async function init(
   { name, kafka, streaming = true }: { readonly name: string; readonly streaming?: boolean; readonly kafka?: string | undefined },
 ): Promise<Outcome<InitResult>> {
   await rejectFileArguments(addresses);
-  const reference = fileURLToPath(packageFileUrl('docs/inventory.md'));
   const text = renderStarterInventory(addresses, {
     name,
     streaming,
-    reference,
-    schema: packageFileUrl('inventory/schema.json').href,
+    schema: SCHEMA_COPY,
     ...(kafka !== undefined && { kafka: resolveKafkaVersion(kafka) }),
   });
   const file = await createNewFile(path).catch((cause: unknown) => {
@@ -39,6 +40,7 @@ export async function init(
   });
   try {
     await file.writeFile(text);
+    await writeFileAtomically(join(dirname(path), SCHEMA_COPY), await readFile(packageFileUrl('inventory/schema.json')));
   } catch (error) {
     // A partially written inventory would block the next attempt.
     await rm(path, { force: true });

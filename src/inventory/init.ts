@@ -10,9 +10,7 @@ import { assertValidCliArg, parseSshTargets, type SshTarget } from './targets.js
 
 interface InitOptions {
   readonly name: string;
-  /** Path of the reference documentation for inventory keys. */
-  readonly reference: string;
-  /** URL or path of the JSON Schema, for editors. */
+  /** Path of the JSON Schema for editors, relative to the inventory. */
   readonly schema: string;
   /** Kafka version; defaults to 0.8.2.1. */
   readonly kafka?: string;
@@ -44,9 +42,9 @@ export function renderStarterInventory(addresses: readonly string[], options: In
   ].join('\n');
 }
 
-const headerLines = ({ name, reference, schema }: InitOptions): readonly string[] => [
+const headerLines = ({ name, schema }: InitOptions): readonly string[] => [
   '# The desired state of the cluster. Preview changes with "fams-ops plan" and apply them with "fams-ops provision".',
-  `# Reference for all keys: ${reference}`,
+  '# Reference for all keys: inventory.md, in the documentation that "fams-ops --help" names.',
   '# The next line enables completion and validation in editors that support JSON Schema.',
   `# yaml-language-server: $schema=${schema}`,
   '',
@@ -121,7 +119,7 @@ const KAFKA_ONLY_LINES: readonly string[] = [
   '',
   '# Topics that fams-ops creates and manages. The partition count can be increased later, but never decreased.',
   '# topics:',
-  '#   - { name: orders, partitions: 12, config: { retention.ms: 604800000 } }',
+  '#   - { name: orders, partitions: 12, config: { retention.ms: 7d } }',
 ];
 
 /** A cluster with its own name gets its own data directories, so that it can share hosts with another one. */
@@ -133,13 +131,14 @@ const kraftSectionLines = (version: string, name: string, topic: string): readon
   '  # heap: 512m',
   '  # ports: { broker: 9092, secure: 9093, internal: 9094 }',
   ...(name === 'fams'
-    ? ['  # config: { log.retention.hours: 168 }', '# controller:', '#   heap: 256m']
-    : ['  config:', `    log.dirs: <home>/kafka-logs-${name}`, '    # log.retention.hours: 168']),
+    ? ['  # config: { log.retention.hours: 7d }', '# controller:', '#   heap: 256m']
+    : ['  config:', `    log.dirs: <home>/kafka-logs-${name}`, '    # log.retention.hours: 7d']),
   '',
   '# Applications connect with TLS and SASL/SCRAM and get the ACLs listed here. Get a password with "fams-ops client-config --user NAME".',
   '# users:',
   `#   - { name: shop, write: [${topic}], quota: { produce: 5MB } }`,
   `#   - { name: report, read: [${topic}] }`,
+  '#   - { name: lag-exporter, describe: true }',
   '',
 ];
 
@@ -152,7 +151,7 @@ const zkSectionLines = (specs: readonly ComponentSpec[]): readonly string[] => [
       `# ${key}:`,
       `#   heap: ${heap}`,
       `#   ports: ${flowMapping(ports)}`,
-      `#   config: ${flowMapping(key === KAFKA_COMPONENT ? { 'log.retention.hours': 168 } : config)}`,
+      `#   config: ${flowMapping(key === KAFKA_COMPONENT ? { 'log.retention.hours': '7d' } : config)}`,
     ]),
   '',
 ];
@@ -172,7 +171,7 @@ function topicLines(hosts: number): readonly string[] {
     `    partitions: ${partitions}`,
     '    # Replicas per partition. With 3, the topic tolerates the failure of one broker.',
     `    replicationFactor: ${Math.min(replicationFactor, hosts)}`,
-    '    # config: { retention.ms: 604800000 }',
+    '    # config: { retention.ms: 7d }',
   ];
 }
 

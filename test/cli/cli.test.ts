@@ -105,7 +105,8 @@ describe('a successful command', () => {
     ]);
     const text = readFileSync(join(sandbox.dir, 'inventory', 'new.yaml'), 'utf8');
     const schema = /^# yaml-language-server: \$schema=(\S+)$/m.exec(text)?.[1] ?? '';
-    expect(JSON.parse(readFileSync(fileURLToPath(schema), 'utf8'))).toMatchObject({ type: 'object' });
+    expect(JSON.parse(readFileSync(join(sandbox.dir, 'inventory', schema), 'utf8'))).toMatchObject({ type: 'object' });
+    expect(text.match(/(?:file:|[ =]\/)\S+/g)).toEqual([' /home/fams']);
     const read = parseDocument(await sandbox.run('client-config', '-i', 'inventory/new.yaml', '--json'));
     expect(read).toMatchObject({ cluster: 'mine', result: { brokers: '10.0.0.1:9092,10.0.0.2:9092,10.0.0.3:9092' } });
     const { plain, said: doc } = await runTextAndJson('init', '10.9.9.9', '-i', 'inventory/new.yaml');

@@ -9,6 +9,7 @@ import type { Cluster, KafkaUser, UserCredential } from '../../model/cluster.js'
 import { clientCaCertificates, deployedPki, missingCaWarnings, bootstrapInfoOf, certificateBootstrapServers } from '../../kafka/index.js';
 import { planUsers } from '../../plan/users.js';
 import { applyAndRecordChange } from '../../run/reconcile/recorded-change.js';
+import { keepOutOfGit } from '../../run/git-ignore.js';
 import { withProgressMessage } from '../../run/phase.js';
 import { SKIP_UNREACHABLE } from '../../run/connections.js';
 import { withCommandRun, type Run } from '../../run/run.js';
@@ -101,6 +102,11 @@ async function writeClientConfig(run: Run, request: LoginRequest, format: Client
   const files = clientConfigFiles(format, settings, path);
   const staged = await stagePrivateFiles(files, (text) => isGeneratedClientConfig(text, settings), keepsExistingFile);
   try {
+    for (const text of await keepOutOfGit(
+      files.map((file) => file.path),
+      run.cluster.file,
+    ))
+      options.sink({ kind: 'note', text });
     if (change === undefined) await staged.commit();
     else {
       const changes = [{ of: `user ${user.name}`, what: change.what, hosts: [] }];

@@ -9,8 +9,7 @@ import { parseSshTargets } from '../../../src/inventory/targets.js';
 import { renderDemoInventory } from '../../../src/inventory/local.js';
 import { HOME, parse, warningsOf } from './read.js';
 
-const init = (...addresses: string[]): string =>
-  renderStarterInventory(addresses, { name: 'fams', reference: 'inventory.md', schema: 'schema.json' });
+const init = (...addresses: string[]): string => renderStarterInventory(addresses, { name: 'fams', schema: 'schema.json' });
 
 function usage(act: () => unknown): string {
   try {
@@ -67,7 +66,7 @@ describe('initInventory', () => {
   });
 
   it('quotes names that YAML would read as something else', () => {
-    const { cluster } = parse(renderStarterInventory(['true', '1e3', 'null@no'], { name: 'null', reference: '', schema: '' }));
+    const { cluster } = parse(renderStarterInventory(['true', '1e3', 'null@no'], { name: 'null', schema: '' }));
     expect([cluster.name, ...cluster.hosts.map((host) => host.address), cluster.hosts[2]?.ssh.user]).toEqual([
       'null',
       'true',
@@ -125,7 +124,7 @@ describe('initInventory', () => {
     expect(usage(() => init('a:0'))).toContain('between 1 and 65535');
     expect(usage(() => init('ro ot@a'))).toContain('user name');
     expect(usage(() => init('a b'))).toContain('is not a valid address');
-    expect(usage(() => renderStarterInventory(['a'], { name: 'Fams', reference: '', schema: '' }))).toContain('cluster name');
+    expect(usage(() => renderStarterInventory(['a'], { name: 'Fams', schema: '' }))).toContain('cluster name');
   });
 
   it('either rejects its arguments or writes a valid inventory', () => {
