@@ -11,6 +11,7 @@ export const TOOLS = {
   ip: 'iproute2',
   iptables: 'iptables',
   javac: 'default-jdk-headless',
+  jq: 'jq',
   kcat: 'kcat',
   'mkfs.ext4': 'e2fsprogs',
   mmdebstrap: 'mmdebstrap',

@@ -58,6 +58,10 @@ export interface KafkaUser {
   readonly transactions: readonly string[];
   /** The topics that the user may read, write, create, configure, purge and delete. */
   readonly manage?: readonly string[];
+  /** The topics and groups whose metadata, offsets and configs the user may see, without access to their records. */
+  readonly describedTopics?: readonly string[];
+  readonly describedGroups?: readonly string[];
+  readonly describesCluster?: true;
   readonly quota?: UserQuota;
   /** Set if `read` is not to include DescribeConfigs. */
   readonly readsNoConfigs?: true;

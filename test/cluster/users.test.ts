@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectDocumented } from '../cli/documented.js';
-import { CliSandbox, parseDocument, type JsonDocument, type CliResult } from '../cli/cli-process.js';
+import { manualBlocks } from '../support/manual/manual-page.js';
+import { CLI_PATH, CliSandbox, parseDocument, type JsonDocument, type CliResult } from '../cli/cli-process.js';
 import type { CheckReport } from '../../src/model/check.js';
 
 const MODULES = fileURLToPath(new URL('../../node_modules', import.meta.url));
@@ -171,6 +172,46 @@ describe.skipIf(process.platform !== 'linux')('users with access: closed', () =>
     sandbox.write(`other-${file}`, settings.replace(passwordIn(file), passwordIn('report.properties')));
     const wrongPassword = await use(format, `other-${file}`, 'orders', 'x');
     expect([wrongPassword.code === 0, wrongPassword.stdout + wrongPassword.stderr]).toEqual([false, expect.stringMatching(/authenticat/i)]);
+  });
+
+  it("can connect with the manual's settings for any other client", { tags: ['jq'] }, async ({ skip }) => {
+    if (missing['kcat'] !== undefined) skip(missing['kcat']);
+    const block = manualBlocks('acls.md', 'sh', 'Client configuration').find((one) => one.includes('ca.pem\nkcat')) ?? 'false';
+    const script = `set -e; fams-ops() { "$NODE" "$CLI" "$@" -i users.yaml; }\n${block}`;
+    const variables = { NODE: process.execPath, CLI: CLI_PATH, BROKERS: brokers, PASSWORD: passwordIn('shop.kcat') };
+    const { code, stdout, stderr } = await sandbox.command(['/bin/bash', '-c', script], { ...env, ...variables }).ended;
+    expect([code, stdout], stderr).toEqual([0, expect.stringContaining('topic "orders"')]);
+  });
+
+  it("with describe see lag and configs with Kafka's tools, but can neither read records nor move offsets", async () => {
+    sandbox.write('users.yaml', inventory(sandbox.dir, `${BOTH}  - { name: lag, describe: true }\n`));
+    expect((await fams('provision')).result).toMatchObject({ changes: 1 });
+    const written = await fams('client-config', '--user', 'lag');
+    expect(written.ok, written.said).toBe(true);
+    expect(await userStatuses()).toEqual(expect.arrayContaining(['ok: user lag']));
+    const tool = async (name: string, args: string): Promise<string> => {
+      const script = join(sandbox.dir, `n1/kafka_2.13-4.4.0/bin/kafka-${name}.sh`);
+      const command = [script, '--bootstrap-server', brokers, '--command-config', 'lag.properties', ...args.split(' ')];
+      const { stdout, stderr } = await sandbox.command(command, { KAFKA_OPTS: '-XX:TieredStopAtLevel=1' }).ended;
+      return stdout + stderr;
+    };
+    const offsets = async (): Promise<string | undefined> =>
+      /^shop +orders +0 +(\d+) +\d+ +\d+ /m.exec(await tool('consumer-groups', '--describe --group shop'))?.[1];
+    expect(await offsets()).toBe('1');
+    expect(await tool('configs', '--describe --all --entity-type brokers')).toContain('log.retention.hours=168');
+    expect(await tool('configs', '--describe --all --topic secrets')).toContain('retention.ms=604800000');
+    expect(await tool('configs', '--describe --all --group shop')).toContain('consumer.session.timeout.ms=');
+    const consumed = await tool('console-consumer', '--topic orders --partition 0 --offset earliest --timeout-ms 60000 --max-messages 1');
+    expect(consumed).toMatch(/AuthorizationException.*Processed a total of 0 messages/s);
+    expect(await tool('consumer-groups', '--group shop --topic orders --reset-offsets --to-earliest --execute')).toMatch(/authoriz/i);
+    expect(await offsets()).toBe('1');
+    sandbox.write('users.yaml', inventory(sandbox.dir, BOTH));
+    expect((await fams('provision', '--remove-user', 'lag')).result).toMatchObject({ changes: 1 });
+  });
+
+  it('have their client config files ignored by git', { tags: ['git'] }, async () => {
+    const { stdout } = await sandbox.shell('git init --quiet && git check-ignore report.properties shop.cjs users.yaml');
+    expect(stdout).toBe('report.properties\nshop.cjs\n');
   });
 
   it('are deleted only with --remove-user after they are removed from the inventory', async () => {

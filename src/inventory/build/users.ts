@@ -16,6 +16,18 @@ function buildCredential(
   return typeof certificate === 'string' ? { credential: { kind: 'own-certificate', subject: parseSubject(certificate) ?? '' } } : {};
 }
 
+function buildDescribeAccess({
+  describe = false,
+}: Partial<UserEntry>): Pick<KafkaUser, 'describedTopics' | 'describedGroups' | 'describesCluster'> {
+  if (describe === false) return {};
+  const { topics = [], groups = [], cluster = false } = describe === true ? { topics: ['*'], groups: ['*'], cluster: true } : describe;
+  return {
+    ...(topics.length > 0 && { describedTopics: topics }),
+    ...(groups.length > 0 && { describedGroups: groups }),
+    ...(cluster && { describesCluster: true }),
+  };
+}
+
 export const buildUsers = ({ users = [] }: Inventory, localPath: (path: string) => string): readonly KafkaUser[] =>
   users.map(({ name, read = [], write = [], manage = [], groups, transactions = [], quota: { produce, consume } = {}, ...rest }) => ({
     name,
@@ -25,6 +37,7 @@ export const buildUsers = ({ users = [] }: Inventory, localPath: (path: string) 
     transactions,
     groups: groups ?? (read.length + manage.length === 0 ? [] : [name, `${name}-*`]),
     ...(manage.length > 0 && { manage }),
+    ...buildDescribeAccess(rest),
     ...((produce ?? consume) !== undefined && {
       quota: {
         ...(produce !== undefined && { produce: parseByteRate(produce) }),

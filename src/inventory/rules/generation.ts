@@ -67,15 +67,19 @@ function checkUsers(context: InventoryRuleContext): void {
     const hint = 'Set access: closed or access: both, or remove the users.';
     problems.error(['users'], 'cannot be used with access: open, which disables client authentication', hint);
   }
-  for (const [i, { name, read, write }] of users.entries()) {
+  for (const [i, { name, read, write, describedTopics = [] }] of users.entries()) {
     // Clients of the plaintext listener have the principal ANONYMOUS and may do everything.
     if (name === 'ANONYMOUS')
       problems.error(['users', i, 'name'], "is Kafka's reserved name for unauthenticated clients", 'Choose another name.');
     const first = users.findIndex((other) => other.name === name);
     if (first < i) problems.error(['users', i, 'name'], `duplicates the name of users[${first}]`, 'Merge the two entries into one.');
-    for (const [key, names] of [['read', read] as const, ['write', write] as const])
+    for (const [key, names] of Object.entries({ read, write, 'describe.topics': describedTopics }))
       for (const [j, topic] of names.entries())
         if (!topic.endsWith('*') && !isKnown(topic))
-          problems.warning(['users', i, key, j], 'refers to a topic that is not declared', 'Add the topic to topics, or correct the name.');
+          problems.warning(
+            ['users', i, ...key.split('.'), j],
+            'refers to a topic that is not declared',
+            'Add the topic to topics, or correct the name.',
+          );
   }
 }

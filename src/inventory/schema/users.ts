@@ -60,6 +60,27 @@ const validateSubject: FieldValidator = (text) => {
   return isIssuedByFamsOps(subject) ? { message: 'is reserved for the certificates that fams-ops issues', hint: 'Use true.' } : undefined;
 };
 
+const describeSchema = z
+  .union([
+    z.boolean(),
+    z.strictObject({
+      topics: topicListSchema('Topics whose partitions, offsets and configs the user may see.'),
+      groups: idListSchema('Consumer groups whose members, offsets and configs the user may see.'),
+      cluster: z
+        .boolean()
+        .meta({
+          description: 'Whether the user may see broker configs, log directories, ACLs, quotas and the names of all groups.',
+          default: false,
+        })
+        .optional(),
+    }),
+  ])
+  .meta({
+    description:
+      'What a monitoring tool may see (Describe and DescribeConfigs), without reading records or moving offsets. true: all topics, all groups and the cluster.',
+    default: false,
+  });
+
 const userSchema = z
   .strictObject({
     name: validatedStringSchema(validateSaslUser, 'Name of the user. With a password, also its SASL/SCRAM user name.', { pattern: NAME }),
@@ -94,6 +115,7 @@ const userSchema = z
       "Consumer groups that the user may use. Default for a user with read or manage access: NAME and NAME-*, where NAME is the user's name.",
     ),
     transactions: idListSchema('Transactional ids that the user may use.'),
+    describe: describeSchema.optional(),
     quota: z
       .strictObject({ produce: rateSchema('send to'), consume: rateSchema('fetch from') })
       .meta({ description: 'Bandwidth quotas, shared by all clients of this user.' })

@@ -77,7 +77,7 @@ function describeIssue(issue: SchemaIssue, value: unknown, source: YamlSource): 
     case 'invalid_union': {
       const kinds = issue.errors.flat().flatMap((inner) => (inner.code === 'invalid_type' ? [TYPE_NAMES[inner.expected] ?? ''] : []));
       const wanted = issue.path.includes('config') ? 'a single value' : [...new Set(kinds)].join(' or ');
-      return { message: `must be ${wanted}, not ${typeNameOf(value)}`, ...hintForDots(issue.path) };
+      return { message: `must be ${wanted}, not ${typeNameOf(value)}`, ...hintForShape(issue.path) };
     }
     case 'invalid_value': {
       const values = issue.values.map(String);
@@ -115,8 +115,10 @@ function hintOf({ params }: z.core.$ZodIssueCustom): { readonly hint?: string } 
   return typeof hint === 'string' ? { hint } : {};
 }
 
-const hintForDots = (path: KeyPath): { readonly hint?: string } =>
-  path.includes('config') ? { hint: 'Write a dotted key on one line: "log.retention.hours: 168".' } : {};
+function hintForShape(path: KeyPath): { readonly hint?: string } {
+  if (path.includes('config')) return { hint: 'Write a dotted key on one line: "log.retention.hours: 168".' };
+  return path.at(-1) === 'describe' ? { hint: 'Use true, or describe: { topics: [NAME], groups: [NAME], cluster: true }.' } : {};
+}
 
 function wrongType(expected: string, value: unknown, rawText: string | undefined): FieldValidationError {
   const wanted = TYPE_NAMES[expected] ?? expected;

@@ -7,6 +7,11 @@ export const EMPTY_SECURITY_STATE: CredentialsAndAcls = { credentials: [], acls:
 
 const MANAGE_OPERATIONS = ['describe', 'read', 'write', 'create', 'delete', 'alter', 'describeConfigs', 'alterConfigs'] as const;
 
+const DESCRIBE_OPERATIONS = ['describe', 'describeConfigs'] as const;
+
+/** Kafka's fixed name for the cluster resource. */
+const CLUSTER_RESOURCE = { on: 'cluster', name: 'kafka-cluster', pattern: 'exactly' } as const;
+
 /** ACL operations per inventory key. Delete also covers purging records. Idempotent writes need no extra ACL. */
 const REQUIRED_OPERATIONS = [
   // MirrorMaker 2 and backups read the configs of the topics that they copy.
@@ -16,6 +21,8 @@ const REQUIRED_OPERATIONS = [
   { key: 'groups', on: 'group', operations: ['read'] },
   { key: 'ownedGroups', on: 'group', operations: ['read', 'delete'] },
   { key: 'transactions', on: 'transactions', operations: ['describe', 'write'] },
+  { key: 'describedTopics', on: 'topic', operations: DESCRIBE_OPERATIONS },
+  { key: 'describedGroups', on: 'group', operations: DESCRIBE_OPERATIONS },
 ] as const satisfies readonly {
   readonly key: keyof KafkaUser;
   readonly on: AclResourceType;
@@ -24,9 +31,11 @@ const REQUIRED_OPERATIONS = [
 
 export function requiredAclsOf(user: KafkaUser): readonly ManagedAcl[] {
   const principal = userPrincipalOf(user);
-  const all = REQUIRED_OPERATIONS.flatMap(({ key, on, operations }) =>
+  const named = REQUIRED_OPERATIONS.flatMap(({ key, on, operations }) =>
     (user[key] ?? []).flatMap((name) => operations.map((operation) => ({ user: principal, operation, on, ...patternOf(name) }))),
   );
+  const onCluster = user.describesCluster === true ? DESCRIBE_OPERATIONS : [];
+  const all: readonly ManagedAcl[] = [...named, ...onCluster.map((operation) => ({ user: principal, operation, ...CLUSTER_RESOURCE }))];
   const needed = user.readsNoConfigs === true ? all.filter(({ operation }) => operation !== 'describeConfigs') : all;
   return [...new Map(needed.map((acl) => [keyOf(acl), acl])).values()];
 }
@@ -87,15 +96,19 @@ export const undeclaredPrincipals = (
 export function describeAcls(acls: readonly ManagedAcl[]): readonly string[] {
   const operations = new Map<string, AclOperation[]>();
   for (const { operation, on, name, pattern } of acls) {
-    const resource = `${on} ${name}${pattern === 'prefix' ? '*' : ''}`;
+    const resource = on === 'cluster' ? 'the cluster' : `${on} ${name}${pattern === 'prefix' ? '*' : ''}`;
     operations.set(resource, [...(operations.get(resource) ?? []), operation]);
   }
-  return [...operations].map(([resource, allowed]) => {
-    const omitted: readonly AclOperation[] = allowed.includes('read') ? ['describe', 'describeConfigs'] : ['describe'];
-    const shown = allowed.length === 1 ? allowed : allowed.filter((operation) => !omitted.includes(operation));
-    if (shown.join() === 'describeConfigs') return `describe the configs of ${resource}`;
-    return `${MANAGE_OPERATIONS.every((operation) => allowed.includes(operation)) ? 'manage' : shown.join(' and ')} ${resource}`;
-  });
+  return [...operations].map(([resource, allowed]) => describeOperations(allowed, resource));
+}
+
+function describeOperations(allowed: readonly AclOperation[], resource: string): string {
+  if (MANAGE_OPERATIONS.every((operation) => allowed.includes(operation))) return `manage ${resource}`;
+  const others = allowed.filter((operation) => operation !== 'describe' && operation !== 'describeConfigs');
+  const namesConfigs = allowed.includes('describeConfigs') && !allowed.includes('read');
+  if (others.length > 0) return `${others.join(' and ')} ${resource}${namesConfigs ? ' and describe its configs' : ''}`;
+  if (!allowed.includes('describe')) return `describe the configs of ${resource}`;
+  return `describe ${resource}${namesConfigs ? ' and its configs' : ''}`;
 }
 
 /** Whether an application may create this topic itself, so that it need not be in the inventory. */
