@@ -26,7 +26,7 @@ const STALE_SECONDS = 30;
 const ATTEMPTS = 4;
 
 /**
- * @param places must be in the same order for every run
+ * Claims all hosts at once. Only one run can get a majority, whatever the order of the claims.
  * @throws AppError LOCK_HELD with the holder, INTERRUPTED, or the first host's error if too few hosts responded
  */
 export async function acquireLock(places: readonly LockHost[], holder: LockHolder, options: LockOptions): Promise<ClusterLock> {
@@ -51,26 +51,24 @@ export async function acquireLock(places: readonly LockHost[], holder: LockHolde
 const hostsHeldBy = (locks: readonly HeldLock[], lock: HeldLock): number => locks.filter(({ token }) => token === lock.token).length;
 
 async function acquireAll(places: readonly LockHost[], claim: LockClaim, signal: AbortSignal, isDead: typeof isLockHolderDead) {
-  const acquired: LockHost[] = [];
-  const others: HeldLock[] = [];
-  const errors: AppError[] = [];
-  for (const place of places) {
-    try {
-      const other = await acquireOrTakeOver(place, claim, signal, isDead);
-      if (other === null) acquired.push(place);
-      else others.push(other);
-    } catch (thrown) {
-      const error = toAppError(thrown);
-      // The lock may have been acquired even though the response was lost.
-      await releaseAll([place], claim.token);
-      if (error.code === 'INTERRUPTED') {
-        await releaseAll(acquired, claim.token);
-        throw error;
+  const claims = await Promise.all(
+    places.map(async (place): Promise<HeldLock | AppError | null> => {
+      try {
+        return await acquireOrTakeOver(place, claim, signal, isDead);
+      } catch (thrown) {
+        // The lock may have been acquired even though the response was lost.
+        await releaseAll([place], claim.token);
+        return toAppError(thrown);
       }
-      errors.push(error);
-    }
-  }
-  return { acquired, others, errors };
+    }),
+  );
+  const acquired = places.filter((_, i) => claims[i] === null);
+  const errors = claims.filter((result) => result instanceof AppError);
+  const others = claims.flatMap((result) => (result === null || result instanceof AppError ? [] : [result]));
+  const interruption = errors.find(({ code }) => code === 'INTERRUPTED');
+  if (interruption === undefined) return { acquired, others, errors };
+  await releaseAll(acquired, claim.token);
+  throw interruption;
 }
 
 /** Takes over the lock immediately if its holder was a local process that has exited. */

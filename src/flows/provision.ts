@@ -25,7 +25,7 @@ import type { ObservationWithReadCache, ClusterObservation } from '../run/observ
 import { describeDynamicOverrides } from './provision/config-notes.js';
 import { launchWarnings } from './provision/launch-warnings.js';
 import { addPreflightResults } from './provision/preflight.js';
-import { addUnregisterNodesStage } from './provision/unregister-nodes.js';
+import { addUnregisterNodesStage, readRegisteredNodes } from './provision/unregister-nodes.js';
 import type { Outcome } from '../run/options.js';
 import { reconcile, type Reconciler } from '../run/reconcile/reconcile.js';
 import { withCommandRun, type Run } from '../run/run.js';
@@ -125,7 +125,7 @@ export async function planKafkaTier(
   probing: boolean,
   { participants, replaced = [], removeUsers = [] }: KafkaTierRequest,
 ): Promise<ProvisionDecision> {
-  const [users, probed] = await Promise.all([decideUsers(observed, run, removeUsers), probeClientListeners(observed)]);
+  const [users, probed] = await Promise.all([decideUsers(observed, run, removeUsers), probeClientListeners(observed), readRegisteredNodes(observed)]);
   const kafka = await addUnregisterNodesStage(decideProvision(probed, run, replaced, users), observed);
   let decision = await addPreflightResults(protectClients(kafka, probed, run.options, 'all'), kafkaTierOf(observed), observed, probing);
   for (const participant of participants) decision = await participant.plan(decision, observed, run, probing);

@@ -1,5 +1,6 @@
 import type { HostName } from '../model/cluster.js';
 import type { Prompter } from '../model/prompter.js';
+import type { ClusterMetadata } from '../model/observed.js';
 import type { EventSink } from '../model/event.js';
 import type { CaRotationPolicy } from './pki.js';
 
@@ -30,6 +31,8 @@ export interface Outcome<R extends object> {
   readonly ok: boolean;
   readonly exitCode: number;
   readonly result: R;
+  /** The Kafka metadata after a change, if verifying it has just read them. The history then needs no read of its own. */
+  readonly finalMetadata?: ClusterMetadata;
 }
 
 export const successOutcome = <R extends object>(cluster: string | null, result: R): Outcome<R> => ({

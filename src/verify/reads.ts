@@ -72,6 +72,12 @@ export class ClusterReadCache implements EvidenceReadContext {
     return new ClusterReadCache(this.#scope, kept);
   }
 
+  /** Returns a cache with only these data sources, and only if their reads began within `maxAgeMs`. */
+  retain(sources: readonly EvidenceSource[], maxAgeMs: number): ClusterReadCache {
+    const kept = this.#entries.filter(({ source, startedAt }) => sources.includes(source) && performance.now() - startedAt < maxAgeMs);
+    return new ClusterReadCache(this.#scope, kept);
+  }
+
   /** Start time of the first cluster-wide read, from `performance.now()`. */
   get since(): number {
     return this.#entries.find((entry) => entry.kind === 'cluster')?.startedAt ?? performance.now();

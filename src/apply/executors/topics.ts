@@ -8,7 +8,7 @@ import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import type { BrokerMetadata, ClusterMetadata, TopicState } from '../../model/observed.js';
 import type { GatePollResult } from '../../model/live.js';
-import { waitUntil } from '../wait.js';
+import { pendingOnError, waitUntil } from '../wait.js';
 import type { ClusterActionContext, ExecutorResult } from './executor.js';
 import { sumOf, groupBy } from '../../util/collections.js';
 import { describeTopicDrift } from '../../model/queries/topic-drift.js';
@@ -31,6 +31,7 @@ interface TopicOperation<A extends TopicAction> {
 
 /** The controller counts as stalled if no further partition or topic gets a leader for this long. */
 const STALL_MS = 60_000;
+const PROPAGATION_MS = 5000;
 const FIX_AND_RERUN = 'Check "fams-ops plan" and "fams-ops verify --only kafka", fix the problem, then run the same command again.';
 const WAIT_FOR_DELETION = 'Wait for the deletion to finish ("fams-ops verify --only kafka.topics"), then run the same command again.';
 
@@ -51,8 +52,11 @@ const createTopicExecutor = <A extends TopicAction>(operation: TopicOperation<A>
         if (error !== null) failed.set(topic.name, toAppError(error));
       }
       const succeeded = actions.filter(({ topic }) => !failed.has(topic.name));
-      if (succeeded.length > 0) for (const [name, error] of await waitForLeaders(succeeded, first.host, context)) failed.set(name, error);
       const changed = new Set(pending);
+      const altered = succeeded.filter((action) => action.kind === 'topic-alter' && changed.has(action));
+      if (altered.length > 0) await waitUntilReported(altered, operation, context);
+      const grown = succeeded.filter(addsPartitions);
+      if (grown.length > 0) for (const [name, error] of await waitForLeaders(grown, first.host, context)) failed.set(name, error);
       return actions.map((action): ExecutorResult => {
         const error = failed.get(action.topic.name);
         return error === undefined ? { result: changed.has(action) ? 'changed' : 'ok' } : { result: 'failed', error };
@@ -62,6 +66,29 @@ const createTopicExecutor = <A extends TopicAction>(operation: TopicOperation<A>
     }
   },
 });
+
+const addsPartitions = (action: TopicAction): boolean => action.kind === 'topic-create' || action.change.partitions !== null;
+
+/** A KRaft controller acknowledges a change before the brokers report it. What still differs afterwards is left to the final checks. */
+async function waitUntilReported<A extends TopicAction>(
+  actions: readonly A[],
+  operation: TopicOperation<A>,
+  context: ClusterActionContext,
+): Promise<void> {
+  const began = context.clock.now();
+  const compare = pendingOnError(async () => {
+    const topicsByName = indexByName((await context.admin.metadata()).topics);
+    const names = actions.filter((action) => !operation.isDone(action, topicsByName.get(action.topic.name))).map(({ topic }) => topic.name);
+    return { done: names.length === 0, detail: names.length === 0 ? 'applied' : `pending for ${formatList(names, 3)}` };
+  });
+  await waitUntil({
+    ...context,
+    waitsFor: 'the cluster to report the topic changes',
+    deadlineMs: STALL_MS,
+    todo: [FIX_AND_RERUN],
+    poll: async () => ({ ...(await compare()), giveUp: context.clock.now() - began > PROPAGATION_MS }),
+  });
+}
 
 function problemsOf<A extends TopicAction>(
   actions: readonly A[],

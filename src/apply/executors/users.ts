@@ -4,7 +4,7 @@ import { quotaChangesFor } from '../../model/queries/quotas.js';
 import { formatList } from '../../util/text.js';
 import type { ManagedAcl } from '../../model/acls.js';
 import type { UserAdmin } from '../../model/kafka-admin.js';
-import type { ActionOfKind } from '../../model/plan/action.js';
+import type { Action, ActionOfKind } from '../../model/plan/action.js';
 import { readSuppliedPassword } from '../../kafka/live.js';
 import { waitUntil } from '../wait.js';
 import {
@@ -29,14 +29,23 @@ export const userAclsExecutor: ExecutorsByKind['user-rights'] = {
       await waitForAcls(actions, users, cluster);
       return { result: 'changed' };
     });
-    return actions.map((_, i): ExecutorResult => (i === 0 || done.result !== 'failed' ? done : { result: 'not-run' }));
+    return resultsOfBatch(actions, done);
   },
 };
 
-export const userQuotaExecutor = sequentialExecutor<'user-quota'>(async ({ user, quota }, { cluster }) => {
-  await userAdminOf(cluster).alterQuotas(quotaChangesFor(user, quota));
-  return { result: 'changed' };
-});
+export const userQuotaExecutor: ExecutorsByKind['user-quota'] = {
+  run: async (actions, { cluster }) => {
+    const done = await catchAsFailedResult(async () => {
+      await userAdminOf(cluster).alterQuotas(actions.flatMap(({ user, quota }) => quotaChangesFor(user, quota)));
+      return { result: 'changed' };
+    });
+    return resultsOfBatch(actions, done);
+  },
+};
+
+/** One request carries all the actions, so its failure is reported once. */
+const resultsOfBatch = (actions: readonly Action[], done: ExecutorResult): readonly ExecutorResult[] =>
+  actions.map((_, i) => (i === 0 || done.result !== 'failed' ? done : { result: 'not-run' }));
 
 export const userPasswordExecutor = sequentialExecutor<'user-password'>((action, { cluster }) => setPassword(action, cluster));
 

@@ -19,7 +19,7 @@ const ADMIN_API_ACTIONS: readonly ActionKind[] = [
   'user-remove',
   'unthrottle',
 ];
-export const changesHost = ({ kind }: Action): boolean => !ADMIN_API_ACTIONS.includes(kind);
+export const changesHost = ({ kind }: Pick<Action, 'kind'>): boolean => !ADMIN_API_ACTIONS.includes(kind);
 
 /**
  * Runs the preflight checks and adds their results to `decision`, unless it already has errors that abort the command.

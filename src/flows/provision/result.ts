@@ -19,7 +19,9 @@ import type { ClusterChangeOptions } from '../../run/reconcile/locked-run.js';
 import { withProgressMessage } from '../../run/phase.js';
 import { SKIP_UNREACHABLE, type UnreachableHostPolicy } from '../../run/connections.js';
 import { suggestNextCommand, commandToApplyPlan } from '../../run/reconcile/next-command.js';
-import type { Reconciler } from '../../run/reconcile/reconcile.js';
+import type { ApplyResult, Reconciler } from '../../run/reconcile/reconcile.js';
+import type { Run } from '../../run/run.js';
+import { checksAfterMetadataChange } from './metadata-change.js';
 import { checkHealthAfterSettling, waitForClusterToSettle } from './settle.js';
 import type { PlanWarning } from '../../model/plan/consequence.js';
 
@@ -73,7 +75,26 @@ const VERIFY_PHASE = {
   full: 'Verifying the cluster with a console producer and consumer round trip',
 } as const;
 
-/** Builds the final step: fast health checks, plus, after changes, waiting for replicas and (Kafka tier) a produce and consume test. */
+interface FinalHealth extends TierHealth {
+  /** False if the console round trip has run since the metadata was read. */
+  readonly isLatest: boolean;
+}
+
+/** Runs the fast checks, after waiting for transient problems if needed. A change to Kafka's hosts also gets the console round trip. */
+async function checkAfterRun(tier: DeploymentTier, applied: ApplyResult, run: Run): Promise<FinalHealth> {
+  const quick = tier === 'storage' ? checksAfterMetadataChange(applied) : null;
+  const choice = quick?.choice ?? { fast: applied.kind !== 'changed' || tier !== 'storage', singlePass: applied.kind === 'unchanged' };
+  const judge = (reads: ClusterReadCache | null): Promise<TierHealth> =>
+    withProgressMessage(run.options.sink, VERIFY_PHASE[choice.fast ? 'fast' : 'full'], () => checkTierHealth(tier, run, choice, reads));
+  const first = quick === null ? null : await judge(quick.reads);
+  if (first?.verdict.status === 'ok') return { ...first, isLatest: true };
+  const timing = { clock: run.dependencies.clock, absent: run.skippedHosts.size > 0 };
+  const wait = (): Promise<ClusterReadCache | null> =>
+    waitForClusterToSettle((only) => checkTierHealth(tier, run, { fast: true, only }, null), { ...run.options, ...timing });
+  return { ...(await checkHealthAfterSettling(applied, judge, wait)), isLatest: choice.fast };
+}
+
+/** Builds the final step of a deployment, which checks the cluster unless only the plan was requested. */
 export const verifyDeployedTier =
   (tier: DeploymentTier): Reconciler<DeployResult>['finish'] =>
   async (applied, run) => {
@@ -89,22 +110,17 @@ export const verifyDeployedTier =
       const result = { changes, actions, notes, ...warned, unreachable, consoles: [], clients: null, aside: null, next, verify: null };
       return { cluster: name, ok: complete, exitCode: complete ? 0 : 3, result };
     }
-    const timing = { clock: run.dependencies.clock, absent: unreachable.length > 0 };
-    const wait = (): Promise<ClusterReadCache | null> =>
-      waitForClusterToSettle((only) => checkTierHealth(tier, run, { fast: true, only }, null), { ...run.options, ...timing });
-    const choice = { fast: kind !== 'changed' || tier !== 'storage', singlePass: kind === 'unchanged' };
-    const judge = (reads: ClusterReadCache | null): Promise<TierHealth> =>
-      withProgressMessage(run.options.sink, VERIFY_PHASE[choice.fast ? 'fast' : 'full'], () => checkTierHealth(tier, run, choice, reads));
-    const { verdict: tierVerdict, health } = await checkHealthAfterSettling(applied, judge, wait);
+    const { verdict: tierVerdict, health, isLatest } = await checkAfterRun(tier, applied, run);
     const { verdict, sentence, resolved, evidence } = health;
     const exitCode = verdictExitCode(tierVerdict, evidence.hosts(sshLoginTimeSource));
     const changes = actions.filter(({ outcome }) => outcome === 'changed').length;
     const facts = new Map([...evidence.hosts(hostFacts)].flatMap(([host, read]) => (read.ok ? [[host, read.value] as const] : [])));
     const consoles = webUisOf(filterComponents(resolved, componentTierFilter(componentSpecs, tier)), facts);
-    const clients = withObservedTopics(clientConfigOf(run.cluster), evidence.cluster(metadata));
+    const observed = evidence.cluster(metadata);
+    const clients = withObservedTopics(clientConfigOf(run.cluster), observed);
     const streaming = tier === 'storage' ? summarizeStreamingProblems(streamingCheckReports(verdict), facts) : null;
     const next = suggestNextCommand(tier, run.cluster, resolved, streaming);
     const aside = streaming?.fix ?? null;
     const result = { changes, actions, notes, ...warned, unreachable, consoles, clients, aside, next, verify: { ...verdict, sentence } };
-    return { cluster: name, ok: exitCode === 0, exitCode, result };
+    return { cluster: name, ok: exitCode === 0, exitCode, result, ...(isLatest && observed.ok && { finalMetadata: observed.value }) };
   };

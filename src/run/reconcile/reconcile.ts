@@ -53,6 +53,8 @@ export interface ApplyResult {
   readonly kind: 'planned' | 'unchanged' | 'changed';
   /** The cluster state observed before planning; null if the run has since changed the cluster. */
   readonly observation: ObservationWithReadCache | null;
+  /** The plan that was made under the cluster lock, with the state before the change. Set only for `changed`. */
+  readonly lockedPlan?: { readonly stages: readonly Stage[]; readonly observation: ObservationWithReadCache };
   readonly actions: readonly ActionReport[];
   readonly notes: readonly string[];
   readonly warnings?: readonly PlanWarning[];
@@ -94,7 +96,7 @@ export async function reconcile<R extends object>(run: Run, reconciler: Reconcil
     await confirmStopsIfNeeded(prepared, locked, flags, warned);
     return recordInHistory(locked, prepared, async (current) => {
       const actions = await applyInRounds(current, { reconciler, confirmations }, prepared, flags);
-      return reconciler.finish({ kind: 'changed', observation: null, actions, notes, warnings: confirmations.shown }, current);
+      return reconciler.finish({ kind: 'changed', observation: null, lockedPlan: prepared, actions, notes, warnings: confirmations.shown }, current);
     });
   });
 }

@@ -3,6 +3,7 @@ import { toMetadataSnapshot, type MetadataSnapshot } from '../../kafka/index.js'
 import { AppError, toAppError } from '../../errors/app-error.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
 import type { ClusterChange } from '../../model/history.js';
+import type { ClusterMetadata } from '../../model/observed.js';
 import type { Action, ActionKind, ActionOfKind, Stage } from '../../model/plan/action.js';
 import { actionsToHistoryChanges } from '../../plan/changes.js';
 import { createRedactor, type Redactor } from '../redaction.js';
@@ -61,12 +62,12 @@ export async function recordInHistory<R extends object>(
       pendingDeletions.push(event.action);
     options.sink(event);
   };
-  const end = async (outcome: 'done' | 'failed' | 'interrupted', error: string | null): Promise<void> => {
+  const end = async (outcome: 'done' | 'failed' | 'interrupted', error: string | null, known?: ClusterMetadata): Promise<void> => {
     const done = started.filter((action) => changedActions.has(action));
     const changed =
       [...done, ...pendingDeletions].some(({ kind }) => !HOST_LOCAL_ACTIONS.includes(kind)) ||
       (metadataBefore === null && done.some(({ kind }) => kind === 'service-start'));
-    const metadataAfter = changed ? await readMetadataSnapshot(run, observation, now()) : null;
+    const metadataAfter = changed ? await readMetadataSnapshot(run, observation, now(), known) : null;
     // Kafka deletes topics asynchronously, so record a pending deletion as this run's change if the topic is gone by now.
     const deleted = pendingDeletions.filter(({ topic }) => metadataAfter?.topics.every(({ name }) => name !== topic) === true);
     const changes = toChanges([...done, ...deleted]);
@@ -74,7 +75,7 @@ export async function recordInHistory<R extends object>(
   };
   try {
     const outcome = await work({ ...run, options: { ...options, sink } });
-    await end('done', outcome.exitCode === 0 ? null : `Verification found problems (exit code ${outcome.exitCode}).`);
+    await end('done', outcome.exitCode === 0 ? null : `Verification found problems (exit code ${outcome.exitCode}).`, outcome.finalMetadata);
     return outcome;
   } catch (thrown) {
     const { signal } = options;
@@ -98,9 +99,11 @@ async function readMetadataSnapshot(
   { cluster, connections, dependencies }: Run,
   { resolved }: ClusterObservation,
   at: string,
+  known: ClusterMetadata | undefined,
 ): Promise<MetadataSnapshot | null> {
   try {
-    return toMetadataSnapshot(await dependencies.createAdmin(resolved, connections.live, METADATA_TIMEOUT_MS).metadata(), cluster, at);
+    const metadata = known ?? (await dependencies.createAdmin(resolved, connections.live, METADATA_TIMEOUT_MS).metadata());
+    return toMetadataSnapshot(metadata, cluster, at);
   } catch {
     // The snapshot is optional: without it, the next run detects the metadata changes and their timestamps.
     return null;

@@ -14,11 +14,10 @@ const CONTROLLER = 'controller' as const;
 export async function readRegisteredNodes(context: AdminContext): Promise<readonly RegisteredNode[]> {
   // Any controller can list the registered controllers. Connect to one in parallel with the broker, since both handshakes are slow.
   const prefetch = listFromFirstController(context);
-  const { brokers, quorum, canUnregister } = await withAnyBroker(context, async (broker, quorum) => ({
-    ...(await readRegisteredBrokers(broker)),
-    quorum,
-    canUnregister: await canUnregisterControllers(broker),
-  }));
+  const { brokers, quorum, canUnregister } = await withAnyBroker(context, async (broker, quorum) => {
+    const [registered, canUnregister] = await Promise.all([readRegisteredBrokers(broker), canUnregisterControllers(broker)]);
+    return { ...registered, quorum, canUnregister };
+  });
   const prefetched = prefetch !== null && isCaughtUpVoter(prefetch.address, quorum) ? await prefetch.registered : null;
   const controllers = new Map((prefetched ?? (await listFromActiveController(context, quorum))).map(({ id, host }) => [id, host]));
   return [
