@@ -1,4 +1,4 @@
-// provision: brings up Kafka as the inventory describes it, and verifies it with a console producer and consumer round trip.
+// provision: brings up Kafka as the inventory describes it, and verifies it.
 import { EMPTY_SECURITY_STATE } from '../model/queries/acls.js';
 import { kafkaGenerationOf, plannerOf } from '../kafka/index.js';
 import { compareSuppliedPasswords, usersAndAclsSource } from '../kafka/live.js';
@@ -125,7 +125,11 @@ export async function planKafkaTier(
   probing: boolean,
   { participants, replaced = [], removeUsers = [] }: KafkaTierRequest,
 ): Promise<ProvisionDecision> {
-  const [users, probed] = await Promise.all([decideUsers(observed, run, removeUsers), probeClientListeners(observed), readRegisteredNodes(observed)]);
+  const [users, probed] = await Promise.all([
+    decideUsers(observed, run, removeUsers),
+    probeClientListeners(observed),
+    readRegisteredNodes(observed),
+  ]);
   const kafka = await addUnregisterNodesStage(decideProvision(probed, run, replaced, users), observed);
   let decision = await addPreflightResults(protectClients(kafka, probed, run.options, 'all'), kafkaTierOf(observed), observed, probing);
   for (const participant of participants) decision = await participant.plan(decision, observed, run, probing);

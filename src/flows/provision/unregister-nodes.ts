@@ -9,14 +9,14 @@ import { placeStages } from '../../plan/provision-order.js';
 import type { ProvisionDecision } from '../../run/participants.js';
 
 /** Null if the cluster has no running broker to ask. The result is cached, so a caller can start the read early. */
-export const readRegisteredNodes = async ({ reads, metadata }: ObservationWithReadCache): Promise<ReadResult<readonly RegisteredNode[]> | null> =>
+export const readRegisteredNodes = async ({
+  reads,
+  metadata,
+}: ObservationWithReadCache): Promise<ReadResult<readonly RegisteredNode[]> | null> =>
   metadata.ok && metadata.value.brokers.length > 0 ? reads.read(registeredNodes) : null;
 
 /** Plans unregistering the nodes removed from the inventory. If the registered nodes cannot be read, that is left to a later run. */
-export async function addUnregisterNodesStage(
-  decision: ProvisionDecision,
-  observed: ObservationWithReadCache,
-): Promise<ProvisionDecision> {
+export async function addUnregisterNodesStage(decision: ProvisionDecision, observed: ObservationWithReadCache): Promise<ProvisionDecision> {
   const { resolved, metadata } = observed;
   const [broker] = placedInstancesOf(resolved, KAFKA_COMPONENT);
   if (!metadata.ok || broker === undefined) return decision;

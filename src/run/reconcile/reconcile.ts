@@ -96,7 +96,10 @@ export async function reconcile<R extends object>(run: Run, reconciler: Reconcil
     await confirmStopsIfNeeded(prepared, locked, flags, warned);
     return recordInHistory(locked, prepared, async (current) => {
       const actions = await applyInRounds(current, { reconciler, confirmations }, prepared, flags);
-      return reconciler.finish({ kind: 'changed', observation: null, lockedPlan: prepared, actions, notes, warnings: confirmations.shown }, current);
+      return reconciler.finish(
+        { kind: 'changed', observation: null, lockedPlan: prepared, actions, notes, warnings: confirmations.shown },
+        current,
+      );
     });
   });
 }

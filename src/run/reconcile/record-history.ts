@@ -75,7 +75,11 @@ export async function recordInHistory<R extends object>(
   };
   try {
     const outcome = await work({ ...run, options: { ...options, sink } });
-    await end('done', outcome.exitCode === 0 ? null : `Verification found problems (exit code ${outcome.exitCode}).`, outcome.finalMetadata);
+    await end(
+      'done',
+      outcome.exitCode === 0 ? null : `Verification found problems (exit code ${outcome.exitCode}).`,
+      outcome.finalMetadata,
+    );
     return outcome;
   } catch (thrown) {
     const { signal } = options;

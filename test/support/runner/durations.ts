@@ -33,6 +33,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/demo': 90,
   'cluster/disaster-recovery': 180,
   'cluster/drain-and-rebalance': 80,
+  'cluster/everyday-change': 90,
   'cluster/exec-rolling': 600,
   'cluster/expired-certificates': 170,
   'cluster/failover': 280,

@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { currentProcessAsLockHolder, type LockHolder } from '../../../src/apply/lock/holder.js';
 import { acquireLock, breakLocks, readLocks, type LockOptions, type LockHost } from '../../../src/apply/lock.js';
 import type { ClusterLock } from '../../../src/apply/lock/heartbeat.js';
@@ -45,6 +45,14 @@ describe.each(SHELLS)('%s', (shell) => {
   });
 
   const owners = (made: readonly TestHost[]): number => made.filter((host) => existsSync(join(host.base, 'lock'))).length;
+
+  test('claims all hosts in one round trip', { timeout: LONG }, async () => {
+    const places = lockHostsOf(hosts());
+    const runs = places.map(({ session }) => vi.spyOn(session, 'run'));
+    const acquiring = acquireLock(places, await holderNamed('alice'), { signal });
+    expect(runs.map(({ mock }) => mock.calls.length)).toEqual([1, 1, 1]);
+    await (await acquiring).release();
+  });
 
   test('refuses a second run and names the holder until the lock is released', { timeout: LONG }, async () => {
     const made = hosts();
