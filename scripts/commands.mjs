@@ -21,6 +21,8 @@ ${flagTable(globals)}
 - Write a list as \`--limit a,b\` or \`--limit a --limit b\`.
 - Results go to stdout. Progress, prompts and errors go to stderr. With \`--quiet\`, a command that changes the cluster prints only errors and
   the findings that determined its exit code.
+- Without a terminal, progress is a log that counts similar additions, such as directories or new users, in one line. \`--json\` logs every
+  action and the status of starting services, and so does \`--all\` for \`provision\`, \`launch\` and \`replace\`.
 - Colours and live progress need a terminal. \`NO_COLOR\` turns off colours, and \`TERM=dumb\` both.
 - Without a terminal, a prompt that \`--yes\` does not answer exits with 2. \`--yes\` replaces neither the name that \`destroy\` asks for nor
   [\`--allow\`](errors.md#accept-a-risk).

@@ -25,6 +25,7 @@ export async function waitForReadinessGate(ref: ReadinessGateRef, context: GateC
   await waitUntil({
     ...context,
     ...gate,
+    isStartup: true,
     todo: [
       `Check the log with "fams-ops logs ${ref.component}".`,
       'Run the same command again to resume. "fams-ops verify" shows what is not ready.',
@@ -63,6 +64,7 @@ export async function waitForClientListeners(
       ...context,
       waitsFor: `${component} on ${formatList(started)} to accept clients`,
       deadlineMs: CLIENT_LISTENER_MS,
+      isStartup: true,
       todo: [
         'Run "fams-ops verify --only kafka.client-listener" for the remedy. If an inventory edit caused this, revert it and run "fams-ops provision".',
       ],

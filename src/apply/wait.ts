@@ -13,6 +13,8 @@ interface WaitOptions {
   readonly sink: EventSink;
   readonly clock: Clock;
   readonly todo: readonly string[];
+  /** Set for a wait for starting services. */
+  readonly isStartup?: true;
   readonly poll: () => Promise<GatePollResult>;
 }
 
@@ -27,7 +29,7 @@ const ELAPSED_BACKOFF_RATIO = 1 / 64;
  * Also returns normally when a poll reports that further waiting is pointless (`giveUp`).
  * @throws AppError GATE_TIMEOUT with the last status, INTERRUPTED on Ctrl-C, or any error thrown by `poll`
  */
-export async function waitUntil({ waitsFor, deadlineMs, signal, sink, clock, todo, poll }: WaitOptions): Promise<string> {
+export async function waitUntil({ waitsFor, deadlineMs, signal, sink, clock, todo, isStartup, poll }: WaitOptions): Promise<string> {
   const began = clock.now();
   /** The timeout restarts whenever the remaining work shrinks, so that a large task does not time out while it progresses. */
   const steps = { least: Infinity, since: began };
@@ -42,7 +44,14 @@ export async function waitUntil({ waitsFor, deadlineMs, signal, sink, clock, tod
     }
     if (left !== undefined && left < steps.least) Object.assign(steps, { least: left, since: clock.now() });
     const timeoutMs = steps.since - began + deadlineMs;
-    sink({ kind: 'waiting', waitsFor, saw: detail, elapsedMs: elapsed(), deadlineMs: Math.round(timeoutMs) });
+    sink({
+      kind: 'waiting',
+      waitsFor,
+      saw: detail,
+      elapsedMs: elapsed(),
+      deadlineMs: Math.round(timeoutMs),
+      ...(isStartup && { isStartup }),
+    });
     if (signal.aborted) throw interruptedRunError(`while waiting for ${waitsFor}`);
     if (detail !== last) changedAt = clock.now();
     last = detail;

@@ -85,7 +85,7 @@ export abstract class BaseCommand<T extends typeof Command, R extends object> ex
     const input = { flags, args, argv: parsed.argv as string[], json: this.jsonEnabled() };
     if (flags.inventory !== (process.env['FAMS_OPS_INVENTORY'] ?? DEFAULT_INVENTORY)) this.explicitInventory = flags.inventory;
     onStdoutClosed(interruptState.abort);
-    const { sink, end } = createProgress(flags.quiet);
+    const { sink, end } = createProgress(flags.quiet, input.json || parsed.flags['all'] === true);
     const outcome = await this.act(input, flowOptions(flags, sink)).finally(end);
     this.cluster = outcome.cluster;
     process.exitCode = outcome.exitCode;
@@ -144,9 +144,9 @@ function flowOptions(flags: GlobalFlags, sink: FlowOptions['sink']): FlowOptions
   };
 }
 
-function createProgress(quiet: boolean): ProgressDisplay {
+function createProgress(quiet: boolean, showAll: boolean): ProgressDisplay {
   if (quiet) return { sink: () => undefined, end: () => undefined };
-  return canRedrawProgress(process.env) ? createLiveProgressDisplay() : createPlainProgressDisplay();
+  return canRedrawProgress(process.env) ? createLiveProgressDisplay() : createPlainProgressDisplay(showAll);
 }
 
 interface ReportContext {

@@ -36,7 +36,9 @@ export const withoutHostsFlag = Flags.string({
   summary: 'Continue without these hosts if they are unreachable. They count as down in safety checks.',
 });
 
-export const listAllChangesFlag = Flags.boolean({ summary: 'List every change with its diff instead of summarizing a large plan.' });
+export const listAllChangesFlag = Flags.boolean({
+  summary: 'List every change and note instead of summarizing similar ones. A plan also shows the diffs.',
+});
 
 export const DEFAULT_INVENTORY = 'inventory/fams.yaml';
 

@@ -15,7 +15,15 @@ export type RunEvent =
   | { readonly kind: 'action-ends'; readonly action: Action; readonly result: ActionResult; readonly ms: number; readonly error?: string }
   | { readonly kind: 'bytes'; readonly host: HostName; readonly what: string; readonly sent: number; readonly total: number }
   /** Sent for each unsuccessful poll of a readiness or stop safety check. `saw` describes the observed state. */
-  | { readonly kind: 'waiting'; readonly waitsFor: string; readonly saw: string; readonly elapsedMs: number; readonly deadlineMs: number }
+  | {
+      readonly kind: 'waiting';
+      readonly waitsFor: string;
+      readonly saw: string;
+      readonly elapsedMs: number;
+      readonly deadlineMs: number;
+      /** Set while services start, when `saw` reads like a fault although nothing is wrong. */
+      readonly isStartup?: true;
+    }
   | { readonly kind: 'reached'; readonly waitsFor: string; readonly saw: string; readonly ms: number }
   /** The wait was abandoned because it cannot succeed; `saw` is the last observed state. */
   | { readonly kind: 'not-reached'; readonly waitsFor: string; readonly saw: string; readonly ms: number }

@@ -1,4 +1,6 @@
-// Formats the notes of a run. A note that applies to several hosts is printed once.
+// Formats the notes of a run. A note that applies to several hosts or users is printed once.
+import { groupBy } from '../util/collections.js';
+import { formatList } from '../util/text.js';
 import { wrapWithHangingIndent } from './terminal/wrap.js';
 import { stdoutWidth } from './verdict.js';
 import type { PlanWarning } from '../model/plan/consequence.js';
@@ -12,7 +14,7 @@ export function formatRunNotes(notes: readonly string[], columns = stdoutWidth()
   for (const note of notes) {
     const host = HOST.exec(note)?.[1];
     // Merge notes that differ only in the host name. JSON output keeps every note.
-    const key = host === undefined ? note : withoutHost(note, host);
+    const key = host === undefined ? note : withoutWord(note, host);
     const existing = merged.get(key);
     if (existing === undefined) merged.set(key, { note, others: [] });
     else if (host !== undefined) existing.others.push(host);
@@ -23,11 +25,34 @@ export function formatRunNotes(notes: readonly string[], columns = stdoutWidth()
   });
 }
 
-/** Removes whole words only, because a host name may be a substring of another word. */
-const withoutHost = (note: string, host: string): string =>
+const USER = /^user (\S+) /;
+/** Fewer similar notes are printed one by one. */
+const MIN_SUMMARIZED = 4;
+const MAX_NAMED_USERS = 10;
+
+/** Replaces notes that say the same of many users, apart from its reason, with the first one and the names of the other users. */
+export function summarizeUserNotes(notes: readonly string[]): readonly string[] {
+  const userOf = (note: string): string | undefined => USER.exec(note)?.[1];
+  const groups = groupBy(notes, (note, i) => {
+    const user = userOf(note);
+    return user === undefined ? i : withoutWord(note.replace(/, because .*/s, ''), user);
+  });
+  return [...groups.values()].flatMap((group) => {
+    if (group.length < MIN_SUMMARIZED) return group;
+    const [first, ...others] = group;
+    const names = formatList(
+      others.flatMap((note) => userOf(note) ?? []),
+      MAX_NAMED_USERS,
+    );
+    return [`${first.replace(/\.$/, '')}. Likewise for ${others.length} more users: ${names}. Use --all to list each.`];
+  });
+}
+
+/** Removes whole words only, because a name may be a substring of another word. */
+const withoutWord = (note: string, name: string): string =>
   note
     .split(' ')
-    .filter((word) => word.replace(/[.,:;]+$/, '') !== host)
+    .filter((word) => word.replace(/[.,:;"]+$/, '') !== name)
     .join(' ');
 
 const formatWarning = ({ text }: PlanWarning): string => wrapWithHangingIndent('warning: ', text, stdoutWidth());

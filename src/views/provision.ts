@@ -3,11 +3,13 @@ import { labelledBootstrapAddresses } from '../kafka/index.js';
 import type { DeployResult } from '../flows/provision/result.js';
 import { pluralize } from '../util/text.js';
 import type { HealthVerdict } from '../model/check.js';
+import type { ActionKind } from '../model/plan/action.js';
+import { LAUNCH_COMMAND } from '../run/reconcile/next-command.js';
 import { formatTable } from './terminal/table.js';
 import { verdictForTier, verdictWithoutStreaming } from '../verify/tier.js';
 import { changeCountText, formatChangesApplied } from './actions.js';
 import { webUiLines } from './web-uis.js';
-import { formatRunNotes, formatSupersededInventory } from './notes.js';
+import { formatRunNotes, formatSupersededInventory, summarizeUserNotes } from './notes.js';
 import { formatDeployPlan } from './plan.js';
 import { formatPostChangeVerdict } from './run-verdict.js';
 import { withInventoryFlag } from './verdict.js';
@@ -26,7 +28,8 @@ const MAX_TOPICS = 10;
 
 export const DEFAULT_PROVISION_OUTPUT: ProvisionOutputOptions = { showAll: false, inventory: null };
 
-export function formatProvisionResult(result: DeployResult, { showAll, inventory, healthy }: ProvisionOutputOptions): string {
+export function formatProvisionResult(full: DeployResult, { showAll, inventory, healthy }: ProvisionOutputOptions): string {
+  const result = showAll ? full : { ...full, notes: summarizeUserNotes(full.notes) };
   const { changes, verify, next } = result;
   if (verify === null && changes === 0) return formatDeployPlan(result, showAll);
   if (verify === null) return `${formatDeployPlan(result, showAll)}\nNext: ${withInventoryFlag(next, inventory)}`;
@@ -34,8 +37,15 @@ export function formatProvisionResult(result: DeployResult, { showAll, inventory
     const verdict = formatPostChangeVerdict(verify, verify, { inventory, healthy });
     return [...formatRunNotes(result.notes), formatChangesApplied(changes), verdict, ...skippedLines(result)].join('\n');
   }
-  const text = deploySummaryText(result, inventory);
-  return isAvailable(verdictForExitCode(result, verify)) ? `${text}\n\nNext: ${withInventoryFlag(next, inventory)}` : text;
+  const hasNextStep = isAvailable(verdictForExitCode(result, verify)) && isSetupUnfinished(result);
+  const text = deploySummaryText(result, inventory, hasNextStep);
+  return hasNextStep ? `${text}\n\nNext: ${withInventoryFlag(next, inventory)}` : text;
+}
+
+/** True if the streaming tier is still to be launched, or if this run has installed and started a tier that is yet to be used. */
+function isSetupUnfinished({ next, actions }: DeployResult): boolean {
+  const hasDone = (wanted: ActionKind): boolean => actions.some(({ kind, outcome }) => kind === wanted && outcome === 'changed');
+  return next === LAUNCH_COMMAND || (hasDone('bundle') && hasDone('service-start'));
 }
 
 /** If the cluster is unavailable, the suggested next command comes from the failed checks instead of from `provision`. */
@@ -49,22 +59,24 @@ function finalVerdictText(
   result: Pick<DeployResult, 'aside' | 'clients'>,
   verify: NonNullable<DeployResult['verify']>,
   inventory: string | null,
+  hasNextStep: boolean,
 ): string {
   const deciding = verdictForExitCode(result, verify);
-  const options = { inventory, next: !isAvailable(deciding) };
+  const options = { inventory, next: !hasNextStep || !isAvailable(deciding) };
   if (result.aside === null) return formatPostChangeVerdict(verify, deciding, options);
   // Print the one-line summary in `result.aside` instead of the individual findings about Spark and the streaming jobs.
   return `${formatPostChangeVerdict(verdictWithoutStreaming(verify), deciding, { ...options, healthy: 'Kafka is healthy.' })}\n${result.aside}`;
 }
 
-export function deploySummaryText(result: Omit<DeployResult, 'next'>, inventory: string | null): string {
+/** @param hasNextStep the caller suggests what to do next, so a warning's remedy is not suggested as well */
+export function deploySummaryText(result: Omit<DeployResult, 'next'>, inventory: string | null, hasNextStep = true): string {
   const { changes, notes, warnings = [], verify } = result;
   return [
     // A run that changes something has printed this before its first action.
     ...(changes === 0 ? formatSupersededInventory(warnings) : []),
     ...formatRunNotes(notes),
     formatChangesApplied(changes),
-    ...(verify === null ? [] : [finalVerdictText(result, verify, inventory)]),
+    ...(verify === null ? [] : [finalVerdictText(result, verify, inventory, hasNextStep)]),
     '',
     ...clusterSummaryLines(result),
     ...skippedLines(result),

@@ -10,6 +10,8 @@ import { componentTierFilter } from '../../plan/component-filter.js';
 import type { FlowOptions } from '../options.js';
 import type { Run } from '../run.js';
 
+export const LAUNCH_COMMAND = 'fams-ops launch';
+
 /**
  * Suggests "launch" after "provision", "client-config" if no host has a streaming role, and "hot" only if a calculator job exists.
  * @param otherTierProblem problem in the tier (Kafka or streaming) that this command did not deploy
@@ -24,7 +26,7 @@ export function suggestNextCommand(
   const roles = hosts.flatMap((host) => host.roles);
   if (!roles.some(streaming)) return 'fams-ops client-config';
   const isLaunched = components.some(streaming) && otherTierProblem?.commands.some(isLaunch) !== true;
-  if (tier === 'storage' && !isLaunched) return 'fams-ops launch';
+  if (tier === 'storage' && !isLaunched) return LAUNCH_COMMAND;
   return roles.includes(HOT_LIST_JOB) ? 'fams-ops hot' : 'fams-ops status';
 }
 

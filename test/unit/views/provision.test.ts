@@ -1,6 +1,7 @@
 // Output of `plan` and `provision`.
 import { expect, it } from 'vitest';
 import type { DeployResult } from '../../../src/flows/provision/result.js';
+import { ops, remedy } from '../../../src/model/checks/remedy.js';
 import type { ActionReport } from '../../../src/model/plan/action.js';
 import { DEFAULT_PROVISION_OUTPUT, formatProvisionResult } from '../../../src/views/provision.js';
 import { report } from './verify-outcomes.js';
@@ -110,4 +111,37 @@ it('summarizes problems of the streaming tier in one line with a remedy', () => 
   expect(text).toMatch(/^21 changes applied\.\nKafka is healthy\. 1 of 1 findings are ok\.\nStreaming tier: calculator on a/);
   expect(text.split('topic t does not exist')).toHaveLength(2);
   expect(text).toMatch(/\nNext: fams-ops launch$/);
+});
+
+const unchanged: DeployResult = {
+  ...plan,
+  changes: 0,
+  actions: [],
+  next: 'fams-ops client-config',
+  verify: { status: 'ok', checks: [report('ok', 'kafka.isr', 'cluster', 'in sync')], sentence: 'The cluster is healthy.' },
+};
+
+it('suggests a next command only if something is left to do', () => {
+  const nextOf = (changes: Partial<DeployResult>): readonly string[] =>
+    formatProvisionResult({ ...unchanged, ...changes }, DEFAULT_PROVISION_OUTPUT).match(/^Next: .*/gm) ?? [];
+  const done = (...kinds: readonly ActionReport['kind'][]): readonly ActionReport[] =>
+    kinds.map((kind) => action('a', kind, kind, { outcome: 'changed' }));
+  const stopped = report('warn', 'kafka.isr', 't/0', 'two of three', remedy`Run ${ops.start('kafka')}.`);
+  expect(nextOf({})).toEqual([]);
+  expect(nextOf({ actions: done('topic-alter', 'service-restart') })).toEqual([]);
+  expect(nextOf({ actions: done('bundle', 'service-start') })).toEqual(['Next: fams-ops client-config']);
+  expect(nextOf({ next: 'fams-ops launch' })).toEqual(['Next: fams-ops launch']);
+  expect(nextOf({ verify: { status: 'warn', checks: [stopped], sentence: '' } })).toEqual(['Next: fams-ops start kafka']);
+});
+
+it('prints a note that is alike for 100 users once, and each of them with --all', () => {
+  const kept = Array.from({ length: 100 }, (_, i) => `user u${i} keeps its current password, because $PASSWORD_${i} is not set`);
+  const notes = [...kept, 'user new gets no password, because $NEW is not set'];
+  const noteLines = (showAll: boolean): readonly string[] =>
+    formatProvisionResult({ ...unchanged, notes }, { showAll, inventory: null }).match(/^note: .*/gm) ?? [];
+  expect(noteLines(false)).toEqual([
+    expect.stringMatching(/^note: user u0 keeps its current password, .* Likewise for 99 more users: u1, u2, .* Use --all to list each\.$/),
+    'note: user new gets no password, because $NEW is not set',
+  ]);
+  expect(noteLines(true)).toHaveLength(101);
 });

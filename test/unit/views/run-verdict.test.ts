@@ -51,7 +51,7 @@ it('shows the lag, with a summary and a next command that agree with exit code 0
     expect(text).toContain('billing/orders  records were deleted');
     expect(text).toContain('The cluster is healthy. The exit code ignores 1 finding about applications.');
   }
-  expect([moved, provisioned].map((text) => text.match(/^Next: .*/gm))).toEqual([null, ['Next: fams-ops hot']]);
+  expect([moved, provisioned].map((text) => text.match(/^Next: .*/gm))).toEqual([null, null]);
 });
 
 it('prints under --quiet only the findings that decided the exit code', () => {

@@ -67,7 +67,7 @@ it('marks the stage that failed', () => {
 
 it('prints plain progress lines, repeating a wait only every ten seconds', () => {
   const lines: string[] = [];
-  const { sink } = createPlainProgressDisplay((line) => lines.push(line.slice(9)));
+  const { sink } = createPlainProgressDisplay(false, (line) => lines.push(line.slice(9)));
   const waiting = { kind: 'waiting', waitsFor: 'a quorum', saw: 'nothing', deadlineMs: 90_000 } as const;
   sink({ kind: 'stage-begins', stage });
   sink({ kind: 'action-ends', action: a1, result: 'changed', ms: 1 });
