@@ -23,11 +23,11 @@ const saslSettings = (authorities: string): readonly string[] => [
 const CONTENTS: Readonly<Record<IssuedCredentials['kind'], string>> = {
   'generated-password': 'It contains the only copy of the password.',
   'supplied-password': 'It contains the password.',
-  'issued-certificate': 'Its private key is stored nowhere else. Earlier certificates stay valid until they expire.',
-  'own-certificate': 'The brokers accept the certificate that it refers to.',
+  'issued-certificate': 'Its private key is stored nowhere else.',
+  'own-certificate': 'It has a copy of the key and the certificate, which the brokers accept. Write it again after a renewal.',
 };
 
-function credentialsText({ name, files, replaced, kind, todo }: IssuedCredentials): string {
+function credentialsText({ name, files, replaced, renewed, kind, todo }: IssuedCredentials): string {
   const rotationWarning = `The previous password of ${name} no longer works. Update the applications that use it.`;
   return [
     `Wrote the client config for ${name} to ${files.at(-1) ?? ''}. ${todo ?? CONTENTS[kind]}`,
@@ -35,6 +35,9 @@ function credentialsText({ name, files, replaced, kind, todo }: IssuedCredential
       ? [
           `The config refers to ${files.length > 2 ? 'the CA certificate and the key by their paths' : 'the CA certificate by its path'}: ${files.slice(0, -1).join(', ')}.`,
         ]
+      : []),
+    ...(renewed === true
+      ? ['Earlier certificates of this revision stay valid until they expire. To shut them out, raise certificateRevision.']
       : []),
     ...(replaced ? [rotationWarning] : []),
   ].join('\n');

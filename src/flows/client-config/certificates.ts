@@ -1,17 +1,16 @@
 // The login of a user with a client certificate. A private key that fams-ops generates is written only to the client config.
 import { readFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { readSecretFromHosts } from '../../apply/executors/secret.js';
 import { certificatesIn, parseCertificate, privateKeyIn } from '../../certificates/parse.js';
 import { AppError } from '../../errors/app-error.js';
 import { newCaValidity } from '../../kafka/index.js';
-import { recordIssuedCertificate } from '../../model/queries/issued-certificates.js';
+import { issuedCertificatesOf, recordIssuedCertificate } from '../../model/queries/issued-certificates.js';
 import { issuedSubjectOf, userPrincipalOf } from '../../model/queries/users.js';
 import { DAY_MS } from '../../util/units.js';
 import type { LoginRequest, PreparedLogin } from './login.js';
 import { subjectOfCertificate } from '../../certificates/subject.js';
 
-/** Node.js does not show the string type of an attribute. */
 const withoutStringTypes = (subject: string): string => subject.replace(/(?<=\d=#)../g, '');
 
 const VALIDITY_MS = 365 * DAY_MS;
@@ -40,10 +39,14 @@ export async function issuedCertificateLogin({ user, users, observation, live }:
   );
   const record = { principal: userPrincipalOf(user), issuer, issuedAt, notAfter };
   const apply = async (): Promise<void> => users.alterQuotas(recordIssuedCertificate(record, await users.read()));
-  return { login, test: login, change: { what: 'new certificate', apply } };
+  const isRenewal = issuedCertificatesOf(record.principal, await users.read()).some((earlier) => earlier.notAfter > issuedAt);
+  return { login, test: login, isRenewal, change: { what: 'new certificate', apply } };
 }
 
-/** The config refers to USER.pem beside it, which is tested if it exists. @throws AppError CERTIFICATE_REFUSED */
+/**
+ * The config gets the key and the certificate from USER.pem beside it, so that it works on another machine. Without that file, it refers
+ * to it by name. @throws AppError CERTIFICATE_REFUSED
+ */
 export async function ownCertificateLogin({ user, path, observation }: LoginRequest, subject: string): Promise<PreparedLogin> {
   const keystore = join(dirname(path), `${user.name}.pem`);
   const pem = await readFile(keystore, 'utf8').then(
@@ -51,7 +54,12 @@ export async function ownCertificateLogin({ user, path, observation }: LoginRequ
     () => null,
   );
   const contents = 'the unencrypted PKCS #8 key, the certificate and its intermediate certificates';
-  if (pem === null) return { login: { keystore }, test: null, todo: `Put ${contents} in ${keystore}.` };
+  if (pem === null)
+    return {
+      login: { keystore: basename(keystore) },
+      test: null,
+      todo: `Put ${contents} in ${keystore}. Then run this command again, or start the client in that directory.`,
+    };
   const refuse = (problem: string, todo: string): AppError =>
     new AppError('CERTIFICATE_REFUSED', `${keystore} ${problem}. Nothing was written.`, { where: { file: keystore }, todo: [todo] });
   const [key, certificate] = [privateKeyIn(pem), certificatesIn(pem).join('')];
@@ -62,6 +70,11 @@ export async function ownCertificateLogin({ user, path, observation }: LoginRequ
   const [actual] = subjects;
   const position = subjects.findIndex((one) => one !== null && withoutStringTypes(one) === withoutStringTypes(subject));
   if (position > 0) throw refuse('has its certificates in the wrong order', 'Put the client certificate before the intermediate ones.');
+  if (position === 0 && actual !== subject)
+    throw refuse(
+      `encodes an attribute of its subject with another string type than the inventory, so Kafka gives it none of the ACLs of user ${user.name}`,
+      `Set "certificate: '${actual?.replaceAll("'", "''") ?? ''}'" for this user, and run "fams-ops provision --remove-user ${user.name}".`,
+    );
   if (position < 0)
     throw refuse(
       `has the subject ${actual ?? '(unsupported)'}, but user ${user.name} has ${subject}`,
@@ -70,5 +83,5 @@ export async function ownCertificateLogin({ user, path, observation }: LoginRequ
   const { clientDefectOf } = await import('../../certificates/defects.js');
   const defect = clientDefectOf(key, certificate, observation.resolved.trust?.clients?.deployedCas ?? '', Date.now());
   if (defect !== null) throw refuse(`has a certificate that ${defect.reason}`, defect.remedy);
-  return { login: { keystore }, test: { key, certificate } };
+  return { login: { key, certificate }, test: { key, certificate } };
 }

@@ -45,6 +45,8 @@ export interface IssuedCredentials {
   readonly files: readonly string[];
   /** True if an existing password was replaced and no longer works. */
   readonly replaced: boolean;
+  /** Set if an earlier certificate of the same revision stays valid. */
+  readonly renewed?: true;
   /** How the user authenticates. */
   readonly kind: UserCredential['kind'];
   /** The step that remains if the secret is not on this machine; null if the config is complete and a login has proven it. */
@@ -89,7 +91,7 @@ async function writeClientConfig(run: Run, request: LoginRequest, format: Client
   const { user, path, observation, options } = request;
   const { resolved, facts } = observation;
   if (options.keepPassword !== true) await requireAppliedAcls(request);
-  const { login, test, change, replaced = false, todo = null, keepsExistingFile } = await prepareLogin(request);
+  const { login, test, change, replaced = false, isRenewal = false, todo = null, keepsExistingFile } = await prepareLogin(request);
   const settings: ClientSettings = {
     cluster: run.cluster.name,
     user: user.name,
@@ -120,7 +122,15 @@ async function writeClientConfig(run: Run, request: LoginRequest, format: Client
     await staged.discard();
   }
   if (test !== null) await withProgressMessage(options.sink, 'Testing the new credentials', () => waitForCredentials(run, request, test));
-  return { name: user.name, format, files: files.map((file) => file.path), replaced, kind: credentialOf(user).kind, todo };
+  return {
+    name: user.name,
+    format,
+    files: files.map((file) => file.path),
+    replaced,
+    ...(isRenewal && { renewed: true }),
+    kind: credentialOf(user).kind,
+    todo,
+  };
 }
 
 function requireUser({ users, access, software }: Cluster, name: string): KafkaUser {

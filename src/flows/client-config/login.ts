@@ -38,6 +38,8 @@ export interface PreparedLogin {
   readonly keepsExistingFile?: true;
   /** Whether `change` makes a password stop working. */
   readonly replaced?: boolean;
+  /** Whether an earlier certificate with the same subject is still valid. */
+  readonly isRenewal?: boolean;
   /** Runs under the cluster lock, before the files are put in place. */
   readonly change?: { readonly what: string; readonly apply: () => Promise<void> };
 }

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { parseByteRate } from '../../util/units.js';
 import { patternValidator, validatePlainText, validateEnvVarName, FIELD_PATTERNS, type FieldValidator } from './fields.js';
 import { validatedStringSchema } from './shared.js';
-import { parseSubject } from '../../certificates/subject.js';
+import { parseSubject, unknownAttributeIn } from '../../certificates/subject.js';
 import { isIssuedByFamsOps } from '../../model/queries/users.js';
 
 const NAME = '^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$';
@@ -53,10 +53,18 @@ const rateSchema = (direction: string) =>
     .meta({ description: `Bytes per second that the user may ${direction} each broker, such as 5MB.` })
     .optional();
 
+function subjectHint(text: string): string {
+  if (/^\s*(subject[=:]|Owner:)\s*$|^(URI:)?spiffe:/i.test(text))
+    return 'Kafka identifies a client by its subject, not by a SPIFFE id or another alternative name. Use a certificate with a subject of its own.';
+  const unknown = unknownAttributeIn(text.slice(0, 2000));
+  return unknown === undefined
+    ? 'Use true, or the line that "openssl x509 -noout -subject -nameopt RFC2253 -in FILE" prints.'
+    : `The attribute ${unknown} is unknown. Use the line that "openssl x509 -noout -subject -nameopt RFC2253,oid,dump_all -in FILE" prints.`;
+}
+
 const validateSubject: FieldValidator = (text) => {
   const subject = text.length > 2000 ? null : parseSubject(text);
-  if (subject === null)
-    return { message: 'is not a valid subject', hint: 'Use true, or the line that "openssl x509 -noout -subject -in FILE" prints.' };
+  if (subject === null) return { message: 'is not a valid subject', hint: subjectHint(text) };
   return isIssuedByFamsOps(subject) ? { message: 'is reserved for the certificates that fams-ops issues', hint: 'Use true.' } : undefined;
 };
 
