@@ -1,4 +1,4 @@
-// Records on a host which fams-ops version wrote its files. The write is not in the plan; it accompanies other file changes.
+// Records on a host which fams-ops version wrote its files. The write is not in the plan; it accompanies changes of files and ACLs.
 import type { Cluster, Host } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { Action, Stage } from '../model/plan/action.js';
@@ -7,7 +7,8 @@ import type { ApplyContext } from './context.js';
 import { ActionResultCollector } from './ledger.js';
 import { runActions } from './run-actions.js';
 
-const WRITING_KINDS: readonly string[] = ['file', 'bundle', 'secret'];
+/** An older release would delete the ACLs that it does not know, as it would revert a file. */
+const WRITING_KINDS: readonly string[] = ['file', 'bundle', 'secret', 'user-rights'];
 
 /** Writes the fams-ops version to hosts before `work`, which may be interrupted; after it if their directory does not exist yet. */
 export async function withToolVersionRecorded<T>(

@@ -7,6 +7,8 @@ import type { ResolvedCluster } from '../model/resolved.js';
 import { allChecks, checksMatching, selectChecks, thresholdNamesByCheck, type CheckSelection } from '../verify/select-checks.js';
 import { gatherCheckEvidence } from '../verify/gather.js';
 import { evaluateChecks } from '../verify/judge.js';
+import { deferToNewerRelease } from '../verify/newer-release.js';
+import { packageVersion } from '../util/package-files.js';
 import type { ClusterReadCache } from '../verify/reads.js';
 import { verdictExitCode, verdictSummary, healthVerdictOf } from '../verify/verdict.js';
 import { withConnections, type HostConnections } from '../run/connections.js';
@@ -84,8 +86,9 @@ export async function checkClusterWithCache(reads: ClusterReadCache, options: Ch
   const gathered = await gatherCheckEvidence(checks, reads, options.singlePass);
   // Ctrl-C aborts the queries, so their results are incomplete and must not produce a health verdict.
   options.signal.throwIfAborted();
-  const verdict = healthVerdictOf([...evaluateChecks(checks, gathered, resolved), ...skipped]);
   const { evidence } = gathered;
+  const reports = deferToNewerRelease(evaluateChecks(checks, gathered, resolved), packageVersion(), resolved.cluster, evidence);
+  const verdict = healthVerdictOf([...reports, ...skipped]);
   const exitCode = verdictExitCode(verdict, evidence.hosts(sshLoginTimeSource));
   return { verdict, sentence: verdictSummary(verdict), exitCode, evidence, resolved, reads };
 }

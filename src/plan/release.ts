@@ -4,7 +4,7 @@ import valid from 'semver/functions/valid.js';
 import { formatList } from '../util/text.js';
 import { baseDirOf } from '../service-files/paths.js';
 import { AppError } from '../errors/app-error.js';
-import type { Cluster, Host } from '../model/cluster.js';
+import type { Cluster, Host, HostName } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { RiskName, Stage } from '../model/plan/action.js';
 
@@ -17,6 +17,20 @@ export function famsOpsVersionOnHost(host: Host, cluster: Cluster, facts: FactsB
   return file?.kind === 'file' ? valid(file.text?.trim()) : null;
 }
 
+/** The newest release that wrote a host's files, if it is later than `version`. */
+export function newerFamsOpsRelease(
+  version: string,
+  cluster: Cluster,
+  facts: FactsByHost,
+): { readonly host: HostName; readonly release: string } | undefined {
+  if (valid(version) === null) return undefined;
+  const newer = cluster.hosts.flatMap((host) => {
+    const release = famsOpsVersionOnHost(host, cluster, facts);
+    return release !== null && gt(release, version) ? [{ host: host.name, release }] : [];
+  });
+  return newer.toSorted((a, b) => (gt(a.release, b.release) ? -1 : 1))[0];
+}
+
 /** @returns a refusal if a newer release wrote the files of any host, unless `--allow older-release` was given */
 export function famsOpsDowngradeRefusal(
   version: string,
@@ -24,13 +38,8 @@ export function famsOpsDowngradeRefusal(
   facts: FactsByHost,
   allow: readonly RiskName[],
 ): AppError | null {
-  if (allow.includes('older-release') || valid(version) === null) return null;
-  const newer = cluster.hosts.flatMap((host) => {
-    const release = famsOpsVersionOnHost(host, cluster, facts);
-    return release !== null && gt(release, version) ? [{ host: host.name, release }] : [];
-  });
-  const [newest] = newer.toSorted((a, b) => (gt(a.release, b.release) ? -1 : 1));
-  if (newest === undefined) return null;
+  const newest = newerFamsOpsRelease(version, cluster, facts);
+  if (newest === undefined || allow.includes('older-release')) return null;
   const { host, release } = newest;
   const problem = `The files on ${host} were written by fams-ops ${release}, which is newer than this version (${version}). Nothing was changed.`;
   return new AppError('RISK_REFUSED', problem, {
