@@ -499,7 +499,7 @@ export const RESULTS = {
     example: PROVISIONED,
     notes: [
       '`changes` counts the actions whose `outcome` is `changed`. Other outcomes are `ok` (already in the desired state), `failed`, `skipped` (by `--limit`) and `not-run`. `diff`, `outcome` and `ms` are optional.',
-      '`notes` lists remarks that are not actions. `unreachable` lists the hosts for which nothing was planned or changed.',
+      '`notes` lists remarks that are not actions. Only in a plan, `pendingRemovals` lists the users with access that the inventory no longer declares, if there are any. `unreachable` lists the hosts for which nothing was planned or changed.',
       '`consoles` lists web UIs. `clients` is the result of `client-config`.',
       '`aside` summarizes a problem in the streaming tier, or is null. `next` is the suggested next command.',
       '`clients` and `verify` are null with `--plan`.',

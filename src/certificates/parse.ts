@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
+import { sha256 } from '../util/sha256.js';
 
 export interface CertificateInfo {
   /** Common name of the subject. */
@@ -18,12 +19,24 @@ export const certificatesIn = (pem: string): readonly string[] => pem.match(PEM_
 
 export const commonNamesIn = (pem: string): readonly string[] => certificatesIn(pem).map((one) => parseCertificate(one)?.name ?? '');
 
-/** The names of the CAs in `pem` that are not in `others`. A renewed CA keeps both its subject and its key. */
+export interface CaIdentity {
+  /** A hash of the subject and the key, both of which a renewed CA keeps. */
+  readonly id: string;
+  /** The common name, or the subject if it has none. */
+  readonly name: string;
+}
+
+export const casIn = (pem: string): readonly CaIdentity[] =>
+  certificatesIn(pem).map((one) => {
+    const { subject = '', publicKey } = parseCached(one) ?? {};
+    const id = sha256(JSON.stringify([subject, publicKey?.export({ type: 'spki', format: 'pem' })]));
+    return { id, name: commonName(subject) || subject.replaceAll('\n', ', ') };
+  });
+
+/** The names of the CAs in `pem` that are not in `others`. */
 export function casMissingFrom(pem: string, others: string): readonly string[] {
-  const identityOf = (one: string): string =>
-    JSON.stringify([parseCached(one)?.subject, parseCached(one)?.publicKey.export({ type: 'spki', format: 'pem' })]);
-  const known = certificatesIn(others).map(identityOf);
-  return certificatesIn(pem).flatMap((one) => (known.includes(identityOf(one)) ? [] : commonNamesIn(one)));
+  const known = casIn(others).map(({ id }) => id);
+  return casIn(pem).flatMap(({ id, name }) => (known.includes(id) ? [] : [name]));
 }
 
 export const privateKeyIn = (pem: string): string | null =>

@@ -11,7 +11,9 @@ export default class Plan extends BaseCommand<typeof Plan, DeployResult> {
   static override examples = [example('', 'Preview the changes'), example('--exit-code', 'Detect drift in a scheduled job')];
   static override description = 'Makes no changes. If hosts are unreachable, lists them, plans for the remaining hosts and exits with 3.';
   static override flags = {
-    'exit-code': Flags.boolean({ summary: 'Exit with 10 if the plan contains changes.' }),
+    'exit-code': Flags.boolean({
+      summary: 'Exit with 10 if the plan contains changes, or a deleted user or replaced credential still has access.',
+    }),
     all: listAllChangesFlag,
   };
 
@@ -21,7 +23,8 @@ export default class Plan extends BaseCommand<typeof Plan, DeployResult> {
     this.view = { showAll: flags.all, inventory: nonDefaultInventoryPath(flags.inventory) };
     const { provision } = await import('../flows/provision.js');
     const outcome = await provision({ ...flow, planOnly: true, allow: [], without: [] });
-    return flags['exit-code'] && outcome.result.changes > 0 ? { ...outcome, exitCode: 10 } : outcome;
+    const hasDrift = outcome.result.changes > 0 || outcome.result.pendingRemovals !== undefined;
+    return flags['exit-code'] && hasDrift ? { ...outcome, exitCode: 10 } : outcome;
   }
 
   protected override readonly errors = deployErrorLines;

@@ -1,7 +1,7 @@
 // provision: brings up Kafka as the inventory describes it, and verifies it.
 import { EMPTY_SECURITY_STATE } from '../model/queries/acls.js';
 import { kafkaGenerationOf, plannerOf } from '../kafka/index.js';
-import { compareSuppliedPasswords, usersAndAclsSource } from '../kafka/live.js';
+import { compareSuppliedPasswords, lookUpInPasswordHistory, usersAndAclsSource } from '../kafka/live.js';
 import { componentSpecs } from '../registry/specs.js';
 import { AppError } from '../errors/app-error.js';
 import type { Cluster, HostName } from '../model/cluster.js';
@@ -17,13 +17,16 @@ import { filterComponents, componentTierFilter } from '../plan/component-filter.
 import { orphanedServiceNotes } from '../plan/orphans.js';
 import { undeclaredTopicNotes } from '../plan/topics.js';
 import { upgradeNotes } from '../plan/upgrade.js';
-import { planUsers, componentUsersIn, USERS_LATER } from '../plan/users.js';
+import { planUsers, componentUsersIn, withoutAccessChanges, USERS_LATER } from '../plan/users.js';
+import { describeClientCaChanges } from '../plan/client-cas.js';
+import { passwordHistoryStages } from '../plan/password-history.js';
 import { probeClientListeners, protectClients } from './provision/client-listeners.js';
 import { addFinalization } from './provision/finalize.js';
 import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from './provision/result.js';
 import type { ObservationWithReadCache, ClusterObservation } from '../run/observe.js';
 import { describeDynamicOverrides } from './provision/config-notes.js';
 import { launchWarnings } from './provision/launch-warnings.js';
+import { withPendingRemovals } from './provision/pending-removals.js';
 import { addPreflightResults } from './provision/preflight.js';
 import { addUnregisterNodesStage, readRegisteredNodes } from './provision/unregister-nodes.js';
 import type { Outcome } from '../run/options.js';
@@ -58,8 +61,9 @@ export const provision = (options: ProvisionOptions): Promise<Outcome<DeployResu
     { ...options, caRotation: options.caRotation ?? 'renewed' },
     (run) => {
       const participants = provisionParticipantsOf(options);
+      const finish = withPendingRemovals(verifyDeployedTier('storage'), options.removeUsers ?? []);
       return withParticipants(run, participants, (current) =>
-        reconcile(current, { decide: deciderFor(options, participants), finish: verifyDeployedTier('storage') }, options),
+        reconcile(current, { decide: deciderFor(options, participants), finish }, options),
       );
     },
   );
@@ -130,7 +134,8 @@ export async function planKafkaTier(
     probeClientListeners(observed),
     readRegisteredNodes(observed),
   ]);
-  const kafka = await addUnregisterNodesStage(decideProvision(probed, run, replaced, users), observed);
+  const usersPlan = replaced.length === 0 ? users : withoutAccessChanges(users);
+  const kafka = await addUnregisterNodesStage(decideProvision(probed, run, replaced, usersPlan), observed);
   let decision = await addPreflightResults(protectClients(kafka, probed, run.options, 'all'), kafkaTierOf(observed), observed, probing);
   for (const participant of participants) decision = await participant.plan(decision, observed, run, probing);
   return { ...decision, stages: inProvisionOrder(decision.stages) };
@@ -154,7 +159,8 @@ async function decideUsers(observed: ObservationWithReadCache, run: Run, removeU
     ...cutOffCertificateRefusals(resolved, state ?? EMPTY_SECURITY_STATE, removeUsers),
   ];
   if (refused !== undefined) throw refused;
-  return planUsers(resolved, security, removeUsers, passwords);
+  const plan = planUsers(resolved, security, removeUsers, await lookUpInPasswordHistory(passwords, resolved, reads.live, run.options.env));
+  return { ...plan, stages: [...passwordHistoryStages(resolved, observed.facts), ...plan.stages] };
 }
 
 /** Reads the SCRAM users and ACLs. A cluster without brokers has none yet. */
@@ -178,7 +184,11 @@ export function decideProvision(
   const streaming = orphanedServiceNotes(filterComponents(resolved, componentTierFilter(componentSpecs, 'streaming')), facts);
   const compaction = checkNoKeylessCompaction(stages, resolved.cluster, hasChanged ? 'TOPIC_FAILED' : 'DATA_REFUSED');
   return {
-    stages: inProvisionOrder([...stages, ...placeStages('before-services', own.before), ...placeStages('after-services', own.after)]),
+    stages: inProvisionOrder([
+      ...describeClientCaChanges(stages, observation),
+      ...placeStages('before-services', own.before),
+      ...placeStages('after-services', own.after),
+    ]),
     notes: [...upgradeNotes(observation), ...notes, ...usersPlan.notes, ...streaming, ...own.notes],
     needsAnotherRound: needsAnotherRound || own.needsAnotherRound,
     // Topics of a stopped cluster are planned only after it has been started, so a compaction error must then abort the run midway.

@@ -33,7 +33,7 @@ export async function replace(options: ReplaceOptions): Promise<Outcome<DeployRe
   const host = address === null ? options.host : await updateAddress(address, options);
   const validate = (cluster: Cluster): void => requireHostsInInventory(cluster, [host]);
   const runSpec: CommandRunSpec = { command: 'replace', subject: [host], installs: 'storage', validate, hostPolicy: SKIP_UNREACHABLE };
-  return withCommandRun(runSpec, { ...options, replacedHosts: [host] }, (run) => {
+  return withCommandRun(runSpec, { ...options, replacedHosts: [host], keepsClientCas: true }, (run) => {
     const failure = run.connections.failures.get(host);
     if (failure !== undefined)
       throw failure.withTodo(

@@ -16,7 +16,14 @@ export { advertisedClientEndpoints, certificateBootstrapServers, INTERNAL_LISTEN
 export { findDamagedKraftFiles, quorumStatePath } from './kraft/damaged-files.js';
 export { formerHostnames } from './kraft/quorum/replaced-hosts.js';
 export { deployedVersions, featureFloorPath } from './kraft/releases/feature-floor.js';
-export { clientCaChangeOf, deployedClientTrust } from './kraft/security/client-trust.js';
+export {
+  clientCaChangeOf,
+  clientTruststorePath,
+  deployedClientTrust,
+  removedClientCas,
+  returningClientCas,
+  withoutClientCaChanges,
+} from './kraft/security/client-trust.js';
 export {
   clientCaCertificates,
   deployedListenerCertificate,
@@ -25,6 +32,7 @@ export {
   runningAdvertisedHost,
 } from './kraft/security/listener-certificate.js';
 export { mtlsClientConfig } from './kraft/security/mtls-client.js';
+export { formatPasswordHistory } from './kraft/security/password-history.js';
 export {
   deployedPki,
   hasCurrentCertificate,

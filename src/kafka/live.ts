@@ -22,4 +22,5 @@ export { externalZkCluster } from './zk/admin/external.js';
 export { zkBrokerChecks } from './zk/checks/broker-checks.js';
 export { zookeeperRuntime } from './zk/zookeeper/live.js';
 export { zookeeperStatus } from './zk/zookeeper/live/sources.js';
-export { compareSuppliedPasswords, readSuppliedPassword } from './kraft/security/live/supplied-passwords.js';
+export { lookUpInPasswordHistory, readPasswordHistory } from './kraft/security/live/password-history.js';
+export { compareSuppliedPasswords, readSuppliedPassword, spellingsOf } from './kraft/security/live/supplied-passwords.js';

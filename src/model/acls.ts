@@ -88,12 +88,25 @@ export interface CertificateLogin {
 /** The secret with which a client authenticates. */
 export type ClientLogin = PasswordLogin | CertificateLogin;
 
-/** `unavailable`: it is not on this machine, which is normal for a colleague. `invalid`: it is here, but is no password. */
+/**
+ * `unavailable`: it is not on this machine, or not decrypted, which is normal for a colleague. `invalid`: it is here, but is no password.
+ */
 export interface UnusablePassword {
   readonly kind: 'unavailable' | 'invalid';
   readonly reason: string;
 }
 
+/** A supplied password that the brokers have not accepted. */
+interface UnacceptedPassword {
+  readonly endsWithWhiteSpace?: true;
+  /** What the password history says about it. Absent for a new password, and if the history was not read. */
+  readonly recorded?: 'current' | 'retired';
+}
+
 /** Whether the brokers accept the password that the inventory supplies. Never contains the password. */
 export type SuppliedPasswordState =
-  { readonly kind: 'matches' } | { readonly kind: 'differs' } | { readonly kind: 'unknown'; readonly reason: string } | UnusablePassword;
+  /** `whenTrimmed`: only without the white space at its end. */
+  | { readonly kind: 'matches'; readonly whenTrimmed?: true }
+  | ({ readonly kind: 'differs' } & UnacceptedPassword)
+  | ({ readonly kind: 'unknown'; readonly reason: string } & UnacceptedPassword)
+  | UnusablePassword;

@@ -17,6 +17,8 @@ export interface ClusterMembershipFiles {
   readonly caKey: CaKeyFile | null;
   /** The key of the CA for applications, on the same hosts; absent unless a user has a client certificate. */
   readonly clientCaKey?: CaKeyFile;
+  /** Path of the file with the credentials that users have had, on the same hosts. */
+  readonly passwordHistory?: string;
   readonly format: StorageFormatSpec;
 }
 

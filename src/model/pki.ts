@@ -1,4 +1,5 @@
 // The cluster id, CA and certificates with which Kafka 4 nodes authenticate each other. Created once and stored only on the hosts.
+import type { ErrorLocation } from '../errors/app-error.js';
 import type { HostName, ComponentName } from './cluster.js';
 
 export interface ClusterPki {
@@ -31,12 +32,16 @@ export interface ClientTrust {
   readonly otherCas: string;
   /** PEM: the CAs from `tls.clientCa` that the brokers have now. */
   readonly deployedCas: string;
+  /** The ids of the CAs that `tls.clientCa` has had, and that a broker has stopped or will stop trusting; absent if there are none. */
+  readonly removedCas?: readonly string[];
   readonly problem?: ClientCaProblem;
 }
 
 export interface ClientCaProblem extends CertificateDefect {
-  /** True if the file is only missing on this machine, and the brokers have their CAs. */
+  /** True if the brokers keep their CAs: the file is only missing on this machine, or the command does not change them. */
   readonly isHarmless: boolean;
+  /** The position of `tls.clientCa` in the inventory. */
+  readonly where?: ErrorLocation;
 }
 
 export interface CertificateAuthority {

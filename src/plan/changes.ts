@@ -77,6 +77,7 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
   'user-quota': ({ user, quota }) => [{ of: `user ${user}`, what: 'quota', to: quota === null ? null : describeQuota(quota), hosts: [] }],
   'listener-certificate': ({ host }) => simpleChange('kafka', 'listener certificate installed', host),
   'user-password': ({ user }) => simpleChange(`user ${user}`, 'new password'),
+  'password-history': none,
   'user-remove': ({ user }) => simpleChange(`user ${user}`, 'removed'),
   // Reassignments can be numerous, so `actionsToHistoryChanges` reports only their count.
   reassign: none,

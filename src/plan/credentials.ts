@@ -1,8 +1,9 @@
 // Plans the passwords that the inventory supplies, and refuses credentials that cannot be used. A password that is not on this machine stays.
 import { refusal, type AppError } from '../errors/app-error.js';
 import type { CredentialsAndAcls, SuppliedPasswordState } from '../model/acls.js';
-import type { Cluster, HostName } from '../model/cluster.js';
-import type { Action } from '../model/plan/action.js';
+import type { Cluster, HostName, PasswordSource } from '../model/cluster.js';
+import { actionHead, type Action } from '../model/plan/action.js';
+import { KAFKA_COMPONENT } from '../model/queries/instances.js';
 import {
   hasOurScramSettings,
   hasPassword,
@@ -11,7 +12,6 @@ import {
   userPrincipalOf,
   credentialOf,
   hasCertificateUsers,
-  describeCredential,
   CERTIFICATE_PRINCIPAL_PREFIX,
   isIssuedByFamsOps,
 } from '../model/queries/users.js';
@@ -19,32 +19,54 @@ import { isRevoked } from '../model/queries/issued-certificates.js';
 import { formatList } from '../util/text.js';
 import { undeclaredPrincipals } from '../model/queries/acls.js';
 import type { ResolvedCluster } from '../model/resolved.js';
+import { passwordConsequences, withConsequences } from './access-consequences.js';
 
 /** By user name. */
 export type SuppliedPasswords = ReadonlyMap<string, SuppliedPasswordState>;
 
+/** @param security null if it cannot be read yet. The plan then has only the passwords that are known to be retired */
 export function planPasswords(
   host: HostName,
   cluster: Pick<Cluster, 'users'>,
-  security: CredentialsAndAcls,
+  security: CredentialsAndAcls | null,
   passwords: SuppliedPasswords,
 ): { readonly actions: readonly Action[]; readonly notes: readonly string[] } {
-  const [actions, notes]: [Action[], string[]] = [[], []];
+  const actions: Action[] = [];
+  const notes: string[] = [];
   for (const { name, source } of suppliedPasswordsOf(cluster)) {
-    const [state, exists] = [passwords.get(name), hasPassword(name, security)];
+    const state = passwords.get(name);
     if (state === undefined || state.kind === 'invalid') continue;
-    if (state.kind === 'unavailable') {
-      notes.push(`user ${name} ${exists ? 'keeps its current password' : 'gets no password'}, because ${state.reason}`);
+    if (security === null) {
+      if ('recorded' in state && state.recorded === 'retired') actions.push(passwordAction(host, { name, source }, state, false));
       continue;
     }
-    if (state.kind === 'matches' && security.credentials.some((one) => one.user === name && hasOurScramSettings(one))) continue;
-    const effect = exists && state.kind === 'differs' ? '; the previous one stops working' : '';
-    const doubt = exists && state.kind === 'unknown' ? `; it cannot be compared with the current one (${state.reason})` : '';
-    const summary = `user ${name}: set the password from ${describePasswordSource(source)}${effect}${doubt}`;
-    const id = `${host}/kafka/user-password/${name}`;
-    actions.push({ id, host, component: 'kafka', kind: 'user-password', summary, risks: [], user: name, source });
+    const exists = hasPassword(name, security);
+    if (state.kind === 'unavailable')
+      notes.push(`user ${name} ${exists ? 'keeps its current password' : 'gets no password'}, because ${state.reason}`);
+    else if (state.kind === 'matches' && state.whenTrimmed === true)
+      notes.push(`user ${name} keeps its current password: ${describePasswordSource(source)} differs only in white space at its end`);
+    else if (state.kind !== 'matches' || !security.credentials.some((one) => one.user === name && hasOurScramSettings(one)))
+      actions.push(passwordAction(host, { name, source }, state, exists));
   }
   return { actions, notes };
+}
+
+interface PasswordUser {
+  readonly name: string;
+  readonly source: PasswordSource;
+}
+
+function passwordAction(host: HostName, user: PasswordUser, state: SuppliedPasswordState, exists: boolean): Action {
+  const { name, source } = user;
+  const effect = exists && state.kind === 'differs' ? '; the previous one stops working' : '';
+  const doubt = exists && state.kind === 'unknown' ? `; it cannot be compared with the current one (${state.reason})` : '';
+  return {
+    ...actionHead(host, KAFKA_COMPONENT, 'user-password', name),
+    summary: `user ${name}: set the password from ${describePasswordSource(source)}${effect}${doubt}`,
+    ...withConsequences(passwordConsequences(name, describePasswordSource(source), state, exists)),
+    user: name,
+    source,
+  };
 }
 
 /** @param security null if it cannot be read yet */
@@ -109,12 +131,3 @@ export function cutOffCertificateRefusals(
     todo: [`Keep ${keep} in the inventory until their applications have moved. Then add "--remove-user ${users.join()}".`],
   });
 }
-
-/** Only a note, because a subject may also have been removed by mistake, and cannot be changed as easily as a revision. */
-export const returningCertificateNotes = ({ users }: Pick<Cluster, 'users'>, security: CredentialsAndAcls): readonly string[] =>
-  users.flatMap((user) => {
-    const principal = userPrincipalOf(user);
-    return isRevoked(principal, security) && !security.acls.some((acl) => acl.user === principal)
-      ? [`warning: the ${describeCredential(principal)} was removed with --remove-user, and gets access again as user ${user.name}`]
-      : [];
-  });

@@ -1,7 +1,7 @@
 // Compares the inventory's users with the cluster's. Managed users get exactly the declared ACLs; other users' ACLs are never deleted.
 import { KAFKA_COMPONENT } from '../model/queries/instances.js';
 import { diffUserAcls, describeAcls, undeclaredPrincipals, type UndeclaredPrincipal } from '../model/queries/acls.js';
-import { describeQuota, hasQuotaDrift } from '../model/queries/quotas.js';
+import { currentQuotaOf, describeQuota, hasQuotaDrift } from '../model/queries/quotas.js';
 import { formatList } from '../util/text.js';
 import type { HostName, KafkaUser } from '../model/cluster.js';
 import type { DeploymentTier } from '../model/component.js';
@@ -11,7 +11,9 @@ import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { AclChange, CredentialsAndAcls } from '../model/acls.js';
 import { unmanagedAccessNotes } from './unmanaged-access.js';
 import { componentUsers, userPrincipalOf, describeCredential } from '../model/queries/users.js';
-import { planPasswords, returningCertificateNotes, type SuppliedPasswords } from './credentials.js';
+import { aclConsequences, hasConsequence, quotaConsequences, removalConsequences, withConsequences } from './access-consequences.js';
+import { departedUserNotes, notRemovedNote, supersededCredentialNote } from './user-notes.js';
+import { planPasswords, type SuppliedPasswords } from './credentials.js';
 
 export const USERS_LATER = 'ACLs cannot be read yet; they will be compared once they are available.';
 
@@ -33,13 +35,44 @@ export function planUsers(
   if (host === undefined) return { stages: [], notes: [] };
   const unmanagedNotes = unmanagedAccessNotes(resolved, security);
   if (!security.ok && users.length + toRemove.length === 0) return { stages: [], notes: unmanagedNotes };
-  if (!security.ok) return { stages: [{ ...stage, late: security.reason }], notes: [USERS_LATER, ...unmanagedNotes] };
+  if (!security.ok) {
+    // The password history needs no running cluster, so the question comes before anything is started.
+    const { actions } = planPasswords(host, resolved.cluster, null, passwords);
+    return { stages: [{ ...stage, actions, late: security.reason }], notes: [USERS_LATER, ...unmanagedNotes] };
+  }
   if (security.value === null) return { stages: [], notes: [] };
   const plans = [diffUsers(users, security.value, host, toRemove), planPasswords(host, resolved.cluster, security.value, passwords)];
   const [actions, notes] = [plans.flatMap((plan) => plan.actions), plans.flatMap((plan) => plan.notes)];
   return {
     stages: actions.length === 0 ? [] : [{ ...stage, actions }],
-    notes: [...notes, ...returningCertificateNotes(resolved.cluster, security.value), ...unmanagedNotes],
+    notes: [...notes, ...unmanagedNotes],
+  };
+}
+
+/** For a command that is about something else: leaves out what would take access away or bring retired access back, and names it. */
+export function withoutAccessChanges({ stages, notes }: Plan): Plan {
+  const all = stages.flatMap(({ actions }) => actions);
+  const principalOf = (action: Action): string | null =>
+    action.kind === 'user-rights'
+      ? action.change.user
+      : action.kind === 'user-password' || action.kind === 'user-quota'
+        ? action.user
+        : null;
+  const returning = all.filter((action) => action.kind === 'user-rights' && hasConsequence(action, 'restores-access')).map(principalOf);
+  const changesAccess = (action: Action): boolean => hasConsequence(action, 'restores-access') || hasConsequence(action, 'removes-access');
+  const harmlessPartOf = (action: Action): readonly Action[] => {
+    if (returning.includes(principalOf(action))) return [];
+    if (!changesAccess(action)) return [action];
+    // A Connect worker may need its new ACLs to become ready.
+    const grants = action.kind === 'user-rights' && action.change.toCreate.length > 0;
+    return grants ? [aclAction(action.host, { ...action.change, toDelete: [] })] : [];
+  };
+  const omitted = all.filter(changesAccess).flatMap(({ consequences = [] }) => consequences.map(({ text }) => text));
+  return {
+    stages: stages
+      .map((stage) => ({ ...stage, actions: stage.actions.flatMap(harmlessPartOf) }))
+      .filter(({ actions, late }) => actions.length > 0 || late !== undefined),
+    notes: [...notes, ...omitted.map((text) => `not applied, because only "fams-ops provision" makes such a change: ${text}`)],
   };
 }
 
@@ -48,7 +81,8 @@ export function planStreamingUsers(resolved: ResolvedCluster, security: Credenti
   const host = hostOf(resolved.placed);
   if (host === undefined) return { stages: [], notes: [] };
   const plans = componentUsersIn('streaming', resolved).map((user) => diffUser(host, user, security));
-  const actions = plans.flatMap((plan) => plan.actions);
+  // The applications are deployed together with their ACLs, so no client is affected.
+  const actions = plans.flatMap((plan) => plan.actions).flatMap((one) => (one.kind === 'user-rights' ? [aclAction(host, one.change)] : []));
   const title = 'Apply the ACLs of the streaming applications';
   const stage: Stage = { id: 'program-users', title, actions, width: 'all', after: [], ignoresLimit: true };
   return { stages: actions.length === 0 ? [] : [stage], notes: plans.flatMap(({ notes }) => notes) };
@@ -63,7 +97,6 @@ const hostOf = (placed: readonly PlacedInstance[]): HostName | undefined =>
 
 function diffUsers(users: readonly KafkaUser[], security: CredentialsAndAcls, host: HostName, toRemove: readonly string[]): UserPlan {
   const plans = users.map((user) => diffUser(host, user, security));
-  const declared = new Set(users.map(({ name }) => name));
   const undeclared = undeclaredPrincipals(users, security);
   const [removed, kept] = [
     undeclared.filter(({ name }) => toRemove.includes(name)),
@@ -78,8 +111,8 @@ function diffUsers(users: readonly KafkaUser[], security: CredentialsAndAcls, ho
     notes: [
       ...plans.flatMap(({ notes }) => notes),
       ...departedUserNotes([...new Set(kept.filter(({ isSuperseded }) => !isSuperseded).map(({ name }) => name))]),
-      ...kept.filter(({ isSuperseded }) => isSuperseded).map(supersededCredentialNote),
-      ...toRemove.filter((name) => !removed.some((one) => one.name === name)).map((name) => notRemovedNote(name, declared, security)),
+      ...kept.filter(({ isSuperseded }) => isSuperseded).map((one) => supersededCredentialNote(one, users, security)),
+      ...toRemove.filter((name) => !removed.some((one) => one.name === name)).map((name) => notRemovedNote(name, users, security)),
     ],
   };
 }
@@ -104,7 +137,8 @@ function diffUser(host: HostName, user: KafkaUser, security: CredentialsAndAcls)
           "Add them to the inventory or delete them with kafka-acls.sh, and fams-ops will manage this user's ACLs",
       ]
     : [];
-  return { actions: missing.length + change.toDelete.length > 0 || change.isManaged ? [aclAction(host, change)] : [], notes };
+  const action = { ...aclAction(host, change), ...withConsequences(aclConsequences(change, security)) };
+  return { actions: missing.length + change.toDelete.length > 0 || change.isManaged ? [action] : [], notes };
 }
 
 function aclAction(host: HostName, change: AclChange): Action {
@@ -136,6 +170,7 @@ function quotaActions(
       kind: 'user-quota',
       summary,
       risks: [],
+      ...withConsequences(quotaConsequences(name, currentQuotaOf(principal, security), quota ?? {})),
       user: principal,
       quota,
     },
@@ -151,27 +186,6 @@ const removeAction = (host: HostName, { principal, name, isSuperseded }: Undecla
     ? `user ${name}: remove its previous ${describeCredential(principal)}; clients that still use it lose all access`
     : `remove user ${name}: its clients lose all access`,
   risks: [],
+  consequences: removalConsequences({ principal, name, isSuperseded }),
   user: principal,
 });
-
-const supersededCredentialNote = ({ principal, name }: UndeclaredPrincipal): string =>
-  `user ${name} can still use its previous ${describeCredential(principal)}: once its applications have the new credential, run "fams-ops provision --remove-user ${name}" to remove only the previous one`;
-
-function departedUserNotes(names: readonly string[]): readonly string[] {
-  if (names.length === 0) return [];
-  const [who, they, them] =
-    names.length === 1
-      ? [`user ${names.join()} is`, 'has its', 'it']
-      : [`${names.length} users (${formatList(names, 5)}) are`, 'have their', 'them'];
-  return [
-    `${who} no longer in the inventory but still ${they} credentials and ACLs: run "fams-ops provision --remove-user ${names.join(',')}" to remove ${them}`,
-  ];
-}
-
-/** Explains why a user named with --remove-user is not removed. */
-function notRemovedNote(name: string, declared: ReadonlySet<string>, { credentials, acls, otherAcls }: CredentialsAndAcls): string {
-  if (declared.has(name)) return `user ${name} is not removed: delete it from the inventory first`;
-  const exists =
-    [...credentials, ...acls].some(({ user }) => user === name) || otherAcls.some(({ principal }) => principal === `User:${name}`);
-  return exists ? `user ${name} is not removed: fams-ops did not create it` : `user ${name} does not exist`;
-}

@@ -34,7 +34,7 @@ export interface ObservationWithReadCache extends ClusterObservation {
   readonly reads: ClusterReadCache;
 }
 
-export interface ClusterResolveInputs extends Pick<FlowOptions, 'newSecret' | 'caRotation' | 'newClientCa'> {
+export interface ClusterResolveInputs extends Pick<FlowOptions, 'newSecret' | 'caRotation' | 'newClientCa' | 'keepsClientCas'> {
   readonly software: (facts: FactsByHost) => Promise<SoftwareBundleIds>;
   readonly resolvePki?: typeof resolveClusterPki;
 }
@@ -76,11 +76,11 @@ interface ResolvedHosts extends Omit<ObservationWithReadCache, 'metadata'> {
 }
 
 async function resolveHosts(reads: ClusterReadCache, inputs: ClusterResolveInputs): Promise<ResolvedHosts> {
-  const { newSecret = false, caRotation = 'kept', newClientCa, software, resolvePki = resolveClusterPki } = inputs;
+  const { newSecret = false, caRotation = 'kept', software, resolvePki = resolveClusterPki } = inputs;
   const { facts, factErrors } = await readAllFacts(reads);
   const identities = await software(facts);
   const secret = (newSecret ? null : deployedSecretHash(reads.resolved, facts)) ?? generatedSecret.sha256;
-  const trust = await resolvePki(reads.resolved, facts, reads.live, caRotation, newClientCa);
+  const trust = await resolvePki(reads.resolved, facts, reads.live, caRotation, inputs);
   const resolveWith = (inUse: readonly number[]): Omit<ObservationWithReadCache, 'metadata'> => {
     const resolved = resolveCluster(reads.resolved.cluster, identities, facts, { [KAFKA_COMPONENT]: inUse }, secret, trust);
     return {

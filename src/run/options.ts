@@ -2,9 +2,9 @@ import type { HostName } from '../model/cluster.js';
 import type { Prompter } from '../model/prompter.js';
 import type { ClusterMetadata } from '../model/observed.js';
 import type { EventSink } from '../model/event.js';
-import type { CaRotationPolicy } from './pki.js';
+import type { CaRotationPolicy, ClientCaPolicy } from './pki.js';
 
-export interface FlowOptions {
+export interface FlowOptions extends ClientCaPolicy {
   readonly inventory: string;
   /** Host names; empty means all. Restricts which hosts are changed, never which are observed. */
   readonly limit: readonly string[];
@@ -16,8 +16,6 @@ export interface FlowOptions {
   readonly newSecret?: boolean;
   /** When to rotate the CA; defaults to `kept` (never). */
   readonly caRotation?: CaRotationPolicy;
-  /** Replace the CA that issues client certificates. */
-  readonly newClientCa?: boolean;
   readonly questions: Prompter;
   readonly sink: EventSink;
   /** Aborts on the first Ctrl-C. */

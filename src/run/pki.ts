@@ -19,12 +19,22 @@ import {
   needsPki,
   newCaValidity,
   planPki,
+  removedClientCas,
+  withoutClientCaChanges,
 } from '../kafka/index.js';
 import { hasCertificateUsers } from '../model/queries/users.js';
 import { loadClientCas } from '../certificates/client-ca.js';
+import { locateInventoryKey } from '../inventory/locate.js';
 
 /** `kept`: never rotate the CA. `renewed`: rotate it six months before it expires. `new`: rotate it now. */
 export type CaRotationPolicy = 'kept' | 'renewed' | 'new';
+
+export interface ClientCaPolicy {
+  /** Replace the CA that issues client certificates. */
+  readonly newClientCa?: boolean;
+  /** Neither drop a CA of `tls.clientCa` nor bring a removed one back. */
+  readonly keepsClientCas?: boolean;
+}
 
 /**
  * The CA of the interrupted rotation that this process found. Finishing that rotation satisfies `new`, so the observations after it must not
@@ -38,7 +48,7 @@ export async function resolveClusterPki(
   facts: FactsByHost,
   live: LiveCluster,
   rotation: CaRotationPolicy,
-  newClientCa = false,
+  clientCas: ClientCaPolicy = {},
 ): Promise<ClusterPki | null> {
   if (!needsPki(assumed)) return null;
   const { clusterId, authority } = deployedPki(assumed, facts);
@@ -52,7 +62,7 @@ export async function resolveClusterPki(
     { clusterId: clusterId ?? generatedClusterId, authority: needsNewCa ? await createCa() : authority },
     now,
   );
-  const clients = hasCertificateUsers(assumed.cluster) && { clients: await resolveClientTrust(assumed, facts, now, newClientCa) };
+  const clients = hasCertificateUsers(assumed.cluster) && { clients: await resolveClientTrust(assumed, facts, now, clientCas) };
   return { ...pki, ...clients, ...(await resolveListenerCertificates(assumed, facts)) };
 
   async function isRotationDue(current: CertificateAuthority): Promise<boolean> {
@@ -64,13 +74,27 @@ export async function resolveClusterPki(
   }
 }
 
-async function resolveClientTrust(assumed: ResolvedCluster, facts: FactsByHost, now: number, isReplaced: boolean): Promise<ClientTrust> {
-  const { authority: deployed, newest: previous, keyless, otherCas: deployedCas } = deployedClientTrust(assumed, facts);
+async function resolveClientTrust(
+  assumed: ResolvedCluster,
+  facts: FactsByHost,
+  now: number,
+  { newClientCa = false, keepsClientCas = false }: ClientCaPolicy,
+): Promise<ClientTrust> {
+  const deployed = deployedClientTrust(assumed, facts);
+  const { newest: previous, keyless, otherCas: deployedCas } = deployed;
   const authority =
-    deployed === null || isReplaced ? await generateClientCa(newCaValidity(facts, now, previous), isReplaced ? '' : keyless) : deployed;
+    deployed.authority === null || newClientCa
+      ? await generateClientCa(newCaValidity(facts, now, previous), newClientCa ? '' : keyless)
+      : deployed.authority;
   const { clientCa } = assumed.cluster;
   const loaded = clientCa === undefined ? '' : await loadClientCas(clientCa, deployedCas, now);
-  return { authority, deployedCas, ...(typeof loaded === 'string' ? { otherCas: loaded } : { otherCas: deployedCas, problem: loaded }) };
+  const wanted =
+    typeof loaded === 'string'
+      ? { otherCas: loaded }
+      : { otherCas: deployedCas, problem: { ...loaded, where: await locateInventoryKey(assumed.cluster.file, ['tls', 'clientCa']) } };
+  const removedCas = removedClientCas(deployed, wanted.otherCas);
+  const clients = { authority, deployedCas, ...wanted, ...(removedCas.length > 0 && { removedCas }) };
+  return keepsClientCas ? withoutClientCaChanges(clients, deployed) : clients;
 }
 
 async function resolveListenerCertificates(

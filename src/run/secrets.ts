@@ -1,5 +1,5 @@
 // The secrets that the inventory names: passwords, passphrases and those of features. Child processes never inherit their variables.
-import { readSuppliedPassword } from '../kafka/live.js';
+import { readSuppliedPassword, spellingsOf } from '../kafka/live.js';
 import type { Cluster } from '../model/cluster.js';
 import { featureSecretsOf } from '../registry/plan.js';
 import { suppliedPasswordsOf } from '../model/queries/users.js';
@@ -20,6 +20,7 @@ export const secretValuesOf = (cluster: Cluster, env: NodeJS.ProcessEnv): readon
   ...secretEnvVarNames(cluster).flatMap((name) => env[name] ?? []),
   ...suppliedPasswordsOf(cluster)
     .map(({ source }) => readSuppliedPassword(source, env))
-    .filter((password) => typeof password === 'string'),
+    .filter((password) => typeof password === 'string')
+    .flatMap(spellingsOf),
   ...featureSecretsOf(cluster).values,
 ];

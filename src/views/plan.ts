@@ -8,7 +8,7 @@ import { formatTable } from './terminal/table.js';
 import { colorize as painted } from './terminal/terminal.js';
 import { formatConsequences, formatRunNotes, formatSupersededInventory } from './notes.js';
 import { FEATURE_ACTION_LABELS } from '../registry/views.js';
-import { pluralize } from '../util/text.js';
+import { formatList, pluralize } from '../util/text.js';
 
 /** A plan with more actions than this would not fit on a screen, so it is summarized. */
 const MAX_LISTED = 15;
@@ -30,9 +30,12 @@ const SUMMARY_LABELS: Readonly<Partial<Record<ActionKind, string>>> = {
   'topic-create': 'topics to create',
 };
 
-type ShownPlan = Pick<DeployResult, 'changes' | 'actions' | 'notes' | 'warnings' | 'unreachable'>;
+type ShownPlan = Pick<DeployResult, 'changes' | 'actions' | 'notes' | 'warnings' | 'unreachable' | 'pendingRemovals'>;
 
-export function formatDeployPlan({ changes, actions, notes, warnings = [], unreachable }: ShownPlan, showAll: boolean): string {
+export function formatDeployPlan(
+  { changes, actions, notes, warnings = [], unreachable, pendingRemovals }: ShownPlan,
+  showAll: boolean,
+): string {
   const canSummarize = ({ kind, risks }: ActionReport): boolean => SUMMARY_LABELS[kind] !== undefined && risks.length === 0;
   const summarized = showAll || actions.length <= MAX_LISTED ? [] : actions.filter(canSummarize);
   const shown = actions.filter((action) => !summarized.includes(action));
@@ -40,7 +43,11 @@ export function formatDeployPlan({ changes, actions, notes, warnings = [], unrea
   const blocks = hosts(shown).map((host) =>
     [bold(host), ...shown.filter((action) => action.host === host).flatMap(actionLines)].join('\n'),
   );
-  const count = changes === 0 ? 'No changes needed.' : `${pluralize(changes, 'change')} on ${pluralize(hosts(actions).length, 'host')}.`;
+  const unchanged =
+    pendingRemovals === undefined
+      ? 'No changes needed.'
+      : `No changes planned, but the inventory no longer declares access that ${formatList(pendingRemovals, 5)} can still use.`;
+  const count = changes === 0 ? unchanged : `${pluralize(changes, 'change')} on ${pluralize(hosts(actions).length, 'host')}.`;
   return [
     ...formatSupersededInventory(warnings),
     ...(summarized.length === 0 ? [] : [summary(summarized)]),

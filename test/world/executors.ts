@@ -108,6 +108,7 @@ export function simulatedExecutors(operator: Operator): CoreExecutors {
     finalize: allExecutors.finalize,
     exec: allExecutors.exec,
     'listener-certificate': allExecutors['listener-certificate'],
+    'password-history': allExecutors['password-history'],
     'user-password': allExecutors['user-password'],
     'user-quota': allExecutors['user-quota'],
     'service-start': on(({ service }, machine) => serviceScript.start(world, machine, service)),

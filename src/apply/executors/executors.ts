@@ -13,6 +13,7 @@ import { identityFileExecutor } from './identity.js';
 import { dirExecutor, fileExecutor } from './paths.js';
 import { reassignExecutor, unthrottleExecutor } from './reassign.js';
 import { removeDirExecutor } from './remove.js';
+import { passwordHistoryExecutor } from './password-history.js';
 import { secretExecutor } from './secret.js';
 import {
   serviceBootExecutor,
@@ -55,6 +56,7 @@ export const allExecutors: CoreExecutors = {
   secret: secretExecutor,
   certificate: certificateExecutor,
   'listener-certificate': listenerCertificateExecutor,
+  'password-history': passwordHistoryExecutor,
   'user-password': userPasswordExecutor,
   'user-quota': userQuotaExecutor,
   reassign: reassignExecutor,

@@ -9,6 +9,7 @@ import { readSuppliedPassword } from '../../kafka/live.js';
 import { waitUntil } from '../wait.js';
 import {
   catchAsFailedResult,
+  runUntilFirstFailure,
   sequentialExecutor,
   type ClusterActionContext,
   type ExecutorResult,
@@ -17,6 +18,8 @@ import {
 import { instancesOf, KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { AppError } from '../../errors/app-error.js';
 import { recordRevocation } from '../../model/queries/issued-certificates.js';
+import { hasPassword } from '../../model/queries/users.js';
+import { recordPasswords } from './password-history.js';
 
 /** Changes normally propagate from the controllers to the brokers within milliseconds. */
 const PROPAGATION_MS = 30_000;
@@ -47,7 +50,27 @@ export const userQuotaExecutor: ExecutorsByKind['user-quota'] = {
 const resultsOfBatch = (actions: readonly Action[], done: ExecutorResult): readonly ExecutorResult[] =>
   actions.map((_, i) => (i === 0 || done.result !== 'failed' ? done : { result: 'not-run' }));
 
-export const userPasswordExecutor = sequentialExecutor<'user-password'>((action, { cluster }) => setPassword(action, cluster));
+/**
+ * The passwords are recorded before they are replaced, so that no interruption loses one. The new ones are recorded too, in case
+ * kafka-configs.sh replaces them.
+ */
+export const userPasswordExecutor: ExecutorsByKind['user-password'] = {
+  run: (actions, { cluster }) => {
+    const names = actions.map(({ user }) => user);
+    return runUntilFirstFailure(actions, (action) =>
+      catchAsFailedResult(async () => {
+        if (action === actions[0]) {
+          const security = await userAdminOf(cluster).read();
+          const existing = names.filter((name) => hasPassword(name, security));
+          await recordPasswords(existing, cluster);
+        }
+        const done = await setPassword(action, cluster);
+        if (action === actions.at(-1)) await recordPasswords(names, cluster);
+        return done;
+      }),
+    );
+  },
+};
 
 async function setPassword({ user, source }: ActionOfKind<'user-password'>, context: ClusterActionContext): Promise<ExecutorResult> {
   const [users, password] = [userAdminOf(context), readSuppliedPassword(source, process.env)];
@@ -74,8 +97,10 @@ async function setPassword({ user, source }: ActionOfKind<'user-password'>, cont
 
 export const userRemoveExecutor = sequentialExecutor<'user-remove'>(async ({ user }, { cluster }) => {
   const users = userAdminOf(cluster);
-  // The record comes first: without its ACLs, the next run would no longer find the principal.
-  await users.alterQuotas(recordRevocation(user, await users.read()));
+  const security = await users.read();
+  // The records come first: without its ACLs, the next run would no longer find the principal.
+  if (hasPassword(user, security)) await recordPasswords([user], cluster);
+  await users.alterQuotas(recordRevocation(user, security));
   await users.remove(user);
   return { result: 'changed' };
 });

@@ -116,6 +116,7 @@ interface PreparedRestore {
 
 async function prepare(backup: Backup, options: RestoreOptions, target: RestoreTarget): Promise<PreparedRestore> {
   const plan = await withProgressMessage(target.sink, 'Planning the restore', () => planRestore(backup, options, target));
+  const { access, notes } = await findUnmanagedAccess(backup.manifest, target);
   const result: RestoreResult = {
     source: backup.identity.source,
     at: new Date(backup.manifest.at).toISOString(),
@@ -139,8 +140,8 @@ async function prepare(backup: Backup, options: RestoreOptions, target: RestoreT
     groups: [],
     connectors: plan.feature.names,
     hotList: false,
-    access: { ...(await findUnmanagedAccess(backup.manifest, target)), restored: options.acls },
-    notes: plan.notes,
+    access: { ...access, restored: options.acls },
+    notes: [...plan.notes, ...notes],
   };
   return { plan, result };
 }

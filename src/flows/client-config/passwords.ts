@@ -1,7 +1,8 @@
-// The login of a user with a password. Kafka stores only the salted credential; fams-ops stores nothing.
+// The login of a user with a password. Only Kafka's salted credential is stored.
 import { randomBytes } from 'node:crypto';
+import { recordPasswords } from '../../apply/executors/password-history.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
-import { readSuppliedPassword } from '../../kafka/live.js';
+import { readSuppliedPassword, spellingsOf } from '../../kafka/live.js';
 import type { KafkaUser, PasswordSource } from '../../model/cluster.js';
 import type { KafkaAdmin, UserAdmin } from '../../model/kafka-admin.js';
 import { hasPassword, describePasswordSource } from '../../model/queries/users.js';
@@ -24,7 +25,7 @@ export async function generatedPasswordLogin(request: LoginRequest): Promise<Pre
   const login = { user: user.name, password: randomBytes(24).toString('base64url') };
   const apply = async (): Promise<void> => {
     // Check for an existing password again under the cluster lock: another run may have just set one.
-    await checkPasswordChange(request);
+    if (await checkPasswordChange(request)) await recordPasswords([user.name], { ...observation, live: request.live, sink: options.sink });
     await setPassword(users, login);
   };
   return { login, test: login, replaced: await checkPasswordChange(request), change: { what: 'new password', apply } };
@@ -44,11 +45,12 @@ export async function suppliedPasswordLogin(
     const todo = `Replace PASSWORD in it with the password, which is unknown here because ${password.reason}.`;
     return { login: { user: user.name, password: 'PASSWORD' }, test: null, todo, keepsExistingFile: true };
   }
-  const verdicts = await Promise.all(brokers.map((host) => users.acceptsPassword(host, user.name, password).catch(() => null)));
-  if (verdicts.includes(false) && !verdicts.includes(true))
-    throw notReady(user.name, `the brokers reject the password from ${describePasswordSource(source)}`);
-  const login = { user: user.name, password };
-  return { login, test: login };
+  for (const spelling of spellingsOf(password)) {
+    const verdicts = await Promise.all(brokers.map((host) => users.acceptsPassword(host, user.name, spelling).catch(() => null)));
+    const login = { user: user.name, password: spelling };
+    if (verdicts.includes(true) || !verdicts.includes(false)) return { login, test: login };
+  }
+  throw notReady(user.name, `the brokers reject the password from ${describePasswordSource(source)}`);
 }
 
 /** @returns whether an existing password would be replaced. @throws AppError RISK_REFUSED */

@@ -47,6 +47,8 @@ export interface DeployResult {
   readonly notes: readonly string[];
   /** What the plan does to existing data and to clients; absent if there is nothing to warn of. */
   readonly warnings?: readonly PlanWarning[];
+  /** Only in a plan: the users that still have access which the inventory no longer declares; absent if there are none. */
+  readonly pendingRemovals?: readonly string[];
   /** Nothing was planned or changed on these hosts. */
   readonly unreachable: readonly HostName[];
   /** Web UIs of the tier's running services. */

@@ -64,6 +64,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
       ...(hasCertificateUsers(resolved.cluster) && {
         clientCaKey: caFiles(`${places.conf}/client-authority`, resolved.trust?.clients?.authority),
       }),
+      passwordHistory: `${places.conf}/password-history`,
       format: storageFormatParams(instance, resolved, initialQuorum),
     },
     certificates: [adminCertificate(instance, places, resolved)],

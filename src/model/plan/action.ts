@@ -65,6 +65,8 @@ interface CoreActionFields {
   readonly 'user-quota': { readonly user: string; readonly quota: UserQuota | null };
   /** The password is read only when the action runs. */
   readonly 'user-password': { readonly user: string; readonly source: PasswordSource };
+  /** Merges the password history of all controller hosts into this host's file. */
+  readonly 'password-history': { readonly path: string };
   /** Deletes the user's credentials and ACLs. */
   readonly 'user-remove': { readonly user: string };
   readonly reassign: {

@@ -164,6 +164,7 @@ const secretPathsOf = ({ secret, membership, certificates = [], listenerCertific
     .flat()
     .map(({ path }) => path),
   ...(listenerCertificate === undefined ? [] : [listenerCertificate.path, listenerCertificate.previousPath]),
+  ...(membership?.passwordHistory === undefined ? [] : [membership.passwordHistory]),
 ];
 
 /**

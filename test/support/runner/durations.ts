@@ -30,6 +30,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/commands-zookeeper': 450,
   'cluster/credentials': 900,
   'cluster/credentials-moves': 400,
+  'cluster/retired-access': 500,
   'cluster/demo': 90,
   'cluster/disaster-recovery': 180,
   'cluster/drain-and-rebalance': 80,

@@ -18,10 +18,11 @@ import type { CredentialsAndAcls, SuppliedPasswordState } from '../../../src/mod
 import type { Cluster } from '../../../src/model/cluster.js';
 import type { Action } from '../../../src/model/plan/action.js';
 import { EMPTY_SECURITY_STATE, requiredAclsOf } from '../../../src/model/queries/acls.js';
+import { quotaChangesFor } from '../../../src/model/queries/quotas.js';
 import { namedAclOf } from '../../../src/model/queries/unmanaged-access.js';
 import { SCRAM_SETTINGS, userPrincipalOf } from '../../../src/model/queries/users.js';
 import { passwordRefusals, revokedCertificateRefusals, cutOffCertificateRefusals } from '../../../src/plan/credentials.js';
-import { planUsers } from '../../../src/plan/users.js';
+import { planUsers, withoutAccessChanges } from '../../../src/plan/users.js';
 import { componentSpecs } from '../../../src/registry/specs.js';
 import { secretEnvVarNames, secretValuesOf } from '../../../src/run/secrets.js';
 import { clusterFor } from '../../support/fixtures/facts.js';
@@ -105,9 +106,85 @@ describe('a supplied password', () => {
       return typeof password === 'string' ? password : password.kind;
     };
     expect(['\n', Buffer.of(0xff), 'a\r\n', 'a\n\n', ' ü \n'].map(read)).toEqual(['invalid', 'invalid', 'a', 'a\n', ' ü ']);
-    expect(secretValuesOf(shopWith(`passwordFile: ${path}`), {})).toEqual([' ü ']);
+    expect(secretValuesOf(shopWith(`passwordFile: ${path}`), {})).toEqual([' ü ', ' ü']);
     expect(secretEnvVarNames(shopWith('passwordEnv: SHOP'))).toEqual(['SHOP']);
   });
+});
+
+const kindsOf = (actions: readonly Action[]): readonly string[] =>
+  actions.map(({ kind, consequences = [] }) => [kind, ...consequences.map((one) => one.kind)].join(' '));
+
+describe('the consequences of a plan', () => {
+  const cluster = shopWith('passwordEnv: A, read: [orders], quota: { produce: 10MB }');
+  const granted = plan(cluster, EMPTY_SECURITY_STATE).actions.reduce(apply, EMPTY_SECURITY_STATE);
+  const state = { ...granted, credentials: [{ user: 'shop', ...SCRAM_SETTINGS }], quotas: quotaChangesFor('shop', { produce: 10e6 }) };
+  const retired: SuppliedPasswordState = { kind: 'differs', recorded: 'retired' };
+  const removed = plan({ ...cluster, users: [] }, state, ['shop']).actions.reduce(apply, { ...state, credentials: [] });
+  const planFor = ({ users }: Cluster, security: Parameters<typeof planUsers>[1], password: SuppliedPasswordState) =>
+    planUsers({ ...base, cluster: { ...base.cluster, users } }, security, [], new Map([['shop', password]]));
+
+  it.each<readonly [SuppliedPasswordState, readonly string[]]>([
+    [{ kind: 'differs' }, ['user-password removes-access']],
+    [retired, ['user-password restores-access removes-access']],
+    [{ kind: 'unknown', reason: '', recorded: 'current' }, ['user-password']],
+    [{ kind: 'differs', endsWithWhiteSpace: true }, ['user-password removes-access affects-clients']],
+    [{ kind: 'matches', whenTrimmed: true }, []],
+  ])('of the password %j are %j', (password, expected) => {
+    expect(kindsOf(plan(cluster, state, [], password).actions)).toEqual(expected);
+  });
+
+  it.each([
+    ['quota: { produce: 10MB }', ['user-rights removes-access']],
+    ['read: [orders], quota: { produce: 10kB }', ['user-quota affects-clients']],
+    ['read: [orders], quota: { produce: 10MB, consume: 1GB }', ['user-quota affects-clients']],
+    ['read: [orders], quota: { produce: 8MB }', ['user-quota']],
+    ['read: [orders]', ['user-quota']],
+  ])('of a change to %s are %j', (keys, expected) => {
+    expect(kindsOf(plan(shopWith(keys), state).actions)).toEqual(expected);
+  });
+
+  it('include the removal of a user, and its return with any password', () => {
+    expect(kindsOf(plan({ ...cluster, users: [] }, state, ['shop']).actions)).toContain('user-remove removes-access');
+    expect(kindsOf(plan(shopWith('read: []'), removed).actions)).toContain('user-rights restores-access');
+  });
+
+  it('are known for a retired password before a stopped cluster is started', () => {
+    const stopped = (password: SuppliedPasswordState) => planFor(cluster, { ok: false, reason: 'off' }, password).stages;
+    expect(stopped({ kind: 'unknown', reason: '' })).toMatchObject([{ late: 'off', actions: [] }]);
+    const [stage] = stopped({ kind: 'unknown', reason: '', recorded: 'retired' });
+    expect(stage?.actions[0]?.consequences).toEqual(plan(cluster, state, [], retired).actions[0]?.consequences?.slice(0, 1));
+  });
+
+  it('are only named by a command that is about something else', () => {
+    const edited = shopWith('passwordEnv: A, transactions: [t], quota: { produce: 10MB }');
+    const { stages, notes } = withoutAccessChanges(planFor(edited, { ok: true, value: state }, retired));
+    expect(stages).toMatchObject([{ actions: [{ summary: 'user shop: create ACLs to write transactions t', change: { toDelete: [] } }] }]);
+    expect(notes.join()).toMatch(/not applied.*can no longer read topic orders.*earlier password/);
+    const returning = withoutAccessChanges(planFor(shopWith('passwordEnv: A'), { ok: true, value: removed }, { kind: 'differs' }));
+    expect(returning).toEqual({ stages: [], notes: [expect.stringMatching(/not applied.*shop was removed/)] });
+  });
+});
+
+it('says how to shut out the certificate of a user that --remove-user leaves in place', () => {
+  const cluster = shopWith('certificate: true, certificateRevision: 3');
+  expect(plan(cluster, EMPTY_SECURITY_STATE, ['shop']).notes).toEqual([expect.stringContaining('"certificateRevision: 4"')]);
+});
+
+it.each([
+  '$ANSIBLE_VAULT;1.1;AES256\n6338\n',
+  '!vault |\n  $ANSIBLE_VAULT;1.2;AES256;prod\n  6338',
+  '{\n\t"data": "ENC[AES256_GCM,data:AAAA,iv:AAAA,tag:AAAA,type:str]"\n}',
+  '-----BEGIN AGE ENCRYPTED FILE-----\nAAAA',
+  '-----BEGIN PGP MESSAGE-----\r\n\r\nAAAA',
+  `U2FsdGVkX1${'A'.repeat(34)}`,
+  'version https://git-lfs.github.com/spec/v1\noid sha256:00\nsize 9',
+  '<<<<<<< HEAD\na\n=======\nb\n>>>>>>> main',
+])('takes %j for a password that is not on this machine', (content) => {
+  expect(readSuppliedPassword({ variable: 'A' }, { A: content })).toMatchObject({ kind: 'unavailable' });
+});
+
+it.each(['ENC[x]', 'vault:v1:x', '$ANSIBLE', 'version 1', 'a\nb'])('takes %j for a password', (content) => {
+  expect(readSuppliedPassword({ variable: 'A' }, { A: content })).toBe(content);
 });
 
 describe('a certificate that is no longer in the inventory', () => {
@@ -134,11 +211,20 @@ describe('a certificate that is no longer in the inventory', () => {
     expect(plan(renamed, state).actions).toMatchObject([{ change: { previousOwner: 'shop', isManaged: true } }]);
   });
 
-  it('is named if it returns after its removal', () => {
+  it('needs a confirmation if it returns after its removal, and nothing advises removing its successor', () => {
     const removed = plan(shopWith('certificate: CN=erp2'), state, ['shop']).actions.reduce(apply, state);
     const again = plan(own, removed);
-    expect(again.notes).toContainEqual(expect.stringContaining('gets access again'));
-    expect(plan(own, again.actions.reduce(apply, removed)).notes.join()).not.toContain('gets access again');
+    expect(again.actions).toMatchObject([{ consequences: [{ kind: 'restores-access' }] }]);
+    const after = plan(own, again.actions.reduce(apply, removed));
+    expect(after).toEqual({ actions: [], notes: [expect.stringMatching(/CN=erp2, which has replaced .* is up to date$/)] });
+  });
+
+  it('is not offered for removal by an inventory with an earlier revision', () => {
+    const newer = plan(shopWith('certificate: true, certificateRevision: 2'), EMPTY_SECURITY_STATE).actions.reduce(
+      apply,
+      EMPTY_SECURITY_STATE,
+    );
+    expect(plan(shopWith('certificate: true'), newer).notes).toEqual([expect.stringMatching(/revision-2.* is up to date$/)]);
   });
 });
 

@@ -1,6 +1,7 @@
-// The ACLs and quotas in a backup that the target lacks and that its inventory does not manage.
+// The ACLs and quotas in a backup that the target lacks and that its inventory does not manage. Removed users stay removed.
 import type { Manifest } from '../../model/manifest.js';
 import { componentUsers, isComponentUser, userPrincipalOf, isIssuedByFamsOps } from '../../../model/queries/users.js';
+import { isRetired, removedPrincipalsOf } from '../../../model/queries/issued-certificates.js';
 import { quotaEntityName } from '../../../model/queries/quotas.js';
 import { indexByName } from '../../../model/queries/topics.js';
 import type { Acl, ClientQuota } from '../../../model/acls.js';
@@ -17,11 +18,12 @@ export const formatAcl = ({ permission, principal, operation, resourceType, reso
 export async function findUnmanagedAccess(
   { acls, quotas }: Manifest,
   { admin, resolved: { cluster, specs } }: RestoreTarget,
-): Promise<UnmanagedAccess> {
-  if (admin.users === null || acls.length + quotas.length === 0) return { acls: [], quotas: [] };
+): Promise<{ readonly access: UnmanagedAccess; readonly notes: readonly string[] }> {
+  if (admin.users === null || acls.length + quotas.length === 0) return { access: { acls: [], quotas: [] }, notes: [] };
   const identify = (acl: Acl): string => `${acl.patternType} ${formatAcl(acl)}`;
   const presentAcls = new Set((await admin.users.listAcls()).map(identify));
-  const presentQuotas = new Set((await admin.users.read()).quotas?.map(quotaEntityName));
+  const security = await admin.users.read();
+  const presentQuotas = new Set(security.quotas?.map(quotaEntityName));
   const users = new Map(cluster.users.map((user) => [userPrincipalOf(user), user]));
   const derived = indexByName(componentUsers({ cluster, specs }));
   // Deny and per-host ACLs are never managed, even for a user in the inventory.
@@ -36,9 +38,20 @@ export async function findUnmanagedAccess(
   };
   const hasManagedQuota = ({ entity }: ClientQuota): boolean =>
     Object.keys(entity).length === 1 && users.get(entity['user'] ?? '')?.quota !== undefined;
+  const missing = acls.filter((acl) => !isManaged(acl) && !presentAcls.has(identify(acl)));
+  const retired = removedPrincipalsOf(security).filter((principal) => isRetired(principal, security));
+  const restoresAccess = ({ principal, permission }: Acl): boolean =>
+    permission === 'Allow' && retired.includes(principal.replace(/^User:/, ''));
+  const omitted = [...new Set(missing.filter(restoresAccess).map(({ principal }) => principal))];
+  const access = {
+    acls: missing.filter((acl) => !restoresAccess(acl)),
+    quotas: quotas.filter(
+      (quota) => !hasManagedQuota(quota) && !presentQuotas.has(quotaEntityName(quota)) && !retired.includes(quota.entity['user'] ?? ''),
+    ),
+  };
   return {
-    acls: acls.filter((acl) => !isManaged(acl) && !presentAcls.has(identify(acl))),
-    quotas: quotas.filter((quota) => !hasManagedQuota(quota) && !presentQuotas.has(quotaEntityName(quota))),
+    access,
+    notes: omitted.map((principal) => `the ACLs of ${principal} are not restored, because it was removed with --remove-user`),
   };
 }
 

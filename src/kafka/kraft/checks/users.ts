@@ -3,6 +3,7 @@ import { hasPassword, userPrincipalOf, describePasswordSource, credentialOf, des
 import { competingQuotasOf, currentQuotaOf, describeQuota, hasQuotaDrift, quotaEntityName } from '../../../model/queries/quotas.js';
 import { describeUnmanagedPrincipal, findUnmanagedPrincipals, type UnmanagedPrincipal } from '../../../model/queries/unmanaged-access.js';
 import { diffUserAcls, describeAcls, isOptionalAcl, undeclaredPrincipals, type UndeclaredPrincipal } from '../../../model/queries/acls.js';
+import { replacedCredentialOf } from '../../../model/queries/issued-certificates.js';
 import { formatList } from '../../../util/text.js';
 import { check, okFindingWithAdvice, CLUSTER_FINDING_TARGET, crit, ok, unknown, warn } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
@@ -41,7 +42,7 @@ export const kafkaUsers = check({
         judgeUser(user, state, passwords.get(user.name)),
         ...judgeCompetingQuotas(user, state, resolved),
       ]),
-      ...departed.map(departedUserWarning),
+      ...departed.map((one) => departedUserWarning(one, replacedCredentialOf(one, cluster.users, state))),
       ...unmanaged,
     ];
     return findings.length === 0
@@ -108,8 +109,16 @@ const judgeCompetingQuotas = (user: KafkaUser, state: CredentialsAndAcls, resolv
       : okFindingWithAdvice(target, rates.length, `${other} applies where the inventory sets no limit`, fix);
   });
 
-function departedUserWarning({ name, principal, isSuperseded }: UndeclaredPrincipal): Finding {
+/** @param replaced the principal in the inventory, if this one is its successor */
+function departedUserWarning({ name, principal, isSuperseded }: UndeclaredPrincipal, replaced: string | null): Finding {
   const [remove, credential] = [conditional(destroys('fams-ops provision --remove-user', name)), describeCredential(principal)];
+  if (replaced !== null)
+    return warn(
+      `user ${name}`,
+      null,
+      `has the ${describeCredential(replaced)} in the inventory, which its ${credential} has replaced`,
+      remedy`Update the inventory, so that it declares the ${credential} again. Then ${ops.plan} shows what is left to do.`,
+    );
   return isSuperseded
     ? warn(
         `user ${name}`,

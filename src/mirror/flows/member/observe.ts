@@ -19,7 +19,7 @@ import { MIRROR_CONNECTOR_CLASS, MIRROR_TOPICS, MIRROR_NAME } from '../../model/
 import type { MemberState } from '../../model/member.js';
 import { fetchQuotaOf } from '../../../model/queries/quotas.js';
 import { commonNamesIn, certificatesIn } from '../../../certificates/parse.js';
-import { issuedCertificatesOf, revokedPrincipalsOf } from '../../../model/queries/issued-certificates.js';
+import { issuedCertificatesOf, removedPrincipalsOf } from '../../../model/queries/issued-certificates.js';
 import type { CredentialsAndAcls } from '../../../model/acls.js';
 import type { ClientTrust } from '../../../model/pki.js';
 import { sha256 } from '../../../util/sha256.js';
@@ -101,7 +101,7 @@ function clientCertificatesOf(
     issuedCertificatesOf(principal, security).some(({ issuer, notAfter }) => notAfter > Date.now() && issuers.includes(issuer));
   return {
     certificates: security.managedUsers.filter(hasValidCertificate).map((principal) => `User:${principal}`),
-    revoked: revokedPrincipalsOf(security).map((principal) => `User:${principal}`),
+    revoked: removedPrincipalsOf(security).map((principal) => `User:${principal}`),
     clientCas: certificatesIn(clients?.deployedCas ?? ''),
   };
 }

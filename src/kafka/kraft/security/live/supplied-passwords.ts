@@ -10,6 +10,7 @@ import type { UserAdmin } from '../../../../model/kafka-admin.js';
 import { KAFKA_COMPONENT, placedInstancesOf } from '../../../../model/queries/instances.js';
 import { describePasswordSource, suppliedPasswordsOf } from '../../../../model/queries/users.js';
 import type { ResolvedCluster } from '../../../../model/resolved.js';
+import { describeEncryptedSecret } from '../encrypted-secrets.js';
 
 const MAX_BYTES = 64 << 10;
 const LOGIN_MS = 10_000;
@@ -19,8 +20,12 @@ export function readSuppliedPassword(source: PasswordSource, env: NodeJS.Process
   const subject = describePasswordSource(source);
   if (password === undefined) return { kind: 'unavailable', reason: `${subject} is not set` };
   if (password === '') return { kind: 'invalid', reason: `${subject} is empty` };
-  return password;
+  const form = typeof password === 'string' ? describeEncryptedSecret(password) : null;
+  return form === null ? password : { kind: 'unavailable', reason: `${subject} ${form}` };
 }
+
+/** The password as it is, and then without any white space at its end, which an editor may have added. */
+export const spellingsOf = (password: string): readonly string[] => [...new Set([password, password.trimEnd() || password])];
 
 function readPasswordFile(path: string): string | UnusablePassword {
   let bytes: Buffer;
@@ -32,7 +37,8 @@ function readPasswordFile(path: string): string | UnusablePassword {
   } catch (error) {
     return { kind: 'unavailable', reason: `${path} cannot be read (${errorMessageOf(error).replace(/, \w+ '.*/s, '')})` };
   }
-  if (!isUtf8(bytes) || bytes.includes(0)) return { kind: 'invalid', reason: `${path} is not UTF-8 text` };
+  if (!isUtf8(bytes) || bytes.includes(0))
+    return { kind: 'invalid', reason: `${path} ${describeEncryptedSecret(bytes.toString('latin1')) ?? 'is not UTF-8 text'}` };
   return new TextDecoder().decode(bytes).replace(/\r?\n$/, '');
 }
 
@@ -45,14 +51,19 @@ export async function compareSuppliedPasswords(
   const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT).filter(({ running }) => running !== null);
   const compare = async (user: string, password: string): Promise<SuppliedPasswordState> => {
     const admin = users(LOGIN_MS);
+    const [, trimmed] = spellingsOf(password);
+    const ending = trimmed !== undefined && ({ endsWithWhiteSpace: true } as const);
     let reason = 'no broker is running';
     for (const { instance } of brokers)
       try {
-        if (admin !== null) return { kind: (await admin.acceptsPassword(instance.host.name, user, password)) ? 'matches' : 'differs' };
+        if (admin === null) break;
+        if (await admin.acceptsPassword(instance.host.name, user, password)) return { kind: 'matches' };
+        const whenTrimmed = trimmed !== undefined && (await admin.acceptsPassword(instance.host.name, user, trimmed));
+        return whenTrimmed ? { kind: 'matches', whenTrimmed } : { kind: 'differs', ...ending };
       } catch (error) {
         reason = errorMessageOf(error);
       }
-    return { kind: 'unknown', reason };
+    return { kind: 'unknown', reason, ...ending };
   };
   const states = suppliedPasswordsOf(resolved.cluster).map(async ({ name, source }) => {
     const password = readSuppliedPassword(source, env);

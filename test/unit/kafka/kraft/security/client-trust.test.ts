@@ -14,7 +14,7 @@ import { clientCaName } from '../../../../../src/certificates/parse.js';
 import { kafkaCertificates } from '../../../../../src/kafka/kraft/checks/certificates.js';
 import { nodeCertificatesSource } from '../../../../../src/kafka/kraft/security/live/peer-certificates.js';
 import { kafkaClientCertificates } from '../../../../../src/kafka/kraft/checks/client-certificates.js';
-import { deployedClientTrust, reviewClientTrust } from '../../../../../src/kafka/kraft/security/client-trust.js';
+import { clientTruststoreText, deployedClientTrust, reviewClientTrust } from '../../../../../src/kafka/kraft/security/client-trust.js';
 import { usersAndAclsSource } from '../../../../../src/kafka/live/sources.js';
 import { buildCheckEvidence, clusterEvidenceEntry, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
 import { facts as factsSource } from '../../../../../src/model/checks/check.js';
@@ -25,6 +25,9 @@ import { EMPTY_SECURITY_STATE } from '../../../../../src/model/queries/acls.js';
 import { recordIssuedCertificate } from '../../../../../src/model/queries/issued-certificates.js';
 import { userPrincipalOf } from '../../../../../src/model/queries/users.js';
 import type { ResolvedCluster } from '../../../../../src/model/resolved.js';
+import { actionHead, type Action, type Stage } from '../../../../../src/model/plan/action.js';
+import { describeClientCaChanges } from '../../../../../src/plan/client-cas.js';
+import { resolveClusterPki } from '../../../../../src/run/pki.js';
 import { resolveCluster } from '../../../../../src/plan/resolve/resolve.js';
 import { sha256 } from '../../../../../src/util/sha256.js';
 import { DAY_MS } from '../../../../../src/util/units.js';
@@ -135,15 +138,57 @@ it('says why a broker would reject a client certificate', () => {
   expect(reason('expired', 'expired')).toContain('expired at');
 });
 
-it('names a CA that tls.clientCa loses', () => {
-  const notes = (...cas: readonly string[]) =>
-    reviewClientTrust(base.trust && { ...base.trust, clients: { ...clients, deployedCas: pki.pem('x1'), otherCas: pki.pem(...cas) } })
-      .notes;
+/** Plans the truststore of host a. Each of `deployed` is the truststore of one host. */
+async function planTruststore(deployed: readonly string[], cas: readonly string[], keepsClientCas = false) {
+  const path = `${CONF}/clients.crt`;
+  const withFile = ([name, host]: readonly [string, HostFacts], i: number): readonly [string, HostFacts] => {
+    const text = deployed[i];
+    return [name, text === undefined ? host : { ...host, files: { ...host.files, [path]: fileOf(text, 0o644) } }];
+  };
+  const hosts = new Map([...facts].map(withFile));
+  pki.write('wanted.pem', pki.pem(...cas));
+  const assumed = withUsers(BILLING);
+  const cluster = { ...assumed.cluster, clientCa: join(pki.dir, 'wanted.pem') };
+  const unused = (): never => expect.unreachable();
+  const live = { signal: new AbortController().signal, isReachable: () => false, session: unused, dial: unused };
+  const found = await resolveClusterPki({ ...assumed, cluster }, hosts, live, 'kept', { keepsClientCas });
+  const trust = found?.clients === undefined ? null : { ...found, clients: { ...found.clients, authority: clients.authority } };
+  const text = clientTruststoreText(trust?.clients);
+  const action: Action = { ...actionHead('a', 'kafka', 'file'), summary: 'update', diff: 'base64', path, text, mode: 0o644 };
+  const stage: Stage = { id: 'prepare', title: '', actions: [action], width: 'all', after: [] };
+  const [planned] = describeClientCaChanges([stage], { resolved: { ...assumed, trust }, facts: hosts }).flatMap(({ actions }) => actions);
+  return { text, planned, kinds: planned?.consequences?.map(({ kind }) => kind) ?? [], notes: reviewClientTrust(trust).notes };
+}
+
+const trusting = (...cas: readonly string[]): string => clientTruststoreText({ ...clients, otherCas: pki.pem(...cas) });
+
+it('names the CAs that tls.clientCa gains and loses', async () => {
   pki.write('renamed.key', pki.read('x1.key'));
   pki.issue('renamed', null, CA_EXTENSIONS);
   pki.issue('renewed', null, CA_EXTENSIONS, { subject: 'x1' });
-  expect([notes('renamed').length, notes('renewed').length]).toEqual([1, 0]);
-  expect([notes('x1', 'x2'), notes('x2')]).toEqual([[], [expect.stringContaining('from the CA x1')]]);
+  const from = (...cas: readonly string[]) => planTruststore([trusting('x1')], cas);
+  expect([(await from('renamed')).kinds, (await from('renewed')).kinds, (await from('x1', 'x2')).kinds]).toEqual([
+    ['removes-access'],
+    [],
+    [],
+  ]);
+  const { planned } = await from('x2');
+  expect([planned?.summary, planned?.diff]).toEqual(['update: trust the client CA x2; stop trusting the client CA x1', undefined]);
+  expect((await from('x1')).text).toBe(`${clients.authority.certificates}# tls.clientCa\n${pki.pem('x1')}`);
+});
+
+it('asks before a dropped CA returns, also if only one broker has dropped it', async () => {
+  const both = trusting('x1', 'x2');
+  const { text: dropped } = await planTruststore([both], ['x2']);
+  expect((await planTruststore([dropped, dropped, both], ['x2'])).text).toBe(dropped);
+  const returned = await planTruststore([dropped, both, both], ['x1', 'x2']);
+  expect([returned.kinds, returned.text.includes('removed')]).toEqual([['restores-access'], false]);
+});
+
+it('neither drops a CA nor brings one back for a command that is about something else', async () => {
+  const { text: dropped } = await planTruststore([trusting('x1', 'x2')], ['x2']);
+  const { text, notes } = await planTruststore([dropped], ['x1'], true);
+  expect([text, notes]).toEqual([dropped, [expect.stringMatching(/drop the CA x2.*bring back the removed CA x1/)]]);
 });
 
 it('takes only valid CAs from tls.clientCa, in any order, and keeps what is deployed', async () => {

@@ -1,0 +1,71 @@
+// What a change of passwords, ACLs or quotas means for the clients of a user.
+import type { AclChange, CredentialsAndAcls, SuppliedPasswordState } from '../model/acls.js';
+import type { UserQuota } from '../model/cluster.js';
+import type { Action } from '../model/plan/action.js';
+import type { Consequence, ConsequenceKind } from '../model/plan/consequence.js';
+import { describeAcls, type UndeclaredPrincipal } from '../model/queries/acls.js';
+import { isRetired } from '../model/queries/issued-certificates.js';
+import { describeQuota } from '../model/queries/quotas.js';
+import { describeCredential } from '../model/queries/users.js';
+import { formatList } from '../util/text.js';
+
+/** The text is the key, so that a stage that is planned again does not repeat the question. */
+export const consequence = (kind: ConsequenceKind, text: string): Consequence => ({ kind, text, key: text });
+
+const consequenceIf = (applies: boolean, kind: ConsequenceKind, text: string): readonly Consequence[] =>
+  applies ? [consequence(kind, text)] : [];
+
+export const withConsequences = (consequences: readonly Consequence[]): Pick<Action, 'consequences'> =>
+  consequences.length === 0 ? {} : { consequences };
+
+export const hasConsequence = ({ consequences = [] }: Action, kind: ConsequenceKind): boolean =>
+  consequences.some((one) => one.kind === kind);
+
+export function passwordConsequences(name: string, source: string, state: SuppliedPasswordState, exists: boolean): readonly Consequence[] {
+  if (state.kind !== 'differs' && state.kind !== 'unknown') return [];
+  return [
+    ...consequenceIf(
+      state.recorded === 'retired',
+      'restores-access',
+      `user ${name}: ${source} has an earlier password that was replaced or removed, and it will work again`,
+    ),
+    ...consequenceIf(
+      exists && state.recorded !== 'current',
+      'removes-access',
+      `user ${name}: clients with the current password can no longer connect${state.kind === 'unknown' ? `, unless ${source} has the same` : ''}`,
+    ),
+    ...consequenceIf(
+      state.endsWithWhiteSpace === true,
+      'affects-clients',
+      `user ${name}: ${source} ends with white space or a blank line, which becomes part of the password`,
+    ),
+  ];
+}
+
+export function aclConsequences({ user, owner, toDelete }: AclChange, security: CredentialsAndAcls): readonly Consequence[] {
+  const returns =
+    owner === undefined
+      ? `user ${user} was removed with --remove-user, and gets access again`
+      : `the ${describeCredential(user)} was removed with --remove-user, and gets access again as user ${owner}`;
+  return [
+    ...consequenceIf(isRetired(user, security), 'restores-access', returns),
+    ...consequenceIf(toDelete.length > 0, 'removes-access', `user ${owner ?? user} can no longer ${formatList(describeAcls(toDelete), 5)}`),
+  ];
+}
+
+export const removalConsequences = ({ principal, name, isSuperseded }: UndeclaredPrincipal): readonly Consequence[] => [
+  consequence(
+    'removes-access',
+    `user ${name}: ${isSuperseded ? `clients with the ${describeCredential(principal)}` : 'its clients'} lose all access`,
+  ),
+];
+
+/** Warns of a rate that is new, or at most half of the current one. */
+export function quotaConsequences(name: string, current: UserQuota, wanted: UserQuota): readonly Consequence[] {
+  const isMuchLower = (key: keyof UserQuota): boolean => wanted[key] !== undefined && wanted[key] <= (current[key] ?? Infinity) / 2;
+  return consequenceIf(
+    isMuchLower('produce') || isMuchLower('consume'),
+    'affects-clients',
+    `user ${name}: its clients are throttled to ${describeQuota(wanted)} on each broker (now: ${describeQuota(current)})`,
+  );
+}
