@@ -19,6 +19,8 @@ export interface PartitionJob extends PartitionId, PartitionBounds {
   /** Whether the partition's first records count as lost if Kafka has deleted them. Not so for the first backup of a topic. */
   readonly isExpectedWhole: boolean;
   readonly mayBeCompacted: boolean;
+  /** The topic's `max.message.bytes`; 0 if it is unknown. */
+  readonly maxBatchBytes: number;
 }
 
 export interface CopyContext extends LogAccess {
@@ -57,7 +59,25 @@ export class PartitionCopier {
     this.position = this.saved.position;
   }
 
-  async run(): Promise<void> {
+  /** The number of offsets to fetch; null if the partition's bounds could not be read. */
+  get offsetsLeft(): number | null {
+    const { first, end } = this.job;
+    return first === null || end === null ? null : end - Math.max(this.position, first);
+  }
+
+  /** Tries to get all new records with one small fetch, which `run` then uses. Changes nothing if they do not fit. */
+  async prefetch(): Promise<boolean> {
+    const { first, end, mayBeCompacted } = this.job;
+    if (first === null || end === null) return false;
+    const isComplete = (range: FetchedRange): boolean => range.next >= (mayBeCompacted ? Math.max(end, range.end) : end);
+    return this.log.prefetch(Math.max(this.position, first), await this.context.substituteTimes(this.job), isComplete);
+  }
+
+  run(): Promise<void> {
+    return this.continueCopy().finally(() => this.log.dropPrefetched());
+  }
+
+  private async continueCopy(): Promise<void> {
     const { job, log } = this;
     // After a return to a cold copy, leader epochs repeat, so only the brokers' start times show that the log is unchanged.
     if (this.position === job.end && this.saved.leadership === job.leadership && this.context.source.brokerStarts !== '') return;

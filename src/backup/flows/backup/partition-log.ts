@@ -12,6 +12,8 @@ const LEGACY_FETCH_BYTES = 8 << 20;
 /** A broker returns at least one batch, which is usually all that a comparison needs. */
 const PROBE_BYTES = 16 << 10;
 
+const PREFETCH_BYTES = 256 << 10;
+
 /** `next` equals `from` at the last stable offset. `end` is below `from` if the log has been truncated. */
 export interface FetchedRange extends FetchedBatches {
   /** Later than the requested offset if Kafka has deleted that one. */
@@ -36,6 +38,7 @@ export class PartitionLog {
   readonly partition: PartitionId;
   private readonly access: LogAccess;
   private fetchBytes = FETCH_BYTES;
+  private prefetched: FetchedRange | undefined;
 
   constructor({ topic, partition }: PartitionId, access: LogAccess) {
     this.partition = { topic, partition };
@@ -46,7 +49,22 @@ export class PartitionLog {
     return this.access.retrier.run(() => readOffset(this.access.source, this.partition, at));
   }
 
+  /** Makes one small fetch without retries. If `isWanted` accepts it, the next `fetch` from that position returns it. */
+  async prefetch(position: number, substituteTimes: SubstituteTimes, isWanted: (range: FetchedRange) => boolean): Promise<boolean> {
+    const range = await this.fetchOnce(position, PREFETCH_BYTES, substituteTimes);
+    if (isWanted(range)) this.prefetched = range;
+    return this.prefetched !== undefined;
+  }
+
+  /** Frees a prefetched range that no `fetch` has asked for. */
+  dropPrefetched(): void {
+    this.prefetched = undefined;
+  }
+
   async fetch(position: number, substituteTimes: SubstituteTimes): Promise<FetchedRange> {
+    const { prefetched } = this;
+    this.dropPrefetched();
+    if (prefetched?.from === position) return prefetched;
     const range = await this.access.retrier.run(() => this.attempt(position, this.fetchBytes, substituteTimes));
     // After any failure, fetches stay small, in case a large one timed out.
     if (!this.access.source.isLegacy || this.errors > 0) return range;
@@ -70,12 +88,14 @@ export class PartitionLog {
       yield { ...range, records: range.batches.flatMap(rawRecordsOf).filter(({ offset }) => offset < to) };
   }
 
+  private async fetchOnce(from: number, maxBytes: number, substituteTimes: SubstituteTimes): Promise<FetchedRange> {
+    const fetched = await this.access.source.log.fetchBatches({ ...this.partition, from, maxBytes, substituteTimes });
+    return { ...requireAdvance(partitionName(this.partition), from, fetched, true), from };
+  }
+
   private async attempt(position: number, maxBytes: number, substituteTimes: SubstituteTimes): Promise<FetchedRange> {
     const { source } = this.access;
-    const fetchAt = async (from: number): Promise<FetchedRange> => {
-      const fetched = await source.log.fetchBatches({ ...this.partition, from, maxBytes, substituteTimes });
-      return { ...requireAdvance(partitionName(this.partition), from, fetched, true), from };
-    };
+    const fetchAt = (from: number): Promise<FetchedRange> => this.fetchOnce(from, maxBytes, substituteTimes);
     try {
       return await fetchAt(position);
     } catch (error) {

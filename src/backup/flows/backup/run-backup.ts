@@ -14,6 +14,7 @@ import { formatList } from '../../../util/text.js';
 import type { FlowOptions } from '../../../run/options.js';
 import { withProgressMessage } from '../../../run/phase.js';
 import { couldNotRead, readGroups, readSourceState, restoreInto, isBackedUp, type SourceState } from './cluster-state.js';
+import { copyPartitions } from './copy-order.js';
 import { reviewGaps } from './gaps.js';
 import type { LogAccess } from './partition-log.js';
 import { setAsideDamagedFiles } from './repair.js';
@@ -214,7 +215,7 @@ function canBackUp({ topic, isStaging, restore, partitions }: SourceTopic, { mis
 /** Copies all partitions, and repeats that for the topics that got a new copy. Keeps the order of the topics. */
 async function runPasses(runs: readonly TopicRun[], context: TopicContext, count = 1): Promise<readonly TopicRun[]> {
   const passes = runs.map((run): TopicPass => ({ run, copiers: copiersOf(run, context), failures: [] }));
-  await forEachInParallel(
+  await copyPartitions(
     passes.flatMap(({ copiers, failures }) => copiers.map((copier) => ({ copier, failures }))),
     ({ copier, failures }) => copier.run().catch((error: unknown) => void failures.push(partitionFailure(copier.job, error, context))),
   );

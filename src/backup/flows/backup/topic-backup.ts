@@ -1,6 +1,6 @@
 // Carries out the decisions of backup/plan for one topic: the work on its files before, between and after the passes over its partitions.
 import { rm } from 'node:fs/promises';
-import { EMPTY_PARTITION, newCopy } from '../../model/copies.js';
+import { effectiveConfigOf, EMPTY_PARTITION, newCopy } from '../../model/copies.js';
 import { reusePrefix } from '../../live/reuse.js';
 import type { PartitionCopy, SavedGroup, TopicCopy } from '../../model/manifest.js';
 import { removeSegmentsAfter } from '../../live/partition-files.js';
@@ -48,10 +48,14 @@ export function copiersOf({ copy, topic, before }: TopicRun, context: TopicConte
   const isUpToDate = copy.isUnfinished !== true && (before.at(-1)?.lastBackup ?? -1) >= context.previousAt;
   const copyContext = isUpToDate ? { ...context, substituteTimes: context.recentTimes } : context;
   const mayBeCompacted = compactionSince(copy, topic) !== false;
+  const maxBatchBytes = Number((topic.configs && effectiveConfigOf(topic.configs)['max.message.bytes']) ?? 0);
   return topic.partitions.map((bounds, partition) => {
     const place = { topic: copy.topic, partition, dir: partitionDirOf(context.dir, copy, partition) };
     const saved = copy.partitions[partition] ?? EMPTY_PARTITION;
-    return new PartitionCopier({ ...bounds, ...place, saved, isExpectedWhole: copy.isUnfinished !== true, mayBeCompacted }, copyContext);
+    return new PartitionCopier(
+      { ...bounds, ...place, saved, isExpectedWhole: copy.isUnfinished !== true, mayBeCompacted, maxBatchBytes },
+      copyContext,
+    );
   });
 }
 
