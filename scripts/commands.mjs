@@ -73,7 +73,7 @@ ${json({
 \`\`\`
 
 \`where\` has whichever of \`host\`, \`file\`, \`line\`, \`column\` and \`command\` are known. \`problems\` is present for inventory errors. \`causes\` lists the
-individual errors, in the same form, if several hosts or actions failed or there are several refusals.
+individual errors, in the same form, if several hosts or actions failed or there are several refusals. \`warnings\` is present for a change that was not confirmed, as in the result of \`provision\`.
 `;
 
 async function commandsPage({ commands }) {

@@ -16,6 +16,7 @@ import type { openJournal } from './journal.js';
 import type { RollingRestartPacer } from './pacing.js';
 import type { ArchiveDistributor } from './relay.js';
 import type { tryJava } from '../hosts/java-trial.js';
+import type { readLastSnapshot } from './last-snapshot.js';
 
 /** All I/O needed to apply a plan. Tests inject simulated implementations. */
 export interface ApplyDependencies {
@@ -33,6 +34,7 @@ export interface ApplyDependencies {
   readonly isDead: typeof isLockHolderDead;
   readonly journal: typeof openJournal;
   readonly recordRun: typeof recordRun;
+  readonly lastSnapshot: typeof readLastSnapshot;
   /** Version of the running fams-ops. */
   readonly release: string;
 }

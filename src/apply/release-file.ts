@@ -26,26 +26,37 @@ export async function withToolVersionRecorded<T>(
   );
   const hasDirectory = (host: Host): boolean => facts.get(host.name)?.dirs[directoryOf(host, cluster)]?.kind === 'dir';
   const withoutDirectory = outdated.filter((host) => !hasDirectory(host));
-  await writeReleaseFiles(outdated.filter(hasDirectory), context);
+  const releaseFile = (host: Host): UnplannedFile => ({ path: famsOpsVersionPath(cluster, host), text: `${context.release}\n` });
+  await writeUnplannedFiles(outdated.filter(hasDirectory), releaseFile, context);
   const result = await work();
-  await writeReleaseFiles(withoutDirectory, context);
+  await writeUnplannedFiles(withoutDirectory, releaseFile, context);
   return result;
 }
 
 const directoryOf = (host: Host, cluster: Cluster): string => famsOpsVersionPath(cluster, host).replace(/\/[^/]*$/, '');
 
-async function writeReleaseFiles(hosts: readonly Host[], context: ApplyContext): Promise<void> {
-  const { resolved, release, signal } = context;
-  if (signal.aborted) return;
+interface UnplannedFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+/** Writes a record of fams-ops to each host. A failure is ignored, because no service depends on such a file. */
+export async function writeUnplannedFiles(
+  hosts: readonly Host[],
+  fileOf: (host: Host) => UnplannedFile,
+  context: ApplyContext,
+): Promise<void> {
+  if (context.signal.aborted) return;
   const silent = new ActionResultCollector(() => undefined);
-  const actions = hosts.flatMap((host) => releaseFileAction(host, resolved.cluster, release));
+  const actions = hosts.flatMap((host) => fileAction(host, fileOf(host)));
   await Promise.all(actions.map((action) => runActions([action], context, silent)));
 }
 
-/** Returns the action that writes the version file. An action needs a component, so a host without roles gets none. */
-function releaseFileAction(host: Host, cluster: Cluster, release: string): readonly Action[] {
+/** An action needs a component, so a host without roles gets none. */
+function fileAction(host: Host, { path, text }: UnplannedFile): readonly Action[] {
   const [component] = host.roles;
   if (component === undefined) return [];
-  const head = { id: `${host.name}/release`, host: host.name, component, summary: 'record the fams-ops version', risks: [] };
-  return [{ ...head, kind: 'file', path: famsOpsVersionPath(cluster, host), text: `${release}\n`, mode: 0o644 }];
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  const head = { id: `${host.name}/${name}`, host: host.name, component, summary: `write ${path}`, risks: [] };
+  return [{ ...head, kind: 'file', path, text, mode: 0o644 }];
 }

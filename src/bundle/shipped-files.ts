@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 
-/** What file managers and editors leave in a checkout: `.DS_Store`, `.Job.java.swp`, `Job.java~`, `#Job.java#`. */
+/** The files that file managers and editors leave in a checkout: `.DS_Store`, `.Job.java.swp`, `Job.java~`, `#Job.java#`. */
 const STRAY_FILE = /^[.#]|~$/;
 
 /** Recursive. The paths are relative to `dir`. Synchronous, because every run reads these small files. */

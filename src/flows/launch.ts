@@ -56,7 +56,7 @@ async function planStreamingAcls({ resolved, reads }: ObservationWithReadCache):
 export function decideLaunch(observation: ClusterObservation): ReconcileDecision {
   requireKafkaReady(observation);
   const streaming = streamingTierOf(observation);
-  return { ...planLaunch(streaming, observation.facts), refusals: deployRefusals(streaming, observation) };
+  return { ...planLaunch(streaming, observation.facts), appliesTier: 'streaming', refusals: deployRefusals(streaming, observation) };
 }
 
 /** `components` selects components of the streaming tier; empty means all of them. */

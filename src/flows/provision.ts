@@ -38,6 +38,7 @@ import { featureResourcesOf } from '../model/feature-resources.js';
 import { featureFlagsOf, provisionParticipantsOf, requireFeatureFlags } from '../registry/flows.js';
 import { hasCertificateUsers } from '../model/queries/users.js';
 import { newClientCaNotes, passwordRefusals, revokedCertificateRefusals, cutOffCertificateRefusals } from '../plan/credentials.js';
+import { withRetentionSetFirst } from '../plan/consequences/keep-records.js';
 
 export interface ProvisionOptions extends DeployOptions, Omit<ProvisionRequest, 'allow' | 'planOnly'> {
   /** Also raise the feature levels to the defaults of the release. */
@@ -100,7 +101,12 @@ const deciderFor =
     ];
     // The notes of a run come with its result, when these comparisons have been made.
     const outdated = planOnly || planned.stages.length === 0 ? [] : [TOPICS_LATER, USERS_LATER];
-    const warnings = [...(planned.warnings ?? []), ...forLaunch];
+    const warnings = [
+      ...run.warnings,
+      ...(planned.warnings ?? []),
+      ...(newClientCa === true ? newClientCaNotes(run.cluster) : []),
+      ...forLaunch,
+    ];
     const decision = { ...planned, warnings, notes: [...planned.notes.filter((note) => !outdated.includes(note)), ...notes] };
     if (finalize !== true) return decision;
     const finalized = await addFinalization(decision, observed, run);
@@ -185,11 +191,13 @@ export function decideProvision(
   const compaction = checkNoKeylessCompaction(stages, resolved.cluster, hasChanged ? 'TOPIC_FAILED' : 'DATA_REFUSED');
   return {
     stages: inProvisionOrder([
-      ...describeClientCaChanges(stages, observation),
+      ...withRetentionSetFirst(describeClientCaChanges(stages, observation), observation),
       ...placeStages('before-services', own.before),
       ...placeStages('after-services', own.after),
     ]),
     notes: [...upgradeNotes(observation), ...notes, ...usersPlan.notes, ...streaming, ...own.notes],
+    appliesTier: 'storage',
+    warnings: own.notes,
     needsAnotherRound: needsAnotherRound || own.needsAnotherRound,
     // Topics of a stopped cluster are planned only after it has been started, so a compaction error must then abort the run midway.
     refusals: [...deployRefusals(kafkaTier, observation, replaced), ...own.refusals, ...(hasChanged ? compaction : [])],

@@ -7,6 +7,7 @@ import type { ComponentSpec, ConfigKeyTable } from '../model/component.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { ClusterMetadata, ReadResult } from '../model/observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
+import type { NodeConfig } from '../model/kafka-config.js';
 
 export interface KafkaGeneration {
   /** The version prefix used in messages: `0.8` or `4`. */
@@ -75,6 +76,8 @@ export interface KafkaConfigRules {
   readonly effectiveMinIsr: (configured: number, replicas: number) => number;
   /** A sentence for error messages: what happens when records without keys are sent to a compacted topic. */
   readonly keylessRecordEffect: string;
+  /** The config that a broker gets from this server.properties, without dynamic configs. */
+  readonly parseNodeConfig: (properties: string, version: string) => NodeConfig;
   /** Finds configs that are valid on their own but conflict with other configs or with this generation's behaviour. */
   readonly validate: (cluster: Cluster) => readonly ConfigProblem[];
 }

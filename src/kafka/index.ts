@@ -56,4 +56,5 @@ export {
   type MetadataSnapshot,
 } from './metadata-diff.js';
 export { plannerOf, type GenerationPlanner } from './planners.js';
+export { deployedProperties } from './static-config.js';
 export { validateChroot, ZK_CHROOT_SCHEMA } from './zk/config/chroot.js';

@@ -1,6 +1,6 @@
 // Types for installing and trying a host's Java.
 
-/** What a Java archive was built for. */
+/** The platform that a Java archive was built for. */
 export interface JavaPlatform {
   /** As `uname -m` prints it. */
   readonly cpu: string;

@@ -9,6 +9,8 @@ export const PROVISION_ORDER = [
   'halt-connectors',
   // Nodes that have left the inventory are unregistered before a restart counts on them.
   'unregister',
+  // A topic gets its own retention before a broker can start with a stricter default.
+  'keep-records',
   // Feature levels that the next Kafka release requires.
   'before-services',
   // Directories, software, certificates and config files.

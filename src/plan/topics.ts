@@ -14,6 +14,7 @@ import type { ResolvedCluster } from '../model/resolved.js';
 import { reassignAction, type ReassignmentLimits } from './replicas/stages.js';
 import { planReplicationFactors } from './replication-factors.js';
 import { featureResourcesOf } from '../model/feature-resources.js';
+import { describeConfigValue } from '../model/queries/config-units.js';
 
 export interface TopicPlan {
   readonly actions: readonly Action[];
@@ -173,10 +174,10 @@ function diffTopic(host: HostName, topic: Topic, current: TopicState): Changes {
   const unset = drifted.filter((key) => !(key in topic.config));
   const partitions = partitionCount < topic.partitions ? topic.partitions : null;
   if (partitions === null && Object.keys(set).length === 0 && unset.length === 0) return { actions: [], notes };
+  const shown = (key: string, value: string | undefined): string => (value === undefined ? '(default)' : describeConfigValue(key, value));
   const parts = [
     ...(partitions === null ? [] : [`${partitionCount} -> ${pluralize(partitions, 'partition')}`]),
-    ...Object.entries(set).map(([key, value]) => `${key}: ${current.config[key] ?? '(default)'} -> ${value}`),
-    ...unset.map((key) => `${key}: ${current.config[key] ?? ''} -> (default)`),
+    ...[...Object.keys(set), ...unset].map((key) => `${key}: ${shown(key, current.config[key])} -> ${shown(key, set[key])}`),
   ];
   const action: Action = {
     ...actionHead(host, 'kafka', 'topic-alter', topic.name),

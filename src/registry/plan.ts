@@ -3,10 +3,17 @@ import { backupMonitoring } from '../backup/plan/monitoring.js';
 import { connectorDeletionBlocker } from '../connect/model/connector-topics.js';
 import { connectSecretsOf, hideSecretProperties } from '../connect/model/plain-secrets.js';
 import type { FeatureConnector } from '../connect/model/settings.js';
-import { CONNECTOR_CHANGES } from '../connect/plan/actions.js';
+import { CONNECTOR_CHANGES, CONNECTOR_EFFECTS } from '../connect/plan/actions.js';
 import { connectSpecsFor } from '../connect/plan/spec.js';
 import { MIRROR_TOPICS } from '../mirror/model/names.js';
-import { isMirroredTopic, MIRROR_CHANGES, MIRROR_FEATURE_CONNECTORS, mirrorStatePathsOf, readMirrorState } from '../mirror/plan/hooks.js';
+import {
+  isMirroredTopic,
+  MIRROR_CHANGES,
+  MIRROR_EFFECTS,
+  MIRROR_FEATURE_CONNECTORS,
+  mirrorStatePathsOf,
+  readMirrorState,
+} from '../mirror/plan/hooks.js';
 import type { Cluster } from '../model/cluster.js';
 
 /** Each gives a feature's components for a Kafka release. */
@@ -20,6 +27,9 @@ export const readFeatureState = readMirrorState;
 
 /** The history entries of each action kind. */
 export const FEATURE_ACTION_CHANGES = { ...CONNECTOR_CHANGES, ...MIRROR_CHANGES };
+
+/** The effect of each action kind on existing data and on clients. */
+export const FEATURE_ACTION_EFFECTS = { ...CONNECTOR_EFFECTS, ...MIRROR_EFFECTS };
 
 /** The topics that features create for themselves, outside `Cluster.topics`. */
 export const INTERNAL_FEATURE_TOPICS = MIRROR_TOPICS;

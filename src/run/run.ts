@@ -19,6 +19,7 @@ import { requireHostsInInventory } from './scope.js';
 import { SoftwareSupply, type SoftwareBundles } from './software.js';
 import { systemClock } from '../util/clock.js';
 import { tryJava } from '../hosts/java-trial.js';
+import { readLastSnapshot } from '../apply/last-snapshot.js';
 
 export interface Run {
   /** Command name, as recorded in the lock and the journal. */
@@ -61,6 +62,7 @@ export const REAL_DEPENDENCIES: ApplyDependencies = {
   isDead: isLockHolderDead,
   journal: openJournal,
   recordRun,
+  lastSnapshot: readLastSnapshot,
   release: packageVersion(),
 };
 

@@ -15,3 +15,6 @@ const INVISIBLE = /[\p{Cc}\p{Cf}\p{Default_Ignorable_Code_Point}\u2028\u2029]/gu
  */
 export const escapeInvisibleChars = (name: string): string =>
   name.replace(INVISIBLE, (character) => Buffer.from(character).toString('hex').replace(/../g, '\\x$&'));
+
+/** `1,000` */
+export const formatCount = (count: number): string => String(count).replaceAll(/\B(?=(\d{3})+$)/g, ',');

@@ -3,7 +3,7 @@ import { groupBy } from '../util/collections.js';
 import { formatList } from '../util/text.js';
 import { wrapWithHangingIndent } from './terminal/wrap.js';
 import { stdoutWidth } from './verdict.js';
-import type { PlanWarning } from '../model/plan/consequence.js';
+import { abridgeWarnings, type PlanWarning } from '../model/plan/consequence.js';
 
 const PREFIX = 'note: ';
 const HOST = /^(\S+): /;
@@ -62,7 +62,7 @@ export const formatSupersededInventory = (warnings: readonly PlanWarning[]): rea
 
 /** One paragraph, with the gravest last. Warnings of kind `other` are among the notes. */
 export function formatConsequences(warnings: readonly PlanWarning[]): readonly string[] {
-  const consequences = warnings.filter(({ kind }) => kind !== 'superseded-inventory' && kind !== 'other');
+  const consequences = abridgeWarnings(warnings).filter(({ kind }) => kind !== 'superseded-inventory' && kind !== 'other');
   if (consequences.length === 0) return [];
   const grave = consequences.filter(({ needsConfirmation }) => needsConfirmation);
   const lines = [...consequences.filter(({ needsConfirmation }) => !needsConfirmation), ...grave].map(formatWarning);

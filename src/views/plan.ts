@@ -52,7 +52,7 @@ export function formatDeployPlan(
     ...formatSupersededInventory(warnings),
     ...(summarized.length === 0 ? [] : [summary(summarized)]),
     ...blocks,
-    ...formatRunNotes(notes),
+    ...formatRunNotes(notes.filter((note) => !warnings.some(({ kind, text }) => kind !== 'other' && text === note))),
     ...formatConsequences(warnings),
     ...unreachable.map((host) => `${host} is unreachable, so its changes could not be planned.`),
     summarized.length === 0 ? count : `${count} Use --all to list every change with its diff.`,

@@ -98,6 +98,7 @@ function dependenciesOf(operator: Operator): ApplyDependencies {
     isDead: (holder, us) => operator.gone(holder, us),
     release: operator.release,
     journal: () => ({ path: null, sink: () => undefined, close: () => undefined }),
+    lastSnapshot: () => Promise.resolve(null),
     recordRun: () => Promise.resolve({ failures: new Map(), end: () => Promise.resolve() }),
   };
 }

@@ -3,6 +3,7 @@ import type { HostName } from '../../model/cluster.js';
 import { simpleChange, type ClusterChange } from '../../model/history.js';
 import type { ActionOfKind } from '../../model/plan/action.js';
 import type { ConnectorConfig, ConnectorTargetState } from '../model/settings.js';
+import { GUARDED, HARMLESS, type EffectsByKind } from '../../model/plan/effect.js';
 
 interface ConnectorActionFields {
   /** Writes a file to the worker's secrets. The plan has only the source of its content: a variable, a local file or another worker. */
@@ -35,4 +36,13 @@ export const CONNECTOR_CHANGES: { readonly [K in keyof ConnectorActionFields]: (
   'connector-files-remove': ({ name, host }) => simpleChange(`connector ${name}`, 'secrets removed', host),
   'connector-remove': ({ name }) => simpleChange(`connector ${name}`, 'removed'),
   'connector-halt': ({ name }) => simpleChange(`connector ${name}`, 'paused'),
+};
+
+/** Offsets outlast every one of these, so no record is lost or skipped. */
+export const CONNECTOR_EFFECTS: Pick<EffectsByKind, keyof ConnectorActionFields> = {
+  'connector-secret': HARMLESS,
+  connector: HARMLESS,
+  'connector-halt': HARMLESS,
+  'connector-files-remove': HARMLESS,
+  'connector-remove': GUARDED,
 };

@@ -40,7 +40,7 @@ export function protectClients<S extends Stage>(
   const cas = formatList([...new Set(changes.flatMap(({ abandonedCas }) => abandonedCas))]);
   const effect = `will see a certificate from another CA, and cannot connect if they trust only ${cas}`;
   const warning = `warning: clients ${effect}. ${GIVE_BOTH_CAS}`;
-  const warned = { ...decision, notes: [...decision.notes, warning], warnings: [warning] };
+  const warned = { ...decision, notes: [...decision.notes, warning], warnings: [...(decision.warnings ?? []), warning] };
   if (questions.interactive) return { ...warned, confirmation: 'Do all clients trust the new CA?' };
   if (scope === 'all' && changes.every(({ isDeliberate }) => isDeliberate)) return warned;
   const blocker = new AppError('CERTIFICATE_REFUSED', `Clients ${effect}. Nothing was changed.`, {

@@ -45,7 +45,7 @@ export interface DeployResult {
   readonly changes: number;
   readonly actions: readonly ActionReport[];
   readonly notes: readonly string[];
-  /** What the plan does to existing data and to clients; absent if there is nothing to warn of. */
+  /** The effects of the plan on existing data and on clients; absent if there is nothing to warn of. */
   readonly warnings?: readonly PlanWarning[];
   /** Only in a plan: the users that still have access which the inventory no longer declares; absent if there are none. */
   readonly pendingRemovals?: readonly string[];

@@ -2,7 +2,7 @@
 import type { JavaFacts, JavaVersionRange } from '../../model/facts.js';
 import type { ScriptedJava } from '../../model/queries/scripted-java.js';
 
-/** What the active services of a host run on, or are set up to run on. */
+/** The Java that the active services of a host run on, or are set up to run on. */
 export interface JavaInUse {
   /** The Java homes of the running processes. */
   readonly running: readonly string[];

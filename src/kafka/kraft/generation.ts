@@ -14,7 +14,7 @@ import { refusal, type AppError } from '../../errors/app-error.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { effectiveBrokerConfigs, checkCommonBrokerConfigs } from '../broker-rules.js';
 import { clusterWideConfigs } from './config/cluster-settings.js';
-import { effectiveMinIsr } from './config/node-config.js';
+import { effectiveMinIsr, staticNodeConfig } from './config/node-config.js';
 
 const kraftConfigRules: KafkaConfigRules = {
   clusterSettings: clusterWideConfigs,
@@ -22,6 +22,7 @@ const kraftConfigRules: KafkaConfigRules = {
   compactedTopicDefaults: () => ({}),
   effectiveMinIsr,
   keylessRecordEffect: 'Brokers reject records without a key for a compacted topic.',
+  parseNodeConfig: staticNodeConfig,
   validate: ({ hosts }) => effectiveBrokerConfigs(hosts, numericBrokerDefaults).flatMap(checkCommonBrokerConfigs),
 };
 

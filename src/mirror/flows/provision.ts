@@ -24,6 +24,7 @@ import { planMirrorRemoval, type PlannedStep } from '../plan/steps.js';
 import type { ProvisionDecision, ProvisionParticipant, ProvisionRequest } from '../../run/participants.js';
 import { placeStages } from '../../plan/provision-order.js';
 import { withNewPasswords } from '../plan/password.js';
+import { standbyLosses } from '../plan/standby-losses.js';
 
 declare module '../../run/participants.js' {
   interface ProvisionRequest {
@@ -182,7 +183,7 @@ async function planOf({ own, peer, peerCluster }: ReadPair, { cluster, dependenc
   if (own.cluster.mirror !== undefined || peerCluster === null || peerCluster.mirror !== undefined) {
     const plan = await planMirror(await observePair(own, peer));
     const groups = plan.pair === undefined ? [] : await groupSteps(plan.pair, pauseOf(dependencies.clock, options.signal));
-    return { ...plan, rest: [...plan.rest, ...groups] };
+    return { ...plan, rest: [...(await withStandbyLosses(plan)), ...groups] };
   }
   const { block } = await planMirror(await observePair(own, 'it is not needed'));
   const isPaired = typeof peer !== 'string' && peer.record()?.peer.clusterId === own.clusterId;
@@ -190,9 +191,24 @@ async function planOf({ own, peer, peerCluster }: ReadPair, { cluster, dependenc
   return { ...NO_MIRROR_PLAN, block, rest: planMirrorRemoval(isPaired ? [peer, own] : [own]), notes };
 }
 
-function actionOf({ member, step, summary, unblocks = [] }: PlannedStep, id: string, host: string, onPeer: boolean): Action {
+const withStandbyLosses = ({ rest, pair }: MirrorPlan): Promise<readonly PlannedStep[]> =>
+  Promise.all(
+    rest.map(async (planned) =>
+      pair !== undefined && planned.step.kind === 'topics' && planned.member === pair.standby.member
+        ? { ...planned, consequences: await standbyLosses(planned.step.alter, pair.standby) }
+        : planned,
+    ),
+  );
+
+function actionOf(
+  { member, step, summary, unblocks = [], consequences = [] }: PlannedStep,
+  id: string,
+  host: string,
+  onPeer: boolean,
+): Action {
   const detail = `applications can then write to ${formatList(unblocks)} on both clusters`;
   const remedy = 'To keep the mirror, restore mirror.topics in the inventory.';
   const risks = unblocks.length === 0 ? [] : [{ name: 'unblock-writes', detail, lasting: true, remedy } as const];
-  return { id, host, component: CONNECT, kind: 'mirror', summary: `mirror, on ${member.name}: ${summary}`, risks, step, onPeer };
+  const head = { id, host, component: CONNECT, summary: `mirror, on ${member.name}: ${summary}`, risks } as const;
+  return { ...head, kind: 'mirror', step, onPeer, ...(consequences.length > 0 && { consequences }) };
 }

@@ -8,6 +8,7 @@ import { mirrorResourcesOf } from '../model/claims.js';
 import { hasWorkers, type FeatureConnector } from '../model/connect.js';
 import { CHECKPOINTS_CONNECTOR, isSelectedTopic, MIRROR_CONNECTOR_CLASS, mirrorRecordPath, RECORDS_CONNECTOR } from '../model/names.js';
 import { recordedMirrorOf } from '../model/record.js';
+import { DECLARED_BY_PLANNER } from '../../model/plan/effect.js';
 
 export const mirrorStatePathsOf = (cluster: Cluster, host: Host): readonly string[] =>
   hasWorkers(cluster) ? [mirrorRecordPath(cluster, host)] : [];
@@ -24,6 +25,8 @@ export const isMirroredTopic = (topic: string, { mirror }: Cluster): boolean => 
 export const MIRROR_CHANGES = {
   mirror: ({ summary }: ActionOfKind<'mirror'>): readonly ClusterChange[] => simpleChange('mirror', summary.replace(/^mirror, /, '')),
 };
+
+export const MIRROR_EFFECTS = { mirror: DECLARED_BY_PLANNER };
 
 const reset = {
   harm: 'copy every record a second time',

@@ -12,8 +12,10 @@ import { MIRROR_NAME, isMirrorConnector } from '../model/names.js';
 import { activeRecordOf, hasCredentials, type PairMember, type ObservedMember, type Pair } from '../model/member.js';
 import type { TopicsPlan } from './topics.js';
 import { changedKeys, reportedTargetState, type ConnectorConfig } from '../model/connect.js';
+import type { Consequence } from '../../model/plan/consequence.js';
 
 export interface PlannedStep {
+  readonly consequences?: readonly Consequence[];
   readonly member: PairMember;
   readonly step: MirrorStep;
   readonly summary: string;

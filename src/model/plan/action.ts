@@ -21,7 +21,7 @@ interface ActionHead {
   /** Unified diff, if the file already exists. */
   readonly diff?: string;
   readonly risks: readonly Risk[];
-  /** Those that only its planner can see. src/plan/effects.ts derives the others. */
+  /** Those that only its planner can see. src/plan/consequences/effects.ts derives the others. */
   readonly consequences?: readonly Consequence[];
 }
 

@@ -1,4 +1,5 @@
-// What a change does to existing data and to clients. A run shows its consequences before it changes anything, and asks once.
+// The effects of a change on existing data and on clients. A run shows its consequences before it changes anything, and asks once.
+import { groupBy } from '../../util/collections.js';
 
 /**
  * `deletes-data`: Kafka drops existing records or group offsets. `restores-access`: a retired credential works again.
@@ -23,3 +24,12 @@ export interface PlanWarning {
   /** Whether the run asks before it makes the change, unless --yes is given. */
   readonly needsConfirmation: boolean;
 }
+
+const MAX_LISTED = 20;
+
+/** For text output: a broker default can affect thousands of topics. Each kind is cut separately, so that none hides another. */
+export const abridgeWarnings = (warnings: readonly PlanWarning[]): readonly PlanWarning[] =>
+  [...groupBy(warnings, ({ kind }) => kind).values()].flatMap((same) => {
+    const rest = same.length - MAX_LISTED;
+    return rest <= 1 ? same : [...same.slice(0, MAX_LISTED), { ...same[0], text: `and ${rest} more like these; --json lists them all` }];
+  });

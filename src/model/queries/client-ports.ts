@@ -1,4 +1,5 @@
 import type { PlacedInstance } from '../resolved.js';
+import { formatList } from '../../util/text.js';
 
 /** The running process's client ports by inventory name, ignoring pending changes. Empty if clients and brokers share one port. */
 export function clientPorts({ layout, running }: PlacedInstance): readonly { readonly name: string; readonly port: number }[] {
@@ -15,4 +16,13 @@ export function advertisedAddressOf(
 ): { readonly host: string; readonly port: number } {
   const [host = running?.address ?? instance.host.address, advertisedPort = port] = running?.advertised?.[name]?.split(':') ?? [];
   return { host, port: Number(advertisedPort) };
+}
+
+/** One sentence on the ports that running brokers listen on but that are no longer in the inventory; none if there are no such ports. */
+export function closingPortWarnings(brokers: readonly PlacedInstance[]): readonly string[] {
+  const ports = brokers.flatMap(({ layout, running }) =>
+    Object.values(running?.ports ?? {}).filter((port) => !layout.ports.some((wanted) => wanted.port === port)),
+  );
+  const list = formatList([...new Set(ports)].map(String));
+  return ports.length === 0 ? [] : [`Brokers will stop listening on port ${list}. Clients that still use it will be disconnected.`];
 }

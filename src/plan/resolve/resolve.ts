@@ -18,6 +18,7 @@ import { fingerprintRecordPath } from '../../service-files/fingerprint.js';
 import { readFeatureState, featureStatePathsOf } from '../../registry/plan.js';
 import { mostFrequent } from '../../util/collections.js';
 import { caKeyFilesOf } from '../../model/membership.js';
+import { appliedInventoriesPath } from '../applied-inventories.js';
 
 type Bundles = Readonly<Record<string, SoftwareArchiveIdentity>>;
 
@@ -195,6 +196,7 @@ export function buildHostFactsRequest(
         ...(layout.config === null ? [] : [layout.config.started, ...configCopyPaths(layout)]),
       ]),
       famsOpsVersionPath(assumed.cluster, host),
+      appliedInventoriesPath(assumed.cluster, host),
       ...featureStatePathsOf(assumed.cluster, host),
     ],
     dirs: all((layout) => layout.dirs.map((dir) => dir.path)),

@@ -1,7 +1,7 @@
 // Shows the warnings of a plan, and asks before a change that deletes data or that an outdated inventory or secret may have caused.
 import { AppError } from '../../errors/app-error.js';
 import type { Stage } from '../../model/plan/action.js';
-import type { Consequence, PlanWarning } from '../../model/plan/consequence.js';
+import { abridgeWarnings, type Consequence, type PlanWarning } from '../../model/plan/consequence.js';
 import type { Run } from '../run.js';
 import { commandLineOf } from './next-command.js';
 
@@ -10,7 +10,7 @@ export interface WarnedPlan {
   /** Those that belong to no single action. */
   readonly consequences?: readonly Consequence[];
   /** Says who has applied a newer inventory. */
-  readonly superseded?: string;
+  readonly superseded?: string | undefined;
   readonly warnings?: readonly string[];
   readonly confirmation?: string;
 }
@@ -71,7 +71,7 @@ export class Confirmations {
     };
     const fresh = keyedWarningsOf(plan).filter(isNew);
     for (const warning of fresh) this.#shown.set(warning.key, warning);
-    for (const { text } of distinct(fresh)) sink({ kind: 'note', text: `warning: ${text}` });
+    for (const { text } of abridgeWarnings(distinct(fresh))) sink({ kind: 'note', text: `warning: ${text}` });
 
     const effects = new Set(fresh.flatMap(({ kind, needsConfirmation }) => (needsConfirmation ? (QUESTIONS[kind] ?? []) : [])));
     const statement = effects.size === 0 ? [] : [`This change ${[...effects].join(' and ')}.`];

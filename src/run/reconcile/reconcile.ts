@@ -25,6 +25,9 @@ import type { Run } from '../run.js';
 import { applyHostLimit } from '../scope.js';
 import { guardAgainstBrokenJava } from './java-guard.js';
 import type { PlanWarning } from '../../model/plan/consequence.js';
+import { findConsequences } from './consequences.js';
+import { supersededWarningOf, withInventoryRecorded } from './inventory-record.js';
+import type { DeploymentTier } from '../../model/component.js';
 
 /** The work that a command plans from an observation. */
 export interface ReconcileDecision<S extends Stage = Stage> {
@@ -34,6 +37,8 @@ export interface ReconcileDecision<S extends Stage = Stage> {
   readonly refusals: readonly AppError[];
   /** Errors that prevent applying the stages. They are only printed with --plan, and thrown if the run would change something. */
   readonly blockers?: readonly AppError[];
+  /** Set if the stages bring this tier in line with the inventory, which is then compared with those applied before. */
+  readonly appliesTier?: DeploymentTier;
   /** True if this plan leads to an intermediate state, so another plan is made and applied afterwards. */
   readonly needsAnotherRound?: boolean;
   /** True if the stopped instances leave the cluster permanently; stopping them is then checked for risks like a restart. */
@@ -184,6 +189,8 @@ async function decide<R extends object>(
     notes: [...famsOpsUpgradeNotes(run.dependencies.release, run.cluster, observation.facts, stages), ...decision.notes],
     observation,
     stages: java.stages,
+    superseded: supersededWarningOf(decision.appliesTier, observation),
+    consequences: await findConsequences(java.stages, observation, run),
     skipped: skipped.map((action: Action) => ({ ...actionReportOf(action), outcome: 'skipped' })),
   };
 }
@@ -252,5 +259,7 @@ function applyPlan<R extends object>(
     signal,
     planLate: decideLate,
   };
-  return withToolVersionRecorded(stages, observation.facts, context, () => applyStages(stages, context));
+  return withInventoryRecorded(prepared, run, context, () =>
+    withToolVersionRecorded(stages, observation.facts, context, () => applyStages(stages, context)),
+  );
 }

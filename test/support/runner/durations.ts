@@ -22,6 +22,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/bed': 60,
   'cluster/bundle-scripts': 30,
   'cluster/bundle-spark': 20,
+  'cluster/changes': 400,
   'cluster/check': 40,
   'cluster/connect': 600,
   'cluster/connect-plugins': 600,

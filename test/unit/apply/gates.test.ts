@@ -54,6 +54,7 @@ function contextOf(kafka: Partial<ComponentRuntime>, allow: readonly Risk['name'
     isDead: isLockHolderDead,
     journal: openJournal,
     recordRun: recordRun,
+    lastSnapshot: () => Promise.resolve(null),
     release: '1.0.0',
   };
   const planUnchanged = (stage: Stage): Promise<Stage> => Promise.resolve(stage);

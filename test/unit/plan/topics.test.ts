@@ -29,7 +29,7 @@ describe('planTopics', () => {
 
   it('adds partitions and alters configs', () => {
     expect(plan([state(1, { config: { 'segment.ms': '5' } })]).summaries).toEqual([
-      'alter topic clicks: 1 -> 3 partitions; retention.ms: (default) -> 1000; segment.ms: 5 -> (default)',
+      'alter topic clicks: 1 -> 3 partitions; retention.ms: (default) -> 1000 (1 s); segment.ms: 5 -> (default)',
     ]);
   });
 

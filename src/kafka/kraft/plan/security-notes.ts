@@ -1,7 +1,7 @@
 // Plan notes on security changes that affect clients: closed listeners and CA rotation.
 import { KAFKA_COMPONENT, placedInstancesOf, quorumWasInService } from '../../../model/queries/instances.js';
 import { certificatesIn, parseCertificate, isoDate } from '../../../certificates/parse.js';
-import { formatList } from '../../../util/text.js';
+import { closingPortWarnings } from '../../../model/queries/client-ports.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { CertificateAuthority } from '../../../model/pki.js';
@@ -10,13 +10,11 @@ import { deployedPki, isCaRotationInProgress, previousCasInUse } from '../securi
 export function securityNotes(resolved: ResolvedCluster, facts: FactsByHost): readonly string[] {
   const { trust } = resolved;
   if (trust === null) return [];
-  const closing = closingPorts(resolved);
-  const closingNote = `Brokers will stop listening on port ${formatList(closing)}. Clients that still use it will be disconnected.`;
   const opensCertificateListener = placedInstancesOf(resolved, KAFKA_COMPONENT).some(
     ({ layout, running }) => running !== null && running.ports['mtls'] === undefined && layout.ports.some(({ name }) => name === 'mtls'),
   );
   return [
-    ...(closing.length === 0 ? [] : [closingNote]),
+    ...closingPortWarnings(placedInstancesOf(resolved, KAFKA_COMPONENT)),
     ...(opensCertificateListener ? [NEW_LISTENER] : []),
     ...caNotes(resolved, facts, trust.authority),
   ];
@@ -42,17 +40,6 @@ const PREVIOUS_CA_REMOVED = 'No certificate from the previous CA is in use. All 
 const PREVIOUS_CA_IN_USE =
   'Brokers still trust the previous CA because the streaming applications use its certificates. Run "fams-ops launch" to issue new ' +
   'ones, then "fams-ops provision" to remove the previous CA.';
-
-/** Ports that running brokers listen on but that are no longer in the inventory. */
-const closingPorts = (resolved: ResolvedCluster): readonly string[] => [
-  ...new Set(
-    placedInstancesOf(resolved, KAFKA_COMPONENT).flatMap(({ layout, running }) =>
-      Object.values(running?.ports ?? {})
-        .filter((port) => !layout.ports.some((wanted) => wanted.port === port))
-        .map(String),
-    ),
-  ),
-];
 
 function newCaNote(certificates: string): string {
   const [, crossSigned] = certificatesIn(certificates);

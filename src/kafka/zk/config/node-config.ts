@@ -13,6 +13,7 @@ const DEFAULTS: Readonly<Record<string, string>> = {
   'auto.create.topics.enable': 'true',
   'delete.topic.enable': 'false',
   'log.cleaner.delete.retention.ms': '86400000',
+  'log.cleaner.enable': 'false',
   'log.cleaner.min.cleanable.ratio': '0.5',
   'log.cleanup.policy': 'delete',
   'log.dir': '/tmp/kafka-logs',
@@ -27,6 +28,7 @@ const DEFAULTS: Readonly<Record<string, string>> = {
   'log.segment.bytes': '1073741824',
   'log.segment.delete.delay.ms': '60000',
   'message.max.bytes': '1000012',
+  'offsets.retention.minutes': '1440',
   'unclean.leader.election.enable': 'true',
 };
 

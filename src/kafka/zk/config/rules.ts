@@ -11,12 +11,14 @@ import type { ConfigProblem, KafkaConfigRules } from '../../generation.js';
 import { maxCompactedSegmentBytes, checkOffsetsTopicCompression, checkProducerTopicCompaction } from './compaction.js';
 import { zkBrokerDefaults } from './keys.js';
 import { validateZkSessionTimeouts } from './session-timeouts.js';
+import { parseZkBrokerConfig } from './node-config.js';
 
 export const kafka08ConfigRules: KafkaConfigRules = {
   clusterSettings: () => ({}),
   compactedTopicDefaults: (brokers) => ({ 'segment.bytes': String(maxCompactedSegmentBytes(brokers)) }),
   effectiveMinIsr: (configured) => configured,
   keylessRecordEffect: 'A single such record stops the log cleaner on every broker, for all topics.',
+  parseNodeConfig: parseZkBrokerConfig,
   validate: (cluster) => {
     const brokers = effectiveBrokerConfigs(cluster.hosts, zkBrokerDefaults);
     return [

@@ -1,0 +1,61 @@
+// Identifies an inventory by what it asks of the cluster, so that its text, its path and the operator's way in make no difference.
+import { basename } from 'node:path';
+import type { DeploymentTier } from '../model/component.js';
+import type { ResolvedCluster } from '../model/resolved.js';
+import { isObject } from '../util/json.js';
+import { sha256 } from '../util/sha256.js';
+import { componentTierFilter } from './component-filter.js';
+
+/** Places in the text, and settings that no run applies to the cluster. */
+const IGNORED_KEYS: readonly string[] = [
+  'file',
+  'position',
+  'positions',
+  'connection',
+  'ssh',
+  'byDefault',
+  'thresholds',
+  'hooks',
+  'clients',
+];
+/** Their values are paths on the operator's machine. */
+const LOCAL_PATH_KEYS: readonly string[] = ['path', 'bundle', 'location', 'tls', 'clientCa', 'from', 'secretFiles'];
+
+/** Sorts keys and lists. Kafka's and the connectors' own keys under `config` all count, whatever they are called. */
+function canonical(value: unknown, isLocalPath = false, isConfig = false): string {
+  if (Array.isArray(value)) {
+    const items = value.map((item) => canonical(item, isLocalPath, isConfig));
+    return `[${(value.every((item) => typeof item === 'number') ? items : items.toSorted()).join()}]`;
+  }
+  if (!isObject(value)) return JSON.stringify(isLocalPath && typeof value === 'string' ? basename(value) : value);
+  const entries = Object.entries(value)
+    .filter(([key, item]) => item !== undefined && (isConfig || !IGNORED_KEYS.includes(key)))
+    .map(([key, item]) => {
+      const text = canonical(item, !isConfig && (isLocalPath || LOCAL_PATH_KEYS.includes(key)), isConfig || key === 'config');
+      return `${JSON.stringify(key)}:${text}`;
+    });
+  return `{${entries.toSorted().join()}}`;
+}
+
+/** Covers only what the tier's command applies, so that an edit for `launch` does not make a new inventory for `provision`. */
+export function inventoryDigestOf(
+  tier: DeploymentTier,
+  { cluster, specs, trust }: Pick<ResolvedCluster, 'cluster' | 'specs' | 'trust'>,
+): string {
+  const { software, spark, streaming, hosts, ...storage } = cluster;
+  const isOfTier = componentTierFilter(specs, tier);
+  const ofTier = <T>(byComponent: Readonly<Record<string, T>>): readonly (readonly [string, T])[] =>
+    Object.entries(byComponent).filter(([component]) => isOfTier(component));
+  const tierHosts = hosts
+    .filter(({ roles }) => roles.some(isOfTier))
+    .map((host) => ({
+      ...host,
+      roles: host.roles.filter(isOfTier),
+      ids: Object.fromEntries(ofTier(host.ids)),
+      settings: Object.fromEntries(ofTier(host.settings)),
+    }));
+  // A checkout also has the file of tls.clientCa, to which a colleague may have added a CA.
+  const trustedCas = trust?.clients?.otherCas.replaceAll(/\s/g, '');
+  const own = tier === 'storage' ? { ...storage, software: software.kafka, trustedCas } : { software: software.spark, spark, streaming };
+  return sha256(canonical({ ...own, hosts: tierHosts }));
+}

@@ -1,0 +1,106 @@
+// Slips in the inventory on a real broker. kcat counts what is left.
+import { expect, it } from 'vitest';
+import type { PlanWarning } from '../../src/model/plan/consequence.js';
+import { describeGenerations } from '../support/bed/cluster-fixture.js';
+import type { TestInventory } from '../support/bed/inventory.js';
+
+type Config = Readonly<Record<string, string>>;
+
+const KEPT = { 'retention.ms': '30d' };
+const CHECK = { 'log.retention.check.interval.ms': '1000' };
+
+const edited = (orders: Config, state: Config = { 'cleanup.policy': 'compact' }, broker: Config = {}): TestInventory => ({
+  kafka: { config: { ...CHECK, ...broker } },
+  topics: [
+    { name: 'orders', partitions: 1, config: orders },
+    { name: 'state', partitions: 1, config: state },
+  ],
+});
+
+const lossesIn = (warnings: readonly Pick<PlanWarning, 'text' | 'needsConfirmation'>[] = []): readonly string[] =>
+  warnings.filter(({ needsConfirmation }) => needsConfirmation).map(({ text }) => text);
+
+describeGenerations(
+  'slips in the inventory',
+  { hosts: 1, deploy: 'nothing', inventory: { streaming: false } },
+  ({ bed, generation, fams, kcat }) => {
+    const refused = async (...inventory: Parameters<typeof edited>): Promise<readonly string[]> => {
+      await fams.writeInventory(edited(...inventory));
+      const error = await fams.fail(2, 'QUESTION_UNANSWERED', 'provision', '--allow', 'downtime,quorum,min-isr');
+      expect(error.what).toContain('Nothing was changed');
+      return lossesIn(error.warnings);
+    };
+
+    it('a wrong unit is measured, and changes nothing without a confirmation', async () => {
+      await fams.writeInventory(edited(KEPT));
+      await fams.succeed('provision');
+      await kcat.produceKeyed(
+        'orders',
+        Array.from({ length: 1000 }, (_, i) => `${i % 10}:${i}`),
+      );
+      await kcat.produceKeyed(
+        'state',
+        Array.from({ length: 100 }, (_, i) => `${i}:${i}`),
+      );
+      const group = ['-X', 'group.id=billing', '-X', 'topic.offset.store.method=broker', '-X', 'topic.auto.offset.reset=earliest'];
+      const consumer = [
+        'kcat',
+        '-C',
+        '-b',
+        `${bed.address(1)}:9092`,
+        ...generation.kcat,
+        ...group,
+        '-t',
+        'orders',
+        '-o',
+        'stored',
+        '-c',
+        '100',
+      ];
+      expect((await bed.operator(consumer)).code).toBe(0);
+      expect(await refused({ 'retention.ms': '30' })).toEqual([
+        'orders: retention 30 d -> 30 ms deletes about 1,000 of 1,000 records; the group billing has not read 900',
+      ]);
+    });
+
+    it('so are a size, a cleanup policy and a broker default', async () => {
+      expect(await refused({ ...KEPT, 'retention.bytes': '50' })).toEqual([
+        expect.stringMatching(/^orders: retention.bytes .* of 1,000 records/),
+      ]);
+      expect(await refused({ ...KEPT, 'cleanup.policy': 'compact' }, { 'retention.ms': '1s' })).toEqual([
+        expect.stringContaining('orders: cleanup.policy delete -> compact deletes about 990 of 1,000'),
+        expect.stringMatching(/^state: cleanup.policy compact -> delete .* deletes up to 100 of 100/),
+      ]);
+      expect(await refused({}, undefined, { 'log.retention.ms': '168' })).toEqual([
+        expect.stringContaining('orders: retention 30 d -> 168 ms (the broker default) deletes about 1,000 of 1,000'),
+      ]);
+    });
+
+    it('a shorter retention that deletes nothing needs no confirmation, and the earlier inventory is then an old one', async () => {
+      await fams.writeInventory(edited({ 'retention.ms': '7d' }));
+      expect((await fams.succeed('provision')).result).toMatchObject({ changes: 1 });
+      await fams.writeInventory(edited(KEPT));
+      const { warnings } = (await fams.succeed('plan')).result;
+      expect(warnings).toMatchObject([{ kind: 'superseded-inventory', needsConfirmation: false }]);
+      await fams.succeed('provision');
+      expect((await fams.succeed('plan')).result.warnings).toBeUndefined();
+    });
+
+    it('a stopped cluster counts as a loss, and starts without a question if nothing is shortened', async () => {
+      await fams.succeed('stop');
+      expect(await refused({ 'retention.ms': '29d' })).toEqual([
+        expect.stringMatching(/^orders: retention 30 d -> 29 d .* counts as a loss$/),
+      ]);
+      await fams.writeInventory(edited(KEPT));
+      await fams.succeed('provision');
+      expect(await kcat.consume('orders')).toHaveLength(1000);
+    });
+
+    it('--yes deletes what the plan has said', async () => {
+      await fams.writeInventory(edited({ 'retention.ms': '30' }));
+      const { result } = await fams.run('provision', '--yes');
+      expect(lossesIn(result.warnings)).toEqual([expect.stringContaining('1,000 of 1,000')]);
+      await expect.poll(() => kcat.begins('orders', 1), { timeout: 120_000 }).toEqual([1000]);
+    });
+  },
+);
