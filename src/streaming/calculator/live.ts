@@ -9,6 +9,7 @@ import { HOT_LIST_JOB } from '../../model/queries/jobs.js';
 import { AppError } from '../../errors/app-error.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
+import type { SparkMasterStatus } from '../../model/streaming.js';
 import { coreUsageOf } from '../spark/master-status.js';
 
 /** Long enough for the first batch on cold JVMs, plus the 6 s until the lock of a killed driver expires. */
@@ -44,6 +45,8 @@ export const calculatorRuntime = createCalculatorRuntime({ job: readJobState, ma
 
 /** The calculator reports `waiting-for-cores` after 10 s. A killed driver's cores are freed in seconds, or in 30 s on a busy host. */
 const CORE_WAIT_TIMEOUT_MS = 45_000;
+/** A master drops a worker that was silent for 60 s, as on an overloaded host. The worker registers again at a later heartbeat. */
+const WORKER_WAIT_TIMEOUT_MS = 150_000;
 const REQUEST_TIMEOUT_MS = 4000;
 
 /** Times out a calculator that is waiting for cores, and reports which applications hold them. */
@@ -65,20 +68,23 @@ export class SparkCoreWaitTimeout {
     }
     this.waitingSinceMs ??= elapsedMs;
     if (elapsedMs - this.waitingSinceMs < CORE_WAIT_TIMEOUT_MS) return;
-    const usage = await describeCoreUsage(resolved, live, this.master);
+    const { active, detail } = summarizeSparkMasters(await querySparkMasters(resolved, live, REQUEST_TIMEOUT_MS, this.master));
+    const hasWorker = active?.workers.some(({ state }) => state === 'ALIVE') === true;
+    if (active !== null && !hasWorker && elapsedMs - this.waitingSinceMs < WORKER_WAIT_TIMEOUT_MS) return;
+    const usage = active === null ? `no Spark master is active (${detail})` : describeCoreUsage(resolved, active);
     throw new AppError('NOT_READY', `The calculator on ${waiting.host} is waiting for cores: ${usage}.`, {
       where: { host: waiting.host },
       todo: [
-        'Stop the application that holds the cores, raise spark.workerCores and spark.workerMemory, or add a worker.',
+        hasWorker
+          ? 'Stop the application that holds the cores, raise spark.workerCores and spark.workerMemory, or add a worker.'
+          : 'Run "fams-ops verify --only spark" to see why the master has no worker.',
         'Then rerun the command. The calculator keeps waiting and starts processing as soon as it gets a core.',
       ],
     });
   }
 }
 
-async function describeCoreUsage(resolved: ResolvedCluster, live: LiveCluster, master: SparkMasterStatusReader['master']): Promise<string> {
-  const { active, detail } = summarizeSparkMasters(await querySparkMasters(resolved, live, REQUEST_TIMEOUT_MS, master));
-  if (active === null) return `no Spark master is active (${detail})`;
+function describeCoreUsage(resolved: ResolvedCluster, active: SparkMasterStatus): string {
   const { offered, used } = coreUsageOf(active);
   const memory = active.workers.filter(({ state }) => state === 'ALIVE').map(({ memoryMb, memoryUsedMb }) => memoryMb - memoryUsedMb);
   const free = memory.length === 0 ? 'no worker is alive' : `no worker has more than ${Math.max(...memory)} MiB free`;

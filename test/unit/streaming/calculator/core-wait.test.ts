@@ -15,8 +15,9 @@ afterEach(() => {
   for (const server of servers.splice(0)) server.close();
 });
 
-async function live(): Promise<LiveCluster> {
-  const page = readFileSync(new URL('../spark/fixtures/healthy.json', import.meta.url));
+const HEALTHY = readFileSync(new URL('../spark/fixtures/healthy.json', import.meta.url), 'utf8');
+
+async function live(page = HEALTHY): Promise<LiveCluster> {
   const server = createServer((_request, response) => response.end(page));
   servers.push(server);
   server.listen(0, '127.0.0.1');
@@ -51,4 +52,13 @@ it('expires after 45 s of waiting, and resets whenever a calculator is active', 
       'The calculator on n0 is waiting for cores: it requests 2 (with 512m of memory per executor); 2 of 2 cores are in use and no ' +
       'worker has more than 512 MiB free; applications: app-20261127134531-0000 (Web Page Popularity Value Calculator) RUNNING.',
   });
+});
+
+it('waits longer for a worker that the master has dropped, and then does not blame an application', async () => {
+  const net = await live(HEALTHY.replaceAll(/("state"\s*:\s*)"ALIVE"/g, '$1"DEAD"'));
+  const timeout = new SparkCoreWaitTimeout(querySparkMaster);
+  const poll = (at: number): Promise<void> => timeout.throwIfExpired(replies('waiting-for-cores'), streamingCluster, net, at);
+  await poll(0);
+  await poll(149_000);
+  await expect(poll(150_000)).rejects.toMatchObject({ todo: [expect.stringContaining('why the master has no worker'), expect.anything()] });
 });
