@@ -1,4 +1,4 @@
-// What a change of passwords, ACLs or quotas means for the clients of a user.
+// The consequences of a change of passwords, ACLs or quotas for the clients of a user.
 import type { AclChange, CredentialsAndAcls, SuppliedPasswordState } from '../model/acls.js';
 import type { UserQuota } from '../model/cluster.js';
 import type { Action } from '../model/plan/action.js';
@@ -53,9 +53,10 @@ export function aclConsequences({ user, owner, toDelete }: AclChange, security: 
   ];
 }
 
+/** Deleting a user's entry often gives an earlier inventory again. That needs no question, because --remove-user names the user. */
 export const removalConsequences = ({ principal, name, isSuperseded }: UndeclaredPrincipal): readonly Consequence[] => [
   consequence(
-    'removes-access',
+    'affects-clients',
     `user ${name}: ${isSuperseded ? `clients with the ${describeCredential(principal)}` : 'its clients'} lose all access`,
   ),
 ];

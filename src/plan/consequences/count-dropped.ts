@@ -4,6 +4,7 @@ import type { GroupWithOffsets, ReadResult } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { readRange } from '../../model/read-range.js';
 import { compactsMore, type DropRules } from './drop-rules.js';
+import { groupBy } from '../../util/collections.js';
 
 /** Keyed by `partitionName`. */
 export type PartitionNumbers = ReadonlyMap<string, ReadResult<number>>;
@@ -60,26 +61,29 @@ const RECORD_OVERHEAD_BYTES = 64;
 
 /** One result per change, in order. The number of requests grows with the distinct limits, and not with the topics. */
 export async function countDroppedRecords(changes: readonly RuleChange[], logs: LogInspector): Promise<readonly TopicLoss[]> {
-  const at = logs.now + NEXT_CHECK_MS;
   const partitionsOf = (some: readonly RuleChange[]): readonly PartitionId[] => [
     ...new Map(some.flatMap(({ partitions }) => partitions).map((one) => [partitionName(one), one])).values(),
   ];
   const byTime = changes.filter(({ before, after }) => after.ms < before.ms);
   const bySize = changes.filter(({ before, after }) => after.bytes < before.bytes);
+  const byCutoff = groupBy(
+    byTime.flatMap((change) => Object.values(cutoffsOf(change, logs.now)).map((cutoff) => ({ cutoff, change }))),
+    ({ cutoff }) => cutoff,
+  );
   // A negative time would select one of the special offsets of ListOffsets.
-  const ages = [...new Set(byTime.flatMap(({ before, after }) => [before.ms, after.ms]))].filter((ms) => ms < at);
-  const readExpired = async (ms: number): Promise<[number, PartitionNumbers]> => {
-    const partitions = partitionsOf(byTime.filter(({ before, after }) => before.ms === ms || after.ms === ms));
-    return [ms, await logs.offsetsForTime(partitions, at - ms)];
-  };
+  const cutoffs = [...byCutoff].filter(([cutoff]) => cutoff > 0);
+  const readExpired = async ([cutoff, entries]: (typeof cutoffs)[number]): Promise<[number, PartitionNumbers]> => [
+    cutoff,
+    await logs.offsetsForTime(partitionsOf(entries.map(({ change }) => change)), cutoff),
+  ];
   try {
     const [first, end, expired, bytes] = await Promise.all([
       logs.offsets(partitionsOf(changes), 'first'),
       logs.offsets(partitionsOf(changes), 'end'),
-      Promise.all(ages.map(readExpired)),
+      Promise.all(cutoffs.map(readExpired)),
       bySize.length === 0 ? new Map<string, ReadResult<number>>() : logs.logBytes(partitionsOf(bySize)),
     ]);
-    const measured: Measurements = { first, end, expired: new Map(expired), bytes, budget: { bytes: MAX_SCANNED_BYTES } };
+    const measured: Measurements = { now: logs.now, first, end, expired: new Map(expired), bytes, budget: { bytes: MAX_SCANNED_BYTES } };
     const losses: TopicLoss[] = [];
     for (const change of changes) losses.push(await lossOfTopic(change, measured, logs));
     return losses;
@@ -88,10 +92,17 @@ export async function countDroppedRecords(changes: readonly RuleChange[], logs: 
   }
 }
 
+/** The timestamps before which records are overdue already, and before which the new retention deletes them. */
+const cutoffsOf = ({ before, after }: RuleChange, now: number): { readonly overdue: number; readonly deleted: number } => ({
+  overdue: now - before.ms,
+  deleted: now + NEXT_CHECK_MS - after.ms,
+});
+
 interface Measurements {
+  readonly now: number;
   readonly first: PartitionNumbers;
   readonly end: PartitionNumbers;
-  /** By retention in ms. */
+  /** By cutoff. */
   readonly expired: ReadonlyMap<number, PartitionNumbers>;
   readonly bytes: PartitionNumbers;
   readonly budget: { bytes: number };
@@ -124,15 +135,17 @@ async function lossOfTopic(change: RuleChange, measured: Measurements, logs: Log
 function firstKeptOffset(
   name: string,
   { first, end }: Pick<PartitionLoss, 'first' | 'end'>,
-  { before, after }: RuleChange,
-  { expired, bytes }: Measurements,
+  change: RuleChange,
+  { now, expired, bytes }: Measurements,
 ): number {
-  const expiredUntil = (ms: number): number => {
-    const offsets = expired.get(ms);
+  const { before, after } = change;
+  const { overdue, deleted } = cutoffsOf(change, now);
+  const expiredUntil = (cutoff: number): number => {
+    const offsets = expired.get(cutoff);
     return offsets === undefined ? first : required(offsets, name);
   };
   // Records that are overdue under the present rule too are no loss of this change.
-  const byTime = after.ms < before.ms && expiredUntil(after.ms) > expiredUntil(before.ms) ? expiredUntil(after.ms) : first;
+  const byTime = after.ms < before.ms && expiredUntil(deleted) > expiredUntil(overdue) ? expiredUntil(deleted) : first;
   const size = after.bytes < before.bytes ? required(bytes, name) : 0;
   const bySize = size > after.bytes ? first + Math.ceil(((end - first) * (size - after.bytes)) / size) : first;
   return Math.min(end, Math.max(first, byTime, bySize));

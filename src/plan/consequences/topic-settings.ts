@@ -1,7 +1,7 @@
 // The settings that each topic passes through while a plan alters topics and restarts brokers.
 import type { TopicAlteration } from '../../model/kafka-admin.js';
 import type { TopicState } from '../../model/observed.js';
-import { PROBE_TOPIC } from '../../model/queries/internal-topics.js';
+import { KAFKA_INTERNAL_TOPICS, PROBE_TOPIC } from '../../model/queries/internal-topics.js';
 import { groupBy } from '../../util/collections.js';
 import type { DefaultsChange } from './broker-defaults.js';
 import { DROP_KEYS, type TopicSettings } from './drop-rules.js';
@@ -34,8 +34,9 @@ export function topicTransitions(
   const earlyByTopic = groupBy(early, ({ name }) => name);
   const lateByTopic = groupBy(late, ({ name }) => name);
   const alike = [...groupBy(brokers, ({ before, after }) => JSON.stringify([before, after])).values()];
+  // Kafka's internal topics have their own cleanup policy, and no client needs their earlier values.
   return topics
-    .filter(({ name }) => name !== PROBE_TOPIC)
+    .filter(({ name }) => name !== PROBE_TOPIC && (!KAFKA_INTERNAL_TOPICS.has(name) || lateByTopic.has(name)))
     .flatMap(({ name, partitions, config }) => {
       const holders = new Set(partitions.flatMap(({ replicas }) => replicas));
       const holding = alike.filter((same) => same.some(({ broker }) => holders.has(broker)));

@@ -77,7 +77,8 @@ export class Confirmations {
     const statement = effects.size === 0 ? [] : [`This change ${[...effects].join(' and ')}.`];
     const own = isFirstPlan ? plan.confirmation : undefined;
     if (statement.length === 0 && own === undefined) return;
-    if (await questions.confirm([...statement, own ?? 'Apply it?'].join(' '))) return;
+    const question = [...(own === undefined ? [] : [own]), ...statement.map((text) => `${text} Apply it?`)].join(' ');
+    if (await questions.confirm(question)) return;
     const reason = questions.interactive ? [] : [`${commandLineOf(run)} requires confirmation, but the session is not interactive.`];
     const state = run.hasChanged === true ? 'The run stopped before making this change.' : 'Nothing was changed.';
     throw new AppError('QUESTION_UNANSWERED', [...statement, ...reason, state].join(' '), {
