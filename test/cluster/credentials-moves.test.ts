@@ -103,7 +103,8 @@ describeCluster('one set of credentials', { hosts: 2, generation: KAFKA_4, deplo
     await west.fams.succeed('provision');
     await west.fams.succeed('failover', '--plan');
     await writeFile(path('password'), original);
-    await west.fams.succeed('provision');
+    expect((await west.fams.fail(2, 'QUESTION_UNANSWERED', 'provision')).what).toContain('retired access');
+    await west.fams.succeed('provision', '--yes');
   });
 
   it('survives a failover', async () => {

@@ -37,8 +37,10 @@ function supplyCredential(cluster: SoakCluster, state: DesiredState): void {
 /** To the same kind, this replaces a password or shuts out a certificate. */
 export const changeCredential: Operation = (state, random) => {
   const next = { ...state, credential: random.pick(CREDENTIALS), credentialRevision: state.credentialRevision + 1 };
+  // An inventory with a password has no revision, so it may be an old one, and --remove-user may have removed that login before.
+  const needsConfirmation = next.credential === 'password' && state.credential !== null;
   const provision: Command = {
-    args: () => ['provision', '--remove-user', MOVING_USER],
+    args: () => ['provision', '--remove-user', MOVING_USER, ...(needsConfirmation ? ['--yes'] : [])],
     state: next,
     lines: PROVISION_LINES,
     prepare: (cluster) => supplyCredential(cluster, next),
