@@ -20,7 +20,7 @@ import { upgradeNotes } from '../plan/upgrade.js';
 import { planUsers, componentUsersIn, withoutAccessChanges, USERS_LATER } from '../plan/users.js';
 import { describeClientCaChanges } from '../plan/client-cas.js';
 import { passwordHistoryStages } from '../plan/password-history.js';
-import { probeClientListeners, protectClients } from './provision/client-listeners.js';
+import { probeClientListeners, protectClients, startProbingClientListeners } from './provision/client-listeners.js';
 import { addFinalization } from './provision/finalize.js';
 import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from './provision/result.js';
 import type { ObservationWithReadCache, ClusterObservation } from '../run/observe.js';
@@ -52,6 +52,7 @@ export const provision = (options: ProvisionOptions): Promise<Outcome<DeployResu
       command: 'provision',
       installs: 'storage',
       hostPolicy: deployUnreachablePolicy(options),
+      readAhead: startProbingClientListeners,
       subject: [
         ...(options.removeUsers ?? []).flatMap((user) => ['--remove-user', user]),
         ...featureFlagsOf(options),

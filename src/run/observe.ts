@@ -34,9 +34,13 @@ export interface ObservationWithReadCache extends ClusterObservation {
   readonly reads: ClusterReadCache;
 }
 
+/** Starts the reads that a command will need and that do not depend on the Kafka metadata, so that their round trips overlap. */
+export type ReadAhead = (reads: ClusterReadCache) => void;
+
 export interface ClusterResolveInputs extends Pick<FlowOptions, 'newSecret' | 'caRotation' | 'newClientCa' | 'keepsClientCas'> {
   readonly software: (facts: FactsByHost) => Promise<SoftwareBundleIds>;
   readonly resolvePki?: typeof resolveClusterPki;
+  readonly readAhead?: ReadAhead | undefined;
 }
 
 /** Observes the cluster without cached results. @param bundles the downloaded software; if null, it is identified without a download */
@@ -45,8 +49,9 @@ export const observeCluster = (
   connections: HostConnections,
   bundles: SoftwareBundleIds | null,
   options: FlowOptions,
+  readAhead?: ReadAhead,
 ): Promise<ObservationWithReadCache> =>
-  observeClusterWithCache(createReadCache(cluster, connections, options), resolveInputsOf(cluster, bundles, options));
+  observeClusterWithCache(createReadCache(cluster, connections, options), { ...resolveInputsOf(cluster, bundles, options), readAhead });
 
 /** Like `observeCluster`, but leaves the Kafka metadata to the health checks, so that their timeouts overlap if Kafka hangs. */
 export const observeWithoutMetadata = async (reads: ClusterReadCache, options: FlowOptions): Promise<ClusterReadCache> =>
@@ -67,6 +72,7 @@ const resolveInputsOf = (cluster: Cluster, bundles: SoftwareBundleIds | null, op
 
 export async function observeClusterWithCache(reads: ClusterReadCache, inputs: ClusterResolveInputs): Promise<ObservationWithReadCache> {
   const hosts = await resolveHosts(reads, inputs);
+  inputs.readAhead?.(hosts.reads);
   return { ...hosts, metadata: hosts.metadata ?? (await readMetadata(hosts.reads, hosts.facts)) };
 }
 

@@ -13,7 +13,7 @@ import type { DeploymentTier } from '../model/component.js';
 import { packageVersion } from '../util/package-files.js';
 import { requireReachableHosts, withConnections, type HostConnections, type UnreachableHostPolicy } from './connections.js';
 import { withProgressMessage } from './phase.js';
-import { observeCluster, type ObservationWithReadCache } from './observe.js';
+import { observeCluster, type ObservationWithReadCache, type ReadAhead } from './observe.js';
 import type { FlowOptions } from './options.js';
 import { requireHostsInInventory } from './scope.js';
 import { SoftwareSupply, type SoftwareBundles } from './software.js';
@@ -49,6 +49,7 @@ export interface CommandRunSpec {
   /** Runs before connecting to any host; throws to reject the command. */
   readonly validate?: (cluster: Cluster) => void | Promise<void>;
   readonly hostPolicy: UnreachableHostPolicy;
+  readonly readAhead?: ReadAhead;
 }
 
 export const REAL_DEPENDENCIES: ApplyDependencies = {
@@ -71,7 +72,7 @@ export const REAL_DEPENDENCIES: ApplyDependencies = {
  * @throws AppError for an invalid inventory (exit 2), an unreachable host (exit 4) or unavailable software, or any error from `work`
  */
 export async function withCommandRun<R>(
-  { command, subject = [], installs, validate, hostPolicy }: CommandRunSpec,
+  { command, subject = [], installs, validate, hostPolicy, readAhead }: CommandRunSpec,
   options: FlowOptions,
   work: (run: Run) => Promise<R>,
 ): Promise<R> {
@@ -86,7 +87,7 @@ export async function withCommandRun<R>(
         : await withProgressMessage(options.sink, 'Fetching software', () => SoftwareSupply.prepare(cluster, installs, options));
     const inspect: Run['observe'] = (current) =>
       withProgressMessage(current.sink, 'Inspecting hosts', () =>
-        observeCluster(cluster, connections, software?.identities ?? null, current),
+        observeCluster(cluster, connections, software?.identities ?? null, current, readAhead),
       );
     return work({
       command,

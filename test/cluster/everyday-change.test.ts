@@ -10,8 +10,8 @@ const COUNTS = '/tmp/counts';
 const START_COUNTING = `mkdir -m 777 ${COUNTS}
   echo ' -Xlog:gc:file=${COUNTS}/jvm-%p' >>/etc/jvm-options
   echo 'echo >>${COUNTS}/sessions' >/home/fams/.bashrc`;
-/** The host's facts before and under the lock; taking and releasing the lock; the start and the end in the history. */
-const SCRIPTS = 6;
+/** The host's facts before and under the lock; taking and releasing the lock; the start and the end in the history; the inventory's record. */
+const SCRIPTS = 7;
 
 const optionsFor = (generation: StreamingGeneration): ClusterOptions => ({
   hosts: 1,

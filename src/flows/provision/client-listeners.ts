@@ -6,15 +6,23 @@ import { clientCaChangeOf, plannerOf } from '../../kafka/index.js';
 import { clientListenersSource, summarizeClientListeners } from '../../kafka/live.js';
 import type { ClusterPki, ProvisionScope } from '../../model/pki.js';
 import type { Action, ActionKind, Risk, Stage } from '../../model/plan/action.js';
-import type { ClusterObservation, ObservationWithReadCache } from '../../run/observe.js';
+import type { ClusterObservation, ObservationWithReadCache, ReadAhead } from '../../run/observe.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
 import type { FlowOptions } from '../../run/options.js';
 import type { ReconcileDecision } from '../../run/reconcile/reconcile.js';
+
+const isAnyBrokerRunning = (resolved: ResolvedCluster): boolean =>
+  placedInstancesOf(resolved, KAFKA_COMPONENT).some(({ running }) => running !== null);
+
+/** The handshakes of `probeClientListeners` take more round trips than any other read. */
+export const startProbingClientListeners: ReadAhead = (reads) => {
+  if (reads.resolved.trust !== null && isAnyBrokerRunning(reads.resolved)) reads.each(clientListenersSource);
+};
 
 /** The health checks of a run without changes reuse these probes. */
 export async function probeClientListeners(observed: ObservationWithReadCache): Promise<ClusterObservation> {
   const { resolved, reads } = observed;
-  const isAnyRunning = placedInstancesOf(resolved, KAFKA_COMPONENT).some(({ running }) => running !== null);
-  if (resolved.trust === null || !isAnyRunning) return observed;
+  if (resolved.trust === null || !isAnyBrokerRunning(resolved)) return observed;
   const probes = [...(await reads.all(clientListenersSource))];
   const clientListeners = new Map(
     probes.flatMap(([host, read]) => (read.ok ? [[host, summarizeClientListeners(read.value)] as const] : [])),

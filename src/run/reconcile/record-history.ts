@@ -75,11 +75,7 @@ export async function recordInHistory<R extends object>(
   };
   try {
     const outcome = await work({ ...run, options: { ...options, sink } });
-    await end(
-      'done',
-      outcome.exitCode === 0 ? null : `Verification found problems (exit code ${outcome.exitCode}).`,
-      outcome.finalMetadata,
-    );
+    await end('done', verificationErrorOf(outcome), outcome.finalMetadata);
     return outcome;
   } catch (thrown) {
     const { signal } = options;
@@ -89,6 +85,9 @@ export async function recordInHistory<R extends object>(
     throw thrown;
   }
 }
+
+const verificationErrorOf = ({ exitCode }: Outcome<object>): string | null =>
+  exitCode === 0 ? null : `Verification found problems (exit code ${exitCode}).`;
 
 /** Redacts each value as `key=value`, because the key determines whether it is a secret. */
 export function redactChange({ of, what, from, to, ...rest }: ClusterChange, redact: Redactor): ClusterChange {
