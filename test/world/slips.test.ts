@@ -78,3 +78,12 @@ describe.each([1, 2])('seed %i', (seed) => {
     expect(describeEnd((await team.provision(SAFE, { name: 'bob', yes: false })).ending)).toMatch(/^changed/);
   });
 });
+
+it('replace leaves a shorter retention to provision, even with --yes', async () => {
+  const { sim, team } = await provisioned(1);
+  const { ending } = await team.provision({ ...SAFE, topicMs: 1000 }, { name: 'bob', yes: true, replaces: '10.0.0.2' });
+  expect(ending.kind === 'ended' ? ending.result.applied.notes : describeEnd(ending)).toContainEqual(
+    expect.stringMatching(/^not applied, .*orders: retention\.ms/),
+  );
+  expect(sim.world.brokers.topicConfig('orders')['retention.ms']).toBe(String(SAFE.topicMs));
+});

@@ -22,6 +22,7 @@ import { verifyRun, type Verified } from './verification.js';
 import { Violation } from './world.js';
 import { placedInstancesOf } from '../../src/model/queries/instances.js';
 import type { PlacedInstance } from '../../src/model/resolved.js';
+import { decideHostReplacement } from '../../src/flows/replace/decision.js';
 
 const TOPIC = 'orders';
 const RECORDS = 1000;
@@ -57,6 +58,8 @@ export interface SlipOptions {
   readonly yes: boolean;
   readonly limit?: readonly string[];
   readonly killAt?: number;
+  /** Runs `replace` for this host instead. */
+  readonly replaces?: string;
 }
 
 export interface SlipOutcome {
@@ -93,7 +96,7 @@ export class Team {
   }
 
   /** @throws Violation if records are deleted without a yes, or if a run on a running cluster asks only after it has changed something */
-  async provision(edit: Edit, { name, yes, limit = [], killAt }: SlipOptions): Promise<SlipOutcome> {
+  async provision(edit: Edit, { name, yes, limit = [], killAt, replaces }: SlipOptions): Promise<SlipOutcome> {
     const { world } = this.#sim;
     const notes: string[] = [];
     let isConfirmed = false;
@@ -108,11 +111,11 @@ export class Team {
       if (step === killAt) operator.kill();
     };
     this.#cluster = inventoryOf(edit, this.#sim, name);
-    const request = requested('provision', { limit });
+    const request = replaces === undefined ? requested('provision', { limit }) : requested('replace', { replaced: [replaces] });
     const operator = new Operator(world, this.#cluster, request, { name: `${name} ${world.operators.length}`, onStep });
     const confirm = (): Promise<boolean> => Promise.resolve((isConfirmed = yes));
     const reconciler: Reconciler<Verified> = {
-      decide: (observation, run) => decideProvision(observation, run),
+      decide: replaces === undefined ? (observation, run) => decideProvision(observation, run) : decideHostReplacement(replaces, []),
       finish: (applied) => verifyRun(operator, applied),
     };
     const result = reconcile(this.#runOf(operator, confirm, notes), reconciler, { allow: [], planOnly: false })

@@ -12,6 +12,7 @@ import { instancesPlacedOnHost } from '../../verify/preflight/hosts.js';
 import { buildHostFactsRequest, optionalFiles } from '../../plan/resolve/resolve.js';
 import type { DiagArchiveBuilder } from './collection.js';
 import { diagnosticQueries, type DiagnosticQuery } from '../../kafka/live.js';
+import { appliedInventoriesPath } from '../../plan/applied-inventories.js';
 
 const LOG_LINES = 2000;
 const HOST_TIMEOUT_MS = 60_000;
@@ -58,7 +59,10 @@ function addFacts(archive: DiagArchiveBuilder, context: HostDiagContext, facts: 
       archive.addMissing(context.host.name, path, file.kind === 'file' ? 'the file is too large' : `it is ${file.what}`);
   }
   // Report only the files expected on this host: the facts also cover streaming components that may never have been launched.
-  const optional = instancesPlacedOnHost(context.resolved, context.host.name).flatMap(({ layout }) => optionalFiles(layout));
+  const optional = [
+    ...instancesPlacedOnHost(context.resolved, context.host.name).flatMap(({ layout }) => optionalFiles(layout)),
+    appliedInventoriesPath(context.resolved.cluster, context.host),
+  ];
   const absent = buildHostFactsRequest(context.resolved, context.host).files.filter(
     (path) => facts.files[path]?.kind === 'absent' && !optional.includes(path),
   );

@@ -18,11 +18,12 @@ import { omitOtherEmptyHosts } from './other-empty-hosts.js';
 import type { ProvisionParticipant } from '../../run/participants.js';
 import { brokerRacksOf, unevenlySpreadPartitionsOn } from '../../model/queries/racks.js';
 import { pluralize } from '../../util/text.js';
+import { withoutStricterRetention } from './stricter-retention.js';
 
 export const decideHostReplacement =
   (host: HostName, participants: readonly ProvisionParticipant[]) =>
   async (observation: ObservationWithReadCache, run: Run, probing: boolean): Promise<ReconcileDecision> => {
-    let decision = await planReplacement(host, participants)(observation, run, probing);
+    let decision = withoutStricterRetention(await planReplacement(host, participants)(observation, run, probing), observation);
     for (const one of participants) decision = (await one.planReplacement?.(decision, observation, run)) ?? decision;
     return { ...decision, notes: [...decision.notes, ...rackSpreadNotes(host, observation)] };
   };

@@ -1,5 +1,5 @@
 // The settings that each topic passes through while a plan alters topics and restarts brokers.
-import type { TopicAlteration } from '../../model/kafka-admin.js';
+import type { TopicAlteration, TopicChange } from '../../model/kafka-admin.js';
 import type { TopicState } from '../../model/observed.js';
 import { KAFKA_INTERNAL_TOPICS, PROBE_TOPIC } from '../../model/queries/internal-topics.js';
 import { groupBy } from '../../util/collections.js';
@@ -24,6 +24,13 @@ export const alteredConfig = (config: TopicSettings, alterations: readonly Topic
       Object.fromEntries(Object.entries({ ...current, ...set }).filter(([key]) => !unset.includes(key))),
     config,
   );
+
+/** Whether the change touches one of `keys`, other than to raise the topic's own limit. That is harmless, whatever the brokers' defaults are. */
+export function mayTighten({ set, unset }: TopicChange, current: TopicState | undefined, keys: readonly string[]): boolean {
+  const limitOf = (value: string | undefined): number => (Number(value) < 0 ? Infinity : Number(value));
+  const isRaised = (key: string): boolean => limitOf(set[key]) >= limitOf(current?.config[key]);
+  return [...Object.keys(set), ...unset].some((key) => keys.includes(key) && !isRaised(key));
+}
 
 /** Kafka applies a retention as soon as it holds, so a state between two steps can delete records that neither inventory would. */
 export function topicTransitions(

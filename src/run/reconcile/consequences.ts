@@ -2,9 +2,9 @@
 import { errorReasonOf } from '../../errors/app-error.js';
 import { largestReplicaBytes, readReplicaBytes } from '../../kafka/live.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
-import type { KafkaAdmin, TopicAlteration } from '../../model/kafka-admin.js';
+import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { LiveCluster } from '../../model/live.js';
-import type { ReadResult, TopicState } from '../../model/observed.js';
+import type { ReadResult } from '../../model/observed.js';
 import type { Stage } from '../../model/plan/action.js';
 import type { Consequence } from '../../model/plan/consequence.js';
 import { partitionName } from '../../model/plan/replicas.js';
@@ -17,7 +17,7 @@ import { effectsOf } from '../../plan/consequences/effects.js';
 import { lowerOffsetsRetention, offsetLosses } from '../../plan/consequences/offset-loss.js';
 import { readGroups, recordLosses } from '../../plan/consequences/record-loss.js';
 import { lossesWhileStopped } from '../../plan/consequences/stopped-cluster.js';
-import { topicTransitions } from '../../plan/consequences/topic-settings.js';
+import { mayTighten, topicTransitions } from '../../plan/consequences/topic-settings.js';
 import { readBrokerConfigs } from '../kafka-context.js';
 import type { ClusterObservation } from '../observe.js';
 import type { Run } from '../run.js';
@@ -38,7 +38,9 @@ export async function findConsequences(stages: readonly Stage[], observed: Clust
   }
   const topics = activeTopics(metadata.value);
   const byName = indexByName(topics);
-  const mayMatter = [...alterations.early, ...alterations.late].some((one) => mayTighten(one, byName.get(one.name)));
+  const mayMatter = [...alterations.early, ...alterations.late].some(({ name, change }) =>
+    mayTighten(change, byName.get(name), [...DROP_KEYS, ...WARNED_KEYS]),
+  );
   if (topics.length === 0 || !(mayMatter || fromFiles.some(changesDefaults))) return consequences;
 
   const live = { ...run.connections.live, signal: run.options.signal };
@@ -59,13 +61,6 @@ export async function findConsequences(stages: readonly Stage[], observed: Clust
 }
 
 const changesDefaults = ({ before, after }: DefaultsChange): boolean => Object.keys(after).some((key) => before[key] !== after[key]);
-
-/** Raising a topic's own limit is harmless, whatever the brokers' defaults are. */
-function mayTighten({ change: { set, unset } }: TopicAlteration, current: TopicState | undefined): boolean {
-  const limitOf = (value: string | undefined): number => (Number(value) < 0 ? Infinity : Number(value));
-  const isRaised = (key: string): boolean => limitOf(set[key]) >= limitOf(current?.config[key]);
-  return [...Object.keys(set), ...unset].some((key) => (DROP_KEYS.includes(key) || WARNED_KEYS.includes(key)) && !isRaised(key));
-}
 
 function inspectorOf(admin: KafkaAdmin, { resolved, facts }: ClusterObservation, live: LiveCluster): LogInspector {
   let groups: ReturnType<KafkaAdmin['groups']> | undefined;

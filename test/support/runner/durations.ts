@@ -14,6 +14,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'unit/inventory/any-text': 40,
   'unit/service-files/supervise': 150,
   'world/mutations': 600,
+  'world/slips': 20,
   'world/steps': 40,
   'world/world': 150,
   'cluster/add-broker': 80,
