@@ -92,7 +92,7 @@ async function addConnectors(
     reachable.some(({ isRunning }) => isRunning) ? admin.connectors().catch(() => null) : null,
     readConnectorFiles(cluster, facts, admin),
   ]);
-  const plan = planConnectors({ cluster, deployed, ...files, host, env: options.env, toRemove });
+  const plan = planConnectors({ cluster, deployed, ...files, host, env: options.env, toRemove, keepsSecrets: run.command === 'replace' });
   const installed = [...files.workers.values(), ...files.formerWorkers.values()].flatMap(({ certificates }) => certificates);
   const review = reviewConnectors({ cluster, deployed, toRemove, installed, ...(await readTopicState(observed, run, deployed, admin)) });
   const changes = reviewChanges(cluster, deployed ?? []);

@@ -1,5 +1,6 @@
 // Compares the connectors in the inventory with those on the workers.
 import { AppError } from '../../errors/app-error.js';
+import { describeEncryptedSecret } from '../../util/encrypted-secrets.js';
 import { formatList } from '../../util/text.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
 import { reportedTargetState, type ConnectorFiles, type DeployedConnector } from '../model/admin.js';
@@ -27,6 +28,8 @@ export interface ConnectorPlanInputs {
   readonly localFiles?: ReadonlyMap<string, string>;
   /** The names given with --remove-connector. */
   readonly toRemove: readonly string[];
+  /** Set for a command that is about something else. It uses a local secret only if no worker has one. */
+  readonly keepsSecrets?: boolean;
 }
 
 export interface ConnectorPlan {
@@ -43,10 +46,21 @@ export function planConnectors(inputs: ConnectorPlanInputs): ConnectorPlan {
   const { cluster, deployed, workers, env, localFiles, formerWorkers = new Map<HostName, ConnectorFiles>() } = inputs;
   const declared = (cluster.connect?.connectors ?? []).map((connector) => {
     const current = deployed?.find(({ name }) => name === connector.name);
-    const secrets = planSecretFiles(connector, current?.config ?? {}, new Map([...workers, ...formerWorkers]), env, localFiles);
+    const hosts = new Map([...workers, ...formerWorkers]);
+    const wanted = planSecretFiles(connector, current?.config ?? {}, hosts, env, localFiles);
+    const kept = (inputs.keepsSecrets === true ? planSecretFiles(connector, current?.config ?? {}, hosts, {}) : []).filter(
+      ({ file, source }) => source !== null && !wanted.some((one) => one.file === file),
+    );
+    const secrets = wanted.map((one) => kept.find(({ key }) => key === one.key) ?? one);
     return {
       connector,
       current,
+      notes: [
+        ...keptFileNotes(connector, wanted),
+        ...kept.map(
+          ({ key }) => `connector ${connector.name} keeps its deployed ${key}, because only "fams-ops provision" changes a secret`,
+        ),
+      ],
       secrets: secrets.map((one) => ({ ...one, missingOn: one.missingOn.filter((host) => workers.has(host)) })),
     };
   });
@@ -75,9 +89,11 @@ export function planConnectors(inputs: ConnectorPlanInputs): ConnectorPlan {
       width: 'all',
       after: [],
     },
-    notes: [...declared.flatMap(({ connector, secrets }) => keptFileNotes(connector, secrets)), ...removal.notes],
+    notes: [...declared.flatMap(({ notes }) => notes), ...removal.notes],
     blockers: declared.flatMap(({ connector, secrets }) =>
-      secrets.flatMap(({ key, source }) => (source === null ? missingSecretError(connector, key, cluster) : [])),
+      secrets
+        .flatMap(({ key, source }) => (source === null ? missingSecretError(connector, key, cluster) : []))
+        .concat(encryptedSecretErrors(connector, secrets, inputs)),
     ),
   };
 }
@@ -110,7 +126,7 @@ function missingSecretError({ name, secretsEnv, secretFiles, position, positions
   const [variable, path = ''] = [secretsEnv[key], secretFiles[key]];
   const [problem, remedy] =
     variable === undefined
-      ? [`The file ${path} does not exist`, 'Create the file or correct its path']
+      ? [`The file ${path} does not exist or is still encrypted`, 'Create the file or correct its path']
       : [`The environment variable ${variable} is not set`, `Set ${variable}`];
   return new AppError('USAGE', `${problem}, and no reachable worker has the ${key} of connector ${name}.`, {
     where: { file, ...(positions[key] ?? position) },
@@ -118,12 +134,27 @@ function missingSecretError({ name, secretsEnv, secretFiles, position, positions
   });
 }
 
+const encryptedSecretErrors = (
+  { name, position, positions }: Connector,
+  secrets: readonly SecretFile[],
+  { cluster, env }: ConnectorPlanInputs,
+): readonly AppError[] =>
+  secrets.flatMap(({ key, source, missingOn }) => {
+    if (source === null || !('variable' in source) || missingOn.length === 0) return [];
+    const form = describeEncryptedSecret(env[source.variable] ?? '');
+    if (form === null) return [];
+    return new AppError('INVENTORY_INVALID', `Cannot use ${source.variable} as the ${key} of connector ${name}: it ${form}.`, {
+      where: { file: cluster.file, ...(positions[key] ?? position) },
+      todo: ['Set the variable to the decrypted secret, or unset it to keep the deployed one.'],
+    });
+  });
+
 /** Without this note, a misspelled path of a new file would look like a successful change. */
 const keptFileNotes = ({ name, secretFiles }: Connector, secrets: readonly SecretFile[]): readonly string[] =>
   secrets.flatMap(({ key, source }) => {
     const path = secretFiles[key];
     return path !== undefined && source !== null && 'host' in source
-      ? [`connector ${name} keeps its deployed ${key}, because ${path} does not exist`]
+      ? [`connector ${name} keeps its deployed ${key}, because ${path} does not exist or is still encrypted`]
       : [];
   });
 

@@ -112,6 +112,40 @@ describe('a secret file', () => {
     expect(plan(null, { 'a@key@1': 'value' }).blockers[0]?.message).toContain('The file /keys/client.p12 does not exist');
   });
 
+  it('stays as it is deployed for a command that is about something else, unless no worker has it', () => {
+    const replacing = (deployed: Record<string, string>): ReturnType<typeof planConnectors> =>
+      planConnectors({
+        cluster: withFile('/keys/client.p12'),
+        deployed: [],
+        workers: new Map([deployed, {}].map((files, i) => [`w${i}`, { secrets: new Map(Object.entries(files)), certificates: [] }])),
+        localFiles: new Map([['/keys/client.p12', 'stale']]),
+        host: 'w0',
+        env: {},
+        toRemove: [],
+        keepsSecrets: true,
+      });
+    const { secrets, notes } = replacing({ 'a@key@2.p12': 'current' });
+    expect(secrets.actions).toMatchObject([{ host: 'w1', file: 'a@key@2.p12', source: { host: 'w0' } }]);
+    expect(notes).toEqual([expect.stringContaining('only "fams-ops provision" changes a secret')]);
+    expect(replacing({}).secrets.actions[0]).toMatchObject({ source: { path: '/keys/client.p12' } });
+  });
+
+  it('is not deployed while it is encrypted, and neither is a variable', async () => {
+    const dir = mkdtempSync(join(tmpdir(), 'fams-ops-secret-'));
+    onTestFinished(() => rmSync(dir, { recursive: true }));
+    writeFileSync(join(dir, 'key'), '\0GITCRYPT\0');
+    expect((await readSecretFileChecksums(withFile(join(dir, 'key')))).size).toBe(0);
+    const { blockers } = planConnectors({
+      cluster: clusterWith([otherSource('a', {}, { secretsEnv: { key: 'KEY' } })]),
+      deployed: [],
+      workers: new Map([['w0', { secrets: new Map(), certificates: [] }]]),
+      host: 'w0',
+      env: { KEY: '$ANSIBLE_VAULT;1.1;AES256\n6338' },
+      toRemove: [],
+    });
+    expect(blockers.map(({ message }) => message)).toEqual([expect.stringContaining('still encrypted with ansible-vault')]);
+  });
+
   it('is refused if it is empty, too large or a directory', async () => {
     const dir = mkdtempSync(join(tmpdir(), 'fams-ops-secret-'));
     onTestFinished(() => rmSync(dir, { recursive: true }));

@@ -10,7 +10,7 @@ import type { UserAdmin } from '../../../../model/kafka-admin.js';
 import { KAFKA_COMPONENT, placedInstancesOf } from '../../../../model/queries/instances.js';
 import { describePasswordSource, suppliedPasswordsOf } from '../../../../model/queries/users.js';
 import type { ResolvedCluster } from '../../../../model/resolved.js';
-import { describeEncryptedSecret } from '../encrypted-secrets.js';
+import { describeEncryptedSecret } from '../../../../util/encrypted-secrets.js';
 
 const MAX_BYTES = 64 << 10;
 const LOGIN_MS = 10_000;
