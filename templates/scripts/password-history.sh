@@ -12,12 +12,12 @@ export LC_ALL=C
 patterns=$(printf '%s\002\n' "$@")
 oldest='' newest=''
 for newest in *.checkpoint; do oldest=${oldest:-$newest}; done
-# The grep of BusyBox drops NUL bytes.
-keeps_bytes=$(printf 'a\000b\n' | grep -a a | tr -dc '\000' | tr '\000' y)
+# The grep of BusyBox ignores what follows a NUL byte.
+searches_binary=$(printf 'a\000b\n' | grep -a -F b | tr -dc '\000' | tr '\000' y)
 
 for part in "$oldest" "$newest" *.log; do
   [ -s "$part" ] || continue
-  if [ "$keeps_bytes" = y ]; then
+  if [ "$searches_binary" = y ]; then
     # Any byte of a record may be a line break.
     grep -a -F -B 1 -A 10 -e "$patterns" -- "$part"
     [ $? -le 1 ]
