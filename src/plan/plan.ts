@@ -21,6 +21,7 @@ import { deferGrowthFiles, quorumGrowthOf, quorumGrowthStages, type QuorumGrowth
 import { hasOutdatedReplicationFactor } from './replication-factors.js';
 import { NO_TOPIC_CHANGES, planTopics } from './topics.js';
 import { inProvisionOrder, placeStages, type ProvisionStage } from './provision-order.js';
+import { withRestartConsequences } from './restart-consequences.js';
 import { withListenerRollback } from './listener-rollback.js';
 import { topicStage } from './topic-stage.js';
 
@@ -42,7 +43,8 @@ export function planProvision(
   const storesData = (component: ComponentName): boolean =>
     resolved.specs.some(({ name, deployedConfig }) => name === component && deployedConfig !== null);
   const orphans = orphanedServices(resolved, facts).filter(({ component }) => !storesData(component));
-  const planned = withListenerRollback(deferSoftwareSwitch(planServices(resolved, facts, orphans), resolved, facts), resolved, facts);
+  const annotated = withRestartConsequences(planServices(resolved, facts, orphans), resolved, facts);
+  const planned = withListenerRollback(deferSoftwareSwitch(annotated, resolved, facts), resolved, facts);
   const clients = planned.filter((one) => startsClient(one, resolved));
   const services = planned.filter((one) => !clients.includes(one));
   const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT);
