@@ -56,13 +56,21 @@ export function checkConfigMapping(
       problems.keyError(at, `unknown config for ${table.of}`, () => unknownKeyHint(key, rules));
     else if (Array.isArray(value) && kind?.type !== 'list') problems.error(at, 'must be a single value, not a list', 'Specify one value.');
     else {
-      problems.fault(at, validateValue(key, formatConfigValue(value, at, source), kind));
+      const text = formatConfigValue(value, at, source);
+      const fault = validateValue(key, text, kind);
+      problems.fault(at, fault);
+      if (fault === undefined && mayMeanSeconds(key, text, kind))
+        problems.warning(at, `is only ${text} milliseconds`, `If you mean seconds, write ${text}s. Otherwise write ${text}ms.`);
       if (kind === undefined && allowed?.includes(key) !== true)
         problems.warning(at, `${key} is unknown to this fams-ops and is passed to ${table.of} unchecked`, unknownKeyHint(key, rules));
       if (kind?.unused !== undefined) problems.warning(at, 'has no effect', kind.unused);
     }
   }
 }
+
+/** A timeout below a second breaks connections or sessions under load, which the checks of a rolling restart can miss. */
+const mayMeanSeconds = (key: string, text: string, kind: ConfigKey | undefined): boolean =>
+  /(?:timeout|^connections\.max\.idle)\.ms$/.test(key) && /^[1-9]\d{0,2}$/.test(text) && (kind?.type === 'int' || kind?.type === 'long');
 
 function validateValue(key: string, written: string, kind: ConfigKey | undefined): FieldValidationError | undefined {
   const { text, fault: unitFault } = convertConfigValue(key, written, kind);

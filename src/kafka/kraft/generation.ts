@@ -14,6 +14,7 @@ import { refusal, type AppError } from '../../errors/app-error.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { effectiveBrokerConfigs, checkCommonBrokerConfigs } from '../broker-rules.js';
 import { clusterWideConfigs } from './config/cluster-settings.js';
+import { checkKraftTimeouts } from './config/timeout-rules.js';
 import { effectiveMinIsr, staticNodeConfig } from './config/node-config.js';
 
 const kraftConfigRules: KafkaConfigRules = {
@@ -23,7 +24,11 @@ const kraftConfigRules: KafkaConfigRules = {
   effectiveMinIsr,
   keylessRecordEffect: 'Brokers reject records without a key for a compacted topic.',
   parseNodeConfig: staticNodeConfig,
-  validate: ({ hosts }) => effectiveBrokerConfigs(hosts, numericBrokerDefaults).flatMap(checkCommonBrokerConfigs),
+  validate: ({ hosts }) =>
+    effectiveBrokerConfigs(hosts, numericBrokerDefaults).flatMap((broker) => [
+      ...checkCommonBrokerConfigs(broker),
+      ...checkKraftTimeouts(broker, hosts),
+    ]),
 };
 
 function releaseOf(version: string): KafkaRelease {

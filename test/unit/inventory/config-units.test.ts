@@ -7,7 +7,7 @@ import { kraftConfigKeysOf } from '../../../src/kafka/kraft/config/keys.js';
 import { zkBrokerConfigKeys, zkTopicConfigKeys } from '../../../src/kafka/zk/config/keys.js';
 import { configUnitOf, humanConfigValue } from '../../../src/model/queries/config-units.js';
 import { formatDeployPlan } from '../../../src/views/plan.js';
-import { parse, problemsOf } from './read.js';
+import { parse, problemsOf, warningsOf } from './read.js';
 
 const SEEDED = { seed: 80_001, numRuns: 300 };
 const LONG = { type: 'long' } as const;
@@ -77,7 +77,28 @@ it("refuses a retention that overflows Kafka 0.8's int, and suggests no -1 there
 it("converts a controller's configs, and leaves a key that it does not know as written", () => {
   const controller = 'controller: { allowUnknown: [plugin.wait.ms], config: { metadata.max.retention.ms: 1w, plugin.wait.ms: 5s } }';
   const [host] = parse(`${inventory('4.4.0', '')}\n${controller}`).cluster.hosts;
-  expect(host?.settings['controller']?.config).toEqual({ 'metadata.max.retention.ms': '604800000', 'plugin.wait.ms': '5s' });
+  expect(host?.settings.controller?.config).toEqual({ 'metadata.max.retention.ms': '604800000', 'plugin.wait.ms': '5s' });
+});
+
+it.each(['0.8.2.1', '4.4.0'])('warns on Kafka %s of a timeout that looks like seconds, unless it has a unit', (version) => {
+  expect(warningsOf(inventory(version, 'connections.max.idle.ms: 600'))).toEqual([
+    expect.stringContaining('is only 600 milliseconds  If you mean seconds, write 600s.'),
+  ]);
+  expect(warningsOf(inventory(version, 'connections.max.idle.ms: 600ms, log.cleaner.backoff.ms: 15'))).toEqual([]);
+});
+
+it.each([
+  ['broker.session.timeout.ms: 9ms', '', 'kafka.config.broker.session.timeout.ms'],
+  ['broker.heartbeat.interval.ms: 2000000', '', 'kafka.config.broker.heartbeat.interval.ms'],
+  ['', 'broker.session.timeout.ms: 2s', 'controller.config.broker.session.timeout.ms'],
+  ['group.max.session.timeout.ms: 1800', '', 'kafka.config.group.max.session.timeout.ms'],
+])('refuses timeouts with which Kafka 4 starts but cannot work: %s %s', (broker, controller, path) => {
+  expect(problemsOf(`${inventory('4.4.0', broker)}\ncontroller: { config: { ${controller} } }`)).toEqual([expect.stringContaining(path)]);
+});
+
+it("compares the heartbeat interval with the controllers' session timeout", () => {
+  const controller = 'controller: { config: { broker.session.timeout.ms: 1min } }';
+  expect(warningsOf(`${inventory('4.4.0', 'broker.heartbeat.interval.ms: 10s')}\n${controller}`)).toEqual([]);
 });
 
 it('has a JSON schema that accepts text for every key with a unit', () => {

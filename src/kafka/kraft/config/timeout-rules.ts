@@ -1,0 +1,36 @@
+// Timeouts that Kafka 4 accepts at startup, but with which it cannot work.
+import type { Host } from '../../../model/cluster.js';
+import { describeConfigValue } from '../../../model/queries/config-units.js';
+import { checkConfigNotAboveOther, inventoryPathsOfConfigKeys, type BrokerConfig } from '../../broker-rules.js';
+import type { ConfigProblem } from '../../generation.js';
+import { brokerConfigsForControllers } from './cluster-settings.js';
+
+const SESSION = 'broker.session.timeout.ms';
+const HEARTBEAT = 'broker.heartbeat.interval.ms';
+
+export const checkKraftTimeouts = (broker: BrokerConfig, hosts: readonly Host[]): readonly ConfigProblem[] => [
+  ...sessionProblems(broker, hosts),
+  ...checkConfigNotAboveOther(
+    broker,
+    'group.min.session.timeout.ms',
+    'group.max.session.timeout.ms',
+    'Otherwise no consumer with the classic protocol can join a group.',
+  ),
+];
+
+/** The controllers enforce the session timeout, so a rolling restart does not stop at the first broker that it breaks. */
+function sessionProblems(broker: BrokerConfig, hosts: readonly Host[]): readonly ConfigProblem[] {
+  const heartbeat = broker.read(HEARTBEAT);
+  const inherited = brokerConfigsForControllers(hosts)[SESSION] ?? broker.read(SESSION);
+  const describe = (key: string, value: number): string => `${key}: ${describeConfigValue(key, String(value))}`;
+  return hosts.flatMap(({ settings: { controller } }, host): readonly ConfigProblem[] => {
+    const session = Number(controller?.config[SESSION] ?? inherited);
+    if (controller === undefined || !(session <= heartbeat)) return [];
+    const paths = [
+      ...inventoryPathsOfConfigKeys(host, 'controller', [SESSION]),
+      ...inventoryPathsOfConfigKeys(broker.host, 'kafka', [SESSION, HEARTBEAT]),
+    ];
+    const message = `${describe(SESSION, session)} must exceed ${describe(HEARTBEAT, heartbeat)}`;
+    return [{ severity: 'error', paths, message, hint: 'Otherwise the controllers fence the broker between two heartbeats.' }];
+  });
+}
