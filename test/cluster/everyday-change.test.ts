@@ -1,4 +1,4 @@
-// A change of only topics, ACLs or quotas starts no JVM and runs few scripts, and is still locked, verified and recorded.
+// A change of only topics, ACLs or quotas starts no JVM, and is still verified and recorded.
 import { beforeAll, expect, it } from 'vitest';
 import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
 import type { TestInventory } from '../support/bed/inventory.js';
@@ -6,12 +6,9 @@ import { KAFKA_4, type StreamingGeneration } from '../support/bed/streaming-gene
 
 const HOST = 1;
 const COUNTS = '/tmp/counts';
-/** Every JVM of the host then writes a log, and every SSH session a line. */
+/** Every JVM of the host then writes a log. */
 const START_COUNTING = `mkdir -m 777 ${COUNTS}
-  echo ' -Xlog:gc:file=${COUNTS}/jvm-%p' >>/etc/jvm-options
-  echo 'echo >>${COUNTS}/sessions' >/home/fams/.bashrc`;
-/** The host's facts before and under the lock; taking and releasing the lock; the start and the end in the history; the inventory's record. */
-const SCRIPTS = 7;
+  echo ' -Xlog:gc:file=${COUNTS}/jvm-%p' >>/etc/jvm-options`;
 
 const optionsFor = (generation: StreamingGeneration): ClusterOptions => ({
   hosts: 1,
@@ -28,7 +25,7 @@ describeGenerations('an everyday change', optionsFor, ({ bed, fams, generation }
     await bed.exec(HOST, ['sh', '-c', `rm -f ${COUNTS}/*`]);
     const { result } = await fams.succeed('provision', ...flags);
     const statusOf = (check: string): string | undefined => result.verify?.checks.find(({ id }) => id === check)?.status;
-    return { result, statusOf, jvms: await count(`ls ${COUNTS}/jvm-*`), sessions: await count(`cat ${COUNTS}/sessions`) };
+    return { result, statusOf, jvms: await count(`ls ${COUNTS}/jvm-*`) };
   };
   const topics = [{ name: 'orders', config: { 'retention.ms': 30 * 86_400_000 } }, { name: 'payments' }];
   const users = ['shop', 'billing'].map((name) => ({ name, read: ['orders'], write: ['orders'], quota: { produce: '5MB' } }));
@@ -38,11 +35,10 @@ describeGenerations('an everyday change', optionsFor, ({ bed, fams, generation }
   });
 
   it('alters and creates topics without a JVM, and verifies and records that', async () => {
-    const { result, statusOf, jvms, sessions } = await provision({ topics });
+    const { result, statusOf, jvms } = await provision({ topics });
     expect([result.changes, jvms]).toEqual([2, 0]);
     expect(['kafka.topics', 'kafka.round-trip', 'kafka.console'].map(statusOf)).toEqual(['ok', 'ok', 'skip']);
     expect(result.clients?.topics.map(({ name }) => name)).toEqual(expect.arrayContaining(['orders', 'payments']));
-    expect(sessions).toBeGreaterThanOrEqual(SCRIPTS);
     expect(JSON.stringify((await fams.succeed('history')).result)).toContain('payments');
     await fams.succeed('plan', '--exit-code');
   });

@@ -41,7 +41,8 @@ export interface BrokerClient {
   send<Req extends ProtocolStruct, Res extends ProtocolStruct>(call: KafkaApiCall<Req, Res>, request: Req): Promise<Res>;
 }
 
-const IDLE_TIMEOUT_MS = 2000;
+/** Long enough that a connection outlasts the scripts between two reads of a run, also over a slow link. */
+const IDLE_TIMEOUT_MS = 5000;
 /** The most by which throttling extends a deadline. A batch that exceeds the whole quota window is throttled forever. */
 const MAX_THROTTLED_MS = 300_000;
 
