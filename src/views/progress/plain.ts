@@ -39,13 +39,13 @@ class ProgressLog {
         this.isMutating = true;
         break;
       case 'phase-begins':
-        if (this.isMutating) this.log(event.doing);
+        if (this.isMutating) this.printTimed(event.doing);
         break;
       case 'phase-detail':
-        if (performance.now() - this.loggedAt >= REMIND_MS) this.log(event.detail);
+        if (performance.now() - this.loggedAt >= REMIND_MS) this.printTimed(event.detail);
         break;
       case 'stage-begins':
-        this.log(`== ${event.stage.title}`);
+        this.printTimed(`== ${event.stage.title}`);
         this.routine = this.showAll ? null : new RoutineActions(event.stage);
         break;
       case 'stage-ends':
@@ -59,14 +59,14 @@ class ProgressLog {
         this.logWait(event);
         break;
       case 'reached':
-        if (this.waits.delete(event.waitsFor) || this.showAll) this.log(`done waiting for ${event.waitsFor} (${event.saw})`);
+        if (this.waits.delete(event.waitsFor) || this.showAll) this.printTimed(`done waiting for ${event.waitsFor} (${event.saw})`);
         break;
       case 'not-reached':
         this.waits.delete(event.waitsFor);
-        this.log(`gave up waiting for ${event.waitsFor} (${event.saw})`);
+        this.printTimed(`gave up waiting for ${event.waitsFor} (${event.saw})`);
         break;
       case 'note':
-        this.log(event.text);
+        this.printTimed(event.text);
         break;
       default:
         break;
@@ -74,7 +74,7 @@ class ProgressLog {
   }
 
   endStage(): void {
-    for (const line of this.routine?.takeLines(true) ?? []) this.log(line);
+    for (const line of this.routine?.takeLines(true) ?? []) this.printTimed(line);
     this.routine = null;
   }
 
@@ -82,8 +82,9 @@ class ProgressLog {
     const isSummarized = this.routine?.absorb(action, result) === true;
     // Several actions can fail with the same error, which is printed only for the first of them.
     const isRepeated = result === 'failed' && error === undefined;
-    if (!isSummarized && !isRepeated) this.log(`${action.host}  ${result}  ${action.summary}${error === undefined ? '' : `: ${error}`}`);
-    for (const line of this.routine?.takeLines(false) ?? []) this.log(line);
+    if (!isSummarized && !isRepeated)
+      this.printTimed(`${action.host}  ${result}  ${action.summary}${error === undefined ? '' : `: ${error}`}`);
+    for (const line of this.routine?.takeLines(false) ?? []) this.printTimed(line);
   }
 
   private logWait({ waitsFor, saw, elapsedMs, isStartup }: EventOf<'waiting'>): void {
@@ -91,10 +92,10 @@ class ProgressLog {
     const isNormalStart = isStartup === true && !this.showAll && elapsedMs < NORMAL_START_MS;
     if (last !== undefined && (isNormalStart || elapsedMs - last < REMIND_MS)) return;
     this.waits.set(waitsFor, elapsedMs);
-    this.log(isNormalStart ? `waiting for ${waitsFor}` : `waiting for ${waitsFor}; status: ${saw}`);
+    this.printTimed(isNormalStart ? `waiting for ${waitsFor}` : `waiting for ${waitsFor}; status: ${saw}`);
   }
 
-  private log(text: string): void {
+  private printTimed(text: string): void {
     this.loggedAt = performance.now();
     this.print(`${((this.loggedAt - this.startedAt) / 1000).toFixed(1).padStart(6)}s  ${text}`);
   }

@@ -99,7 +99,8 @@ describe('backup', () => {
     const fetchBatches: BackupSource['log']['fetchBatches'] = async (request) => {
       if (request.from < log.first) throw new Error('OFFSET_OUT_OF_RANGE');
       const fetched = await source.log.fetchBatches(request);
-      [log.first, log.openFrom] = [50, 100];
+      // A smaller fetch only finds out whether the partition is small.
+      if (request.maxBytes >= 2 ** 20) [log.first, log.openFrom] = [50, 100];
       return fetched;
     };
     const { topics } = await runBackup(
