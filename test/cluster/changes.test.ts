@@ -26,7 +26,17 @@ describeGenerations(
   ({ bed, generation, fams, kcat }) => {
     const refused = async (...inventory: Parameters<typeof edited>): Promise<readonly string[]> => {
       await fams.writeInventory(edited(...inventory));
-      const error = await fams.fail(2, 'QUESTION_UNANSWERED', 'provision', '--allow', 'downtime', '--allow', 'quorum', '--allow', 'min-isr');
+      const error = await fams.fail(
+        2,
+        'QUESTION_UNANSWERED',
+        'provision',
+        '--allow',
+        'downtime',
+        '--allow',
+        'quorum',
+        '--allow',
+        'min-isr',
+      );
       expect(error.what).toContain('Nothing was changed');
       return lossesIn(error.warnings);
     };

@@ -136,7 +136,10 @@ export class Team {
 
   #runOf(operator: Operator, confirm: () => Promise<boolean>, notes: string[]): Run {
     const run = simulatedRun(operator);
-    const keep = (snapshot: MetadataSnapshot | null): void => void (this.#snapshot = snapshot ?? this.#snapshot);
+    const keep = (snapshot: MetadataSnapshot | null): Promise<void> => {
+      this.#snapshot = snapshot ?? this.#snapshot;
+      return Promise.resolve();
+    };
     return {
       ...run,
       options: {
@@ -148,8 +151,7 @@ export class Team {
         ...run.dependencies,
         createAdmin: () => this.#adminOf(operator),
         lastSnapshot: () => Promise.resolve(this.#snapshot),
-        recordRun: (_, start) =>
-          Promise.resolve({ failures: new Map(), end: ({ snapshot }) => Promise.resolve(keep(snapshot ?? start.snapshot)) }),
+        recordRun: (_, start) => Promise.resolve({ failures: new Map(), end: ({ snapshot }) => keep(snapshot ?? start.snapshot) }),
       },
     };
   }
