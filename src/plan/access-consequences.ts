@@ -53,10 +53,9 @@ export function aclConsequences({ user, owner, toDelete }: AclChange, security: 
   ];
 }
 
-/** Deleting a user's entry often gives an earlier inventory again. That needs no question, because --remove-user names the user. */
 export const removalConsequences = ({ principal, name, isSuperseded }: UndeclaredPrincipal): readonly Consequence[] => [
   consequence(
-    'affects-clients',
+    'removes-access',
     `user ${name}: ${isSuperseded ? `clients with the ${describeCredential(principal)}` : 'its clients'} lose all access`,
   ),
 ];

@@ -84,11 +84,14 @@ describeGenerations(
       expect(await refused({}, undefined, { 'log.retention.ms': '168' })).toEqual([
         expect.stringContaining('orders: retention 30 d -> 168 ms (the broker default) deletes about 1,000 of 1,000'),
       ]);
+      // The restart of the only broker is refused first, and that must not hide the loss.
+      expect((await fams.fail(5, 'RISK_REFUSED', 'provision')).todo).toContainEqual(expect.stringContaining('deletes about 1,000'));
     });
 
     it('a shorter retention that deletes nothing needs no confirmation, and the earlier inventory is then an old one', async () => {
-      await fams.writeInventory(edited({ 'retention.ms': '7d' }));
+      await fams.writeInventory(edited({ 'retention.ms': '7d', 'min.cleanable.dirty.ratio': '1' }));
       expect((await fams.succeed('provision')).result).toMatchObject({ changes: 1 });
+      await fams.succeed('plan', '--exit-code');
       await fams.writeInventory(edited(KEPT));
       const { warnings } = (await fams.succeed('plan')).result;
       expect(warnings).toMatchObject([{ kind: 'superseded-inventory', needsConfirmation: false }]);

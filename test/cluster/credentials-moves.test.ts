@@ -140,7 +140,7 @@ describeCluster('one set of credentials', { hosts: 2, generation: KAFKA_4, deplo
     await east.fams.succeed('provision');
     expect((await east.fams.succeed('plan')).result.changes).toBe(0);
     await declare([shop, billing]);
-    await east.fams.succeed('provision', '--remove-user', 'sap');
+    await east.fams.succeed('provision', '--remove-user', 'sap', '--yes');
     expect(await send(path('erp.kcat'), 'orders', 'removed')).toBe('denied');
   });
 });

@@ -206,7 +206,9 @@ describe.skipIf(process.platform !== 'linux')('users with access: closed', () =>
     expect(await tool('consumer-groups', '--group shop --topic orders --reset-offsets --to-earliest --execute')).toMatch(/authoriz/i);
     expect(await offsets()).toBe('1');
     sandbox.write('users.yaml', inventory(sandbox.dir, BOTH));
-    expect((await fams('provision', '--remove-user', 'lag')).result).toMatchObject({ changes: 1 });
+    // That is an earlier inventory, as in an old checkout, which would remove a colleague's user.
+    expect((await fams('provision', '--remove-user', 'lag')).said).toContain('QUESTION_UNANSWERED');
+    expect((await fams('provision', '--remove-user', 'lag', '--yes')).result).toMatchObject({ changes: 1 });
   });
 
   it('have their client config files ignored by git', { tags: ['git'] }, async () => {
@@ -218,7 +220,7 @@ describe.skipIf(process.platform !== 'linux')('users with access: closed', () =>
     sandbox.write('users.yaml', inventory(sandbox.dir, REPORT));
     expect((await fams('provision')).result).toMatchObject({ changes: 0, notes: [expect.stringContaining('--remove-user shop')] });
     expect(await userStatuses()).toEqual(['warn: user shop', 'ok: user report']);
-    const removed = await fams('provision', '--remove-user', 'shop');
+    const removed = await fams('provision', '--remove-user', 'shop', '--yes');
     expect(removed.result, removed.said).toMatchObject({ changes: 1, notes: [] });
     expect(await userStatuses()).toEqual(['ok: user report']);
     const refused = await use('kafkajs', 'shop.cjs', 'orders', 'x');

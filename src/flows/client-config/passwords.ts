@@ -50,7 +50,9 @@ export async function suppliedPasswordLogin(
     const login = { user: user.name, password: spelling };
     if (verdicts.includes(true) || !verdicts.includes(false)) return { login, test: login };
   }
-  throw notReady(user.name, `the brokers reject the password from ${describePasswordSource(source)}`);
+  throw notReady(user.name, `the brokers reject the password from ${describePasswordSource(source)}`).withTodo(
+    'If a colleague has changed the password, get the current one instead.',
+  );
 }
 
 /** @returns whether an existing password would be replaced. @throws AppError RISK_REFUSED */

@@ -7,6 +7,16 @@ import { THROTTLED_REPLICAS_KEYS } from './throttle.js';
 
 export const isReassigning = ({ partitions }: TopicState): boolean => partitions.some(({ target }) => target !== undefined);
 
+/** Kafka 4 reports a value as it has parsed it: `1.0` for the ratio `1`, `7` for `007`, and a list without spaces. */
+function canonicalValue(value: string): string {
+  if (/^[-+]?\d+$/.test(value)) return String(BigInt(value));
+  if (/^[-+]?\d*\.?\d+(?:e[-+]?\d+)?$/i.test(value)) return String(Number(value));
+  return value.replaceAll(/\s*,\s*/g, ',');
+}
+
+const isSameValue = (a: string | undefined, b: string | undefined): boolean =>
+  a === b || (a !== undefined && b !== undefined && canonicalValue(a) === canonicalValue(b));
+
 export function driftedTopicConfigKeys(topic: Topic, state: TopicState): readonly string[] {
   const belongsToReassignment = (key: string): boolean =>
     THROTTLED_REPLICAS_KEYS.includes(key) && (!(key in topic.config) || isReassigning(state));
@@ -16,7 +26,7 @@ export function driftedTopicConfigKeys(topic: Topic, state: TopicState): readonl
   return [...new Set([...Object.keys(topic.config), ...Object.keys(state.config)])]
     .filter(
       (key) =>
-        topic.config[key] !== state.config[key] &&
+        !isSameValue(topic.config[key], state.config[key]) &&
         !belongsToReassignment(key) &&
         !isLeftToOwner(key) &&
         !(isStaging(state) && Object.hasOwn(STAGING_CONFIGS, key)),

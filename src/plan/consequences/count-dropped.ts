@@ -3,7 +3,7 @@ import { errorReasonOf } from '../../errors/app-error.js';
 import type { GroupWithOffsets, ReadResult } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { readRange } from '../../model/read-range.js';
-import { compactsMore, type DropRules } from './drop-rules.js';
+import { compactsMore, suggestsWrongUnit, type DropRules } from './drop-rules.js';
 import { groupBy } from '../../util/collections.js';
 
 /** Keyed by `partitionName`. */
@@ -66,15 +66,11 @@ export async function countDroppedRecords(changes: readonly RuleChange[], logs: 
   ];
   const byTime = changes.filter(({ before, after }) => after.ms < before.ms);
   const bySize = changes.filter(({ before, after }) => after.bytes < before.bytes);
-  const byCutoff = groupBy(
-    byTime.flatMap((change) => Object.values(cutoffsOf(change, logs.now)).map((cutoff) => ({ cutoff, change }))),
-    ({ cutoff }) => cutoff,
-  );
   // A negative time would select one of the special offsets of ListOffsets.
-  const cutoffs = [...byCutoff].filter(([cutoff]) => cutoff > 0);
-  const readExpired = async ([cutoff, entries]: (typeof cutoffs)[number]): Promise<[number, PartitionNumbers]> => [
+  const cutoffs = [...groupBy(byTime, (change) => cutoffOf(change, logs.now))].filter(([cutoff]) => cutoff > 0);
+  const readExpired = async ([cutoff, same]: (typeof cutoffs)[number]): Promise<[number, PartitionNumbers]> => [
     cutoff,
-    await logs.offsetsForTime(partitionsOf(entries.map(({ change }) => change)), cutoff),
+    await logs.offsetsForTime(partitionsOf(same), cutoff),
   ];
   try {
     const [first, end, expired, bytes] = await Promise.all([
@@ -92,11 +88,9 @@ export async function countDroppedRecords(changes: readonly RuleChange[], logs: 
   }
 }
 
-/** The timestamps before which records are overdue already, and before which the new retention deletes them. */
-const cutoffsOf = ({ before, after }: RuleChange, now: number): { readonly overdue: number; readonly deleted: number } => ({
-  overdue: now - before.ms,
-  deleted: now + NEXT_CHECK_MS - after.ms,
-});
+/** The timestamp before which records count as deleted. After a wrong unit, those that are still too young go within hours. */
+const cutoffOf = ({ before, after }: RuleChange, now: number): number =>
+  now + NEXT_CHECK_MS - (suggestsWrongUnit(before, after) ? 0 : after.ms);
 
 interface Measurements {
   readonly now: number;
@@ -139,13 +133,8 @@ function firstKeptOffset(
   { now, expired, bytes }: Measurements,
 ): number {
   const { before, after } = change;
-  const { overdue, deleted } = cutoffsOf(change, now);
-  const expiredUntil = (cutoff: number): number => {
-    const offsets = expired.get(cutoff);
-    return offsets === undefined ? first : required(offsets, name);
-  };
-  // Records that are overdue under the present rule too are no loss of this change.
-  const byTime = after.ms < before.ms && expiredUntil(deleted) > expiredUntil(overdue) ? expiredUntil(deleted) : first;
+  const offsets = after.ms < before.ms ? expired.get(cutoffOf(change, now)) : undefined;
+  const byTime = offsets === undefined ? first : required(offsets, name);
   const size = after.bytes < before.bytes ? required(bytes, name) : 0;
   const bySize = size > after.bytes ? first + Math.ceil(((end - first) * (size - after.bytes)) / size) : first;
   return Math.min(end, Math.max(first, byTime, bySize));

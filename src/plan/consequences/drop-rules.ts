@@ -3,6 +3,7 @@ import type { NodeConfig } from '../../model/kafka-config.js';
 import { humanConfigValue } from '../../model/queries/config-units.js';
 import { retentionOf } from '../../model/queries/topic-settings.js';
 import { cleanupPolicies, isCompacted } from '../../model/queries/topics.js';
+import { DAY_MS, HOUR_MS } from '../../util/units.js';
 
 /** The configs in force for a topic: its own and the brokers' defaults. */
 export type TopicSettings = Readonly<Record<string, string>>;
@@ -44,6 +45,10 @@ export function dropRulesOf(settings: TopicSettings): DropRules {
 
 export const compactsMore = (before: DropRules, after: DropRules): boolean =>
   after.compactionMs < before.compactionMs || after.tombstoneMs < before.tombstoneMs;
+
+/** A retention below an hour, or one below a day that is at most a thousandth of the present one, as with seconds for milliseconds. */
+export const suggestsWrongUnit = ({ ms: before }: DropRules, { ms: after }: DropRules): boolean =>
+  after < before && (after < HOUR_MS || (after < DAY_MS && before !== Infinity && after * 1000 <= before));
 
 export function dropsMore(before: TopicSettings, after: TopicSettings): boolean {
   const was = dropRulesOf(before);

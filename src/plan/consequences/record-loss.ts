@@ -9,7 +9,7 @@ import { groupBy, sumOf } from '../../util/collections.js';
 import { escapeInvisibleChars, formatCount, formatList } from '../../util/text.js';
 import { DAY_MS } from '../../util/units.js';
 import { countDroppedRecords, type LogInspector, type PartitionLoss, type TopicLoss } from './count-dropped.js';
-import { describeStricterRules, dropRulesOf, dropsMore, type TopicSettings } from './drop-rules.js';
+import { describeStricterRules, dropRulesOf, dropsMore, readableSetting, type TopicSettings } from './drop-rules.js';
 
 export interface SettingsChange {
   readonly topic: string;
@@ -54,7 +54,7 @@ export async function recordLosses(all: readonly SettingsChange[], logs: LogInsp
   const readers = groups?.ok === true ? readersByTopic(groups.value) : new Map<string, readonly Reader[]>();
   return worst.flatMap(({ change, loss, size }) => {
     if (!loss.ok) return [unmeasuredLoss(change, loss.reason)];
-    if (size === 0) return shortRetentionWarnings(change, loss.value);
+    if (size === 0) return shortRetentionWarnings(change);
     const unread =
       groups?.ok === false ? [`the groups cannot be read (${groups.reason})`] : unreadBy(readers.get(change.topic), loss.value);
     return [deletion(change, [`${headOf(change)} ${describeLoss(change, loss.value)}`, ...unread].join('; '))];
@@ -72,16 +72,17 @@ function describeLoss({ before }: SettingsChange, byPartition: ReadonlyMap<strin
   // The offsets of a compacted log have gaps.
   const bound = isCompacted(before) || losses.some(({ isUpperBound }) => isUpperBound) ? 'up to' : 'about';
   const total = sumOf(losses, ({ first, end }) => end - first);
-  const byCompaction = losses.some(({ compacted }) => compacted > 0) ? ', because compaction keeps only the latest value of each key' : '';
+  const byCompaction = losses.some(({ compacted }) => compacted > 0)
+    ? ', because compaction keeps only the latest value of each key, and no record without one'
+    : '';
   return `deletes ${bound} ${formatCount(sumOf(losses, droppedIn))} of ${formatCount(total)} record${total === 1 ? '' : 's'}${byCompaction}`;
 }
 
-/** Nothing is lost yet, so there is no question. But a wrong unit looks like this on a topic whose records are new. */
-function shortRetentionWarnings(change: SettingsChange, losses: ReadonlyMap<string, PartitionLoss>): readonly Consequence[] {
+/** Nothing is lost yet, so there is no question. */
+function shortRetentionWarnings(change: SettingsChange): readonly Consequence[] {
   const { ms } = dropRulesOf(change.after);
-  const records = sumOf([...losses.values()], ({ first, end }) => end - first);
-  if (records === 0 || ms >= DAY_MS || ms >= dropRulesOf(change.before).ms) return [];
-  const text = `${headOf(change)} deletes nothing yet, but all its records (${formatCount(records)}) will expire within a day`;
+  if (ms >= DAY_MS || ms >= dropRulesOf(change.before).ms) return [];
+  const text = `${headOf(change)} deletes nothing yet, but each record will be kept for only ${readableSetting(change.after, 'retention.ms')}`;
   return [{ kind: 'weakens-durability', key: `topic ${change.topic}`, text }];
 }
 

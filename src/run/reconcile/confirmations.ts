@@ -45,6 +45,17 @@ const distinct = (warnings: readonly KeyedWarning[]): readonly PlanWarning[] => 
 
 export const warningsOf = (plan: WarnedPlan): readonly PlanWarning[] => distinct(keyedWarningsOf(plan));
 
+/** Adds to a refusal what the plan would ask about, because the operator may answer it with --allow and --yes at once. */
+export function withPendingQuestions(plan: WarnedPlan, refuseIfUnsafe: () => void): void {
+  try {
+    refuseIfUnsafe();
+  } catch (error) {
+    const pending = abridgeWarnings(warningsOf(plan).filter(({ needsConfirmation }) => needsConfirmation));
+    if (!(error instanceof AppError) || pending.length === 0) throw error;
+    throw error.withTodo(...pending.map(({ text }) => `Also check this effect of the plan: ${text}`));
+  }
+}
+
 const QUESTIONS: Readonly<Partial<Record<PlanWarning['kind'], string>>> = {
   'deletes-data': 'deletes existing data',
   'restores-access': 'brings back retired access',

@@ -11,7 +11,7 @@ import { mergeStartStages } from '../../plan/order.js';
 import { famsOpsUpgradeNotes, famsOpsDowngradeRefusal } from '../../plan/release.js';
 import { withDependencyGates } from '../../plan/readiness-gates.js';
 import { unthrottleStages } from '../../plan/throttle.js';
-import { Confirmations, warningsOf, type WarnedPlan } from './confirmations.js';
+import { Confirmations, warningsOf, withPendingQuestions, type WarnedPlan } from './confirmations.js';
 import { awaitStartingBrokers, observeAfterBrokersStart } from './await-brokers.js';
 import { withClusterLock } from './locked-run.js';
 import { requireAllHostFacts, type ObservationWithReadCache } from '../observe.js';
@@ -89,7 +89,7 @@ export async function reconcile<R extends object>(run: Run, reconciler: Reconcil
     return reconciler.finish({ kind: 'planned', observation, actions: reports(first), notes: [...notes, ...refused], warnings }, run);
   }
   if (first.stages.length === 0) return reconciler.finish({ kind: 'unchanged', observation, actions: first.skipped, notes, warnings }, run);
-  requireSafeToApply(first, run, flags);
+  withPendingQuestions(first, () => requireSafeToApply(first, run, flags));
   const confirmations = new Confirmations();
   await confirmations.require(first, run);
   const warned = await confirmStopsIfNeeded(first, run, flags, []);

@@ -144,7 +144,7 @@ describe('the consequences of a plan', () => {
   });
 
   it('include the removal of a user, and its return with any password', () => {
-    expect(kindsOf(plan({ ...cluster, users: [] }, state, ['shop']).actions)).toContain('user-remove affects-clients');
+    expect(kindsOf(plan({ ...cluster, users: [] }, state, ['shop']).actions)).toContain('user-remove removes-access');
     expect(kindsOf(plan(shopWith('read: []'), removed).actions)).toContain('user-rights restores-access');
   });
 

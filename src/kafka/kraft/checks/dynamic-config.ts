@@ -1,5 +1,5 @@
 import { KAFKA_COMPONENT } from '../../../model/queries/instances.js';
-import { MIN_ISR_KEY } from '../../../model/queries/topics.js';
+import { cleanupPolicies, MIN_ISR_KEY } from '../../../model/queries/topics.js';
 import { THROTTLE_RATE_KEYS } from '../../../model/queries/throttle.js';
 import { check, okFindingWithAdvice, CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
@@ -8,6 +8,8 @@ import { brokerConfigSource } from '../../live/node-sources.js';
 import { metadata } from '../../live/sources.js';
 import { clusterWideConfigs } from '../config/cluster-settings.js';
 import { dynamicConfigs, inventoryConfigValue, removeDynamicConfigCommand, type DynamicConfig } from '../config/dynamic-configs.js';
+import { describeConfigValue } from '../../../model/queries/config-units.js';
+import { conditional } from '../../../model/checks/remedy.js';
 
 export const kafkaDynamicConfig = check({
   id: 'kafka.dynamic-config',
@@ -37,8 +39,20 @@ function judgeConfig(config: DynamicConfig, resolved: ResolvedCluster, brokers: 
       : [`${broker.instance.host.name}/${KAFKA_COMPONENT}`, 'dynamic config'];
   const overridden = intended.value === null || intended.value === '' ? '' : `, not ${intended.value}`;
   const message = `${key} is ${value === null || value === '' ? 'hidden or empty' : value}${overridden}, because of a ${scope}`;
-  const fix = remedy`If it is not intended, remove it ${removeDynamicConfigCommand(resolved, broker, [key])}.`;
+  const removal = removeDynamicConfigCommand(resolved, broker, [key]);
+  const fix = keepsMoreRecords(key, value, intended.value)
+    ? remedy`To keep it, set ${key}: ${value ?? ''} under kafka.config. Removing it deletes the records that ${describeConfigValue(key, intended.value ?? '')} does not keep, in every topic that inherits it. If you accept that, remove it ${conditional(removal)}.`
+    : remedy`If it is not intended, remove it ${removal}.`;
   return [(intended.managed ? warn : okFindingWithAdvice)(target, value, message, fix)];
+}
+
+const RETAINING_KEYS = ['log.retention.ms', 'log.retention.bytes', 'log.cleaner.min.compaction.lag.ms', 'log.cleaner.delete.retention.ms'];
+
+function keepsMoreRecords(key: string, dynamic: string | null, intended: string | null): boolean {
+  if (key === 'log.cleanup.policy')
+    return cleanupPolicies(intended ?? '').some((policy) => !cleanupPolicies(dynamic ?? '').includes(policy));
+  const limitOf = (value: string | null): number => (Number(value) < 0 ? Infinity : Number(value));
+  return RETAINING_KEYS.includes(key) && limitOf(dynamic) > limitOf(intended);
 }
 
 /** Kafka refuses to delete the cluster-wide min.insync.replicas, so fams-ops keeps it equal to the inventory's value. */

@@ -86,7 +86,6 @@ describe('a change of the settings of a topic', () => {
   it.each<[string, SettingsChange]>([
     ['a shorter retention that no record has reached', change({ 'retention.ms': days(21) })],
     ['a longer one', change({ 'retention.ms': '-1' })],
-    ['records that are overdue already', change({ 'retention.ms': days(5) }, { 'retention.ms': days(7) })],
     ['a size above the log', change({ 'retention.bytes': '100000' })],
     ['the retention of a compacted topic', change({ 'retention.ms': '1' }, COMPACT)],
     ['the compaction of distinct keys', change(COMPACT)],
@@ -94,15 +93,26 @@ describe('a change of the settings of a topic', () => {
     expect(await linesOf(one)).toEqual([]);
   });
 
-  it('finds no loss in an empty topic', async () => {
-    expect(await linesOf(change({ 'retention.ms': '1', 'retention.bytes': '1' }), inspector([]))).toEqual([]);
+  it('only warns of a short retention on an empty topic', async () => {
+    expect(await linesOf(change({ 'retention.ms': '30', 'retention.bytes': '1' }), inspector([]))).toEqual([
+      expect.stringMatching(/^weakens-durability: .*kept for only 30 ms$/),
+    ]);
   });
 
-  it('only warns if the records expire later that day', async () => {
+  it.each([
+    [days(7), '604800', 'deletes-data'],
+    [days(365), '31536000', 'deletes-data'],
+    ['-1', '2592000', 'deletes-data'],
+    [days(30), String(HOUR_MS), 'weakens-durability'],
+  ])('judges %s -> %s on records that were just written as %s', async (before, after, kind) => {
     const log = LOG.map((record) => ({ ...record, time: NOW }));
-    expect(await linesOf(change({ 'retention.ms': '2592000' }), inspector(log))).toEqual([
-      expect.stringMatching(/^weakens-durability: .*deletes nothing yet/),
-    ]);
+    const found = await recordLosses([change({ 'retention.ms': after }, { 'retention.ms': before })], inspector(log));
+    expect(found).toMatchObject([{ kind }]);
+  });
+
+  it('counts records without a timestamp, which Kafka dates by their file', async () => {
+    const log = LOG.map((record) => ({ ...record, time: null }));
+    expect(await linesOf(change({ 'retention.ms': days(7) }), inspector(log))).toEqual([expect.stringContaining('about 1,000 of 1,000')]);
   });
 
   it('counts what compaction drops: earlier values, records without a key and old tombstones', async () => {
@@ -142,7 +152,7 @@ describe('a change of the settings of a topic', () => {
     };
     const changes = Array.from({ length: 1000 }, (_, i) => change({ 'retention.ms': days(7) }, {}, `topic-${i}`));
     expect(await recordLosses(changes, { ...logs, offsetsForTime })).toHaveLength(1000);
-    expect(requests).toBe(2);
+    expect(requests).toBe(1);
   });
 
   it('warns once of what breaks the clients of several topics', () => {

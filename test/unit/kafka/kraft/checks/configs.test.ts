@@ -69,6 +69,15 @@ describe('kafka.dynamic-config', () => {
     expect(finding?.fix).toContain('--entity-type brokers --entity-default --delete-config log.retention.ms');
   });
 
+  it.each([
+    ['log.retention.ms', '-1', true],
+    ['log.retention.ms', '60000', false],
+    ['log.cleanup.policy', 'compact', true],
+  ])('says whether removing %s=%s deletes records', (key, value, deletes) => {
+    const [finding] = findings(kafkaDynamicConfig, { state: { settings: { [key]: value } } });
+    expect(finding?.fix.includes('Removing it deletes the records')).toBe(deletes);
+  });
+
   it('warns of an override of the inventory on one broker, and only lists the override of another key', () => {
     const dynamic = { 'num.io.threads': '4' };
     const [finding] = findings(kafkaDynamicConfig, { inventory: { 'num.io.threads': '12' }, dynamic });
