@@ -6,8 +6,8 @@ import { commandLinesIn, parseCommand } from '../../support/manual/suggested-com
 
 const files = sourceFiles((name) => name !== 'model/checks/remedy.ts');
 
-/** These name a flag of a command, and are not meant to be run. */
-const MENTIONS = ['fams-ops replace --with', 'fams-ops restore --allow data-loss'];
+/** These name a flag rather than a whole command. */
+const MENTIONS = ['fams-ops --help', 'fams-ops replace --with', 'fams-ops restore --allow data-loss'];
 
 const rejection = (argv: readonly string[], mayBeName: boolean): Promise<readonly string[]> =>
   parseCommand(argv.slice(1), mayBeName).then(
