@@ -71,4 +71,14 @@ describeCluster('a pair with a connector', { hosts: 2, generation: KAFKA_4, depl
     expect(read.toSorted()).toEqual(written.toSorted());
     await east.fams.succeed('verify', '--only', 'mirror');
   });
+
+  it('names what a wrong unit on the primary deletes on the standby too, before anything changes', async () => {
+    await east.fams.writeInventory({ topics: [{ name: 'orders', partitions: 3, config: { 'retention.ms': '604800' } }] });
+    const { what, warnings = [] } = await east.fams.fail(2, 'QUESTION_UNANSWERED', 'provision');
+    expect(what).toContain('Nothing was changed');
+    expect(warnings.filter(({ kind }) => kind === 'deletes-data').map(({ text }) => text)).toEqual([
+      expect.stringMatching(/^orders: retention 7 d -> 10 min deletes/),
+      expect.stringMatching(/^orders: retention 7 d -> 10 min \(on the standby west\) deletes/),
+    ]);
+  });
 });

@@ -87,3 +87,21 @@ it('replace leaves a shorter retention to provision, even with --yes', async () 
   );
   expect(sim.world.brokers.topicConfig('orders')['retention.ms']).toBe(String(SAFE.topicMs));
 });
+
+it('replace refuses a broker default that deletes records, even with --yes, and records no inventory', async () => {
+  const kept = { topicMs: null, brokerHours: 720 };
+  const { team } = await provisioned(1, kept);
+  const replace = { name: 'bob', yes: true, replaces: '10.0.0.2' };
+  expect(describeEnd((await team.provision({ ...kept, brokerHours: 7 }, replace)).ending)).toContain('risk: data-loss');
+  expect(describeEnd((await team.provision({ ...kept, brokerHours: 800 }, replace)).ending)).toMatch(/^changed/);
+  expect((await team.provision(kept, { name: 'alice', yes: false })).notes.join()).not.toContain(OLD);
+});
+
+it('a run says that a colleague has applied another inventory while its question was open', async () => {
+  const { sim, team } = await provisioned(1);
+  const entry = { tier: 'storage', digest: 'other', sequence: 9, at: '2027-01-01T00:00:00.000Z', by: 'carol@desk' };
+  const file = { text: JSON.stringify({ format: 1, applied: [entry] }), mode: 0o644 };
+  const meanwhile = (): void => void sim.world.machine('10.0.0.1').files.set('/home/fams/.fams-ops/fams/conf/inventories.json', file);
+  const { notes } = await team.provision({ ...SAFE, topicMs: DAY_MS }, { name: 'bob', yes: true, meanwhile });
+  expect(notes).toContainEqual(expect.stringContaining('carol@desk has applied another inventory'));
+});

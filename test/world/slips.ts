@@ -58,6 +58,8 @@ export interface SlipOptions {
   readonly yes: boolean;
   readonly limit?: readonly string[];
   readonly killAt?: number;
+  /** Runs while the question is open. */
+  readonly meanwhile?: () => void;
   /** Runs `replace` for this host instead. */
   readonly replaces?: string;
 }
@@ -96,7 +98,7 @@ export class Team {
   }
 
   /** @throws Violation if records are deleted without a yes, or if a run on a running cluster asks only after it has changed something */
-  async provision(edit: Edit, { name, yes, limit = [], killAt, replaces }: SlipOptions): Promise<SlipOutcome> {
+  async provision(edit: Edit, { name, yes, limit = [], killAt, meanwhile, replaces }: SlipOptions): Promise<SlipOutcome> {
     const { world } = this.#sim;
     const notes: string[] = [];
     let isConfirmed = false;
@@ -113,7 +115,11 @@ export class Team {
     this.#cluster = inventoryOf(edit, this.#sim, name);
     const request = replaces === undefined ? requested('provision', { limit }) : requested('replace', { replaced: [replaces] });
     const operator = new Operator(world, this.#cluster, request, { name: `${name} ${world.operators.length}`, onStep });
-    const confirm = (): Promise<boolean> => Promise.resolve((isConfirmed = yes));
+    const confirm = (): Promise<boolean> => {
+      meanwhile?.();
+      isConfirmed = yes;
+      return Promise.resolve(yes);
+    };
     const reconciler: Reconciler<Verified> = {
       decide: replaces === undefined ? (observation, run) => decideProvision(observation, run) : decideHostReplacement(replaces, []),
       finish: (applied) => verifyRun(operator, applied),
@@ -127,7 +133,8 @@ export class Team {
     watch();
     if (world.violation !== null) throw world.violation;
     const isRefused = ending.kind === 'failed' && ending.error instanceof AppError && ending.error.code === 'QUESTION_UNANSWERED';
-    if (ending.kind === 'failed' && !isRefused && limit.length === 0) throw new Violation(`provision failed: ${describeEnd(ending)}`);
+    if (ending.kind === 'failed' && !isRefused && limit.length === 0 && replaces === undefined)
+      throw new Violation(`provision failed: ${describeEnd(ending)}`);
     if (isRefused && operator.conduct.acted > 0 && describeEnd(ending).includes('Nothing was changed'))
       throw new Violation(`${name} was told that nothing was changed, after ${operator.conduct.acted} actions`);
     const listed = ending.kind === 'ended' ? (ending.result.applied.warnings ?? []).map(({ text }) => text) : [];

@@ -13,6 +13,8 @@ export function withoutStricterRetention(decision: ReconcileDecision, { metadata
   const omitted = decision.stages.find(({ id }) => id === 'topics')?.actions.filter(mayDelete) ?? [];
   return {
     ...decision,
+    // The new broker needs its config file, so a stricter broker default cannot be left out.
+    refusesDeletions: true,
     stages: decision.stages
       .map((stage) => ({ ...stage, actions: stage.actions.filter((action) => !omitted.includes(action)) }))
       .filter(({ actions, late }) => actions.length > 0 || late !== undefined),

@@ -24,7 +24,8 @@ import { planMirrorRemoval, type PlannedStep } from '../plan/steps.js';
 import type { ProvisionDecision, ProvisionParticipant, ProvisionRequest } from '../../run/participants.js';
 import { placeStages } from '../../plan/provision-order.js';
 import { withNewPasswords } from '../plan/password.js';
-import { standbyLosses } from '../plan/standby-losses.js';
+import { lossesAfterPrimaryChange, standbyLosses } from '../plan/standby-losses.js';
+import type { Consequence } from '../../model/plan/consequence.js';
 
 declare module '../../run/participants.js' {
   interface ProvisionRequest {
@@ -95,6 +96,7 @@ export class MirrorProvisioner {
     return {
       ...decision,
       stages: [...stages, ...placeStages('mirror', [rest])],
+      consequences: [...(decision.consequences ?? []), ...(await expectedLosses(decision, plan, pair, observation))],
       // Groups can be compared only in topics that are linked, and while the connectors exist.
       ...(plan.pair !== undefined && plan.block.length > 0 && { needsAnotherRound: true }),
       // A preview is outdated when a run prints its notes.
@@ -189,6 +191,17 @@ async function planOf({ own, peer, peerCluster }: ReadPair, { cluster, dependenc
   const isPaired = typeof peer !== 'string' && peer.record()?.peer.clusterId === own.clusterId;
   const notes = typeof peer === 'string' ? [`${peerCluster.name} keeps its role until it is provisioned (${peer}).`] : [];
   return { ...NO_MIRROR_PLAN, block, rest: planMirrorRemoval(isPaired ? [peer, own] : [own]), notes };
+}
+
+async function expectedLosses(
+  { stages }: ProvisionDecision,
+  { pair }: MirrorPlan,
+  { own }: ReadPair,
+  { resolved, facts }: Observation,
+): Promise<readonly Consequence[]> {
+  if (pair?.primary.member !== own) return [];
+  const actions = stages.flatMap((stage) => stage.actions);
+  return lossesAfterPrimaryChange(actions, pair, { resolved, facts, metadata: { ok: false, reason: 'it is not needed' } });
 }
 
 const withStandbyLosses = ({ rest, pair }: MirrorPlan): Promise<readonly PlannedStep[]> =>

@@ -18,12 +18,16 @@ export interface SettingsChange {
   readonly after: TopicSettings;
   /** Where the new settings come from or hold, if not from the topic's own configs: `a broker default`. */
   readonly origin?: string;
+  /** Set if the topic is in another cluster than the run's own. */
+  readonly cluster?: string;
 }
 
 const headOf = ({ topic, before, after, origin }: SettingsChange): string =>
   `${topic}: ${describeStricterRules(before, after)}${origin === undefined ? '' : ` (${origin})`}`;
 
-const deletion = ({ topic }: SettingsChange, text: string): Consequence => ({ kind: 'deletes-data', key: `topic ${topic}`, text });
+const keyOf = ({ topic, cluster = '' }: SettingsChange): string => `topic ${topic} ${cluster}`;
+
+const deletion = (change: SettingsChange, text: string): Consequence => ({ kind: 'deletes-data', key: keyOf(change), text });
 
 export const unmeasuredLoss = (change: SettingsChange, reason: string): Consequence =>
   deletion(change, `${headOf(change)} may delete records. They cannot be counted (${reason}), so this counts as a loss`);
@@ -83,7 +87,7 @@ function shortRetentionWarnings(change: SettingsChange): readonly Consequence[] 
   const { ms } = dropRulesOf(change.after);
   if (ms >= DAY_MS || ms >= dropRulesOf(change.before).ms) return [];
   const text = `${headOf(change)} deletes nothing yet, but each record will be kept for only ${readableSetting(change.after, 'retention.ms')}`;
-  return [{ kind: 'weakens-durability', key: `topic ${change.topic}`, text }];
+  return [{ kind: 'weakens-durability', key: keyOf(change), text }];
 }
 
 interface Reader {

@@ -1,5 +1,5 @@
 // Shows the warnings of a plan, and asks before a change that deletes data or that an outdated inventory or secret may have caused.
-import { AppError } from '../../errors/app-error.js';
+import { AppError, refusal } from '../../errors/app-error.js';
 import type { Stage } from '../../model/plan/action.js';
 import { abridgeWarnings, type Consequence, type PlanWarning } from '../../model/plan/consequence.js';
 import type { Run } from '../run.js';
@@ -55,6 +55,16 @@ export function withPendingQuestions(plan: WarnedPlan, refuseIfUnsafe: () => voi
     throw error.withTodo(...pending.map(({ text }) => `Also check this effect of the plan: ${text}`));
   }
 }
+
+export const deletionRefusals = (plan: WarnedPlan): readonly AppError[] =>
+  warningsOf(plan).some(({ kind }) => kind === 'deletes-data')
+    ? refusal('RISK_REFUSED', "The inventory's retention would delete existing data (risk: data-loss).", {
+        todo: [
+          'Correct the inventory or update your checkout, then run the same command again.',
+          'To accept the loss, add --allow data-loss.',
+        ],
+      })
+    : [];
 
 const QUESTIONS: Readonly<Partial<Record<PlanWarning['kind'], string>>> = {
   'deletes-data': 'deletes existing data',

@@ -10,12 +10,14 @@ import {
   describeSuperseded,
   formatAppliedInventories,
   standingOf,
+  type AppliedInventory,
 } from '../../plan/applied-inventories.js';
 import { inventoryDigestOf } from '../../plan/inventory-digest.js';
 import { baseDirOf } from '../../service-files/paths.js';
 import type { ClusterObservation } from '../observe.js';
 import type { Run } from '../run.js';
 import type { Stage } from '../../model/plan/action.js';
+import type { FactsByHost } from '../../model/facts.js';
 
 interface InventoryPlan {
   readonly appliesTier?: DeploymentTier;
@@ -30,6 +32,18 @@ export function supersededWarningOf(tier: DeploymentTier | undefined, { resolved
   return standing.kind === 'superseded' ? describeSuperseded(standing.by) : undefined;
 }
 
+/** A run that has waited at a prompt may find that its inventory, although new, lacks what a colleague has applied meanwhile. */
+export function overtakenWarningOf(first: InventoryPlan, { observation: { resolved, facts } }: InventoryPlan): string | undefined {
+  const { appliesTier: tier, observation } = first;
+  if (tier === undefined) return undefined;
+  const latestIn = (some: FactsByHost): AppliedInventory | undefined =>
+    appliedInventoriesOf(resolved.cluster, some).findLast((entry) => entry.tier === tier);
+  const latest = latestIn(facts);
+  if (latest === undefined || [latestIn(observation.facts)?.digest, inventoryDigestOf(tier, resolved)].includes(latest.digest))
+    return undefined;
+  return `${latest.by} has applied another inventory since this run made its first plan, and this run would undo that.`;
+}
+
 /**
  * A new inventory is recorded before `work`, because a killed run has applied a part of it. An old one becomes the current one only once
  * it is applied whole: until then, the rest of it must still be recognised.
@@ -40,7 +54,8 @@ export async function withInventoryRecorded<T>(
   context: ApplyContext,
   work: () => Promise<T>,
 ): Promise<T> {
-  if (tier === undefined) return work();
+  // `replace` leaves out parts of an inventory.
+  if (tier === undefined || run.command === 'replace') return work();
   const { resolved, facts } = observation;
   const { cluster } = resolved;
   const applied = appliedInventoriesOf(cluster, facts);
@@ -60,8 +75,7 @@ export async function withInventoryRecorded<T>(
   const lacksRecord = (host: Host): boolean => facts.get(host.name)?.files[appliedInventoriesPath(cluster, host)]?.kind !== 'file';
   if (kind === 'new') await write(hosts.filter(isInstalled));
   const result = await work();
-  const isWhole = limit.length === 0 && run.command !== 'replace';
-  if (kind === 'superseded') await write(isWhole ? hosts : []);
+  if (kind === 'superseded') await write(limit.length === 0 ? hosts : []);
   else await write(hosts.filter((host) => (kind === 'new' ? !isInstalled(host) : lacksRecord(host))));
   return result;
 }

@@ -11,7 +11,7 @@ import { mergeStartStages } from '../../plan/order.js';
 import { famsOpsUpgradeNotes, famsOpsDowngradeRefusal } from '../../plan/release.js';
 import { withDependencyGates } from '../../plan/readiness-gates.js';
 import { unthrottleStages } from '../../plan/throttle.js';
-import { Confirmations, warningsOf, withPendingQuestions, type WarnedPlan } from './confirmations.js';
+import { Confirmations, deletionRefusals, warningsOf, withPendingQuestions, type WarnedPlan } from './confirmations.js';
 import { awaitStartingBrokers, observeAfterBrokersStart } from './await-brokers.js';
 import { withClusterLock } from './locked-run.js';
 import { requireAllHostFacts, type ObservationWithReadCache } from '../observe.js';
@@ -24,9 +24,9 @@ import { confirmServiceStops } from './stop-warnings.js';
 import type { Run } from '../run.js';
 import { applyHostLimit } from '../scope.js';
 import { guardAgainstBrokenJava } from './java-guard.js';
-import type { PlanWarning } from '../../model/plan/consequence.js';
+import type { Consequence, PlanWarning } from '../../model/plan/consequence.js';
 import { findConsequences } from './consequences.js';
-import { supersededWarningOf, withInventoryRecorded } from './inventory-record.js';
+import { overtakenWarningOf, supersededWarningOf, withInventoryRecorded } from './inventory-record.js';
 import type { DeploymentTier } from '../../model/component.js';
 
 /** The work that a command plans from an observation. */
@@ -47,6 +47,10 @@ export interface ReconcileDecision<S extends Stage = Stage> {
   readonly stopsAreTemporary?: boolean;
   /** Warn about the risks of stopping the services, and prompt for confirmation on a terminal. */
   readonly warnBeforeStop?: boolean;
+  /** Those that belong to no single action. */
+  readonly consequences?: readonly Consequence[];
+  /** True for a command that is not meant to change any retention. A confirmation is then not enough to delete records. */
+  readonly refusesDeletions?: true;
   /** A question that the user must answer with yes before anything is changed. */
   readonly confirmation?: string;
   /** Shown before that question and before anything is changed, whereas `notes` come with the result. */
@@ -97,7 +101,7 @@ export async function reconcile<R extends object>(run: Run, reconciler: Reconcil
     // Another run may have changed the cluster before the lock was acquired.
     const prepared = await decide(await locked.observe(locked.options), locked, reconciler, false);
     requireSafeToApply(prepared, locked, flags);
-    await confirmations.require(prepared, locked);
+    await confirmations.require({ ...prepared, superseded: prepared.superseded ?? overtakenWarningOf(first, prepared) }, locked);
     await confirmStopsIfNeeded(prepared, locked, flags, warned);
     return recordInHistory(locked, prepared, async (current) => {
       const actions = await applyInRounds(current, { reconciler, confirmations }, prepared, flags);
@@ -156,7 +160,7 @@ async function applyInRounds<R extends object>(
   }
 }
 
-interface PreparedPlan extends ReconcileDecision, Pick<WarnedPlan, 'consequences' | 'superseded'> {
+interface PreparedPlan extends ReconcileDecision, Pick<WarnedPlan, 'superseded'> {
   readonly observation: ObservationWithReadCache;
   /** Actions on hosts excluded by --limit. */
   readonly skipped: readonly ActionReport[];
@@ -190,7 +194,7 @@ async function decide<R extends object>(
     observation,
     stages: java.stages,
     superseded: supersededWarningOf(decision.appliesTier, observation),
-    consequences: await findConsequences(java.stages, observation, run),
+    consequences: [...(await findConsequences(java.stages, observation, run)), ...(decision.consequences ?? [])],
     skipped: skipped.map((action: Action) => ({ ...actionReportOf(action), outcome: 'skipped' })),
   };
 }
@@ -203,13 +207,10 @@ const reports = ({ stages, skipped }: PreparedPlan): readonly ActionReport[] => 
 const liveOf = ({ connections, options }: Run): ApplyContext['live'] => ({ ...connections.live, signal: options.signal });
 
 /** Errors that prevent applying the plan. If a newer fams-ops deployed the cluster, returns only that error: the rest may be outdated. */
-function blockersOf(
-  { blockers = [], observation }: PreparedPlan,
-  { cluster, dependencies }: Run,
-  { allow }: ReconcileOptions,
-): readonly AppError[] {
-  const older = famsOpsDowngradeRefusal(dependencies.release, cluster, observation.facts, allow);
-  return older === null ? blockers : [older];
+function blockersOf(plan: PreparedPlan, { cluster, dependencies }: Run, { allow }: ReconcileOptions): readonly AppError[] {
+  const older = famsOpsDowngradeRefusal(dependencies.release, cluster, plan.observation.facts, allow);
+  const deletions = plan.refusesDeletions === true && !allow.includes('data-loss') ? deletionRefusals(plan) : [];
+  return older === null ? [...(plan.blockers ?? []), ...deletions] : [older];
 }
 
 function requireSafeToApply(prepared: PreparedPlan, run: Run, flags: ReconcileOptions): void {
