@@ -5,7 +5,7 @@ import type { NodeConfig } from '../../model/kafka-config.js';
 import type { ObservedCluster, PlacedInstance } from '../../model/resolved.js';
 import { KAFKA_COMPONENT, placedInstancesOf, runningBrokerId } from '../../model/queries/instances.js';
 import { isDynamicConfig, type BrokerConfigs } from '../../model/queries/topic-settings.js';
-import { inheritedSettingsOf, type TopicSettings } from './drop-rules.js';
+import { dropsMore, inheritedSettingsOf, type TopicSettings } from './drop-rules.js';
 
 export interface DefaultsChange {
   readonly broker: number;
@@ -30,15 +30,17 @@ export function brokerDefaultsOf(
     return running.get(runningBrokerId(broker)) ?? (text === null ? undefined : parseNodeConfig(text, version));
   };
   const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT).map((broker) => ({ broker, deployed: deployedConfigOf(broker) }));
-  // A replacement machine has no config yet, and gets the records that the other brokers have kept.
-  const usual = brokers.find(({ deployed }) => deployed !== undefined)?.deployed;
-  return brokers.flatMap(({ broker, deployed = usual }) => {
-    if (deployed === undefined) return [];
+  const changeOf = (broker: PlacedInstance, deployed: NodeConfig): DefaultsChange => {
     const text = loaded.get(broker.instance.host.name);
-    const before = inheritedSettingsOf(deployed);
     const dynamic = [...deployed.topicDefaults].filter(([, value]) => isDynamicConfig(value));
     const next = text === undefined ? deployed : parseNodeConfig(text, version);
     const after = inheritedSettingsOf({ ...next, topicDefaults: new Map([...next.topicDefaults, ...dynamic]) });
-    return [{ broker: runningBrokerId(broker), before, after }];
+    return { broker: runningBrokerId(broker), before: inheritedSettingsOf(deployed), after };
+  };
+  return brokers.flatMap(({ broker, deployed }) => {
+    if (deployed !== undefined) return [changeOf(broker, deployed)];
+    // A replacement machine has no config yet. It changes nothing if another broker already keeps as little.
+    const fromOthers = brokers.flatMap((other) => (other.deployed === undefined ? [] : [changeOf(broker, other.deployed)]));
+    return fromOthers.find(({ before, after }) => !dropsMore(before, after)) ?? fromOthers.slice(0, 1);
   });
 }
