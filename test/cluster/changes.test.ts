@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import type { PlanWarning } from '../../src/model/plan/consequence.js';
 import { describeGenerations } from '../support/bed/cluster-fixture.js';
 import type { TestInventory } from '../support/bed/inventory.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 
 type Config = Readonly<Record<string, string>>;
 
@@ -86,6 +87,16 @@ describeGenerations(
       ]);
       // The restart of the only broker is refused first, and that must not hide the loss.
       expect((await fams.fail(5, 'RISK_REFUSED', 'provision')).todo).toContainEqual(expect.stringContaining('deletes about 1,000'));
+    });
+
+    it.skipIf(generation === KAFKA_4)('another partition count for the offsets topic is refused, also on a stopped cluster', async () => {
+      await fams.writeInventory(edited(KEPT, undefined, { 'offsets.topic.num.partitions': '50' }));
+      const remedy = ['Set offsets.topic.num.partitions: 3 under kafka.config.'];
+      expect((await fams.fail(5, 'DATA_REFUSED', 'plan')).todo).toEqual(remedy);
+      await fams.succeed('stop');
+      expect((await fams.fail(5, 'DATA_REFUSED', 'provision')).todo).toEqual(remedy);
+      await fams.writeInventory(edited(KEPT, undefined, { 'offsets.topic.num.partitions': '3' }));
+      await fams.succeed('provision');
     });
 
     it('a shorter retention that deletes nothing needs no confirmation, and the earlier inventory is then an old one', async () => {

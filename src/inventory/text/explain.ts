@@ -116,6 +116,7 @@ function hintOf({ params }: z.core.$ZodIssueCustom): { readonly hint?: string } 
 }
 
 function hintForShape(path: KeyPath): { readonly hint?: string } {
+  if (path.at(-1) === '<<') return { hint: 'Merge keys are not supported. Use an alias for the whole mapping, or repeat its keys.' };
   if (path.includes('config')) return { hint: 'Write a dotted key on one line: "log.retention.hours: 168".' };
   return path.at(-1) === 'describe' ? { hint: 'Use true, or describe: { topics: [NAME], groups: [NAME], cluster: true }.' } : {};
 }

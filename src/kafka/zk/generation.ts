@@ -7,6 +7,7 @@ import { kafka08ConfigRules } from './config/rules.js';
 import { zkBrokerSpec } from './broker-spec.js';
 import type { NoQuorumOutagePredictor } from '../../model/queries/partition-losses.js';
 import type { ClusterMetadata } from '../../model/observed.js';
+import { offsetsPartitionsRefusals } from './config/offsets-partitions.js';
 
 /** Partition availability on Kafka 0.8 while the ZooKeeper ensemble has no quorum. */
 const zkQuorumLossImpact: NoQuorumOutagePredictor = (metadata, isDown) => {
@@ -71,7 +72,7 @@ export const kafka08: KafkaGeneration = {
     settings: kafka08ClientProperties,
   },
   toolCommands: kafka08ToolCommands,
-  refusals: () => [],
+  refusals: offsetsPartitionsRefusals,
   lossWithoutQuorum: zkQuorumLossImpact,
   ownsProperties: (text) => /^zookeeper\.connect=/m.test(text),
 };

@@ -53,13 +53,15 @@ export function topicTransitions(
         const head = { topic: name, partitions: partitions.length, before: { ...defaults.before, ...config } };
         const after = { ...defaults.after, ...final };
         const differ = (a: TopicSettings, b: TopicSettings): readonly string[] => DROP_KEYS.filter((key) => a[key] !== b[key]);
-        const isInherited = differ(head.before, after).some((key) => !Object.hasOwn(final, key));
+        const changed = differ(head.before, after);
+        const inherited = changed.filter((key) => !Object.hasOwn(final, key));
+        const origin = `${inherited.length < changed.length ? 'partly ' : ''}the broker default`;
         const passed = [
           { ...defaults.before, ...middle },
           { ...defaults.after, ...middle },
         ].filter((between) => differ(between, after).length > 0);
         return [
-          { ...head, after, isFinal: true, ...(isInherited && { origin: 'the broker default' }) },
+          { ...head, after, isFinal: true, ...(inherited.length > 0 && { origin }) },
           ...passed.map((between) => ({ ...head, after: between, isFinal: false, origin: 'until all changes of this run are applied' })),
         ];
       });
