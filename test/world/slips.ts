@@ -152,7 +152,9 @@ export class Team {
       options: {
         ...run.options,
         questions: { ...run.options.questions, confirm },
-        sink: (event) => void (event.kind === 'note' && notes.push(event.text)),
+        sink: (event) => {
+          if (event.kind === 'note') notes.push(event.text);
+        },
       },
       dependencies: {
         ...run.dependencies,
