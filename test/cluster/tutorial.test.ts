@@ -18,7 +18,7 @@ const step = (heading: string, language = 'sh'): readonly string[] => manualBloc
 
 /** Answers the prompt of `restore`, and accepts warnings of `check`, which depend on the machine that runs the test. */
 const unattended = (script: string): string =>
-  script.replace(/^fams-ops restore [^#\n]*/gm, '$& --yes ').replace(/^fams-ops check .*/gm, '$& || test $? = 3');
+  script.replace(/^ *fams-ops restore /gm, '$&--yes ').replace(/^fams-ops check .*/gm, '$& || test $? = 3');
 
 const workflowSchema = z.object({ jobs: z.object({ kafka: z.object({ steps: z.array(z.object({ run: z.string().optional() })) }) }) });
 
