@@ -52,7 +52,7 @@ export interface SoftwareSource {
   readonly pinnedBytes?: (lockDir: string) => Promise<number | undefined>;
   /** Finds the digest without building the archive. If absent, read-only commands use `obtain` offline. */
   readonly identify?: (options: ObtainBundleOptions) => Promise<SoftwareArchiveIdentity>;
-  /** What `obtain` would assemble, from the lock file alone. Undefined if only the archive can tell. */
+  /** The identity of the archive, computed from the lock file. Undefined if that requires the archive itself. */
   readonly pinnedIdentity?: (options: ObtainBundleOptions) => Promise<SoftwareArchiveIdentity | undefined>;
 }
 

@@ -99,7 +99,7 @@ export interface UnusablePassword {
 /** A supplied password that the brokers have not accepted. */
 interface UnacceptedPassword {
   readonly endsWithWhiteSpace?: true;
-  /** What the password history says about it. Absent for a new password, and if the history was not read. */
+  /** The password's status in the password history. Absent for a new password, and if the history was not read. */
   readonly recorded?: 'current' | 'retired';
 }
 

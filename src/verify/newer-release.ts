@@ -1,4 +1,4 @@
-// What an older fams-ops takes for drift may be the work of a newer one, so its remedies must not undo it.
+// A newer fams-ops may have made the changes that this release reports as drift, so remedies must not revert them.
 import type { CheckEvidence, CheckReport, RemedyCommand } from '../model/check.js';
 import { facts, toRemedy } from '../model/checks/check.js';
 import type { Cluster } from '../model/cluster.js';

@@ -3,7 +3,7 @@ import { DAY_MS, formatDecimalBytes, HOUR_MS } from '../../util/units.js';
 
 export interface ConfigUnit {
   readonly measures: 'duration' | 'size' | 'rate';
-  /** What Kafka's number counts, such as `hours`. */
+  /** The unit of the config's value, such as `hours`. */
   readonly name: string;
   /** The milliseconds or bytes in one of them. */
   readonly factor: number;
