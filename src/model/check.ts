@@ -107,6 +107,8 @@ export interface Finding extends Remedy {
   readonly tier?: DeploymentTier;
   /** Hosts whose outage would fully explain this finding. If all of them are unreachable, the report says so and replaces the remedy. */
   readonly causedByHosts?: readonly HostName[];
+  /** The services (`host/component`) that fail because of this finding. Its remedy replaces those of the findings that follow from them. */
+  readonly explains?: readonly string[];
 }
 
 export interface CheckContext {

@@ -120,6 +120,10 @@ export const abbreviateRootCause = (message: string, id: string): string =>
 export const attributeToHostOutage = (hosts: readonly HostName[], finding: Finding): Finding =>
   hosts.length === 0 || finding.status === 'ok' ? finding : { ...finding, causedByHosts: hosts };
 
+/** Marks a finding as the reason why these services (`host/component`) fail, if they do. */
+export const asRootCause = (services: readonly string[], finding: Finding): Finding =>
+  services.length === 0 || finding.status === 'ok' ? finding : { ...finding, explains: services };
+
 type Optional<S> = Partial<Pick<HostEvidenceSource<unknown>, 'round' | 'notBeforeMs' | 'maxAgeMs'>> & S;
 
 /** Defines a data source for checks that is read from every host, or from every host with a given role. */
