@@ -49,7 +49,7 @@ export async function writeUnplannedFiles(
   if (context.signal.aborted) return;
   const silent = new ActionResultCollector(() => undefined);
   const actions = hosts.flatMap((host) => fileAction(host, fileOf(host)));
-  await Promise.all(actions.map((action) => runActions([action], context, silent)));
+  await Promise.allSettled(actions.map((action) => runActions([action], context, silent)));
 }
 
 /** An action needs a component, so a host without roles gets none. */

@@ -38,6 +38,7 @@ import { featureResourcesOf } from '../model/feature-resources.js';
 import { featureFlagsOf, provisionParticipantsOf, requireFeatureFlags } from '../registry/flows.js';
 import { hasCertificateUsers } from '../model/queries/users.js';
 import { newClientCaNotes, passwordRefusals, revokedCertificateRefusals, cutOffCertificateRefusals } from '../plan/credentials.js';
+import { reserveStage } from '../plan/disks/reserve.js';
 import { withRetentionSetFirst } from '../plan/consequences/keep-records.js';
 
 export interface ProvisionOptions extends DeployOptions, Omit<ProvisionRequest, 'allow' | 'planOnly'> {
@@ -145,7 +146,9 @@ export async function planKafkaTier(
   const kafka = await addUnregisterNodesStage(decideProvision(probed, run, replaced, usersPlan), observed);
   let decision = await addPreflightResults(protectClients(kafka, probed, run.options, 'all'), kafkaTierOf(observed), observed, probing);
   for (const participant of participants) decision = await participant.plan(decision, observed, run, probing);
-  return { ...decision, stages: inProvisionOrder(decision.stages) };
+  // With nothing else planned, the run first waits for starting brokers, so that it can compare the topics.
+  const reserve = observed.metadata.ok || decision.stages.length > 0 ? [reserveStage(kafkaTierOf(observed), observed.facts)] : [];
+  return { ...decision, stages: inProvisionOrder([...decision.stages, ...placeStages('reserve', reserve)]) };
 }
 
 /** @throws AppError INVENTORY_INVALID or CERTIFICATE_REFUSED for a credential that cannot be used */

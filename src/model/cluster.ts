@@ -28,6 +28,8 @@ export interface Cluster {
   readonly clientCa?: string;
   /** ZooKeeper chroot of the Kafka metadata: empty or `/name`. */
   readonly chroot: string;
+  /** Size of the reserve on each data file system; 0 for none, and absent for the default. */
+  readonly diskReserveBytes?: number;
   /** Declared topics first, then the internal topics of fams-ops. */
   readonly topics: readonly Topic[];
   readonly spark: SparkSettings;

@@ -158,6 +158,8 @@ export type DirFacts = (
       readonly identity: string | null;
       /** Number of files with the requested prefix; absent if their directory does not exist, null if it is unreadable. */
       readonly counted?: number | null;
+      /** Size of the disk reserve, if this data directory has one. */
+      readonly reserveKb?: number;
       readonly disk: DiskFacts | null;
     }
   | { readonly kind: 'other'; readonly what: string; readonly disk: DiskFacts | null }

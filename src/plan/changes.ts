@@ -25,6 +25,7 @@ const none = (): readonly ClusterChange[] => [];
 const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
   dir: none,
   identity: none,
+  'disk-reserve': none,
   'service-boot': none,
   'service-marks': none,
   'service-supervisor': none,

@@ -17,6 +17,8 @@ export const PROVISION_ORDER = [
   'prepare',
   // After the stage that creates their directory, and before a service reads them.
   'secrets',
+  // After the software, which has the first claim to the space.
+  'reserve',
   // Starts and restarts the quorum, and starts the brokers.
   'start',
   // With its new replicas in sync, a partition stays available while its only broker restarts.

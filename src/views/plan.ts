@@ -23,6 +23,7 @@ const SUMMARY_LABELS: Readonly<Partial<Record<ActionKind, string>>> = {
   secret: 'secrets to write',
   certificate: 'certificates to issue',
   format: 'data directories to format',
+  'disk-reserve': 'disk reserves to set',
   'service-start': 'services to start',
   'service-boot': 'services to enable at boot',
   'service-marks': 'offset samplers to enable',

@@ -2,6 +2,7 @@
 largest=65536          # max size in bytes of a file whose content is reported
 largest_record=4194304 # the same for the mirror record; see MAX_RECORD_BYTES
 max_entries=2000       # max entries reported per directory
+reserve_file=.reserve.fams-put.keep
 
 # stat_paths: runs a single `stat` for all existing files and directories, which prints the owner's uid, mode, size and path of each. The
 # root directory comes last, to prove that `stat` finished. (Asking for the owner's name would scan all accounts for every path.)
@@ -136,6 +137,7 @@ a_dir() {
     if [ "$3" = data ]; then
       block "entries $1" entries "$2"
       [ -z "$4" ] || counted "$1" "$2/$4"
+      [ ! -f "$2/$reserve_file" ] || there=$there$newline$2/$reserve_file
       if [ -f "$2/fams-ops.json" ]; then line identity "$1" && texts=$texts$newline$2/fams-ops.json; fi
     fi
   fi

@@ -5,14 +5,21 @@
 #
 # The lock is the directory BASE/lock, created with mkdir. It contains one file, owner.TOKEN, with the holder and the host's boot id. The
 # file's mtime is the last heartbeat in seconds since boot (so it shows as a date in 1970). As a result, a wall clock jump does not make the
-# lock stale, a reboot does, and a heartbeat works on a full disk. A stale owner file is removed by renaming it, which only one contender
-# can do.
+# lock stale, a reboot does, and a heartbeat works on a full disk. Only one contender can remove a stale owner file.
+# If the disk has no room for the owner file, it goes to a directory in memory instead, where every contender also looks.
 # Output: `mine`, `gone`, `failed REASON` or `held TOKEN SECONDS_SINCE_BEAT HOLDER_BASE64`.
 verb=$1
 base=$2
 token=${3:-}
 lock=$base/lock
 read -r boot </proc/sys/kernel/random/boot_id
+digest=$(printf %s "$base" | sha256sum)
+in_memory=/dev/shm/fams-ops-lock.${digest%% *}
+
+# Every user can create that directory.
+owns_memory_dir() {
+  [ -O "$in_memory" ] && [ ! -L "$in_memory" ]
+}
 
 # Seconds since boot.
 clock() {
@@ -26,10 +33,11 @@ stamp() {
   touch -c -d "@$up" -- "$1"
 }
 
-# owner [EXCEPT]: sets $other and $age to the token and heartbeat age of an owner other than EXCEPT; returns false if there is none.
+# owner [EXCEPT]: sets $file, $other and $age to the file, token and heartbeat age of an owner other than EXCEPT; returns false if there is none.
 owner() {
-  for file in "$lock"/owner.*; do
+  for file in "$lock"/owner.* "$in_memory"/owner.*; do
     [ -f "$file" ] || continue
+    [ "${file%/*}" = "$lock" ] || owns_memory_dir || continue
     other=${file##*/owner.}
     [ "$other" != "${1:-}" ] || continue
     beat=$(stat -c %Y -- "$file" 2>/dev/null) || continue
@@ -46,7 +54,7 @@ owner() {
 }
 
 show() {
-  echo "held $other $age $(sed -n 1p "$lock/owner.$other" | base64 | tr -d '\n')"
+  echo "held $other $age $(sed -n 1p "$file" | base64 | tr -d '\n')"
 }
 
 # A heartbeat in the future predates a container restart, which keeps the boot id.
@@ -63,13 +71,12 @@ make_room() {
       bare=$((bare + 1))
       if [ "$bare" -lt 5 ] && [ ! -d "$base" ] && mkdir -p -- "$base" 2>/dev/null; then continue; fi
       [ ! -d "$lock" ] || continue
-      echo "failed $output"
+      take_in_memory "$output"
       return 1
     fi
     if owner "$token"; then
       if [ "$other" = "$dead" ] || is_stale; then
-        if mv -- "$lock/owner.$other" "$base/.lock-gone.$token" 2>/dev/null; then
-          rm -f -- "$base/.lock-gone.$token"
+        if rm -- "$file" </dev/null 2>/dev/null; then
           return 0
         fi
         continue
@@ -83,40 +90,61 @@ make_room() {
   done
 }
 
+# add_owner DIR TEMP_DIR: writes the owner file. Returns false, with the error in $output, if it cannot.
+add_owner() {
+  new=$2/.lock-new.$token
+  # dash's printf does not say why a write has failed, and cat does.
+  if ! output=$({ printf '%s\n%s\n' "$holder" "$boot" | cat >"$new" && stamp "$new" && mv -- "$new" "$1/owner.$token"; } 2>&1); then
+    rm -f -- "$new"
+    return 1
+  fi
+  # There can be two owners if a slow contender was presumed dead, or if one is in memory. The second to arrive sees both and backs off.
+  while owner "$token"; do
+    if { [ "$other" = "$dead" ] || is_stale; } && rm -f -- "$file"; then continue; fi
+    rm -f -- "$1/owner.$token"
+    show
+    return 0
+  done
+  echo mine
+}
+
+# take_in_memory ERROR: reports ERROR unless it means that the disk is full.
+take_in_memory() {
+  case $1 in
+    *'No space left'* | *'uota exceeded'*)
+      mkdir -m 700 "$in_memory" 2>/dev/null
+      if owns_memory_dir && add_owner "$in_memory" "$in_memory"; then return; fi
+      ;;
+  esac
+  echo "failed $1"
+}
+
 take() {
   stale=$1
+  holder=$(printf %s "$2" | base64 -d)
   dead=${3:-}
   mkdir -p -- "$base"
-  if [ -f "$lock/owner.$token" ]; then
+  if [ -f "$own" ]; then
     echo mine
     return
   fi
   make_room || return 0
-  if printf '%s\n%s\n' "$(printf %s "$2" | base64 -d)" "$boot" >"$base/.lock-new.$token" &&
-    stamp "$base/.lock-new.$token" && mv -- "$base/.lock-new.$token" "$lock/owner.$token"; then
-    # There can be two owners if a slow contender was presumed dead. The second one to arrive sees both files and backs off.
-    if owner "$token"; then
-      rm -f -- "$lock/owner.$token"
-      show
-    else
-      echo mine
-    fi
-  else
-    rm -f -- "$base/.lock-new.$token"
-    echo "failed $lock could not be written"
-  fi
+  add_owner "$lock" "$base" || take_in_memory "$lock could not be written: $output"
 }
 
+export LC_ALL=C
 umask 022
+own=$lock/owner.$token
+if owns_memory_dir && [ -f "$in_memory/owner.$token" ]; then own=$in_memory/owner.$token; fi
 case $verb in
   take) take "$4" "$5" "${6:-}" ;;
   beat)
-    stamp "$lock/owner.$token" 2>/dev/null
-    if [ -f "$lock/owner.$token" ]; then echo mine; else echo gone; fi
+    stamp "$own" 2>/dev/null
+    if [ -f "$own" ]; then echo mine; else echo gone; fi
     ;;
   release)
-    rm -f -- "$lock/owner.$token"
-    rmdir "$lock" 2>/dev/null
+    rm -f -- "$own"
+    rmdir "$lock" "$in_memory" 2>/dev/null
     # Remove the directories that remove.sh kept only for the lock. rmdir fails if they contain anything else.
     case ${base%/*} in */.fams-ops) rmdir -- "$base" 2>/dev/null && rmdir -- "${base%/*}" 2>/dev/null ;; esac
     echo gone

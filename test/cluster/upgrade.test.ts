@@ -59,7 +59,9 @@ describeCluster('an upgrade', { hosts: 3, inventory, deploy: 'nothing', needs: r
   it('restarts neither ZooKeeper nor Kafka', async () => {
     const before = await kafkaTierPids();
     const plan = await fams.run('plan');
-    expect(plan.result.actions.map(({ kind }) => kind).filter((kind) => kind !== 'file')).toEqual(before.map(() => 'service-supervisor'));
+    expect(plan.result.actions.map(({ kind }) => kind).filter((kind) => kind !== 'file' && kind !== 'disk-reserve')).toEqual(
+      before.map(() => 'service-supervisor'),
+    );
     expect(plan.result.notes.join()).toContain('were written by an earlier fams-ops release');
     for (const changes of [plan.result.changes, 0]) {
       expect((await fams.succeed('provision')).result.changes).toBe(changes);

@@ -117,6 +117,8 @@ export function simulatedExecutors(operator: Operator): CoreExecutors {
     'service-boot': on(({ service }, machine) => Promise.resolve(serviceScript.enlist(machine, service))),
     // The model has only current supervisors.
     'service-supervisor': on(() => Promise.resolve('ok')),
+    // The model's disks never fill up.
+    'disk-reserve': on(() => Promise.resolve('ok')),
     'service-marks': on(({ service }, machine) => Promise.resolve(serviceScript.marks(machine, service))),
     'topic-create': real(allExecutors['topic-create']),
     'topic-alter': real(allExecutors['topic-alter']),

@@ -50,7 +50,16 @@ function dirFacts(machine: Machine, path: string): DirFacts {
   const mode = machine.dirs.get(path);
   if (mode === undefined) return { kind: 'absent', disk: DISK };
   const identity = machine.files.get(`${path}/fams-ops.json`)?.text ?? null;
-  return { kind: 'dir', mode, owner: 'fams', writable: true, entries: machine.entriesOf(path), identity, disk: DISK };
+  return {
+    kind: 'dir',
+    mode,
+    owner: 'fams',
+    writable: true,
+    entries: machine.entriesOf(path),
+    identity,
+    disk: DISK,
+    reserveKb: DISK.sizeKb / 100,
+  };
 }
 
 function bundleFacts(machine: Machine, dir: string): InstalledSoftwareFacts {

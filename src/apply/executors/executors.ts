@@ -4,6 +4,7 @@ import { replicaCatchUpExecutor } from './catch-up.js';
 import { certificateExecutor } from './certificate.js';
 import { preferredElectionExecutor } from './elect.js';
 import { clusterSettingExecutor, finalizeExecutor } from './cluster-setting.js';
+import { diskReserveExecutor } from './disk-space.js';
 import type { CoreExecutors } from './executor.js';
 import { listenerCertificateExecutor } from './listener-certificate.js';
 import { maintenanceExecutor } from './maintenance.js';
@@ -41,6 +42,7 @@ export const hostActionExecutors = {
   'service-supervisor': supervisorRenewalExecutor,
   format: formatStorageExecutor,
   remove: removeDirExecutor,
+  'disk-reserve': diskReserveExecutor,
 };
 
 export const allExecutors: CoreExecutors = {

@@ -7,6 +7,7 @@ import type {
   InstalledSoftwareFacts,
   SecretFileFacts,
 } from '../../model/facts.js';
+import { RESERVE_FILE } from '../../model/queries/disks.js';
 import { parseUserNamesByUid } from './listeners.js';
 import type { ParsedScriptOutput } from './records.js';
 import { dataDirIdentityPath } from './file-contents.js';
@@ -113,6 +114,7 @@ export function parseDirFacts(
     // The directory was deleted while the script ran.
     if (status === null) return { kind: 'absent', ...diskInfo };
     const count = counted.get(i);
+    const reserve = identities.has(i) ? statOf(`${path}/${RESERVE_FILE}`) : null;
     return {
       kind: 'dir',
       mode: status.mode,
@@ -122,6 +124,7 @@ export function parseDirFacts(
       // If the directory's fams-ops.json exists but is unreadable, return '' rather than null, which means missing.
       identity: identities.has(i) ? (texts.get(dataDirIdentityPath(path))?.toString('utf8') ?? '') : null,
       ...(count !== undefined && { counted: count === 'unreadable' ? null : records.number(count) }),
+      ...(reserve !== null && { reserveKb: Math.floor(reserve.size / 1024) }),
       ...diskInfo,
     };
   });

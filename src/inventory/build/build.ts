@@ -13,6 +13,7 @@ import type {
   TlsFiles,
 } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
+import { parseBytes } from '../../util/units.js';
 import { parseSha256, parseSha512 } from '../schema/fields.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
 import { assignRoles, type DefaultRoleScope } from './roles.js';
@@ -60,6 +61,7 @@ export function clusterFromInventory(
   const generation = kafkaGenerationOf(software.kafka.version);
   const spark = sparkSectionOf(inventory);
   const { metrics = false } = inventory;
+  const { diskReserve = 'auto' } = kafkaSectionOf(inventory);
   const resolvePath = (path: string): string => resolveLocalPath(path, file, options.home);
   const cluster = {
     name: inventory.cluster,
@@ -72,6 +74,7 @@ export function clusterFromInventory(
     ...(inventory.tls?.clientCa !== undefined && { clientCa: resolvePath(inventory.tls.clientCa) }),
     ...(metrics !== false && { metrics: metrics === true ? {} : metrics }),
     chroot: kafkaSectionOf(inventory).chroot ?? INVENTORY_DEFAULTS.kafka.chroot,
+    ...(diskReserve !== 'auto' && { diskReserveBytes: diskReserve === 'off' ? 0 : parseBytes(diskReserve) }),
     spark: {
       workerCores: spark.workerCores ?? null,
       workerMemory: spark.workerMemory ?? INVENTORY_DEFAULTS.spark.workerMemory,

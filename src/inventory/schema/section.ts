@@ -4,6 +4,7 @@ import type { ConfigKeyTable, InventorySectionDefaults } from '../../model/compo
 import { newestKafkaReleases, validateChroot, ZK_CHROOT_SCHEMA } from '../../kafka/index.js';
 import { supportedSparkVersions } from '../../streaming/index.js';
 import { componentSpecsFor } from '../../registry/specs.js';
+import { parseBytes } from '../../util/units.js';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import { configKeyJsonSchemas } from './config-keys.js';
 import * as fields from './fields.js';
@@ -116,6 +117,11 @@ const archiveFields = (fallback: string) => ({
   ...checksumFields('A URL needs sha256 or sha512, except for the official archives of Kafka 0.8.2.1 and Spark 1.3.1.', 'Apache'),
 });
 
+const validateDiskReserve: fields.FieldValidator = (text) =>
+  ['auto', 'off'].includes(text) || parseBytes(text) >= 1 << 20
+    ? undefined
+    : { message: 'is not a size of at least 1MiB', hint: 'Use a size such as 2GiB, or auto, or off.' };
+
 const kafka = {
   version: validatedStringSchema(
     fields.validateKafkaVersion,
@@ -135,6 +141,11 @@ const kafka = {
     pattern: ZK_CHROOT_SCHEMA.pattern,
     default: INVENTORY_DEFAULTS.kafka.chroot,
   }).optional(),
+  diskReserve: validatedStringSchema(
+    validateDiskReserve,
+    'Size of the reserve file on each data file system, which the repair of a full disk releases: a size such as 2GiB, off, or auto for 1% of the file system, between 64 MiB and 1 GiB. It never takes more than 5%.',
+    { default: 'auto' },
+  ).optional(),
 };
 
 const spark = {

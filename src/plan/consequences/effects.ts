@@ -16,6 +16,7 @@ const EFFECTS: EffectsByKind = {
   dir: HARMLESS,
   bundle: HARMLESS,
   identity: HARMLESS,
+  'disk-reserve': HARMLESS,
   'password-history': HARMLESS,
   'service-boot': HARMLESS,
   'service-marks': HARMLESS,

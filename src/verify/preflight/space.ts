@@ -1,5 +1,6 @@
 import { check, facts, crit, ok } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
+import type { DataDir } from '../../model/component.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { evaluateEachHost } from './hosts.js';
@@ -29,7 +30,7 @@ interface Need {
   readonly installedKb: number;
   /** An archive is deleted once it is unpacked, so only the largest counts. */
   readonly archiveKb: number;
-  /** The data directories of a file system share their headroom. */
+  /** The new data directories of a file system share their headroom. */
   readonly headroomKb: number;
 }
 
@@ -41,9 +42,13 @@ function needsOf(host: HostFacts, placed: readonly PlacedInstance[]): readonly N
         .map(({ dir, bundle }) => [dir, { path: service.base, bundle }] as const),
     ),
   );
+  const isNew = ({ path }: DataDir): boolean => {
+    const dir = host.dirs[path];
+    return dir?.kind !== 'dir' || dir.identity === null;
+  };
   return [
     ...placed.flatMap(({ layout }) =>
-      layout.dataDirs.map(({ path, minFreeKb }) => ({ path, installedKb: 0, archiveKb: 0, headroomKb: minFreeKb })),
+      layout.dataDirs.filter(isNew).map(({ path, minFreeKb }) => ({ path, installedKb: 0, archiveKb: 0, headroomKb: minFreeKb })),
     ),
     ...[...missing.values()].map(({ path, bundle: { bytes, unpackedBytes } }) => {
       const installed = unpackedBytes ?? (bytes === undefined ? ASSUMED_BYTES : bytes * UNPACKED_RATIO);

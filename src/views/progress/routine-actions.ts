@@ -14,6 +14,7 @@ const LABELS: Readonly<Partial<Record<ActionKind, string>>> = {
   secret: 'secrets',
   certificate: 'certificates',
   format: 'formatted data directories',
+  'disk-reserve': 'disk reserves',
   'service-start': 'started services',
   'service-boot': 'services enabled at boot',
   'service-marks': 'offset samplers',
