@@ -15,8 +15,11 @@ export interface RunJournal {
   close(): void;
 }
 
-export const journalDirOf = (cluster: string, env: NodeJS.ProcessEnv): string =>
-  join(env['XDG_STATE_HOME'] ?? join(env['HOME'] ?? homedir(), '.local', 'state'), 'fams-ops', cluster, 'runs');
+export const journalDirOf = (cluster: string, env: NodeJS.ProcessEnv): string => join(stateDirOf(cluster, env), 'runs');
+
+/** What the operator's machine keeps about a cluster. */
+export const stateDirOf = (cluster: string, env: NodeJS.ProcessEnv): string =>
+  join(env['XDG_STATE_HOME'] ?? join(env['HOME'] ?? homedir(), '.local', 'state'), 'fams-ops', cluster);
 
 /** @param warn called once if the journal cannot be written; the run continues without it */
 export function openJournal(cluster: string, command: string, env: NodeJS.ProcessEnv, warn: (text: string) => void): RunJournal {

@@ -1,13 +1,12 @@
 // groups: lists consumer groups and their lag. Read-only.
 import { activeCalculators, totalCalculatorLag } from '../streaming/index.js';
-import { readGroupsWithOffsets } from '../kafka/live.js';
 import type { CheckStatus } from '../model/check.js';
 import type { HostName } from '../model/cluster.js';
 import { CONSOLE_GROUP_PATTERN } from '../model/queries/consumer-lag.js';
 import type { TransactionSummary } from '../model/queries/transactions.js';
 import { findEarlierLagSnapshot, saveLagSnapshot, readLagSnapshots } from './groups/lag-snapshots.js';
 import { summarizeGroup, type GroupSummary } from './groups/summary.js';
-import { readTimeLagInputs } from './groups/time.js';
+import { readGroupsWithTiming } from './groups/read.js';
 import { withProgressMessage } from '../run/phase.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from '../run/kafka-context.js';
@@ -46,16 +45,18 @@ const WORST_FIRST: readonly CheckStatus[] = ['crit', 'warn', 'unknown', 'ok'];
 /** Exits with 3 if the result is partial. @throws AppError USAGE for an unknown topic; NOT_READY if the metadata cannot be read */
 export const groups = (options: GroupsOptions): Promise<Outcome<GroupsResult>> =>
   withKafkaAdmin(options, async (context) => {
-    const { cluster, metadata, admin } = context;
+    const { cluster, metadata } = context;
     const topic = options.topic === null ? null : requireTopic(options.topic, metadata).name;
-    const [{ groups: read, missing }, timing] = await withProgressMessage(options.sink, 'Querying the brokers', () =>
-      Promise.all([readGroupsWithOffsets(admin, metadata, 'all'), readTimeLagInputs(context)]),
-    );
+    const {
+      groups: read,
+      missing,
+      timing,
+    } = await withProgressMessage(options.sink, 'Querying the brokers', () => readGroupsWithTiming(context, options.env));
     const earlierPolls = readLagSnapshots(cluster.name, options.env);
     const consoleGroups = read.filter(({ name }) => CONSOLE_GROUP_PATTERN.test(name));
     const appGroups = read.filter(({ name }) => !CONSOLE_GROUP_PATTERN.test(name));
     const summaries = appGroups
-      .filter(({ partitions }) => topic === null || partitions.some((place) => place.topic === topic))
+      .filter(({ partitions, stalls = [] }) => topic === null || [...partitions, ...stalls].some((place) => place.topic === topic))
       .map((group) => summarizeGroup(group, { ...timing, earlier: findEarlierLagSnapshot(earlierPolls, group.name, timing.now) }));
     await saveLagSnapshot(cluster.name, options.env, earlierPolls, appGroups, timing);
     const groupPartitions = appGroups.flatMap(({ partitions }) => partitions).filter((place) => topic === null || place.topic === topic);

@@ -75,7 +75,7 @@ export async function web(options: WebOptions): Promise<Outcome<WebResult>> {
   const topics = new TopicPoller();
   const groups = new ConsumerGroupPoller();
   const pollTopics = afterFirstPoll(health, (state) => topics.poll(state, pool.connections.live));
-  const pollGroups = afterFirstPoll(health, (state) => groups.poll(state, pool.connections.live));
+  const pollGroups = afterFirstPoll(health, (state) => groups.poll(state, pool.connections.live, options.env));
   const pollFeatures = afterFirstPoll(health, (state) =>
     readFeatureStatus({ ...state, live: pool.connections.live }, options, FEATURE_DEADLINE_MS),
   );

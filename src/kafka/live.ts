@@ -16,6 +16,8 @@ export {
   type ReplicaBytesByLogDir,
 } from './live/replica-sizes.js';
 export { consumerGroupsSource, metadata, registeredNodes, usersAndAclsSource } from './live/sources.js';
+export { readGroupsWithStalls } from './live/stalls/read.js';
+export { stallRemedy } from './live/stalls/remedy.js';
 export { readFetchableEndOffsets } from './live/transactions.js';
 export { ensembleEndpoints } from './zk/admin/ensemble.js';
 export { externalZkCluster } from './zk/admin/external.js';

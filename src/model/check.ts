@@ -75,6 +75,8 @@ export interface EvidenceReadContext {
   readonly createAdmin: KafkaAdminFactory;
   /** The topic that the user chose for the produce/consume test; null for the probe topic. */
   readonly topic: string | null;
+  /** The cluster's directory on the operator's machine, for observations that a later run compares with. */
+  readonly stateDir?: string | undefined;
   /** Login time per host. */
   readonly loginMs: ReadonlyMap<HostName, number>;
   readonly reachable: readonly HostName[];

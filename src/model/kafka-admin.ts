@@ -89,7 +89,7 @@ export interface KafkaAdmin {
   /** Null on Kafka versions without SASL and ACLs. */
   readonly users: UserAdmin | null;
   /** Null on Kafka versions without transactions. */
-  readonly transactions: TransactionAdmin | null;
+  readonly transactions: (TransactionAdmin & { readonly fetchUncommitted: KafkaAdmin['fetch'] }) | null;
   /** Absent on Kafka versions without ACLs. */
   readonly writeBlock?: WriteBlockAdmin;
 }

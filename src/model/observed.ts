@@ -2,6 +2,7 @@
 import type { ComponentName, HostName } from './cluster.js';
 import type { ConsumerGroupType, StandaloneConsumerCommits } from './groups.js';
 import type { PartitionId } from './plan/replicas.js';
+import type { PartitionStall } from './stalls.js';
 
 export type ReadResult<T> =
   | { readonly ok: true; readonly value: T }
@@ -221,6 +222,8 @@ export interface GroupMember {
   readonly clientId?: string;
   /** `group.instance.id` of a static member, else null; absent on Kafka 0.8. */
   readonly instanceId?: string | null;
+  /** When the member registered in ZooKeeper, in epoch ms; absent on Kafka 4. */
+  readonly joinedAt?: number;
 }
 
 /** A consumer group and its committed offsets, wherever they are stored. */
@@ -275,6 +278,7 @@ export interface OffsetToCommit extends TopicPartitionOffset {
 /** A consumer group with the start and end offsets of the partitions that it reads. */
 export interface ConsumerGroup extends GroupWithOffsets {
   readonly partitions: readonly GroupPartitionOffsets[];
+  readonly stalls?: readonly PartitionStall[];
 }
 
 export interface GroupPartitionOffsets extends CommittedPartitionOffset {

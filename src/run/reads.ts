@@ -1,3 +1,4 @@
+import { stateDirOf } from '../apply/journal.js';
 import { createAdmin } from '../kafka/live.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import { ClusterReadCache } from '../verify/reads.js';
@@ -11,6 +12,7 @@ import { buildHostFactsRequest, dataDirsNotInInventory } from '../plan/resolve/r
 
 interface ReadsOptions {
   readonly signal: AbortSignal;
+  readonly env: NodeJS.ProcessEnv;
   /** Topic for the console round trip; defaults to the probe topic. */
   readonly topic?: string | null;
 }
@@ -18,11 +20,12 @@ interface ReadsOptions {
 export function createReadCache(
   cluster: Cluster,
   { live, failures, loginMs }: HostConnections,
-  { signal, topic = null }: ReadsOptions,
+  { signal, env, topic = null }: ReadsOptions,
 ): ClusterReadCache {
   const readFacts: ClusterReadCache['readFacts'] = (host) => inspectHost(live.session(host), cluster, signal);
   const resolved = resolveClusterFromInventory(cluster);
-  return new ClusterReadCache({ resolved, live: { ...live, signal }, failures, loginMs, createAdmin, readFacts, topic });
+  const stateDir = stateDirOf(cluster.name, env);
+  return new ClusterReadCache({ resolved, live: { ...live, signal }, failures, loginMs, createAdmin, readFacts, topic, stateDir });
 }
 
 const FACTS_TIMEOUT_MS = 60_000;

@@ -10,7 +10,7 @@ import type { ClusterEvidenceSource, HostEvidenceSource, EvidenceReadContext, Ev
 
 export interface ClusterReadOptions extends Pick<
   EvidenceReadContext,
-  'resolved' | 'live' | 'loginMs' | 'createAdmin' | 'readFacts' | 'topic'
+  'resolved' | 'live' | 'loginMs' | 'createAdmin' | 'readFacts' | 'topic' | 'stateDir'
 > {
   /** The connection error of each unreachable host. */
   readonly failures: ReadonlyMap<HostName, Error>;
@@ -45,6 +45,7 @@ export class ClusterReadCache implements EvidenceReadContext {
   readonly loginMs: EvidenceReadContext['loginMs'];
   readonly createAdmin: EvidenceReadContext['createAdmin'];
   readonly topic: EvidenceReadContext['topic'];
+  readonly stateDir: EvidenceReadContext['stateDir'];
   readonly reachable: readonly HostName[];
   readonly #scope: ClusterReadOptions;
   readonly #entries: CacheEntry[];
@@ -57,6 +58,7 @@ export class ClusterReadCache implements EvidenceReadContext {
     this.loginMs = scope.loginMs;
     this.createAdmin = scope.createAdmin;
     this.topic = scope.topic;
+    this.stateDir = scope.stateDir;
     this.reachable = this.resolved.cluster.hosts.map(({ name }) => name).filter((host) => !scope.failures.has(host));
   }
 

@@ -51,11 +51,15 @@ function notesOf(groups: readonly GroupSummary[], console: GroupsResult['console
   return [
     ...reasons.slice(0, MAX_REASONS).map((reason) => `Could not read some partitions: ${reason}`),
     ...(reasons.length > MAX_REASONS ? [`Run "fams-ops groups --json" to see ${reasons.length - MAX_REASONS} more errors.`] : []),
+    ...groups.flatMap(stallNotes),
     ...groups.flatMap(consumerLagNotes),
     ...(consoles.length === 0 ? [] : [`Console consumer groups (not listed): ${consoles.join(', ')}.`]),
     ...missing,
   ];
 }
+
+export const stallNotes = ({ name, message, stall }: GroupSummary): readonly string[] =>
+  stall === undefined ? [] : [`${escapeInvisibleChars(name)}: ${message}.${stall.cause === 'rebalancing' ? ` ${stall.fix}` : ''}`];
 
 /** Returns notes on why a group's lag differs from the number of records it will read: uncommitted partitions, transaction markers. */
 export function consumerLagNotes({ name, type, withoutOffset, recordsWithoutOffset, markerLag }: GroupSummary): readonly string[] {
@@ -90,12 +94,13 @@ function listedState(group: GroupSummary): string {
 export const formatUnreadablePartitions = ({ state, partitionsUnread }: GroupSummary): string | null =>
   state === 'unknown' && partitionsUnread > 0 ? `${pluralize(partitionsUnread, 'partition')} could not be read` : null;
 
-export function groupStateText({ status, state, message, since }: GroupSummary): string {
+export function groupStateText({ status, state, message, since, stall }: GroupSummary): string {
+  const stalled = stall?.cause === 'rebalancing' ? 'rebalancing loop' : stall?.cause === 'transaction' ? 'blocked' : 'stalled';
   const labels = {
     'keeps-up': 'keeping up',
     'not-running': 'not running',
     slow: 'falling behind',
-    stalled: since === null ? 'stalled' : `stalled since ${localTimeText(since)}`,
+    stalled: since === null ? stalled : `${stalled} since ${localTimeText(since)}`,
     stopped: since === null ? 'stopped' : `stopped; last commit ${localTimeText(since)}`,
   };
   const text = Object.hasOwn(labels, state) ? labels[state as keyof typeof labels] : message;

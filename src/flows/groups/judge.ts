@@ -1,7 +1,7 @@
 // Pure: decides whether a consumer group is keeping up. Kafka 0.8 consumers commit once a minute and may skip unchanged offsets, so two
 // observations within a minute prove nothing, and an old commit does not mean that the consumer is dead.
 import { escapeInvisibleChars, pluralize, formatList } from '../../util/text.js';
-import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
+import { summarizeStalls } from '../../model/queries/stalls.js';
 import { lagExcludingMarkers } from '../../model/queries/consumer-lag.js';
 import { hasMembers, isGroupActive, lastOffsetCommitTime, RECENT_COMMIT_MS } from '../../model/queries/group-activity.js';
 import type { CheckStatus } from '../../model/check.js';
@@ -90,6 +90,8 @@ export function assessGroupLag(group: ConsumerGroup, context: TimeLagInputs): Gr
   const records = countExpiredUnreadRecords(lost);
   if (lost.length > 0)
     return verdict(alive === true ? 'crit' : 'warn', 'lost-records', `${pluralize(records, 'record')} deleted before being consumed`);
+  const stall = summarizeStalls(group.stalls ?? [], now);
+  if (stall?.status === 'warn') return verdict('warn', 'stalled', stall.message, stall.since);
   const beyond = withOffset.filter(({ committed, latest }) => committed !== null && latest !== null && committed > latest);
   if (beyond.length > 0) {
     const message = `committed offset is past the log end in ${partitionsText(beyond)}: the topic was recreated or its log was truncated`;
@@ -110,8 +112,7 @@ export function assessGroupLag(group: ConsumerGroup, context: TimeLagInputs): Gr
   if (alive === null) return verdict('unknown', 'unknown', 'has no registered members and no recent commits', last);
   const unassigned = hasMembers(group) ? lagging.filter(({ owner }) => owner === null) : [];
   if (unassigned.length > 0) return verdict('warn', 'unclaimed', `no consumer is assigned to ${partitionsText(unassigned)}`);
-  const stallTimes = lagging.flatMap((partition) => stalledSince(partition, context) ?? []);
-  if (stallTimes.length > 0) return verdict('warn', 'stalled', 'has lag, but its offsets are not advancing', Math.min(...stallTimes));
+  if (stall !== null) return verdict(stall.status, stall.status === 'ok' ? 'keeps-up' : 'unknown', stall.message);
   const behind = timeLagMs(group, context);
   if (behind === null) return verdict('unknown', 'unknown', 'is consuming; not yet known whether it keeps up');
   if (behind < LAG_GRACE_MS) return verdict('ok', 'keeps-up', 'is keeping up');
@@ -139,15 +140,3 @@ export const countRecordsWithoutOffset = ({ partitions }: ConsumerGroup): number
 
 export const countExpiredUnreadRecords = (partitions: readonly GroupPartitionOffsets[]): number =>
   sumOf(partitions, ({ committed, earliest }) => Math.max(0, (earliest ?? 0) - (committed ?? Infinity)));
-
-/** Time since which the partition's committed offset has not advanced; null unless it and the oldest unconsumed record are both old. */
-function stalledSince(partition: GroupPartitionOffsets, context: TimeLagInputs): number | null {
-  const { now, earlier } = context;
-  const previous = earlier?.committed.get(partitionName(partition));
-  // Commit time shows progress only in ZooKeeper. Consumers recommit unchanged offsets to Kafka, so compare the offsets there.
-  const since =
-    partition.storage !== KAFKA_COMPONENT ? partition.committedAt : previous === partition.committed ? (earlier?.at ?? null) : null;
-  if (since === null || now - since < LAG_GRACE_MS) return null;
-  const age = oldestUnreadAge(partition, now, context.samples);
-  return age !== null && age >= LAG_GRACE_MS ? since : null;
-}

@@ -1,7 +1,7 @@
 // Stores snapshots of consumer lag on the local machine, so that a later run can tell whether the lag is growing.
 import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { journalDirOf } from '../../apply/journal.js';
+import { stateDirOf } from '../../apply/journal.js';
 import { lagExcludingMarkers } from '../../model/queries/consumer-lag.js';
 import { writeFileAtomically } from '../../util/atomic-write.js';
 import { partitionName } from '../../model/plan/replicas.js';
@@ -35,7 +35,7 @@ const isGroupLag = (value: unknown): value is GroupLag =>
 const isSnapshot = (value: unknown): value is Snapshot =>
   isObject(value) && typeof value['at'] === 'number' && isObject(value['groups']) && Object.values(value['groups']).every(isGroupLag);
 
-const fileOf = (cluster: string, env: NodeJS.ProcessEnv): string => join(dirname(journalDirOf(cluster, env)), 'groups.json');
+const fileOf = (cluster: string, env: NodeJS.ProcessEnv): string => join(stateDirOf(cluster, env), 'groups.json');
 
 /** Oldest first; empty if the file cannot be read. */
 export function readLagSnapshots(cluster: string, env: NodeJS.ProcessEnv): Snapshots {

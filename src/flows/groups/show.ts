@@ -1,7 +1,8 @@
 // groups show: offsets, lag and assigned consumer for each partition of a group. Read-only.
 import { lagOf } from '../../model/queries/consumer-lag.js';
 import type { TransactionSummary } from '../../model/queries/transactions.js';
-import { readGroupsWithOffsets } from '../../kafka/live.js';
+import { summarizeStalls } from '../../model/queries/stalls.js';
+import type { PartitionStall } from '../../model/stalls.js';
 import type { FetchedRecord } from '../../model/kafka-admin.js';
 import type { CommittedPartitionOffset, GroupMember, GroupPartitionOffsets } from '../../model/observed.js';
 import { withProgressMessage } from '../../run/phase.js';
@@ -10,9 +11,9 @@ import { withKafkaAdmin, type KafkaAdminContext } from '../../run/kafka-context.
 import { listOpenTransactions } from '../topics/transactions.js';
 import { findEarlierLagSnapshot, readLagSnapshots } from './lag-snapshots.js';
 import { requireGroup } from './lookup.js';
-import { partitionOwnerLookup } from './owners.js';
+import { partitionOwnerLookup } from '../../model/queries/partition-owners.js';
 import { summarizeGroup, type GroupSummary } from './summary.js';
-import { readTimeLagInputs } from './time.js';
+import { readGroupsWithTiming } from './read.js';
 
 export interface GroupPartitionDetails extends Omit<CommittedPartitionOffset, 'committedAt' | 'lag' | 'metadata'> {
   readonly committedAt: string | null;
@@ -41,18 +42,17 @@ export interface GroupShowOptions extends FlowOptions {
 /** Exits with 3 if a partition could not be read. @throws AppError USAGE for an unknown group */
 export const showGroup = (options: GroupShowOptions): Promise<Outcome<GroupDetails>> =>
   withKafkaAdmin(options, async (kafka) => {
-    const read = await withProgressMessage(options.sink, 'Querying brokers', () =>
-      readGroupsWithOffsets(kafka.admin, kafka.metadata, 'all'),
-    );
+    const read = await withProgressMessage(options.sink, 'Querying brokers', () => readGroupsWithTiming(kafka, options.env));
     const group = requireGroup(options.group, read);
-    const context = await readTimeLagInputs(kafka);
+    const context = read.timing;
     const earlier = findEarlierLagSnapshot(readLagSnapshots(kafka.cluster.name, options.env), group.name, context.now);
     const summary = summarizeGroup(group, { ...context, earlier });
     const ownersOf = partitionOwnerLookup(group.members ?? []);
     const places = [...group.partitions, ...group.left.map((entry) => ({ ...entry, earliest: null, latest: null }))]
       .map((entry) => partitionDetails(entry, ownersOf(entry)))
       .toSorted((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
-    const standsAt = summary.state === 'stalled' ? await stalledRecord(kafka, places, options) : null;
+    const stall = summarizeStalls(group.stalls ?? [], context.now)?.partitions[0];
+    const standsAt = summary.state === 'stalled' && stall !== undefined ? await stalledRecord(kafka, stall, options) : null;
     const isComplete = summary.partitionsUnread === 0;
     const transactions = await listOpenTransactions(kafka, group.partitions, options.sink);
     const result = { ...summary, consumers: group.members ?? [], places, standsAt, transactions };
@@ -81,14 +81,10 @@ const FETCH_BYTES = 1 << 16;
 
 async function stalledRecord(
   { admin }: KafkaAdminContext,
-  places: readonly GroupPartitionDetails[],
+  { topic, partition, offset }: PartitionStall,
   { lineOf }: GroupShowOptions,
 ): Promise<GroupDetails['standsAt']> {
-  const entry = places.find(({ lag }) => (lag ?? 0) > 0);
-  if (entry === undefined) return null;
-  const { topic, partition } = entry;
-  const from = Math.max(entry.committed ?? 0, entry.first ?? 0);
-  const record = await admin.fetch({ topic, partition }, from, FETCH_BYTES).then(
+  const record = await admin.fetch({ topic, partition }, offset, FETCH_BYTES).then(
     ({ records: [first] }) => first,
     () => undefined,
   );

@@ -2,7 +2,9 @@ import { lagOf } from '../../model/queries/consumer-lag.js';
 import { lastOffsetCommitTime } from '../../model/queries/group-activity.js';
 import type { ConsumerGroupType } from '../../model/groups.js';
 import type { ComponentName } from '../../model/cluster.js';
-import type { GroupsWithOffsets } from '../../kafka/live.js';
+import { summarizeStalls } from '../../model/queries/stalls.js';
+import type { StallCause } from '../../model/stalls.js';
+import { stallRemedy, type GroupsWithOffsets } from '../../kafka/live.js';
 import {
   timeLagMs,
   assessGroupLag,
@@ -42,22 +44,25 @@ export interface GroupSummary extends Omit<GroupLagVerdict, 'since'> {
   readonly committedAt: string | null;
   /** Time since which the offsets have not advanced; null if they are advancing or the time is unknown. */
   readonly since: string | null;
+  /** Only in the state `stalled`: its cause, and the remedy that `verify` prints. */
+  readonly stall?: { readonly cause: StallCause['kind']; readonly fix: string };
   /** Deleted topics for which the group still has offsets. */
   readonly goneTopics: readonly string[];
 }
 
 export function summarizeGroup(group: ObservedGroup, context: TimeLagInputs): GroupSummary {
-  const { name, members, partitions, left } = group;
+  const { name, members, partitions, left, stalls = [] } = group;
   const { since, ...verdict } = assessGroupLag(group, context);
   const withOffset = partitions.filter(({ committed }) => committed !== null);
   const lags = withOffset.flatMap((partition) => lagOf(partition) ?? []);
   const last = lastOffsetCommitTime(group, context.now);
+  const cause = verdict.state === 'stalled' ? summarizeStalls(stalls, context.now)?.cause : undefined;
   return {
     name,
     type: group.type ?? null,
     ...verdict,
     members: members?.length ?? null,
-    topics: topicsOf(partitions),
+    topics: topicsOf([...partitions, ...stalls]),
     lag: lags.length === 0 ? null : sum(lags),
     partitionsUnread: partitions.filter(({ reason }) => reason !== '').length,
     unreadReasons: [...new Set(partitions.flatMap(({ reason }) => (reason === '' ? [] : [reason])))],
@@ -69,6 +74,7 @@ export function summarizeGroup(group: ObservedGroup, context: TimeLagInputs): Gr
     storage: withOffset.some(({ storage }) => storage === 'kafka') ? 'kafka' : (withOffset[0]?.storage ?? null),
     committedAt: isoOf(last),
     since: isoOf(since),
+    ...(cause !== undefined && { stall: { cause: cause.kind, fix: stallRemedy(group, cause).fix } }),
     goneTopics: topicsOf(left),
   };
 }

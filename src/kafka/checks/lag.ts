@@ -6,10 +6,12 @@ import type { ConsumerGroup, GroupPartitionOffsets } from '../../model/observed.
 import { componentUsers } from '../../model/queries/users.js';
 import { lagExcludingMarkers, lagOf, withoutConsoleGroups } from '../../model/queries/consumer-lag.js';
 import { hasMembers, isGroupActive } from '../../model/queries/group-activity.js';
+import { DEFAULT_STALLED_SECONDS, summarizeStalls, type StallVerdict } from '../../model/queries/stalls.js';
+import { stallRemedy } from '../live/stalls/remedy.js';
 import { groupNameArgs } from '../live/consumer-groups.js';
 import { consumerGroupsSource } from '../live/sources.js';
 import { featureResourcesOf } from '../../model/feature-resources.js';
-import { sumOf } from '../../util/collections.js';
+import { groupBy, sumOf } from '../../util/collections.js';
 
 export const kafkaLag = check({
   id: 'kafka.lag',
@@ -17,10 +19,12 @@ export const kafkaLag = check({
   needs: { groups: consumerGroupsSource },
   of: 'kafka',
   subject: 'applications',
-  limits: { warnRecords: 100_000 },
+  limits: { warnRecords: 100_000, stalledSeconds: DEFAULT_STALLED_SECONDS },
   explain:
     'Compares the committed offset of each partition with its end offset, wherever the group stores its offsets. It is a warning when ' +
-    'a partition has unread records but no assigned consumer, or when the lag of a group in one topic exceeds warnRecords. A ' +
+    'a partition has unread records but no assigned consumer, or when the lag of a group in one topic exceeds warnRecords. ' +
+    'However small the lag, it is also a warning when a running consumer has left a record uncommitted for stalledSeconds without ' +
+    'advancing, when the group is in a rebalancing loop, or when it waits for a transaction that kafka.transactions reports. A ' +
     'committed offset below the log start offset is critical while the group has active consumers, because retention has deleted ' +
     'records that they did not read. Consumers commit periodically (on Kafka 0.8, once a minute by default), so some lag is normal. ' +
     'Groups named console-consumer-NUMBER are skipped, as are Kafka 0.8 groups that commit offsets without registering; "fams-ops ' +
@@ -29,11 +33,18 @@ export const kafkaLag = check({
     'not a warning. On a standby, inactive groups of mirrored topics are left to mirror.groups.',
   judge: ({ groups: { groups, missing, now } }, resolved, _placed, limits) => {
     const owned = new Set(componentUsers(resolved).flatMap(({ ownedGroups = [] }) => ownedGroups));
-    const copies = new Set<string | undefined>(featureResourcesOf(resolved).unconsumedTopics);
+    const copies = new Set(featureResourcesOf(resolved).unconsumedTopics);
     const findings = withoutConsoleGroups(groups).flatMap((group) => {
       const state = { active: isGroupActive(group, now), isOwned: owned.has(group.name) };
-      const own = partitionsByTopic(group).filter(([first]) => state.active === true || state.isOwned || !copies.has(first?.topic));
-      return own.map((partitions) => judgeTopic(group, state, partitions, limits.warnRecords));
+      const offsets = groupBy(group.partitions.filter(mayHaveOffset), ({ topic }) => topic);
+      // connect.tasks reports a stalled sink, and knows its commit interval.
+      const stalls = groupBy(state.isOwned ? [] : (group.stalls ?? []), ({ topic }) => topic);
+      return [...new Set([...offsets.keys(), ...stalls.keys()])]
+        .filter((topic) => state.active === true || state.isOwned || !copies.has(topic))
+        .map((topic) => {
+          const stall = summarizeStalls(stalls.get(topic) ?? [], now);
+          return judgeTopic(group, { ...state, topic, stall }, offsets.get(topic) ?? [], limits.warnRecords);
+        });
     });
     if (missing.length > 0)
       return [...findings, unknown(CLUSTER_FINDING_TARGET, missing.join(' '), 'See the kafka.leader and kafka.metadata checks.')];
@@ -41,16 +52,14 @@ export const kafkaLag = check({
   },
 });
 
-/** Groups the partitions by topic, omitting those that have no committed offset yet. */
-const partitionsByTopic = (group: ConsumerGroup): readonly (readonly GroupPartitionOffsets[])[] => {
-  const partitions = group.partitions.filter(({ committed, reason }) => committed !== null || reason !== '');
-  return [...new Set(partitions.map(({ topic }) => topic))].map((name) => partitions.filter(({ topic }) => topic === name));
-};
+const mayHaveOffset = ({ committed, reason }: GroupPartitionOffsets): boolean => committed !== null || reason !== '';
 
 const formatPartitions = (partitions: readonly GroupPartitionOffsets[]): string =>
   formatList(partitions.map(({ partition }) => String(partition)));
 
-interface GroupState {
+interface Subscription {
+  readonly topic: string;
+  readonly stall: StallVerdict | null;
   /** Whether the group has active consumers; null if unknown. */
   readonly active: boolean | null;
   /** Whether a sink connector of the inventory keeps its offsets in the group. */
@@ -59,12 +68,11 @@ interface GroupState {
 
 function judgeTopic(
   group: ConsumerGroup,
-  { active, isOwned }: GroupState,
+  { topic, stall, active, isOwned }: Subscription,
   partitions: readonly GroupPartitionOffsets[],
   limit: number,
 ): Finding {
   const name = escapeInvisibleChars(group.name);
-  const topic = partitions[0]?.topic ?? '';
   const target = `${name}/${topic}`;
   const deleteHint = isOwned
     ? remedy`The group belongs to a connector: see ${reads('fams-ops connectors')}.`
@@ -79,6 +87,10 @@ function judgeTopic(
     const fix = `Increase retention.ms or retention.bytes for ${topic} in the inventory, and let the consumers catch up.`;
     if (active === true) return crit(target, knownLag, message, fix);
     return warn(target, knownLag, `${message}; the group has no active consumers`, remedy`Start the consumers of ${name}. ${deleteHint}`);
+  }
+  if (stall?.status === 'warn') {
+    const isLagKnown = partitions.length > 0 && partitions.every((partition) => lagOf(partition) !== null);
+    return warn(target, isLagKnown ? total : null, stall.message, stallRemedy(group, stall.cause));
   }
   const unknownOffset = partitions.find(({ committed }) => committed === null);
   if (unknownOffset !== undefined)
@@ -100,11 +112,13 @@ function judgeTopic(
   if (unassigned.length > 0) {
     const problem = active === true ? 'no consumer is assigned to' : 'no active consumer for';
     const message = `${problem} ${pluralize(unassigned.length, 'partition')} (${formatPartitions(unassigned)}); the lag is ${pluralize(total, 'record')}`;
-    const fix = remedy`Start the consumers of ${name}, or try again in a minute if they are rebalancing. ${deleteHint}`;
+    const pollHint = group.type === undefined ? '' : ' A running consumer leaves the group when it exceeds max.poll.interval.ms.';
+    const fix = remedy`Start the consumers of ${name}, or try again in a minute if they are rebalancing.${pollHint} ${deleteHint}`;
     return warn(target, total, message, fix);
   }
   const message = `consumer lag is ${pluralize(total, 'record')}`;
-  if (total <= limit) return ok(target, total, message);
+  if (total <= limit && stall?.status === 'unknown') return unknown(target, stall.message, stallRemedy(group, stall.cause));
+  if (total <= limit) return ok(target, total, stall === null ? message : `${message}; ${stall.message}`);
   const fix = `Run this check again in a minute. If the lag is not falling, add consumers to ${name} (up to ${partitions.length} in total).`;
   return warn(target, total, message, fix);
 }

@@ -10,9 +10,7 @@ import type {
   ClusterMetadata,
   TopicState,
 } from '../../model/observed.js';
-import { partitionName } from '../../model/plan/replicas.js';
-import type { EvidenceReadContext } from '../../model/check.js';
-import { readClusterTime } from '../../model/checks/cluster-clock.js';
+import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { findOffsetsWithTxnMarkerLag } from './transactions.js';
 
 export interface GroupsWithOffsets extends Pick<ConsumerGroupList, 'missing'> {
@@ -25,7 +23,14 @@ export interface GroupsWithOffsets extends Pick<ConsumerGroupList, 'missing'> {
  * @param which see `KafkaAdmin.groups`. `all` also adds the partitions of a group's topics that have no committed offset.
  * @throws AppError if the groups cannot be read. A broker that does not respond only sets `reason` on its partitions.
  */
-export async function readGroupsWithOffsets(
+export const readGroupsWithOffsets = async (
+  admin: KafkaAdmin,
+  metadata: ClusterMetadata,
+  which: 'all' | 'registered',
+): Promise<GroupsWithOffsets> => markMarkerLag(admin, await readGroupsWithLogOffsets(admin, metadata, which));
+
+/** As `readGroupsWithOffsets`, without `onlyMarkersLeft`. */
+export async function readGroupsWithLogOffsets(
   admin: KafkaAdmin,
   { topics }: ClusterMetadata,
   which: 'all' | 'registered',
@@ -38,24 +43,37 @@ export async function readGroupsWithOffsets(
     topics.flatMap(({ name, partitions }) => partitions.map(({ partition }) => partitionName({ topic: name, partition }))),
   );
   const committed = groups.flatMap(({ partitions }) => partitions).filter((entry) => existing.has(partitionName(entry)));
-  const distinct = [...new Map(committed.map((entry) => [partitionName(entry), entry])).values()];
-  const [starts, ends] = await Promise.all([admin.listOffsets(distinct, 'first'), admin.listOffsets(distinct, 'end')]);
-  const withLogOffsets = (entry: CommittedPartitionOffset): GroupPartitionOffsets => {
-    const [start, end] = [starts.get(partitionName(entry)), ends.get(partitionName(entry))];
-    if (start?.ok === true && end?.ok === true) return { ...entry, earliest: start.value, latest: end.value };
-    const reason = [start, end].flatMap((result) => (result?.ok === false ? [result.reason] : []))[0] ?? 'its leader returned no result';
-    return { ...entry, earliest: null, latest: null, reason: entry.reason || reason };
-  };
+  const withLogOffsets = await readLogOffsets(admin, committed);
   const compared = groups.map(({ partitions, ...group }) => ({
     ...group,
     partitions: partitions.filter((entry) => existing.has(partitionName(entry))).map(withLogOffsets),
     left: partitions.filter((entry) => !existing.has(partitionName(entry))),
   }));
-  const allPartitions = compared.flatMap(({ partitions }) => partitions);
+  return { groups: compared, missing };
+}
+
+/** @returns a function that adds the log start and end offsets to any of these entries */
+export async function readLogOffsets(
+  admin: KafkaAdmin,
+  entries: readonly PartitionId[],
+): Promise<(entry: CommittedPartitionOffset) => GroupPartitionOffsets> {
+  const distinct = [...new Map(entries.map((entry) => [partitionName(entry), entry])).values()];
+  const [starts, ends] = await Promise.all([admin.listOffsets(distinct, 'first'), admin.listOffsets(distinct, 'end')]);
+  return (entry) => {
+    const [start, end] = [starts.get(partitionName(entry)), ends.get(partitionName(entry))];
+    if (start?.ok === true && end?.ok === true) return { ...entry, earliest: start.value, latest: end.value };
+    const reason = [start, end].flatMap((result) => (result?.ok === false ? [result.reason] : []))[0] ?? 'its leader returned no result';
+    return { ...entry, earliest: null, latest: null, reason: entry.reason || reason };
+  };
+}
+
+/** Sets `onlyMarkersLeft`. */
+export async function markMarkerLag(admin: KafkaAdmin, { groups, missing }: GroupsWithOffsets): Promise<GroupsWithOffsets> {
+  const allPartitions = groups.flatMap(({ partitions }) => partitions);
   const markersFrom = await findOffsetsWithTxnMarkerLag(admin, allPartitions);
   const withMarkers = (entry: GroupPartitionOffsets): GroupPartitionOffsets =>
     (entry.committed ?? -1) >= (markersFrom.get(partitionName(entry)) ?? Infinity) ? { ...entry, onlyMarkersLeft: true } : entry;
-  return { groups: compared.map((group) => ({ ...group, partitions: group.partitions.map(withMarkers) })), missing };
+  return { groups: groups.map((group) => ({ ...group, partitions: group.partitions.map(withMarkers) })), missing };
 }
 
 /** Commit metadata is application data. Only backups need it, and it must not reach reports or diagnostic archives. */
@@ -67,12 +85,21 @@ const withoutCommitMetadata = (group: GroupWithOffsets): GroupWithOffsets => ({
   }),
 });
 
+export const withoutOffset = (id: PartitionId): CommittedPartitionOffset => ({
+  ...id,
+  owner: null,
+  committed: null,
+  committedAt: null,
+  storage: null,
+  reason: '',
+});
+
 function withAllPartitions(group: GroupWithOffsets, topics: ReadonlyMap<string, TopicState>): GroupWithOffsets {
   const known = new Set(group.partitions.map(partitionName));
   const others = [...new Set(group.partitions.map(({ topic }) => topic))]
     .flatMap((topic) => (topics.get(topic)?.partitions ?? []).map(({ partition }) => ({ topic, partition })))
     .filter((entry) => !known.has(partitionName(entry)))
-    .map((entry): CommittedPartitionOffset => ({ ...entry, owner: null, committed: null, committedAt: null, storage: null, reason: '' }));
+    .map(withoutOffset);
   return { ...group, partitions: [...group.partitions, ...others] };
 }
 
@@ -80,15 +107,6 @@ export interface ConsumerGroupsSnapshot extends Pick<ConsumerGroupList, 'missing
   readonly groups: readonly ConsumerGroup[];
   /** Current time by the median of the hosts' clocks, in epoch ms. */
   readonly now: number;
-}
-
-export async function readConsumerGroupsSnapshot(
-  admin: KafkaAdmin,
-  metadata: ClusterMetadata,
-  context: EvidenceReadContext,
-): Promise<ConsumerGroupsSnapshot> {
-  const read = await readGroupsWithOffsets(admin, metadata, 'registered');
-  return { ...read, now: await readClusterTime(context) };
 }
 
 /** A group name as the last argument of a printed command. The `groups` commands accept the escaped form of invisible characters. */

@@ -5,7 +5,10 @@ import type { CredentialsAndAcls } from '../../model/acls.js';
 import type { HostEvidenceSource, EvidenceReadContext } from '../../model/check.js';
 import { instanceOnHost, placedInstancesOf, KAFKA_COMPONENT, desiredBrokerRegistration } from '../../model/queries/instances.js';
 import { consoleRoundTrip, createProbeSender } from './generations.js';
-import { readConsumerGroupsSnapshot, type ConsumerGroupsSnapshot } from './consumer-groups.js';
+import { readClusterTime } from '../../model/checks/cluster-clock.js';
+import type { ConsumerGroupsSnapshot } from './consumer-groups.js';
+import { readOffsetSamples } from './offset-samples.js';
+import { readGroupsWithStalls } from './stalls/read.js';
 import { readOpenTransactionsReport, type OpenTransactionsReport } from './transactions.js';
 import { readLogCleanerState } from './log-cleaner.js';
 import { probeAdvertisedListeners } from './advertised-listeners.js';
@@ -166,9 +169,11 @@ export const consumerGroupsSource = defineClusterDataSource<ConsumerGroupsSnapsh
   fix: QUORUM_FIX,
   deadlineMs: METADATA_MS + GROUPS_MS,
   read: async (context) => {
-    const { resolved, live, createAdmin } = context;
-    const current = await context.once(metadata);
-    return readConsumerGroupsSnapshot(createAdmin(resolved, live, METADATA_ATTEMPT_MS, current), current, context);
+    const { resolved, live, createAdmin, stateDir } = context;
+    const [current, now] = await Promise.all([context.once(metadata), readClusterTime(context)]);
+    const admin = createAdmin(resolved, live, METADATA_ATTEMPT_MS, current);
+    const readSamples = () => readOffsetSamples(resolved, live, '2 hours');
+    return { ...(await readGroupsWithStalls({ admin, resolved, metadata: current, now, readSamples, stateDir }, 'registered')), now };
   },
 });
 

@@ -4,9 +4,8 @@ import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { ClusterMetadata, GroupPartitionOffsets, TopicPartitionOffset, ReadResult } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import type { EvidenceReadContext } from '../../model/check.js';
-import type { OpenTransactions } from '../../model/transactions.js';
+import type { OpenTransactions, TransactionAdmin } from '../../model/transactions.js';
 import { readClusterTime } from '../../model/checks/cluster-clock.js';
-import { readRange } from '../../model/read-range.js';
 
 export interface OpenTransactionsReport extends Pick<OpenTransactions, 'unread'> {
   readonly open: readonly TransactionSummary[];
@@ -32,7 +31,7 @@ export const readFetchableEndOffsets = (
 ): Promise<ReadonlyMap<string, ReadResult<number>>> =>
   admin.transactions?.stableOffsets(partitions) ?? admin.listOffsets(partitions, 'end');
 
-type LogReader = Pick<KafkaAdmin, 'fetch' | 'transactions'>;
+type LogReader = Pick<KafkaAdmin, 'fetch'> & { readonly transactions: TransactionAdmin | null };
 
 /** The first fetch can be small: a broker returns at least one batch, and that batch usually has a record. */
 const FIRST_FETCH_BYTES = 4096;
@@ -68,7 +67,7 @@ export async function findOffsetsWithTxnMarkerLag(
     for (let log = queue.pop(); log !== undefined; log = queue.pop()) {
       let end = log.offset + 1;
       for (const position of [...log.positions].toSorted((a, b) => b - a)) {
-        if (await hasRecords(admin, log, position, end).catch(() => true)) break;
+        if ((await findNextRecord(admin, log, position, end)) !== null) break;
         lowest.set(partitionName(log), position);
         end = position;
       }
@@ -78,11 +77,24 @@ export async function findOffsetsWithTxnMarkerLag(
   return lowest;
 }
 
-/** Throws at an open transaction, whose records may still be committed. */
-async function hasRecords(admin: LogReader, partition: PartitionId, from: number, to: number): Promise<boolean> {
-  let fetches = 0;
-  const fetch = (at: number) => admin.fetch(partition, at, fetches++ === 0 ? FIRST_FETCH_BYTES : FETCH_BYTES);
-  for await (const { records, unreadable, next } of readRange({ name: partitionName(partition), from, to, fetch }))
-    if (unreadable.length > 0 || records.some(({ offset }) => offset < to) || (fetches === MAX_FETCHES && next < to)) return true;
-  return false;
+export interface NextRecord {
+  readonly offset: number;
+  /** Null if the record has no timestamp or was not read. */
+  readonly time: number | null;
+  /** Whether the offset is at or beyond the last stable offset, where a read_committed consumer waits. */
+  readonly isUnstable: boolean;
+}
+
+/** Skips transaction markers and aborted records; null if the range has nothing else. An unreadable offset counts as a record. */
+export async function findNextRecord(admin: LogReader, partition: PartitionId, from: number, to: number): Promise<NextRecord | null> {
+  let offset = from;
+  for (let fetches = 0; offset < to && fetches < MAX_FETCHES; fetches += 1) {
+    const fetched = await admin.fetch(partition, offset, fetches === 0 ? FIRST_FETCH_BYTES : FETCH_BYTES).catch(() => null);
+    if (fetched === null || fetched.unreadable.length > 0) break;
+    const [record] = fetched.records;
+    if (record !== undefined) return record.offset < to ? { offset: record.offset, time: record.time, isUnstable: false } : null;
+    if (fetched.next <= offset) return { offset, time: null, isUnstable: fetched.end <= offset };
+    offset = fetched.next;
+  }
+  return offset < to ? { offset, time: null, isUnstable: false } : null;
 }

@@ -12,6 +12,12 @@ export const summarizeTransaction = ({ startedAt, ...transaction }: OpenTransact
   openMs: startedAt === null ? null : Math.max(0, now - startedAt),
 });
 
+/** Kafka's default transaction.timeout.ms. */
+export const DEFAULT_OPEN_SECONDS = 60;
+
+/** A transaction without a known start, such as a hanging one, is overdue at any age. */
+export const isOverdue = ({ openMs }: TransactionSummary, limitSeconds: number): boolean => openMs === null || openMs > limitSeconds * 1000;
+
 export const transactionName = ({ transactionalId, producerId }: TransactionSummary): string =>
   transactionalId === null ? `transaction of producer ${producerId}` : `transaction ${escapeInvisibleChars(transactionalId)}`;
 

@@ -1,12 +1,12 @@
 import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { formatOpenTransactions } from '../../model/queries/transactions.js';
 import { componentSpecOf } from '../../registry/specs.js';
-import { partitionOwnerLookup } from '../../flows/groups/owners.js';
+import { partitionOwnerLookup } from '../../model/queries/partition-owners.js';
 import type { GroupDetails } from '../../flows/groups/show.js';
 import { pluralize, escapeInvisibleChars } from '../../util/text.js';
 import type { GroupMember } from '../../model/observed.js';
 import { formatTable } from '../terminal/table.js';
-import { consumerLagNotes, lagText, groupStateText } from '../groups.js';
+import { consumerLagNotes, lagText, groupStateText, stallNotes } from '../groups.js';
 import { localTimeText } from './times.js';
 
 const HEAD = ['TOPIC', 'PARTITION', 'COMMITTED', 'START', 'END', 'LAG', 'LAST COMMIT', 'CONSUMER'];
@@ -39,6 +39,7 @@ export function formatGroupDetails(group: GroupDetails): string {
     ...(rows.length === 0 ? [] : ['', formatTable([HEAD, ...rows])]),
     ...reasons.map((reason) => `Could not read some partitions: ${reason}`),
     ...(idle.length === 0 ? [] : [`Consumers with no assigned partition: ${idle.map(memberText).join(', ')}`]),
+    ...stallNotes(group),
     ...consumerLagNotes(group),
     ...formatOpenTransactions(group.transactions),
     ...(standsAt === null ? [] : ['', `The group is stalled at this record of ${standsAt.topic}:`, standsAt.record]),

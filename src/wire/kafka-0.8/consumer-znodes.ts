@@ -55,9 +55,9 @@ export async function readZooKeeperConsumerGroups(
 const HOST_IN_ID = /^(.+)-\d{13}-[0-9a-f]{1,8}$/;
 
 async function readMember(znodes: ZNodeReader, group: string, id: string): Promise<GroupMember> {
-  const topics = await znodes.value(`/${group}/ids/${id}`, parseSubscription);
+  const znode = await znodes.timestamped(`/${group}/ids/${id}`, parseSubscription);
   const host = id.startsWith(`${group}_`) ? (HOST_IN_ID.exec(id.slice(group.length + 1))?.[1] ?? null) : null;
-  return { id, host, topics };
+  return { id, host, topics: znode?.value ?? null, ...(znode !== null && { joinedAt: znode.createdAt }) };
 }
 
 /** Returns null for a pattern subscription, or for data not written by a 0.8 consumer. */

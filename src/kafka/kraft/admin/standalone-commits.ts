@@ -3,17 +3,16 @@
 import { OFFSETS_TOPIC } from '../../../model/queries/internal-topics.js';
 import type { FetchedRecord, KafkaAdmin } from '../../../model/kafka-admin.js';
 import type { GroupWithOffsets } from '../../../model/observed.js';
-import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
+import { partitionName } from '../../../model/plan/replicas.js';
 import { ByteReader } from '../../../wire/bytes.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 import type { AdminContext } from './connections.js';
 import { fetchRecords, readOffsets } from './records.js';
-import { readRange } from '../../../model/read-range.js';
+import { offsetsPartitionOf, readOffsetsLog, type OffsetsLog } from '../../live/offsets-log.js';
 import { groupBy } from '../../../util/collections.js';
 
 /** Offsets to read in each pass backwards through __consumer_offsets. This limits the cost to about 300 kB per partition. */
 const WINDOWS = [200, 2800];
-const FETCH_BYTES = 1 << 20;
 /** A commit older than this is not evidence of a running consumer. */
 const MAX_COMMIT_AGE_MS = 3_600_000;
 /** Enough commit timestamps to tell a consumer's periodic commits from manual ones. */
@@ -21,13 +20,6 @@ const MAX_COMMIT_TIMES = 4;
 /** Commits less than this far apart count as one, because some clients commit each partition separately. */
 const MIN_COMMIT_GAP_MS = 1000;
 const LAST_OFFSET_COMMIT_TYPE = 1;
-
-/** The partition of `__consumer_offsets` that holds a group: Java's `String.hashCode`, then Kafka's `Utils.abs`. */
-export function offsetsPartitionOf(group: string, partitions: number): number {
-  let hash = 0;
-  for (let i = 0; i < group.length; i += 1) hash = (Math.imul(hash, 31) + group.charCodeAt(i)) | 0;
-  return (hash === -(2 ** 31) ? 0 : Math.abs(hash)) % partitions;
-}
 
 /** A share group has no offset commits. */
 const mayBeStandalone = ({ type, members, partitions }: GroupWithOffsets): boolean =>
@@ -60,11 +52,6 @@ export async function addEmptyGroupCommitTimes(
   return [...groups.filter((group) => !mayBeStandalone(group)), ...searched.flat()];
 }
 
-interface Log extends PartitionId {
-  readonly first: number;
-  readonly end: number;
-}
-
 interface CommitHistory {
   readonly times: number[];
   /** The latest commit by partition name. */
@@ -76,7 +63,7 @@ interface CommitHistory {
 /** Searches one partition backwards. @throws Error if it cannot be read */
 export async function searchOffsetCommits(
   fetch: KafkaAdmin['fetch'],
-  log: Log,
+  log: OffsetsLog,
   groups: readonly GroupWithOffsets[],
 ): Promise<readonly GroupWithOffsets[]> {
   const histories = new Map(
@@ -88,7 +75,7 @@ export async function searchOffsetCommits(
   for (const size of WINDOWS) {
     const to = from;
     from = Math.max(log.first, to - size);
-    for (const record of (await readRecords(fetch, log, from, to)).toReversed()) {
+    for (const record of (await readOffsetsLog(fetch, log, from, to)).toReversed()) {
       oldest = Math.min(oldest, record.time ?? Infinity);
       addToHistory(record, histories);
     }
@@ -103,20 +90,6 @@ export async function searchOffsetCommits(
       standalone: { times: history.times, searchedFrom: history.hadMembers || from === log.first ? 0 : oldest },
     };
   });
-}
-
-async function readRecords(fetch: KafkaAdmin['fetch'], log: Log, from: number, to: number): Promise<readonly FetchedRecord[]> {
-  const parts: (readonly FetchedRecord[])[] = [];
-  for await (const { records, unreadable } of readRange({
-    name: partitionName(log),
-    from,
-    to,
-    fetch: (at) => fetch(log, at, FETCH_BYTES),
-  })) {
-    if (unreadable[0] !== undefined) throw new Error(unreadable[0].reason);
-    parts.push(records.filter(({ offset }) => offset < to));
-  }
-  return parts.flat();
 }
 
 /** Adds a record from __consumer_offsets to its group's commit history. Records must be passed newest first. */

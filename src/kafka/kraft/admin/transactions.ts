@@ -1,21 +1,23 @@
 // Open transactions. Partition leaders know which producers have one; the transaction coordinators know its id and start time.
+import type { KafkaAdmin } from '../../../model/kafka-admin.js';
 import type { ClusterMetadata, TopicPartitionOffset, ReadResult } from '../../../model/observed.js';
 import { groupByTopic, partitionName, type PartitionId } from '../../../model/plan/replicas.js';
-import type { OpenTransaction, OpenTransactions, TransactionAdmin } from '../../../model/transactions.js';
+import type { OpenTransaction, OpenTransactions } from '../../../model/transactions.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import type { LeaderRouter } from '../../live/leader-router.js';
 import { throwOnErrorCode, leaderFailure } from './error-codes.js';
 import { withBroker, type AdminContext } from './connections.js';
-import { findTransactionMarkers, readOffsets } from './records.js';
+import { fetchRecords, findTransactionMarkers, readOffsets } from './records.js';
 import { arrayField, numberField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
 const TRANSACTIONS_TOPIC = '__transaction_state';
 
-export const transactionAdmin = (leaders: LeaderRouter, context: AdminContext): TransactionAdmin => ({
+export const transactionAdmin = (leaders: LeaderRouter, context: AdminContext): KafkaAdmin['transactions'] => ({
   open: (partitions) => readOpenTransactions(leaders, context, partitions),
   stableOffsets: (partitions) => readOffsets(leaders, context, partitions, 'stable'),
   markersAt: (offsets) => findTransactionMarkers(leaders, context, offsets),
+  fetchUncommitted: (partition, from, maxBytes) => fetchRecords(leaders, context, partition, from, maxBytes, 'read_uncommitted'),
 });
 
 /** The first offset of a producer's open transaction in one partition. */

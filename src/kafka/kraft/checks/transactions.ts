@@ -1,5 +1,7 @@
 import {
+  DEFAULT_OPEN_SECONDS,
   describeBlockingTransaction,
+  isOverdue,
   formatSecondsOrMinutes,
   transactionName,
   type TransactionSummary,
@@ -20,7 +22,7 @@ export const kafkaTransactions = check({
   needs: { transactions: openTransactionsSource },
   of: 'kafka',
   subject: 'applications',
-  limits: { warnSeconds: 60 },
+  limits: { warnSeconds: DEFAULT_OPEN_SECONDS },
   explain:
     'A consumer with isolation.level=read_committed cannot read past the first record of an open transaction, whoever wrote the records ' +
     "after it. A transaction that has been open for more than warnSeconds is a warning; the default is Kafka's default " +
@@ -29,7 +31,7 @@ export const kafkaTransactions = check({
     'discards its records.',
   judge: ({ transactions: { open, unread } }, resolved, brokers, limits) => {
     const findings = open
-      .filter(({ openMs }) => openMs === null || openMs > limits.warnSeconds * 1000)
+      .filter((transaction) => isOverdue(transaction, limits.warnSeconds))
       .flatMap((transaction) => judgeTransaction(transaction, resolved, brokers));
     const [first] = unread;
     if (first !== undefined) {
@@ -60,7 +62,7 @@ function judgeTransaction(
   const seconds = openMs === null ? null : Math.floor(openMs / 1000);
   if (state === 'hanging')
     return partitions.map((start) => {
-      const fix = remedy`It will never time out. Abort it ${abortHangingTransactionCommand(resolved, brokers, start)}.`;
+      const fix = remedy`It will never time out. An abort discards its uncommitted records in this partition, and no others. Abort it ${abortHangingTransactionCommand(resolved, brokers, start)}.`;
       return warn(partitionName(start), null, `the ${target} ${describeBlockingTransaction({ ...transaction, partitions: [start] })}`, fix);
     });
   if (transactionalId === null) return [unknown(target, `${message}; its coordinator did not respond`, SEE_LEADERS)];

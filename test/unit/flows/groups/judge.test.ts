@@ -50,6 +50,11 @@ const standalone = (members: readonly [] | null, commits: readonly number[], sea
   standalone: { times: commits.map(ago), searchedFrom: ago(searched) },
 });
 
+const stalled: ConsumerGroup = {
+  ...group({ committed: 180, latest: 200 }),
+  stalls: [{ topic: 't', partition: 0, offset: 180, since: ago(28), cause: { kind: 'consumer' } }],
+};
+
 describe.each([
   ['has no lag', group({}), withoutSamples, 'ok keeps-up'],
   ['lags only by the newest record', group({ committed: 199, latest: 200 }), withSamples, 'ok keeps-up'],
@@ -60,12 +65,7 @@ describe.each([
     withSamples,
     'ok keeps-up',
   ],
-  [
-    'has an old commit and old records to consume',
-    group({ committed: 180, latest: 200, committedAt: ago(28) }),
-    withSamples,
-    'warn stalled',
-  ],
+  ['has a stalled partition', stalled, withSamples, 'warn stalled'],
   [
     'has an old commit and records of unknown age to consume',
     group({ committed: 180, latest: 200, committedAt: ago(28) }),
@@ -75,12 +75,6 @@ describe.each([
   ['is consuming old records, with no earlier snapshot', group({ committed: 180, latest: 200 }), withSamples, 'unknown unknown'],
   ['has a growing time lag', group({ committed: 180, latest: 200 }), withSnapshot(10, 15, 175), 'warn slow'],
   ['has a shrinking time lag', group({ committed: 180, latest: 200 }), withSnapshot(10, 25, 165), 'ok keeps-up'],
-  [
-    'keeps committing the same offset to Kafka',
-    group({ committed: 180, latest: 200, storage: 'kafka' }),
-    withSnapshot(10, 10, 180),
-    'warn stalled',
-  ],
   ['has not claimed a partition', group({ committed: 99, owner: null }), withSamples, 'warn unclaimed'],
   ['has lag but no consumers', group({ committed: 99, owner: null }, []), withoutSamples, 'warn stopped'],
   ['has no consumers and no lag', group({ owner: null }, []), withoutSamples, 'ok not-running'],
@@ -130,7 +124,7 @@ describe.each([
 });
 
 it('reports when the group stalled and how many records it lost', () => {
-  expect(assessGroupLag(group({ committed: 180, latest: 200, committedAt: ago(28) }), withSamples).since).toBe(ago(28));
+  expect(assessGroupLag(stalled, withSamples).since).toBe(ago(28));
   expect(assessGroupLag(group({ committed: 3 }), withSamples).message).toBe('7 records deleted before being consumed');
 });
 

@@ -1,7 +1,7 @@
 // Lookup of a group, its topic, and the member that owns a partition.
 import { expect, it } from 'vitest';
 import { requireGroup, resolveGroupTopic } from '../../../../src/flows/groups/lookup.js';
-import { partitionOwnerLookup } from '../../../../src/flows/groups/owners.js';
+import { partitionOwnerLookup } from '../../../../src/model/queries/partition-owners.js';
 import type { ObservedGroup } from '../../../../src/flows/groups/summary.js';
 import { consumer } from '../../../support/fixtures/evidence-parts.js';
 

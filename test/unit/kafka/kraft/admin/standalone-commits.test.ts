@@ -1,7 +1,8 @@
 // Commit times of groups without members, from the records of __consumer_offsets.
 import { expect, it } from 'vitest';
 import { toCommittedPartition } from '../../../../../src/kafka/kraft/admin/group-offsets.js';
-import { offsetsPartitionOf, searchOffsetCommits } from '../../../../../src/kafka/kraft/admin/standalone-commits.js';
+import { offsetsPartitionOf } from '../../../../../src/kafka/live/offsets-log.js';
+import { searchOffsetCommits } from '../../../../../src/kafka/kraft/admin/standalone-commits.js';
 import type { FetchedRecord } from '../../../../../src/model/kafka-admin.js';
 import type { GroupWithOffsets } from '../../../../../src/model/observed.js';
 import { ByteWriter } from '../../../../../src/wire/bytes.js';

@@ -1,4 +1,4 @@
-import type { CommittedPartitionOffset, GroupMember } from '../../model/observed.js';
+import type { CommittedPartitionOffset, GroupMember } from '../observed.js';
 
 /** Kafka 4 reports the owner as a member id; Kafka 0.8 as a consumer thread id, `<member id>-<number>`. */
 export function partitionOwnerLookup(
