@@ -8,6 +8,7 @@ import type { HostName } from '../model/cluster.js';
 import type { ServiceFacts } from '../model/facts.js';
 import type { StreamingJobState } from '../model/streaming.js';
 import { orphanedServices, type OrphanedService } from '../plan/orphans.js';
+import { failureCauseOf } from '../plan/repair/damage.js';
 import { withConnections } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import { observeCluster, type ClusterObservation } from '../run/observe.js';
@@ -29,7 +30,7 @@ export interface ServiceStatus {
   /** Mechanism that starts the service after a reboot; null if there is none. */
   readonly bootedBy: ServiceFacts['bootedBy'];
   readonly restarts: number;
-  /** Explains a `failed`, `starting` or `unknown` state. */
+  /** Explains a `failed`, `starting` or `unknown` state, names damaged files, or says why the service was last restarted. */
   readonly reason: string | null;
 }
 
@@ -54,7 +55,8 @@ export async function status(options: FlowOptions): Promise<Outcome<StatusResult
   return withConnections(cluster, options, async (connections) => {
     const observed = await withProgressMessage(options.sink, 'Inspecting hosts', () => observeCluster(cluster, connections, null, options));
     const { facts, factErrors, resolved } = observed;
-    const services = resolved.placed.map(({ instance }): ServiceStatus => {
+    const services = resolved.placed.map((placed): ServiceStatus => {
+      const { instance } = placed;
       const { host, component } = instance;
       const service = facts.get(host.name)?.services[component];
       const id = instance.idSource === 'assumed' ? null : instance.id;
@@ -63,8 +65,8 @@ export async function status(options: FlowOptions): Promise<Outcome<StatusResult
         const reason = factErrors.get(host.name)?.message ?? 'not queried';
         return { ...head, state: 'unknown', pid: null, startedAt: null, supervisor: null, bootedBy: null, restarts: 0, reason };
       }
-      const { state, pid, startedAt, restarts, failure } = service;
-      return { ...head, state, pid, startedAt, ...supervisionOf(service), restarts, reason: failure };
+      const { state, pid, startedAt, restarts } = service;
+      return { ...head, state, pid, startedAt, ...supervisionOf(service), restarts, reason: failureCauseOf(placed, facts.get(host.name)) };
     });
     const orphans = orphanedServices(resolved, facts).map((orphan) => orphanStatus(orphan, facts));
     const job = jobOf(HOT_LIST_JOB, observed);

@@ -13,7 +13,7 @@ export {
   SUPPORTED_VERSIONS_HINT,
 } from './generations.js';
 export { advertisedClientEndpoints, certificateBootstrapServers, INTERNAL_LISTENER } from './kraft/config/listeners.js';
-export { findDamagedKraftFiles, quorumStatePath } from './kraft/damaged-files.js';
+export { findDamagedKraftFiles, hasForeignMetaProperties, quorumStatePath, type RepairMethod } from './kraft/damaged-files.js';
 export { formerHostnames } from './kraft/quorum/replaced-hosts.js';
 export { deployedVersions, featureFloorPath } from './kraft/releases/feature-floor.js';
 export {

@@ -1,5 +1,6 @@
 // Facts: the observed state of a host, gathered by one script in each run. They are immutable and never contain desired state.
 import type { ComponentName, HostName } from './cluster.js';
+import type { DataDirScan } from './damage.js';
 
 /** Omits hosts whose facts could not be gathered. */
 export type FactsByHost = ReadonlyMap<HostName, HostFacts>;
@@ -24,6 +25,8 @@ export interface HostFactsRequest {
   readonly logs?: Readonly<Partial<Record<ComponentName, string>>>;
   /** Path prefix of the files to count, by data directory: `version-2/snapshot.` */
   readonly counted?: Readonly<Record<string, string>>;
+  /** Data directories to search for damaged files. */
+  readonly scanned?: readonly { readonly dir: string; readonly component: ComponentName }[];
   /** Secret files, for which only owner, mode and hash are reported. */
   readonly secrets?: readonly string[];
   /** Host names to resolve on the host. */
@@ -64,6 +67,7 @@ export interface HostFacts {
   readonly files: Readonly<Record<string, FileFacts>>;
   readonly secrets: Readonly<Record<string, SecretFileFacts>>;
   readonly dirs: Readonly<Record<string, DirFacts>>;
+  readonly scans?: Readonly<Record<string, DataDirScan>>;
   readonly bundles: Readonly<Record<string, InstalledSoftwareFacts>>;
   /** Directories of other releases that this cluster has installed, and that no other cluster uses. */
   readonly previousSoftware?: readonly PreviousSoftware[];
@@ -236,6 +240,8 @@ export interface ServiceFacts {
   readonly fingerprint: string | null;
   /** The reason the supervisor gave up, or the reason the start is waiting. */
   readonly failure: string | null;
+  /** How and why the previous process exited, if the supervisor has restarted it or is about to. */
+  readonly lastExit?: string;
   /** The JVM's open file count and limit; null if unreadable. */
   readonly openFiles: number | null;
   readonly openFilesLimit: number | null;

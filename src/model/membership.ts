@@ -63,6 +63,8 @@ export interface KraftStorageRepair {
   readonly voterId: number | null;
   /** Path of the quorum-state file to reset; null leaves it. */
   readonly quorumState: string | null;
+  /** The epoch to write to that file. With the default, 0, Kafka uses the last epoch in the metadata log. */
+  readonly epoch?: number;
 }
 
 /** Arguments for the tool that writes the bootstrap metadata of a cluster. */

@@ -36,6 +36,7 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
   secret: ({ host }) => simpleChange('cluster', 'secret written', host),
   certificate: ({ host }) => simpleChange('cluster', 'certificate written', host),
   format: none,
+  'set-aside': ({ component, host }) => simpleChange(component, 'damaged files set aside', host),
   'service-start': ({ component, host }, { facts }) => {
     const state = facts.get(host)?.services[component]?.state ?? 'absent';
     return simpleChange(component, state === 'absent' ? 'installed and started' : 'started', host);

@@ -12,6 +12,7 @@ import { startDependencies } from './order.js';
 import { electionStagesAfter } from './preferred-election.js';
 import { offsetSamplerStage, supervisorUpdateStage, withRetriesStopped } from './supervisors.js';
 import { planHostSetup } from './prepare.js';
+import { planStorageRepairs } from './repair/stages.js';
 import { planEmptyMemberStart } from './empty-members.js';
 import { hasStaleSecret, changedStartupFiles, restartAction, restartReason } from '../service-files/restart.js';
 import { startAction, stopAction } from '../service-files/actions.js';
@@ -160,7 +161,7 @@ function serviceStages(
 ): readonly Stage[] {
   const placed = placedInstancesOf(resolved, component);
   const planner = plannerOf(resolved);
-  const repairs = planner.planStorageRepairs(resolved, component, placed, facts);
+  const repairs = planStorageRepairs(resolved, component, facts);
   const others = placed.filter((placement) => !repairs.late.includes(placement));
   const start = others.filter((placement) => repairs.early.includes(placement) || requiredStep(placement, facts) === 'start');
   const running = others.filter((placement) => !start.includes(placement));

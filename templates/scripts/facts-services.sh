@@ -113,7 +113,7 @@ managed() {
 
 # is_outdated: true if the supervisor was started from an earlier supervise.sh, as in service/service.sh.
 is_outdated() {
-  { read -r revision && { read -r revision; [ "$revision" != 'revision 2' ]; }; } 2>/dev/null <"$run.pid"
+  { read -r revision && { read -r revision; [ "$revision" != 'revision 3' ]; }; } 2>/dev/null <"$run.pid"
 }
 
 # a_service N COMPONENT LOG
@@ -132,7 +132,7 @@ a_service() {
     fingerprint=$word
   fi
   value restarts
-  waits='' failing=''
+  restarts=$word waits='' failing=''
   if [ "$supervisor" != - ] && { read -r failing <"$run.failing"; } 2>/dev/null; then
     # A process that exists now is one more attempt, until the supervisor has seen it stay up.
     now=starting pid=- since=- open=- process_state=- fingerprint=- jvm=''
@@ -153,7 +153,7 @@ a_service() {
     now=absent
   fi
   if [ "$pid" != - ]; then parents="$parents|$pid" limits=$limits$newline/proc/$pid/limits$newline/proc/$pid/status; fi
-  line service "$1 $now $pid $supervisor $since $word $fingerprint $open $process_state"
+  line service "$1 $now $pid $supervisor $since $restarts $fingerprint $open $process_state"
   names_of "$2"
   booted_by
   line booted-by "$1 $by"
@@ -166,6 +166,9 @@ a_service() {
     line runtime-home "$1 $jvm"
   fi
   if [ -n "$jvm" ] && [ "$replaced" = yes ] && [ ! -e "$jvm/bin/java" ]; then line removed-java "$1 $jvm"; fi
+  if [ "$supervisor" != - ] && { [ "$restarts" != 0 ] || [ -e "$run.retry" ]; } && { read -r reason <"$run.exit"; } 2>/dev/null; then
+    line last-exit "$1 $reason"
+  fi
   if [ -n "$waits" ]; then
     line waits "$1 $waits"
   elif [ "$now" = starting ] && { read -r next reason <"$run.retry"; } 2>/dev/null; then

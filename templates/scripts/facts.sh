@@ -1,8 +1,8 @@
 # facts.sh HOME BASE JAVA_HOME [KIND NUMBER WHAT MORE]...
 # Reports all facts about this host that a run needs. Read-only. An empty JAVA_HOME means that Java is detected automatically.
-# KIND is file, secret, dir, data (a directory that may contain an identity file), bundle, service or name; names must come last.
-# NUMBER is echoed in the output. MORE is the install record for a bundle, the log file for a service, and the name prefix of the files to
-# count for data; otherwise it is empty.
+# KIND is file, secret, dir, data (a directory that may contain an identity file), bundle, service, scan or name; names must come last.
+# NUMBER is echoed in the output. MORE is the install record for a bundle, the log file for a service, the name prefix of the files to
+# count for data, and the component for a scan; otherwise it is empty.
 #
 # Starting processes dominates the run time. Each command therefore handles many files at once, shell builtins are used where possible, and
 # the output is parsed on the operator's machine.
@@ -70,6 +70,7 @@ facts() {
       dir | data) a_dir "$2" "$3" "$1" "$4" ;;
       bundle) a_bundle "$2" "$3" "$4" ;;
       service) a_service "$2" "$3" "$4" ;;
+      scan) a_scan "$2" "$3" "$4" ;;
       name) look_up "$2" "$3" & ;;
     esac
     shift 4

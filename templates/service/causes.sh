@@ -58,11 +58,12 @@ mark_output() {
   log_from=$(size_of "$log")
 }
 
-# written_since FILE OFFSET: prints the end of what was appended to FILE. A file that has shrunk was rotated.
+# written_since FILE OFFSET: prints the end of what was appended to FILE. A file that has shrunk was rotated. An error about a
+# damaged file can quote its NUL bytes.
 written_since() {
   from=$2
   [ "$(size_of "$1")" -ge "$from" ] || from=0
-  tail -c "+$((from + 1))" "$1" 2>/dev/null | tail -c 65536
+  tail -c "+$((from + 1))" "$1" 2>/dev/null | tail -c 65536 | tr -d '\000'
 }
 
 # root_cause: prints the innermost exception of the last stack trace on stdin. The shutdown that follows a failed start of Kafka can fail
@@ -74,11 +75,15 @@ root_cause() {
     tail -n 1
 }
 
+# out_of_memory: a JVM that is out of memory prints one line without a stack trace, so any exception before it is unrelated.
+out_of_memory() {
+  written_since "$out" "$out_from" | sed -n 's/^Terminating due to //p' | tail -n 1
+}
+
 # last_error: prints, on one line, the exception that ended the last process, or else its last output. Kafka 4 writes most startup errors
 # only to its log.
 last_error() {
-  # A JVM that is out of memory prints one line without a stack trace, so any exception before it is unrelated.
-  error=$(written_since "$out" "$out_from" | sed -n 's/^Terminating due to //p' | tail -n 1)
+  error=$(out_of_memory)
   [ -n "$error" ] || error=$(written_since "$out" "$out_from" | root_cause)
   [ -n "$error" ] || error=$(written_since "$log" "$log_from" | root_cause)
   [ -n "$error" ] || error=$(written_since "$out" "$out_from" | without_stack_frames | tail -n 3 | tr '\n' ' ')

@@ -2,6 +2,7 @@
 # supervise.sh BASE COMPONENT: keeps one service running. Runs BASE/bin/COMPONENT.run as a child and restarts it whenever it exits, unless
 # it reports an error that only an operator can fix. service.sh starts this script detached from any terminal or login. Files in BASE/run:
 # - COMPONENT.retry: during the restart backoff, the time of the next start and how the last process exited
+# - COMPONENT.exit: how and why the last process exited by itself
 # - COMPONENT.failing: why the service cannot start; present while the supervisor retries, until a process stays up
 # - COMPONENT.failed: why the supervisor has stopped retrying
 # - COMPONENT.waits: written by a child that must wait before it starts the service; contains the reason and is removed afterwards
@@ -28,6 +29,7 @@ longest_pause=30 # seconds
 mount_pause=2    # seconds between checks for a data directory
 max_events=500   # lines
 killed=137       # exit status after SIGKILL
+terminated=143   # exit status after SIGTERM
 fatal=4          # exit status with which a service signals that a restart would not help
 
 stopping='' # set once a stop was requested
@@ -102,6 +104,7 @@ adopt() {
   child=$owner since=''
   watch "$child"
   note_marks
+  mark_output
   { read -r last_sum <"$run.fingerprint" && read -r restarts <"$run.restarts" && read -r since <"$run.since"; } 2>/dev/null
   clock
   now=$(date +%s)
@@ -225,11 +228,18 @@ await_mounts() {
 record_exit() {
   clock
   lived=$((up - began))
+  # A process that was ended from outside has logged nothing about it, and an earlier exception would mislead.
+  case $status in
+    '' | "$killed" | "$terminated") cause=$(out_of_memory) ;;
+    *) cause=$(last_error) ;;
+  esac
+  ended="it exited $(how) after $lived s${cause:+: $cause}"
+  put exit "$ended"
   if [ "$lived" -lt "$long_life" ] && [ "${status:-$killed}" != "$killed" ]; then
-    cause=$(last_error) early=$((early + 1))
+    early=$((early + 1))
     [ "$lived" -le "$longest_early" ] || longest_early=$lived
   else
-    cause='' early=0 longest_early=0
+    early=0 longest_early=0
   fi
   # SIGKILL (from the OOM killer or an operator) does not count as a failed start, because the next start may succeed.
   if [ "$lived" -lt "$long_life" ] && [ "$status" != "$killed" ]; then short=$((short + 1)); else reset_failures; fi
@@ -238,7 +248,7 @@ record_exit() {
   [ -n "$failing" ] || note "ended $(how) after $lived s"
   # A JVM that cannot start may write a crash report at every attempt. Those of the first attempts are enough.
   [ -z "$failing" ] || rm -f "$base/log/hs_err_pid$child.log"
-  put retry "$(($(date +%s) + delay)) it exited $(how) after $lived s${cause:+: $cause}"
+  put retry "$(($(date +%s) + delay)) $ended"
   within=$((longest_early < short_life ? short_life : long_life))
   [ "$short" -lt "$max_short" ] || report_failing "it keeps exiting within $within s of its start, most recently $(how)${cause:+: $cause}"
 }

@@ -115,6 +115,8 @@ export function simulatedExecutors(operator: Operator): CoreExecutors {
     'service-stop': on(({ service }, machine) => serviceScript.stop(world, machine, service)),
     'service-restart': on(restart),
     'service-boot': on(({ service }, machine) => Promise.resolve(serviceScript.enlist(machine, service))),
+    // The model keeps no copies of the files that a repair rewrites.
+    'set-aside': on(() => Promise.resolve('ok')),
     // The model has only current supervisors.
     'service-supervisor': on(() => Promise.resolve('ok')),
     // The model's disks never fill up.

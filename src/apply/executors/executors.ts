@@ -15,6 +15,7 @@ import { dirExecutor, fileExecutor } from './paths.js';
 import { reassignExecutor, unthrottleExecutor } from './reassign.js';
 import { removeDirExecutor } from './remove.js';
 import { passwordHistoryExecutor } from './password-history.js';
+import { setAsideExecutor } from './set-aside.js';
 import { secretExecutor } from './secret.js';
 import {
   serviceBootExecutor,
@@ -41,6 +42,7 @@ export const hostActionExecutors = {
   'service-marks': offsetSamplerExecutor,
   'service-supervisor': supervisorRenewalExecutor,
   format: formatStorageExecutor,
+  'set-aside': setAsideExecutor,
   remove: removeDirExecutor,
   'disk-reserve': diskReserveExecutor,
 };

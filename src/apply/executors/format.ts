@@ -33,8 +33,9 @@ const NO_INITIAL_QUORUM = { java: '', classPath: '', config: '', clusterId: '', 
 /** Timeout for reading the whole KRaft metadata log, which needs a JVM start. */
 const READ_MS = 300_000;
 
-/** An empty quorum-state file. Epoch 0 is valid, because Kafka then uses the last epoch in the metadata log. */
-const NO_ELECTION = '{"leaderId":-1,"leaderEpoch":0,"votedId":-1,"votedDirectoryId":"AAAAAAAAAAAAAAAAAAAAAA","data_version":1}';
+/** A quorum-state file without a leader or a vote. */
+const noElection = (epoch: number): string =>
+  `{"leaderId":-1,"leaderEpoch":${epoch},"votedId":-1,"votedDirectoryId":"AAAAAAAAAAAAAAAAAAAAAA","data_version":1}`;
 
 async function repairKraftStorageFiles(
   dirs: readonly string[],
@@ -42,14 +43,14 @@ async function repairKraftStorageFiles(
   repair: KraftStorageRepair,
   context: ExecutorContext,
 ): Promise<ExecutorResult> {
-  const { voterId, quorumState } = repair;
+  const { voterId, quorumState, epoch = 0 } = repair;
   const files: FileToWrite[] = [];
   for (const dir of dirs) {
     const id = voterId === null ? randomBytes(16).toString('base64url') : await votingDirectoryId(dir, voterId, format, context);
     files.push({ path: `${dir}/${format.markerFile}`, mode: '640', text: [...format.lines, `directory.id=${id}`, ''].join('\n') });
   }
   // Reset quorum-state last. If interrupted, a controller with its old directory id but no recorded vote could vote twice.
-  if (quorumState !== null) files.push({ path: quorumState, mode: '640', text: NO_ELECTION });
+  if (quorumState !== null) files.push({ path: quorumState, mode: '640', text: noElection(epoch) });
   return writeFiles(context, files);
 }
 

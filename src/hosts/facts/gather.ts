@@ -8,8 +8,8 @@ import { concatRemoteScripts, requireScriptSuccess } from '../session/scripts.js
 
 /** Order matters: scripts that define functions come before their callers. */
 const SCRIPT_PARTS = [
-  ...['records', 'listing', 'ownership', 'boot-ways'],
-  ...['facts-machine', 'facts-paths', 'facts-services', 'facts-elsewhere', 'facts-logs', 'facts'],
+  ...['records', 'listing', 'ownership', 'boot-ways', 'damage'],
+  ...['facts-machine', 'facts-paths', 'facts-services', 'facts-damage', 'facts-elsewhere', 'facts-logs', 'facts'],
 ];
 /** Normal output is a few hundred kilobytes. A host that exceeds this limit is broken or malicious. */
 const MAX_OUTPUT = 8 << 20;

@@ -1,6 +1,7 @@
 // Pure: parses the output of facts.sh into HostFacts. Tolerates features that a host lacks, but rejects malformed output.
 import { isIP } from 'node:net';
 import type { HostFactsRequest, HostFacts, JavaFacts, MemoryFacts, ClusterInstallDir, SoftwareDirUsage } from '../../model/facts.js';
+import { parseDataDirScans } from './damage.js';
 import { parseListeningSockets } from './listeners.js';
 import { parseDirFacts, parseFileFacts, parsePreviousSoftware, parseSecretFileFacts, parseSoftwareFacts } from './paths.js';
 import { ParsedScriptOutput } from './records.js';
@@ -47,6 +48,7 @@ export function parseFacts(host: string, request: HostFactsRequest, output: stri
     files,
     secrets: parseSecretFileFacts(records, request),
     dirs: parseDirFacts(records, dirsToInspect(request), texts),
+    ...parseDataDirScans(records, request),
     bundles: parseSoftwareFacts(records, request),
     ...parsePreviousSoftware(records, request),
     occupancy: parseSoftwareDirUsers(records, request),

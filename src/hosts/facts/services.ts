@@ -17,6 +17,7 @@ export function parseServiceFacts(
   const waits = records.numbered('waits');
   const retries = records.numbered('retry');
   const failing = records.numbered('failing');
+  const lastExits = records.numbered('last-exit');
   const oldSupervisors = records.numbered('old-supervisor');
   const managed = records.numbered('managed');
   const down = records.numbered('down');
@@ -50,6 +51,7 @@ export function parseServiceFacts(
         restarts: numberOrNull(restarts) ?? 0,
         fingerprint: /^[0-9a-f]{64}$/.test(fingerprint ?? '') ? (fingerprint ?? null) : null,
         failure: failures.get(i)?.toString('utf8').trim() ?? waits.get(i) ?? retryReason(retries.get(i), failing.get(i)),
+        ...(lastExits.has(i) && { lastExit: lastExits.get(i) ?? '' }),
         openFiles: numberOrNull(open),
         // Null if the limit is "unlimited".
         openFilesLimit: parseProcFileNumber(files.get(procLimitsPath(pid)), 'Max open files'),

@@ -1,6 +1,7 @@
 // Actions are plain data: `plan` prints them, `apply` executes the same values, and the journal records them.
 import type { ComponentName, HostName, Topic, UserQuota, PasswordSource } from '../cluster.js';
 import type { DataDir, SoftwareInstallPaths, ServiceDefinition, PlannedFile } from '../component.js';
+import type { FilesToSetAside } from '../damage.js';
 import type { JavaTrial } from '../java.js';
 import type { PlannedCertificate, StorageFormatSpec } from '../membership.js';
 import type { DataDirIdentity } from '../facts.js';
@@ -45,6 +46,7 @@ interface CoreActionFields {
   readonly format: { readonly dirs: readonly string[]; readonly format: StorageFormatSpec };
   /** Sets the size of the reserve file in a data directory. It grows only if `leaveKb` stay free. */
   readonly 'disk-reserve': { readonly dir: Pick<DataDir, 'path' | 'record'>; readonly kb: number; readonly leaveKb: number };
+  readonly 'set-aside': FilesToSetAside;
   readonly 'service-start': { readonly service: ServiceDefinition };
   readonly 'service-stop': { readonly service: ServiceDefinition; /** Kill the process on timeout. */ readonly kill: boolean };
   /** `rollback`: the config file to go back to if the service then fails to start, or fails its clients. */

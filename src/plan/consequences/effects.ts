@@ -26,6 +26,7 @@ const EFFECTS: EffectsByKind = {
   elect: HARMLESS,
   unthrottle: HARMLESS,
   format: GUARDED,
+  'set-aside': GUARDED,
   'service-stop': GUARDED,
   'topic-delete': GUARDED,
   finalize: GUARDED,

@@ -3,6 +3,7 @@ import type { HostName } from '../../model/cluster.js';
 import type { ResolvedCluster, ObservedCluster } from '../../model/resolved.js';
 import { kafkaGenerationOf } from '../../kafka/index.js';
 import { exposedSecretRefusals, missingCaKeyRefusals } from '../secret.js';
+import { lastMetadataCopyRefusals } from '../repair/methods.js';
 import { emptyBrokerRefusals } from './empty-brokers.js';
 import { emptyQuorumRefusals } from './data.js';
 import { checkInstanceDirs } from './directories.js';
@@ -26,6 +27,7 @@ export const deployRefusals = (
     // A broker that appears empty may have its data in another directory.
     checkInstanceDirs(part, facts),
     emptyQuorumRefusals(part, facts),
+    lastMetadataCopyRefusals(part, facts),
     emptyBrokerRefusals(part, facts, metadata, replaced),
     checkBrokersHaveTopicData(part, facts, metadata.ok ? metadata.value.topics.length > 0 : null),
     // Checks the whole cluster, because a host without explicit `roles` also affects the default roles of the streaming tier.

@@ -204,6 +204,7 @@ export function buildHostFactsRequest(
     counted: Object.fromEntries(
       layouts.flatMap(({ dataDirs }) => dataDirs.flatMap(({ path, counted }) => (counted === undefined ? [] : [[path, counted]]))),
     ),
+    scanned: all(({ dataDirs, service }) => dataDirs.map(({ path }) => ({ dir: path, component: service.component }))),
     bundles: [...uses.values()],
     logs: Object.fromEntries(layouts.flatMap(({ service }) => service.logs.slice(0, 1).map((log) => [service.component, log]))),
     secrets: all(secretPathsOf),

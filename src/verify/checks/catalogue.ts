@@ -4,6 +4,7 @@ import { hostBundle } from './bundle.js';
 import { hostClock } from './clock.js';
 import { hostConfig } from './config.js';
 import { hostDisk } from './disk.js';
+import { hostFiles } from './files.js';
 import { hostIdentity } from './identity.js';
 import { hostJava } from './java.js';
 import { hostLogs } from './logs.js';
@@ -26,6 +27,7 @@ export const hostChecks: readonly Check[] = [
   hostPorts,
   hostNames,
   hostIdentity,
+  hostFiles,
   hostConfig,
   hostBundle,
   hostJava,

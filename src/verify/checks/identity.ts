@@ -1,4 +1,4 @@
-import { CLUSTER_FINDING_TARGET, crit, ok, remedy, ops, check, facts } from '../../model/checks/check.js';
+import { asRootCause, CLUSTER_FINDING_TARGET, crit, ok, remedy, ops, check, facts } from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
 import type { Finding } from '../../model/check.js';
 import type { DataDir } from '../../model/component.js';
@@ -6,6 +6,7 @@ import type { HostFacts, DataDirIdentity } from '../../model/facts.js';
 import { findDamagedKraftFiles } from '../../kafka/index.js';
 import { parseJsonObject } from '../../util/json.js';
 import { flatMapWithFacts } from '../../model/queries/instances.js';
+import { repairRemedy } from './files.js';
 
 export const hostIdentity = check({
   id: 'host.identity',
@@ -16,17 +17,24 @@ export const hostIdentity = check({
     'in each data directory. The check is critical if that file is missing (the disk may not be mounted), is unreadable or belongs to ' +
     'another instance, because data may have been swapped or lost. It is also critical if data is in a directory that is not in the ' +
     'inventory or, on Kafka 4, if meta.properties or quorum-state is empty or truncated.',
-  judge: ({ facts }, _resolved, placed) => {
+  judge: ({ facts }, resolved, placed) => {
     const findings = flatMapWithFacts(placed, facts, ({ instance, layout, running, onDisk }, host) => {
       const target = `${host.host}/${instance.component}`;
       const deployedDirs = (running ?? onDisk)?.dataDirs ?? [];
       const unlisted = deployedDirs.filter((path) => !layout.dataDirs.some((dir) => dir.path === path));
-      const repair = remedy`Run ${ops.provision} to rewrite the file and start the service.`;
       return [
         ...layout.dataDirs.map((dir) => judgeIdentity(target, dir, host, deployedDirs.includes(dir.path))),
         ...unlisted.map((path) => unlistedDirFinding(target, path, host, running !== null)),
         ...findDamagedKraftFiles(layout, host).map(({ path, problem }) =>
-          crit(target, path, `${host.host}:${path} ${problem}: ${instance.component} cannot start with it`, repair),
+          asRootCause(
+            [target],
+            crit(
+              target,
+              path,
+              `${host.host}:${path} ${problem}: ${instance.component} cannot start with it`,
+              repairRemedy(resolved, facts),
+            ),
+          ),
         ),
       ];
     });

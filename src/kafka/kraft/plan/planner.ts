@@ -15,7 +15,7 @@ import {
   listenerReloadStage,
 } from './listener-certificates.js';
 import { caChangeOf, reviewListenerCertificates } from './listener-review.js';
-import { planStorageRepairs } from './repair.js';
+import { planIdentityRepair } from './repair.js';
 import { controllersBlockingJoin, planControllerUnblocking, replacedHostNotes, writeNodeIdListsLast } from './replaced-hosts.js';
 import { securityNotes } from './security-notes.js';
 import { reviewClientTrust } from '../security/client-trust.js';
@@ -51,7 +51,7 @@ export const kraftPlanner = {
   needsQuorumBootstrap,
   planStorageFormat,
   withLostVoterIdentity,
-  planStorageRepairs,
+  planIdentityRepair,
   replacedHostNotes,
   writeNodeIdListsLast,
   controllersBlockingJoin,
