@@ -2,8 +2,8 @@
 # itself. Read-only. Shared by facts.sh and set-aside.sh. All functions work in the current directory.
 metadata=__cluster_metadata-0
 first_segment=00000000000000000000.log
-max_checksummed=524288 # bytes; the shell needs about a second for a CRC of this size
-batch_size=500         # files per command
+max_checksummed=65536 # bytes; the shell needs half a second for a CRC of this size
+batch_size=500        # files per command
 
 # report LOSS FILE: prints `LOSS PROBLEM FILE`. LOSS is `file` if it can be rebuilt on this host, or `metadata` if the node's whole copy of
 # the metadata is unusable. A file that is unreadable or has just been deleted is not known to be damaged.
