@@ -1,5 +1,5 @@
 // Applies stages in order: on all hosts in parallel where that is safe, one action at a time where the service must stay available.
-import { instancesOf } from '../model/queries/instances.js';
+import { instancesOf, KAFKA_COMPONENT } from '../model/queries/instances.js';
 import { AppError, toAppError } from '../errors/app-error.js';
 import {
   componentsRestartedBy,
@@ -11,6 +11,7 @@ import {
 } from '../model/plan/action.js';
 import type { HostName } from '../model/cluster.js';
 import type { ApplyContext } from './context.js';
+import { requireDroppedLogDirsEmpty } from './executors/log-dir-cleanup.js';
 import { waitForClientListeners, waitForReadinessGate, waitUntilSafeToStop } from './gates.js';
 import { ActionResultCollector } from './ledger.js';
 import { rollBack } from './rollback.js';
@@ -108,6 +109,7 @@ async function prepareAction(
   try {
     const stopped = action.kind === 'service-stop' ? [action.component] : componentsRestartedBy(action);
     for (const component of stopped.toReversed()) await waitUntilSafeToStop({ ...action, component }, context);
+    if (componentsRestartedBy(action).includes(KAFKA_COMPONENT)) await requireDroppedLogDirsEmpty(action.host, files, context);
     if (context.signal.aborted) throw interruptedRunError(`before changing ${action.host}`);
     await runActions(files, context, ledger);
   } catch (thrown) {

@@ -9,7 +9,7 @@ import { reassignmentFlags, parseReassignmentPace } from '../cli/reassignment-fl
 export default class Rebalance extends BaseCommand<typeof Rebalance, ReassignResult> {
   static override summary = 'Balance data, replicas and leaders across the brokers';
   static override description =
-    'Use this after adding a broker, or when a broker holds too much data. Reassigns partitions in batches, one batch at a time, and copies as little data as possible. Also moves replicas off brokers that are no longer in the inventory.';
+    'Use this after adding a broker or a log directory, or when one of them holds too much data. Reassigns partitions in batches, one batch at a time, and copies as little data as possible. Also moves replicas off brokers that are no longer in the inventory. On Kafka 4, it then evens out the free space of the log directories of each broker, and empties those that are no longer in the inventory.';
   static override examples = [
     example('--plan', 'Preview the reassignments and their sizes'),
     example('--batch 2GB --pause-above 500', 'Rebalance faster during off-peak hours'),

@@ -1,4 +1,5 @@
 // rebalance: evens out data size, replicas and leaders across the inventory's brokers, and moves replicas off all other brokers.
+// It then does the same for the log directories of each broker.
 import { reassignReplicas, type ReassignResult, type ReassignOptions } from './reassign/reassignment.js';
 import type { Outcome } from '../run/options.js';
 import { SKIP_UNREACHABLE } from '../run/connections.js';

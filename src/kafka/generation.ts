@@ -35,6 +35,8 @@ export interface KafkaGeneration {
 interface KafkaCapabilities {
   /** The controller records the log directory of each replica, and elects only replicas whose directory it knows (KIP-858). */
   readonly directoryIds: boolean;
+  /** A running broker can move a replica to another of its log directories (KIP-113). */
+  readonly logDirMoves: boolean;
   /** SASL/SCRAM users, with their ACLs and quotas. */
   readonly acls: boolean;
   /** A cluster CA, and client listeners with their own certificate and advertised address. */

@@ -3,6 +3,7 @@ import type { HostName, Topic } from './cluster.js';
 import type { FactsByHost, HostFacts } from './facts.js';
 import type { NodeConfig, TopicDeletionPolicy } from './kafka-config.js';
 import type { LiveCluster } from './live.js';
+import type { LogDirAdmin } from './log-dirs.js';
 import type {
   BrokerMetadata,
   ClusterMetadata,
@@ -92,6 +93,8 @@ export interface KafkaAdmin {
   readonly transactions: (TransactionAdmin & { readonly fetchUncommitted: KafkaAdmin['fetch'] }) | null;
   /** Absent on Kafka versions without ACLs. */
   readonly writeBlock?: WriteBlockAdmin;
+  /** Absent on Kafka versions that cannot move a replica to another log directory. */
+  readonly logDirMoves?: LogDirAdmin;
 }
 
 export interface WriteBlockAdmin {

@@ -93,6 +93,8 @@ export interface ClusterMetadata {
   readonly features?: ClusterFeatures;
   /** The rate of a replication throttle that fams-ops has set and not yet removed, in bytes per second. */
   readonly throttle?: number;
+  /** Set if a broker is moving replicas between its log directories under that throttle. */
+  readonly isMovingLogDirs?: true;
   /** Set on Kafka versions whose high watermark does not advance while the ISR is below min.insync.replicas. */
   readonly strictMinIsr?: true;
   /** Topics marked for deletion. */

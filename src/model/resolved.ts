@@ -22,6 +22,8 @@ export interface PlacedInstance {
   readonly onDisk: DeployedConfig | null;
   /** From the configuration that the running process was started with; null if no process is running. */
   readonly running: DeployedConfig | null;
+  /** The deployed data directories whose content the user has given up with `replace`. */
+  readonly lostDirs?: readonly string[];
 }
 
 export interface ObservedCluster {

@@ -83,6 +83,8 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
   'user-remove': ({ user }) => simpleChange(`user ${user}`, 'removed'),
   // Reassignments can be numerous, so `actionsToHistoryChanges` reports only their count.
   reassign: none,
+  'log-dir-move': ({ move }) => simpleChange(`broker ${move.broker}`, `replicas moved to ${move.to}`),
+  'log-dir-cleanup': none,
   unthrottle: () => simpleChange('cluster', 'replication throttle removed'),
   succeed: ({ elections }) =>
     elections.map(({ topic, partition, leader }) => ({

@@ -25,6 +25,7 @@ import { inProvisionOrder, placeStages, type ProvisionStage } from './provision-
 import { withRestartConsequences } from './restart-consequences.js';
 import { withListenerRollback } from './listener-rollback.js';
 import { topicStage } from './topic-stage.js';
+import { addedLogDirNotes, withLogDirsRetired } from './log-dirs/retirement.js';
 
 export interface ProvisionPlan extends Plan {
   readonly stages: readonly ProvisionStage[];
@@ -45,7 +46,11 @@ export function planProvision(
     resolved.specs.some(({ name, deployedConfig }) => name === component && deployedConfig !== null);
   const orphans = orphanedServices(resolved, facts).filter(({ component }) => !storesData(component));
   const annotated = withRestartConsequences(planServices(resolved, facts, orphans), resolved, facts);
-  const planned = withListenerRollback(deferSoftwareSwitch(annotated, resolved, facts), resolved, facts);
+  const planned = withListenerRollback(
+    deferSoftwareSwitch(withLogDirsRetired(annotated, resolved, facts), resolved, facts),
+    resolved,
+    facts,
+  );
   const clients = planned.filter((one) => startsClient(one, resolved));
   const services = planned.filter((one) => !clients.includes(one));
   const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT);
@@ -70,6 +75,7 @@ export function planProvision(
     stages: inProvisionOrder([...stages, ...placeStages('leaders', electionStagesAfter(stages, resolved, facts))]),
     notes: [
       ...topics.notes,
+      ...addedLogDirNotes(resolved, facts),
       ...orphanedServiceNotes(filterComponents(resolved, storesData), facts),
       ...plannerOf(resolved).replacedHostNotes(resolved, facts),
     ],

@@ -130,7 +130,7 @@ describeCluster('operations on Kafka 4', { hosts: 3, generation: KAFKA_4, invent
     expect(finding?.message).toContain('/home/fams/d2');
     const [, ...restart] =
       printedCommands(finding ?? { commands: [] }, 'fams-ops')
-        .at(-1)
+        .find((command) => command.includes(' restart '))
         ?.split(' ') ?? [];
     await fams.succeed(...restart);
     await fams.healthy(DEADLINE_MS);

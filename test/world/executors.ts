@@ -125,6 +125,8 @@ export function simulatedExecutors(operator: Operator): CoreExecutors {
     'topic-create': real(allExecutors['topic-create']),
     'topic-alter': real(allExecutors['topic-alter']),
     'topic-delete': real(allExecutors['topic-delete']),
+    'log-dir-move': allExecutors['log-dir-move'],
+    'log-dir-cleanup': allExecutors['log-dir-cleanup'],
     unthrottle: real(allExecutors.unthrottle),
     'cluster-setting': real(allExecutors['cluster-setting']),
     'user-rights': real(allExecutors['user-rights']),

@@ -7,6 +7,8 @@ import { clusterSettingExecutor, finalizeExecutor } from './cluster-setting.js';
 import { diskReserveExecutor } from './disk-space.js';
 import type { CoreExecutors } from './executor.js';
 import { listenerCertificateExecutor } from './listener-certificate.js';
+import { logDirCleanupExecutor } from './log-dir-cleanup.js';
+import { logDirMoveExecutor } from './log-dir-move.js';
 import { maintenanceExecutor } from './maintenance.js';
 import { unregisterNodeExecutor } from './unregister.js';
 import { formatStorageExecutor } from './format.js';
@@ -64,6 +66,8 @@ export const allExecutors: CoreExecutors = {
   'user-password': userPasswordExecutor,
   'user-quota': userQuotaExecutor,
   reassign: reassignExecutor,
+  'log-dir-move': logDirMoveExecutor,
+  'log-dir-cleanup': logDirCleanupExecutor,
   unthrottle: unthrottleExecutor,
   succeed: electUncleanExecutor,
   elect: preferredElectionExecutor,

@@ -2,7 +2,7 @@
 import { registeredBrokerIds, partitionStatesOf } from '../../model/queries/topics.js';
 import { formatList } from '../../util/text.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
-import type { ActionOfKind } from '../../model/plan/action.js';
+import type { ActionKind, ActionOfKind } from '../../model/plan/action.js';
 import type { PartitionState, ClusterMetadata } from '../../model/observed.js';
 import { partitionName, type PartitionId, type Reassignment } from '../../model/plan/replicas.js';
 import type { GatePollResult } from '../../model/live.js';
@@ -26,23 +26,32 @@ const MAX_OFFLINE_MS = 60_000;
 /** Maximum submissions of one reassignment: a controller failover while a broker is offline drops the request. */
 const MAX_REQUESTS = 4;
 
-export const reassignExecutor: ActionExecutor<'reassign', ClusterExecutorContext> = {
+/** An executor whose actions succeed or fail together. */
+export const batchExecutor = <K extends ActionKind>(
+  runBatch: (actions: readonly ActionOfKind<K>[], context: ClusterActionContext) => Promise<void>,
+): ActionExecutor<K, ClusterExecutorContext> => ({
   run: async (actions, { cluster }) => {
-    const result = await reassignBatch(actions, cluster).then(
+    const result = await runBatch(actions, cluster).then(
       (): ExecutorResult => ({ result: 'changed' }),
       (error: unknown): ExecutorResult => ({ result: 'failed', error: toAppError(error) }),
     );
     return actions.map((_, i) => (i === 0 || result.result === 'changed' ? result : { result: 'not-run' }));
   },
-};
+});
+
+export const reassignExecutor = batchExecutor<'reassign'>(reassignBatch);
+
+/** @throws AppError INTERRUPTED if another run has requested a stop */
+export async function waitBeforeBatch(pauseAboveMs: number | null, context: ClusterActionContext): Promise<void> {
+  if (pauseAboveMs === null) return;
+  if (await context.admin.consumeStopRequest()) throw stopRequestedError();
+  await waitForLowLatency(pauseAboveMs, context);
+}
 
 async function reassignBatch(actions: readonly ActionOfKind<'reassign'>[], context: ClusterActionContext): Promise<void> {
   const moves = actions.map(({ move }) => move);
   const [pauseAboveMs = null] = actions.map((action) => action.pauseAboveMs);
-  if (pauseAboveMs !== null) {
-    if (await context.admin.consumeStopRequest()) throw stopRequestedError();
-    await waitForLowLatency(pauseAboveMs, context);
-  }
+  await waitBeforeBatch(pauseAboveMs, context);
   const [rate = null] = actions.map((action) => action.throttle);
   await adjustThrottle(rate, context);
   for (let requests = 0; ; requests++) {

@@ -7,7 +7,7 @@ import { brokersWithReplicas, registeredBrokerIds, activeTopics, activePartition
 import { DEFAULT_THROTTLE } from '../../model/queries/throttle.js';
 import { AppError } from '../../errors/app-error.js';
 import { sshLoginTimeSource } from '../../model/checks/check.js';
-import type { ActionReport } from '../../model/plan/action.js';
+import type { ActionOfKind, ActionReport } from '../../model/plan/action.js';
 import type { HealthVerdict } from '../../model/check.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
@@ -28,6 +28,8 @@ import { reconcile, type ApplyResult, type ReconcileDecision } from '../../run/r
 import type { Run } from '../../run/run.js';
 import { checkHealthAfterSettling, waitForClusterToSettle } from '../provision/settle.js';
 import { sumOf } from '../../util/collections.js';
+import type { LogDirMove } from '../../model/log-dirs.js';
+import { decideLogDirMoves, withoutPendingRetirements } from './log-dirs.js';
 
 export interface ReassignOptions extends ClusterChangeOptions, ReassignmentLimits {
   readonly planOnly: boolean;
@@ -39,6 +41,10 @@ export interface ReassignmentReport extends Reassignment {
   readonly outcome?: ActionReport['outcome'];
 }
 
+export interface LogDirMoveReport extends LogDirMove {
+  readonly outcome?: ActionReport['outcome'];
+}
+
 export interface ReassignResult {
   readonly changes: number;
   readonly actions: readonly ActionReport[];
@@ -47,6 +53,8 @@ export interface ReassignResult {
   readonly movedBytes: number;
   /** Lower bound on the bytes that any equivalent plan must copy. */
   readonly leastBytes: number;
+  /** Moves between the log directories of a broker, which the three fields above leave out; absent if there are none. */
+  readonly logDirMoves?: readonly LogDirMoveReport[];
   /** Null with --plan. */
   readonly verify: (HealthVerdict & { readonly sentence: string }) | null;
 }
@@ -54,7 +62,7 @@ export interface ReassignResult {
 export interface ReassignmentGoal {
   /** True if the broker may hold replicas after the reassignment. */
   readonly isTarget: (broker: PlacedInstance) => boolean;
-  /** Also balance the load across the target brokers. */
+  /** Also balance the load across the target brokers, and across the log directories of each. */
   readonly balance: boolean;
   readonly notes: readonly string[];
 }
@@ -88,14 +96,32 @@ export const decideReassignments =
 export function reassignReplicas(run: Run, goal: ReassignmentGoal, options: ReassignOptions): Promise<Outcome<ReassignResult>> {
   if (options.stop) return requestReassignmentStop(run);
   let plan: ReassignmentPlan = { moves: [], minBytes: 0 };
+  const logDirActions: ActionOfKind<'log-dir-move'>[] = [];
   const decide = async (observation: ClusterObservation, current: Run): Promise<ReconcileDecision> => {
-    const throttled = throttleNotes(options, run.dependencies.createAdmin(observation.resolved, run.connections.live), run.cluster);
-    const decided = await decideReassignments(goal, options)(observation, current);
+    const admin = run.dependencies.createAdmin(observation.resolved, { ...run.connections.live, signal: current.options.signal });
+    const throttled = throttleNotes(options, admin, run.cluster);
+    // Later rounds only move replicas between log directories.
+    const between = current.hasChanged ? null : await decideReassignments(goal, options)(observation, current);
     // Report the last plan, which is the one made under the lock.
-    plan = decided;
-    return decided.moves.length === 0 ? decided : { ...decided, notes: [...decided.notes, ...throttled] };
+    plan = between ?? plan;
+    const within = goal.balance ? await decideLogDirMoves(observation, admin.logDirMoves, options) : NOTHING;
+    logDirActions.push(...within.stages.flatMap(({ actions }) => actions).filter((action) => action.kind === 'log-dir-move'));
+    const decided = reassignmentsFirst(between ?? NOTHING, within, options.planOnly);
+    return decided.stages.length === 0 ? decided : { ...decided, notes: [...decided.notes, ...throttled] };
   };
-  return reconcile(run, { decide, finish: (applied, locked) => verifyReassignment(applied, locked, plan) }, options);
+  return reconcile(run, { decide, finish: (applied, locked) => verifyReassignment(applied, locked, plan, logDirActions) }, options);
+}
+
+const NOTHING: ReconcileDecision = { stages: [], notes: [], refusals: [] };
+
+/** Reassignments change what each log directory holds, so the moves within the brokers wait for the next round. A plan shows both. */
+function reassignmentsFirst(between: ReconcileDecision, within: ReconcileDecision, planOnly: boolean): ReconcileDecision {
+  const notes = [...between.notes, ...within.notes];
+  if (between.stages.length === 0) return { ...within, notes };
+  if (!planOnly) return { ...within, stages: between.stages, notes, refusals: [] };
+  const estimate = within.stages.length === 0 ? [] : ['the moves between log directories will be planned again after the reassignments'];
+  const obstacles = within.refusals.map(({ message }) => message);
+  return { stages: [...between.stages, ...within.stages], notes: [...notes, ...estimate, ...obstacles], refusals: [] };
 }
 
 /** @throws AppError USAGE if a rate was given and this Kafka version cannot enforce it */
@@ -170,7 +196,12 @@ function rackNotes(moves: readonly Reassignment[], racks: BrokerRacks): readonly
 
 const totalBytes = (moves: readonly Reassignment[]): number => sumOf(moves, ({ bytes }) => bytes);
 
-async function verifyReassignment(applied: ApplyResult, run: Run, plan: ReassignmentPlan): Promise<Outcome<ReassignResult>> {
+async function verifyReassignment(
+  applied: ApplyResult,
+  run: Run,
+  plan: ReassignmentPlan,
+  logDirActions: readonly ActionOfKind<'log-dir-move'>[],
+): Promise<Outcome<ReassignResult>> {
   const { kind, actions, notes } = applied;
   const { cluster, options } = run;
   const outcomes = new Map(actions.map(({ id, outcome }) => [id.replace(/^.*\/kafka\/reassign\//, ''), outcome]));
@@ -180,7 +211,12 @@ async function verifyReassignment(applied: ApplyResult, run: Run, plan: Reassign
   });
   const changes = actions.filter(({ outcome }) => outcome === (kind === 'planned' ? undefined : 'changed')).length;
   const movedBytes = kind === 'planned' ? 0 : totalBytes(moves.filter(({ outcome }) => outcome === 'changed'));
-  const result = { changes, actions, notes, moves, movedBytes, leastBytes: plan.minBytes };
+  const movesById = new Map(logDirActions.map(({ id, move }) => [id, move]));
+  const logDirMoves = actions.flatMap(({ id, outcome }): readonly LogDirMoveReport[] => {
+    const move = movesById.get(id);
+    return move === undefined ? [] : [{ ...move, ...(outcome !== undefined && { outcome }) }];
+  });
+  const result = { changes, actions, notes, moves, movedBytes, leastBytes: plan.minBytes, ...(logDirMoves.length > 0 && { logDirMoves }) };
   if (kind === 'planned') return successOutcome(cluster.name, { ...result, verify: null });
   const judge = (only: readonly string[], reads: ClusterReadCache | null): Promise<TierHealth> =>
     checkTierHealth('storage', run, { fast: true, only }, reads);
@@ -189,6 +225,6 @@ async function verifyReassignment(applied: ApplyResult, run: Run, plan: Reassign
     waitForClusterToSettle((only) => judge(only, null), { ...options, clock: run.dependencies.clock, absent: run.skippedHosts.size > 0 });
   const { health, verdict: tierVerdict } = await checkHealthAfterSettling(applied, (reads) => judge([], reads), wait);
   const { verdict, sentence, evidence } = health;
-  const exitCode = verdictExitCode(tierVerdict, evidence.hosts(sshLoginTimeSource));
+  const exitCode = verdictExitCode(withoutPendingRetirements(tierVerdict, health), evidence.hosts(sshLoginTimeSource));
   return { cluster: cluster.name, ok: exitCode === 0, exitCode, result: { ...result, verify: { ...verdict, sentence } } };
 }

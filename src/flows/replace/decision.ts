@@ -19,6 +19,7 @@ import type { ProvisionParticipant } from '../../run/participants.js';
 import { brokerRacksOf, unevenlySpreadPartitionsOn } from '../../model/queries/racks.js';
 import { pluralize } from '../../util/text.js';
 import { withoutStricterRetention } from './stricter-retention.js';
+import { findLostLogDirs, planElectionsForLostDirs } from './lost-log-dirs.js';
 
 export const decideHostReplacement =
   (host: HostName, participants: readonly ProvisionParticipant[]) =>
@@ -40,6 +41,19 @@ const planReplacement =
     if (broker === undefined || !metadata.ok) return planKafkaTier(filtered, run, probing, { participants, replaced: [host] });
     const refusals = checkBrokerIdNotInUse(broker, metadata.value);
     if (refusals.length > 0) return { stages: [], notes: [], refusals };
+    const live = { ...run.connections.live, signal: run.options.signal };
+    const lostDirs = await findLostLogDirs(broker, filtered, run.dependencies.createAdmin(resolved, live));
+    if (lostDirs.length > 0) {
+      const after = await planElectionsForLostDirs(broker, metadata.value, resolved, live);
+      const placed = resolved.placed.map((one) => (one === broker ? { ...one, lostDirs } : one));
+      const declared: ObservationWithReadCache = {
+        ...filtered,
+        resolved: { ...resolved, placed },
+        metadata: { ok: true, value: after.metadata },
+      };
+      const planned = await planKafkaTier(declared, run, probing, { participants, replaced: [host] });
+      return { ...planned, stages: withCatchUp(planned.stages, broker, after) };
+    }
     if (!instanceHasNoData(broker, facts)) {
       // The broker has data, so an interrupted run already started it; its replicas may still need to catch up.
       const remaining = await planKafkaTier(filtered, run, probing, { participants, replaced: [host] });
@@ -47,7 +61,6 @@ const planReplacement =
       return isOutOfSync(broker, metadata.value) ? { ...remaining, stages: [...stages, ...catchUpStages(broker)] } : remaining;
     }
     const lost = placedInstancesOf(observation.resolved, KAFKA_COMPONENT).filter((other) => instanceHasNoData(other, observation.facts));
-    const live = { ...run.connections.live, signal: run.options.signal };
     const lostIds = lost.map(({ instance }) => instance.id);
     const elections = await planUncleanElections(lostIds, { metadata: metadata.value, resolved, live, host });
     const decision = await planKafkaTier({ ...filtered, metadata: { ok: true, value: elections.metadata } }, run, probing, {
@@ -71,7 +84,9 @@ function isOutOfSync({ instance: { id } }: PlacedInstance, metadata: ClusterMeta
  */
 function withCatchUp(stages: readonly Stage[], placed: PlacedInstance, elections: UncleanElectionPlan): readonly Stage[] {
   const { id, host } = placed.instance;
-  const starts = ({ component, kind }: Action): boolean => component === KAFKA_COMPONENT && kind === 'service-start';
+  const starts = (action: Action): boolean =>
+    action.component === KAFKA_COMPONENT &&
+    (action.kind === 'service-start' || (action.kind === 'service-restart' && action.host === host.name));
   const first = stages.findIndex(({ actions }) => actions.some(starts));
   if (first === -1) return stages;
   const risks = lostPartitionRisks(id, elections.leaderless);

@@ -62,6 +62,7 @@ export const kafka4: KafkaGeneration = {
     collidingTopicNames: true,
     chroot: false,
     directoryIds: true,
+    logDirMoves: true,
   },
   config: kraftConfigRules,
   checks: [

@@ -28,9 +28,13 @@ export const readBrokerReplicaBytes = async (broker: PlacedInstance, live: LiveC
 export type ReplicaBytesByLogDir = ReadonlyMap<string, ReadonlyMap<string, number>>;
 
 /** @throws AppError if the script fails */
-export async function readReplicaBytesByLogDir({ instance, layout }: PlacedInstance, live: LiveCluster): Promise<ReplicaBytesByLogDir> {
+export async function readReplicaBytesByLogDir(
+  { instance, layout, running }: PlacedInstance,
+  live: LiveCluster,
+): Promise<ReplicaBytesByLogDir> {
   const session = live.session(instance.host.name);
-  const dirs = layout.dataDirs.map(({ path }) => path);
+  // A running broker can still have replicas in a directory that has left the inventory.
+  const dirs = [...new Set([...layout.dataDirs.map(({ path }) => path), ...(running?.dataDirs ?? [])])];
   const options = { deadlineMs: DEADLINE_MS, signal: live.signal, maxOutput: MAX_OUTPUT_BYTES };
   const outcome = await session.run(loadRemoteScript('replica-bytes'), dirs, options);
   return parseReplicaBytes(requireScriptSuccess(session, outcome, 'report the size of its replicas').stdout);

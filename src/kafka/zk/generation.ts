@@ -63,6 +63,7 @@ export const kafka08: KafkaGeneration = {
     collidingTopicNames: false,
     chroot: true,
     directoryIds: false,
+    logDirMoves: false,
   },
   config: kafka08ConfigRules,
   // Only on 0.8 is the controller a broker, can one bad record stop the log cleaner, and must consumers resolve their own host name.

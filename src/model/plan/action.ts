@@ -11,6 +11,7 @@ import type { ListenerCertificate, ListenerCertificateFiles, ListenerEndpoint } 
 import type { TopicChange } from '../kafka-admin.js';
 import type { Reassignment, UncleanElection } from './replicas.js';
 import type { Consequence } from './consequence.js';
+import type { LogDirMove } from '../log-dirs.js';
 
 interface ActionHead {
   /** Unique in a plan and stable from run to run: `host/component/kind/what`. */
@@ -80,6 +81,9 @@ interface CoreActionFields {
     /** Replication throttle in bytes per second per broker, if the Kafka version has one; null: unthrottled. */
     readonly throttle: number | null;
   };
+  readonly 'log-dir-move': Omit<CoreActionFields['reassign'], 'move'> & { readonly move: LogDirMove };
+  /** Removes everything but replicas from a log directory that the broker no longer uses. `identity`: its fams-ops.json. */
+  readonly 'log-dir-cleanup': Pick<DirectoryRemoval, 'path' | 'real'> & { readonly broker: number; readonly identity: string };
   /** Removes the replication throttle that an interrupted run left behind. */
   readonly unthrottle: unknown;
   /** Unclean leader election. */

@@ -25,6 +25,8 @@ const EFFECTS: EffectsByKind = {
   'catch-up': HARMLESS,
   elect: HARMLESS,
   unthrottle: HARMLESS,
+  'log-dir-move': HARMLESS,
+  'log-dir-cleanup': GUARDED,
   format: GUARDED,
   'set-aside': GUARDED,
   'service-stop': GUARDED,

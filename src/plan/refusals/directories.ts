@@ -25,6 +25,8 @@ import { quoteShellArg } from '../../errors/shell-quote.js';
 import { baseDirOf, hostDirsOf } from '../../service-files/paths.js';
 import type { Host } from '../../model/cluster.js';
 import { conflictsWithAddress } from './address-conflict.js';
+import { canMoveReplicas, canReplaceLogDir, retiringLogDirs } from '../log-dirs/retirement.js';
+import { checkBrokerCanLoadDirs, checkRetiringDirsEmpty, droppedLogDirAdvice } from './log-dirs.js';
 
 /** @param checked the instances to check; defaults to all */
 export function checkInstanceDirs(
@@ -38,7 +40,12 @@ export function checkInstanceDirs(
   const addresses = addressChanges(subjects(resolved.placed));
   const isGrowing = quorumGrowthOf(resolved, facts) !== null;
   const movedData = (subject: InstanceWithHostFacts): readonly AppError[] =>
-    firstNonEmptyRefusals(swappedDiskRefusals(subject), checkIdentityFilesExist(subject), checkNoDataDirDropped(subject));
+    firstNonEmptyRefusals(
+      swappedDiskRefusals(subject),
+      checkIdentityFilesExist(subject, canReplaceLogDir(subject.placed, subject.facts, resolved)),
+      checkNoDataDirDropped(subject, resolved),
+      canMoveReplicas(subject.placed, resolved) ? checkBrokerCanLoadDirs(subject) : [],
+    );
   return firstNonEmptyRefusals(
     // The home, user and cluster name are the same for all hosts, so one refusal is enough.
     checkHomeDirUnchanged(resolved, facts, checked).slice(0, 1),
@@ -62,18 +69,20 @@ const addressChanges = (subjects: readonly InstanceWithHostFacts[]): ReadonlyMap
   );
 
 /** Checks the instances that `start` and `restart` would start from their deployed config. */
-export function checkDirsBeforeStart(
-  { placed, specs }: ResolvedCluster,
-  facts: FactsByHost,
-  stages: readonly Stage[],
-): readonly AppError[] {
+export function checkDirsBeforeStart(resolved: ResolvedCluster, facts: FactsByHost, stages: readonly Stage[]): readonly AppError[] {
+  const { placed, specs } = resolved;
   const starts = stages.flatMap(({ actions }) => actions).filter(({ kind }) => kind === 'service-start' || kind === 'service-restart');
   const started = ({ instance }: PlacedInstance): boolean =>
     starts.some(({ host, component }) => host === instance.host.name && component === instance.component);
   return placed
     .filter(started)
     .flatMap((placement) => subjectOf(placement, specs, facts))
-    .flatMap((subject) => firstNonEmptyRefusals(checkNoStartOnEmptyDisk(subject), damagedFileRefusals(subject)));
+    .flatMap((subject) =>
+      firstNonEmptyRefusals(
+        checkNoStartOnEmptyDisk(subject, canReplaceLogDir(subject.placed, subject.facts, resolved)),
+        damagedFileRefusals(subject),
+      ),
+    );
 }
 
 const damagedFileRefusals = ({ placed: { instance, layout }, facts }: InstanceWithHostFacts): readonly AppError[] =>
@@ -94,39 +103,54 @@ function subjectOf(placed: PlacedInstance, specs: readonly ComponentSpec[], fact
 }
 
 /** Refuses an inventory that no longer lists a data directory of an instance (exit 5). */
-function checkNoDataDirDropped(subject: InstanceWithHostFacts): readonly AppError[] {
+function checkNoDataDirDropped(subject: InstanceWithHostFacts, resolved: ResolvedCluster): readonly AppError[] {
   const { placed, facts } = subject;
-  const { layout, running } = placed;
+  const { layout, running, lostDirs = [] } = placed;
   const wanted = layout.dataDirs.map(({ path }) => path);
-  const dropped = deployedDataDirs(placed).filter((path) => !wanted.includes(path));
-  if (dropped.length === 0) return [];
+  const retiring = retiringLogDirs(placed, facts, resolved);
+  const dropped = deployedDataDirs(placed).filter((path) => ![...wanted, ...retiring, ...lostDirs].includes(path));
+  const notEmpty = checkRetiringDirsEmpty(subject, retiring);
+  if (dropped.length === 0 || notEmpty.length > 0) return notEmpty;
+  const refuse = (where: string): readonly AppError[] =>
+    droppedDirRefusal(subject, dropped, where, droppedLogDirAdvice(subject, dropped, resolved));
   const inUse = dropped.filter((path) => running?.dataDirs.includes(path));
-  if (inUse.length > 0) return droppedDirRefusal(subject, dropped, `is running with its data in ${inUse.join(', ')}`);
+  if (inUse.length > 0) return refuse(`is running with its data in ${inUse.join(', ')}`);
   const withData = dropped.filter(
     (path) =>
       facts.dirs[path]?.kind === 'other' || (hasIdentityFile(facts.dirs[path]) && dirContainsData(layout.dataDirs[0], facts.dirs[path])),
   );
-  if (withData.length > 0) return droppedDirRefusal(subject, dropped, `has its data in ${withData.join(', ')}`);
+  if (withData.length > 0) return refuse(`has its data in ${withData.join(', ')}`);
   // A directory may leave the inventory if it has an identity file but no data, or if it was moved to one of the new paths.
   const gone = dropped.filter((path) => !dirBelongsToInstance(subject, facts.dirs[path]));
   const arrived = wanted.filter((path) => !deployedDataDirs(placed).includes(path) && dirBelongsToInstance(subject, facts.dirs[path]));
   if (gone.length <= arrived.length) return [];
-  return droppedDirRefusal(subject, dropped, `had its data in ${gone.join(', ')}, where its identity file is now missing`);
+  return refuse(`had its data in ${gone.join(', ')}, where its identity file is now missing`);
 }
 
-function droppedDirRefusal(subject: InstanceWithHostFacts, dropped: readonly string[], where: string): readonly AppError[] {
+function droppedDirRefusal(
+  subject: InstanceWithHostFacts,
+  dropped: readonly string[],
+  where: string,
+  advice: readonly string[],
+): readonly AppError[] {
   const { placed, reader } = subject;
   const { instance, layout } = placed;
   const { host, component } = instance;
   const wanted = layout.dataDirs.map(({ path }) => path);
   const added = wanted.filter((path) => !deployedDataDirs(placed).includes(path));
-  const [from, to] = [dropped[0] ?? '', added[0] ?? 'NEW'];
+  const [from = ''] = dropped;
   const problem = `${instanceTitle(subject)} on ${host.name} ${where}, but the inventory has ${reader.dirsKey}: ${wanted.join(', ')}.`;
   return refusal('DATA_REFUSED', problem, {
     where: { host: host.name, file: from },
     todo: [
       `To leave the data in place, set ${reader.dirsKey}: ${deployedDataDirs(placed).join(',')}.`,
-      `To move it, run "fams-ops stop ${component} --limit ${host.name}", then "mv ${quoteShellArg(from)} ${quoteShellArg(to)}" on ${host.name} (including fams-ops.json; the old path must no longer exist), then provision.`,
+      ...advice,
+      ...added
+        .slice(0, 1)
+        .map(
+          (to) =>
+            `To move it, run "fams-ops stop ${component} --limit ${host.name}", then "mv ${quoteShellArg(from)} ${quoteShellArg(to)}" on ${host.name} (including fams-ops.json; the old path must no longer exist), then provision.`,
+        ),
     ],
   });
 }

@@ -6,6 +6,7 @@ import type { DirFacts, HostFacts, DataDirIdentity } from '../../model/facts.js'
 import type { PlacedInstance } from '../../model/resolved.js';
 import { parseIdentityRecord } from '../resolve/ids.js';
 import { deployedDataDirs } from '../../service-files/deployed-config.js';
+import { failedDiskRemedy } from '../../model/checks/log-dirs.js';
 
 export interface InstanceWithHostFacts {
   readonly placed: PlacedInstance;
@@ -74,27 +75,33 @@ function dirsMissingIdentity({ placed, facts }: Pick<InstanceWithHostFacts, 'pla
 const withoutIdentity = (paths: readonly string[], { dirs }: HostFacts): readonly string[] =>
   paths.filter((path) => dirs[path] !== undefined && dirs[path].kind !== 'other' && !hasIdentityFile(dirs[path]));
 
-export const checkIdentityFilesExist = (subject: InstanceWithHostFacts): readonly AppError[] =>
-  dirsMissingIdentity(subject).flatMap((path) => missingIdentityRefusal(subject, path));
+/** @param isReplaceable whether `replace` can give up a single data directory of this instance */
+export const checkIdentityFilesExist = (subject: InstanceWithHostFacts, isReplaceable: boolean): readonly AppError[] =>
+  dirsMissingIdentity(subject)
+    .filter((path) => subject.placed.lostDirs?.includes(path) !== true)
+    .flatMap((path) => missingIdentityRefusal(subject, path, isReplaceable));
 
 /** Refuses to start a service if a data directory in its deployed config has no identity file, regardless of the inventory. */
-export const checkNoStartOnEmptyDisk = (subject: InstanceWithHostFacts): readonly AppError[] =>
-  withoutIdentity(subject.placed.onDisk?.dataDirs ?? [], subject.facts).flatMap((path) => missingIdentityRefusal(subject, path));
+export const checkNoStartOnEmptyDisk = (subject: InstanceWithHostFacts, isReplaceable: boolean): readonly AppError[] =>
+  withoutIdentity(subject.placed.onDisk?.dataDirs ?? [], subject.facts).flatMap((path) =>
+    missingIdentityRefusal(subject, path, isReplaceable),
+  );
 
-function missingIdentityRefusal(subject: InstanceWithHostFacts, path: string): readonly AppError[] {
+function missingIdentityRefusal(subject: InstanceWithHostFacts, path: string, isReplaceable: boolean): readonly AppError[] {
   const { placed, facts } = subject;
   const { host } = placed.instance;
   const dir = facts.dirs[path];
   const state =
     dir?.kind === 'dir' ? (dir.entries.length === 0 ? 'The directory is empty' : 'The directory exists') : 'The directory does not exist';
   const [first] = placed.layout.dataDirs;
-  const commands = first === undefined ? [] : [startEmptyCommand(path, { ...first.record, id: idOf(subject) })];
+  const commands = first === undefined || isReplaceable ? [] : [startEmptyCommand(path, { ...first.record, id: idOf(subject) })];
   const problem = `Data directory ${path} of ${instanceTitle(subject)} on ${host.name} has lost its identity file fams-ops.json. ${state}.`;
   return refusal('DATA_REFUSED', problem, {
     where: { host: host.name, file: path },
     todo: [
       `Check that its disk is mounted (on ${host.name}: findmnt -T ${quoteShellArg(path)}). Mount it, then run the same command again.`,
       'If "fams-ops destroy --data" was interrupted, run it again to resume.',
+      ...(isReplaceable ? [failedDiskRemedy(host.name).fix] : []),
       ...commands.map(
         (command) => `Only if the data is permanently lost and you want to start with an empty directory, run on ${host.name}: ${command}`,
       ),

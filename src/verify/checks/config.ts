@@ -1,6 +1,6 @@
 import { UNREADABLE_FILE } from '../../hosts/facts/paths.js';
 import { ok, unknown, warn, remedy, ops, on, reads, check, facts } from '../../model/checks/check.js';
-import { formatList } from '../../util/text.js';
+import { formatList, pluralize } from '../../util/text.js';
 import { deployCommandOf } from '../../registry/specs.js';
 import type { Finding } from '../../model/check.js';
 import type { PlannedFile } from '../../model/component.js';
@@ -9,6 +9,8 @@ import type { PlacedInstance } from '../../model/resolved.js';
 import { runsPlannedFiles } from '../../service-files/fingerprint.js';
 import { sha256 } from '../../util/sha256.js';
 import { flatMapWithFacts } from '../../model/queries/instances.js';
+import { replicaEntriesIn } from '../../model/queries/log-dirs.js';
+import { retiringLogDirs } from '../../plan/log-dirs/retirement.js';
 
 export const hostConfig = check({
   id: 'host.config',
@@ -18,8 +20,25 @@ export const hostConfig = check({
     'Checks that every file rendered from the inventory exists on the host with the same content and mode, and that the running ' +
     'process was started with these files. Warns about any drift: the cluster is available, but is not configured as the inventory ' +
     'specifies.',
-  judge: ({ facts }, _resolved, placed) => flatMapWithFacts(placed, facts, judgeFiles),
+  judge: ({ facts }, resolved, placed) =>
+    flatMapWithFacts(placed, facts, (node, host) => {
+      const retiring = retiringLogDirs(node, host, resolved);
+      const finding = judgeFiles(node, host);
+      return retiring.length === 0 ? finding : explainRetiringDirs(finding, retiring, host);
+    }),
 });
+
+function explainRetiringDirs({ target, value }: Finding, paths: readonly string[], { dirs }: HostFacts): Finding {
+  const replicas = paths.flatMap((path) => replicaEntriesIn(dirs[path])).length;
+  const message = `still uses ${formatList(paths)}, which is no longer in the inventory and holds ${pluralize(replicas, 'replica')}`;
+  const drop = remedy`${ops.provision} to restart the broker without it.`;
+  return warn(
+    target,
+    value,
+    message,
+    replicas === 0 ? remedy`Run ${drop}` : remedy`Run ${ops.rebalance} to empty the directory, then ${drop}`,
+  );
+}
 
 function judgeFiles({ instance, layout }: PlacedInstance, host: HostFacts): Finding {
   const target = `${host.host}/${instance.component}`;

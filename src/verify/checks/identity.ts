@@ -7,6 +7,9 @@ import { findDamagedKraftFiles } from '../../kafka/index.js';
 import { parseJsonObject } from '../../util/json.js';
 import { flatMapWithFacts } from '../../model/queries/instances.js';
 import { repairRemedy } from './files.js';
+import { missingDiskRemedy } from '../../model/checks/log-dirs.js';
+import { canReplaceLogDir, retiringLogDirs } from '../../plan/log-dirs/retirement.js';
+import { hasIdentityFile } from '../../plan/refusals/identity-files.js';
 
 export const hostIdentity = check({
   id: 'host.identity',
@@ -18,13 +21,20 @@ export const hostIdentity = check({
     'another instance, because data may have been swapped or lost. It is also critical if data is in a directory that is not in the ' +
     'inventory or, on Kafka 4, if meta.properties or quorum-state is empty or truncated.',
   judge: ({ facts }, resolved, placed) => {
-    const findings = flatMapWithFacts(placed, facts, ({ instance, layout, running, onDisk }, host) => {
+    const findings = flatMapWithFacts(placed, facts, (node, host) => {
+      const { instance, layout, running, onDisk } = node;
       const target = `${host.host}/${instance.component}`;
       const deployedDirs = (running ?? onDisk)?.dataDirs ?? [];
-      const unlisted = deployedDirs.filter((path) => !layout.dataDirs.some((dir) => dir.path === path));
+      // host.config reports these as a pending change.
+      const retiring = retiringLogDirs(node, host, resolved);
+      const withDiskRemedy = (path: string, finding: Finding): Finding =>
+        deployedDirs.includes(path) && !hasIdentityFile(host.dirs[path]) && canReplaceLogDir(node, host, resolved)
+          ? asRootCause([target], { ...finding, ...missingDiskRemedy(host.host, path) })
+          : finding;
+      const unlisted = deployedDirs.filter((path) => !retiring.includes(path) && !layout.dataDirs.some((dir) => dir.path === path));
       return [
-        ...layout.dataDirs.map((dir) => judgeIdentity(target, dir, host, deployedDirs.includes(dir.path))),
-        ...unlisted.map((path) => unlistedDirFinding(target, path, host, running !== null)),
+        ...layout.dataDirs.map((dir) => withDiskRemedy(dir.path, judgeIdentity(target, dir, host, deployedDirs.includes(dir.path)))),
+        ...unlisted.map((path) => withDiskRemedy(path, unlistedDirFinding(target, path, host, running !== null))),
         ...findDamagedKraftFiles(layout, host).map(({ path, problem }) =>
           asRootCause(
             [target],

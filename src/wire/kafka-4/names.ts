@@ -11,6 +11,7 @@ export const KAFKA_API_NAMES = [
   'DescribeConfigs',
   'IncrementalAlterConfigs',
   'DescribeLogDirs',
+  'AlterReplicaLogDirs',
   'CreateTopics',
   'CreatePartitions',
   'DeleteTopics',

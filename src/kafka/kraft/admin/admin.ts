@@ -26,7 +26,8 @@ import { readLogDirs, readLogBytes } from './log-dirs.js';
 import { nodeConfigOf, staticNodeConfig, kraftTopicDeletionSetting } from '../config/node-config.js';
 import { fetchRecords, readOffsets, readOffsetsAtTimestamp, readLogEndOffsets } from './records.js';
 import { readBrokerMetadata, readClusterMetadata } from './metadata.js';
-import { throttleAdmin } from './throttle.js';
+import { logDirAdmin } from './log-dir-moves.js';
+import { throttleAdmin, withLogDirMoves } from './throttle.js';
 import { alterTopics, createTopics, deleteTopics } from './topics.js';
 import { transactionAdmin } from './transactions.js';
 import { userAdmin } from './user-admin.js';
@@ -43,7 +44,7 @@ export const kraftAdminFactory =
     let access: Promise<ConnectionSecurity> | undefined;
     const context: AdminContext = { resolved, live, deadlineMs, access: () => (access ??= loadCredentials(resolved, live)) };
     const leaders = new LeaderRouter(
-      () => withAnyBroker(context, readClusterMetadata),
+      async () => withLogDirMoves(context, await withAnyBroker(context, readClusterMetadata)),
       cachedMetadata,
       leaderRetryOf(deadlineMs, live.signal),
     );
@@ -84,6 +85,7 @@ export const kraftAdminFactory =
       log: kraftRecordLog(leaders, context),
       features: featureAdmin(context),
       throttle: throttleAdmin(context),
+      logDirMoves: logDirAdmin(context),
       users: userAdmin(context),
       transactions: transactionAdmin(leaders, context),
       writeBlock: writeBlockAdmin(leaders, context),

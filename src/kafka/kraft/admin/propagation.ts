@@ -14,6 +14,7 @@ export async function awaitMetadataPropagation(
   context: AdminContext,
   change: string,
   applied: (broker: BrokerClient) => Promise<boolean>,
+  onlyBroker?: number,
 ): Promise<void> {
   const options = { timeoutMs: DEADLINE_MS, intervalMs: POLL_MS, signal: context.live.signal };
   const { brokers } = await withAnyBroker(context, readRegisteredBrokers);
@@ -23,5 +24,5 @@ export async function awaitMetadataPropagation(
       todo: ['Run "fams-ops verify" to see why it lags behind the controllers, then run the same command again.'],
     });
   };
-  await Promise.all(brokers.filter(({ fenced }) => !fenced).map(({ id }) => wait(id)));
+  await Promise.all(brokers.filter(({ id, fenced }) => !fenced && id === (onlyBroker ?? id)).map(({ id }) => wait(id)));
 }

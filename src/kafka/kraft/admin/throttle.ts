@@ -1,6 +1,11 @@
-// Sets and removes the replication throttle for partition reassignments, with the same configs as kafka-reassign-partitions.sh.
+// Sets and removes the throttles for reassignments and log directory moves, with the same configs as kafka-reassign-partitions.sh.
 import { KAFKA_COMPONENT, runningBrokerId, placedInstancesOf } from '../../../model/queries/instances.js';
-import { FOLLOWER_THROTTLED_REPLICAS, LEADER_THROTTLED_REPLICAS, THROTTLE_RATE_KEYS } from '../../../model/queries/throttle.js';
+import {
+  FOLLOWER_THROTTLED_REPLICAS,
+  LEADER_THROTTLED_REPLICAS,
+  LOG_DIR_RATE_KEY,
+  REPLICATION_RATE_KEYS,
+} from '../../../model/queries/throttle.js';
 import { indexByName } from '../../../model/queries/topics.js';
 import type { ThrottleAdmin } from '../../../model/kafka-admin.js';
 import type { ClusterMetadata, TopicState } from '../../../model/observed.js';
@@ -12,6 +17,8 @@ import { withBroker, withAnyBroker, type AdminContext } from './connections.js';
 import { writeQuotaEntries } from './quota-store.js';
 import { readClusterMetadata } from './metadata.js';
 import { isThrottleRemovable, encodeThrottleClientId, readThrottleUndoRecords, type ThrottleConfigChange } from './throttle-records.js';
+import { readLogDirContents } from './log-dirs.js';
+import { awaitMetadataPropagation } from './propagation.js';
 
 type ReassignmentTarget = Pick<Reassignment, 'topic' | 'partition' | 'to'>;
 
@@ -70,7 +77,7 @@ function listChange({ name, config }: TopicState, key: string, entries: readonly
 async function rateChanges(context: AdminContext, id: number, bytesPerSecond: number): Promise<readonly ThrottleConfigChange[]> {
   const current = await dynamicConfig(context, id);
   const value = String(bytesPerSecond);
-  return THROTTLE_RATE_KEYS.map((key) => ({ type: 'broker', name: String(id), key, previous: current[key] ?? null, value }));
+  return REPLICATION_RATE_KEYS.map((key) => ({ type: 'broker', name: String(id), key, previous: current[key] ?? null, value }));
 }
 
 async function dynamicConfig(context: AdminContext, id: number): Promise<Readonly<Record<string, string | null>>> {
@@ -78,8 +85,53 @@ async function dynamicConfig(context: AdminContext, id: number): Promise<Readonl
   return Object.fromEntries([...config].flatMap(([key, { value, source }]) => (source === 'DYNAMIC_BROKER_CONFIG' ? [[key, value]] : [])));
 }
 
+/** Replaces an earlier rate in one step, so that running moves are never unthrottled. */
+export async function throttleLogDirMoves(context: AdminContext, id: number, bytesPerSecond: number | null): Promise<void> {
+  const name = String(id);
+  const recorded = await withAnyBroker(context, readThrottleUndoRecords);
+  const earlier = recorded.filter((record) => record.key === LOG_DIR_RATE_KEY && record.name === name);
+  if (bytesPerSecond === null) return revert(context, earlier);
+  const current = (await dynamicConfig(context, id))[LOG_DIR_RATE_KEY] ?? null;
+  const { previous } = earlier.find(({ value }) => value === current) ?? { previous: current };
+  const change: ThrottleConfigChange = { type: 'broker', name, key: LOG_DIR_RATE_KEY, previous, value: String(bytesPerSecond) };
+  const record = encodeThrottleClientId(change);
+  await writeQuotaEntries(context, [record], bytesPerSecond);
+  await applyConfigChanges(context, [change], ({ value }) => value);
+  const hasRate = async (): Promise<boolean> => (await dynamicConfig(context, id))[LOG_DIR_RATE_KEY] === change.value;
+  await awaitMetadataPropagation(context, 'the throttle', hasRate, id);
+  const outdated = earlier.map(encodeThrottleClientId).filter((other) => other !== record);
+  if (outdated.length > 0) await writeQuotaEntries(context, outdated, null);
+}
+
+/** The records of the brokers that are still moving replicas between log directories. */
+async function recordsInUse(context: AdminContext, records: readonly ThrottleConfigChange[]): Promise<readonly ThrottleConfigChange[]> {
+  const ofLogDirs = records.filter(({ key }) => key === LOG_DIR_RATE_KEY);
+  // The config of a broker that does not respond cannot be reverted either.
+  const contents = await Promise.all(ofLogDirs.map(({ name }) => withBroker(context, Number(name), readLogDirContents).catch(() => [])));
+  return ofLogDirs.filter((_, i) => contents[i]?.some(({ replicas }) => replicas.some(({ isFuture }) => isFuture)));
+}
+
+/** Only the brokers know of their log directory moves. They are asked only if a throttle would otherwise count as left over. */
+export async function withLogDirMoves(context: AdminContext, metadata: ClusterMetadata): Promise<ClusterMetadata> {
+  if (metadata.throttle === undefined || metadata.reassigning.length > 0) return metadata;
+  const recorded = await withAnyBroker(context, readThrottleUndoRecords);
+  const inUse = await recordsInUse(
+    context,
+    recorded.filter((record) => isThrottleRemovable(record, metadata.brokers)),
+  );
+  return inUse.length === 0 ? metadata : { ...metadata, isMovingLogDirs: true };
+}
+
 async function removeThrottle(context: AdminContext): Promise<void> {
   const recorded = await withAnyBroker(context, readThrottleUndoRecords);
+  const inUse = await recordsInUse(context, recorded);
+  await revert(
+    context,
+    recorded.filter((record) => !inUse.includes(record)),
+  );
+}
+
+async function revert(context: AdminContext, recorded: readonly ThrottleConfigChange[]): Promise<void> {
   if (recorded.length === 0) return;
   const metadata = await withAnyBroker(context, readClusterMetadata);
   const reachable = metadata.brokers.filter(({ id }) => isReachable(context, id));

@@ -3,6 +3,7 @@ import type { Finding } from '../../../model/check.js';
 import type { HostName } from '../../../model/cluster.js';
 import type { LogDirectory } from '../../../model/observed.js';
 import { logDirs } from '../../live/node-sources.js';
+import { failedDiskRemedy } from '../../../model/checks/log-dirs.js';
 
 export const kafkaLogDirs = check({
   id: 'kafka.log-dirs',
@@ -19,6 +20,6 @@ function judgeBroker(host: HostName, dirs: readonly LogDirectory[]): Finding {
   const target = `${host}/kafka`;
   const offline = dirs.flatMap(({ path, error }) => (error === null ? [] : [`log directory ${path} is offline (${error})`]));
   if (offline.length === 0) return ok(target, 0, `${dirs.length} of ${dirs.length} log directories online`);
-  const fix = remedy`Repair the disk or its permissions (${ops.logs('kafka', host)} shows the I/O error), then restart the broker: ${conditional(ops.restart('kafka', host))}.`;
+  const fix = remedy`Repair the disk or its permissions (${ops.logs('kafka', host)} shows the I/O error), then restart the broker: ${conditional(ops.restart('kafka', host))}. ${failedDiskRemedy(host)}`;
   return crit(target, offline.length, offline.join('; '), fix);
 }

@@ -21,8 +21,8 @@ export const kafkaThrottle = check({
     'interrupted fams-ops run left behind is a warning, and the next command that changes the cluster removes it. A throttle that ' +
     'was set by hand is listed with the command that removes it.',
   judge: ({ metadata, brokerConfig }, resolved) => {
-    const { throttle, reassigning } = metadata;
-    if (throttle !== undefined) return [judgeManagedThrottle(throttle, reassigning.length > 0)];
+    const { throttle, reassigning, isMovingLogDirs = false } = metadata;
+    if (throttle !== undefined) return [judgeManagedThrottle(throttle, reassigning.length > 0 || isMovingLogDirs)];
     if (reassigning.length > 0) return [ok(CLUSTER_FINDING_TARGET, 0, 'a reassignment is running, so its throttle is not checked')];
     const rates = dynamicConfigs(resolved, metadata, brokerConfig).filter(({ key }) => THROTTLE_RATE_KEYS.includes(key));
     const findings = [...throttledBrokers(rates, resolved), ...throttledTopics(metadata, resolved)];
