@@ -107,7 +107,7 @@ export interface Finding extends Remedy {
   readonly message: string;
   /** Needed only if neither the check's component nor the target implies it. */
   readonly tier?: DeploymentTier;
-  /** Hosts whose outage would fully explain this finding. If all of them are unreachable, the report says so and replaces the remedy. */
+  /** Hosts whose outage would fully explain this finding. If the check's component is down on all of them, that is its cause. */
   readonly causedByHosts?: readonly HostName[];
   /** The services (`host/component`) that fail because of this finding. Its remedy replaces those of the findings that follow from them. */
   readonly explains?: readonly string[];
@@ -141,6 +141,8 @@ export interface Check {
   readonly needsExtraReads: boolean;
   /** Whether a failure of the check may clear up on its own, after a startup, an election or a replica catch-up. */
   readonly transient: boolean;
+  /** Whether the outage of any service in the check's scope explains its findings, so that they need no remedy of their own. */
+  readonly failsInOutage: boolean;
   /** Default thresholds by name. The inventory can override them under `verify:`. */
   readonly limits: Readonly<Record<string, number>>;
   /** A paragraph on what the check means and how to fix a failure. */
@@ -158,6 +160,8 @@ export interface CheckReport extends Remedy {
   /** `provision` and the reassignment commands ignore the streaming tier in their exit code. */
   readonly tier: DeploymentTier;
   readonly ms: number;
+  /** The finding from which this one follows. That one has no cause itself. */
+  readonly causedBy?: { readonly id: string; readonly target: string };
 }
 
 export interface HealthVerdict {

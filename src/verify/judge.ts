@@ -18,6 +18,7 @@ import type {
 import type { ReadResult } from '../model/observed.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
+import { attributeToCauses, type JudgedReport } from './causes.js';
 import { hostService } from './checks/service.js';
 import { hostSsh } from './checks/ssh.js';
 import type { GatheredCheckEvidence } from './gather.js';
@@ -43,15 +44,20 @@ export function evaluateChecks(
 ): readonly CheckReport[] {
   const sshReported = checks.some(({ id }) => id === hostSsh.id);
   const stops = { resolved, facts: evidence.hosts(facts), stopReported: checks.some(({ id }) => id === hostService.id) };
-  return checks.flatMap((check) => {
+  const reached = evidence.hosts(sshLoginTimeSource);
+  const judged = checks.flatMap((check) => {
     const durationMs = Math.max(0, ...check.needs.map((source) => ms[source.id] ?? 0));
-    return judgeOne(check, evidence, resolved).map((finding) => ({
-      id: check.id,
-      ...attributeToUnreachable(check, downgradeIfServiceStopped(check, finding, stops), evidence.hosts(sshLoginTimeSource), sshReported),
-      tier: finding.tier ?? tierOf(check.id, finding.target),
-      ms: durationMs,
-    }));
+    return judgeOne(check, evidence, resolved).map(({ explains = [], ...finding }): JudgedReport => {
+      const report: CheckReport = {
+        id: check.id,
+        ...attributeToUnreachable(check, downgradeIfServiceStopped(check, finding, stops), reached, sshReported),
+        tier: finding.tier ?? tierOf(check.id, finding.target),
+        ms: durationMs,
+      };
+      return { check, report, explains, causedByHosts: finding.causedByHosts ?? [] };
+    });
   });
+  return attributeToCauses(judged, resolved);
 }
 
 type PartialReport = Omit<Finding, 'status'> & Pick<CheckReport, 'status'>;

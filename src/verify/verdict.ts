@@ -1,4 +1,4 @@
-import { CLUSTER_FINDING_TARGET } from '../model/checks/check.js';
+import { CLUSTER_FINDING_TARGET, findingKey } from '../model/checks/check.js';
 import { pluralize } from '../util/text.js';
 import type { CheckReport, CheckStatus, HealthVerdict } from '../model/check.js';
 import type { HostName } from '../model/cluster.js';
@@ -7,12 +7,27 @@ import { hostSsh } from './checks/ssh.js';
 
 const RANK: Readonly<Record<CheckStatus, number>> = { crit: 1, warn: 2, unknown: 3, ok: 4, skip: 5 };
 
-/** An unreachable host sorts first, ahead of the findings that it causes. */
-const rank = ({ id, status }: CheckReport): number => (id === hostSsh.id && status !== 'ok' && status !== 'skip' ? 0 : RANK[status]);
-
-/** Sorts the reports by severity, worst first, then in check order. */
+/** Sorts the reports by severity, worst first, then in check order. A cause comes before the worst of its consequences. */
 export function healthVerdictOf(reports: readonly CheckReport[]): HealthVerdict {
+  const impacts = impactOfCauses(reports);
+  const rank = (report: CheckReport): number => {
+    if (report.status === 'ok' || report.status === 'skip') return RANK[report.status];
+    if (report.id === hostSsh.id) return 0;
+    const impact = impacts.get(findingKey(report));
+    return impact === undefined ? RANK[report.status] : RANK[worseStatus(report.status, impact)] - 0.5;
+  };
   return { status: overallStatus(reports), checks: reports.toSorted((a, b) => rank(a) - rank(b)) };
+}
+
+export const worseStatus = (a: CheckStatus, b: CheckStatus): CheckStatus => (RANK[b] < RANK[a] ? b : a);
+
+/** The worst status among the consequences of each cause, by its `findingKey`. */
+export function impactOfCauses(reports: readonly CheckReport[]): ReadonlyMap<string, CheckStatus> {
+  const impacts = new Map<string, CheckStatus>();
+  for (const { causedBy, status } of reports) {
+    if (causedBy !== undefined) impacts.set(findingKey(causedBy), worseStatus(status, impacts.get(findingKey(causedBy)) ?? status));
+  }
+  return impacts;
 }
 
 /** A cluster-wide `unknown` outranks `warn`, because an overall status of `warn` would imply that the cluster is available. */

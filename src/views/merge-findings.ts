@@ -1,7 +1,8 @@
 // Collapses repeated findings into one line for text output. JSON output keeps every finding.
-import { abbreviateRootCause } from '../model/checks/check.js';
+import { abbreviateRootCause, findingKey } from '../model/checks/check.js';
 import type { CheckReport, CheckStatus } from '../model/check.js';
-import { pluralize } from '../util/text.js';
+import { groupBy } from '../util/collections.js';
+import { formatList, pluralize } from '../util/text.js';
 
 export interface MergedFinding {
   readonly report: CheckReport;
@@ -15,47 +16,47 @@ interface Row {
   readonly consequences: CheckReport[];
 }
 
-/** If the SSH check of a host fails, the host's other non-critical findings are treated as consequences of that failure. */
 const SSH_CHECK = 'host.ssh';
 /** Number of duplicates listed by name; the rest are counted. */
 const MAX_LISTED = 3;
 
+/** Consequences are counted under their cause. Critical ones say what clients see, so they keep a line per check. @param reports causes first */
 export function mergeFindings(reports: readonly CheckReport[]): readonly MergedFinding[] {
   const rows: Row[] = [];
-  const unreachable = new Map<string, Row>();
+  const rowsByFinding = new Map<string, Row>();
   const rowsByKey = new Map<string, Row>();
   for (const report of reports) {
-    const cause = report.status === 'crit' ? undefined : unreachable.get(hostOf(report));
-    const duplicate = duplicateKeysOf(report).find((key) => rowsByKey.has(key));
-    if (cause !== undefined) cause.consequences.push(report);
-    else if (duplicate !== undefined) rowsByKey.get(duplicate)?.duplicates.push(report);
-    else {
-      const row: Row = { report, duplicates: [], consequences: [] };
-      rows.push(row);
-      if (report.id === SSH_CHECK) unreachable.set(report.target, row);
-      else for (const key of duplicateKeysOf(report)) rowsByKey.set(key, row);
+    const cause = report.causedBy && rowsByFinding.get(findingKey(report.causedBy));
+    if (cause !== undefined && report.status !== 'crit') {
+      cause.consequences.push(report);
+      continue;
     }
+    const keys = duplicateKeysOf(report);
+    const original = keys.map((key) => rowsByKey.get(key)).find(Boolean);
+    const shown = cause === undefined ? report : { ...report, message: abbreviateRootCause(report.message, SSH_CHECK) };
+    const row: Row = original ?? { report: shown, duplicates: [], consequences: [] };
+    if (original === undefined) {
+      rows.push(row);
+      for (const key of keys) rowsByKey.set(key, row);
+    } else original.duplicates.push(shown);
+    if (!rowsByFinding.has(findingKey(report))) rowsByFinding.set(findingKey(report), row);
   }
   return rows.map((row) => {
     const userTopicsFirst = [row.report, ...row.duplicates].toSorted((a, b) => Number(isInternal(a)) - Number(isInternal(b)));
     const [report = row.report, ...duplicates] = userTopicsFirst;
-    return {
-      report: unreachable.size === 0 ? report : { ...report, message: abbreviateRootCause(report.message, SSH_CHECK) },
-      also: consequencesText(row.consequences) + duplicatesText(report, duplicates),
-    };
+    return { report, also: [duplicatesText(report, duplicates), consequencesText(row.consequences)].filter(Boolean).join('  ') };
   });
 }
 
 /** Whether the target is an internal topic of Kafka or fams-ops. Only a few targets are listed, so user topics go first. */
 const isInternal = ({ id, target }: CheckReport): boolean => id.startsWith('kafka.') && /^(?:__|fams-ops-)/.test(target);
 
-const hostOf = ({ target }: CheckReport): string => target.replace(/\/.*/s, '');
-
 /** Findings are duplicates if one check gives the same message for two targets, or two checks give one target the same `unknown`. */
-const duplicateKeysOf = ({ status, id, target, message }: CheckReport): readonly string[] => [
-  JSON.stringify(['check', status, id, message]),
-  ...(status === 'unknown' ? [JSON.stringify(['target', target, message])] : []),
-];
+function duplicateKeysOf({ status, id, target, message, causedBy, fix }: CheckReport): readonly string[] {
+  if (id === SSH_CHECK) return [];
+  if (causedBy !== undefined && status === 'crit') return [JSON.stringify(['consequence', id, fix])];
+  return [JSON.stringify(['check', status, id, message]), ...(status === 'unknown' ? [JSON.stringify(['target', target, message])] : [])];
+}
 
 function consequencesText(consequences: readonly CheckReport[]): string {
   const countOf = (status: CheckStatus): number => consequences.filter((report) => report.status === status).length;
@@ -63,7 +64,8 @@ function consequencesText(consequences: readonly CheckReport[]): string {
     ...(countOf('warn') > 0 ? [pluralize(countOf('warn'), 'warning')] : []),
     ...(countOf('unknown') > 0 ? [`${countOf('unknown')} unknown`] : []),
   ];
-  return parts.length === 0 ? '' : `+ ${parts.join(' and ')} on this host`;
+  const checks = [...groupBy(consequences, ({ id }) => id)].toSorted(([, a], [, b]) => b.length - a.length).map(([id]) => id);
+  return parts.length === 0 ? '' : `+ causes ${parts.join(' and ')}: ${formatList(checks, MAX_LISTED)}`;
 }
 
 function duplicatesText(report: CheckReport, duplicates: readonly CheckReport[]): string {

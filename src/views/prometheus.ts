@@ -1,6 +1,6 @@
 // Prometheus output of `verify`: fams-ops metrics, then Kafka and ZooKeeper metrics under their conventional names.
-import { sshLoginTimeSource } from '../model/checks/check.js';
-import type { CheckReport, CheckStatus, HealthVerdict } from '../model/check.js';
+import { CLUSTER_FINDING_TARGET, findingKey, sshLoginTimeSource } from '../model/checks/check.js';
+import type { CheckReport, HealthVerdict } from '../model/check.js';
 import type { VerifyOutcome } from '../flows/verify.js';
 import { formatMetricFamilies, gauge, type MetricFamily, type MetricLabels } from './exposition.js';
 import { kafkaMetricFamilies } from './prometheus-kafka.js';
@@ -8,15 +8,17 @@ import { featureMetricFamilies } from '../registry/views.js';
 import { zookeeperStatus } from '../kafka/live.js';
 import type { ReadResult, ZooKeeperStatus } from '../model/observed.js';
 import { quorumMembersOf } from '../model/queries/instances.js';
+import { groupBy } from '../util/collections.js';
+import { problemsInVerdict } from '../verify/tier.js';
+import { impactOfCauses, worseStatus } from '../verify/verdict.js';
 
 /** Same values as the Nagios exit codes. Skipped checks have no sample. */
 const STATUS_VALUES = { ok: 0, warn: 1, crit: 2, unknown: 3 } as const;
-const SEVERITY: Readonly<Record<CheckStatus, number>> = { skip: 0, ok: 1, unknown: 2, warn: 3, crit: 4 };
 const EXIT_UNREACHABLE = 4;
 
 export function prometheusText(outcome: VerifyOutcome, version: string): string {
   const labels = { cluster: outcome.cluster ?? '' };
-  const famsOpsFamilies = [...runFamilies(outcome), ...hostFamilies(outcome), statusFamily(outcome.result)];
+  const famsOpsFamilies = [...runFamilies(outcome), ...hostFamilies(outcome), statusFamily(outcome.result), causeFamily(outcome.result)];
   const families = [
     buildInfo(version),
     ...famsOpsFamilies,
@@ -71,21 +73,41 @@ function hostFamilies({ evidence }: VerifyOutcome): readonly MetricFamily[] {
   ];
 }
 
-/** A check can report several findings for one target. The series takes the worst status. */
-function statusFamily({ checks }: HealthVerdict): MetricFamily {
-  const worst = new Map<string, CheckReport>();
-  for (const report of checks) {
-    const key = JSON.stringify([report.id, report.target]);
-    const other = worst.get(key);
-    if (other === undefined || SEVERITY[report.status] > SEVERITY[other.status]) worst.set(key, report);
-  }
-  return gauge(
-    'fams_ops_check_status',
-    'Status per check and target: 0 ok, 1 warning, 2 critical, 3 unknown.',
-    [...worst.values()].flatMap(({ id, target, status }) =>
-      status === 'skip' ? [] : [{ labels: { check: id, target }, value: STATUS_VALUES[status] }],
-    ),
+type StatusSeries = Pick<CheckReport, 'id' | 'target' | 'status'>;
+
+const statusFamily = ({ checks }: HealthVerdict): MetricFamily =>
+  statusGauge('fams_ops_check_status', 'Status per check and target: 0 ok, 1 warning, 2 critical, 3 unknown.', checks);
+
+/** Findings of one check that share a remedy are one cause, with the target `cluster`, which stays the same as they come and go. */
+function causeFamily(verdict: HealthVerdict): MetricFamily {
+  const impacts = impactOfCauses(verdict.checks);
+  const roots = problemsInVerdict(verdict).filter(({ causedBy }) => causedBy === undefined);
+  const series = [...groupBy(roots, ({ id, fix }) => `${id} ${fix}`).values()].flatMap((group) => {
+    const hasOneTarget = new Set(group.map(({ target }) => target)).size === 1;
+    return group.map((report): StatusSeries => ({
+      id: report.id,
+      target: hasOneTarget ? report.target : CLUSTER_FINDING_TARGET,
+      status: worseStatus(report.status, impacts.get(findingKey(report)) ?? 'ok'),
+    }));
+  });
+  return statusGauge(
+    'fams_ops_cause_status',
+    'Worst status of each root cause and its consequences: 1 warning, 2 critical, 3 unknown.',
+    series,
   );
+}
+
+/** A check can report several findings for one target. The series takes the worst status. */
+function statusGauge(name: string, help: string, findings: readonly StatusSeries[]): MetricFamily {
+  const worst = new Map<string, StatusSeries>();
+  for (const finding of findings) {
+    const key = findingKey(finding);
+    worst.set(key, { ...finding, status: worseStatus(finding.status, worst.get(key)?.status ?? 'skip') });
+  }
+  const samples = [...worst.values()].flatMap(({ id, target, status }) =>
+    status === 'skip' ? [] : [{ labels: { check: id, target }, value: STATUS_VALUES[status] }],
+  );
+  return gauge(name, help, samples);
 }
 
 interface ZooKeeperServer {

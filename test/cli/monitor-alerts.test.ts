@@ -148,6 +148,29 @@ function promtoolTests(alert: string, scenario: Scenario): readonly object[] {
   ];
 }
 
+/** A stopped broker in one cluster, and a full disk that has stopped all brokers in another. */
+const ONE_ALERT_PER_CAUSE = {
+  interval: '1m',
+  input_series: Object.entries({
+    'fams_ops_cause_status{cluster="a",check="host.service",target="n1/kafka"}': 1,
+    'fams_ops_check_status{cluster="a",check="host.service",target="n1/kafka"}': 1,
+    'fams_ops_check_status{cluster="a",check="kafka.isr",target="t/0"}': 1,
+    'fams_ops_cause_status{cluster="b",check="host.disk",target="cluster"}': 2,
+    'fams_ops_check_status{cluster="b",check="host.disk",target="n1"}': 2,
+    'fams_ops_check_status{cluster="b",check="kafka.isr",target="cluster"}': 3,
+  }).map(([series, value]) => ({ series, values: `${value}x${PHASE}` })),
+  promql_expr_test: [
+    {
+      expr: 'count by (alertname, check) (ALERTS{alertname=~"FamsOps(Warning|Critical)"})',
+      eval_time: `${PHASE}m`,
+      exp_samples: [
+        { labels: '{alertname="FamsOpsWarning",check="host.service"}', value: 1 },
+        { labels: '{alertname="FamsOpsCritical",check="host.disk"}', value: 1 },
+      ],
+    },
+  ],
+};
+
 const VERSIONS = ['0.8.2.1', '4.4.0'];
 const rulesSchema = z.object({ groups: z.array(z.object({ rules: z.array(z.object({ alert: z.string() })) })) });
 
@@ -188,7 +211,7 @@ describe('the alerts of monitor', () => {
     const tests = Object.entries(SCENARIOS).flatMap(([alert, scenario]) => (alerts.includes(alert) ? promtoolTests(alert, scenario) : []));
     sandbox.write(
       `${version}/test.yaml`,
-      stringify({ rule_files: ruleFilesOf(version), evaluation_interval: '4m', tests }, { lineWidth: 0 }),
+      stringify({ rule_files: ruleFilesOf(version), evaluation_interval: '4m', tests: [...tests, ONE_ALERT_PER_CAUSE] }, { lineWidth: 0 }),
     );
     const { stdout, stderr, status } = spawnSync('promtool', ['test', 'rules', `${version}/test.yaml`], {
       cwd: sandbox.dir,

@@ -1,7 +1,7 @@
 // Polls cluster health more cheaply than a full verify: while nothing changes, each check's result is cached until it expires.
 import { escapeInvisibleChars } from '../../util/text.js';
 import { consumerGroupsSource, metadata } from '../../kafka/live.js';
-import { facts } from '../../model/checks/check.js';
+import { facts, findingKey } from '../../model/checks/check.js';
 import type { Check, CheckReport } from '../../model/check.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { DiskFacts, FactsByHost, HostFacts } from '../../model/facts.js';
@@ -70,8 +70,6 @@ export const checkIdsDueForRerun = (checks: readonly Check[], cache: ReadonlyMap
     const at = cache.get(id)?.at ?? -Infinity;
     return now - at >= Math.max(0, ...needs.map(({ maxAgeMs }) => maxAgeMs)) ? [id] : [];
   });
-
-export const findingKey = ({ id, target }: Pick<CheckReport, 'id' | 'target'>): string => `${id} ${target}`;
 
 /** Tracks when each problem first appeared. Problems present on the first poll get no time, because their age is unknown. */
 function firstSeenTimes(reports: readonly CheckReport[], before: HealthOverview | null, now: number): ReadonlyMap<string, number> {

@@ -18,11 +18,14 @@ export const kafkaAdvertised = check({
     const unreachable = operatorReach.filter(({ failure }) => failure !== null);
     if (operatorReach.length === 0)
       return [
-        warn(
-          CLUSTER_FINDING_TARGET,
-          0,
-          'no broker is registered, so there is no advertised listener to connect to',
-          'See the kafka.registered check.',
+        attributeToHostOutage(
+          placed.map(({ instance }) => instance.host.name),
+          warn(
+            CLUSTER_FINDING_TARGET,
+            0,
+            'no broker is registered, so there is no advertised listener to connect to',
+            'See the kafka.registered check.',
+          ),
         ),
       ];
     const reached = idsOf(operatorReach).length;

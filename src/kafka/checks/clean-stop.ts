@@ -10,6 +10,7 @@ export const kafkaCleanStop = check({
   title: 'Stopped brokers shut down cleanly',
   needs: { facts },
   of: 'kafka',
+  failsInOutage: true,
   explain:
     'After a clean shutdown, a broker leaves the file .kafka_cleanshutdown in each log directory. Without that file, the next start ' +
     'recovers every unflushed segment, which takes minutes with a lot of data, and records that were only in memory are fetched from ' +

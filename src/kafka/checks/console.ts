@@ -7,6 +7,7 @@ export const kafkaConsole = check({
   needs: { console: consoleRoundTripSource },
   of: 'kafka',
   slow: true,
+  failsInOutage: true,
   explain:
     'The Kafka console producer sends one record with acks=-1 from one host, and the console consumer on another host reads the topic ' +
     'from the beginning until it receives that record. The record goes to the probe topic, which no application reads. Use --topic to ' +

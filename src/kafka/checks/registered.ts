@@ -1,4 +1,13 @@
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn, check } from '../../model/checks/check.js';
+import {
+  asRootCause,
+  attributeToHostOutage,
+  CLUSTER_FINDING_TARGET,
+  crit,
+  ok,
+  restartRemedy,
+  warn,
+  check,
+} from '../../model/checks/check.js';
 import { conditional, ops, remedy } from '../../model/checks/remedy.js';
 import { formatList } from '../../util/text.js';
 import { brokerAddress, desiredBrokerRegistration, sameBrokerRegistration } from '../../model/queries/instances.js';
@@ -26,7 +35,7 @@ export const kafkaRegistered = check({
       const message = `broker ${id} is registered at ${address}`;
       if (sameBrokerRegistration(registered, expected)) return ok(target, address, message);
       const fix = remedy`Stop the broker that runs with id ${id} at ${address}, then run ${conditional(ops.restart('kafka', host))}.`;
-      return crit(target, address, `${message}, but the inventory specifies ${brokerAddress(expected)}`, fix);
+      return asRootCause([target], crit(target, address, `${message}, but the inventory specifies ${brokerAddress(expected)}`, fix));
     });
     if (metadata.brokers.length === 0) {
       const hosts = placed.map(({ instance }) => instance.host.name);

@@ -22,6 +22,7 @@ export const kafkaRoundTrip = check({
   of: 'kafka',
   transient: true,
   limits: { warnMs: 2000 },
+  failsInOutage: true,
   explain:
     'Produces one record with acks=-1 to each partition of the probe topic and fetches it back, using the Kafka protocol. The topic ' +
     'has one partition per broker, so each broker leads one. A failure is critical, because clients of that leader are affected too. ' +

@@ -12,6 +12,7 @@ export const kafkaSteady = check({
   of: 'kafka',
   transient: true,
   needsExtraReads: true,
+  failsInOutage: true,
   explain:
     'Reads the cluster metadata at the start and at the end of the run. If the controller, a leader or an ISR changed in between, the ' +
     'cluster is unstable: a broker is restarting, a session expired, or a replica cannot keep up. Any change is a warning. Run the ' +

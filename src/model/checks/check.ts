@@ -3,6 +3,7 @@ import type {
   Check,
   Finding,
   CheckContext,
+  CheckReport,
   ClusterEvidenceSource,
   HostEvidenceSource,
   EvidenceSource,
@@ -32,7 +33,7 @@ export type CheckInputs<N extends Needs> = {
 interface Definition<N extends Needs, L extends Check['limits']>
   extends
     Pick<Check, 'id' | 'title' | 'explain'>,
-    Partial<Pick<Check, 'phase' | 'of' | 'subject' | 'dependsOn' | 'slow' | 'needsExtraReads' | 'transient'>> {
+    Partial<Pick<Check, 'phase' | 'of' | 'subject' | 'dependsOn' | 'slow' | 'needsExtraReads' | 'transient' | 'failsInOutage'>> {
   /** The data sources that the check reads, under the names by which `judge` receives them. */
   readonly needs: N;
   readonly limits?: L;
@@ -50,6 +51,7 @@ export function check<const N extends Needs, L extends Check['limits']>({ needs,
     slow: false,
     needsExtraReads: false,
     transient: false,
+    failsInOutage: false,
     ...definition,
     needs: Object.values(needs),
     judge: (context) => {
@@ -90,6 +92,8 @@ export const CLUSTER_FINDING_TARGET = 'cluster';
 
 /** The message for a check that `--only` excludes. */
 export const CHECK_NOT_SELECTED_MESSAGE = 'not selected';
+
+export const findingKey = ({ id, target }: Pick<CheckReport, 'id' | 'target'>): string => `${id} ${target}`;
 
 const findingWith =
   (status: Finding['status']) =>

@@ -8,6 +8,7 @@ export const hostLogs = check({
   id: 'host.logs',
   title: 'Logs show no fatal errors',
   needs: { facts },
+  failsInOutage: true,
   explain:
     'Searches the end of the log of each running service for FATAL, OutOfMemoryError, No space left on device, Too many open files, ' +
     'Halting, and threads that died. Only lines written since the process started count. Warns and shows the latest match, because ' +

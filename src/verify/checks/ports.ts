@@ -1,4 +1,4 @@
-import { crit, ok, unknown, warn, remedy, ops, on, reads, check, facts } from '../../model/checks/check.js';
+import { asRootCause, crit, ok, unknown, warn, remedy, ops, on, reads, check, facts } from '../../model/checks/check.js';
 import { formatList } from '../../util/text.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts, ListeningSocket } from '../../model/facts.js';
@@ -35,11 +35,14 @@ function judgePorts({ instance, layout }: PlacedInstance, host: HostFacts): read
   const unmanaged = holders.filter(({ listener }) => listener.pid !== null || listener.uid !== host.uid);
   if (unmanaged.length > 0)
     return unmanaged.map(({ port, listener }) =>
-      crit(
-        target,
-        port.port,
-        `port ${port.port} (${port.name}) is in use by ${describeProcess(listener, host.clockMs)}, which fams-ops did not start`,
-        `If this is a manually started ${component} of this cluster, leave it running; fams-ops does not manage it. Otherwise ask ${listener.user} about the process, or give ${component} a different port under ${port.metrics ? 'metrics' : 'ports'}: in the inventory.`,
+      asRootCause(
+        [target],
+        crit(
+          target,
+          port.port,
+          `port ${port.port} (${port.name}) is in use by ${describeProcess(listener, host.clockMs)}, which fams-ops did not start`,
+          `If this is a manually started ${component} of this cluster, leave it running; fams-ops does not manage it. Otherwise ask ${listener.user} about the process, or give ${component} a different port under ${port.metrics ? 'metrics' : 'ports'}: in the inventory.`,
+        ),
       ),
     );
   const unidentified = holders.map(({ port }) => String(port.port));

@@ -25,6 +25,7 @@ export const hostSpare = check({
   needs: { reach: sshLoginTimeSource, facts, metadata, voters: quorumMembers },
   of: [...componentSpecs.filter(({ formsQuorum }) => formsQuorum).map(({ name }) => name), KAFKA_COMPONENT],
   transient: true,
+  failsInOutage: true,
   explain:
     'Computes how many hosts can fail at the same time, in the worst case, while all clients are still served. This depends on the ' +
     'current in-sync replicas, on min.insync.replicas and on the majority of the metadata quorum. Topics that are configured without ' +

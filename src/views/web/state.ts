@@ -1,6 +1,6 @@
 // Converts a cluster overview to the dashboard state, with limits on list and text lengths.
 import type { DashboardInfo } from '../../flows/web.js';
-import { findingKey } from '../../flows/web/health-poller.js';
+import { findingKey } from '../../model/checks/check.js';
 import type { GroupSummary } from '../../flows/groups/summary.js';
 import type { TopicsOverview } from '../../flows/web/topics.js';
 import type { HotListTrend } from '../../flows/web/hot-trend.js';

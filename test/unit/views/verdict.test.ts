@@ -8,7 +8,7 @@ import { verdictText } from '../../../src/views/verdict.js';
 import { allChecks } from '../../../src/verify/select-checks.js';
 import { healthVerdictOf } from '../../../src/verify/verdict.js';
 import { healthy, judge, withoutHost } from '../../support/fixtures/evidence.js';
-import { allUnreachable, brokerOutOfSync, hostUnreachable, OUTCOMES, report, resolved } from './verify-outcomes.js';
+import { allUnreachable, brokerOutOfSync, causedBy, hostUnreachable, OUTCOMES, report, resolved } from './verify-outcomes.js';
 
 const text = (name: keyof typeof OUTCOMES, columns: number, everything = false): string => {
   const { result } = OUTCOMES[name]();
@@ -104,8 +104,9 @@ it('omits checks that --only excludes, even with --all', () => {
 describe('grouping', () => {
   it("names the user's topics before internal ones, and the unreachable host only once", () => {
     const message = 'a replica is missing (caused by host.ssh: n2 cannot be reached)';
-    const partitions = ['__consumer_offsets/0', 'orders/0'].map((target) => report('warn', 'kafka.isr', target, message));
-    expect(mergeFindings([report('warn', 'host.ssh', 'n2', 'cannot be reached'), ...partitions])[1]).toMatchObject({
+    const partitions = ['__consumer_offsets/0', 'orders/0'].map((target) => report('crit', 'kafka.isr', target, message));
+    const ssh = report('warn', 'host.ssh', 'n2', 'cannot be reached');
+    expect(mergeFindings([ssh, ...causedBy(ssh, partitions)])[1]).toMatchObject({
       report: { target: 'orders/0', message: 'a replica is missing (caused by host.ssh)' },
       also: '+ also: __consumer_offsets/0',
     });
@@ -114,7 +115,7 @@ describe('grouping', () => {
   it('collapses the findings of an unreachable host into one row, except critical ones', () => {
     const rows = mergeFindings(hostUnreachable().result.checks.filter(({ status }) => status !== 'ok' && status !== 'skip'));
     expect(rows.map(({ report: { id, target }, also }) => [id, target, also])).toEqual([
-      ['host.ssh', 'n2', '+ 1 warning and 3 unknown on this host'],
+      ['host.ssh', 'n2', '+ causes 1 warning and 3 unknown: host.service, zookeeper.ruok, host.disk'],
       ['kafka.metadata', 'n2/kafka', ''],
     ]);
   });
@@ -126,11 +127,6 @@ describe('grouping', () => {
     const rows = mergeFindings(of('n2'));
     expect(of('n2').length).toBeGreaterThan(5);
     expect(rows.filter(({ report: { status } }) => status !== 'crit').map(({ report: { id } }) => id)).toEqual(['host.ssh']);
-  });
-
-  it('does not confuse n10 with n1', () => {
-    const rows = mergeFindings([report('warn', 'host.ssh', 'n1', 'cannot be reached'), report('unknown', 'host.disk', 'n10', 'x')]);
-    expect(rows).toHaveLength(2);
   });
 
   it('merges checks that are inconclusive for the same reason, and targets with the same finding', () => {

@@ -36,7 +36,10 @@ export const report = (status: CheckStatus, id: string, target: string, message:
   ms: 10,
 });
 
-function outcomeOf(reports: readonly CheckReport[], evidence: Answers): VerifyOutcome {
+export const causedBy = ({ id, target }: Pick<CheckReport, 'id' | 'target'>, reports: readonly CheckReport[]): readonly CheckReport[] =>
+  reports.map((one) => ({ ...one, causedBy: { id, target } }));
+
+export function outcomeOf(reports: readonly CheckReport[], evidence: Answers): VerifyOutcome {
   const found = healthVerdictOf(reports);
   const result = { ...found, sentence: verdictSummary(found), startedAt: '2026-01-02T03:04:05.678Z', ms: 1234 };
   const code = verdictExitCode(found, evidence.reach);
@@ -138,12 +141,12 @@ export function brokerOutOfSync(): VerifyOutcome {
 function unreachableFindings(host: string): readonly CheckReport[] {
   const noFacts = (id: string, target: string): CheckReport =>
     report('unknown', id, target, 'could not read the host facts: connect EHOSTUNREACH', brokenShellRemedy(host));
-  return [
+  return causedBy({ id: 'host.ssh', target: host }, [
     noFacts('host.service', `${host}/zookeeper`),
     noFacts('host.service', `${host}/kafka`),
     noFacts('host.disk', host),
     report('warn', 'zookeeper.ruok', `${host}/zookeeper`, 'is not responding on its client port', restartRemedy('zookeeper', host)),
-  ];
+  ]);
 }
 
 const sshRemedy = (host: string): Remedy =>

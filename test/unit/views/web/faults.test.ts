@@ -6,46 +6,35 @@ import { changes, conditional, destroys, NO_REMEDY, on, ops, reads, remedy, toRe
 import { quoteShellArg } from '../../../../src/errors/shell-quote.js';
 import { groupFindingsByRemedy } from '../../../../src/views/web/faults.js';
 import { splitRemedyAtCommands } from '../../../../src/views/web/state.js';
-import { report } from '../verify-outcomes.js';
+import { causedBy, report } from '../verify-outcomes.js';
 
 const START = remedy`Start it with ${ops.start('kafka', 'n3')}.`;
 const RESTART = restartRemedy('kafka', 'n3');
-const START_BROKER = remedy`Start broker 2 with ${ops.start('kafka')} and check ${ops.logs('kafka')}.`;
-const SEE_WHATIF = remedy`Run ${reads('fams-ops whatif')} to see the impact of losing each host.`;
 
 const idsAndFixes = (reports: Parameters<typeof groupFindingsByRemedy>[0]) =>
   groupFindingsByRemedy(reports).map(({ findings, remedy: { fix } }) => [findings.map(({ report: { id } }) => id), fix]);
 
 describe('faults', () => {
-  it('group the findings of a stopped broker, with the command that starts only that broker', () => {
-    const stopped = [
-      report('warn', 'host.service', 'n3/kafka', 'is stopped', START),
-      report('warn', 'host.disk', 'n1', 'has 1 MB free', 'Free up space.'),
-      report('warn', 'host.spare', 'cluster', 'cannot tolerate a host failure', SEE_WHATIF),
-      report('warn', 'kafka.registered', 'n3/kafka', 'broker 2 is not registered', RESTART),
-      report('warn', 'kafka.isr', 't/0', '2 of 3 replicas in sync', START_BROKER),
-    ];
-    expect(idsAndFixes(stopped)).toEqual([
-      [['host.service', 'host.spare', 'kafka.registered', 'kafka.isr'], START.fix],
+  it('group a stopped broker with its impact on clients', () => {
+    const stopped = report('warn', 'host.service', 'n3/kafka', 'is stopped', START);
+    const consequences = causedBy(stopped, [
+      report('crit', 'kafka.leader', 't/0', 'has no leader', START),
+      report('warn', 'kafka.isr', 't/1', '2 of 3 replicas in sync', START),
+    ]);
+    expect(idsAndFixes([stopped, report('warn', 'host.disk', 'n1', 'has 1 MB free', 'Free up space.'), ...consequences])).toEqual([
+      [['host.service', 'kafka.leader'], START.fix],
       [['host.disk'], 'Free up space.'],
     ]);
   });
 
-  it('list the impact on clients first, and use the remedy of the cause', () => {
-    const leaderless = [
-      report('crit', 'kafka.leader', 't/0', 'has no leader', START_BROKER),
-      report('warn', 'host.service', 'n3/kafka', 'is stopped', START),
-    ];
-    expect(idsAndFixes(leaderless)).toEqual([[['kafka.leader', 'host.service'], START.fix]]);
-  });
-
   it('group an unreachable host with its consequences', () => {
+    const ssh = report('warn', 'host.ssh', 'n3', 'cannot be reached', '"fams-ops replace n3"');
     const gone = [
-      report('warn', 'host.ssh', 'n3', 'cannot be reached', '"fams-ops replace n3"'),
-      report('warn', 'kafka.isr', 't/0', '2 of 3 replicas in sync (caused by host.ssh: n3 cannot be reached)'),
+      ssh,
+      ...causedBy(ssh, [report('crit', 'kafka.leader', 't/0', 'has no leader')]),
       report('warn', 'kafka.topics', 't', 'differs', 'Run "fams-ops provision".'),
     ];
-    expect(idsAndFixes(gone).map(([ids]) => ids)).toEqual([['host.ssh', 'kafka.isr'], ['kafka.topics']]);
+    expect(idsAndFixes(gone).map(([ids]) => ids)).toEqual([['host.ssh', 'kafka.leader'], ['kafka.topics']]);
   });
 
   it('scale to tens of thousands of groups with distinct remedies', () => {

@@ -10,6 +10,7 @@ export const zookeeperZxid = check({
   of: 'zookeeper',
   transient: true,
   limits: { warnPercent: 95 },
+  failsInOutage: true,
   explain:
     'The upper 32 bits of the last transaction id (Zxid in "srvr") are the leader epoch, which must be the same on all available ' +
     'servers. A different epoch means that a server follows another leader or has just switched leaders. When the lower 32 bits reach ' +

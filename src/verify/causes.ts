@@ -1,0 +1,118 @@
+// Traces findings to their root cause, so that one incident has one remedy and raises one alert. No status changes.
+import type { Check, CheckReport, Finding } from '../model/check.js';
+import { CLUSTER_FINDING_TARGET, NO_REMEDY } from '../model/checks/check.js';
+import type { ComponentName } from '../model/cluster.js';
+import { instancesOf, KAFKA_COMPONENT, majorityOf, quorumComponent } from '../model/queries/instances.js';
+import type { ResolvedCluster } from '../model/resolved.js';
+import { groupBy } from '../util/collections.js';
+import { hostService } from './checks/service.js';
+import { hostSsh } from './checks/ssh.js';
+
+export interface JudgedReport extends Required<Pick<Finding, 'causedByHosts' | 'explains'>> {
+  readonly check: Check;
+  readonly report: CheckReport;
+}
+
+/** Sets `causedBy` on each finding that follows from another, and gives it the remedy of that cause. @param judged in check order */
+export function attributeToCauses(judged: readonly JudgedReport[], resolved: ResolvedCluster): readonly CheckReport[] {
+  const outages = new Outages(judged.filter(isProblem), resolved);
+  const roots = new Set(outages.causes());
+  return judged.map((one) => {
+    const { report } = one;
+    const cause = isProblem(one) && !roots.has(report) ? outages.causeOf(one) : undefined;
+    if (cause === undefined) return report;
+    // The remedy of host.ssh can replace a host, which is offered only once.
+    const { fix, commands } = cause.id === hostSsh.id ? NO_REMEDY : cause;
+    return { ...report, fix, commands, causedBy: { id: cause.id, target: cause.target } };
+  });
+}
+
+const isProblem = ({ report: { status } }: JudgedReport): boolean => status !== 'ok' && status !== 'skip';
+
+/** Whether a service that is down would give such a finding. Drift in its files, for example, is a problem of its own. */
+const isSymptom = ({ check, report }: JudgedReport): boolean =>
+  report.status === 'unknown' || check.transient || check.failsInOutage || check.id === hostService.id;
+
+/** The services that do not work, each with the finding that gives the deepest known reason. */
+class Outages {
+  private readonly resolved: ResolvedCluster;
+  private readonly unreachable: ReadonlyMap<string, CheckReport>;
+  /** By `host/component`; undefined for a service that works, or fails for no known reason. */
+  private readonly byService = new Map<string, CheckReport | undefined>();
+
+  constructor(problems: readonly JudgedReport[], resolved: ResolvedCluster) {
+    this.resolved = resolved;
+    this.unreachable = new Map(problems.flatMap(({ report }) => (report.id === hostSsh.id ? [[report.target, report] as const] : [])));
+    const byTarget = groupBy(problems, ({ report }) => report.target);
+    const diagnoses = problems.filter(({ explains }) => explains.length > 0);
+    for (const { host, component } of resolved.instances) {
+      const service = `${host.name}/${component}`;
+      const symptoms = (byTarget.get(service) ?? []).filter((one) => isSymptom(one) || one.explains.includes(service));
+      const diagnosis = symptoms.length === 0 ? undefined : diagnoses.find(({ explains }) => explains.includes(service));
+      this.byService.set(service, this.unreachable.get(host.name) ?? (diagnosis ?? symptoms.find(isServiceDown))?.report);
+    }
+    this.blameQuorumForBrokerExits();
+  }
+
+  causes(): readonly CheckReport[] {
+    return [...this.unreachable.values(), ...this.byService.values()].filter((report) => report !== undefined);
+  }
+
+  causeOf(judged: JudgedReport): CheckReport | undefined {
+    const { check, report, causedByHosts } = judged;
+    const { target } = report;
+    if (this.byService.has(target)) {
+      const unreachable = this.unreachable.get(target.slice(0, target.lastIndexOf('/')));
+      if (unreachable !== undefined || !isSymptom(judged)) return unreachable;
+      return this.byService.get(target) ?? this.causeOfLostDependency(judged);
+    }
+    if (check.id === hostService.id && target === CLUSTER_FINDING_TARGET) return this.causeOfKafkaOutage();
+    if (check.of === 'hosts') return this.unreachable.get(target);
+    const components = [check.of].flat();
+    const blamed = causedByHosts.map(
+      (host) => this.unreachable.get(host) ?? components.map((component) => this.byService.get(`${host}/${component}`)).find(Boolean),
+    );
+    if (blamed.length > 0 && blamed.every(Boolean)) return blamed[0];
+    if (!isSymptom(judged)) return undefined;
+    const needsAllServices = check.failsInOutage || report.status === 'unknown';
+    return this.causeOfLostDependency(judged) ?? (needsAllServices ? components.flatMap((name) => this.of(name))[0] : undefined);
+  }
+
+  /** Without a quorum, a broker waits or exits, and its supervisor starts it again. */
+  private blameQuorumForBrokerExits(): void {
+    const cause = this.causeOfLostQuorum();
+    if (cause === undefined) return;
+    for (const { id, target, value } of this.of(KAFKA_COMPONENT)) {
+      if (id === hostService.id && value !== 'stopped' && value !== 'absent') this.byService.set(target, cause);
+    }
+  }
+
+  private causeOfLostDependency({ check: { of, dependsOn }, report }: JudgedReport): CheckReport | undefined {
+    if (of === 'hosts') return undefined;
+    // The quorum does not need the brokers, although some of its checks read through them.
+    if (of === quorumComponent(this.resolved.specs) && report.status !== 'unknown') return this.causeOfLostQuorum();
+    return this.causeOfKafkaOutage() ?? dependsOn.map((component) => this.causeIfFewerThan(1, component)).find(Boolean);
+  }
+
+  private causeOfKafkaOutage(): CheckReport | undefined {
+    return this.causeOfLostQuorum() ?? this.causeIfFewerThan(1, KAFKA_COMPONENT);
+  }
+
+  private causeOfLostQuorum(): CheckReport | undefined {
+    const component = quorumComponent(this.resolved.specs);
+    return this.causeIfFewerThan(majorityOf(instancesOf(this.resolved, component).length), component);
+  }
+
+  private causeIfFewerThan(working: number, component: ComponentName): CheckReport | undefined {
+    const causes = this.of(component);
+    return instancesOf(this.resolved, component).length - causes.length < working ? causes[0] : undefined;
+  }
+
+  private of(component: ComponentName): readonly CheckReport[] {
+    return instancesOf(this.resolved, component).flatMap(({ host }) => this.byService.get(`${host.name}/${component}`) ?? []);
+  }
+}
+
+/** If a streaming service crashes, its own checks know more about the reason than host.service. */
+const isServiceDown = ({ report: { id, status, tier, value } }: JudgedReport): boolean =>
+  id === hostService.id && status !== 'unknown' && (tier === 'storage' || value === 'stopped');
