@@ -13,6 +13,8 @@ import type {
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { findOffsetsWithTxnMarkerLag } from './transactions.js';
 
+export type GroupReader = Pick<KafkaAdmin, 'groups' | 'listOffsets' | 'offsetsForTime' | 'fetch' | 'transactions'>;
+
 export interface GroupsWithOffsets extends Pick<ConsumerGroupList, 'missing'> {
   /** `partitions` includes only partitions that still exist. */
   readonly groups: readonly (ConsumerGroup & { /** Offsets in deleted topics. */ readonly left: readonly CommittedPartitionOffset[] })[];
@@ -24,14 +26,14 @@ export interface GroupsWithOffsets extends Pick<ConsumerGroupList, 'missing'> {
  * @throws AppError if the groups cannot be read. A broker that does not respond only sets `reason` on its partitions.
  */
 export const readGroupsWithOffsets = async (
-  admin: KafkaAdmin,
+  admin: GroupReader,
   metadata: ClusterMetadata,
   which: 'all' | 'registered',
 ): Promise<GroupsWithOffsets> => markMarkerLag(admin, await readGroupsWithLogOffsets(admin, metadata, which));
 
 /** As `readGroupsWithOffsets`, without `onlyMarkersLeft`. */
 export async function readGroupsWithLogOffsets(
-  admin: KafkaAdmin,
+  admin: GroupReader,
   { topics }: ClusterMetadata,
   which: 'all' | 'registered',
 ): Promise<GroupsWithOffsets> {
@@ -54,7 +56,7 @@ export async function readGroupsWithLogOffsets(
 
 /** @returns a function that adds the log start and end offsets to any of these entries */
 export async function readLogOffsets(
-  admin: KafkaAdmin,
+  admin: GroupReader,
   entries: readonly PartitionId[],
 ): Promise<(entry: CommittedPartitionOffset) => GroupPartitionOffsets> {
   const distinct = [...new Map(entries.map((entry) => [partitionName(entry), entry])).values()];
@@ -68,7 +70,7 @@ export async function readLogOffsets(
 }
 
 /** Sets `onlyMarkersLeft`. */
-export async function markMarkerLag(admin: KafkaAdmin, { groups, missing }: GroupsWithOffsets): Promise<GroupsWithOffsets> {
+export async function markMarkerLag(admin: GroupReader, { groups, missing }: GroupsWithOffsets): Promise<GroupsWithOffsets> {
   const allPartitions = groups.flatMap(({ partitions }) => partitions);
   const markersFrom = await findOffsetsWithTxnMarkerLag(admin, allPartitions);
   const withMarkers = (entry: GroupPartitionOffsets): GroupPartitionOffsets =>

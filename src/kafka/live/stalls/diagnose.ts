@@ -28,27 +28,38 @@ export async function diagnoseGroup(lagging: readonly LaggingPartition[], contex
   const early = { ...context, stalledMs: context.suspectMs };
   const standing = lagging.filter(({ progress }) => (judgeRebalancing(progress, 0, early) ?? judgeStandstill(progress, 0, early)) !== null);
   if (standing.length === 0) return [];
-  const busy = await findBusyConsumers(lagging, context);
+  const busyAt = await findBusyConsumers(lagging, context);
+  const quietMs = ({ owner }: LaggingPartition): number => context.now - (busyAt.get(owner) ?? 0);
   const backlogOf = ({ committed, latest }: LaggingPartition): number => (committed === null ? 0 : (latest ?? 0) - committed);
   const examined = standing
-    .filter(({ owner }) => !busy.has(owner))
+    .filter((entry) => quietMs(entry) >= context.suspectMs)
     .toSorted((a, b) => backlogOf(b) - backlogOf(a))
     .slice(0, MAX_PARTITIONS);
-  const stalls = await mapInParallel(examined, PARALLEL_PARTITIONS, (entry) => diagnosePartition(entry, context));
+  const stalls = await mapInParallel(examined, PARALLEL_PARTITIONS, async (entry) => {
+    const stall = await diagnosePartition(entry, context);
+    return stall?.cause.kind === 'consumer' && quietMs(entry) < context.stalledMs ? null : stall;
+  });
   return stalls.flatMap((stall) => stall ?? []);
 }
 
-/** A slow consumer works through a whole fetch of one partition, which can take minutes, while its other partitions stand still. */
-async function findBusyConsumers(lagging: readonly LaggingPartition[], context: DiagnosisContext): Promise<ReadonlySet<string | null>> {
-  const { now, stalledMs, suspectMs } = context;
+/**
+ * A slow consumer works through a whole fetch of one partition, which can take minutes, while its other partitions stand still.
+ * @returns by consumer, when it last advanced through old records
+ */
+async function findBusyConsumers(
+  lagging: readonly LaggingPartition[],
+  context: DiagnosisContext,
+): Promise<ReadonlyMap<string | null, number>> {
+  const { now, stalledMs } = context;
   const advancing = lagging.filter(
-    ({ owner, progress }) => (owner !== null || progress.standaloneCommitAt !== null) && now - progress.unchangedSince < suspectMs,
+    ({ owner, progress }) => (owner !== null || progress.standaloneCommitAt !== null) && now - progress.unchangedSince < stalledMs,
   );
-  if (advancing.length === 0) return new Set();
+  if (advancing.length === 0) return new Map();
   const samples = await context.samples();
   const hasBacklog = (entry: LaggingPartition): boolean =>
     samples.since === null || now - writeTimeOf(entry, { offset: entry.committed ?? 0, time: null }, samples) >= stalledMs / 2;
-  return new Set(advancing.filter(hasBacklog).map(({ owner }) => owner));
+  const busy = advancing.filter(hasBacklog).toSorted((a, b) => a.progress.unchangedSince - b.progress.unchangedSince);
+  return new Map(busy.map(({ owner, progress }) => [owner, progress.unchangedSince]));
 }
 
 async function diagnosePartition(entry: LaggingPartition, context: DiagnosisContext): Promise<PartitionStall | null> {

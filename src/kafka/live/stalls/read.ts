@@ -2,7 +2,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { errorReasonOf } from '../../../errors/app-error.js';
 import { featureResourcesOf } from '../../../model/feature-resources.js';
-import type { KafkaAdmin } from '../../../model/kafka-admin.js';
 import type { ClusterMetadata, ConsumerGroup, GroupPartitionOffsets } from '../../../model/observed.js';
 import type { OffsetSamples } from '../../../model/offset-samples.js';
 import { partitionName } from '../../../model/plan/replicas.js';
@@ -16,14 +15,21 @@ import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { PartitionStall } from '../../../model/stalls.js';
 import { mapInParallel } from '../../../util/collections.js';
 import { kafkaGenerationOf } from '../../generations.js';
-import { readLogOffsets, markMarkerLag, readGroupsWithLogOffsets, withoutOffset, type GroupsWithOffsets } from '../consumer-groups.js';
+import {
+  readLogOffsets,
+  markMarkerLag,
+  readGroupsWithLogOffsets,
+  withoutOffset,
+  type GroupReader,
+  type GroupsWithOffsets,
+} from '../consumer-groups.js';
 import { diagnoseGroup, type DiagnosisContext } from './diagnose.js';
 import { HISTORY_MS, readGroupHistories, type GroupHistory } from './history.js';
 import { readLagObservations, saveLagObservations, type LagObservation } from './observations.js';
 import { traceProgress } from './progress.js';
 
 export interface StallInputs {
-  readonly admin: KafkaAdmin;
+  readonly admin: GroupReader;
   readonly resolved: ResolvedCluster;
   readonly metadata: ClusterMetadata;
   /** Current time by the hosts' clocks, in epoch ms. */
