@@ -1,5 +1,5 @@
 # Part of facts.sh: system information, Java installations, listening sockets and name resolution.
-needed='base64 cat chmod cut date df dirname find grep gzip head id ln ls mkdir mv readlink rm rmdir sed sha256sum sleep sort stat
+needed='base64 cat chmod cp cut date df dirname find grep gzip head id ln ls mkdir mv od readlink rm rmdir sed sha256sum sleep sort stat
  tail tar touch tr uname wc'
 tools() {
   for tool in $needed; do

@@ -16,7 +16,7 @@ must() {
 keep() {
   copy=$kept/$1
   (umask 077 && mkdir -p "${copy%/*}") || fail "cannot create ${copy%/*}"
-  must cp -pR "./$1" "${copy%/*}/"
+  must cp -fpR "./$1" "${copy%/*}/"
   for copied in "$copy"/* "$copy"; do [ ! -e "$copied" ] || flush "$copied"; done
 }
 

@@ -53,7 +53,9 @@ describeGenerations('upgrade from 0.7.0', options, ({ bed, generation, fams, fau
 
   it('provision rewrites the start scripts and restarts nothing, also where Java was updated', async () => {
     const before = await kafkaProcesses();
-    expect((await fams.run('plan')).result.actions.filter(({ kind }) => kind !== 'file' && kind !== 'disk-reserve')).toEqual([]);
+    expect(
+      (await fams.run('plan')).result.actions.filter(({ kind }) => !['file', 'disk-reserve', 'service-supervisor'].includes(kind)),
+    ).toEqual([]);
     await fams.succeedDespite(PENDING, 'provision');
     expect([(await fams.run('plan')).result.actions, await kafkaProcesses()]).toEqual([[], before]);
     await fams.succeed('restart', generation.voter, 'kafka', '--limit', bed.address(2));

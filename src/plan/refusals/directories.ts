@@ -5,7 +5,7 @@ import type { ComponentSpec } from '../../model/component.js';
 import type { FactsByHost, HostFacts, ClusterInstallDir } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import type { Stage } from '../../model/plan/action.js';
-import { findDamagedKraftFiles, plannerOf } from '../../kafka/index.js';
+import { plannerOf } from '../../kafka/index.js';
 import { quorumGrowthOf } from '../quorum-growth.js';
 import { unmanagedDataRefusals } from './data.js';
 import {
@@ -18,6 +18,7 @@ import {
   dirBelongsToInstance,
   type InstanceWithHostFacts,
 } from './identity-files.js';
+import { allDamagedFiles } from '../repair/damage.js';
 import { quorumChangeRefusals } from './quorum-changes.js';
 import { checkBaseDirNotSymlinked, overlappingDirRefusals } from './symlinks.js';
 import { deployedConfigsOf, deployedDataDirs } from '../../service-files/deployed-config.js';
@@ -85,11 +86,11 @@ export function checkDirsBeforeStart(resolved: ResolvedCluster, facts: FactsByHo
     );
 }
 
-const damagedFileRefusals = ({ placed: { instance, layout }, facts }: InstanceWithHostFacts): readonly AppError[] =>
-  findDamagedKraftFiles(layout, facts).flatMap(({ path, problem }) =>
-    refusal('DATA_REFUSED', `${instance.component} on ${facts.host} cannot start: ${path} ${problem}.`, {
+const damagedFileRefusals = ({ placed, facts }: InstanceWithHostFacts): readonly AppError[] =>
+  allDamagedFiles(placed, facts).flatMap(({ path, problem }) =>
+    refusal('DATA_REFUSED', `${placed.instance.component} on ${facts.host} cannot start: ${path} ${problem}.`, {
       where: { host: facts.host, file: path },
-      todo: ['Run "fams-ops provision" to rewrite the file and start the service.'],
+      todo: ['Run "fams-ops provision" to repair the file and start the service.'],
     }),
   );
 

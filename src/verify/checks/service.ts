@@ -2,6 +2,7 @@ import { usesRetiredCa } from '../../kafka/index.js';
 import { KAFKA_COMPONENT, placedInstancesOf, flatMapWithFacts } from '../../model/queries/instances.js';
 import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional, on, changes, check, facts } from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
+import { failureCauseOf, isListening } from '../../plan/repair/damage.js';
 import { deployCommandOf } from '../../registry/specs.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import type { FactsByHost, HostFacts, ServiceFacts } from '../../model/facts.js';
@@ -21,11 +22,11 @@ export const hostService = check({
     'Checks that the JVM of each component is running on each of its hosts, is not suspended, and has a supervisor. After a crash, ' +
     'the check warns for steadySeconds after the supervisor restarts the service, or for recentMinutes once it has been restarted ' +
     'warnRestarts times. A service that is waiting to start counts as not running. A stopped service is a warning, and other checks ' +
-    'report the impact on clients; the check is critical only if all brokers are down. Spark, the producer and the calculator serve ' +
+    'report the impact on clients; the check is critical only if all brokers are down or keep exiting. Spark, the producer and the calculator serve ' +
     'no Kafka clients, so stopping them with "fams-ops stop" or "fams-ops launch --stop" causes no critical finding in any check, but ' +
     'a crash does.',
   judge: ({ facts }, resolved, placed, limits) => [
-    ...judgeAllBrokersDown(placed, facts),
+    ...judgeAllBrokersDown(placed, facts, limits),
     ...flatMapWithFacts(placed, facts, (placement, host) => {
       const finding = judgeService(placement, host, limits);
       if (finding.status === 'ok' || !usesRetiredCa(placement, resolved)) return [finding];
@@ -36,29 +37,49 @@ export const hostService = check({
 });
 
 /** Reports that all brokers are down. On Kafka 4, the other checks then get no metadata and can only report "unknown". */
-function judgeAllBrokersDown(placed: readonly PlacedInstance[], facts: FactsByHost): readonly Finding[] {
-  const brokers = placedInstancesOf({ placed }, KAFKA_COMPONENT).map(
-    ({ instance }) => facts.get(instance.host.name)?.services[KAFKA_COMPONENT],
-  );
-  const isDown = (broker?: ServiceFacts): boolean =>
-    broker?.state === 'stopped' || broker?.state === 'failed' || broker?.isRetrying === true;
-  if (brokers.length === 0 || !brokers.every(isDown)) return [];
-  return [crit(CLUSTER_FINDING_TARGET, 0, 'no Kafka broker is running', remedy`Start the brokers with ${ops.start(KAFKA_COMPONENT)}.`)];
+function judgeAllBrokersDown(placed: readonly PlacedInstance[], facts: FactsByHost, limits: typeof LIMITS): readonly Finding[] {
+  const brokers = placedInstancesOf({ placed }, KAFKA_COMPONENT);
+  const down = flatMapWithFacts(brokers, facts, (broker, host) => (isBrokerDown(broker, host, limits) ? [{ broker, host }] : []));
+  if (brokers.length === 0 || down.length < brokers.length) return [];
+  const exited = down.find(({ host }) => host.services[KAFKA_COMPONENT]?.lastExit !== undefined);
+  if (exited === undefined)
+    return [crit(CLUSTER_FINDING_TARGET, 0, 'no Kafka broker is running', remedy`Start the brokers with ${ops.start(KAFKA_COMPONENT)}.`)];
+  const { broker, host } = exited;
+  const message = `no Kafka broker stays running; on ${host.host}, ${failureCauseOf(broker, host) ?? ''}`;
+  return [crit(CLUSTER_FINDING_TARGET, 0, message, judgeService(broker, host, limits))];
 }
 
-function judgeService({ instance, layout }: PlacedInstance, host: HostFacts, limits: typeof LIMITS): Finding {
+/** A broker in a crash loop has a process for most of the time, and may even open its ports before it runs out of memory again. */
+function isBrokerDown(placed: PlacedInstance, host: HostFacts, limits: typeof LIMITS): boolean {
+  const broker = host.services[KAFKA_COMPONENT];
+  if (broker?.state === 'stopped' || broker?.state === 'failed' || broker?.isRetrying === true) return true;
+  if (broker?.lastExit === undefined) return false;
+  return (
+    !isListening(placed, host) || (ranOutOfHeap(broker) && broker.restarts >= limits.warnRestarts && crashedRecently(broker, host, limits))
+  );
+}
+
+const ranOutOfHeap = ({ lastExit = '' }: ServiceFacts): boolean => /OutOfMemoryError: (Java heap space|GC overhead)/.test(lastExit);
+
+const heapRemedy = ({ instance: { component, settings } }: PlacedInstance): Remedy =>
+  remedy`Raise the heap of ${component} in the inventory (it is ${settings.heap}), then run ${conditional(ops[deployCommandOf(component)])}.`;
+
+function judgeService(placed: PlacedInstance, host: HostFacts, limits: typeof LIMITS): Finding {
+  const { instance, layout } = placed;
   const { component } = instance;
   const target = `${host.host}/${component}`;
   const service = host.services[component];
   const logs = remedy`Check ${ops.logs(component, host.host)}`;
   if (service === undefined || service.state === 'absent')
     return warn(target, 'absent', 'is not installed', remedy`Run ${ops[deployCommandOf(component)]}.`);
+  const cause = failureCauseOf(placed, host);
+  const because = cause === null ? '' : `: ${cause}`;
+  const moreHeap = ranOutOfHeap(service) ? heapRemedy(placed) : null;
   if (service.state === 'failed' || service.isRetrying === true) {
     const problem =
       service.state === 'failed' ? 'failed, and its supervisor stopped restarting it' : 'cannot start, and its supervisor keeps retrying';
-    const cause = service.failure === null ? '' : `: ${service.failure.trim()}`;
     const fix = remedy`${logs}, fix the cause, then run ${conditional(ops.start(component, host.host))}.`;
-    return warn(target, service.state, `${problem}${cause}`, fix);
+    return warn(target, service.state, `${problem}${because}`, moreHeap ?? fix);
   }
   if (service.state === 'stopped') {
     const start = remedy`Start it with ${ops.start(component, host.host)}.`;
@@ -68,7 +89,7 @@ function judgeService({ instance, layout }: PlacedInstance, host: HostFacts, lim
   if (service.state === 'starting') {
     const restarts = service.restarts === 0 ? '' : ` after ${pluralize(service.restarts, 'restart')}`;
     const fix = remedy`${logs} and fix any errors. ${conditional(ops.start(component, host.host))} starts it immediately.`;
-    return warn(target, 'starting', `is not running yet${restarts}: ${service.failure ?? 'its supervisor is about to start it'}`, fix);
+    return warn(target, 'starting', `is not running yet${restarts}: ${cause ?? 'its supervisor is about to start it'}`, moreHeap ?? fix);
   }
   const running = (message: string, fix: Remedy): Finding => warn(target, 'running', message, fix);
   const pid = String(service.pid ?? 'unknown');
@@ -82,12 +103,13 @@ function judgeService({ instance, layout }: PlacedInstance, host: HostFacts, lim
   const since = `has been running as process ${pid} since ${service.startedAt ?? 'an unknown time'}`;
   if (service.restarts === 0) return ok(target, 'running', since);
   const times = `restarted ${pluralize(service.restarts, 'time')} by its supervisor`;
-  if (crashedRecently(service, host, limits))
+  if (crashedRecently(service, host, limits) || (component === KAFKA_COMPONENT && isBrokerDown(placed, host, limits)))
     return running(
-      `crashed and was ${times}, most recently at ${service.startedAt ?? 'an unknown time'}`,
-      remedy`${logs} for the cause (${layout.service.logs[0] ?? ''}). ${conditional(ops.restart(component, host.host))} resets the restart count.`,
+      `crashed and was ${times}, most recently at ${service.startedAt ?? 'an unknown time'}${because}`,
+      moreHeap ??
+        remedy`${logs} for the cause (${layout.service.logs[0] ?? ''}). ${conditional(ops.restart(component, host.host))} resets the restart count.`,
     );
-  return ok(target, 'running', `${since}; it crashed earlier and was ${times}`);
+  return ok(target, 'running', `${since}; it crashed earlier and was ${times}${because}`);
 }
 
 /** Uptime is computed from the host's own clock. An unknown start time counts as a recent crash. */

@@ -7,11 +7,12 @@ const SCRIPT = `
   cd /home/fams
   for file in $2; do
     [ -s "$file" ] || continue
+    chmod u+w "$file"
     size=$(wc -c <"$file")
     case $1 in
       empty) truncate -s 0 "$file" ;;
       truncated) truncate -s $((size > 3 ? size - 3 : 0)) "$file" ;;
-      zeroed) truncate -s 0 "$file" && truncate -s "$size" "$file" ;;
+      zeroed) truncate -s 0 "$file"; truncate -s "$size" "$file" ;;
     esac
     echo "$PWD/$file"
   done`;

@@ -122,6 +122,20 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(it.text('retry').replace(/^.*? s: /, '')).toBe(`${cause}\n`);
   });
 
+  test.each([
+    ['exit 1', /^it exited with status 1 after \d+ s: java.io.IOException: Malformed line: x\n$/],
+    ['kill -9 $$', /^it exited with status 137 \(signal KILL\) after \d+ s\n$/],
+  ])('keeps the cause of "%s" after a long life, while the next process runs', { timeout: LONG }, async (end, cause) => {
+    const crash = `touch "$HOME/crashed"; printf 'java.io.IOException: Malformed line: \\000\\000x\\n'; ${end}`;
+    const it = service(`[ -e "$HOME/crashed" ] || { ${crash}; }; echo begun; ${FOREVER}`);
+    const supervisor = join(it.base, 'bin', 'supervise.sh');
+    writeFileSync(supervisor, readFileSync(supervisor, 'utf8').replace('long_life=60', 'long_life=0'));
+    shortenBackoff(it);
+    await it.call('boot');
+    await until(it, 'the second start', () => it.out.includes('begun'));
+    expect(it.text('exit')).toMatch(cause);
+  });
+
   test('stops retrying if the service asks for an operator', { timeout: LONG }, async () => {
     const it = service('echo "the snapshot is corrupt"; exit 4');
     await it.call('start');

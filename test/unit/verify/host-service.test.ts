@@ -76,6 +76,26 @@ describe('host.service', () => {
   });
 });
 
+describe('brokers that run out of memory at each start', () => {
+  const lastExit = 'it exited with status 3 after 75 s: java.lang.OutOfMemoryError: Java heap space';
+
+  it.each<[string, Partial<ServiceFacts>]>([
+    ['between two attempts', { state: 'starting', pid: null, failure: lastExit }],
+    ['before an attempt has opened its ports', { restarts: 1, pid: 999_999, startedAt: '2026-01-01T23:59:00Z' }],
+    ['after it has', { restarts: 2, startedAt: '2026-01-01T23:59:00Z' }],
+  ])('are critical %s, with the cause', (_, change) => {
+    const evidence = resolved.cluster.hosts.reduce((answers, { name }) => {
+      const facts = hostFacts(resolved, name);
+      const services = { ...facts.services, kafka: { ...serviceOf(facts.services), ...change, lastExit } };
+      return withHost(answers, 'facts', name, read({ ...facts, services }));
+    }, healthy(resolved));
+    const reports = notOk(reportsOf(hostService, evidence, resolved));
+    expect(brief(reports)).toEqual(['crit cluster', 'warn n1/kafka', 'warn n2/kafka', 'warn n3/kafka']);
+    for (const { message, fix } of reports)
+      expect([message, fix]).toEqual([expect.stringContaining(lastExit), expect.stringContaining('heap')]);
+  });
+});
+
 describe('a service that is about to start', () => {
   const starting = { state: 'starting', pid: null, fingerprint: null, openFiles: null, openFilesLimit: null, runtime: null } as const;
   const evidence = n2(({ services }) => ({ services: { ...services, kafka: { ...serviceOf(services), ...starting } } }));

@@ -203,7 +203,7 @@ describe.each(SHELLS)('%s', { tags: ['linux'] }, (shell) => {
     const few = join(at.dir, 'few');
     mkdirSync(few);
     const available =
-      'sh base64 cat chmod cut date df dirname find grep head id ln ls mkdir mv readlink rm rmdir sed sha256sum sleep sort stat tail touch tr uname wc';
+      'sh base64 cat chmod cp cut date df dirname find grep head id ln ls mkdir mv od readlink rm rmdir sed sha256sum sleep sort stat tail touch tr uname wc';
     for (const tool of available.split(' ')) symlinkSync(tool === 'sh' ? join(at.tools, 'sh') : `/usr/bin/${tool}`, join(few, tool));
     at.env = { ...at.env, PATH: few };
     expect((await gather(at)).missingTools).toEqual(['gzip', 'tar', 'setsid']);

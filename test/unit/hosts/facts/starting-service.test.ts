@@ -38,6 +38,7 @@ describe.each(SHELLS)('%s', (shell) => {
         supervisorPid: it.pid('pid'),
         fingerprint: null,
         processState: null,
+        lastExit: expect.stringMatching(/^it exited with status 1 after \d s$/) as unknown,
         failure: expect.stringMatching(
           /^it exited with status 1 after \d s; next start at \d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.000Z$/,
         ) as unknown,
