@@ -35,6 +35,8 @@ export interface KafkaGeneration {
 interface KafkaCapabilities {
   /** The controller records the log directory of each replica, and elects only replicas whose directory it knows (KIP-858). */
   readonly directoryIds: boolean;
+  /** Followers serve consumers (KIP-392), so each replica can be checked for corruption. */
+  readonly followerFetching: boolean;
   /** A running broker can move a replica to another of its log directories (KIP-113). */
   readonly logDirMoves: boolean;
   /** SASL/SCRAM users, with their ACLs and quotas. */

@@ -1,5 +1,6 @@
 // The Kafka admin client, implemented per Kafka generation and by the simulated cluster. test/support/contracts/admin-contract.ts tests them all.
 import type { HostName, Topic } from './cluster.js';
+import type { ReplicaReader } from './corruption.js';
 import type { FactsByHost, HostFacts } from './facts.js';
 import type { NodeConfig, TopicDeletionPolicy } from './kafka-config.js';
 import type { LiveCluster } from './live.js';
@@ -83,6 +84,8 @@ export interface KafkaAdmin {
   /** Measures the current latency of a write with acks=all; null if no record was acknowledged. */
   produceLatencyMs(): Promise<number | null>;
   readonly log: RecordLog;
+  /** Absent on Kafka versions whose followers serve no consumers. */
+  readonly replica?: (broker: number, partition: PartitionId) => ReplicaReader;
   /** Null on Kafka versions without feature levels. */
   readonly features: FeatureAdmin | null;
   /** Null on Kafka versions without replication throttles. */

@@ -93,6 +93,9 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
       to: `broker ${leader}`,
       hosts: [],
     })),
+  'replica-set-aside': ({ component, host }) => simpleChange(component, 'restarted', host),
+  'replica-discard': ({ replica, host }) =>
+    simpleChange(`topic ${replica.topic}`, `partition ${replica.partition}: replica replaced`, host),
   forget: ({ component, node }) => simpleChange(`${component} ${node}`, 'removed from the cluster metadata'),
   remove: ({ component, host, proof }) => simpleChange(proof.of === 'data' ? component : 'cluster', REMOVED[proof.of], host),
 };

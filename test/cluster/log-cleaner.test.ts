@@ -4,7 +4,7 @@ import { setMaxListeners } from 'node:events';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { topicAlterExecutor } from '../../src/apply/executors/topics.js';
-import { kafkaCleaner } from '../../src/kafka/zk/checks/cleaner.js';
+import { kafkaCleaner } from '../../src/kafka/checks/cleaner.js';
 import { createAdmin } from '../../src/kafka/live/generations.js';
 import { CLEANER_LOG } from '../../src/kafka/live/log-cleaner.js';
 import { maxCompactedSegmentBytes } from '../../src/kafka/zk/config/compaction.js';

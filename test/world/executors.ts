@@ -106,6 +106,8 @@ export function simulatedExecutors(operator: Operator): CoreExecutors {
     }),
     bundle: on(unpack),
     finalize: allExecutors.finalize,
+    'replica-set-aside': allExecutors['replica-set-aside'],
+    'replica-discard': allExecutors['replica-discard'],
     exec: allExecutors.exec,
     'listener-certificate': allExecutors['listener-certificate'],
     'password-history': allExecutors['password-history'],

@@ -16,6 +16,7 @@ import { identityFileExecutor } from './identity.js';
 import { dirExecutor, fileExecutor } from './paths.js';
 import { reassignExecutor, unthrottleExecutor } from './reassign.js';
 import { removeDirExecutor } from './remove.js';
+import { replicaDiscardExecutor, replicaSetAsideExecutor } from './replica.js';
 import { passwordHistoryExecutor } from './password-history.js';
 import { setAsideExecutor } from './set-aside.js';
 import { secretExecutor } from './secret.js';
@@ -72,5 +73,7 @@ export const allExecutors: CoreExecutors = {
   succeed: electUncleanExecutor,
   elect: preferredElectionExecutor,
   'catch-up': replicaCatchUpExecutor,
+  'replica-set-aside': replicaSetAsideExecutor,
+  'replica-discard': replicaDiscardExecutor,
   forget: unregisterNodeExecutor,
 };

@@ -17,6 +17,8 @@ import {
 import { afterReassignments } from '../../model/queries/topics.js';
 import { kafkaAdvertised } from '../checks/advertised.js';
 import { kafkaCleanStop } from '../checks/clean-stop.js';
+import { kafkaCleaner } from '../checks/cleaner.js';
+import { kafkaCorruption } from '../checks/corruption.js';
 import { kafkaLag } from '../checks/lag.js';
 import { kafkaPending } from '../checks/pending.js';
 import { kafkaPreferred } from '../checks/preferred.js';
@@ -47,6 +49,7 @@ const CHECKS: readonly Check[] = [
   kafkaRegistered,
   kafkaMetadata,
   kafkaLeader,
+  kafkaCorruption,
   kafkaIsr,
   kafkaRoundTrip,
   kafkaTopics,
@@ -59,6 +62,7 @@ const CHECKS: readonly Check[] = [
   kafkaRacks,
   kafkaSteady,
   kafkaCleanStop,
+  kafkaCleaner,
   kafkaLag,
   kafkaAdvertised,
   kafkaConsole,

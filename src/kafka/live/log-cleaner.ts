@@ -1,14 +1,61 @@
 // Reads the state of a broker's log cleaner, which compacts topics such as __consumer_offsets and can die while the broker keeps running.
 import { requireScriptSuccess, loadRemoteScript } from '../../hosts/session/scripts.js';
+import type { EvidenceReadContext } from '../../model/check.js';
+import { brokenShellRemedy, defineHostDataSource, facts } from '../../model/checks/check.js';
+import type { HostName } from '../../model/cluster.js';
+import { isCorrupt } from '../../model/corruption.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { LogCleanerStatus } from '../../model/observed.js';
+import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
+import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import type { PlacedInstance } from '../../model/resolved.js';
+import { canReadReplicas, corruptionSource, damageLogSource } from './corruption/sources.js';
+import { brokerMetadataResponses } from './sources.js';
 
 export const CLEANER_LOG = 'kafka-cleaner.log';
 const DEADLINE_MS = 8000;
 
+/** The state of a cleaner that survives errors, and gives up the partition instead. */
+export interface UncleanablePartitions {
+  readonly uncleanable: readonly PartitionId[];
+  /** How many more there are whose corrupt offsets are known. */
+  readonly corrupt: number;
+}
+
+/** Null for a broker that is not running under fams-ops, or is not ready yet. */
+export const logCleanerSource = defineHostDataSource<LogCleanerStatus | UncleanablePartitions | null>({
+  id: 'logCleaner',
+  maxAgeMs: 60_000,
+  of: KAFKA_COMPONENT,
+  what: 'the state of the log cleaner',
+  fix: brokenShellRemedy,
+  deadlineMs: corruptionSource.deadlineMs,
+  read: async (host, context) => {
+    const { resolved, live } = context;
+    const hostFacts = await context.each(facts).get(host);
+    const placed = resolved.placed.find(({ instance }) => instance.component === KAFKA_COMPONENT && instance.host.name === host);
+    const pid = hostFacts?.ok === true ? (hostFacts.value.services[KAFKA_COMPONENT]?.pid ?? null) : null;
+    if (placed === undefined || pid === null) return null;
+    if (canReadReplicas(resolved)) return readUncleanablePartitions(host, context);
+    // The cleaner does not start until log recovery has finished.
+    const [cleaner, answer] = await Promise.all([readLogCleanerState(placed, pid, live), context.each(brokerMetadataResponses).get(host)]);
+    return answer?.ok === true ? cleaner : null;
+  },
+});
+
+async function readUncleanablePartitions(host: HostName, context: EvidenceReadContext): Promise<UncleanablePartitions> {
+  const log = await context.each(damageLogSource).get(host);
+  if (log?.ok !== true) throw new Error(log?.reason ?? "the broker's log was not read");
+  if (log.value?.reports.length === 0) return { uncleanable: [], corrupt: 0 };
+  const { reports, partitions } = await context.once(corruptionSource);
+  const givenUp = (reports.get(host) ?? []).filter(({ kind }) => kind === 'uncleanable' || kind === 'retrying');
+  const corrupt = partitions.filter(({ replicas }) => replicas.some((replica) => replica.host === host && isCorrupt(replica)));
+  const uncleanable = givenUp.filter((report) => !corrupt.some(({ partition }) => partitionName(partition) === partitionName(report)));
+  return { uncleanable, corrupt: givenUp.length - uncleanable.length };
+}
+
 /** `pid` must belong to a ready broker, whose cleaner has started. Throws an AppError if the script fails on the host. */
-export async function readLogCleanerState({ instance, layout }: PlacedInstance, pid: number, live: LiveCluster): Promise<LogCleanerStatus> {
+async function readLogCleanerState({ instance, layout }: PlacedInstance, pid: number, live: LiveCluster): Promise<LogCleanerStatus> {
   const session = live.session(instance.host.name);
   const log = layout.service.logs.find((path) => path.endsWith(`/${CLEANER_LOG}`)) ?? '';
   const threads = instance.settings.config['log.cleaner.threads'] ?? '1';

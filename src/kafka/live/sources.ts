@@ -1,6 +1,6 @@
-import { defineClusterDataSource, facts, defineHostDataSource, brokenShellRemedy, restartRemedy } from '../../model/checks/check.js';
+import { defineClusterDataSource, defineHostDataSource, restartRemedy } from '../../model/checks/check.js';
 import { remedy, ops } from '../../model/checks/remedy.js';
-import type { BrokerMetadata, LogCleanerStatus } from '../../model/observed.js';
+import type { BrokerMetadata } from '../../model/observed.js';
 import type { CredentialsAndAcls } from '../../model/acls.js';
 import type { HostEvidenceSource, EvidenceReadContext } from '../../model/check.js';
 import { instanceOnHost, placedInstancesOf, KAFKA_COMPONENT, desiredBrokerRegistration } from '../../model/queries/instances.js';
@@ -10,7 +10,6 @@ import type { ConsumerGroupsSnapshot } from './consumer-groups.js';
 import { readOffsetSamples } from './offset-samples.js';
 import { readGroupsWithStalls } from './stalls/read.js';
 import { readOpenTransactionsReport, type OpenTransactionsReport } from './transactions.js';
-import { readLogCleanerState } from './log-cleaner.js';
 import { probeAdvertisedListeners } from './advertised-listeners.js';
 import { probePartitions, probePartitionsWithRetry } from './probe.js';
 import { isCompacted } from '../../model/queries/topics.js';
@@ -93,26 +92,6 @@ export const brokerMetadataResponses: HostEvidenceSource<BrokerMetadata> = defin
     if (!clusterMetadata.ok) return false;
     const responses = [...evidence.hosts(brokerMetadataResponses).values()];
     return responses.some((read) => read.ok && !isBrokerMetadataCurrent(read.value, clusterMetadata.value));
-  },
-});
-
-/** Null for a broker that is not running under fams-ops, or is not ready yet. */
-export const logCleanerSource: HostEvidenceSource<LogCleanerStatus | null> = defineHostDataSource({
-  id: 'logCleaner',
-  maxAgeMs: MINUTE,
-  of: KAFKA_COMPONENT,
-  what: 'the state of the log cleaner',
-  fix: brokenShellRemedy,
-  deadlineMs: REQUEST_TIMEOUT_MS + SLACK_MS,
-  read: async (host, context) => {
-    const { resolved, live } = context;
-    const hostFacts = await context.each(facts).get(host);
-    const placed = resolved.placed.find(({ instance }) => instance.component === KAFKA_COMPONENT && instance.host.name === host);
-    const pid = hostFacts?.ok === true ? (hostFacts.value.services[KAFKA_COMPONENT]?.pid ?? null) : null;
-    if (placed === undefined || pid === null) return null;
-    // The cleaner does not start until log recovery has finished.
-    const [cleaner, answer] = await Promise.all([readLogCleanerState(placed, pid, live), context.each(brokerMetadataResponses).get(host)]);
-    return answer?.ok === true ? cleaner : null;
   },
 });
 

@@ -63,11 +63,12 @@ export const kafka08: KafkaGeneration = {
     collidingTopicNames: false,
     chroot: true,
     directoryIds: false,
+    followerFetching: false,
     logDirMoves: false,
   },
   config: kafka08ConfigRules,
-  // Only on 0.8 is the controller a broker, can one bad record stop the log cleaner, and must consumers resolve their own host name.
-  checks: ['kafka.controller', 'kafka.cleaner', 'host.own-name'],
+  // Only on 0.8 is the controller a broker, and must consumers resolve their own host name.
+  checks: ['kafka.controller', 'host.own-name'],
   clients: {
     endpoint: ({ address, settings }) => `${address}:${settings.kafka?.ports['broker'] ?? ''}`,
     settings: kafka08ClientProperties,

@@ -2,6 +2,7 @@
 import type { ComponentName, HostName, Topic, UserQuota, PasswordSource } from '../cluster.js';
 import type { DataDir, SoftwareInstallPaths, ServiceDefinition, PlannedFile } from '../component.js';
 import type { FilesToSetAside } from '../damage.js';
+import type { ReplicaLocation, ScannedReplica } from '../corruption.js';
 import type { JavaTrial } from '../java.js';
 import type { PlannedCertificate, StorageFormatSpec } from '../membership.js';
 import type { DataDirIdentity } from '../facts.js';
@@ -94,6 +95,14 @@ interface CoreActionFields {
   readonly forget: { readonly node: number };
   /** Waits until all replicas on this broker are in sync. */
   readonly 'catch-up': { readonly broker: number; readonly failsIfStalled?: true };
+  /** Restarts the broker without this replica, provided that one of `sources` leads while it is stopped. */
+  readonly 'replica-set-aside': {
+    readonly service: ServiceDefinition;
+    readonly replica: ReplicaLocation;
+    readonly sources: readonly ScannedReplica[];
+  };
+  /** Deletes the replica that was set aside, provided that its copy is in sync and intact. */
+  readonly 'replica-discard': { readonly replica: ReplicaLocation };
   readonly remove: DirectoryRemoval;
 }
 
@@ -124,7 +133,7 @@ export interface HostMaintenance {
 /** The components that an action stops and starts again. */
 export function componentsRestartedBy(action: Action): readonly ComponentName[] {
   if (action.kind === 'exec') return action.services.map(({ component }) => component);
-  return action.kind === 'service-restart' ? [action.component] : [];
+  return action.kind === 'service-restart' || action.kind === 'replica-set-aside' ? [action.component] : [];
 }
 
 /** A directory tree to remove, with proof that fams-ops created it. */

@@ -33,6 +33,7 @@ const EFFECTS: EffectsByKind = {
   'topic-delete': GUARDED,
   finalize: GUARDED,
   succeed: GUARDED,
+  'replica-discard': GUARDED,
   forget: GUARDED,
   remove: GUARDED,
   secret: DECLARED_BY_PLANNER,
@@ -50,6 +51,7 @@ const EFFECTS: EffectsByKind = {
   },
   'service-start': ({ host, component }, observed) => (component === KAFKA_COMPONENT ? brokerStart(host, observed) : {}),
   'service-restart': ({ host, component }, observed) => (component === KAFKA_COMPONENT ? brokerStart(host, observed) : {}),
+  'replica-set-aside': ({ host }, observed) => brokerStart(host, observed),
   exec: ({ host, services }, observed) =>
     services.some(({ component }) => component === KAFKA_COMPONENT) ? brokerStart(host, observed) : {},
   'topic-alter': (action, observed) => ({

@@ -18,8 +18,9 @@ it('every component has a runtime', () => {
 });
 
 it('a check applies unless only another generation lists it', () => {
-  const applying = (version: string) => ['kafka.cleaner', 'kafka.users', 'kafka.isr'].filter((id) => isCheckForKafkaVersion(id, version));
-  expect(applying('0.8.2.1')).toEqual(['kafka.cleaner', 'kafka.isr']);
+  const applying = (version: string) =>
+    ['kafka.controller', 'kafka.users', 'kafka.isr'].filter((id) => isCheckForKafkaVersion(id, version));
+  expect(applying('0.8.2.1')).toEqual(['kafka.controller', 'kafka.isr']);
   expect(applying('4.4.0')).toEqual(['kafka.users', 'kafka.isr']);
 });
 

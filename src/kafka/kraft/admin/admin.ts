@@ -20,6 +20,7 @@ import {
   takeReassignmentStopRequest,
 } from './reassignments.js';
 import { kraftRecordLog } from './record-log.js';
+import { kraftReplicaReader } from './replica-reader.js';
 import { unregisterNode, readRegisteredNodes } from './registered-nodes.js';
 import { leaderRetryOf } from './error-codes.js';
 import { readLogDirs, readLogBytes } from './log-dirs.js';
@@ -86,6 +87,7 @@ export const kraftAdminFactory =
       features: featureAdmin(context),
       throttle: throttleAdmin(context),
       logDirMoves: logDirAdmin(context),
+      replica: (broker, partition) => kraftReplicaReader(context, broker, partition),
       users: userAdmin(context),
       transactions: transactionAdmin(leaders, context),
       writeBlock: writeBlockAdmin(leaders, context),

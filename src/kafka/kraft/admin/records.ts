@@ -21,10 +21,10 @@ import { bytesField, numberField, nullableField, stringField, structArray } from
 export const SPECIAL_TIMESTAMPS = { first: -2, end: -1, stable: -1 } as const;
 const CONSUMER_REPLICA_ID = -1;
 /** With this replica id, a broker reports on its own replica even if it is not the leader. */
-const DEBUGGING_REPLICA_ID = -2;
+export const DEBUGGING_REPLICA_ID = -2;
 
 /** Isolation levels. Reads end at the high watermark (uncommitted) or at the last stable offset (committed). */
-const READ_UNCOMMITTED = 0;
+export const READ_UNCOMMITTED = 0;
 export const READ_COMMITTED = 1;
 
 const listOffsets = defineKafkaApiCall(
@@ -128,6 +128,7 @@ const fetch = defineKafkaApiCall(
       partitions: structArray({
         partitionIndex: numberField,
         errorCode: numberField,
+        highWatermark: numberField,
         lastStableOffset: numberField,
         records: nullableField(bytesField),
         abortedTransactions: nullableField(structArray({ producerId: numberField, firstOffset: numberField })),
@@ -139,6 +140,8 @@ const fetch = defineKafkaApiCall(
 
 export interface PartitionFetchResult {
   readonly errorCode: number;
+  /** Absent if the whole request has failed. */
+  readonly highWatermark?: number;
   /** The first offset of the oldest open transaction, or the end offset if none is open. */
   readonly lastStableOffset: number;
   readonly records: Buffer | null;

@@ -1,9 +1,9 @@
 // Parsing the output of log-cleaner.sh, and the kafka.cleaner check.
 import { describe, expect, it } from 'vitest';
-import { kafkaCleaner } from '../../../../../src/kafka/zk/checks/cleaner.js';
-import { parseLogCleanerState } from '../../../../../src/kafka/live/log-cleaner.js';
-import type { LogCleanerStatus } from '../../../../../src/model/observed.js';
-import { healthy, read, reportsOf, resolvedCluster, withHost } from '../../../../support/fixtures/evidence.js';
+import { kafkaCleaner } from '../../../../src/kafka/checks/cleaner.js';
+import { parseLogCleanerState } from '../../../../src/kafka/live/log-cleaner.js';
+import type { LogCleanerStatus } from '../../../../src/model/observed.js';
+import { healthy, read, reportsOf, resolvedCluster, withHost } from '../../../support/fixtures/evidence.js';
 
 const thread = (event: string, id = 0): string => `2026-01-31 10:00:00,1 INFO  LogCleaner [x] [kafka-log-cleaner-thread-${id}], ${event} `;
 const CLEANING = '2026-01-31 10:00:00,1 INFO  LogCleaner [x] Cleaner 0: Beginning cleaning of log a.b-12.';

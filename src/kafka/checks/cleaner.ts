@@ -1,10 +1,13 @@
-import { crit, ok, unknown, remedy, ops, conditional, forHost, reads, restarts, check } from '../../../model/checks/check.js';
-import type { Finding, Remedy } from '../../../model/check.js';
-import type { LogCleanerStatus } from '../../../model/observed.js';
-import type { PlacedInstance } from '../../../model/resolved.js';
-import { kafka08ToolCommands } from '../tool-commands.js';
-import { CLEANER_LOG } from '../../live/log-cleaner.js';
-import { logCleanerSource } from '../../live/sources.js';
+import { crit, ok, unknown, remedy, ops, conditional, forHost, reads, restarts, check } from '../../model/checks/check.js';
+import type { Finding, Remedy } from '../../model/check.js';
+import type { LogCleanerStatus } from '../../model/observed.js';
+import type { PlacedInstance } from '../../model/resolved.js';
+import { replicaName } from '../../model/corruption.js';
+import { partitionName } from '../../model/plan/replicas.js';
+import { formatList } from '../../util/text.js';
+import { kafkaGenerationOf } from '../generations.js';
+import { CLEANER_LOG, logCleanerSource, type UncleanablePartitions } from '../live/log-cleaner.js';
+import { copyAgainRemedy } from './corruption-remedies.js';
 
 export const kafkaCleaner = check({
   id: 'kafka.cleaner',
@@ -16,14 +19,16 @@ export const kafkaCleaner = check({
     'The log cleaner compacts topics with cleanup.policy=compact, including __consumer_offsets. In Kafka 0.8.2.1, a single record ' +
     'without a key stops it permanently for all topics, and so does a segment with more distinct keys than fit in ' +
     'log.cleaner.dedupe.buffer.size. The broker keeps running, and compacted topics grow until the disk is full. A dead log cleaner ' +
-    'is critical.',
+    'is critical. Kafka 4 gives up only the partition that it cannot clean, usually for a corrupt segment. That is critical until the ' +
+    'replica is cleaned or replaced.',
   judge: ({ logCleaner }, resolved, placed) => {
+    const { toolCommands } = kafkaGenerationOf(resolved.cluster.software.kafka.version);
     // Restarting the only broker requires --allow downtime.
     const restart = conditional(restarts('fams-ops restart kafka', ...(placed.length === 1 ? ['--allow', 'downtime'] : [])));
     const disableCompactionFix = (topic: string): Remedy =>
       resolved.cluster.topics.some(({ name }) => name === topic)
         ? remedy`Set cleanup.policy: delete for ${topic} under topics: in the inventory, run ${conditional(ops.provision)}, then run ${restart}.`
-        : remedy`To disable compaction for the topic, run ${kafka08ToolCommands.setTopic(resolved, placed, topic, 'cleanup.policy=delete')}. Then run ${restart}.`;
+        : remedy`To disable compaction for the topic, run ${toolCommands.setTopic(resolved, placed, topic, 'cleanup.policy=delete')}. Then run ${restart}.`;
     return placed.flatMap((placement): readonly Finding[] => {
       const cleaner = logCleaner.get(placement.instance.host.name);
       return cleaner === undefined ? [] : [judgeCleaner(placement, cleaner, disableCompactionFix)];
@@ -33,7 +38,7 @@ export const kafkaCleaner = check({
 
 function judgeCleaner(
   { instance }: PlacedInstance,
-  cleaner: LogCleanerStatus | null,
+  cleaner: LogCleanerStatus | UncleanablePartitions | null,
   disableCompactionFix: (topic: string) => Remedy,
 ): Finding {
   const host = instance.host.name;
@@ -41,6 +46,7 @@ function judgeCleaner(
   if (instance.settings.config['log.cleaner.enable'] === 'false')
     return ok(target, null, 'the log cleaner is disabled by log.cleaner.enable');
   if (cleaner === null) return ok(target, null, 'no log cleaner to check: no broker managed by fams-ops is ready on this host');
+  if ('uncleanable' in cleaner) return judgeUncleanable(host, cleaner);
   const { state, partition, reason } = cleaner;
   const inspect = remedy`Check the file with ${conditional(forHost(host, reads('ls -l')))} in the log directory on ${host}.`;
   if (state === 'unknown') return unknown(target, `could not read ${CLEANER_LOG}`, inspect);
@@ -56,4 +62,13 @@ function judgeCleaner(
   const genericFix = `Find the topic in ${CLEANER_LOG} on ${host}, set its cleanup.policy to delete, and restart the brokers.`;
   const fix = topic === null ? genericFix : disableCompactionFix(topic);
   return crit(target, partition, `the log cleaner died${at}: ${why}; compaction has stopped`, fix);
+}
+
+function judgeUncleanable(host: string, { uncleanable, corrupt }: UncleanablePartitions): Finding {
+  const target = `${host}/kafka`;
+  const [first] = uncleanable;
+  if (first === undefined)
+    return ok(target, null, `the log cleaner has given up no partition${corrupt > 0 ? ' but those that kafka.corruption reports' : ''}`);
+  const message = `the log cleaner has given up ${formatList(uncleanable.map(partitionName))}, which will grow without compaction`;
+  return crit(target, replicaName(first), message, copyAgainRemedy([host], first));
 }

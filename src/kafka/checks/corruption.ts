@@ -1,0 +1,101 @@
+import type { Finding } from '../../model/check.js';
+import {
+  attributeToHostOutage,
+  check,
+  CLUSTER_FINDING_TARGET,
+  conditional,
+  crit,
+  destroys,
+  ok,
+  on,
+  ops,
+  remedy,
+  unknown,
+  warn,
+} from '../../model/checks/check.js';
+import { isCorrupt, isIntact } from '../../model/corruption.js';
+import type { ClusterMetadata } from '../../model/observed.js';
+import { partitionName } from '../../model/plan/replicas.js';
+import { runningBrokerId } from '../../model/queries/instances.js';
+import type { PlacedInstance } from '../../model/resolved.js';
+import { groupBy } from '../../util/collections.js';
+import { formatList } from '../../util/text.js';
+import type { BrokerDamageLog } from '../live/corruption/broker-log.js';
+import { findPartition } from '../live/corruption/replicas.js';
+import { corruptionSource, damageLogSource, type CorruptionEvidence, type PartitionDamage } from '../live/corruption/sources.js';
+import { metadata } from '../live/sources.js';
+import {
+  copyAgainRemedy,
+  describeDamage,
+  joinRemedies,
+  lostRecordsRemedies,
+  replaceReplicaCommand,
+  skipRemedies,
+} from './corruption-remedies.js';
+
+export const kafkaCorruption = check({
+  id: 'kafka.corruption',
+  title: 'No replica is known to be corrupt',
+  needs: { metadata, logs: damageLogSource, corruption: corruptionSource },
+  of: 'kafka',
+  needsExtraReads: true,
+  explain:
+    'A replica with a bad block stays in the ISR, and consumers stop at it. Reads the replicas wherever a broker has logged a failed ' +
+    'fetch or a consumer group has stalled, and checks the CRCs. Damage that nobody has tried to read is not found. A corrupt replica ' +
+    'is critical until it is replaced or its segment is deleted. Only warns if no replica is intact and all groups are past the ' +
+    'damage, or if a repair is unfinished.',
+  judge: ({ metadata, logs, corruption }, _resolved, placed) => {
+    const findings = [
+      ...corruption.partitions.map((damage) => judgePartition(damage, corruption.groups ?? [])),
+      ...unloadablePartitions(corruption),
+      ...placed.flatMap((broker) => unfinishedRepairs(broker, logs.get(broker.instance.host.name)?.kept ?? [], metadata)),
+    ];
+    if (findings.length === 0) return [ok(CLUSTER_FINDING_TARGET, 0, 'no corrupt replica has been encountered')];
+    return [...groupBy(findings, ({ target }) => target).values()].map(([first]) => first);
+  },
+});
+
+function judgePartition(damage: PartitionDamage, groups: NonNullable<CorruptionEvidence['groups']>): Finding {
+  const { partition, replicas } = damage;
+  const target = partitionName(partition);
+  const corrupt = replicas.filter(isCorrupt).map(({ host }) => host);
+  const unread = replicas.filter(({ failure }) => failure !== null).map(({ host }) => host);
+  const bringBack = remedy`Bring back the replica on ${formatList(unread)} first: see ${ops.status}.`;
+  if (corrupt.length === 0)
+    return attributeToHostOutage(
+      unread,
+      unknown(target, `the replica on ${formatList(unread)} may be corrupt, and could not be read`, bringBack),
+    );
+  const message = `corrupt replica: ${describeDamage(replicas)}`;
+  if (replicas.some((replica) => isIntact(replica) && partition.isr.includes(replica.broker)))
+    return crit(target, corrupt.length, message, copyAgainRemedy(corrupt, partition));
+  if (unread.length > 0) return crit(target, corrupt.length, message, bringBack);
+  const isConsumed = groups.some(({ partitions }) => partitions.some((other) => partitionName(other) === target));
+  const finding = isConsumed && skipRemedies(damage, groups).length === 0 ? warn : crit;
+  return finding(
+    target,
+    corrupt.length,
+    `${message}; no in-sync replica is intact`,
+    joinRemedies(lostRecordsRemedies(damage, groups), ' '),
+  );
+}
+
+const unloadablePartitions = ({ reports }: CorruptionEvidence): readonly Finding[] =>
+  [...reports].flatMap(([host, open]) =>
+    open
+      .filter(({ kind }) => kind === 'unloadable')
+      .map((report) =>
+        crit(partitionName(report), 1, `the coordinator on ${host} could not load its replica`, copyAgainRemedy([host], report)),
+      ),
+  );
+
+function unfinishedRepairs(broker: PlacedInstance, kept: BrokerDamageLog['kept'], current: ClusterMetadata): readonly Finding[] {
+  const host = broker.instance.host.name;
+  return kept.map((replica) => {
+    const fix =
+      findPartition(current, replica)?.replicas.includes(runningBrokerId(broker)) === true
+        ? remedy`Unless it is still running, finish it with ${replaceReplicaCommand(host, replica)}.`
+        : remedy`The broker no longer has this partition. To delete the files, run ${conditional(on(host, destroys('rm -r', replica.path)))}.`;
+    return warn(partitionName(replica), 0, `a repair on ${host} is unfinished; the corrupt replica is kept in ${replica.path}`, fix);
+  });
+}
