@@ -111,6 +111,8 @@ export interface Finding extends Remedy {
   readonly causedByHosts?: readonly HostName[];
   /** The services (`host/component`) that fail because of this finding. Its remedy replaces those of the findings that follow from them. */
   readonly explains?: readonly string[];
+  /** The finding of another check from which this one follows. It is ignored unless that check has run and reports it. */
+  readonly causedBy?: NonNullable<CheckReport['causedBy']>;
 }
 
 export interface CheckContext {

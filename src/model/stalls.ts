@@ -6,8 +6,8 @@ export type StallCause =
   | { readonly kind: 'consumer' }
   /** `pollIntervalMs` is the members' max.poll.interval.ms, if known. */
   | { readonly kind: 'rebalancing'; readonly rejoins: number; readonly pollIntervalMs: number | null }
-  /** The group has read up to the last stable offset. `isOverdue`: kafka.transactions reports the transaction. */
-  | { readonly kind: 'transaction'; readonly name: string; readonly isOverdue: boolean }
+  /** The group has read up to the last stable offset. `reportedAs` is the target in kafka.transactions; null within its limit. */
+  | { readonly kind: 'transaction'; readonly name: string; readonly reportedAs: string | null }
   /** The evidence that would prove or rule out a stall could not be read. */
   | { readonly kind: 'unknown'; readonly reason: string };
 

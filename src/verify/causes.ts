@@ -15,11 +15,15 @@ export interface JudgedReport extends Required<Pick<Finding, 'causedByHosts' | '
 
 /** Sets `causedBy` on each finding that follows from another, and gives it the remedy of that cause. @param judged in check order */
 export function attributeToCauses(judged: readonly JudgedReport[], resolved: ResolvedCluster): readonly CheckReport[] {
-  const outages = new Outages(judged.filter(isProblem), resolved);
+  const problems = judged.filter(isProblem);
+  const outages = new Outages(problems, resolved);
   const roots = new Set(outages.causes());
+  const outageOf = (one: JudgedReport): CheckReport | undefined =>
+    isProblem(one) && !roots.has(one.report) ? outages.causeOf(one) : undefined;
   return judged.map((one) => {
-    const { report } = one;
-    const cause = isProblem(one) && !roots.has(report) ? outages.causeOf(one) : undefined;
+    const { causedBy, ...report } = one.report;
+    const named = causedBy && problems.find(({ report: { id, target } }) => id === causedBy.id && target === causedBy.target);
+    const cause = named === undefined ? outageOf(one) : (outageOf(named) ?? named.report);
     if (cause === undefined) return report;
     // The remedy of host.ssh can replace a host, which is offered only once.
     const { fix, commands } = cause.id === hostSsh.id ? NO_REMEDY : cause;

@@ -98,6 +98,10 @@ describeGenerations('consumers that do not advance', options, ({ bed, generation
     await abandonTransaction(bed, 1, 'payments', kind);
     await kcat.produce('payments', [`after the ${kind} one`]);
     await expect.poll(causesInGroups, SOON).toEqual(Object.fromEntries(readers.map((name) => [name, 'transaction'])));
+    const { checks } = (await fams.run('verify', '--fast')).result;
+    const blocked = checks.filter(({ causedBy }) => causedBy?.id === 'kafka.transactions').map(({ target }) => target);
+    expect(blocked).toEqual(readers.map((name) => `${name}/payments`));
+    expect((await problems()).filter(({ causedBy }) => causedBy !== undefined)).toEqual([]);
     if (kind === 'hanging') {
       const search = ['find-hanging', '--topic', 'payments', '--max-transaction-timeout', '0'];
       expect(await faults.tool(1, 'kafka-transactions.sh', ...generation.entry(bed.address(1)), ...search)).toMatch(/^payments\s+0\s/m);

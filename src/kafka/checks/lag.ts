@@ -57,6 +57,9 @@ const mayHaveOffset = ({ committed, reason }: GroupPartitionOffsets): boolean =>
 const formatPartitions = (partitions: readonly GroupPartitionOffsets[]): string =>
   formatList(partitions.map(({ partition }) => String(partition)));
 
+const rootCauseOf = ({ cause }: StallVerdict): Pick<Finding, 'causedBy'> =>
+  cause.kind === 'transaction' && cause.reportedAs !== null ? { causedBy: { id: 'kafka.transactions', target: cause.reportedAs } } : {};
+
 interface Subscription {
   readonly topic: string;
   readonly stall: StallVerdict | null;
@@ -90,7 +93,7 @@ function judgeTopic(
   }
   if (stall?.status === 'warn') {
     const isLagKnown = partitions.length > 0 && partitions.every((partition) => lagOf(partition) !== null);
-    return warn(target, isLagKnown ? total : null, stall.message, stallRemedy(group, stall.cause));
+    return { ...warn(target, isLagKnown ? total : null, stall.message, stallRemedy(group, stall.cause)), ...rootCauseOf(stall) };
   }
   const unknownOffset = partitions.find(({ committed }) => committed === null);
   if (unknownOffset !== undefined)

@@ -57,7 +57,7 @@ export interface StallVerdict extends Pick<PartitionStall, 'since' | 'cause'> {
 }
 
 const RANK: Readonly<Record<StallCause['kind'], number>> = { rebalancing: 0, consumer: 1, transaction: 2, unknown: 3 };
-const isHarmless = (cause: StallCause): boolean => cause.kind === 'transaction' && !cause.isOverdue;
+const isHarmless = (cause: StallCause): boolean => cause.kind === 'transaction' && cause.reportedAs === null;
 const rankOf = ({ cause }: PartitionStall): number => (isHarmless(cause) ? RANK.unknown + 1 : RANK[cause.kind]);
 
 /** The most pressing cause among the stalls of a group, or of one of its topics; null if there is no stall. */

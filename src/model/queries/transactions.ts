@@ -1,5 +1,5 @@
 import { escapeInvisibleChars, formatList } from '../../util/text.js';
-import { partitionName } from '../plan/replicas.js';
+import { partitionName, type PartitionId } from '../plan/replicas.js';
 import type { OpenTransaction } from '../transactions.js';
 
 export interface TransactionSummary extends Omit<OpenTransaction, 'startedAt'> {
@@ -20,6 +20,10 @@ export const isOverdue = ({ openMs }: TransactionSummary, limitSeconds: number):
 
 export const transactionName = ({ transactionalId, producerId }: TransactionSummary): string =>
   transactionalId === null ? `transaction of producer ${producerId}` : `transaction ${escapeInvisibleChars(transactionalId)}`;
+
+/** The target of a finding. A hanging transaction is aborted, and therefore reported, in each partition separately. */
+export const transactionTarget = (transaction: TransactionSummary, partition: PartitionId): string =>
+  transaction.state === 'hanging' ? partitionName(partition) : transactionName(transaction);
 
 export const formatSecondsOrMinutes = (ms: number): string =>
   ms < 120_000 ? `${Math.floor(ms / 1000)} s` : `${Math.floor(ms / 60_000)} min`;

@@ -4,6 +4,7 @@ import {
   isOverdue,
   formatSecondsOrMinutes,
   transactionName,
+  transactionTarget,
   type TransactionSummary,
 } from '../../../model/queries/transactions.js';
 import { escapeInvisibleChars, pluralize, formatList } from '../../../util/text.js';
@@ -63,7 +64,12 @@ function judgeTransaction(
   if (state === 'hanging')
     return partitions.map((start) => {
       const fix = remedy`It will never time out. An abort discards its uncommitted records in this partition, and no others. Abort it ${abortHangingTransactionCommand(resolved, brokers, start)}.`;
-      return warn(partitionName(start), null, `the ${target} ${describeBlockingTransaction({ ...transaction, partitions: [start] })}`, fix);
+      return warn(
+        transactionTarget(transaction, start),
+        null,
+        `the ${target} ${describeBlockingTransaction({ ...transaction, partitions: [start] })}`,
+        fix,
+      );
     });
   if (transactionalId === null) return [unknown(target, `${message}; its coordinator did not respond`, SEE_LEADERS)];
   if (state === 'completing') return [warn(target, seconds, `${message}; it has ended, but its markers are not written yet`, SEE_LEADERS)];

@@ -4,7 +4,13 @@ import type { KafkaAdmin } from '../../../model/kafka-admin.js';
 import type { OffsetSamples } from '../../../model/offset-samples.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import { judgeRebalancing, judgeStandstill, type StallLimits } from '../../../model/queries/stalls.js';
-import { DEFAULT_OPEN_SECONDS, isOverdue, summarizeTransaction, transactionName } from '../../../model/queries/transactions.js';
+import {
+  DEFAULT_OPEN_SECONDS,
+  isOverdue,
+  summarizeTransaction,
+  transactionName,
+  transactionTarget,
+} from '../../../model/queries/transactions.js';
 import type { PartitionStall } from '../../../model/stalls.js';
 import { mapInParallel } from '../../../util/collections.js';
 import { findNextRecord, type NextRecord } from '../transactions.js';
@@ -111,5 +117,6 @@ async function blockingTransaction(entry: LaggingPartition, position: number, co
   const name = `${summary.state === 'hanging' ? 'hanging' : 'open'} ${transactionName(summary)}`;
   const limit = thresholds['kafka.transactions']?.['warnSeconds'] ?? DEFAULT_OPEN_SECONDS;
   const since = Math.max(entry.progress.unchangedSince, oldest.transaction.startedAt ?? entry.observation.seenAt);
-  return { ...oldest.start, since, cause: { kind: 'transaction', name, isOverdue: isOverdue(summary, limit) } };
+  const reportedAs = isOverdue(summary, limit) ? transactionTarget(summary, entry) : null;
+  return { ...oldest.start, since, cause: { kind: 'transaction', name, reportedAs } };
 }
