@@ -175,10 +175,10 @@ scan_metadata_log() {
   done
 }
 
-# epoch_in FILE: prints the number in a ZooKeeper epoch file, or -1.
-epoch_in() {
-  epoch=$(tr '\000' '?' <"$1")
-  case $epoch in '' | *[!0-9]*) echo -1 ;; *) echo "$epoch" ;; esac
+# number_in FILE: prints the number that FILE consists of, or -1.
+number_in() {
+  number=$(tr '\000' '?' <"$1")
+  case $number in '' | *[!0-9]*) echo -1 ;; *) echo "$number" ;; esac
 }
 
 # The name of a transaction log is its first zxid, whose upper half is the epoch.
@@ -190,7 +190,7 @@ scan_epochs() {
     [ "$epoch" -le "$least" ] || least=$epoch
   done
   for file in version-2/currentEpoch version-2/acceptedEpoch; do
-    epoch=$(epoch_in "$file")
+    epoch=$(number_in "$file")
     if [ "$epoch" -ge "$least" ]; then least=$epoch; else report file "$file"; fi
   done
 }
@@ -227,6 +227,7 @@ scan_damage() {
   scan_snapshots
   [ "$depth" != in-use ] || return 0
   if [ -d version-2 ]; then
+    [ "$(number_in myid)" -ge 0 ] || report file myid
     scan_epochs
     scan_znodes "$2.exit"
   fi

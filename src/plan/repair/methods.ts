@@ -60,7 +60,7 @@ export const quorumRepairsOf = (resolved: ResolvedCluster, facts: FactsByHost): 
   resolved.specs.filter(({ formsQuorum }) => formsQuorum).flatMap(({ name }) => chooseRepairs(resolved, name, facts));
 
 export const LAST_COPY_ADVICE =
-  'If another member is offline with an intact disk, bring it back. Otherwise restore the data directories from a cold backup, or ' +
+  'If another member is offline with an intact disk, bring it back. Otherwise restore the data directories from a cold copy, or ' +
   'rebuild the cluster from a backup.';
 
 export const lastMetadataCopyRefusals = (resolved: ResolvedCluster, facts: FactsByHost): readonly AppError[] =>

@@ -39,6 +39,7 @@ export const TIERS: Readonly<Record<Tier, readonly string[]>> = {
     'mirror-model/histories',
     'ssh/connection-pool',
     'unit/apply/executors-killed',
+    'unit/apply/set-aside',
     'unit/bundle/archive/inspection',
     'unit/bundle/jmx-exporter',
     'unit/bundle/maven/maven',
