@@ -15,7 +15,7 @@ export function hasStaleSecret({ instance, layout }: Pick<PlacedInstance, 'insta
 /** Null if no restart is needed. */
 export function restartReason(service: ServiceFacts, placed: PlacedInstance, host: HostFacts): string | null {
   if (!runsPlannedFiles(placed, host)) return 'its files have changed since it started';
-  if (placed.lostDirs !== undefined) return `to use the new disk of ${formatList(placed.lostDirs)}`;
+  if (placed.lostDirs !== undefined) return `to bring ${formatList(placed.lostDirs)} online`;
   if (service.supervisorPid === null) return 'its supervisor is not running';
   if (stopsAtLogout(service, host)) return `it would stop when ${host.user} logs out, because lingering is now disabled`;
   return null;

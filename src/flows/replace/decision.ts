@@ -52,7 +52,8 @@ const planReplacement =
         metadata: { ok: true, value: after.metadata },
       };
       const planned = await planKafkaTier(declared, run, probing, { participants, replaced: [host] });
-      return { ...planned, stages: withCatchUp(planned.stages, broker, after) };
+      // The elections come first: once the directory is prepared, a rerun would no longer see that it was lost.
+      return { ...planned, stages: [...after.stages, ...withCatchUp(planned.stages, broker, { ...after, stages: [] })] };
     }
     if (!instanceHasNoData(broker, facts)) {
       // The broker has data, so an interrupted run already started it; its replicas may still need to catch up.

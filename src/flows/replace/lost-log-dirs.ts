@@ -16,7 +16,7 @@ import { deployedDataDirs } from '../../service-files/deployed-config.js';
 import { formatList, pluralize } from '../../util/text.js';
 import { planUncleanElections, type UncleanElectionPlan } from '../reassign/unclean-election.js';
 
-/** The directories that are on a new disk or have left the inventory. One that the broker has online is never lost. */
+/** The directories that a running broker has offline. For a stopped one, those that are on a new disk or have left the inventory. */
 export async function findLostLogDirs(
   broker: PlacedInstance,
   { resolved, facts }: ObservedCluster,
@@ -25,10 +25,15 @@ export async function findLostLogDirs(
   const host = facts.get(broker.instance.host.name);
   const wanted = inventoryDirsOf(broker);
   if (host === undefined || !canReplaceLogDir(broker, host, resolved)) return [];
-  const missing = deployedDataDirs(broker).filter((path) => !wanted.includes(path) || !hasIdentityFile(host.dirs[path]));
-  if (missing.length === 0 || broker.running === null) return missing;
-  const reported = await admin.logDirs(broker);
-  return missing.filter((path) => !reported.some((dir) => dir.path === path && dir.error === null));
+  const deployed = deployedDataDirs(broker);
+  const missing = deployed.filter((path) => !wanted.includes(path) || !hasIdentityFile(host.dirs[path]));
+  if (deployed.length === 1 || broker.running === null) return missing;
+  const reported = await admin.logDirs(broker).catch((error: unknown) => {
+    // An interrupted replace may have started the broker a moment ago.
+    if (missing.length === 0) return [];
+    throw error;
+  });
+  return reported.filter(({ error }) => error !== null).map(({ path }) => path);
 }
 
 /** Plans the elections for the partitions whose last in-sync replica is in none of the remaining directories. */

@@ -2,13 +2,14 @@
 // Invariants: applied in order, no move leaves its target less than MIN_FREE_SHARE free, and a plan for the result has no moves.
 import type { LogDirMove, LogDirReplica, LogDirUsage } from '../../model/log-dirs.js';
 import { partitionName } from '../../model/plan/replicas.js';
-import { PROBE_TOPIC } from '../../model/queries/internal-topics.js';
 import { hasRoomFor } from '../../model/queries/log-dirs.js';
 import { groupBy, sumOf } from '../../util/collections.js';
 
 /** Free space changes all the time, so balancing starts only if it moves this share of the data of an average disk, and MIN_BYTES. */
 const TOLERANCE = 0.05;
 const MIN_BYTES = 1_000_000;
+/** Moving a replica of less than this share of the average size makes no difference. */
+const NEGLIGIBLE_SHARE = 0.01;
 /** Up to twice the ideal size would help. With this margin, a little growth does not send a replica back. */
 const MAX_OVERSHOOT = 1.5;
 
@@ -96,27 +97,29 @@ const evacuate = (leaving: readonly Directory[], dirs: readonly Directory[]): re
 
 /** Ends because each move lowers the sum of freeBytes² / sizeBytes over the disks. */
 function balance(dirs: readonly Directory[]): readonly Move[] {
+  const all = dirs.flatMap(({ replicas }) => [...replicas]);
+  const minBytes = (bytesOf(all) / all.length) * NEGLIGIBLE_SHARE;
   const moves: Move[] = [];
-  for (let move = nextBalancingMove(dirs); move !== null; move = nextBalancingMove(dirs)) moves.push(move);
+  for (let move = nextBalancingMove(dirs, minBytes); move !== null; move = nextBalancingMove(dirs, minBytes)) moves.push(move);
   const disks = new Set(dirs.filter(({ acceptsReplicas }) => acceptsReplicas).map(({ disk }) => disk));
-  const average = sumOf(dirs, ({ replicas }) => bytesOf(replicas)) / disks.size;
+  const average = bytesOf(all) / disks.size;
   return bytesOf(moves) >= Math.max(MIN_BYTES, average * TOLERANCE) ? moves : [];
 }
 
-function nextBalancingMove(dirs: readonly Directory[]): Move | null {
+function nextBalancingMove(dirs: readonly Directory[], minBytes: number): Move | null {
   for (const from of dirs.toSorted((a, b) => freeShare(a.disk) - freeShare(b.disk)))
     for (const to of targetsFor(0, dirs)) {
-      const replica = bestReplicaToMove(from, to.disk);
+      const replica = bestReplicaToMove(from, to.disk, minBytes);
       if (replica !== undefined) return transfer(replica, from, to);
     }
   return null;
 }
 
 /** The one whose size comes closest to evening out the two disks. */
-function bestReplicaToMove({ disk: source, replicas }: Directory, target: Disk): LogDirReplica | undefined {
+function bestReplicaToMove({ disk: source, replicas }: Directory, target: Disk, minBytes: number): LogDirReplica | undefined {
   const idealBytes = (freeShare(target) - freeShare(source)) / (1 / target.sizeBytes + 1 / source.sizeBytes);
   return [...replicas]
-    .filter(({ topic, bytes }) => topic !== PROBE_TOPIC && bytes > 0 && bytes <= idealBytes * MAX_OVERSHOOT && hasRoomFor(bytes, target))
+    .filter(({ bytes }) => bytes > minBytes && bytes <= idealBytes * MAX_OVERSHOOT && hasRoomFor(bytes, target))
     .toSorted((a, b) => Math.abs(a.bytes - idealBytes) - Math.abs(b.bytes - idealBytes) || a.bytes - b.bytes)
     .at(0);
 }

@@ -107,8 +107,8 @@ describe('replace', () => {
       topics: [{ name: 't', config: {}, partitions: [{ partition: 1, leader: -1, replicas: [0, 1], isr: [], ...state }] }],
     });
 
-  it('gives up no directory that the broker has online', async () => {
-    const observed = observe(['/1']);
+  it.each(['/1', '/1,/2'])('with log.dirs %s, gives up a directory of a running broker only if it is offline', async (dirs) => {
+    const observed = observe(dirs.split(','));
     const lostWith = (error: string | null): Promise<readonly string[]> =>
       findLostLogDirs(brokerOf(observed), observed, { logDirs: () => Promise.resolve([{ path: '/2', error }]) });
     expect(await lostWith(null)).toEqual([]);
