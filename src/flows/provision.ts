@@ -26,6 +26,7 @@ import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type D
 import type { ObservationWithReadCache, ClusterObservation } from '../run/observe.js';
 import { describeDynamicOverrides } from './provision/config-notes.js';
 import { launchWarnings } from './provision/launch-warnings.js';
+import { withMovedHosts } from './provision/moved-hosts.js';
 import { withPendingRemovals } from './provision/pending-removals.js';
 import { addPreflightResults } from './provision/preflight.js';
 import { addUnregisterNodesStage, readRegisteredNodes } from './provision/unregister-nodes.js';
@@ -94,7 +95,9 @@ const deciderFor =
     participants: readonly ProvisionParticipant[],
   ): Reconciler<DeployResult>['decide'] =>
   async (observed, run, probing) => {
-    const planned = await planKafkaTier(observed, run, probing, { participants, removeUsers });
+    const planned = await withMovedHosts(observed, run.options.limit, (current) =>
+      planKafkaTier(current, run, probing, { participants, removeUsers }),
+    );
     const forLaunch = probing ? await launchWarnings(planned, observed, run) : [];
     const notes = [
       ...(newClientCa === true ? newClientCaNotes(run.cluster) : []),

@@ -1,6 +1,9 @@
 // Entry point for the Kafka code that connects to a cluster. See index.ts for the pure code.
 export { externalCluster } from './kraft/admin/external.js';
 export { controllerRuntime } from './kraft/quorum/live.js';
+export { metadataLogFilesAt } from './kraft/quorum/live/metadata-log.js';
+export { addressChangeSource } from './kraft/quorum/live/previous-addresses.js';
+export { writeVoterEndpoints } from './kraft/quorum/live/voter-endpoints.js';
 export { clientListenersSource, summarizeClientListeners } from './kraft/security/live/client-listeners.js';
 export { createBrokerRuntime } from './live/broker.js';
 export { readGroupsWithOffsets, groupNameArgs, type GroupsWithOffsets } from './live/consumer-groups.js';

@@ -25,6 +25,8 @@ const NO_STEPS: GenerationPlanner = {
   unfinalizedNotes: () => [],
   downgradeRefusals: () => [],
   checkVoterEndpointsUnchanged: () => [],
+  keepsVoters: () => false,
+  planAddressChange: (after) => ({ stages: [], refusals: [], after }),
 };
 
 export const plannerOf = ({ cluster }: Pick<ResolvedCluster, 'cluster'>): GenerationPlanner =>

@@ -1,4 +1,5 @@
 // The files that make a process a member of its cluster: cluster id, certificates and storage format. See pki.ts.
+import type { ComponentName, HostName } from './cluster.js';
 import type { CertificateName, CertificateValidity } from './pki.js';
 
 /** A file with a cluster secret. Plans contain only its hash. */
@@ -77,4 +78,27 @@ export interface InitialQuorum {
   readonly voters: string;
   /** Only for a controller that replaces a lost voter: the quorum epoch to start in. */
   readonly epoch?: number;
+}
+
+export interface MetadataLogLocation {
+  readonly host: HostName;
+  readonly component: ComponentName;
+  /** `<home>/.fams-ops/<cluster>` */
+  readonly base: string;
+  /** The data directory that contains the KRaft metadata log. */
+  readonly dir: string;
+}
+
+interface MovedController extends MetadataLogLocation {
+  readonly id: number;
+  /** Null if meta.properties is damaged. Its repair takes the id from the log. */
+  readonly directoryId: string | null;
+  readonly address: string;
+  readonly port: number;
+}
+
+/** The reachable nodes that have a metadata log, and the new endpoints of the controllers. */
+export interface VoterEndpointChange {
+  readonly controllers: readonly MovedController[];
+  readonly brokers: readonly MetadataLogLocation[];
 }

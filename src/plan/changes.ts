@@ -37,6 +37,7 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
   certificate: ({ host }) => simpleChange('cluster', 'certificate written', host),
   format: none,
   'set-aside': ({ component, host }) => simpleChange(component, 'damaged files set aside', host),
+  'voter-endpoints': () => simpleChange('cluster', 'controller addresses written to the metadata log'),
   'service-start': ({ component, host }, { facts }) => {
     const state = facts.get(host)?.services[component]?.state ?? 'absent';
     return simpleChange(component, state === 'absent' ? 'installed and started' : 'started', host);

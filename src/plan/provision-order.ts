@@ -11,6 +11,8 @@ export const PROVISION_ORDER = [
   'unregister',
   // A topic gets its own retention before a broker can start with a stricter default.
   'keep-records',
+  // Before the configs are rewritten, because only they show that a host has moved.
+  'new-addresses',
   // Feature levels that the next Kafka release requires.
   'before-services',
   // Directories, software, certificates and config files.

@@ -94,6 +94,7 @@ export function simulatedExecutors(operator: Operator): CoreExecutors {
       machine.files.set(use.publicPath, { text: certificateOf(authority, use), mode: 0o644 });
       return Promise.resolve('changed');
     }),
+    'voter-endpoints': on(() => Promise.reject(new Violation('the metadata log was rewritten, although no host has moved'))),
     format: on((action, machine) => change(true, () => formatDirs(machine, action, world.random))),
     identity: on(({ path, record }, machine) => {
       const now = machine.files.get(path);

@@ -32,6 +32,7 @@ import { electUncleanExecutor } from './elect-unclean.js';
 import { topicAlterExecutor, topicCreateExecutor } from './topics.js';
 import { topicDeleteExecutor } from './topic-delete.js';
 import { userAclsExecutor, userQuotaExecutor, userRemoveExecutor, userPasswordExecutor } from './users.js';
+import { voterEndpointsExecutor } from './voter-endpoints.js';
 
 export const hostActionExecutors = {
   dir: dirExecutor,
@@ -76,4 +77,5 @@ export const allExecutors: CoreExecutors = {
   'replica-set-aside': replicaSetAsideExecutor,
   'replica-discard': replicaDiscardExecutor,
   forget: unregisterNodeExecutor,
+  'voter-endpoints': voterEndpointsExecutor,
 };

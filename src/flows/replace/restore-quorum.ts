@@ -35,6 +35,7 @@ export async function decideQuorumRestore(host: HostName, observation: ClusterOb
     notes: ['the broker will be planned once the metadata quorum is restored'],
     refusals: firstNonEmptyRefusals(
       members.flatMap((member) => unmanagedDataRefusals(member, facts)),
+      plannerOf(resolved).checkVoterEndpointsUnchanged(resolved),
       overlappingDirRefusals(resolved.cluster, members, facts),
       plannerOf(resolved).downgradeRefusals(resolved, facts, observation.metadata),
     ),

@@ -68,6 +68,7 @@ export const kafka4: KafkaGeneration = {
   config: kraftConfigRules,
   checks: [
     'controller.replaced',
+    'kafka.addresses',
     'kafka.certificates',
     'kafka.client-certificates',
     'kafka.client-listener',

@@ -4,7 +4,7 @@ import type { DataDir, SoftwareInstallPaths, ServiceDefinition, PlannedFile } fr
 import type { FilesToSetAside } from '../damage.js';
 import type { ReplicaLocation, ScannedReplica } from '../corruption.js';
 import type { JavaTrial } from '../java.js';
-import type { PlannedCertificate, StorageFormatSpec } from '../membership.js';
+import type { PlannedCertificate, StorageFormatSpec, VoterEndpointChange } from '../membership.js';
 import type { DataDirIdentity } from '../facts.js';
 import type { AclChange } from '../acls.js';
 import type { FeatureLevels } from '../observed.js';
@@ -49,6 +49,8 @@ interface CoreActionFields {
   /** Sets the size of the reserve file in a data directory. It grows only if `leaveKb` stay free. */
   readonly 'disk-reserve': { readonly dir: Pick<DataDir, 'path' | 'record'>; readonly kb: number; readonly leaveKb: number };
   readonly 'set-aside': FilesToSetAside;
+  /** Writes the endpoints of the controllers to the metadata log, while all nodes are stopped. */
+  readonly 'voter-endpoints': VoterEndpointChange;
   readonly 'service-start': { readonly service: ServiceDefinition };
   readonly 'service-stop': { readonly service: ServiceDefinition; /** Kill the process on timeout. */ readonly kill: boolean };
   /** `rollback`: the config file to go back to if the service then fails to start, or fails its clients. */

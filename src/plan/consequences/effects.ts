@@ -28,6 +28,7 @@ const EFFECTS: EffectsByKind = {
   'log-dir-move': HARMLESS,
   'log-dir-cleanup': GUARDED,
   format: GUARDED,
+  'voter-endpoints': GUARDED,
   'set-aside': GUARDED,
   'service-stop': GUARDED,
   'topic-delete': GUARDED,

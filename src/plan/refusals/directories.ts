@@ -39,7 +39,7 @@ export function checkInstanceDirs(
   const subjects = (placed: readonly PlacedInstance[]): readonly InstanceWithHostFacts[] =>
     placed.flatMap((placement) => subjectOf(placement, specs, facts));
   const addresses = addressChanges(subjects(resolved.placed));
-  const isGrowing = quorumGrowthOf(resolved, facts) !== null;
+  const isSafeChange = quorumGrowthOf(resolved, facts) !== null || plannerOf(resolved).keepsVoters(resolved, facts);
   const movedData = (subject: InstanceWithHostFacts): readonly AppError[] =>
     firstNonEmptyRefusals(
       swappedDiskRefusals(subject),
@@ -53,7 +53,7 @@ export function checkInstanceDirs(
     checked.flatMap((placed) => firstNonEmptyRefusals(subjects([placed]).flatMap(movedData), unmanagedDataRefusals(placed, facts))),
     plannerOf(resolved).checkVoterEndpointsUnchanged(resolved),
     subjects(checked)
-      .flatMap((subject) => quorumChangeRefusals(subject, addresses, specs, isGrowing))
+      .flatMap((subject) => quorumChangeRefusals(subject, addresses, specs, isSafeChange))
       .slice(0, 1),
     checkBaseDirNotSymlinked(resolved.cluster, checked, facts),
     overlappingDirRefusals(resolved.cluster, checked, facts),

@@ -5,12 +5,12 @@ import type { ComponentSpec, DeployedConfig } from '../../model/component.js';
 import type { InstanceWithHostFacts } from './identity-files.js';
 import { deployedDataDirs } from '../../service-files/deployed-config.js';
 
-/** @param isGrowing the planner has a safe order for adding the new members; see quorum-growth.ts */
+/** @param isSafeChange the members only have new addresses, or the planner has a safe order for adding some; see quorum-growth.ts */
 export function quorumChangeRefusals(
   subject: InstanceWithHostFacts,
   addresses: ReadonlyMap<string, string>,
   specs: readonly ComponentSpec[],
-  isGrowing: boolean,
+  isSafeChange: boolean,
 ): readonly AppError[] {
   const { placed, reader } = subject;
   const before = placed.running ?? placed.onDisk;
@@ -21,7 +21,7 @@ export function quorumChangeRefusals(
   const deployed = new Map([...before.quorumMembers].map(([address, ports]) => [addresses.get(address) ?? address, ports]));
   return firstNonEmptyRefusals(
     chrootRefusals(subject, before, wanted, specs),
-    isGrowing ? [] : membershipRefusals(subject, deployed, wanted.quorumMembers, specs),
+    isSafeChange ? [] : membershipRefusals(subject, deployed, wanted.quorumMembers, specs),
     placed.running === null ? [] : portRefusals(subject, deployed, wanted.quorumMembers, specs),
   );
 }

@@ -1,6 +1,6 @@
 // kafka.certificates: are the CA and the mTLS certificates valid, or is a certificate rotation due?
 import { certificatesIn, parseCertificate, isoDate, commonNamesIn, type CertificateInfo } from '../../../certificates/parse.js';
-import { check, facts, CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../model/checks/check.js';
+import { asRootCause, check, facts, CLUSTER_FINDING_TARGET, crit, ok, warn } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import type { HostFacts } from '../../../model/facts.js';
 import { caKeyFilesOf, type PlannedCertificate } from '../../../model/membership.js';
@@ -8,7 +8,7 @@ import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js
 import { changes, conditional, forHost, on, ops, reads, remedy, restarts } from '../../../model/checks/remedy.js';
 import { DAY_MS } from '../../../util/units.js';
 import { nodeCertificatesSource, type PeerCertificate } from '../security/live/peer-certificates.js';
-import { flatMapWithFacts } from '../../../model/queries/instances.js';
+import { flatMapWithFacts, majorityOf, quorumMembersOf } from '../../../model/queries/instances.js';
 
 interface Limits {
   readonly warnDays: number;
@@ -33,12 +33,29 @@ export const kafkaCertificates = check({
     const findings = flatMapWithFacts(nodes, facts, (placement, host) => {
       return [judgeNode(placement, host, certificates, commonNamesIn(resolved.trust?.authorities ?? ''), limits)];
     });
-    // If every certificate has expired, the cluster is down already, so the downtime is no longer the operator's decision.
-    const isDown = findings.filter(({ value }) => Number(value) < 0).length === nodes.length;
-    const unconditional = (one: Finding): Finding => ({ ...one, commands: one.commands.map((step) => ({ ...step, conditional: false })) });
-    return [...(isDown ? findings.map(unconditional) : findings), ...judgeCa(resolved, [...facts.values()], limits)];
+    return [...withExpiryAsRootCause(findings, nodes, resolved), ...judgeCa(resolved, [...facts.values()], limits)];
   },
 });
+
+const targetOf = ({ instance }: PlacedInstance): string => `${instance.host.name}/${instance.component}`;
+
+/** If most controllers are rejected, the cluster is down already, so the downtime is no longer the operator's decision. */
+function withExpiryAsRootCause(
+  findings: readonly Finding[],
+  nodes: readonly PlacedInstance[],
+  resolved: ResolvedCluster,
+): readonly Finding[] {
+  const expired = findings.filter(({ value }) => Number(value) < 0);
+  const voters = quorumMembersOf(resolved).map(targetOf);
+  const expiredVoters = expired.filter(({ target }) => voters.includes(target));
+  const isDown = expired.length === nodes.length || expiredVoters.length >= majorityOf(voters.length);
+  return findings.map((finding) => {
+    if (!expired.includes(finding)) return finding;
+    if (!isDown) return asRootCause([finding.target], finding);
+    const commands = finding.commands.map((step) => ({ ...step, conditional: false }));
+    return asRootCause(resolved.placed.map(targetOf), { ...finding, commands });
+  });
+}
 
 const RENEW_REMEDY = remedy`Run ${ops.provision} to renew the certificates with a rolling restart.`;
 const REISSUE_REMEDY = remedy`Run ${ops.provision} to issue a new certificate.`;

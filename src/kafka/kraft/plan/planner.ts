@@ -2,9 +2,11 @@
 import type { ObservedCluster, ResolvedCluster } from '../../../model/resolved.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { Stage } from '../../../model/plan/action.js';
+import { keepsVoters } from '../quorum/moved-nodes.js';
 import { checkVoterEndpointsUnchanged } from '../quorum/moved-voters.js';
 import { downgradeRefusals } from '../releases/feature-floor.js';
 import { isSecurityChangeInProgress } from '../security/pki.js';
+import { planAddressChange } from './address-change.js';
 import { planFeatureFloor, planFinalization, unfinalizedNotes } from './feature-levels.js';
 import { needsQuorumBootstrap, planStorageFormat, withLostVoterIdentity } from './format.js';
 import {
@@ -64,4 +66,6 @@ export const kraftPlanner = {
   unfinalizedNotes,
   downgradeRefusals,
   checkVoterEndpointsUnchanged,
+  keepsVoters,
+  planAddressChange,
 };

@@ -4,6 +4,7 @@ import type { HostName } from '../../../model/cluster.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { placedInstancesOf } from '../../../model/queries/instances.js';
 import { quorumStatus, quorumStopRisks } from '../../../model/queries/quorum.js';
+import { kafkaAddresses } from '../checks/addresses.js';
 import { kafkaDynamicConfig } from '../checks/dynamic-config.js';
 import { kafkaFeatures } from '../checks/features.js';
 import { kafkaListenerCertificate } from '../checks/listener-certificate.js';
@@ -50,8 +51,9 @@ export const createControllerRuntime = (reads: ControllerQueries): ComponentRunt
     }),
   lastToStop: async (resolved, live) =>
     toQuorumMembers(await pollAllControllers(resolved, live, REQUEST_TIMEOUT_MS, reads)).find(({ leads }) => leads)?.host ?? null,
-  // Most of these checks also cover brokers. Expired certificates and duplicate ids can break the quorum, so they are checked first.
+  // Most of these checks also cover brokers. New addresses, duplicate ids and expired certificates can break the quorum, so they come first.
   checks: [
+    kafkaAddresses,
     controllerReplaced,
     kafkaCertificates,
     controllerQuorum,

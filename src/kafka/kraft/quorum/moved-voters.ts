@@ -1,5 +1,6 @@
 // Refuses address and port changes that would break the KRaft quorum (exit code 5). Controllers find each other through the metadata log,
 // not their config files. A moved controller reports its endpoint to the active one, and none is elected if a majority moves.
+// plan/address-change.ts handles hosts that have already lost their addresses.
 import { KAFKA_COMPONENT, placedInstancesOf, majorityOf, quorumComponent, quorumMembersOf } from '../../../model/queries/instances.js';
 import { refusal, type AppError } from '../../../errors/app-error.js';
 import { formatList } from '../../../util/text.js';
@@ -26,7 +27,7 @@ export function checkVoterEndpointsUnchanged(resolved: ResolvedCluster): readonl
     todo: [
       'Restore the previous addresses and ports in the inventory.',
       `To change them, move one ${voter} at a time and provision after each. Set a per-host port with "${voter}: { ports: { ${voter}: PORT } }".`,
-      'If you no longer need the data, run "fams-ops destroy --data" and provision again.',
+      'If the hosts cannot keep their previous IP addresses, run "fams-ops stop", then "fams-ops provision --allow quorum". Keep a host that has lost its disk switched off, and skip it with --without.',
     ],
   });
 }

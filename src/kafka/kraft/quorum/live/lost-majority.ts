@@ -13,7 +13,7 @@ import { CONTROLLER_LISTENER } from '../../config/listeners.js';
 const READ_TIMEOUT_MS = 300_000;
 
 /** Added to the leader epoch so that none is reused: the lost controllers may have held elections that the survivors never saw. */
-const EPOCH_GAP = 1000;
+export const EPOCH_GAP = 1000;
 
 const quorumStateSchema = z.object({ leaderEpoch: z.int() });
 const votersRecordSchema = z.object({
