@@ -49,6 +49,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/guarantees': 70,
   'cluster/hardened': 40,
   'cluster/incidents-logdirs': 300,
+  'cluster/incidents-replica': 400,
   'cluster/java-bundle': 700,
   'cluster/kraft-faults': 750,
   'cluster/kraft-groups': 60,
