@@ -168,9 +168,7 @@ describeCluster('a copy of the only host', { ...OPTIONS, hosts: 2, inventory: { 
     await stdoutOf(bed.operator(['sh', '-c', script, join(import.meta.dirname, '../testbed/bed'), archive]));
     await bed.resume(1);
     await fams.writeInventory({ hosts: [2] });
-    expect((await fams.fail(5, 'IDENTITY_REFUSED', 'provision', '--allow', 'quorum')).what).toContain(
-      `still running at ${bed.address(1)}`,
-    );
+    expect((await fams.fail(5, 'IDENTITY_REFUSED', 'provision', '--allow', 'quorum')).what).toContain(`still running at ${bed.address(1)}`);
     await bed.kill(1);
     await startAtBoot(bed, 2);
     const { cause, commands } = await followRemedies(fams);

@@ -50,6 +50,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/hardened': 40,
   'cluster/incidents-logdirs': 300,
   'cluster/incidents-replica': 400,
+  'cluster/incidents-moved': 700,
   'cluster/java-bundle': 700,
   'cluster/kraft-faults': 750,
   'cluster/kraft-groups': 60,
