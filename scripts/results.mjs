@@ -675,6 +675,7 @@ export const RESULTS = {
       '`copies` is the replication factor. `records` is derived from offsets, so a compacted topic has fewer.',
       '`records` excludes `partitionsUnread` partitions, and `bytes` excludes `copiesUnread` replicas. Each sum is null if nothing could be read.',
       '`retention.ms` is null for a compacted topic. `retention.bytes` is per replica, or null if unlimited.',
+      '`fromDisks` is present if no broker answered, and says why. The topics then come from the log directories, and count as offline.',
       '`growth` is the bytes added to all replicas in the last hour, or null without samples.',
       '`fullAt` is when the disk will be full at the rate observed from `since`, allowing for retention. It is null if that is more than five years away, or if `since` is null.',
     ],
@@ -718,6 +719,17 @@ export const RESULTS = {
     },
     notesOnly: true,
     notes: '`topic`; `readers`, as for `topics show`; and `changes` and `actions`, as for `provision`.',
+  },
+  'topics trim': {
+    example: {
+      topic: 'clicks',
+      deleted: [{ partition: 0, first: 0, last: 81233 }],
+      changes: 1,
+      actions: [{ ...ACTION, id: '192.168.1.1/kafka/segments-delete//data/kafka/clicks', kind: 'segments-delete' }],
+    },
+    notesOnly: true,
+    notes:
+      '`topic`; `deleted`, with the `first` and `last` deleted offset of each `partition`; and `changes` and `actions`, as for `provision`.',
   },
   unlock: {
     example: { locks: [{ host: '192.168.1.1', token: '5f1c...', secondsSinceBeat: 3, holder: LOCK_HOLDER }], removed: true },

@@ -25,6 +25,7 @@ import { addFinalization } from './provision/finalize.js';
 import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from './provision/result.js';
 import type { ObservationWithReadCache, ClusterObservation } from '../run/observe.js';
 import { describeDynamicOverrides } from './provision/config-notes.js';
+import { withFullDisksRepaired } from './provision/full-disks.js';
 import { launchWarnings } from './provision/launch-warnings.js';
 import { withMovedHosts } from './provision/moved-hosts.js';
 import { withPendingRemovals } from './provision/pending-removals.js';
@@ -96,7 +97,9 @@ const deciderFor =
   ): Reconciler<DeployResult>['decide'] =>
   async (observed, run, probing) => {
     const planned = await withMovedHosts(observed, run.options.limit, (current) =>
-      planKafkaTier(current, run, probing, { participants, removeUsers }),
+      withFullDisksRepaired(current, run, (freed, canProbe) =>
+        planKafkaTier(freed, run, probing && canProbe, { participants, removeUsers }),
+      ),
     );
     const forLaunch = probing ? await launchWarnings(planned, observed, run) : [];
     const notes = [

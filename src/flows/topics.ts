@@ -1,10 +1,16 @@
 // topics: lists the topics with their record counts and disk usage. Read-only.
 import { withTopicDefaults } from '../model/queries/topic-settings.js';
 import { readOffsetSamples } from '../kafka/live.js';
+import { AppError } from '../errors/app-error.js';
 import type { HostName } from '../model/cluster.js';
 import { withProgressMessage } from '../run/phase.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
-import { readBrokerConfigs, withKafkaAdmin } from '../run/kafka-context.js';
+import { SKIP_UNREACHABLE } from '../run/connections.js';
+import { readKnownTopics } from '../run/disk-incident.js';
+import { readBrokerConfigs, requireClusterMetadata } from '../run/kafka-context.js';
+import type { ClusterObservation } from '../run/observe.js';
+import { withCommandRun, type Run } from '../run/run.js';
+import { summarizeTopicsOnDisk } from './topics/from-disks.js';
 import { forecastFullDisks, topicGrowthBytesPerHour } from './topics/growth.js';
 import { readReplicaSizes } from './topics/sizes.js';
 import {
@@ -20,6 +26,8 @@ export interface TopicsResult {
   /** One entry per broker. */
   readonly hosts: readonly BrokerStorageSummary[];
   readonly disks: readonly DiskFullForecast[];
+  /** Set if the list comes from the log directories alone: the reason why no broker could be asked. */
+  readonly fromDisks?: string;
 }
 
 export interface TopicWithGrowth extends TopicSummary {
@@ -39,30 +47,58 @@ export interface DiskFullForecast {
 
 /** Exits with 3 if the result is partial. @throws AppError NOT_READY if the topics cannot be listed */
 export const topics = (options: FlowOptions): Promise<Outcome<TopicsResult>> =>
-  withKafkaAdmin(options, async ({ cluster, resolved, facts, metadata: observed, admin, live }) => {
-    const partitions = observed.topics.flatMap((topic) => topic.partitions.map(({ partition }) => ({ topic: topic.name, partition })));
-    const [first, end, sizes, samples, configs] = await withProgressMessage(options.sink, 'Querying the brokers', () =>
-      Promise.all([
-        admin.listOffsets(partitions, 'first'),
-        admin.listOffsets(partitions, 'end'),
-        readReplicaSizes(resolved, live),
-        readOffsetSamples(resolved, live, '2 days'),
-        readBrokerConfigs(admin, resolved, facts),
-      ]),
-    );
-    const metadata = withTopicDefaults(observed, configs);
-    const growth = new Map(metadata.topics.map((topic) => [topic.name, topicGrowthBytesPerHour(topic, samples)]));
-    const result = {
-      topics: summarizeTopics({ metadata, first, end, sizes }).map((topic) => ({ ...topic, growth: growth.get(topic.name) ?? null })),
-      hosts: summarizeBrokerStorage(resolved, facts, sizes),
-      disks: forecastFullDisks(sizes, { resolved, facts, metadata, samples }).map(({ host, mount, freeBytes, fullAt, period }) => ({
-        host,
-        mount,
-        freeBytes,
-        fullAt: fullAt === null ? null : new Date(fullAt).toISOString(),
-        since: period === null ? null : new Date(period.from).toISOString(),
-      })),
-    };
-    const complete = areTopicSummariesComplete(result.topics);
-    return { cluster: cluster.name, ok: complete, exitCode: complete ? 0 : 3, result };
+  withCommandRun({ command: 'topics', installs: null, hostPolicy: SKIP_UNREACHABLE }, { ...options, limit: [] }, async (run) => {
+    const observation = await run.observe(options);
+    try {
+      return await listFromBrokers(observation, run);
+    } catch (error) {
+      if (!(error instanceof AppError) || error.code !== 'NOT_READY') throw error;
+      return listFromDisks(observation, run, error);
+    }
   });
+
+/** @throws `cause` if the disks show no topic either */
+async function listFromDisks(observation: ClusterObservation, run: Run, cause: AppError): Promise<Outcome<TopicsResult>> {
+  const { resolved, facts } = observation;
+  const live = { ...run.connections.live, signal: run.options.signal };
+  const [sizes, known] = await Promise.all([readReplicaSizes(resolved, live), readKnownTopics(observation, run)]);
+  const found = summarizeTopicsOnDisk(observation, sizes, known).map((topic) => ({ ...topic, growth: null }));
+  if (found.length === 0) throw cause;
+  const result = { topics: found, hosts: summarizeBrokerStorage(resolved, facts, sizes), disks: [], fromDisks: cause.message };
+  return { cluster: run.cluster.name, ok: false, exitCode: 3, result };
+}
+
+async function listFromBrokers(
+  observation: ClusterObservation,
+  { cluster, connections, options, dependencies }: Run,
+): Promise<Outcome<TopicsResult>> {
+  const { resolved, facts } = observation;
+  const observed = requireClusterMetadata(observation);
+  const live = { ...connections.live, signal: options.signal };
+  const admin = dependencies.createAdmin(resolved, live, undefined, observed);
+  const partitions = observed.topics.flatMap((topic) => topic.partitions.map(({ partition }) => ({ topic: topic.name, partition })));
+  const [first, end, sizes, samples, configs] = await withProgressMessage(options.sink, 'Querying the brokers', () =>
+    Promise.all([
+      admin.listOffsets(partitions, 'first'),
+      admin.listOffsets(partitions, 'end'),
+      readReplicaSizes(resolved, live),
+      readOffsetSamples(resolved, live, '2 days'),
+      readBrokerConfigs(admin, resolved, facts),
+    ]),
+  );
+  const metadata = withTopicDefaults(observed, configs);
+  const growth = new Map(metadata.topics.map((topic) => [topic.name, topicGrowthBytesPerHour(topic, samples)]));
+  const result = {
+    topics: summarizeTopics({ metadata, first, end, sizes }).map((topic) => ({ ...topic, growth: growth.get(topic.name) ?? null })),
+    hosts: summarizeBrokerStorage(resolved, facts, sizes),
+    disks: forecastFullDisks(sizes, { resolved, facts, metadata, samples }).map(({ host, mount, freeBytes, fullAt, period }) => ({
+      host,
+      mount,
+      freeBytes,
+      fullAt: fullAt === null ? null : new Date(fullAt).toISOString(),
+      since: period === null ? null : new Date(period.from).toISOString(),
+    })),
+  };
+  const complete = areTopicSummariesComplete(result.topics);
+  return { cluster: cluster.name, ok: complete, exitCode: complete ? 0 : 3, result };
+}

@@ -23,6 +23,8 @@ export interface ComponentRuntime {
     live: LiveCluster,
     leaving?: readonly HostName[],
     reassigned?: readonly Reassignment[],
+    /** Names of partitions to leave out. */
+    ignored?: readonly string[],
   ): Promise<{
     readonly risks: readonly Risk[];
     readonly detail: string;

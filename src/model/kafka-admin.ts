@@ -83,6 +83,8 @@ export interface KafkaAdmin {
   unregister(node: RegisteredNode): Promise<void>;
   /** Measures the current latency of a write with acks=all; null if no record was acknowledged. */
   produceLatencyMs(): Promise<number | null>;
+  /** For topic changes while no broker runs. Absent on Kafka versions where they never need one. */
+  readonly viaControllers?: Pick<KafkaAdmin, 'alterTopics' | 'deleteTopics'>;
   readonly log: RecordLog;
   /** Absent on Kafka versions whose followers serve no consumers. */
   readonly replica?: (broker: number, partition: PartitionId) => ReplicaReader;

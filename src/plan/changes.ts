@@ -26,6 +26,20 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
   dir: none,
   identity: none,
   'disk-reserve': none,
+  'segments-expire': none,
+  'segments-delete': ({ host, replicas }) =>
+    replicas.flatMap(({ name, keepFrom }) =>
+      keepFrom === null ? [] : simpleChange(`partition ${name}`, `trimmed to offset ${Number(keepFrom)}`, host),
+    ),
+  'topic-metadata': ({ topic, change }) =>
+    change === null
+      ? [{ of: `topic ${topic}`, what: 'deleted', operation: 'deleted', hosts: [] }]
+      : [...Object.keys(change.set), ...change.unset].map((key) => ({
+          of: `topic ${topic}`,
+          what: key,
+          to: change.set[key] ?? null,
+          hosts: [],
+        })),
   'service-boot': none,
   'service-marks': none,
   'service-supervisor': none,

@@ -5,6 +5,8 @@ import type { Stage } from '../model/plan/action.js';
 export const PROVISION_ORDER = [
   // A standby denies writes before anything else can fail, above all an old primary that has returned.
   'block-writes',
+  // Every later stage may write to the disks.
+  'free-space',
   // Pauses connectors that crash the workers, so that the workers can become ready.
   'halt-connectors',
   // Nodes that have left the inventory are unregistered before a restart counts on them.

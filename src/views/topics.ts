@@ -10,9 +10,9 @@ import { stdoutWidth } from './verdict.js';
 
 const SOON_MS = 7 * 86_400_000;
 
-export function formatTopicList({ topics, hosts, disks }: TopicsResult, now = Date.now(), columns = stdoutWidth()): string {
+export function formatTopicList({ topics, hosts, disks, fromDisks }: TopicsResult, now = Date.now(), columns = stdoutWidth()): string {
   if (topics.length === 0) return 'The cluster has no topics. Run "fams-ops provision" to create the topics in the inventory.';
-  const hasProblems = topics.some((topic) => problemOf(topic) !== '');
+  const hasProblems = fromDisks === undefined && topics.some((topic) => problemOf(topic) !== '');
   const hasGrowth = topics.some(({ growth }) => growth !== null);
   const hasForecast = disks.some(({ since }) => since !== null);
   const head = [
@@ -51,7 +51,7 @@ export function formatTopicList({ topics, hosts, disks }: TopicsResult, now = Da
     '',
     formatTable([['HOST', 'TOPIC DATA', 'FREE', ...(hasForecast ? ['DISK FULL'] : [])], ...diskRows]),
     ...unreadNotes,
-    ...forecastNote,
+    ...(fromDisks === undefined ? forecastNote : [`${fromDisks} The sizes come from the disks, and the retention is the last known one.`]),
   ].join('\n');
 }
 

@@ -124,6 +124,9 @@ export function simulatedExecutors(operator: Operator): CoreExecutors {
     'service-supervisor': on(() => Promise.resolve('ok')),
     // The model's disks never fill up.
     'disk-reserve': on(() => Promise.resolve('ok')),
+    'segments-delete': allExecutors['segments-delete'],
+    'segments-expire': allExecutors['segments-expire'],
+    'topic-metadata': allExecutors['topic-metadata'],
     'service-marks': on(({ service }, machine) => Promise.resolve(serviceScript.marks(machine, service))),
     'topic-create': real(allExecutors['topic-create']),
     'topic-alter': real(allExecutors['topic-alter']),

@@ -4,7 +4,7 @@ import { replicaCatchUpExecutor } from './catch-up.js';
 import { certificateExecutor } from './certificate.js';
 import { preferredElectionExecutor } from './elect.js';
 import { clusterSettingExecutor, finalizeExecutor } from './cluster-setting.js';
-import { diskReserveExecutor } from './disk-space.js';
+import { diskReserveExecutor, segmentsDeleteExecutor, segmentsExpireExecutor, topicMetadataExecutor } from './disk-space.js';
 import type { CoreExecutors } from './executor.js';
 import { listenerCertificateExecutor } from './listener-certificate.js';
 import { logDirCleanupExecutor } from './log-dir-cleanup.js';
@@ -56,6 +56,9 @@ export const allExecutors: CoreExecutors = {
   'topic-create': { run: (actions, { cluster }) => topicCreateExecutor.run(actions, cluster) },
   'topic-alter': { run: (actions, { cluster }) => topicAlterExecutor.run(actions, cluster) },
   'topic-delete': topicDeleteExecutor,
+  'topic-metadata': topicMetadataExecutor,
+  'segments-delete': segmentsDeleteExecutor,
+  'segments-expire': segmentsExpireExecutor,
   'cluster-setting': clusterSettingExecutor,
   finalize: finalizeExecutor,
   exec: maintenanceExecutor(() => undefined),

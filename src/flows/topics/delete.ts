@@ -8,14 +8,15 @@ import type { Cluster, HostName } from '../../model/cluster.js';
 import type { KafkaAdmin, TopicDeletionBlocker } from '../../model/kafka-admin.js';
 import type { TopicDeletionPolicy } from '../../model/kafka-config.js';
 import type { ClusterMetadata, TopicState, ReadResult } from '../../model/observed.js';
-import type { Action, ActionReport, Stage } from '../../model/plan/action.js';
+import type { Action, ActionReport, RiskName, Stage } from '../../model/plan/action.js';
 import { reconcile, type ApplyResult, type ReconcileDecision } from '../../run/reconcile/reconcile.js';
 import type { ClusterObservation } from '../../run/observe.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../../run/options.js';
 import { SKIP_UNREACHABLE } from '../../run/connections.js';
-import { withCommandRun } from '../../run/run.js';
+import { withCommandRun, type Run } from '../../run/run.js';
 import { requireClusterMetadata, requireTopic } from '../../run/kafka-context.js';
 import { findTopicConsumerGroups, type TopicConsumerGroup } from './consumers.js';
+import { decideDeletionOnFullDisks, describeImpactOnDisks, readIncidentOfTopic } from './delete-on-full-disk.js';
 import { KAFKA_INTERNAL_TOPICS, OFFSETS_TOPIC, PROBE_TOPIC } from '../../model/queries/internal-topics.js';
 import { HOT_LIST_JOB, PRODUCER_JOB } from '../../model/queries/jobs.js';
 import { featureDeletionBlocker } from '../../registry/plan.js';
@@ -24,6 +25,8 @@ export interface TopicDeleteOptions extends FlowOptions {
   readonly topic: string;
   /** Topic name given with `--confirm`; null to prompt for it. */
   readonly confirm: string | null;
+  /** For the restart of a broker with a full disk. */
+  readonly allow: readonly RiskName[];
 }
 
 export interface TopicDeleteResult {
@@ -43,23 +46,44 @@ export const deleteTopic = (options: TopicDeleteOptions): Promise<Outcome<TopicD
     { command: 'topics delete', subject: [options.topic], installs: null, hostPolicy: SKIP_UNREACHABLE },
     options,
     async (run) => {
-      const observed = await run.observe(options);
-      const metadata = requireClusterMetadata(observed);
-      const topic = metadata.deleting.includes(options.topic) ? null : requireTopic(options.topic, metadata);
-      const admin = run.dependencies.createAdmin(observed.resolved, { ...run.connections.live, signal: options.signal });
-      const deletion = admin.topicDeletion(observed.facts);
-      requireDeletable(options.topic, run.cluster, deletion);
-      const readers = topic === null ? [] : await findTopicConsumerGroups(topic.name, admin, options.sink);
-      if (topic !== null)
-        await confirm(topic, await describeImpact(topic, readers, { cluster: run.cluster, metadata, admin, deletion }), options);
-      const decide = (observation: ClusterObservation): ReconcileDecision => decideTopicDelete(options.topic, observation);
+      const readers = await confirmDeletion(options, run);
+      const decide = async (observed: ClusterObservation): Promise<ReconcileDecision> => {
+        const { topic } = options;
+        const incident = await readIncidentOfTopic(topic, observed, run);
+        if (incident === null) return decideTopicDelete(topic, observed);
+        return decideDeletionOnFullDisks(topic, incident, deletionStage(topic, brokerHostOf(observed.resolved, observed.facts)));
+      };
       const finish = ({ actions }: ApplyResult): Outcome<TopicDeleteResult> => {
         const changes = actions.filter(({ outcome }) => outcome === 'changed').length;
         return successOutcome(run.cluster.name, { topic: options.topic, readers, changes, actions });
       };
-      return reconcile(run, { decide, finish }, { allow: [], planOnly: false });
+      return reconcile(run, { decide, finish }, { allow: options.allow, planOnly: false });
     },
   );
+
+/** Shows what the deletion affects, and asks for the topic's name. @returns the topic's consumer groups */
+async function confirmDeletion(options: TopicDeleteOptions, run: Run): Promise<TopicDeleteResult['readers']> {
+  const { cluster } = run;
+  const { topic: name, sink, signal } = options;
+  const observed = await run.observe(options);
+  const admin = run.dependencies.createAdmin(observed.resolved, { ...run.connections.live, signal });
+  const incident = await readIncidentOfTopic(name, observed, run);
+  if (incident !== null) {
+    requireDeletable(name, cluster, admin.topicDeletion(observed.facts));
+    const readers = incident.isOutage ? null : await findTopicConsumerGroups(name, admin, sink);
+    const consumers = readers === null ? 'Its consumers could not be read.' : consumersText(readers);
+    await confirm(name, [...describeImpactOnDisks(name, incident), consumers, ...inventoryNotes(name, cluster)], options);
+    return readers;
+  }
+  const metadata = requireClusterMetadata(observed);
+  const topic = metadata.deleting.includes(name) ? null : requireTopic(name, metadata);
+  const deletion = admin.topicDeletion(observed.facts);
+  requireDeletable(name, cluster, deletion);
+  if (topic === null) return [];
+  const readers = await findTopicConsumerGroups(name, admin, sink);
+  await confirm(name, await describeImpact(topic, readers, { cluster, metadata, admin, deletion }), options);
+  return readers;
+}
 
 /** Picks the broker host that the output lists the deletion under; the deletion itself is cluster-wide. */
 const brokerHostOf = ({ placed }: ClusterObservation['resolved'], facts: ClusterObservation['facts']): HostName => {
@@ -70,13 +94,16 @@ const brokerHostOf = ({ placed }: ClusterObservation['resolved'], facts: Cluster
 export const decideTopicDelete = (topic: string, observation: ClusterObservation): ReconcileDecision =>
   planTopicDeletion(topic, requireClusterMetadata(observation), brokerHostOf(observation.resolved, observation.facts));
 
-export function planTopicDeletion(topic: string, { topics, deleting }: ClusterMetadata, host: HostName): ReconcileDecision {
+function deletionStage(topic: string, host: HostName): Stage {
   const id = `${host}/kafka/topic-delete/${topic}`;
   const summary = `delete topic ${topic} and all its records`;
   const action: Action = { id, host, component: KAFKA_COMPONENT, kind: 'topic-delete', topic, risks: [], summary };
-  const stage: Stage = { id: 'topics', title: 'Topics', actions: [action], width: 'all', ignoresLimit: true, after: [] };
+  return { id: 'topics', title: 'Topics', actions: [action], width: 'all', ignoresLimit: true, after: [] };
+}
+
+export function planTopicDeletion(topic: string, { topics, deleting }: ClusterMetadata, host: HostName): ReconcileDecision {
   const exists = topics.some(({ name }) => name === topic) || deleting.includes(topic);
-  return { stages: exists ? [stage] : [], notes: [], refusals: [] };
+  return { stages: exists ? [deletionStage(topic, host)] : [], notes: [], refusals: [] };
 }
 
 function requireDeletable(topic: string, cluster: Cluster, { enabled }: TopicDeletionPolicy): void {
@@ -119,13 +146,16 @@ async function describeImpact(
     recordCountText(topic.name, first, end),
     ...(readers === null ? [] : [consumersText(readers)]),
     producerActivityText(end, later),
-    ...cluster.topics.filter(({ name }) => name === topic.name).map(({ derived }) => (derived ? NEEDED_BY_CONNECTOR : IN_INVENTORY)),
+    ...inventoryNotes(topic.name, cluster),
   ];
 }
 
 const IN_INVENTORY =
   'The topic is in the inventory, so the next "fams-ops provision" recreates it empty, or on a standby copies it again. To prevent that, remove it from the inventory first.';
 const NEEDED_BY_CONNECTOR = 'A connector in the inventory needs the topic, so the next "fams-ops provision" recreates it empty.';
+
+const inventoryNotes = (topic: string, { topics }: Cluster): readonly string[] =>
+  topics.filter(({ name }) => name === topic).map(({ derived }) => (derived ? NEEDED_BY_CONNECTOR : IN_INVENTORY));
 
 type Offsets = ReadonlyMap<string, ReadResult<number>>;
 
@@ -156,7 +186,7 @@ function consumersText(readers: readonly TopicConsumerGroup[]): string {
   return `The topic is consumed by ${names.join(', ')}.`;
 }
 
-async function confirm({ name }: TopicState, impact: readonly string[], options: TopicDeleteOptions): Promise<void> {
+async function confirm(name: string, impact: readonly string[], options: TopicDeleteOptions): Promise<void> {
   for (const text of impact) options.sink({ kind: 'note', text });
   const question = `This permanently deletes ${name} and all its records. Type the topic name to confirm`;
   const typed = options.confirm ?? (await options.questions.text(question));

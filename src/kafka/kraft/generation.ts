@@ -22,6 +22,8 @@ const kraftConfigRules: KafkaConfigRules = {
   // Kafka 4 needs no segment size limit: its log cleaner handles segments that are larger than the dedupe buffer.
   compactedTopicDefaults: () => ({}),
   effectiveMinIsr,
+  // min.insync.replicas cannot do it, because it is capped at the replication factor.
+  rejectWrites: { 'max.message.bytes': '1' },
   keylessRecordEffect: 'Brokers reject records without a key for a compacted topic.',
   parseNodeConfig: staticNodeConfig,
   validate: ({ hosts }) =>

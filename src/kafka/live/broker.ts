@@ -5,6 +5,7 @@ import { errorMessageOf } from '../../errors/app-error.js';
 import type { KafkaAdminFactory, KafkaAdmin } from '../../model/kafka-admin.js';
 import type { ReadinessGate } from '../../model/live.js';
 import type { ClusterMetadata } from '../../model/observed.js';
+import { partitionName } from '../../model/plan/replicas.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import {
   placedInstancesOf,
@@ -75,7 +76,7 @@ export const createBrokerRuntime = (
 ): ComponentRuntime => ({
   name: KAFKA_COMPONENT,
   ready: (resolved, hosts) => readinessGate(createAdmin, resolved, hosts),
-  stopRisks: async (instance, resolved, live, leaving, reassigned = []) => {
+  stopRisks: async (instance, resolved, live, leaving, reassigned = [], ignored = []) => {
     const metadata = await tryMetadata(createAdmin(resolved, live, REQUEST_TIMEOUT_MS));
     if (typeof metadata === 'string') {
       const detail = `could not read the cluster metadata: ${metadata}`;
@@ -83,7 +84,13 @@ export const createBrokerRuntime = (
     }
     const brokers = brokersOf(resolved);
     const broker = brokers.find((candidate) => candidate.instance.host.name === instance.host.name) ?? { instance, running: null };
-    return assessBrokerStopRisks(broker, brokers, afterReassignments(metadata, reassigned), (host) => live.isReachable(host), leaving);
+    return assessBrokerStopRisks(
+      broker,
+      brokers,
+      withoutPartitions(afterReassignments(metadata, reassigned), new Set(ignored)),
+      (host) => live.isReachable(host),
+      leaving,
+    );
   },
   lastToStop: async (resolved, live) => {
     const metadata = await tryMetadata(createAdmin(resolved, live, REQUEST_TIMEOUT_MS));
@@ -91,6 +98,14 @@ export const createBrokerRuntime = (
     return brokersOf(resolved).find((broker) => runningBrokerId(broker) === metadata.controller)?.instance.host.name ?? null;
   },
   checks: CHECKS.flatMap((check) => [check, ...(checksAfter[check.id] ?? [])]),
+});
+
+const withoutPartitions = (metadata: ClusterMetadata, names: ReadonlySet<string>): ClusterMetadata => ({
+  ...metadata,
+  topics: metadata.topics.map((topic) => ({
+    ...topic,
+    partitions: topic.partitions.filter(({ partition }) => !names.has(partitionName({ topic: topic.name, partition }))),
+  })),
 });
 
 const brokersOf = ({ placed }: ResolvedCluster): readonly PlacedBroker[] =>

@@ -51,8 +51,23 @@ interface CoreActionFields {
   readonly 'set-aside': FilesToSetAside;
   /** Writes the endpoints of the controllers to the metadata log, while all nodes are stopped. */
   readonly 'voter-endpoints': VoterEndpointChange;
+  /** Deletes the segments before `keepFrom` from replicas of a stopped broker. Null deletes the replica. */
+  readonly 'segments-delete': {
+    readonly dir: Pick<DataDir, 'path' | 'record'>;
+    readonly replicas: readonly { readonly name: string; readonly keepFrom: string | null }[];
+  };
+  /** Waits until the broker has deleted these segment files. */
+  readonly 'segments-expire': { readonly paths: readonly string[] };
+  /** Changes a topic in the metadata quorum, which needs no broker. A null `change` deletes it. */
+  readonly 'topic-metadata': { readonly topic: string; readonly change: TopicChange | null };
   readonly 'service-start': { readonly service: ServiceDefinition };
-  readonly 'service-stop': { readonly service: ServiceDefinition; /** Kill the process on timeout. */ readonly kill: boolean };
+  readonly 'service-stop': {
+    readonly service: ServiceDefinition;
+    /** Kill the process on timeout. */
+    readonly kill: boolean;
+    /** Partitions whose replica here is on a full disk. They do not count when the stop is checked for safety. */
+    readonly unwritable?: readonly string[];
+  };
   /** `rollback`: the config file to go back to if the service then fails to start, or fails its clients. */
   readonly 'service-restart': { readonly service: ServiceDefinition; readonly rollback?: PlannedFile };
   readonly exec: HostMaintenance;

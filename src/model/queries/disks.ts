@@ -55,3 +55,27 @@ export const diskLimitsOf = ({ thresholds }: Cluster): typeof DISK_LIMITS => ({ 
 /** The free space that must be left beside a new reserve. */
 export const roomBesideReserveKb = (cluster: Cluster, { sizeKb }: DiskFacts): number =>
   Math.ceil(Math.max((sizeKb * diskLimitsOf(cluster).warnPercent) / 100, Math.min(256 * MIB_KB, sizeKb / 4)));
+
+/** Below this, the next writes fail. A service that exits on a full disk leaves a little space behind. */
+export const fullBelowKb = ({ sizeKb }: DiskFacts): number => Math.min(16 * MIB_KB, sizeKb / 100);
+const FULL_BELOW_INODES = 32;
+
+/** File systems without a fixed inode count report 0. */
+export const isOutOfInodes = ({ inodes, freeInodes }: DiskFacts): boolean => inodes > 0 && freeInodes < FULL_BELOW_INODES;
+
+export const isFull = (disk: DiskFacts): boolean => disk.freeKb < fullBelowKb(disk) || isOutOfInodes(disk);
+
+/** Also true after a repair that has gained nothing but the reserve. */
+export const isFullWithReserve = (cluster: Cluster, disk: DataDisk): boolean =>
+  isFull(disk) || disk.freeKb + disk.reserveKb < wantedReserveKb(cluster, disk) + fullBelowKb(disk);
+
+export function warningLevelOf(cluster: Cluster, { sizeKb, inodes }: DiskFacts): { readonly kb: number; readonly inodes: number } {
+  const { warnPercent, warnMegabytes } = diskLimitsOf(cluster);
+  return { kb: Math.max((sizeKb * warnPercent) / 100, warnMegabytes * MIB_KB), inodes: (inodes * warnPercent) / 100 };
+}
+
+/** The reserve counts as free, so that it causes no warning. */
+export function isLow(cluster: Cluster, disk: DataDisk): boolean {
+  const level = warningLevelOf(cluster, disk);
+  return isFull(disk) || disk.freeKb + disk.reserveKb < level.kb || disk.freeInodes < level.inodes;
+}

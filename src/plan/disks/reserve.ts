@@ -30,10 +30,28 @@ function planReserve(cluster: Cluster, disk: DataDisk): readonly Action[] {
   return [resizeReserve(dir, wantedKb, `keep ${formatMebibytes(wantedKb)} of ${disk.mount} in reserve`, leaveKb)];
 }
 
-export const resizeReserve = ({ owner: { instance }, path, record }: DirOnDisk, kb: number, what: string, leaveKb = 0): Action => ({
+const resizeReserve = ({ owner: { instance }, path, record }: DirOnDisk, kb: number, what: string, leaveKb = 0): Action => ({
   ...actionHead(instance.host.name, instance.component, 'disk-reserve', `${path}/${kb}`),
   summary: `${what} (${path}/${RESERVE_FILE})`,
   dir: { path, record },
   kb,
   leaveKb,
 });
+
+/** A quarter stays, so that another repair is possible if the producers fill the disk again. */
+export const releaseReserve = ({ dirs }: DataDisk): readonly Action[] =>
+  dirs
+    .filter(({ reserveKb }) => reserveKb > 0)
+    .map((dir) => {
+      const keptKb = Math.floor(dir.reserveKb / 4 / 1024) * 1024;
+      return resizeReserve(dir, keptKb, `release ${formatMebibytes(dir.reserveKb - keptKb)} of the disk reserve`);
+    });
+
+/** For the end of a repair. The host checks whether there is room by then. */
+export function restoreReserve(cluster: Cluster, disk: DataDisk): readonly Action[] {
+  const wantedKb = wantedReserveKb(cluster, disk);
+  const dir = disk.dirs.find(({ reserveKb }) => reserveKb > 0) ?? disk.dirs[0];
+  return wantedKb === 0
+    ? []
+    : [resizeReserve(dir, wantedKb, 'restore the disk reserve if there is room', roomBesideReserveKb(cluster, disk))];
+}

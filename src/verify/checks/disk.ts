@@ -1,24 +1,46 @@
 // When a data directory is full, a broker halts and a quorum member stops serving.
-import { crit, ok, unknown, warn, remedy, conditional, on, forHost, reads, changes, check, facts } from '../../model/checks/check.js';
+import {
+  crit,
+  ok,
+  unknown,
+  warn,
+  remedy,
+  conditional,
+  on,
+  forHost,
+  reads,
+  changes,
+  destroys,
+  ops,
+  asRootCause,
+  check,
+  facts,
+} from '../../model/checks/check.js';
 import { formatList } from '../../util/text.js';
-import type { Finding } from '../../model/check.js';
-import type { DiskFacts, HostFacts } from '../../model/facts.js';
-
-const LIMITS = { warnPercent: 10, warnMegabytes: 1024, critPercent: 3 };
+import type { Finding, Remedy } from '../../model/check.js';
+import type { Cluster } from '../../model/cluster.js';
+import type { HostFacts } from '../../model/facts.js';
+import { dataDisksOf, DISK_LIMITS, diskLimitsOf, isFull, isLow, type DataDisk } from '../../model/queries/disks.js';
+import { isCompacted } from '../../model/queries/topics.js';
+import { isInternalName } from '../../plan/disks/protected-topics.js';
+import { groupBy, sumOf } from '../../util/collections.js';
+import { diskUsageSource, type DiskUsage } from '../disk-usage.js';
 
 export const hostDisk = check({
   id: 'host.disk',
   title: 'Data directories have free space',
   phase: 'any',
-  needs: { facts },
-  limits: LIMITS,
+  needs: { facts, usage: diskUsageSource },
+  limits: DISK_LIMITS,
   explain:
     'Checks the free space and free inodes of each file system that contains data. A broker halts as soon as a write fails, so the ' +
     'check is critical before the disk is completely full. It warns below warnPercent or warnMegabytes (in MiB) of free space and is critical ' +
     'below critPercent. It is also critical if a file system that fams-ops or its services write to is mounted read-only, which Linux ' +
-    'does after disk errors.',
-  judge: ({ facts }, { cluster }, placed, limits) =>
-    cluster.hosts.flatMap(({ name }) => {
+    'does after disk errors. The disk reserve counts as free until the disk is full. A finding says how much of the space Kafka takes.',
+  judge: ({ facts, usage }, { cluster }, placed) => {
+    const disks = groupBy(dataDisksOf({ placed }, facts), ({ host }) => host.name);
+    const ranking = largestTopics([...usage.values()].flatMap((mounts) => [...mounts.values()]));
+    return cluster.hosts.flatMap(({ name }) => {
       const host = facts.get(name);
       if (host === undefined) return [];
       const layouts = placed.filter(({ instance }) => instance.host.name === name).map(({ layout }) => layout);
@@ -28,9 +50,11 @@ export const hostDisk = check({
       const readOnly = readOnlyMounts(host, [...paths('dataDirs'), ...paths('dirs')]);
       return [
         ...readOnly.map(([mount, mountPaths]) => judgeReadOnly(name, mount, mountPaths)),
-        ...judgeHost(host, paths('dataDirs'), limits),
+        ...unreadableDisks(host, paths('dataDirs')),
+        ...(disks.get(name) ?? []).map((disk) => judgeDisk(cluster, disk, usage.get(name)?.get(disk.mount), ranking)),
       ];
-    }),
+    });
+  },
 });
 
 /** Returns each read-only mount point with the paths on it. */
@@ -51,32 +75,83 @@ const judgeReadOnly = (host: string, mount: string, paths: readonly string[]): F
     remedy`Check ${forHost(host, reads('dmesg | tail'))} and ${on(host, reads('grep', ` ${mount} `, '/proc/mounts'))}. Linux remounts a file system read-only after disk errors. After fixing the disk, run ${conditional(forHost(host, changes('mount -o remount,rw', mount)))} as root.`,
   );
 
-function judgeHost(host: HostFacts, dirs: readonly string[], limits: typeof LIMITS): readonly Finding[] {
-  const mounts = new Map<string, { readonly disk: DiskFacts; readonly path: string }>();
-  const unreadable: Finding[] = [];
-  for (const path of dirs) {
-    const dir = host.dirs[path];
-    const disk = dir?.disk ?? null;
-    if (dir?.readOnlyMount !== undefined) continue;
-    if (disk === null)
-      unreadable.push(unknown(host.host, `could not read the free space of ${path}`, remedy`Check ${on(host.host, reads('df', path))}.`));
-    else if (!mounts.has(disk.mount)) mounts.set(disk.mount, { disk, path });
-  }
-  return [...unreadable, ...[...mounts.values()].map(({ disk, path }) => judgeDisk(host.host, path, disk, limits))];
-}
+const unreadableDisks = ({ host, dirs }: HostFacts, paths: readonly string[]): readonly Finding[] =>
+  paths
+    .filter((path) => !dirs[path]?.disk && dirs[path]?.readOnlyMount === undefined)
+    .map((path) => unknown(host, `could not read the free space of ${path}`, remedy`Check ${on(host, reads('df', path))}.`));
 
-function judgeDisk(target: string, path: string, disk: DiskFacts, limits: typeof LIMITS): Finding {
-  const space = (disk.freeKb / Math.max(1, disk.sizeKb)) * 100;
+/** Over all low disks, so that they get the same remedy. */
+const largestTopics = (usages: readonly DiskUsage[]): readonly string[] =>
+  [
+    ...groupBy(
+      usages.flatMap(({ kbByTopic }) => [...kbByTopic]),
+      ([topic]) => topic,
+    ),
+  ]
+    .map(([topic, sizes]) => ({ topic, kb: sumOf(sizes, ([, kb]) => kb) }))
+    .toSorted((a, b) => b.kb - a.kb)
+    .map(({ topic }) => topic);
+
+function judgeDisk(cluster: Cluster, disk: DataDisk, usage: DiskUsage | undefined, ranking: readonly string[]): Finding {
+  const host = disk.host.name;
+  const space = ((disk.freeKb + (isFull(disk) ? 0 : disk.reserveKb)) / Math.max(1, disk.sizeKb)) * 100;
   // File systems without a fixed inode count report 0.
   const inodes = disk.inodes === 0 ? 100 : (disk.freeInodes / disk.inodes) * 100;
   const freePercent = Math.min(space, inodes);
   const value = Math.floor(freePercent);
   const free = inodes < space ? `${disk.freeInodes} inodes` : formatSize(disk.freeKb);
-  const message = `${disk.mount} (${path}) has ${free} free (${value}%)`;
-  const fix = remedy`Run ${reads('fams-ops topics --sort size')} to see what uses the space and when it will run out. Delete unneeded data, lower log.retention.* under kafka.config, or move the data to a larger disk.`;
-  if (freePercent < limits.critPercent) return crit(target, value, message, fix);
-  const isLow = freePercent < limits.warnPercent || disk.freeKb < limits.warnMegabytes * 1024;
-  return isLow ? warn(target, value, message, fix) : ok(target, value, message);
+  const reserve = disk.reserveKb > 0 ? ` and a reserve of ${formatSize(disk.reserveKb)}` : '';
+  const state = `${disk.mount} (${disk.dirs[0].path}) ${isFull(disk) ? 'is full: it ' : ''}has ${free} free (${value}%)${reserve}`;
+  const isCritical = isFull(disk) || freePercent < diskLimitsOf(cluster).critPercent;
+  if (!isCritical && !isLow(cluster, disk)) return ok(host, value, state);
+  const topics = ranking.filter((topic) => usage?.kbByTopic.has(topic));
+  const share = usage && (inodes < space ? shareOfInodes(disk, usage) : shareOfSpace(disk, usage, topics[0]));
+  const ofKafka = topicRemedy(
+    cluster,
+    disk,
+    topics.find((topic) => !isInternalName(topic)),
+  );
+  const fix =
+    share?.isForeign === true
+      ? remedy`Find the other files with ${reads('fams-ops exec -- du -xh -d 2', disk.mount)} and delete them, or enlarge the disk. ${ofKafka}`
+      : ofKafka;
+  const finding = (isCritical ? crit : warn)(host, value, share === undefined ? state : `${state}; ${share.text}`, fix);
+  return asRootCause(isFull(disk) ? [...new Set(disk.dirs.map(({ owner }) => `${host}/${owner.instance.component}`))] : [], finding);
+}
+
+interface Share {
+  /** Whether other files take more than Kafka's. */
+  readonly isForeign: boolean;
+  readonly text: string;
+}
+
+function shareOfSpace({ sizeKb, freeKb }: DataDisk, { usedKb, kafkaKb, kbByTopic }: DiskUsage, largest: string | undefined): Share {
+  const otherKb = Math.max(0, usedKb - kafkaKb);
+  const rootKb = sizeKb - usedKb - freeKb;
+  const parts = [
+    `Kafka takes ${formatSize(kafkaKb)}${largest === undefined ? '' : ` (topic ${largest}: ${formatSize(kbByTopic.get(largest) ?? 0)})`}`,
+    `files other than Kafka's data take ${formatSize(otherKb)}`,
+  ];
+  const isForeign = otherKb > kafkaKb;
+  const ofRoot = rootKb > sizeKb / 50 ? [`the file system keeps ${formatSize(rootKb)} for root`] : [];
+  return { isForeign, text: [...(isForeign ? parts.toReversed() : parts), ...ofRoot].join(', ') };
+}
+
+function shareOfInodes({ inodes, freeInodes }: DataDisk, { kafkaFiles }: DiskUsage): Share {
+  const others = Math.max(0, inodes - freeInodes - kafkaFiles);
+  return { isForeign: others > kafkaFiles, text: `Kafka takes ${kafkaFiles} inodes, files other than Kafka's data take ${others}` };
+}
+
+function topicRemedy({ topics }: Cluster, disk: DataDisk, topic: string | undefined): Remedy {
+  const list = remedy`${reads('fams-ops topics --sort size')} lists the topics by size.`;
+  const provision = isFull(disk) ? ops.provision : conditional(ops.provision);
+  if (topic === undefined) return remedy`${list} Free some space or enlarge the disk, then run ${provision}.`;
+  const remove = conditional(destroys('fams-ops topics delete', topic));
+  if (topics.some(({ name, config }) => name === topic && isCompacted(config)))
+    return remedy`${list} ${topic} is compacted, so lower the retention of another topic or enlarge the disk, then run ${provision}. Or delete it with ${remove}.`;
+  const retention = remedy`${list} Set a lower retention.ms for ${topic} in the inventory, then run ${provision}.`;
+  const trim = conditional(destroys('fams-ops topics trim', topic, '--allow', 'data-loss'));
+  return isFull(disk) ? remedy`${retention} Or delete its oldest records with ${trim}, or all of it with ${remove}.` : retention;
 }
 
 const formatSize = (kb: number): string =>

@@ -55,6 +55,13 @@ export const TOPIC_ROWS: readonly Row[] = [
     },
   },
   {
+    command: 'topics trim',
+    title: 'deletes nothing while no disk is full',
+    test: async ({ fams }) => {
+      expect((await fams.succeed('topics', 'trim', TOPIC, '--allow', 'data-loss')).result).toMatchObject({ deleted: [], actions: [] });
+    },
+  },
+  {
     command: 'topics delete',
     title: 'removes a topic from all hosts after confirmation, and refuses to delete one that the cluster needs',
     test: async (cluster) => {

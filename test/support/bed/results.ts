@@ -20,6 +20,7 @@ import type { ServiceControlResult } from '../../../src/flows/services.js';
 import type { StatusResult } from '../../../src/flows/status.js';
 import type { SubmitResult } from '../../../src/flows/submit.js';
 import type { TopicsResult } from '../../../src/flows/topics.js';
+import type { TopicTrimResult } from '../../../src/flows/topics/trim.js';
 import type { TopicDeleteResult } from '../../../src/flows/topics/delete.js';
 import type { TopicDetails } from '../../../src/flows/topics/show.js';
 import type { VerifyResult } from '../../../src/flows/verify.js';
@@ -58,6 +59,7 @@ interface Results {
   stop: ServiceControlResult;
   submit: SubmitResult;
   topics: TopicsResult;
+  'topics trim': TopicTrimResult;
   'topics delete': TopicDeleteResult;
   'topics show': TopicDetails;
   verify: VerifyResult;

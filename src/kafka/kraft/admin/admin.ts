@@ -1,11 +1,12 @@
 // The Kafka 4 admin client. Requests go to a broker, which forwards them to the active KRaft controller if necessary.
 import { KAFKA_COMPONENT, runningBrokerId } from '../../../model/queries/instances.js';
-import type { KafkaAdminFactory, WriteBlockAdmin } from '../../../model/kafka-admin.js';
+import type { KafkaAdmin, KafkaAdminFactory, WriteBlockAdmin } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { ConnectionSecurity } from '../../../wire/kafka-4/broker.js';
 import { LeaderRouter } from '../../live/leader-router.js';
 import { requireDeployedProperties } from '../../static-config.js';
+import { withActiveController } from './active-controller.js';
 import { featureAdmin } from './features.js';
 import { measureProduceLatency } from './probe.js';
 import { setClusterConfig, readBrokerConfig } from './configs.js';
@@ -83,6 +84,7 @@ export const kraftAdminFactory =
       registeredNodes: () => readRegisteredNodes(context),
       unregister: (node) => unregisterNode(context, node),
       produceLatencyMs: async () => measureProduceLatency(context, await leaders.refresh()),
+      viaControllers: controllerTopicAdmin(context),
       log: kraftRecordLog(leaders, context),
       features: featureAdmin(context),
       throttle: throttleAdmin(context),
@@ -93,6 +95,11 @@ export const kraftAdminFactory =
       writeBlock: writeBlockAdmin(leaders, context),
     };
   };
+
+const controllerTopicAdmin = (context: AdminContext): NonNullable<KafkaAdmin['viaControllers']> => ({
+  alterTopics: (changes) => withActiveController(context, (controller) => alterTopics(controller, changes)),
+  deleteTopics: (names) => withActiveController(context, (controller) => deleteTopics(controller, names)),
+});
 
 /** Admin operations for blocking writes to a topic: ACL changes that every broker has confirmed, and the ends and sizes of logs. */
 const writeBlockAdmin = (leaders: LeaderRouter, context: AdminContext): WriteBlockAdmin => ({

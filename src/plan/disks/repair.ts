@@ -1,0 +1,143 @@
+// The stages that free full disks. Segments are deleted while their broker is stopped: Kafka itself would take minutes, in which the
+// producers fill the disk again.
+import type { FactsByHost } from '../../model/facts.js';
+import { actionHead, type Action, type Risk, type Stage } from '../../model/plan/action.js';
+import { partitionName } from '../../model/plan/replicas.js';
+import { isFull, isOutOfInodes } from '../../model/queries/disks.js';
+import { KAFKA_COMPONENT, runningBrokerId } from '../../model/queries/instances.js';
+import { predictPartitionOutage } from '../../model/queries/partition-losses.js';
+import { activeTopics, minIsr } from '../../model/queries/topics.js';
+import type { ObservedCluster } from '../../model/resolved.js';
+import { replicaDirName } from '../../model/segments.js';
+import { isServiceActive, startAction, stopAction } from '../../service-files/actions.js';
+import { groupBy, sumOf } from '../../util/collections.js';
+import { formatList, pluralize } from '../../util/text.js';
+import { formatDecimalBytes } from '../../util/units.js';
+import { bytesFreedBy, type Cut } from './cuts.js';
+import { isRunning, partitionsOnFull, type AffectedBroker, type DiskIncident, type LowDisk } from './incident.js';
+import { releaseReserve } from './reserve.js';
+
+export interface DiskRepair {
+  /** Stops the brokers that are down, and frees their disks. The caller starts them. */
+  readonly freeing: readonly Stage[];
+  /** The facts after `freeing`. */
+  readonly facts: FactsByHost;
+  /** Frees the disks of the brokers that still serve, one at a time. */
+  readonly rolling: readonly Stage[];
+  /** The disks on which a service is down and nothing can be freed. */
+  readonly stuck: readonly LowDisk[];
+}
+
+export const parallelStage = (id: string, title: string, actions: readonly Action[]): readonly Stage[] =>
+  actions.length === 0 ? [] : [{ id, title, actions, width: 'all', after: [] }];
+
+/** Without a controller, a controlled shutdown hangs for minutes. */
+const DOWN_STOP_MS = 10_000;
+
+export const cutsOn = (disks: readonly LowDisk[], cuts: readonly Cut[]): readonly Cut[] => {
+  const replicas = new Set(disks.flatMap((disk) => disk.replicas));
+  return cuts.filter(({ replica }) => replicas.has(replica));
+};
+
+/** @param risks those of deleting the segments */
+export function planDiskRepair({ observed, disks, brokers }: DiskIncident, cuts: readonly Cut[], risks: readonly Risk[] = []): DiskRepair {
+  const hasCuts = (some: readonly LowDisk[]): boolean => cutsOn(some, cuts).length > 0;
+  const gainsNothing = (disk: LowDisk): boolean => isFull(disk) && !hasCuts([disk]) && (disk.reserveKb === 0 || isOutOfInodes(disk));
+  const helped = brokers.filter((broker) => !broker.disks.some(gainsNothing) || hasCuts(broker.disks));
+  const down = helped.filter((broker) => broker.condition === 'down' && (hasCuts(broker.disks) || broker.disks.some(isFull)));
+  const rolled = helped.filter((broker) => broker.condition === 'impaired' || (broker.condition === 'serving' && hasCuts(broker.disks)));
+  const stops = down
+    .filter(({ placed }) => isServiceActive(observed.facts.get(placed.instance.host.name)?.services[KAFKA_COMPONENT]))
+    .map(({ placed: { instance, layout } }) => stopAction(instance.host.name, { ...layout.service, stopMs: DOWN_STOP_MS }, true));
+  const releases = disks.filter((disk) => isFull(disk) && !gainsNothing(disk)).flatMap(releaseReserve);
+  return {
+    freeing: [
+      ...parallelStage('disks:stop', 'Stop the brokers that have no space', stops),
+      ...parallelStage('disks:free', 'Free disk space', [...down.flatMap((broker) => deletions(broker, cuts, risks)), ...releases]),
+    ],
+    facts: withBrokersStopped(observed.facts, down),
+    // The risks of a later stop depend on the earlier repairs, and are assessed when it is due.
+    rolling: rolled.flatMap((broker, i) =>
+      restartStages(broker, deletions(broker, cuts, risks), i + down.length === 0 ? stopRisksOf(broker, observed) : []),
+    ),
+    // Root can still write to the blocks that ext4 reserves.
+    stuck: disks.filter(
+      (disk) =>
+        gainsNothing(disk) && observed.facts.get(disk.host.name)?.uid !== 0 && disk.dirs.some(({ owner }) => !isRunning(owner, observed)),
+    ),
+  };
+}
+
+const deletions = (
+  { placed: { instance, layout }, disks }: AffectedBroker,
+  cuts: readonly Cut[],
+  risks: readonly Risk[],
+): readonly Action[] =>
+  layout.dataDirs.flatMap(({ path, record }) => {
+    const inDir = cutsOn(disks, cuts).filter(({ replica }) => replica.logDir === path);
+    return [...groupBy(inDir, ({ replica }) => replica.topic)].map(([topic, own]) => ({
+      ...actionHead(instance.host.name, KAFKA_COMPONENT, 'segments-delete', `${path}/${topic}`),
+      summary: `delete ${pluralize(
+        sumOf(own, ({ count }) => count),
+        'segment',
+      )} of ${topic} (${formatDecimalBytes(bytesFreedBy(own))}) in ${path}`,
+      risks,
+      dir: { path, record },
+      replicas: own.map(({ replica, count }) => ({ name: replicaDirName(replica), keepFrom: replica.segments[count]?.base ?? null })),
+    }));
+  });
+
+function restartStages({ placed, disks }: AffectedBroker, whileStopped: readonly Action[], risks: readonly Risk[]): readonly Stage[] {
+  const host = placed.instance.host.name;
+  const stop: Action = {
+    ...actionHead(host, KAFKA_COMPONENT, 'service-stop'),
+    summary: `stop ${KAFKA_COMPONENT}`,
+    service: placed.layout.service,
+    kill: false,
+    risks,
+    unwritable: partitionsOnFull(disks),
+  };
+  const after = [{ component: KAFKA_COMPONENT, hosts: [host] }];
+  return [
+    { id: `disks:stop:${host}`, title: `Stop the broker on ${host}`, actions: [stop], width: 'one', after: [] },
+    {
+      id: `disks:start:${host}`,
+      title: `Start the broker on ${host} with free space`,
+      actions: [...whileStopped, startAction(placed)],
+      width: 'all',
+      after,
+    },
+  ];
+}
+
+/** Waiting does not help a partition whose other replicas are on full disks, so the user is asked before anything changes. */
+function stopRisksOf({ placed, disks }: AffectedBroker, { metadata }: ObservedCluster): readonly Risk[] {
+  const id = runningBrokerId(placed);
+  const unwritable = new Set(partitionsOnFull(disks));
+  const outages = (metadata.ok ? activeTopics(metadata.value) : []).flatMap((topic) =>
+    topic.partitions.flatMap((state) => {
+      const name = partitionName({ topic: topic.name, partition: state.partition });
+      const outage = predictPartitionOutage(state, minIsr(topic, state), (replica) => replica === id);
+      return state.isr.includes(id) && !unwritable.has(name) && (outage === 'offline' || outage === 'read-only') ? [{ name, outage }] : [];
+    }),
+  );
+  return [...groupBy(outages, ({ outage }) => outage)].map(([outage, all]) => ({
+    name: outage === 'offline' ? 'downtime' : 'min-isr',
+    detail: `${formatList(
+      all.map(({ name }) => name),
+      3,
+    )} would be ${outage} until the broker is back`,
+    lasting: true,
+    remedy: 'The broker uses its full disk again only after a restart.',
+  }));
+}
+
+const withBrokersStopped = (facts: FactsByHost, stopped: readonly AffectedBroker[]): FactsByHost =>
+  new Map(
+    [...facts].map(([name, host]) => {
+      const service = host.services[KAFKA_COMPONENT];
+      if (service === undefined || !isServiceActive(service) || !stopped.some(({ placed }) => placed.instance.host.name === name))
+        return [name, host];
+      return [name, { ...host, services: { ...host.services, [KAFKA_COMPONENT]: { ...service, state: 'stopped', fingerprint: null } } }];
+    }),
+  );

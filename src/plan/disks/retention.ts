@@ -1,0 +1,153 @@
+// Applies the inventory's retention to full disks. It deletes no record that Kafka would keep under that retention.
+import { kafkaGenerationOf } from '../../kafka/index.js';
+import type { Topic } from '../../model/cluster.js';
+import { featureResourcesOf } from '../../model/feature-resources.js';
+import { actionHead, type Action, type Stage } from '../../model/plan/action.js';
+import type { Consequence } from '../../model/plan/consequence.js';
+import { fullBelowKb, isFull } from '../../model/queries/disks.js';
+import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
+import { replicaDirName } from '../../model/segments.js';
+import { groupBy } from '../../util/collections.js';
+import { formatList } from '../../util/text.js';
+import { brokerDefaultsOf } from '../consequences/broker-defaults.js';
+import { dropRulesOf, type DropRules } from '../consequences/drop-rules.js';
+import { bytesFreedBy, closedSegmentsCut, countExpired, deletedOffsetsOf, describeOffsets, type Cut } from './cuts.js';
+import type { AffectedBroker, DiskIncident } from './incident.js';
+import { protectionsOf, type KnownTopics } from './protected-topics.js';
+import { cutsOn, parallelStage, planDiskRepair, type DiskRepair } from './repair.js';
+
+export interface RetentionRepair extends DiskRepair {
+  /** Prepares topics for the deletions that are left to Kafka. Runs once the quorum is up, before the brokers start. */
+  readonly beforeBrokers: readonly Stage[];
+  /** Waits for those deletions, and undoes `beforeBrokers`. */
+  readonly afterBrokers: readonly Stage[];
+  readonly consequences: readonly Consequence[];
+}
+
+export function planRetentionRepair(incident: DiskIncident, known: KnownTopics): RetentionRepair {
+  const { resolved } = incident.observed;
+  const protectionOf = protectionsOf(incident, known);
+  // Only for a declared topic is it certain which configs it has after the run.
+  const topics = resolved.cluster.topics
+    .filter(({ name, derived }) => derived !== true && protectionOf(name) === null)
+    .map((topic) => featureResourcesOf(resolved).withOwnConfigs(topic, known.get(topic.name) ?? {}));
+  const shares = incident.brokers.flatMap((broker) => {
+    const expired = expiredOn(broker, topics, incident);
+    return broker.disks.map((disk) => {
+      const all = cutsOn([disk], expired);
+      const own = broker.condition === 'serving' ? [] : all.flatMap(({ replica, count }) => closedSegmentsCut(replica, count));
+      const rest = broker.condition === 'serving' ? all : all.filter(({ replica, count }) => count === replica.segments.length);
+      // Waiting for Kafka takes minutes, and is worth it only if that frees more than there is already.
+      const room = bytesFreedBy(own) + Math.max(disk.freeKb, fullBelowKb(disk)) * 1024;
+      const isWorthIt = (broker.condition !== 'serving' || isFull(disk)) && bytesFreedBy(all) - bytesFreedBy(own) > room;
+      return { own, kafka: isWorthIt ? rest : [] };
+    });
+  });
+  const cuts = shares.flatMap(({ own }) => own);
+  const repair = planDiskRepair(incident, cuts);
+  const leftToKafka = shares
+    .flatMap(({ kafka }) => kafka)
+    .filter(({ replica }) => !repair.stuck.some(({ host }) => host.name === replica.host));
+  const hurried = topics.flatMap((topic) =>
+    hurry(
+      topic,
+      leftToKafka.filter(({ replica }) => replica.topic === topic.name),
+      incident,
+    ),
+  );
+  return {
+    ...repair,
+    beforeBrokers: parallelStage(
+      'disks:retention',
+      'Set the retention first',
+      hurried.map(({ begin }) => begin),
+    ),
+    afterBrokers: [
+      ...parallelStage('disks:expiry', 'Wait for Kafka to delete the expired segments', expiryWaits(leftToKafka)),
+      ...parallelStage(
+        'disks:configs',
+        'Remove the temporary topic configs',
+        hurried.map(({ end }) => end),
+      ),
+    ],
+    consequences: [...groupBy(cuts, ({ replica }) => replica.topic)].map(([topic, own]) => ({
+      kind: 'deletes-data',
+      key: `expired segments of ${topic}`,
+      text: `${topic}: to free a full disk, segments that are past the inventory's retention are deleted now: ${formatList(
+        deletedOffsetsOf(own).map((offsets) => describeOffsets(topic, offsets)),
+        10,
+      )}`,
+    })),
+  };
+}
+
+function expiredOn(
+  { placed: { instance, layout }, disks }: AffectedBroker,
+  topics: readonly Topic[],
+  { observed }: DiskIncident,
+): readonly Cut[] {
+  const host = instance.host.name;
+  const planned = new Map(layout.files.filter(({ path }) => path === layout.config?.path).map(({ text }) => [host, text]));
+  const { before = {}, after = {} } = brokerDefaultsOf(observed, planned).find(({ broker }) => broker === instance.id) ?? {};
+  // A dynamic default, which cannot be read now, may override the file. So a default counts only if this run changes it.
+  const changed = Object.fromEntries(Object.entries(after).filter(([key, value]) => before[key] !== value));
+  const rules = new Map<string, DropRules>(topics.map(({ name, config }) => [name, dropRulesOf({ ...changed, ...config })]));
+  return disks
+    .flatMap(({ replicas }) => replicas)
+    .flatMap((replica) => {
+      const limits = rules.get(replica.topic);
+      const count = limits === undefined ? 0 : countExpired(replica, limits, observed.facts.get(host)?.clockMs ?? 0);
+      return count === 0 ? [] : [{ replica, count }];
+    });
+}
+
+const RETENTION_KEYS = ['retention.ms', 'retention.bytes'];
+
+/** The temporary configs differ from the inventory, so the next `provision` removes them if this one is killed. */
+function hurry(
+  { name, config }: Topic,
+  cuts: readonly Cut[],
+  { observed, isOutage }: DiskIncident,
+): readonly { readonly begin: Action; readonly end: Action }[] {
+  const host = cuts[0]?.replica.host;
+  if (host === undefined) return [];
+  const { rejectWrites } = kafkaGenerationOf(observed.resolved.cluster.software.kafka.version).config;
+  // An active segment does not expire while it is written to. A topic that is still available gets a new one instead.
+  const temporary = { 'file.delete.delay.ms': '0', ...(isOutage ? rejectWrites : { 'segment.ms': '10000' }) };
+  const asDeclared = (keys: readonly string[]) => ({
+    partitions: null,
+    set: Object.fromEntries(Object.entries(config).filter(([key]) => keys.includes(key))),
+    unset: keys.filter((key) => !Object.hasOwn(config, key)),
+  });
+  const retention = asDeclared(RETENTION_KEYS);
+  const begin: Action = {
+    ...actionHead(host, KAFKA_COMPONENT, 'topic-metadata', `${name}/temporary`),
+    summary: `set the retention of ${name}, and for now ${Object.entries(temporary)
+      .map((entry) => entry.join('='))
+      .join(', ')}`,
+    topic: name,
+    change: { ...retention, set: { ...retention.set, ...temporary } },
+    consequences: [
+      {
+        kind: 'deletes-data',
+        key: `retention of ${name}`,
+        text: `${name}: Kafka deletes all records that are past the inventory's retention`,
+      },
+      ...(isOutage ? [{ kind: 'affects-clients', text: `${name}: writes are rejected until Kafka has freed the space` } as const] : []),
+    ],
+  };
+  const end: Action = {
+    ...actionHead(host, KAFKA_COMPONENT, 'topic-metadata', `${name}/declared`),
+    summary: `remove the temporary configs of ${name}`,
+    topic: name,
+    change: asDeclared(Object.keys(temporary)),
+  };
+  return [{ begin, end }];
+}
+
+const expiryWaits = (cuts: readonly Cut[]): readonly Action[] =>
+  [...groupBy(cuts, ({ replica }) => replica.host)].map(([host, own]) => ({
+    ...actionHead(host, KAFKA_COMPONENT, 'segments-expire'),
+    summary: `wait for the retention check to delete segments of ${formatList([...new Set(own.map(({ replica }) => replica.topic))], 3)}`,
+    paths: own.map(({ replica, count }) => `${replica.logDir}/${replicaDirName(replica)}/${replica.segments[count - 1]?.base ?? ''}.log`),
+  }));

@@ -1,0 +1,26 @@
+// Reads what the repair of a full disk needs. A healthy cluster costs no request.
+import { readBrokerFiles } from '../kafka/live.js';
+import { dataDisksOf, isFullWithReserve } from '../model/queries/disks.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../model/queries/instances.js';
+import { assessDiskIncident, isRunning, type DiskIncident } from '../plan/disks/incident.js';
+import type { KnownTopics } from '../plan/disks/protected-topics.js';
+import type { ClusterObservation } from './observe.js';
+import { lockHostsOf } from './reconcile/locked-run.js';
+import type { Run } from './run.js';
+
+/** Null if no disk is full. @param topic the topic that the command frees, whose repair may have been interrupted */
+export async function readDiskIncident(observed: ClusterObservation, run: Run, topic?: string): Promise<DiskIncident | null> {
+  const { resolved, facts } = observed;
+  const { signal, limit } = run.options;
+  const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT).filter(({ instance }) => facts.has(instance.host.name));
+  const mayResume = topic !== undefined && !brokers.every((broker) => isRunning(broker, observed));
+  if (!mayResume && !dataDisksOf(resolved, facts).some((disk) => isFullWithReserve(resolved.cluster, disk))) return null;
+  const live = { ...run.connections.live, signal };
+  const files = await Promise.all(brokers.map(async (broker) => [broker.instance.host.name, await readBrokerFiles(broker, live)] as const));
+  return assessDiskIncident(observed, new Map(files), { limit, ...(topic !== undefined && { topic }) });
+}
+
+export async function readKnownTopics({ metadata }: ClusterObservation, run: Run): Promise<KnownTopics> {
+  const source = metadata.ok ? metadata.value : await run.dependencies.lastSnapshot(lockHostsOf(run.cluster, run.connections).places);
+  return new Map(source?.topics.map(({ name, config }) => [name, config]));
+}

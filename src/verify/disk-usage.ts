@@ -1,0 +1,60 @@
+// What takes the space on the disks that are low. A host with enough space costs no request.
+import { loadRemoteScript, requireScriptSuccess } from '../hosts/session/scripts.js';
+import { brokenShellRemedy, defineHostDataSource, facts } from '../model/checks/check.js';
+import { dataDisksOf, isLow, RESERVE_FILE, type DataDisk } from '../model/queries/disks.js';
+import { sumOf } from '../util/collections.js';
+
+export interface DiskUsage {
+  /** Of the whole file system. */
+  readonly usedKb: number;
+  /** The files of the brokers and the quorum, with the reserve. */
+  readonly kafkaKb: number;
+  readonly kafkaFiles: number;
+  readonly kbByTopic: ReadonlyMap<string, number>;
+}
+
+const SCRIPT_MS = 20_000;
+
+/** By mount point. A disk that could not be measured is left out, because its finding matters more than this detail. */
+export const diskUsageSource = defineHostDataSource<ReadonlyMap<string, DiskUsage>>({
+  id: 'diskUsage',
+  what: 'the disk usage',
+  fix: brokenShellRemedy,
+  deadlineMs: facts.deadlineMs + SCRIPT_MS,
+  read: async (host, context) => {
+    const { resolved, live } = context;
+    const observed = await context.each(facts).get(host);
+    if (observed?.ok !== true) return new Map();
+    const measure = async ({ mount, dirs }: DataDisk): Promise<readonly [string, DiskUsage]> => {
+      const session = live.session(host);
+      const options = { deadlineMs: SCRIPT_MS, signal: live.signal, maxOutput: 16 << 20 };
+      const outcome = await session.run(
+        loadRemoteScript('disk-usage'),
+        dirs.map(({ path }) => path),
+        options,
+      );
+      const patterns = dirs.flatMap(({ owner }) => owner.layout.dataDirs.map(({ entryPattern }) => entryPattern));
+      return [mount, parseDiskUsage(requireScriptSuccess(session, outcome, 'measure its data').stdout, new RegExp(patterns.join('|')))];
+    };
+    const low = dataDisksOf(resolved, new Map([[host, observed.value]])).filter((disk) => isLow(resolved.cluster, disk));
+    const results = await Promise.allSettled(low.map(measure));
+    return new Map(results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : [])));
+  },
+});
+
+/** @param ownEntry matches the names that Kafka creates in a data directory */
+export function parseDiskUsage(output: string, ownEntry: RegExp): DiskUsage {
+  const [, blocks = 0, free = 0, blockBytes = 0, files = 0] = (/^(\d{1,15}) (\d{1,15}) (\d{1,9})\n *(\d{1,15})\n/.exec(output) ?? []).map(
+    Number,
+  );
+  const entries = [...output.matchAll(/^(\d{1,15})\t\.\/(.+)$/gm)]
+    .map(([, kb, name = '']) => ({ name, kb: Number(kb) }))
+    .filter(({ name }) => name === RESERVE_FILE || ownEntry.test(name));
+  const kbByTopic = new Map<string, number>();
+  // ZooKeeper's directory is named like a replica.
+  for (const { name, kb } of entries.filter((entry) => entry.name !== 'version-2')) {
+    const [, topic] = /^([\w.-]+)-\d+$/.exec(name) ?? [];
+    if (topic !== undefined) kbByTopic.set(topic, (kbByTopic.get(topic) ?? 0) + kb);
+  }
+  return { usedKb: ((blocks - free) * blockBytes) / 1024, kafkaKb: sumOf(entries, ({ kb }) => kb), kafkaFiles: files, kbByTopic };
+}

@@ -1,0 +1,51 @@
+# segments-delete.sh LOG_DIR CLUSTER COMPONENT ID BASE [REPLICA KEEP]...: deletes files of a stopped broker. Needs no free space.
+# KEEP names the oldest segment that stays, which must exist, so the newest one is never deleted. `nothing` deletes the whole replica.
+enter_own_dir "$@"
+dir=$1
+base=$5
+run=$base/run/$3
+shift 5
+
+# shellcheck source=templates/service/process.sh
+. "$base/bin/process.sh"
+if lives "$run.pid" || lives "$run.child"; then fail "the broker is running (process $owner)"; fi
+# A broker that was started by hand has no pid file, but keeps its lock file open.
+# shellcheck disable=SC2010
+if ls -l /proc/[0-9]*/fd 2>/dev/null | grep -qF -e "-> $PWD/.lock"; then fail "another process has locked $dir"; fi
+
+# Two clusters can have the same name.
+found=$(sed -n 's/^cluster\.id=//p' meta.properties 2>/dev/null)
+expected=$(cat "$base/conf/cluster.id" 2>/dev/null)
+[ -z "$found" ] || [ "$found" = "$expected" ] || fail "$dir belongs to the Kafka cluster $found, not to $expected"
+
+# note_repair REPLICA: lets a repeated command resume although the disk is no longer full. The next start removes the note.
+note_repair() {
+  { echo "repaired ${1%-*}" >"$run.down"; } 2>/dev/null
+}
+
+# Oldest first, so that a kill leaves no gap. Kafka removes the indexes of a missing segment by itself.
+delete_before() {
+  [ -f "$1/$2.log" ] || fail "$dir/$1 has changed since the plan was made: it has no segment $2"
+  for log in "$1"/*.log; do
+    segment=${log%.log}
+    [ "$segment" != "$1/$2" ] || break
+    output=$(rm -f -- "$log" "$segment.index" "$segment.timeindex" "$segment.txnindex" "$segment.snapshot" 2>&1) || fail "$output"
+    note_repair "$1"
+    result=changed
+  done
+}
+
+result=ok
+while [ $# -ge 2 ]; do
+  [ ! -L "$1" ] || fail "$dir/$1 is a symbolic link"
+  note_repair "$1"
+  if [ "$2" != nothing ]; then
+    delete_before "$1" "$2"
+  elif [ -d "$1" ]; then
+    output=$(rm -rf -- "$1" 2>&1) || fail "$output"
+    note_repair "$1"
+    result=changed
+  fi
+  shift 2
+done
+answer "$result"

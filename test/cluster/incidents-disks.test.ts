@@ -1,0 +1,134 @@
+// A topic fills the disks while its producer keeps writing. Kafka's retention check and deletion delay keep their defaults.
+import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
+import { RESERVE_FILE } from '../../src/model/queries/disks.js';
+import { describeGenerations, type ClusterOptions, type TestCluster } from '../support/bed/cluster-fixture.js';
+import type { TestInventory } from '../support/bed/inventory.js';
+import { awaitFullDisk, fillDisk, flood, freeKb } from '../support/faults/disks.js';
+import { followRemedies } from '../support/faults/follow-remedies.js';
+import { waitUntil } from '../support/runner/wait-until.js';
+
+const HOSTS = [1, 2, 3];
+const SMALL_SEGMENTS = { 'segment.bytes': 5_000_000 };
+const ORDERS = { name: 'orders', partitions: 1 };
+const withClicks = (config: Record<string, number>): TestInventory => ({ topics: [ORDERS, { name: 'clicks', partitions: 1, config }] });
+
+const OPTIONS: ClusterOptions = {
+  hosts: 3,
+  disk: 'loop:500m',
+  inventory: {
+    ...withClicks({}),
+    streaming: false,
+    kafka: { heap: '256m', config: { 'offsets.topic.num.partitions': 1 } },
+    verify: { 'host.disk': { warnMegabytes: 20 } },
+  },
+};
+
+/** Each test runs under a producer of orders, and must keep every record of it that was acknowledged. */
+function keepsOrders({ kcat }: TestCluster): void {
+  let orders: ReturnType<typeof kcat.write>;
+  beforeEach(({ task }) => {
+    orders = kcat.write('orders', task.id);
+  });
+  afterEach(async ({ task }) => {
+    const stopped = orders.stop();
+    if (task.result?.state === 'fail') return;
+    await stopped;
+    const kept = new Set(await kcat.consume('orders'));
+    expect(orders.acknowledged).not.toEqual([]);
+    expect(orders.acknowledged.filter((record) => !kept.has(record))).toEqual([]);
+  });
+}
+
+async function duringFlood({ bed, generation }: TestCluster, work: () => Promise<unknown>): Promise<void> {
+  const clicks = flood(bed, 'clicks', generation.kcat);
+  await work().finally(() => clicks.stop());
+}
+
+const awaitFailure = ({ fams }: TestCluster, brokers: number): Promise<unknown> =>
+  waitUntil('the brokers to fail', 90_000, async () => {
+    const { services } = (await fams.run('status')).result;
+    return services.filter(({ component, state }) => component === 'kafka' && state !== 'running').length >= brokers || 'running';
+  });
+
+describeGenerations('all disks full', OPTIONS, (cluster) => {
+  const { bed, fams, kcat } = cluster;
+  keepsOrders(cluster);
+  const reserves = (): Promise<readonly string[]> =>
+    Promise.all(HOSTS.map(async (host) => (await bed.user(host, ['sh', '-c', `stat -c %s ~/*/${RESERVE_FILE}`])).stdout));
+
+  it('applies a lower retention to a topic without a closed segment, and restores the reserve', async () => {
+    const before = await reserves();
+    expect(Number(before[0])).toBeGreaterThan(0);
+    await duringFlood(cluster, async () => {
+      await Promise.any(HOSTS.map((host) => awaitFullDisk(bed, host)));
+      await awaitFailure(cluster, 2);
+      expect((await fams.exitWith(3, 'topics', '--sort', 'size')).result.topics[0]?.name).toBe('clicks');
+      const [cause] = (await fams.run('verify', '--fast')).result.checks;
+      expect(`${cause?.id ?? ''} ${cause?.message ?? ''}`).toMatch(/^host\.disk .* is full.*topic clicks/);
+      await fams.fail(5, 'DATA_REFUSED', 'topics', 'trim', 'clicks', '--allow', 'data-loss');
+      await fams.writeInventory(withClicks({ 'retention.ms': 1000, ...SMALL_SEGMENTS }));
+      // The flood would fill these small disks again before the final checks.
+      await fams.killAt(/Remove the temporary topic configs/, 'provision', '--yes');
+    });
+    await fams.writeInventory(withClicks(SMALL_SEGMENTS));
+    await fams.succeed('provision', '--yes');
+    expect(await reserves()).toEqual(before);
+    await kcat.produce('clicks', ['again']);
+  });
+
+  it('deletes the topic without a reserve, and resumes after a kill', async () => {
+    await fams.writeInventory({ topics: [ORDERS], kafka: { diskReserve: 'off' } });
+    await Promise.all(HOSTS.map((host) => bed.user(host, ['sh', '-c', `rm ~/*/${RESERVE_FILE}`])));
+    await duringFlood(cluster, async () => {
+      await Promise.any(HOSTS.map((host) => fillDisk(bed, host, 80_000)));
+      await awaitFailure(cluster, 2);
+      await fams.killAt(/Delete the topic first/, 'topics', 'delete', 'clicks', '--confirm', 'clicks');
+      await fams.succeed('topics', 'delete', 'clicks', '--confirm', 'clicks');
+    });
+    expect((await kcat.metadata()).topics.map(({ topic }) => topic)).not.toContain('clicks');
+    for (const host of HOSTS) expect(await freeKb(bed, host)).toBeGreaterThan(60_000);
+  });
+});
+
+describeGenerations('one disk full', { ...OPTIONS, disk: 'loop:2g', deploy: 'nothing' }, (cluster) => {
+  const { bed, fams, kcat } = cluster;
+  const dirs = ['/mnt/a', '/mnt/b'];
+  const twoDisks: TestInventory = {
+    hosts: [1, 2, { address: 3, kafka: { config: { 'log.dirs': dirs.map((dir) => `${dir}/kafka`).join() } } }],
+  };
+  const topics: TestInventory = { topics: [ORDERS, { name: 'clicks', partitions: 2, config: SMALL_SEGMENTS }] };
+
+  beforeAll(async () => {
+    await bed.exec(3, ['sh', '-ec', 'mkdir -p /mnt/a /mnt/b; mount -t tmpfs -o size=300m tmpfs /mnt/b; chown fams /mnt/a /mnt/b']);
+    await fams.writeInventory(twoDisks, topics);
+    await fams.succeed('provision');
+    await bed.exec(3, ['mount', '-o', 'remount,size=100m', '/mnt/b']);
+  }, 600_000);
+  keepsOrders(cluster);
+
+  it('trims a topic on one log directory of two, once the loss is accepted', async () => {
+    await duringFlood(cluster, () => awaitFullDisk(bed, 3, '/mnt/b'));
+    const ends = await kcat.ends('clicks', 2);
+    expect((await fams.fail(5, 'RISK_REFUSED', 'topics', 'trim', 'clicks')).what).toMatch(/offsets 0 to \d+ of clicks-/);
+    const { deleted } = (await fams.succeed('topics', 'trim', 'clicks', '--allow', 'data-loss')).result;
+    const begins = await kcat.begins('clicks', 2);
+    for (const { partition, last } of deleted) expect(begins[partition]).toBeLessThanOrEqual(last + 1);
+    for (const [i, end] of (await kcat.ends('clicks', 2)).entries()) expect(end).toBeGreaterThanOrEqual(ends[i] ?? NaN);
+    await fams.succeed('verify', '--only', 'kafka.isr');
+    await bed.exec(3, ['mount', '-o', 'remount,size=1g', '/mnt/b']);
+  });
+
+  it('names other files on the disk of one host, which the printed remedies bring back', async () => {
+    await duringFlood(cluster, async () => {
+      await fillDisk(bed, 2, 10_000);
+      await awaitFailure(cluster, 1);
+    });
+    const lower: TestInventory = {
+      topics: [ORDERS, { name: 'clicks', partitions: 2, config: { ...SMALL_SEGMENTS, 'retention.bytes': 1_000_000 } }],
+      verify: { 'host.disk': { warnPercent: 3 } },
+    };
+    const { cause } = await followRemedies(fams, { prepare: () => fams.writeInventory(twoDisks, lower) });
+    expect(cause).toMatchObject({ id: 'host.disk', target: bed.address(2) });
+    expect(cause.message).toContain("; files other than Kafka's data take");
+  });
+});

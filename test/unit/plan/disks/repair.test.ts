@@ -1,0 +1,173 @@
+// The plans for full disks. The invariant: only a stopped broker loses files, and only the oldest closed segments of an ordinary topic.
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { chooseTrimCuts } from '../../../../src/flows/topics/trim.js';
+import type { Topic } from '../../../../src/model/cluster.js';
+import type { HostFacts } from '../../../../src/model/facts.js';
+import type { Action, Stage } from '../../../../src/model/plan/action.js';
+import type { ObservedCluster } from '../../../../src/model/resolved.js';
+import type { Segment } from '../../../../src/model/segments.js';
+import { assessDiskIncident, type DiskIncident } from '../../../../src/plan/disks/incident.js';
+import { reserveStage } from '../../../../src/plan/disks/reserve.js';
+import { planRetentionRepair } from '../../../../src/plan/disks/retention.js';
+import { planTopicRepair } from '../../../../src/plan/disks/topic-repair.js';
+import { sumOf } from '../../../../src/util/collections.js';
+import { hostDisk } from '../../../../src/verify/checks/disk.js';
+import { hostDiskSpace } from '../../../../src/verify/preflight/space.js';
+import { failedRead, healthy, hostFacts, metadata, read, reportsOf, resolvedCluster, topic } from '../../../support/fixtures/evidence.js';
+import { service } from '../../../support/fixtures/service-facts.js';
+
+const LOGS = '/home/fams/kafka-logs';
+const GIB_KB = 1 << 20;
+const GIB = 2 ** 30;
+const NOW = Date.parse('2026-01-02T00:00:00Z');
+
+interface Scene {
+  readonly declared?: Topic;
+  readonly freeKb?: number;
+  readonly reserveKb?: number;
+  readonly down?: readonly string[];
+}
+
+function observe({ declared = topic('t', 1), freeKb = 0, reserveKb = GIB_KB, down = ['n1', 'n2', 'n3'] }: Scene): ObservedCluster {
+  const resolved = resolvedCluster({ topics: [declared] });
+  const disk = { mount: '/', sizeKb: 100 * GIB_KB, freeKb, inodes: 0, freeInodes: 0 };
+  const factsOf = (name: string): HostFacts => {
+    const host = hostFacts(resolved, name);
+    return {
+      ...host,
+      dirs: Object.fromEntries(
+        Object.entries(host.dirs).map(([path, dir]) => [path, { ...dir, disk, ...(path === LOGS && { reserveKb }) }]),
+      ),
+      services: { ...host.services, ...(down.includes(name) && { kafka: service({ state: 'starting' }) }) },
+    };
+  };
+  const facts = new Map(resolved.cluster.hosts.map(({ name }) => [name, factsOf(name)]));
+  return { resolved, facts, metadata: down.length === 3 ? failedRead('down') : read(metadata(resolved)) };
+}
+
+const segmentsOf = (shapes: readonly { bytes: number; ageMs: number }[]): readonly Segment[] =>
+  shapes.map(({ bytes, ageMs }, i) => ({ base: String(i * 100).padStart(20, '0'), bytes, newestMs: NOW - ageMs }));
+const oldSegments = (length: number): readonly Segment[] => segmentsOf(Array.from({ length }, () => ({ bytes: GIB, ageMs: 60_000 })));
+
+function incidentOf(scene: Scene, segments: readonly Segment[], { name = 't', wasCompacted = false } = {}): DiskIncident {
+  const observed = observe(scene);
+  const files = [...observed.facts.keys()].map(
+    (host) =>
+      [host, { repairedTopic: null, replicas: [{ host, logDir: LOGS, topic: name, partition: 0, segments, wasCompacted }] }] as const,
+  );
+  const incident = assessDiskIncident(observed, new Map(files), { limit: [] });
+  if (incident === null) throw new Error('no incident');
+  return incident;
+}
+
+const actionsOf = (stages: readonly Stage[]): readonly Action[] => stages.flatMap(({ actions }) => actions);
+const SHORT = topic('t', 1, 3, { 'retention.ms': '1000' });
+
+/** Replays a plan, and returns how many segments each deletion takes. */
+function replay(stages: readonly Stage[], segments: readonly Segment[]): readonly number[] {
+  const stopped = new Set<string>();
+  return actionsOf(stages).flatMap((action) => {
+    if (action.kind === 'service-stop') stopped.add(action.host);
+    if (action.kind === 'service-start') stopped.delete(action.host);
+    if (action.kind !== 'segments-delete') return [];
+    expect(stopped).toContain(action.host);
+    const count = segments.findIndex(({ base }) => base === action.replicas[0]?.keepFrom);
+    expect(count).toBeGreaterThan(0);
+    return [count];
+  });
+}
+
+it('keeps the invariant, and every record within the retention, on random logs', () => {
+  const logs = fc.array(fc.record({ bytes: fc.nat(GIB), ageMs: fc.nat(10_000) }), { minLength: 2, maxLength: 8 }).map(segmentsOf);
+  let deletions = 0;
+  const property = fc.property(logs, fc.subarray(['n1', 'n2', 'n3']), fc.nat(10_000), fc.nat(2 * GIB - 1), (segments, down, ms, bytes) => {
+    const incident = incidentOf(
+      { down, declared: topic('t', 1, 3, { 'retention.ms': String(ms), 'retention.bytes': String(bytes) }) },
+      segments,
+    );
+    const { freeing, rolling } = planRetentionRepair(incident, new Map());
+    for (const count of replay([...freeing, ...rolling], segments)) {
+      deletions += 1;
+      const isTooOld = segments.slice(0, count).every(({ newestMs }) => NOW - newestMs > ms);
+      expect(isTooOld || sumOf(segments.slice(count), (segment) => segment.bytes) >= bytes).toBe(true);
+    }
+    expect(replay(planTopicRepair(incident, { cuts: chooseTrimCuts('t', incident, new Map()) }).stages, segments)).toHaveLength(3);
+  });
+  fc.assert(property, { seed: 1, numRuns: 60 });
+  expect(deletions).toBeGreaterThan(20);
+});
+
+describe('a lower retention', () => {
+  it('rejects writes while Kafka deletes an active segment, but only in an outage', () => {
+    const plan = (down: readonly string[]) => planRetentionRepair(incidentOf({ declared: SHORT, down }, oldSegments(1)), new Map());
+    const { beforeBrokers, afterBrokers } = plan(['n1', 'n2', 'n3']);
+    expect(actionsOf(beforeBrokers)).toMatchObject([{ change: { set: { 'retention.ms': '1000', 'min.insync.replicas': '1000' } } }]);
+    expect(actionsOf(afterBrokers).at(-1)).toMatchObject({ change: { unset: ['file.delete.delay.ms', 'min.insync.replicas'] } });
+    expect(actionsOf(plan(['n1']).beforeBrokers)[0]?.summary).toMatch(/delay.ms=0, segment.ms=10000$/);
+  });
+
+  it('stops no broker that serves', () => {
+    const { freeing, rolling } = planRetentionRepair(incidentOf({ declared: SHORT, down: [] }, oldSegments(3)), new Map());
+    expect(actionsOf([...freeing, ...rolling]).map(({ kind }) => kind)).toEqual(Array(3).fill('disk-reserve'));
+  });
+
+  it('resumes after a kill that followed the release, and releases no more', () => {
+    const released = { declared: SHORT, freeKb: GIB_KB * 0.75, reserveKb: GIB_KB / 4 };
+    const kinds = actionsOf(planRetentionRepair(incidentOf(released, oldSegments(3)), new Map()).freeing).map(({ kind }) => kind);
+    expect(new Set(kinds)).toEqual(new Set(['service-stop', 'segments-delete']));
+  });
+
+  it('changes nothing if it can free nothing', () => {
+    const { freeing, stuck } = planRetentionRepair(incidentOf({ reserveKb: 0 }, oldSegments(3)), new Map());
+    expect([freeing.length, stuck.length]).toEqual([0, 3]);
+  });
+});
+
+describe('topics trim', () => {
+  it('deletes only enough to clear the warning', () => {
+    expect(chooseTrimCuts('t', incidentOf({}, oldSegments(90)), new Map()).map(({ count }) => count)).toEqual([15, 15, 15]);
+  });
+
+  const compact = { 'cleanup.policy': 'compact,delete' };
+  it.each([
+    { why: /it is compacted/, declared: topic('t', 1, 3, { ...SHORT.config, ...compact }) },
+    { why: /it is compacted/, known: new Map([['t', compact]]) },
+    { why: /it is compacted/, wasCompacted: true },
+    { why: /internal/, name: '__cluster_metadata' },
+    { why: /internal/, name: 'fams-ops-snapshots' },
+    { why: /may be compacted/, name: 'by-hand' },
+    { why: /no closed segment/, length: 1 },
+  ])('refuses, as a retention spares it: $why', ({ why, declared = SHORT, known, name = 't', wasCompacted = false, length = 3 }) => {
+    const incident = incidentOf({ declared }, oldSegments(length), { name, wasCompacted });
+    expect(() => chooseTrimCuts(name, incident, new Map(known))).toThrow(why);
+    expect(replay(planRetentionRepair(incident, new Map(known)).freeing, oldSegments(length))).toEqual([]);
+  });
+});
+
+describe('the reserve', () => {
+  const sizes = (scene: Scene, setting: { diskReserveBytes?: number } = {}): readonly number[] => {
+    const { resolved, facts } = observe(scene);
+    const { actions } = reserveStage({ ...resolved, cluster: { ...resolved.cluster, ...setting } }, facts);
+    return actions.flatMap((action) => (action.kind === 'disk-reserve' && action.host === 'n1' ? [action.kb] : []));
+  };
+
+  it('is planned once for each file system that has room, in the size that the inventory sets', () => {
+    const freeKb = 50 * GIB_KB;
+    expect(sizes({ freeKb, reserveKb: 0 })).toEqual([GIB_KB]);
+    expect(sizes({ freeKb })).toEqual([]);
+    expect(sizes({ freeKb: 10.5 * GIB_KB, reserveKb: 0 })).toEqual([]);
+    expect(sizes({ freeKb }, { diskReserveBytes: 0 })).toEqual([0]);
+    expect(sizes({ freeKb }, { diskReserveBytes: 40 * GIB })).toEqual([5 * GIB_KB]);
+  });
+
+  it.each([
+    ['causes no warning', hostDisk, { freeKb: 9.5 * GIB_KB }, 'ok'],
+    ['hides no full disk', hostDisk, { reserveKb: 5 * GIB_KB }, 'crit'],
+    ['causes no preflight refusal', hostDiskSpace, {}, 'ok'],
+  ])('%s', (_title, check, scene, status) => {
+    const { resolved, facts } = observe(scene);
+    const evidence = { ...healthy(resolved), facts: new Map([...facts].map(([name, host]) => [name, read(host)])) };
+    expect(reportsOf(check, evidence, resolved)[0]?.status).toBe(status);
+  });
+});
