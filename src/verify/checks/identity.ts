@@ -29,24 +29,16 @@ export const hostIdentity = check({
       const retiring = retiringLogDirs(node, host, resolved);
       const withDiskRemedy = (path: string, finding: Finding): Finding =>
         deployedDirs.includes(path) && !hasIdentityFile(host.dirs[path]) && canReplaceLogDir(node, host, resolved)
-          ? asRootCause([target], { ...finding, ...missingDiskRemedy(host.host, path) })
+          ? { ...finding, ...missingDiskRemedy(host.host, path) }
           : finding;
       const unlisted = deployedDirs.filter((path) => !retiring.includes(path) && !layout.dataDirs.some((dir) => dir.path === path));
       return [
         ...layout.dataDirs.map((dir) => withDiskRemedy(dir.path, judgeIdentity(target, dir, host, deployedDirs.includes(dir.path)))),
         ...unlisted.map((path) => withDiskRemedy(path, unlistedDirFinding(target, path, host, running !== null))),
         ...findDamagedKraftFiles(layout, host).map(({ path, problem }) =>
-          asRootCause(
-            [target],
-            crit(
-              target,
-              path,
-              `${host.host}:${path} ${problem}: ${instance.component} cannot start with it`,
-              repairRemedy(resolved, facts),
-            ),
-          ),
+          crit(target, path, `${host.host}:${path} ${problem}: ${instance.component} cannot start with it`, repairRemedy(resolved, facts)),
         ),
-      ];
+      ].map((finding) => asRootCause(deployedDirs.length === 0 ? [] : [target], finding));
     });
     const bad = findings.filter((finding) => finding.status !== 'ok');
     if (bad.length > 0 || findings.length === 0) return bad;

@@ -25,16 +25,31 @@ export const hostService = check({
     'report the impact on clients; the check is critical only if all brokers are down or keep exiting. Spark, the producer and the calculator serve ' +
     'no Kafka clients, so stopping them with "fams-ops stop" or "fams-ops launch --stop" causes no critical finding in any check, but ' +
     'a crash does.',
-  judge: ({ facts }, resolved, placed, limits) => [
-    ...judgeAllBrokersDown(placed, facts, limits),
-    ...flatMapWithFacts(placed, facts, (placement, host) => {
-      const finding = judgeService(placement, host, limits);
-      if (finding.status === 'ok' || !usesRetiredCa(placement, resolved)) return [finding];
-      // The service's certificate is from the previous CA, which the other nodes reject, so advise redeploying instead of starting.
-      return [{ ...finding, ...remedy`Run ${ops[deployCommandOf(placement.instance.component)]}.` }];
-    }),
-  ],
+  judge: ({ facts }, resolved, placed, limits) => {
+    // Such a service has a certificate from the previous CA, which the other nodes reject, so it is redeployed instead of started.
+    const retired = placed.filter((node) => usesRetiredCa(node, resolved));
+    const stopped = placed.filter((node) => isStoppedKafkaService(node, facts) && !retired.includes(node));
+    return [
+      ...judgeAllBrokersDown(placed, facts, limits),
+      ...flatMapWithFacts(placed, facts, (node, host) => {
+        const finding = judgeService(node, host, limits);
+        if (stopped.length > 1 && stopped.includes(node)) return [{ ...finding, ...startAllRemedy(stopped) }];
+        if (finding.status === 'ok' || !retired.includes(node)) return [finding];
+        return [{ ...finding, ...remedy`Run ${ops[deployCommandOf(node.instance.component)]}.` }];
+      }),
+    ];
+  },
 });
+
+const isStoppedKafkaService = ({ instance: { host, component } }: PlacedInstance, facts: FactsByHost): boolean =>
+  deployCommandOf(component) === 'provision' && facts.get(host.name)?.services[component]?.state === 'stopped';
+
+/** One command for all, because a quorum member or broker that is started alone would wait for the others. */
+function startAllRemedy(stopped: readonly PlacedInstance[]): Remedy {
+  const components = new Set(stopped.map(({ instance }) => instance.component));
+  const hosts = new Set(stopped.map(({ instance }) => instance.host.name));
+  return remedy`Start them with ${changes('fams-ops start', ...components, '--limit', [...hosts].join(','))}.`;
+}
 
 /** Reports that all brokers are down. On Kafka 4, the other checks then get no metadata and can only report "unknown". */
 function judgeAllBrokersDown(placed: readonly PlacedInstance[], facts: FactsByHost, limits: typeof LIMITS): readonly Finding[] {

@@ -107,6 +107,13 @@ describe('a diagnosis', () => {
   });
 });
 
+it('starts several stopped services with one command', () => {
+  const stopped = withState(withoutBroker(withoutBroker(healthy(resolved), 'n2'), 'n3'), 'n3', 'zookeeper', 'stopped');
+  expect(new Set(problemsOf(stopped).map(({ fix }) => fix))).toEqual(
+    new Set(['Start them with "fams-ops start zookeeper kafka --limit n3,n2".']),
+  );
+});
+
 it('blames a lost quorum for brokers that cannot start', () => {
   expect(rootsOf(problemsOf(allCrashed()))).toEqual(HOSTS.map((host) => `host.service ${host}/zookeeper`));
 });
