@@ -13,7 +13,7 @@ export interface PlannedFault {
   readonly inject: (cluster: Site, command: RunningCommand) => Promise<Heal | null>;
 }
 
-const SERVICE_PATTERNS = {
+export const SERVICE_PATTERNS = {
   broker: '/*java * kafka.Kafka */server.properties*',
   controller: '/*java * kafka.Kafka */controller.properties*',
   worker: '/*java * fams.connect.Worker *',
@@ -38,7 +38,7 @@ const NOTHING_TO_HEAL: Heal = () => Promise.resolve();
 const SIGNAL_MATCHING =
   'for p in /proc/[0-9]*; do [ "$p" = /proc/$$ ] || case $(tr "\\0" " " <"$p/cmdline" 2>/dev/null) in $2) kill -"$1" "${p#/proc/}" && echo "${p#/proc/}" ;; esac; done; true';
 
-async function signal({ hosts }: Site, host: number, name: 'KILL' | 'STOP' | 'CONT', pattern: string): Promise<boolean> {
+export async function signal({ hosts }: Site, host: number, name: 'KILL' | 'STOP' | 'CONT', pattern: string): Promise<boolean> {
   return (await hosts.root(host, ['sh', '-c', SIGNAL_MATCHING, 'sh', name, pattern])) !== '';
 }
 

@@ -32,6 +32,7 @@ export interface DesiredState {
   /** A topic and a user that the clients do not use, so that they can be deleted. */
   readonly spareTopic: string;
   readonly spareUser: string;
+  readonly spareRetentionMs?: number;
   /** The credential of MOVING_USER, who exists only once it has one, and how many it has had. */
   readonly credential: (typeof CREDENTIALS)[number] | null;
   readonly credentialRevision: number;
@@ -96,7 +97,7 @@ export function inventoryText(state: DesiredState, address: (host: number) => st
     controller: { heap: `${state.controllerHeapMb}m` },
     topics: [
       { name: TOPIC, partitions: state.partitions, config: { 'segment.bytes': state.segmentBytes } },
-      { name: state.spareTopic, partitions: 1 },
+      { name: state.spareTopic, partitions: 1, config: { 'retention.ms': state.spareRetentionMs } },
       ...(state.credential === null ? [] : [{ name: MOVING_TOPIC, partitions: 1 }]),
       ...(state.hasConnect ? PIPELINE_TOPICS : []),
     ],

@@ -163,21 +163,22 @@ const replaceUser: Operation = (state, _random, step) => {
   };
 };
 
+export const deleteTopic = (state: DesiredState, topic: string): Command => ({
+  args: () => ['topics', 'delete', topic, '--confirm', topic],
+  state,
+  lines: 1,
+  // The interrupted run may have deleted the topic, which is then unknown.
+  isDone: ({ code, error }) => code === 0 || error?.code === 'USAGE',
+  confirm: async ({ cli }) => {
+    const { topics } = z.object({ topics: z.array(z.object({ name: z.string() })) }).parse(await cli.succeed('topics'));
+    if (topics.some(({ name }) => name === topic)) throw new Error(`${topic} still exists`);
+  },
+});
+
 const changeTopics: Operation = (state, random, step) => {
   const partitions = Math.min(state.partitions + 1, 12);
   const next = { ...state, partitions, segmentBytes: random.between(1 << 20, 2 << 20), spareTopic: `topic-${step}` };
-  const remove: Command = {
-    args: () => ['topics', 'delete', state.spareTopic, '--confirm', state.spareTopic],
-    state: next,
-    lines: 1,
-    // The interrupted run may have deleted the topic, which is then unknown.
-    isDone: ({ code, error }) => code === 0 || error?.code === 'USAGE',
-    confirm: async ({ cli }) => {
-      const { topics } = z.object({ topics: z.array(z.object({ name: z.string() })) }).parse(await cli.succeed('topics'));
-      if (topics.some(({ name }) => name === state.spareTopic)) throw new Error(`${state.spareTopic} still exists`);
-    },
-  };
-  return { title: 'create, alter and delete topics', commands: [provision(next, 8), remove] };
+  return { title: 'create, alter and delete topics', commands: [provision(next, 8), deleteTopic(next, state.spareTopic)] };
 };
 
 const backUp: Operation = (state) => {

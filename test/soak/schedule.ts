@@ -1,13 +1,14 @@
 // The endless sequence of steps for a seed. It does not depend on anything that happens during the run.
 import { Random } from '../world/random.js';
 import { FAULTS, type FaultTarget, type PlannedFault } from './faults.js';
+import { INCIDENTS } from './incidents.js';
 import { ALL_HOSTS, EXTRA_HOST, hostsOf, initialState, RELEASES, WORKER_HOSTS, type DesiredState } from './inventory.js';
 import { OPERATIONS, type PlannedOperation } from './operations.js';
 import { PIPELINE_FAULTS, PIPELINE_OPERATIONS } from './pipeline/steps.js';
 
 const MAX_DELAY_MS = 2000;
 
-const ALL_OPERATIONS = { ...OPERATIONS, ...PIPELINE_OPERATIONS };
+const ALL_OPERATIONS = { ...OPERATIONS, ...INCIDENTS, ...PIPELINE_OPERATIONS };
 const ALL_FAULTS = { ...FAULTS, ...PIPELINE_FAULTS };
 
 export type OperationName = keyof typeof ALL_OPERATIONS;
@@ -17,7 +18,7 @@ type AnyFaultName = keyof typeof ALL_FAULTS;
 export const namesOf = <T extends object>(table: T): readonly (keyof T & string)[] =>
   Object.keys(table).filter((name): name is keyof T & string => name in table);
 
-export const OPERATION_NAMES = namesOf(OPERATIONS);
+export const OPERATION_NAMES = namesOf({ ...OPERATIONS, ...INCIDENTS });
 export const FAULT_NAMES = namesOf(FAULTS);
 export const PIPELINE_OPERATION_NAMES = namesOf(PIPELINE_OPERATIONS);
 export const PIPELINE_FAULT_NAMES = namesOf(PIPELINE_FAULTS);
