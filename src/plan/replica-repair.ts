@@ -4,6 +4,7 @@ import type { ServiceDefinition } from '../model/component.js';
 import { replicaName, type ReplicaLocation, type ScannedReplica } from '../model/corruption.js';
 import type { PartitionState } from '../model/observed.js';
 import { actionHead, type Action, type Stage } from '../model/plan/action.js';
+import { partitionName } from '../model/plan/replicas.js';
 import { KAFKA_COMPONENT } from '../model/queries/instances.js';
 import { preferredElectionStage } from './preferred-election.js';
 
@@ -36,7 +37,9 @@ export function planReplicaRepair(repair: ReplicaRepair): readonly Stage[] {
     ...(isResumed ? [] : [{ ...setAside, after: [{ component: KAFKA_COMPONENT, hosts: [host] }] }]),
     stageOf('Copy the replica', {
       ...actionHead(host, KAFKA_COMPONENT, 'catch-up'),
-      summary: `wait until the replicas of broker ${broker} are in sync`,
+      summary: `wait until ${name} on broker ${broker} is in sync`,
+      // Another partition may be stuck at a corrupt leader of its own.
+      only: partitionName(replica),
       broker,
       failsIfStalled: true,
     }),

@@ -17,13 +17,13 @@ const STALL_MS = 600_000;
 export const replicaCatchUpExecutor = sequentialExecutor<'catch-up'>((action, { cluster }) => waitForCatchUp(action, cluster));
 
 async function waitForCatchUp(
-  { host, broker, failsIfStalled }: ActionOfKind<'catch-up'>,
+  { host, broker, failsIfStalled, only }: ActionOfKind<'catch-up'>,
   context: ClusterActionContext,
 ): Promise<ExecutorResult> {
   const { admin, resolved, live, sink, clock } = context;
   const progress = { mark: '', seen: '', since: clock.now(), isStalled: false };
   const poll = pendingOnError(async () => {
-    const { assigned, lagging } = replicasOf(broker, await admin.metadata());
+    const { assigned, lagging } = replicasOf(broker, await admin.metadata(), only);
     if (lagging.length === 0) {
       // Replica sizes are only informational, so a failure to read them must not prolong the wait.
       const sizes = (await readReplicaBytes(resolved, live).catch(() => undefined))?.get(host);
@@ -55,9 +55,15 @@ async function waitForCatchUp(
 }
 
 /** Partitions assigned to the broker, and those where it is not in the ISR. Skips leaderless ones: there is no source to copy. */
-function replicasOf(id: number, metadata: ClusterMetadata): { readonly assigned: readonly string[]; readonly lagging: readonly string[] } {
+function replicasOf(
+  id: number,
+  metadata: ClusterMetadata,
+  only?: string,
+): { readonly assigned: readonly string[]; readonly lagging: readonly string[] } {
   const registered = registeredBrokerIds(metadata);
-  const all = activePartitions(metadata).filter(({ replicas, isr }) => replicas.includes(id) && isr.some((other) => registered.has(other)));
+  const all = activePartitions(metadata)
+    .filter((partition) => only === undefined || partitionName(partition) === only)
+    .filter(({ replicas, isr }) => replicas.includes(id) && isr.some((other) => registered.has(other)));
   return { assigned: all.map(partitionName), lagging: all.filter(({ isr }) => !isr.includes(id)).map(partitionName) };
 }
 

@@ -64,11 +64,11 @@ function judgeCleaner(
   return crit(target, partition, `the log cleaner died${at}: ${why}; compaction has stopped`, fix);
 }
 
-function judgeUncleanable(host: string, { uncleanable, corrupt }: UncleanablePartitions): Finding {
+function judgeUncleanable(host: string, { uncleanable }: UncleanablePartitions): Finding {
   const target = `${host}/kafka`;
   const [first] = uncleanable;
-  if (first === undefined)
-    return ok(target, null, `the log cleaner has given up no partition${corrupt > 0 ? ' but those that kafka.corruption reports' : ''}`);
+  if (first === undefined) return ok(target, null, 'the log cleaner has given up no partition');
   const message = `the log cleaner has given up ${formatList(uncleanable.map(partitionName))}, which will grow without compaction`;
-  return crit(target, replicaName(first), message, copyAgainRemedy([host], first));
+  const finding = crit(target, replicaName(first), message, copyAgainRemedy([host], first));
+  return first.isKnownCorrupt ? { ...finding, causedBy: { id: 'kafka.corruption', target: partitionName(first) } } : finding;
 }

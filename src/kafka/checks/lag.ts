@@ -11,6 +11,7 @@ import { stallRemedy } from '../live/stalls/remedy.js';
 import { groupNameArgs } from '../live/consumer-groups.js';
 import { consumerGroupsSource } from '../live/sources.js';
 import { featureResourcesOf } from '../../model/feature-resources.js';
+import { partitionName } from '../../model/plan/replicas.js';
 import { groupBy, sumOf } from '../../util/collections.js';
 
 export const kafkaLag = check({
@@ -57,8 +58,13 @@ const mayHaveOffset = ({ committed, reason }: GroupPartitionOffsets): boolean =>
 const formatPartitions = (partitions: readonly GroupPartitionOffsets[]): string =>
   formatList(partitions.map(({ partition }) => String(partition)));
 
-const rootCauseOf = ({ cause }: StallVerdict): Pick<Finding, 'causedBy'> =>
-  cause.kind === 'transaction' && cause.reportedAs !== null ? { causedBy: { id: 'kafka.transactions', target: cause.reportedAs } } : {};
+function rootCauseOf({ cause }: StallVerdict, { stalls = [] }: ConsumerGroup, topic: string): Pick<Finding, 'causedBy'> {
+  if (cause.kind === 'transaction')
+    return cause.reportedAs === null ? {} : { causedBy: { id: 'kafka.transactions', target: cause.reportedAs } };
+  // A corrupt replica explains only a stall that is limited to its partition.
+  const [only, ...others] = stalls.filter((stall) => stall.topic === topic);
+  return only === undefined || others.length > 0 ? {} : { causedBy: { id: 'kafka.corruption', target: partitionName(only) } };
+}
 
 interface Subscription {
   readonly topic: string;
@@ -93,7 +99,10 @@ function judgeTopic(
   }
   if (stall?.status === 'warn') {
     const isLagKnown = partitions.length > 0 && partitions.every((partition) => lagOf(partition) !== null);
-    return { ...warn(target, isLagKnown ? total : null, stall.message, stallRemedy(group, stall.cause)), ...rootCauseOf(stall) };
+    return {
+      ...warn(target, isLagKnown ? total : null, stall.message, stallRemedy(group, stall.cause)),
+      ...rootCauseOf(stall, group, topic),
+    };
   }
   const unknownOffset = partitions.find(({ committed }) => committed === null);
   if (unknownOffset !== undefined)

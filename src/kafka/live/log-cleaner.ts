@@ -17,9 +17,8 @@ const DEADLINE_MS = 8000;
 
 /** The state of a cleaner that survives errors, and gives up the partition instead. */
 export interface UncleanablePartitions {
-  readonly uncleanable: readonly PartitionId[];
-  /** How many more there are whose corrupt offsets are known. */
-  readonly corrupt: number;
+  /** Those that kafka.corruption reports come last. */
+  readonly uncleanable: readonly (PartitionId & { readonly isKnownCorrupt: boolean })[];
 }
 
 /** Null for a broker that is not running under fams-ops, or is not ready yet. */
@@ -46,12 +45,13 @@ export const logCleanerSource = defineHostDataSource<LogCleanerStatus | Uncleana
 async function readUncleanablePartitions(host: HostName, context: EvidenceReadContext): Promise<UncleanablePartitions> {
   const log = await context.each(damageLogSource).get(host);
   if (log?.ok !== true) throw new Error(log?.reason ?? "the broker's log was not read");
-  if (log.value?.reports.length === 0) return { uncleanable: [], corrupt: 0 };
+  if (log.value?.reports.length === 0) return { uncleanable: [] };
   const { reports, partitions } = await context.once(corruptionSource);
   const givenUp = (reports.get(host) ?? []).filter(({ kind }) => kind === 'uncleanable' || kind === 'retrying');
   const corrupt = partitions.filter(({ replicas }) => replicas.some((replica) => replica.host === host && isCorrupt(replica)));
-  const uncleanable = givenUp.filter((report) => !corrupt.some(({ partition }) => partitionName(partition) === partitionName(report)));
-  return { uncleanable, corrupt: givenUp.length - uncleanable.length };
+  const names = new Set(corrupt.map(({ partition }) => partitionName(partition)));
+  const uncleanable = givenUp.map((report) => ({ ...report, isKnownCorrupt: names.has(partitionName(report)) }));
+  return { uncleanable: uncleanable.toSorted((a, b) => Number(a.isKnownCorrupt) - Number(b.isKnownCorrupt)) };
 }
 
 /** `pid` must belong to a ready broker, whose cleaner has started. Throws an AppError if the script fails on the host. */

@@ -110,8 +110,8 @@ interface CoreActionFields {
   readonly elect: unknown;
   /** Unregisters the permanently stopped node with this id. */
   readonly forget: { readonly node: number };
-  /** Waits until all replicas on this broker are in sync. */
-  readonly 'catch-up': { readonly broker: number; readonly failsIfStalled?: true };
+  /** Waits until all replicas on this broker are in sync, or `only` that of one `topic/partition`. */
+  readonly 'catch-up': { readonly broker: number; readonly failsIfStalled?: true; readonly only?: string };
   /** Restarts the broker without this replica, provided that one of `sources` leads while it is stopped. */
   readonly 'replica-set-aside': {
     readonly service: ServiceDefinition;

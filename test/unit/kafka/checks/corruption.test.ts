@@ -1,0 +1,66 @@
+// The findings of kafka.corruption, and of kafka.cleaner on Kafka 4.
+import { expect, it } from 'vitest';
+import { kafkaCleaner } from '../../../../src/kafka/checks/cleaner.js';
+import { kafkaCorruption } from '../../../../src/kafka/checks/corruption.js';
+import type { BrokerDamageLog } from '../../../../src/kafka/live/corruption/broker-log.js';
+import { corruptionSource, damageLogSource } from '../../../../src/kafka/live/corruption/sources.js';
+import { logCleanerSource, type UncleanablePartitions } from '../../../../src/kafka/live/log-cleaner.js';
+import { metadata } from '../../../../src/kafka/live/sources.js';
+import { buildCheckEvidence, clusterEvidenceEntry, perHostEvidenceEntry } from '../../../../src/model/checks/evidence.js';
+import { commandLine } from '../../../../src/model/checks/remedy.js';
+import { metadataOf } from '../../../../src/model/queries/topics.js';
+import { evaluateChecks } from '../../../../src/verify/judge.js';
+import { read } from '../../../support/fixtures/evidence.js';
+import { clusterFor } from '../../../support/fixtures/facts.js';
+
+const HOSTS = ['a', 'b'];
+const ID = { topic: 't', partition: 0 };
+const partition = { ...ID, leader: 0, replicas: [0, 1], isr: [0, 1], isCompacted: false };
+const resolved = clusterFor({ kafka: '4.4.0', hosts: HOSTS });
+
+/** `kept` and `uncleanable` are on host a. */
+interface Given extends Partial<UncleanablePartitions & Pick<BrokerDamageLog, 'kept'>> {
+  readonly states?: readonly ('intact' | 'corrupt' | 'down')[];
+  readonly committed?: number;
+}
+
+function problems({ states = [], committed = 10, kept = [], uncleanable = [] }: Given) {
+  const replicas = states.map((state, broker) => ({
+    broker,
+    host: HOSTS[broker] ?? '',
+    unreadable: state === 'corrupt' ? [{ from: 10, to: 20 }] : [],
+    failure: state === 'down' ? 'connection refused' : null,
+  }));
+  const position = { ...ID, committed, owner: null, committedAt: null, storage: null, reason: '', earliest: 0, latest: 99 };
+  const groups = [{ name: 'g', members: [], partitions: [position] }];
+  const each = <T>(onA: T) => new Map(HOSTS.map((host) => [host, read(host === 'a' ? onA : null)]));
+  const evidence = buildCheckEvidence([
+    clusterEvidenceEntry(metadata, read(metadataOf([], [{ name: 't', config: {}, partitions: [partition] }]))),
+    clusterEvidenceEntry(
+      corruptionSource,
+      read({ partitions: states.length === 0 ? [] : [{ partition, replicas }], reports: new Map(), groups }),
+    ),
+    perHostEvidenceEntry(damageLogSource, each({ reports: [], kept, position: null, isRecordStale: false })),
+    perHostEvidenceEntry(logCleanerSource, each({ uncleanable })),
+  ]);
+  return evaluateChecks([kafkaCorruption, kafkaCleaner], { evidence, ms: {} }, resolved)
+    .filter(({ status, causedBy }) => status !== 'ok' && causedBy === undefined)
+    .map(({ status, commands }) => [status, ...commands.map(commandLine)]);
+}
+
+const REPLACE = 'fams-ops replace a --replica t-0';
+const RESTORE = 'fams-ops restore DIR --topics t --as t-restored';
+
+it.each<[string, Given, readonly string[]]>([
+  ['one corrupt replica', { states: ['corrupt', 'intact'] }, ['crit', REPLACE]],
+  ['a suspect replica that is down', { states: ['down', 'intact'] }, ['unknown', 'fams-ops status']],
+  ['a corrupt replica while the other is down', { states: ['corrupt', 'down'] }, ['crit', 'fams-ops status']],
+  ['no intact replica', { states: ['corrupt', 'corrupt'] }, ['crit', 'fams-ops groups reset --topic t --partition 0 --to 20 g', RESTORE]],
+  ['damage that all groups have passed', { states: ['corrupt', 'corrupt'], committed: 20 }, ['warn', RESTORE]],
+  ['an unfinished repair', { kept: [{ ...ID, path: '/kept' }] }, ['warn', REPLACE]],
+  ['the kept replica of a deleted topic', { kept: [{ ...ID, topic: 'gone', path: '/kept' }] }, ['warn', 'rm -r /kept']],
+  ['an uncleanable partition', { uncleanable: [{ ...ID, isKnownCorrupt: false }] }, ['crit', REPLACE]],
+  ['a corrupt and uncleanable one', { states: ['corrupt', 'intact'], uncleanable: [{ ...ID, isKnownCorrupt: true }] }, ['crit', REPLACE]],
+])('gives one finding for %s', (_name, given, expected) => {
+  expect(problems(given)).toEqual([expected]);
+});
