@@ -357,7 +357,7 @@ export const RESULTS = {
     },
     notes: [
       '`topic` is the value of `--topic`, or null.',
-      '`status` is one of the [statuses of `verify`](verify.md#statuses). `state` is `keeps-up`, `slow`, `stalled`, `unclaimed`, `stopped`, `not-running`, `not-consuming`, `lost-records`, `beyond-end` or `unknown`.',
+      '`status` is one of the [statuses of `verify`](verify.md#statuses). `state` is `keeps-up`, `slow`, `stalled`, `unclaimed`, `stopped`, `not-running`, `not-consuming`, `lost-records`, `beyond-end` or `unknown`. A stalled group also has `stall`, with its `cause` (`consumer`, `rebalancing` or `transaction`) and the remedy in `fix`.',
       '`type` is `classic`, `consumer`, `streams` or `share` on Kafka 4, and null on Kafka 0.8.',
       '`members` is null for a group whose consumers do not register.',
       '`lag` is in records. It excludes partitions without a committed offset (`withoutOffset`, holding `recordsWithoutOffset` records) and partitions that could not be read (`partitionsUnread`, explained in `unreadReasons`).',

@@ -48,6 +48,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/full-disk': 240,
   'cluster/guarantees': 70,
   'cluster/hardened': 40,
+  'cluster/incidents-groups': 420,
   'cluster/incidents-logdirs': 300,
   'cluster/incidents-replica': 400,
   'cluster/incidents-moved': 700,
