@@ -10,7 +10,7 @@ import { listAllChangesFlag, allowRiskFlag, toRiskNames, nonDefaultInventoryPath
 export default class Replace extends BaseCommand<typeof Replace, DeployResult> {
   static override summary = 'Replace a lost host or a corrupt replica';
   static override description =
-    "Use this when a host and its disks are gone. Installs the software and configuration on the new host. Its broker keeps the old broker id and copies its replicas from the other brokers. Waits until all replicas are in sync. You are asked to confirm the fingerprint of the new host's SSH key. With --replica, the host stays: checks every replica of that partition, and restarts the broker to copy an intact one.";
+    "Use this when a host and its disks are gone. Installs the software and configuration on the new host. Its broker keeps the old broker id and copies its replicas from the other brokers. Waits until all replicas are in sync. You are asked to confirm the fingerprint of the new host's SSH key. On Kafka 4, it also refills or drops one failed disk of a broker that has several. With --replica, the host stays: checks every replica of that partition, and restarts the broker to copy an intact one.";
   static override examples = [
     example('192.168.1.3', 'Reuse the address of the lost host'),
     example('192.168.1.3 --with 192.168.1.9', 'Use a new address and update the inventory'),

@@ -25,6 +25,7 @@ import { isCompacted } from '../../model/queries/topics.js';
 import { isInternalName } from '../../plan/disks/protected-topics.js';
 import { groupBy, sumOf } from '../../util/collections.js';
 import { diskUsageSource, type DiskUsage } from '../disk-usage.js';
+import { rebalanceMakesRoom, withRebalanceRemedy } from './disk-balance.js';
 
 export const hostDisk = check({
   id: 'host.disk',
@@ -37,7 +38,8 @@ export const hostDisk = check({
     'check is critical before the disk is completely full. It warns below warnPercent or warnMegabytes (in MiB) of free space and is critical ' +
     'below critPercent. It is also critical if a file system that fams-ops or its services write to is mounted read-only, which Linux ' +
     'does after disk errors. The disk reserve counts as free until the disk is full. A finding says how much of the space Kafka takes.',
-  judge: ({ facts, usage }, { cluster }, placed) => {
+  judge: ({ facts, usage }, resolved, placed) => {
+    const { cluster } = resolved;
     const disks = groupBy(dataDisksOf({ placed }, facts), ({ host }) => host.name);
     const ranking = largestTopics([...usage.values()].flatMap((mounts) => [...mounts.values()]));
     return cluster.hosts.flatMap(({ name }) => {
@@ -51,7 +53,12 @@ export const hostDisk = check({
       return [
         ...readOnly.map(([mount, mountPaths]) => judgeReadOnly(name, mount, mountPaths)),
         ...unreadableDisks(host, paths('dataDirs')),
-        ...(disks.get(name) ?? []).map((disk) => judgeDisk(cluster, disk, usage.get(name)?.get(disk.mount), ranking)),
+        ...(disks.get(name) ?? []).map((disk, _, all) => {
+          const used = usage.get(name)?.get(disk.mount);
+          const finding = judgeDisk(cluster, disk, used, ranking);
+          const isUneven = finding.status !== 'ok' && rebalanceMakesRoom(disk, all, used, resolved);
+          return isUneven ? { ...finding, ...withRebalanceRemedy(disk, finding) } : finding;
+        }),
       ];
     });
   },

@@ -3,6 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { requireDroppedLogDirsEmpty } from '../../../../src/apply/executors/log-dir-cleanup.js';
 import { decideLogDirMoves } from '../../../../src/flows/reassign/log-dirs.js';
 import { findLostLogDirs, lostPartitions } from '../../../../src/flows/replace/lost-log-dirs.js';
+import { facts as factsSource } from '../../../../src/model/checks/check.js';
+import { buildCheckEvidence, perHostEvidenceEntry } from '../../../../src/model/checks/evidence.js';
 import type { DirFacts } from '../../../../src/model/facts.js';
 import type { KafkaAdmin } from '../../../../src/model/kafka-admin.js';
 import type { ClusterMetadata, PartitionState } from '../../../../src/model/observed.js';
@@ -11,10 +13,12 @@ import type { ObservedCluster, PlacedInstance } from '../../../../src/model/reso
 import { addedLogDirNotes } from '../../../../src/plan/log-dirs/retirement.js';
 import { checkInstanceDirs } from '../../../../src/plan/refusals/directories.js';
 import { resolveCluster } from '../../../../src/plan/resolve/resolve.js';
+import { hostDisk } from '../../../../src/verify/checks/disk.js';
+import { diskUsageSource } from '../../../../src/verify/disk-usage.js';
 import { LogDirBroker } from '../../../support/fakes/log-dir-broker.js';
 import { absent, changed, emptyDir, HOSTS, logDirs, outcome, record, textOf } from '../../../support/faults/moved-data.js';
-import { metadata } from '../../../support/fixtures/evidence.js';
-import { clusterFor, dirOf, provisioned } from '../../../support/fixtures/facts.js';
+import { metadata, read } from '../../../support/fixtures/evidence.js';
+import { clusterFor, dirOf, DISK, provisioned } from '../../../support/fixtures/facts.js';
 import { kraftCluster, kraftFacts, stagesFor, type KraftOptions } from '../../../support/fixtures/kraft-facts.js';
 
 const PACE = { maxBytes: 1e9, pauseAboveMs: null };
@@ -124,6 +128,23 @@ describe('replace', () => {
     const otherIsDown = withPartition({ eligibleLeaders: [0, 1] }, [2]);
     expect(() => lostPartitions(brokerOf(observe(['/1'], {}, true)), new Set(), otherIsDown)).toThrow('no other in-sync replica');
   });
+});
+
+it('points from a filling disk to rebalance only if that makes room', () => {
+  const firstStep = (otherFreeKb: number, topicKb: number): string | undefined => {
+    const on = (mount: string, freeKb: number): DirFacts => ({ ...own(), disk: { ...DISK, mount, sizeKb: 100e6, freeKb } });
+    const { resolved, facts } = observe(['/1', '/2'], { '/1': on('/1', 8e6), '/2': on('/2', otherFreeKb) });
+    const usage = new Map([['/1', { usedKb: 92e6, kafkaKb: topicKb, kafkaFiles: 1, kbByTopic: new Map([['t', topicKb]]) }]]);
+    const evidence = buildCheckEvidence([
+      perHostEvidenceEntry(factsSource, new Map([...facts].map(([name, host]) => [name, read(host)]))),
+      perHostEvidenceEntry(diskUsageSource, new Map([['a', read(usage)]])),
+    ]);
+    const findings = hostDisk.judge({ evidence, resolved, hosts: ['a'], placed: resolved.placed });
+    return findings.find(({ status }) => status === 'warn')?.commands[0]?.argv[1];
+  };
+  expect(firstStep(90e6, 90e6)).toBe('rebalance');
+  expect(firstStep(11e6, 90e6)).toBe('topics');
+  expect(firstStep(90e6, 1e6)).toBe('exec');
 });
 
 it('says that Kafka 0.8 cannot move replicas between log directories', async () => {
