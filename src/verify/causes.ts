@@ -5,6 +5,7 @@ import type { ComponentName } from '../model/cluster.js';
 import { instancesOf, KAFKA_COMPONENT, majorityOf, quorumComponent } from '../model/queries/instances.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { groupBy } from '../util/collections.js';
+import { hostConfig } from './checks/config.js';
 import { hostService } from './checks/service.js';
 import { hostSsh } from './checks/ssh.js';
 
@@ -37,6 +38,10 @@ const isProblem = ({ report: { status } }: JudgedReport): boolean => status !== 
 const isSymptom = ({ check, report }: JudgedReport): boolean =>
   report.status === 'unknown' || check.transient || check.failsInOutage || check.id === hostService.id;
 
+/** Such a remedy also ends the drift that comes with a new address or an expired certificate. */
+const runsProvision = (cause: CheckReport | undefined): boolean =>
+  cause?.commands.some(({ argv, conditional }) => argv[1] === 'provision' && !conditional) === true;
+
 /** The services that do not work, each with the finding that gives the deepest known reason. */
 class Outages {
   private readonly resolved: ResolvedCluster;
@@ -67,6 +72,7 @@ class Outages {
     const { target } = report;
     if (this.byService.has(target)) {
       const unreachable = this.unreachable.get(target.slice(0, target.lastIndexOf('/')));
+      if (check.id === hostConfig.id && runsProvision(this.byService.get(target))) return this.byService.get(target);
       if (unreachable !== undefined || !isSymptom(judged)) return unreachable;
       return this.byService.get(target) ?? this.causeOfLostDependency(judged);
     }

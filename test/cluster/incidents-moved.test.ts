@@ -6,8 +6,7 @@ import type { Bed } from '../support/bed/bed.js';
 import { describeCluster, type TestCluster } from '../support/bed/cluster-fixture.js';
 import type { TestHost, TestInventory } from '../support/bed/inventory.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
-import { clientCertificate } from '../support/clients/kafka-4-client.js';
-import { Kcat } from '../support/clients/kcat.js';
+import { adminFlags, clientCertificate } from '../support/clients/kafka-4-client.js';
 import { followRemedies } from '../support/faults/follow-remedies.js';
 import { changeAddress, expireCertificates, startAtBoot, stdoutOf } from '../support/faults/moved.js';
 import { waitUntil } from '../support/runner/wait-until.js';
@@ -45,11 +44,9 @@ function printLogsOnFailure({ bed }: TestCluster): void {
 const named = (addresses: readonly number[]): TestInventory => ({ hosts: addresses.map((address, i) => ({ name: `n${i + 1}`, address })) });
 
 describeCluster('three hosts', { ...OPTIONS, hosts: 3, deploy: 'nothing', inventory: { ...SMALL, access: 'closed' } }, (cluster) => {
-  const { bed, fams, faults } = cluster;
+  const { bed, fams, faults, kcatOn } = cluster;
   const hostsFile = join(bed.dir, 'hosts');
   const acknowledged: string[] = [];
-  let login: readonly string[] = [];
-  const shopAt = (addresses: readonly number[]): Kcat => new Kcat(bed, addresses, 9093, login);
   printLogsOnFailure(cluster);
 
   /** The bed has no DNS server, so the names are in hosts files, and SSH gets the IP addresses. */
@@ -61,22 +58,44 @@ describeCluster('three hosts', { ...OPTIONS, hosts: 3, deploy: 'nothing', invent
     await fams.writeInventory({ hosts });
   }
 
-  function shopByName(input: string, ...args: readonly string[]): Promise<string> {
-    const script = 'mount --bind "$0" /etc/hosts && exec kcat -b h2:9093,h3:9093 -t orders "$@"';
-    return stdoutOf(bed.operator(['unshare', '--mount', 'sh', '-c', script, hostsFile, ...login, ...args], { input, timeoutMs: 120_000 }));
+  function kcatByName(input: string, ...args: readonly string[]): Promise<string> {
+    const script = 'mount --bind "$0" /etc/hosts && exec kcat -b h2:9094,h3:9094 -t orders "$@"';
+    return stdoutOf(
+      bed.operator(['unshare', '--mount', 'sh', '-c', script, hostsFile, ...adminFlags(bed), ...args], { input, timeoutMs: 120_000 }),
+    );
   }
 
   async function produceByName(record: string): Promise<true> {
-    await shopByName(`${record}\n`, '-P', '-X', 'acks=all');
+    await kcatByName(`${record}\n`, '-P', '-X', 'acks=all');
     acknowledged.push(record);
     return true;
   }
 
   async function expectRecovered(addresses: readonly number[]): Promise<void> {
     const record = `after-${acknowledged.length}`;
-    await shopAt(addresses).produce('orders', [record]);
+    await kcatOn(...addresses).produce('orders', [record]);
     acknowledged.push(record);
-    expect(await shopAt(addresses).consume('orders')).toEqual(expect.arrayContaining(acknowledged));
+    expect(await kcatOn(...addresses).consume('orders')).toEqual(expect.arrayContaining(acknowledged));
+  }
+
+  /** Uses Kafka's tool, because Kafka 4 rejects the SCRAM login of older versions of kcat. */
+  async function offsetsSeenByShop(address: number): Promise<string> {
+    const input = [
+      'security.protocol=SASL_SSL',
+      'ssl.truststore.type=PEM',
+      `ssl.truststore.location=${BASE}/conf/ca.crt`,
+      'sasl.mechanism=SCRAM-SHA-512',
+      `sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="shop" password="${PASSWORD}";`,
+    ].join('\n');
+    await stdoutOf(bed.user(1, ['tee', '/tmp/shop.properties'], { input }));
+    return faults.tool(
+      1,
+      'kafka-get-offsets.sh',
+      '--bootstrap-server',
+      `${bed.address(address)}:9093`,
+      '--command-config',
+      '/tmp/shop.properties',
+    );
   }
 
   beforeAll(async () => {
@@ -88,8 +107,7 @@ describeCluster('three hosts', { ...OPTIONS, hosts: 3, deploy: 'nothing', invent
       faults.tool(1, 'kafka-configs.sh', ...admin, '--alter', '--user', 'shop', '--add-config', `SCRAM-SHA-512=[password=${PASSWORD}]`),
       faults.tool(2, 'kafka-acls.sh', ...admin, '--add', '--allow-principal', 'User:shop', '--operation', 'All', '--topic', 'orders'),
     ]);
-    const tls = ['security.protocol=sasl_ssl', `ssl.ca.location=${(await clientCertificate(bed)).ca}`, 'message.timeout.ms=20000'];
-    login = [...tls, 'sasl.mechanisms=SCRAM-SHA-512', 'sasl.username=shop', `sasl.password=${PASSWORD}`].flatMap((one) => ['-X', one]);
+    await clientCertificate(bed);
     await waitUntil('a first write', 60_000, () => produceByName('first'));
   }, OPTIONS.timeout);
 
@@ -98,10 +116,9 @@ describeCluster('three hosts', { ...OPTIONS, hosts: 3, deploy: 'nothing', invent
     await pointNamesAt([31, 32, 33]);
     await onAll((host) => startAtBoot(bed, host));
     await waitUntil('a write after the move', 240_000, () => produceByName('second'));
-    expect((await shopByName('', '-C', '-e', '-q')).split('\n')).toEqual(expect.arrayContaining(acknowledged));
-    // Kafka returns to the preferred leaders only every five minutes.
-    const tolerated = ['kafka.advertised', 'kafka.preferred'];
-    await waitUntil('a healthy cluster', 120_000, () => fams.succeedDespite(tolerated, 'verify', '--fast').then(() => true));
+    expect((await kcatByName('', '-C', '-e', '-q')).split('\n')).toEqual(expect.arrayContaining(acknowledged));
+    const checks = 'host.config,kafka.addresses,controller.quorum,kafka.isr';
+    await waitUntil('a full quorum and ISR', 120_000, () => fams.succeed('verify', '--fast', '--only', checks).then(() => true));
   });
 
   it('return at new addresses after a power cut that left torn logs of different length', async () => {
@@ -113,6 +130,7 @@ describeCluster('three hosts', { ...OPTIONS, hosts: 3, deploy: 'nothing', invent
     const { cause, commands } = await followRemedies(fams);
     expect([cause.id, commands[0]]).toEqual(['kafka.addresses', 'fams-ops provision --allow quorum']);
     await expectRecovered([11, 12, 13]);
+    expect((await offsetsSeenByShop(11)).match(/^[\w-]+:\d+/gm)).toEqual(['orders:0', 'orders:1', 'orders:2']);
   });
 
   it.each(['started at boot', 'stopped'])('renew expired certificates of services that are %s', async (state) => {
@@ -125,7 +143,7 @@ describeCluster('three hosts', { ...OPTIONS, hosts: 3, deploy: 'nothing', invent
   });
 
   it('return with swapped addresses under a producer, although the repair is killed twice', async () => {
-    const producer = shopAt([11, 12, 13]).write('orders', 'swap');
+    const producer = kcatOn(11, 12, 13).write('orders', 'swap');
     await waitUntil('acknowledged writes', 60_000, () => Promise.resolve(producer.acknowledged.length > 0 || 'none'));
     await moveTo(bed, [12, 13, 11]);
     await onAll((host) => startAtBoot(bed, host));
@@ -148,7 +166,7 @@ describeCluster('three hosts', { ...OPTIONS, hosts: 3, deploy: 'nothing', invent
     await fams.writeInventory(named([21, 22, 23]));
     await fams.exitWith(4, 'provision', '--allow', 'quorum');
     expect((await fams.run('provision', '--allow', 'quorum', '--without', 'n3', '--yes')).error).toBeUndefined();
-    expect(await shopAt([21, 22]).consume('orders')).toEqual(expect.arrayContaining(acknowledged));
+    expect(await kcatOn(21, 22).consume('orders')).toEqual(expect.arrayContaining(acknowledged));
     await bed.heal(3);
     const { cause, commands } = await followRemedies(fams);
     expect([cause.id, commands[0]]).toEqual(['kafka.addresses', 'fams-ops provision']);

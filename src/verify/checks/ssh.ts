@@ -17,7 +17,8 @@ export const hostSsh = check({
         host.connection === 'local'
           ? 'Check that /bin/sh works on this machine.'
           : remedy`Try ${reads('ssh -p', String(port), `${user}@${sshHost}`)}. Check that the host is up and that its host key has not changed.`;
-      if (reach.size === 0) return crit(host.name, null, 'cannot be reached, and neither can any other host', fix);
+      const movedHint = host.connection === 'local' ? '' : ' If the hosts have new addresses, put those in the inventory.';
+      if (reach.size === 0) return crit(host.name, null, 'cannot be reached, and neither can any other host', remedy`${fix}${movedHint}`);
       const replaceHint = remedy`If the host is permanently lost, replace it with ${conditional(destroys('fams-ops replace', host.name))}.`;
       return warn(host.name, null, 'cannot be reached', host.connection === 'local' ? fix : remedy`${fix} ${replaceHint}`);
     }),

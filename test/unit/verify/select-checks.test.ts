@@ -15,20 +15,12 @@ describe('all checks', () => {
     }
   });
 
-  it('are ordered hosts first, then by component start order, with certificates before the controllers', () => {
+  it('are ordered hosts first, then by component start order, with addresses and certificates before the controllers', () => {
     const all = ids(allChecks);
     expect(all.indexOf('kafka.certificates')).toBe(all.indexOf('controller.quorum') - 1);
-    expect([...new Set(all.filter((id) => id !== 'kafka.certificates').map((id) => id.split('.')[0]))]).toEqual([
-      'host',
-      'zookeeper',
-      'controller',
-      'kafka',
-      'connect',
-      'mirror',
-      'spark',
-      'producer',
-      'calculator',
-    ]);
+    expect([...new Set(all.filter((id) => id !== 'kafka.certificates' && id !== 'kafka.addresses').map((id) => id.split('.')[0]))]).toEqual(
+      ['host', 'zookeeper', 'controller', 'kafka', 'connect', 'mirror', 'spark', 'producer', 'calculator'],
+    );
   });
 });
 

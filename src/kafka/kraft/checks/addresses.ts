@@ -48,11 +48,20 @@ function judgeChange({ moved, isQuorumLost }: AddressChange, resolved: ResolvedC
     return report(crit, `but the cluster is still running at ${formatList(originals)}`, fix);
   }
   if (isQuorumLost) return report(crit, 'so the nodes cannot find the controllers', lostQuorumRemedy(resolved, hosts));
-  const fix =
-    moved.some(({ answeredBy }) => answeredBy === 'itself') && checkVoterEndpointsUnchanged(resolved).length > 0
-      ? remedy`The previous addresses still work. ${ops.plan} explains how to change them.`
-      : remedy`Run ${ops.provision} to update the configs and certificates.`;
-  return report(warn, 'which the nodes are not configured for', fix);
+  return report(warn, 'which the nodes are not configured for', rollingRemedy(moved, resolved));
+}
+
+function rollingRemedy(moved: AddressChange['moved'], resolved: ResolvedCluster): Remedy {
+  const isServing = moved.some(({ answeredBy }) => answeredBy === 'itself');
+  if (isServing && checkVoterEndpointsUnchanged(resolved).length > 0)
+    return remedy`The previous addresses still work. ${ops.plan} explains how to change them.`;
+  const listening = [...new Set(moved.filter(({ isListening }) => isListening).map(({ node }) => node.instance.host.name))];
+  if (listening.length === 0) return remedy`Run ${ops.provision} to update the configs and certificates.`;
+  // A rolling restart would wait for these nodes to answer at their new addresses.
+  const steps = remedy`Run ${restarts('fams-ops stop --limit', listening.join(','))}, then ${ops.provision}.`;
+  return isServing
+    ? remedy`These nodes still serve at their previous addresses, so move only one host at a time. ${conditional(steps)}`
+    : steps;
 }
 
 function lostQuorumRemedy(resolved: ResolvedCluster, hosts: FactsByHost): Remedy {

@@ -15,8 +15,10 @@ interface Limits {
   readonly critDays: number;
 }
 
+const CHECK_ID = 'kafka.certificates';
+
 export const kafkaCertificates = check({
-  id: 'kafka.certificates',
+  id: CHECK_ID,
   title: 'Certificates are valid and not about to expire',
   needs: { facts, certificates: nodeCertificatesSource },
   of: ['controller', 'kafka'],
@@ -53,6 +55,8 @@ function withExpiryAsRootCause(
     if (!expired.includes(finding)) return finding;
     if (!isDown) return asRootCause([finding.target], finding);
     const commands = finding.commands.map((step) => ({ ...step, conditional: false }));
+    const [first = finding] = expired;
+    if (finding !== first) return { ...finding, commands, causedBy: { id: CHECK_ID, target: first.target } };
     return asRootCause(resolved.placed.map(targetOf), { ...finding, commands });
   });
 }

@@ -38,7 +38,8 @@ const METADATA_LOG_RISK: Risk = {
   detail: 'Kafka cannot change the addresses of its voters without a leader, so fams-ops writes to the metadata log itself',
   lasting: true,
   remedy:
-    'If the hosts can hold their previous addresses as secondary ones, restore those in the inventory and change one host per run instead. ' +
+    'If the hosts can hold their previous addresses as secondary ones, that is not needed: restore them in the inventory and run "fams-ops start". ' +
+    'Then, for one host at a time, run "fams-ops stop --limit HOST", change its address, and provision. ' +
     'If the hosts are copies, make sure that the originals stay off.',
 };
 

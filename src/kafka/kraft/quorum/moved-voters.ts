@@ -26,7 +26,7 @@ export function checkVoterEndpointsUnchanged(resolved: ResolvedCluster): readonl
   return refusal('DATA_REFUSED', message, {
     todo: [
       'Restore the previous addresses and ports in the inventory.',
-      `To change them, move one ${voter} at a time and provision after each. Set a per-host port with "${voter}: { ports: { ${voter}: PORT } }".`,
+      `To change them, move one ${voter} at a time and provision after each. Before a host gets another IP address, run "fams-ops stop --limit HOST". Set a per-host port with "${voter}: { ports: { ${voter}: PORT } }".`,
       'If the hosts cannot keep their previous IP addresses, run "fams-ops stop", then "fams-ops provision --allow quorum". Keep a host that has lost its disk switched off, and skip it with --without.',
     ],
   });
