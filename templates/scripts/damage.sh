@@ -195,20 +195,31 @@ scan_epochs() {
   done
 }
 
+# has_transaction_log FILE...: true unless each FILE is missing or has lost its header.
+has_transaction_log() {
+  for log in "$@"; do
+    if [ -e "$log" ] && { [ ! -r "$log" ] || head -c 4 "$log" | grep -aq ZKLG; }; then return 0; fi
+  done
+  return 1
+}
+
 # scan_znodes EXIT_FILE: ZooKeeper skips a snapshot that does not end with the path "/". Without any other, it replays whatever logs were
 # not purged, and may serve a partial tree. It verifies the checksums itself, so its last exit counts until the directory changes.
 scan_znodes() {
   corruption='CRC check failed|invalid magic number|Not able to find valid snapshots|Failed to process transaction'
-  # shellcheck disable=SC3013 # dash, bash and busybox all support -nt
-  if [ "$1" -nt version-2 ] && grep -aqE "$corruption" "$1"; then
+  # A restored directory has its old modification time, but a new change time.
+  if grep -aqE "$corruption" "$1" && [ "$(stat -c %Y "$1")" -gt "$(stat -c %Z version-2)" ]; then
     report metadata version-2
     return
   fi
-  [ ! -s version-2/log.1 ] && [ ! -s version-2/log.100000001 ] || return 0
+  # The logs are complete if they start with the first zxid of a standalone server or an ensemble.
+  ! has_transaction_log version-2/log.1 version-2/log.100000001 || return 0
   # A new server has no log while it writes its first snapshot.
   set -- version-2/log.*
   [ -e "$1" ] || return 0
   for file in version-2/snapshot.*; do
+    # The first leader has no snapshot for a long time.
+    [ -e "$file" ] || has_transaction_log "$@" || report metadata "$1"
     [ -r "$file" ] && ending=$(tail -c 5 "$file" | od -An -tx1) || return 0
     case $ending in *'00 00 00 01 2f') return 0 ;; esac
   done

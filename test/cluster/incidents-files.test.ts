@@ -94,8 +94,6 @@ describeGenerations('damaged files', options, ({ bed, fams, kcat, generation }) 
     underWrites('metadata', async () => {
       await cutPower(bed, ...HOSTS);
       for (const host of [1, 2]) await damageFiles(bed, host, 'zeroed', [...metadataLog, 'zk_data/version-2/snapshot.*']);
-      // As if ZooKeeper had purged its first log.
-      for (const host of [1, 2]) await onHost(host, 'cd /home/fams/zk_data/version-2 && mv log.100000001 log.100000002');
       await fams.fail(5, 'RISK_REFUSED', 'provision');
       const { cause, commands } = await followRemedies(fams, { accept: /--allow quorum/ });
       expect([cause.id, commands[0]]).toEqual(['host.files', 'fams-ops provision --allow quorum']);

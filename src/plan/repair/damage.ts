@@ -12,7 +12,7 @@ interface FileProblem {
   readonly problem: string;
 }
 
-export type LocatedDamage = DamagedFile & FileProblem & { readonly dir: string };
+type LocatedDamage = DamagedFile & FileProblem & { readonly dir: string };
 
 export function identityTextOf(dir: string, host: HostFacts | undefined): string {
   const facts = host?.dirs[dir];

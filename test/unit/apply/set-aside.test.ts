@@ -1,6 +1,6 @@
 // Finding damaged files and setting them aside, on plain directories in every supported shell.
 // @module-tag linux
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { gatherFacts } from '../../../src/hosts/facts/gather.js';
@@ -147,6 +147,8 @@ describe.each(SHELLS)('%s', (shell) => {
 
   it.each<[Files, readonly string[]]>([
     [{ 'snapshot.c00000009': '' }, []],
+    [{ 'snapshot.b00000000': '', 'log.100000001': 'ZKLG' }, []],
+    [{ 'snapshot.b00000000': '', 'log.100000001': '\0' }, ['version-2/snapshot.b00000000']],
     [{ currentEpoch: '1' }, ['version-2/currentEpoch']],
     [{ acceptedEpoch: '\0\0' }, ['version-2/acceptedEpoch']],
     [{ 'snapshot.b00000000': 'ZKSN' }, ['version-2/snapshot.b00000000']],
@@ -156,6 +158,17 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(namesOf(await node.scan())).toEqual(expected);
     await node.repair(expected, 'metadata');
     expect(await node.scan()).toEqual([]);
+  });
+
+  it('believes a checksum error of ZooKeeper only until its directory is restored', async () => {
+    const node = nodeWith(shell, { 'version-2/log.1': 'ZKLG' });
+    const exit = join(node.service.base, 'run', 'kafka.exit');
+    mkdirSync(dirname(exit));
+    writeFileSync(exit, 'it exited with status 1 after 1 s: java.io.IOException: CRC check failed\n');
+    utimesSync(join(node.dir, 'version-2'), 0, 0);
+    expect(await node.scan()).toEqual([]);
+    utimesSync(exit, 0, new Date(Date.now() + 60_000));
+    expect(await node.scan()).toMatchObject([{ name: 'version-2', losesMetadata: true }]);
   });
 
   it('changes nothing under a running process, on the disk of another cluster, or on an unmounted disk', async () => {
