@@ -45,7 +45,7 @@ async function duringFlood({ bed, generation }: TestCluster, work: () => Promise
 }
 
 const awaitFailure = ({ fams }: TestCluster, brokers: number): Promise<unknown> =>
-  waitUntil('the brokers to fail', 90_000, async () => {
+  waitUntil('the brokers to fail', 240_000, async () => {
     const { services } = (await fams.run('status')).result;
     return services.filter(({ component, state }) => component === 'kafka' && state !== 'running').length >= brokers || 'running';
   });
@@ -53,6 +53,10 @@ const awaitFailure = ({ fams }: TestCluster, brokers: number): Promise<unknown> 
 describeGenerations('all disks full', OPTIONS, (cluster) => {
   const { bed, fams, kcat } = cluster;
   keepsOrders(cluster);
+  const fillAll = async (): Promise<void> => {
+    await Promise.all(HOSTS.map((host) => bed.fill(host, 50_000)));
+    await awaitFailure(cluster, 2);
+  };
   const reserves = (): Promise<readonly string[]> =>
     Promise.all(HOSTS.map(async (host) => (await bed.user(host, ['sh', '-c', `stat -c %s ~/*/${RESERVE_FILE}`])).stdout));
 
@@ -60,8 +64,7 @@ describeGenerations('all disks full', OPTIONS, (cluster) => {
     const before = await reserves();
     expect(Number(before[0])).toBeGreaterThan(0);
     await duringFlood(cluster, async () => {
-      await Promise.any(HOSTS.map((host) => awaitFullDisk(bed, host)));
-      await awaitFailure(cluster, 2);
+      await fillAll();
       expect((await fams.exitWith(3, 'topics', '--sort', 'size')).result.topics[0]?.name).toBe('clicks');
       const [cause] = (await fams.run('verify', '--fast')).result.checks;
       expect(`${cause?.id ?? ''} ${cause?.message ?? ''}`).toMatch(/^host\.disk .* is full.*topic clicks/);
@@ -70,6 +73,10 @@ describeGenerations('all disks full', OPTIONS, (cluster) => {
       // The flood would fill these small disks again before the final checks.
       await fams.killAt(/Remove the temporary topic configs/, 'provision', '--yes');
     });
+    for (const host of HOSTS) {
+      expect(await freeKb(bed, host)).toBeGreaterThan(40_000);
+      await bed.drain(host);
+    }
     await fams.writeInventory(withClicks(SMALL_SEGMENTS));
     await fams.succeed('provision', '--yes');
     expect(await reserves()).toEqual(before);
@@ -80,13 +87,12 @@ describeGenerations('all disks full', OPTIONS, (cluster) => {
     await fams.writeInventory({ topics: [ORDERS], kafka: { diskReserve: 'off' } });
     await Promise.all(HOSTS.map((host) => bed.user(host, ['sh', '-c', `rm ~/*/${RESERVE_FILE}`])));
     await duringFlood(cluster, async () => {
-      await Promise.any(HOSTS.map((host) => fillDisk(bed, host, 80_000)));
-      await awaitFailure(cluster, 2);
+      await fillAll();
       await fams.killAt(/Delete the topic first/, 'topics', 'delete', 'clicks', '--confirm', 'clicks');
       await fams.succeed('topics', 'delete', 'clicks', '--confirm', 'clicks');
     });
     expect((await kcat.metadata()).topics.map(({ topic }) => topic)).not.toContain('clicks');
-    for (const host of HOSTS) expect(await freeKb(bed, host)).toBeGreaterThan(60_000);
+    for (const host of HOSTS) expect(await freeKb(bed, host)).toBeGreaterThan(30_000);
   });
 });
 

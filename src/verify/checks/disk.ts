@@ -20,7 +20,7 @@ import { formatList } from '../../util/text.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { HostFacts } from '../../model/facts.js';
-import { dataDisksOf, DISK_LIMITS, diskLimitsOf, isFull, isLow, type DataDisk } from '../../model/queries/disks.js';
+import { dataDisksOf, DISK_LIMITS, diskLimitsOf, fullBelowKb, isFull, isLow, type DataDisk } from '../../model/queries/disks.js';
 import { isCompacted } from '../../model/queries/topics.js';
 import { isInternalName } from '../../plan/disks/protected-topics.js';
 import { groupBy, sumOf } from '../../util/collections.js';
@@ -111,7 +111,8 @@ function judgeDisk(cluster: Cluster, disk: DataDisk, usage: DiskUsage | undefine
   const state = `${disk.mount} (${disk.dirs[0].path}) ${isFull(disk) ? 'is full: it ' : ''}has ${free} free (${value}%)${reserve}`;
   const isCritical = isFull(disk) || freePercent < diskLimitsOf(cluster).critPercent;
   if (!isCritical && !isLow(cluster, disk)) return ok(host, value, state);
-  const topics = ranking.filter((topic) => usage?.kbByTopic.has(topic));
+  // A topic whose loss would free next to nothing is not offered.
+  const topics = ranking.filter((topic) => (usage?.kbByTopic.get(topic) ?? 0) > fullBelowKb(disk));
   const share = usage && (inodes < space ? shareOfInodes(disk, usage) : shareOfSpace(disk, usage, topics[0]));
   const ofKafka = topicRemedy(
     cluster,

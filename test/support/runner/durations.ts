@@ -38,6 +38,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/drain-and-rebalance': 80,
   'cluster/everyday-change': 90,
   'cluster/exec-rolling': 600,
+  'cluster/incidents-disks': 1200,
   'cluster/incidents-files': 600,
   'cluster/expired-certificates': 170,
   'cluster/failover': 280,

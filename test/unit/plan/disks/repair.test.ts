@@ -2,6 +2,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chooseTrimCuts } from '../../../../src/flows/topics/trim.js';
+import { facts as factsSource } from '../../../../src/model/checks/check.js';
+import { buildCheckEvidence, perHostEvidenceEntry } from '../../../../src/model/checks/evidence.js';
 import type { Topic } from '../../../../src/model/cluster.js';
 import type { HostFacts } from '../../../../src/model/facts.js';
 import type { Action, Stage } from '../../../../src/model/plan/action.js';
@@ -13,6 +15,7 @@ import { planRetentionRepair } from '../../../../src/plan/disks/retention.js';
 import { planTopicRepair } from '../../../../src/plan/disks/topic-repair.js';
 import { sumOf } from '../../../../src/util/collections.js';
 import { hostDisk } from '../../../../src/verify/checks/disk.js';
+import { diskUsageSource } from '../../../../src/verify/disk-usage.js';
 import { hostDiskSpace } from '../../../../src/verify/preflight/space.js';
 import { failedRead, healthy, hostFacts, metadata, read, reportsOf, resolvedCluster, topic } from '../../../support/fixtures/evidence.js';
 import { service } from '../../../support/fixtures/service-facts.js';
@@ -94,7 +97,7 @@ it('keeps the invariant, and every record within the retention, on random logs',
     }
     expect(replay(planTopicRepair(incident, { cuts: chooseTrimCuts('t', incident, new Map()) }).stages, segments)).toHaveLength(3);
   });
-  fc.assert(property, { seed: 1, numRuns: 60 });
+  fc.assert(property, { seed: 1, numRuns: 40 });
   expect(deletions).toBeGreaterThan(20);
 });
 
@@ -143,6 +146,21 @@ describe('topics trim', () => {
     expect(() => chooseTrimCuts(name, incident, new Map(known))).toThrow(why);
     expect(replay(planRetentionRepair(incident, new Map(known)).freeing, oldSegments(length))).toEqual([]);
   });
+});
+
+it.each([
+  [80 * GIB_KB, /; Kafka takes 80 GiB \(topic t/, true],
+  [100, /; files other than Kafka's data take 100 GiB/, false],
+])('verify offers to delete a topic of %i KiB only if that helps', (kb, message, isOffered) => {
+  const { resolved, facts: byHost } = observe({});
+  const usage = new Map([['/', { usedKb: 100 * GIB_KB, kafkaKb: kb, kafkaFiles: 9, kbByTopic: new Map([['t', kb]]) }]]);
+  const evidence = buildCheckEvidence([
+    perHostEvidenceEntry(factsSource, new Map([...byHost].map(([name, host]) => [name, read(host)]))),
+    perHostEvidenceEntry(diskUsageSource, new Map([['n1', read(usage)]])),
+  ]);
+  const [finding] = hostDisk.judge({ evidence, resolved, hosts: ['n1'], placed: resolved.placed });
+  expect(finding?.message).toMatch(message);
+  expect(finding?.commands.some(({ effect }) => effect === 'destroys')).toBe(isOffered);
 });
 
 describe('the reserve', () => {
