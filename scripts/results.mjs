@@ -515,7 +515,12 @@ export const RESULTS = {
     notes:
       '`path` is the path on the host; the local copy is under `OUTPUT/HOST`. `assumed` lists the ids that were assumed because no host was contacted.',
   },
-  rebalance: { example: REASSIGNMENT_RESULT, notesOnly: true, notes: 'As for `drain`.' },
+  rebalance: {
+    example: REASSIGNMENT_RESULT,
+    notesOnly: true,
+    notes:
+      'As for `drain`. If replicas move between log directories, `logDirMoves` lists them like `moves`, with their `broker` and with paths as `from` and `to`.',
+  },
   replace: { example: PROVISIONED, notesOnly: true, notes: 'As for `provision`.' },
 
   restore: {

@@ -80,14 +80,15 @@ function duplicatesOf(
   });
 }
 
-/** Null unless the id of every data directory is known. */
-function directoryIdsOf({ layout }: PlacedInstance, host: HostFacts | undefined): readonly string[] | null {
-  const ids = layout.dataDirs.flatMap(({ path }) => {
+/** Null unless the id of every data directory is known. A running node can use one that has left the inventory. */
+function directoryIdsOf({ layout, running }: PlacedInstance, host: HostFacts | undefined): readonly string[] | null {
+  const paths = running?.dataDirs ?? layout.dataDirs.map(({ path }) => path);
+  const ids = paths.flatMap((path) => {
     const file = host?.files[`${path}/${layout.membership?.format.markerFile ?? ''}`];
     const id = file?.kind === 'file' ? readProperties(file.text ?? '').get('directory.id') : undefined;
     return id?.length === DIRECTORY_ID_LENGTH ? [id] : [];
   });
-  return ids.length === layout.dataDirs.length ? ids : null;
+  return ids.length === paths.length ? ids : null;
 }
 
 const DIRECTORY_ID_LENGTH = 22;

@@ -3,6 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { requireDroppedLogDirsEmpty } from '../../../../src/apply/executors/log-dir-cleanup.js';
 import { decideLogDirMoves } from '../../../../src/flows/reassign/log-dirs.js';
 import { findLostLogDirs, lostPartitions } from '../../../../src/flows/replace/lost-log-dirs.js';
+import { kafkaLogDirs } from '../../../../src/kafka/kraft/checks/log-dirs.js';
+import { logDirs as logDirsSource } from '../../../../src/kafka/live/node-sources.js';
 import { facts as factsSource } from '../../../../src/model/checks/check.js';
 import { buildCheckEvidence, perHostEvidenceEntry } from '../../../../src/model/checks/evidence.js';
 import type { DirFacts } from '../../../../src/model/facts.js';
@@ -15,6 +17,8 @@ import { checkInstanceDirs } from '../../../../src/plan/refusals/directories.js'
 import { resolveCluster } from '../../../../src/plan/resolve/resolve.js';
 import { hostDisk } from '../../../../src/verify/checks/disk.js';
 import { diskUsageSource } from '../../../../src/verify/disk-usage.js';
+import { hostIdentity } from '../../../../src/verify/checks/identity.js';
+import { evaluateChecks } from '../../../../src/verify/judge.js';
 import { LogDirBroker } from '../../../support/fakes/log-dir-broker.js';
 import { absent, changed, emptyDir, HOSTS, logDirs, outcome, record, textOf } from '../../../support/faults/moved-data.js';
 import { metadata, read } from '../../../support/fixtures/evidence.js';
@@ -145,6 +149,18 @@ it('points from a filling disk to rebalance only if that makes room', () => {
   expect(firstStep(90e6, 90e6)).toBe('rebalance');
   expect(firstStep(11e6, 90e6)).toBe('topics');
   expect(firstStep(90e6, 1e6)).toBe('exec');
+});
+
+it('reports an unmounted disk as the cause of its offline directory', () => {
+  const { resolved, facts } = observe(['/1', '/2'], { '/2': emptyDir });
+  const offline = [{ path: '/2', error: 'KAFKA_STORAGE_ERROR' }];
+  const evidence = buildCheckEvidence([
+    perHostEvidenceEntry(factsSource, new Map([...facts].map(([name, host]) => [name, read(host)]))),
+    perHostEvidenceEntry(logDirsSource, new Map([...facts.keys()].map((name) => [name, read(name === 'a' ? offline : [])]))),
+  ]);
+  const problems = evaluateChecks([hostIdentity, kafkaLogDirs], { evidence, ms: {} }, resolved).filter(({ status }) => status !== 'ok');
+  expect(problems.map(({ causedBy }) => causedBy?.id)).toEqual([undefined, 'host.identity']);
+  expect(problems[0]?.fix).toContain('"fams-ops replace a"');
 });
 
 it('says that Kafka 0.8 cannot move replicas between log directories', async () => {

@@ -11,6 +11,8 @@ import { voterHealthProblem } from '../../../../../src/kafka/kraft/quorum/live/v
 import type { Quorum, QuorumNode } from '../../../../../src/kafka/kraft/admin/quorum.js';
 import { clusterEvidenceEntry, buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
 import { facts as factsSource } from '../../../../../src/model/checks/check.js';
+import type { FactsByHost } from '../../../../../src/model/facts.js';
+import { LOGS, logDirs } from '../../../../support/faults/moved-data.js';
 import { directoryIdOf, kraftCluster, kraftFacts } from '../../../../support/fixtures/kraft-facts.js';
 
 const HOSTS = ['10.0.0.1', '10.0.0.2', '10.0.0.4'];
@@ -29,8 +31,8 @@ const HEALTHY: Quorum = {
   endpoints: endpointsOf(HOSTS),
 };
 
-function findings(quorum: Quorum | null, peers: Partial<ControllerConnections> = {}): readonly string[] {
-  const { resolved } = kraftCluster({ hosts: HOSTS });
+function findings(quorum: Quorum | null, peers: Partial<ControllerConnections> = {}, deployed?: FactsByHost): readonly string[] {
+  const { resolved } = kraftCluster({ hosts: HOSTS }, deployed);
   const cluster = { ...resolved, trust: resolved.trust && { ...resolved.trust, replaced: [OLD] } };
   const evidence = buildCheckEvidence([
     perHostEvidenceEntry(factsSource, new Map([...kraftFacts(resolved)].map(([name, value]) => [name, { ok: true, value }]))),
@@ -64,6 +66,11 @@ describe('controller.replaced', () => {
       expect.stringMatching(/^crit: the host at 10\.0\.0\.3 is also running as controller 3003/),
       expect.stringMatching(/^crit: the host at 10\.0\.0\.3 is also running as kafka 2/),
     ]);
+  });
+
+  it('accepts a broker whose first log directory has left the inventory', () => {
+    const deployed = kraftFacts(kraftCluster({ hosts: HOSTS, ...logDirs(['/retiring', LOGS]) }).resolved);
+    expect(findings({ ...HEALTHY, observers: [node(0), node(1), old(2)] }, {}, deployed)).toEqual([expect.stringMatching(/^ok/)]);
   });
 
   it('warns of a replaced host that is rejected', () => {
