@@ -63,6 +63,6 @@ describe('a host with certificates from a previous CA', () => {
       .judge({ evidence, resolved: observed, hosts: HOSTS, placed })
       .filter(({ target }) => target !== 'cluster')
       .map(({ fix }) => fix);
-    expect([first, second]).toEqual(['Run "fams-ops provision".', 'Start it with "fams-ops start kafka --limit b".']);
+    expect([first, second]).toEqual(['Run "fams-ops provision".', 'Start them with "fams-ops start kafka --limit b,c".']);
   });
 });
