@@ -25,9 +25,6 @@ locate() {
     [ -f "$dir/meta.properties" ] || refuse "$dir has no meta.properties; its disk may not be mounted"
     grep -qxF "cluster.id=$cluster_id" "$dir/meta.properties" || refuse "$dir belongs to another cluster"
     grep -qxF "node.id=$broker_id" "$dir/meta.properties" || refuse "$dir belongs to another broker"
-    for future in "$dir/$replica".*-future; do
-      [ ! -d "$future" ] || refuse "$replica is being moved to $dir"
-    done
     [ ! -d "$dir/$replica" ] || home=$dir
   done
   [ -n "$home" ] || refuse "no log directory has $replica"
@@ -59,6 +56,16 @@ forget_cleaner_offset() {
   printf '0\n%s\n%s' "$count" "$entries" >"$checkpoint.tmp" && sync "$checkpoint.tmp" && mv -f "$checkpoint.tmp" "$checkpoint"
 }
 
+# A move to another log directory stops at the damage. Its partial copy must go too, or the broker would take it for the replica.
+set_future_aside() {
+  for dir; do
+    for future in "$dir/$replica".*-future; do
+      if [ ! -d "$future" ] || [ "${future%.*}" != "$dir/$replica" ]; then continue; fi
+      mkdir -p "$dir/$holder/$replica.bad" && mv "$future" "$dir/$holder/$replica.bad/" || return
+    done
+  done
+}
+
 case $verb in
   inspect)
     locate "$@"
@@ -74,7 +81,7 @@ case $verb in
     locate "$@"
     [ "$(cat "$approval")" = approve ] || rm -f "$home/.kafka_cleanshutdown" || exit 1
     kept=$home/$holder/$replica.bad
-    forget_cleaner_offset && mkdir -p "$kept" && mv "$home/$replica" "$kept/$(date +%s).$$"
+    set_future_aside "$@" && forget_cleaner_offset && mkdir -p "$kept" && mv "$home/$replica" "$kept/$(date +%s).$$"
     ;;
   discard)
     locate "$@"

@@ -44,7 +44,7 @@ const planReplacement =
     const live = { ...run.connections.live, signal: run.options.signal };
     const lostDirs = await findLostLogDirs(broker, filtered, run.dependencies.createAdmin(resolved, live));
     if (lostDirs.length > 0) {
-      const after = await planElectionsForLostDirs(broker, metadata.value, resolved, live);
+      const after = await planElectionsForLostDirs({ ...broker, lostDirs }, metadata.value, resolved, live);
       const placed = resolved.placed.map((one) => (one === broker ? { ...one, lostDirs } : one));
       const declared: ObservationWithReadCache = {
         ...filtered,

@@ -47,9 +47,37 @@ export async function planElectionsForLostDirs(
   const onDisk = await readReplicaBytesByLogDir({ ...broker, running: null }, live);
   const kept = new Set([...onDisk.values()].flatMap((replicas) => [...replicas.keys()]));
   const { id, host } = broker.instance;
-  const plan = await planUncleanElections([id], { metadata: lostPartitions(broker, kept, metadata), resolved, live, host: host.name });
+  const lost = lostPartitions(broker, kept, metadata);
+  requireNotEligibleAsLeader(broker, lost);
+  const plan = await planUncleanElections([id], { metadata: lost, resolved, live, host: host.name });
   const elections = plan.stages.flatMap(({ actions }) => actions).flatMap((action) => (action.kind === 'succeed' ? action.elections : []));
   return { ...plan, metadata: metadataAfterElections(metadata, plan.leaderless, elections) };
+}
+
+/**
+ * Below min.insync.replicas, a replica stays eligible as leader until its broker reports an unclean shutdown, which any new or failed
+ * directory in log.dirs causes. Otherwise the empty replica could be elected, and the others would truncate their logs.
+ * @throws AppError DATA_REFUSED
+ */
+export function requireNotEligibleAsLeader(broker: PlacedInstance, lost: ClusterMetadata): void {
+  const { id, host } = broker.instance;
+  if (inventoryDirsOf(broker).some((path) => broker.lostDirs?.includes(path) === true || !deployedDataDirs(broker).includes(path))) return;
+  const eligible = activePartitions(lost).filter(({ isr, minIsr = 1 }) => {
+    const others = isr.filter((other) => other !== id).length;
+    return others > 0 && others < minIsr;
+  });
+  if (eligible.length === 0) return;
+  const names = formatList(eligible.map(partitionName), 3);
+  throw new AppError(
+    'DATA_REFUSED',
+    `Too few replicas of ${names} are in sync, so an empty one on ${host.name} could become the leader. Nothing was changed.`,
+    {
+      where: { host: host.name },
+      todo: [
+        `Add a new directory on any working disk to the end of log.dirs of ${host.name}, then run the same command again. Kafka then elects its replicas only once they are in sync.`,
+      ],
+    },
+  );
 }
 
 /**

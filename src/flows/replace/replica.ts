@@ -19,6 +19,7 @@ import type { LiveCluster } from '../../model/live.js';
 import type { PartitionId } from '../../model/plan/replicas.js';
 import { brokerHosts, KAFKA_COMPONENT, placedInstancesOf, runningBrokerId } from '../../model/queries/instances.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
+import { withRetiringDirs } from '../../plan/log-dirs/retirement.js';
 import { checkDirsBeforeStart, checkInstanceDirs } from '../../plan/refusals/directories.js';
 import { planRestart } from '../../plan/services.js';
 import { resolveClusterFromInventory } from '../../run/assumed.js';
@@ -118,7 +119,7 @@ function replicaDecider(id: PartitionId, { host, planOnly }: ReplaceReplicaOptio
 function requireReplica(
   host: HostName,
   id: PartitionId,
-  { resolved, metadata }: ClusterObservation,
+  { resolved, facts, metadata }: ClusterObservation,
 ): { readonly broker: PlacedInstance; readonly partition: ExaminedPartition } {
   const name = replicaName(id);
   if (!metadata.ok)
@@ -137,7 +138,8 @@ function requireReplica(
         `Name one of ${formatList(brokerHosts(partition.replicas, resolved.placed))}. The command then says which replicas are corrupt.`,
       ],
     });
-  return { broker, partition };
+  // A directory cannot be emptied before its corrupt replica is replaced.
+  return { broker: withRetiringDirs(broker, facts, resolved), partition };
 }
 
 /** Lets `verify` report the damage for as long as it exists. */

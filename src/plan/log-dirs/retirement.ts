@@ -27,12 +27,24 @@ export const canReplaceLogDir = (broker: PlacedInstance, host: HostFacts, resolv
   canMoveReplicas(broker, resolved) &&
   inventoryDirsOf(broker).some((path) => deployedDataDirs(broker).includes(path) && isOwnLogDir(path, broker, host));
 
-/** The directories that have left the inventory, and that the running broker can empty into one that stays. */
+/**
+ * The directories that have left the inventory, and that the running broker can empty into those that stay. None while the inventory also
+ * has a new one, which may be a typo or another path to the same directory.
+ */
 export function retiringLogDirs(broker: PlacedInstance, host: HostFacts, resolved: ResolvedCluster): readonly string[] {
   const inUse = broker.running?.dataDirs ?? [];
   const dropped = inUse.filter((path) => !inventoryDirsOf(broker).includes(path));
-  if (dropped.length === inUse.length || !canMoveReplicas(broker, resolved)) return [];
+  if (inventoryDirsOf(broker).some((path) => !inUse.includes(path)) || !canMoveReplicas(broker, resolved)) return [];
   return dropped.filter((path) => isOwnLogDir(path, broker, host) && broker.lostDirs?.includes(path) !== true);
+}
+
+/** The broker as if the inventory still listed its retiring directories. */
+export function withRetiringDirs(broker: PlacedInstance, facts: FactsByHost, resolved: ResolvedCluster): PlacedInstance {
+  const { instance, layout, running } = broker;
+  const host = facts.get(instance.host.name);
+  const [first] = layout.dataDirs;
+  if (host === undefined || first === undefined || running === null || retiringLogDirs(broker, host, resolved).length === 0) return broker;
+  return { ...broker, layout: { ...layout, dataDirs: running.dataDirs.map((path) => ({ ...first, path })) } };
 }
 
 /**

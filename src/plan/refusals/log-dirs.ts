@@ -44,13 +44,15 @@ export function droppedLogDirAdvice(
         ]
       : [];
   const steps = '"fams-ops rebalance" and "fams-ops provision"';
-  if (dropped.length === deployed.length)
+  const added = inventoryDirsOf(placed).filter((path) => !deployed.includes(path));
+  const isMounted = dropped.every((path) => dirBelongsToInstance(subject, facts.dirs[path]));
+  if (dropped.length === deployed.length || (added.length > 0 && isMounted))
     return [
-      `To move it while the broker runs, first provision with log.dirs: ${[...deployed, ...inventoryDirsOf(placed)].join(',')}. ` +
+      `To move it while the broker runs, first provision with log.dirs: ${[...deployed, ...added].join(',')}. ` +
         `Then remove ${formatList(dropped)} from log.dirs, and run ${steps}.`,
     ];
   const ifFailed = `If the disk has failed, run "fams-ops replace ${facts.host}" to copy its replicas from the other brokers.`;
-  return dropped.every((path) => dirBelongsToInstance(subject, facts.dirs[path]))
+  return isMounted
     ? [`To empty the directory, run "fams-ops start kafka --limit ${facts.host}", then ${steps}.`, ifFailed]
     : ['If its disk is not mounted, mount it, then run the same command again.', ifFailed];
 }

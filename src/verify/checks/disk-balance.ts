@@ -1,9 +1,11 @@
 // The remedy of host.disk for a broker that has one disk filling while its others have room.
 import type { Remedy } from '../../model/check.js';
 import { conditional, ops, remedy } from '../../model/checks/check.js';
-import { diskLimitsOf, isFull, type DataDisk } from '../../model/queries/disks.js';
-import type { ResolvedCluster } from '../../model/resolved.js';
-import { canMoveReplicas } from '../../plan/log-dirs/retirement.js';
+import type { FactsByHost } from '../../model/facts.js';
+import { dataDisksOf, diskLimitsOf, isFull, type DataDisk } from '../../model/queries/disks.js';
+import { inventoryDirsOf, replicaEntriesIn } from '../../model/queries/log-dirs.js';
+import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
+import { canMoveReplicas, withRetiringDirs } from '../../plan/log-dirs/retirement.js';
 import { sum, sumOf } from '../../util/collections.js';
 import type { DiskUsage } from '../disk-usage.js';
 
@@ -31,3 +33,19 @@ export const withRebalanceRemedy = (disk: DataDisk, other: Remedy): Remedy =>
   isFull(disk)
     ? remedy`${other} Another disk of the broker has room: once it runs again, move replicas there with ${conditional(ops.rebalance)}.`
     : remedy`Another disk of the broker has room: run ${ops.rebalance} to move replicas there. If that is not enough: ${other}`;
+
+/** The disks that have left the inventory, but on which a broker still writes to replicas. */
+export function retiringDisksOf(placed: readonly PlacedInstance[], facts: FactsByHost, resolved: ResolvedCluster): readonly DataDisk[] {
+  return dataDisksOf({ placed: placed.map((one) => withRetiringDirs(one, facts, resolved)) }, facts).filter(({ host, dirs }) => {
+    const listed = placed.filter(({ instance }) => instance.host.name === host.name).flatMap(inventoryDirsOf);
+    return (
+      dirs.every(({ path }) => !listed.includes(path)) &&
+      dirs.some(({ path }) => replicaEntriesIn(facts.get(host.name)?.dirs[path]).length > 0)
+    );
+  });
+}
+
+export const retiringDiskRemedy = (disk: DataDisk): Remedy =>
+  isFull(disk)
+    ? remedy`A full directory cannot be emptied. Set log.dirs: ${inventoryDirsOf(disk.dirs[0].owner).join(',')} again, then run ${conditional(ops.provision)}.`
+    : remedy`Run ${ops.rebalance} to empty the directory, which is no longer in the inventory.`;

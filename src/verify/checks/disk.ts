@@ -25,7 +25,7 @@ import { isCompacted } from '../../model/queries/topics.js';
 import { isInternalName } from '../../plan/disks/protected-topics.js';
 import { groupBy, sumOf } from '../../util/collections.js';
 import { diskUsageSource, type DiskUsage } from '../disk-usage.js';
-import { rebalanceMakesRoom, withRebalanceRemedy } from './disk-balance.js';
+import { rebalanceMakesRoom, retiringDiskRemedy, retiringDisksOf, withRebalanceRemedy } from './disk-balance.js';
 
 export const hostDisk = check({
   id: 'host.disk',
@@ -41,6 +41,7 @@ export const hostDisk = check({
   judge: ({ facts, usage }, resolved, placed) => {
     const { cluster } = resolved;
     const disks = groupBy(dataDisksOf({ placed }, facts), ({ host }) => host.name);
+    const retiring = groupBy(retiringDisksOf(placed, facts, resolved), ({ host }) => host.name);
     const ranking = largestTopics([...usage.values()].flatMap((mounts) => [...mounts.values()]));
     return cluster.hosts.flatMap(({ name }) => {
       const host = facts.get(name);
@@ -58,6 +59,10 @@ export const hostDisk = check({
           const finding = judgeDisk(cluster, disk, used, ranking);
           const isUneven = finding.status !== 'ok' && rebalanceMakesRoom(disk, all, used, resolved);
           return isUneven ? { ...finding, ...withRebalanceRemedy(disk, finding) } : finding;
+        }),
+        ...(retiring.get(name) ?? []).map((disk) => {
+          const finding = judgeDisk(cluster, disk, undefined, []);
+          return finding.status === 'ok' ? finding : { ...finding, ...retiringDiskRemedy(disk) };
         }),
       ];
     });

@@ -4,6 +4,7 @@ import { parseReplicaName, replicaName, type ReplicaCondition } from '../../../m
 import type { LiveCluster } from '../../../model/live.js';
 import type { TopicPartitionOffset } from '../../../model/observed.js';
 import type { PartitionId } from '../../../model/plan/replicas.js';
+import { inventoryDirsOf } from '../../../model/queries/log-dirs.js';
 import type { PlacedInstance } from '../../../model/resolved.js';
 
 export const BROKER_LOG_MS = 30_000;
@@ -69,9 +70,9 @@ const recordPathOf = ({ layout }: PlacedInstance): string => `${layout.service.b
 
 /** @throws AppError if the script fails */
 export async function readDamageLog(broker: PlacedInstance, live: LiveCluster): Promise<BrokerDamageLog> {
-  const { instance, layout } = broker;
+  const { instance, layout, running } = broker;
   const session = live.session(instance.host.name);
-  const args = ['read', recordPathOf(broker), layout.service.logs[0] ?? '', ...layout.dataDirs.map(({ path }) => path)];
+  const args = ['read', recordPathOf(broker), layout.service.logs[0] ?? '', ...(running?.dataDirs ?? inventoryDirsOf(broker))];
   const options = { deadlineMs: BROKER_LOG_MS, signal: live.signal, maxOutput: MAX_OUTPUT_BYTES };
   const outcome = await session.run(loadRemoteScript('corruption-log'), args, options);
   return parseDamageLog(requireScriptSuccess(session, outcome, "search the broker's log").stdout);

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { requireDroppedLogDirsEmpty } from '../../../../src/apply/executors/log-dir-cleanup.js';
 import { decideLogDirMoves } from '../../../../src/flows/reassign/log-dirs.js';
-import { findLostLogDirs, lostPartitions } from '../../../../src/flows/replace/lost-log-dirs.js';
+import { findLostLogDirs, lostPartitions, requireNotEligibleAsLeader } from '../../../../src/flows/replace/lost-log-dirs.js';
 import { kafkaLogDirs } from '../../../../src/kafka/kraft/checks/log-dirs.js';
 import { logDirs as logDirsSource } from '../../../../src/kafka/live/node-sources.js';
 import { facts as factsSource } from '../../../../src/model/checks/check.js';
@@ -12,7 +12,7 @@ import type { KafkaAdmin } from '../../../../src/model/kafka-admin.js';
 import type { ClusterMetadata, PartitionState } from '../../../../src/model/observed.js';
 import { placedInstancesOf } from '../../../../src/model/queries/instances.js';
 import type { ObservedCluster, PlacedInstance } from '../../../../src/model/resolved.js';
-import { addedLogDirNotes } from '../../../../src/plan/log-dirs/retirement.js';
+import { addedLogDirNotes, withRetiringDirs } from '../../../../src/plan/log-dirs/retirement.js';
 import { checkInstanceDirs } from '../../../../src/plan/refusals/directories.js';
 import { resolveCluster } from '../../../../src/plan/resolve/resolve.js';
 import { hostDisk } from '../../../../src/verify/checks/disk.js';
@@ -90,6 +90,33 @@ describe('a directory that has left the inventory', () => {
     expect(decision).toMatchObject({ stages: [], refusals: [{ code: 'DATA_REFUSED' }] });
   });
 
+  it('is not emptied for a typo', async () => {
+    const observed = observe(['/1', '/3']);
+    expect(refusalOf(observed)).toMatch(/set log\.dirs: \/1,\/2\.[^]*first provision with log\.dirs: \/1,\/2,\/3\./);
+    expect((await decideLogDirMoves(observed, brokerWithReplicaIn('/2'), PACE)).stages).toEqual([]);
+  });
+
+  it.each(['/1', '/2'])('does not prevent the repair of a replica if only %s stays', (path) => {
+    const observed = observe([path]);
+    const { resolved, facts } = observed;
+    expect(checkInstanceDirs(resolved, facts, [withRetiringDirs(brokerOf(observed), facts, resolved)])).toEqual([]);
+  });
+
+  it('has its free space checked until it is empty', () => {
+    const remedies = (freeKb: number, entry: string): readonly string[] => {
+      const { resolved, facts } = observe(['/1'], { '/2': { ...own(entry), disk: { ...DISK, mount: '/2', sizeKb: 100e6, freeKb } } });
+      const evidence = buildCheckEvidence([
+        perHostEvidenceEntry(factsSource, new Map([...facts].map(([name, host]) => [name, read(host)]))),
+        perHostEvidenceEntry(diskUsageSource, new Map([['a', read(new Map())]])),
+      ]);
+      const findings = hostDisk.judge({ evidence, resolved, hosts: ['a'], placed: resolved.placed });
+      return findings.filter(({ status }) => status === 'crit').map(({ fix }) => fix);
+    };
+    expect(remedies(2e6, 't-1')).toEqual([expect.stringContaining('"fams-ops rebalance"')]);
+    expect(remedies(0, 't-1')).toEqual([expect.stringContaining('Set log.dirs: /1,/2 again')]);
+    expect(remedies(2e6, 't-1.0a1b-delete')).toEqual([]);
+  });
+
   it('needs a directory that the broker already uses', () => {
     expect(refusalOf(observe(['/3']))).toContain('first provision with log.dirs: /1,/2,/3.');
   });
@@ -121,6 +148,15 @@ describe('replace', () => {
       findLostLogDirs(brokerOf(observed), observed, { logDirs: () => Promise.resolve([{ path: '/2', error }]) });
     expect(await lostWith(null)).toEqual([]);
     expect(await lostWith('KAFKA_STORAGE_ERROR')).toEqual(['/2']);
+  });
+
+  it('starts no empty replica that Kafka still counts as complete', () => {
+    const replaceWith = (dirs: readonly string[], isr: readonly number[]) => (): void =>
+      requireNotEligibleAsLeader({ ...brokerOf(observe(dirs)), lostDirs: ['/2'] }, withPartition({ isr, minIsr: 2 }, [0, 1, 2]));
+    expect(replaceWith(['/1'], [1])).toThrow('could become the leader');
+    expect(replaceWith(['/1'], [1, 2])).not.toThrow();
+    expect(replaceWith(['/1', '/2'], [1])).not.toThrow();
+    expect(replaceWith(['/1', '/3'], [1])).not.toThrow();
   });
 
   it('refuses while the missing disk may have the only good replica', () => {

@@ -101,6 +101,18 @@ describe.each(SHELLS)('in %s', (shell) => {
       expect(readdirSync(at('data'))).toEqual(['.kafka_cleanshutdown', 'cleaner-offset-checkpoint', 'meta.properties', 'orders-0']);
     });
 
+    it('also sets aside the partial copy of a move that is stuck at the damage', () => {
+      put('second/meta.properties', 'cluster.id=ours\nnode.id=1\n');
+      put('second/orders-0.abc-future/0.log', '');
+      put('second/orders-0.eu-1.abc-future/0.log', '');
+      const onBoth = (verb: string) => run('replica', verb, host.home, 'orders-0', 'ours', '1', 'id', at('data'), at('second'));
+      expect(onBoth('set-aside').status).toBe(0);
+      expect(existsSync(at('second/orders-0.abc-future'))).toBe(false);
+      mkdirSync(at('data/orders-0'));
+      expect(onBoth('discard').status).toBe(0);
+      expect(readdirSync(at('second'))).toEqual(['meta.properties', 'orders-0.eu-1.abc-future']);
+    });
+
     it('can make the shutdown count as unclean', () => {
       replica('approve-unclean');
       expect([replica('set-aside').status, existsSync(at('data/.kafka_cleanshutdown'))]).toEqual([0, false]);
@@ -116,7 +128,6 @@ describe.each(SHELLS)('in %s', (shell) => {
       ['another cluster', () => put('data/meta.properties', 'cluster.id=theirs\nnode.id=1\n')],
       ['another broker', () => put('data/meta.properties', 'cluster.id=ours\nnode.id=11\n')],
       ['another topic', () => put('data/orders-0/partition.metadata', 'topic_id: other')],
-      ['being moved', () => put('data/orders-0.abc-future/0.log', '')],
       ['the broker is running', markAsRunning],
       ['no intact leader', () => renameSync(at('run/maintenance/approval'), at('run/maintenance/cancel'))],
     ])('moves nothing: %s', (reason, arrange) => {
