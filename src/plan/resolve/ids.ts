@@ -6,6 +6,7 @@ import type { ComponentSpec, Instance } from '../../model/component.js';
 import type { FactsByHost, DataDirIdentity } from '../../model/facts.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { parseJsonObject } from '../../util/json.js';
+import { damagedIdentityAdvice } from './damaged-identity.js';
 
 export type AssignedNodeId = Pick<Instance, 'id' | 'idSource'>;
 
@@ -67,12 +68,15 @@ const freeId = (taken: ReadonlySet<number>, preferred: number): number => (taken
 /** Reads a component's identity records by host, and refuses those that are unreadable or inconsistent. */
 export function readNodeIdentities(
   resolved: ResolvedCluster,
-  { name, title }: ComponentSpec,
+  spec: ComponentSpec,
   facts: FactsByHost,
 ): { records: NodeIdentitiesByHost; refusals: readonly AppError[] } {
+  const { name, title } = spec;
   const records = new Map<HostName, DataDirIdentity>();
-  const refusals = placedInstancesOf(resolved, name).flatMap(({ instance: { host }, layout }) =>
-    layout.dataDirs.flatMap(({ path }) => {
+  const refusals = placedInstancesOf(resolved, name).flatMap((node) =>
+    node.layout.dataDirs.flatMap((dataDir) => {
+      const { host } = node.instance;
+      const { path } = dataDir;
       const dir = facts.get(host.name)?.dirs[path];
       if (dir?.kind !== 'dir' || dir.identity === null) return [];
       const record = parseIdentityRecord(dir.identity);
@@ -89,7 +93,10 @@ export function readNodeIdentities(
       if (problem === null) return [];
       return refusal('IDENTITY_REFUSED', `Cannot use data directory ${path} on ${host.name}: ${problem}.`, {
         where: { host: host.name, file: `${path}/fams-ops.json` },
-        todo: ['Set a different directory in the inventory, or reattach the correct disk to the host.'],
+        todo: [
+          ...damagedIdentityAdvice(node, spec, dataDir, facts),
+          'Set a different directory in the inventory, or reattach the correct disk to the host.',
+        ],
       });
     }),
   );
