@@ -19,7 +19,7 @@ export type GateContext = Pick<ApplyContext, 'runtimeOf' | 'serviceFailure' | 'c
 
 /** @throws AppError GATE_TIMEOUT, or SERVICE_FAILED with the cause if a service keeps exiting */
 export async function waitForReadinessGate(ref: ReadinessGateRef, context: GateContext): Promise<void> {
-  const gate = context.runtimeOf(ref.component).ready(context.resolved, ref.hosts);
+  const gate = context.runtimeOf(ref.component).ready(context.resolved, ref.hosts, ref.truncating);
   const began = context.clock.now();
   let lastCheck = began;
   await waitUntil({

@@ -37,6 +37,8 @@ interface KafkaCapabilities {
   readonly directoryIds: boolean;
   /** Followers serve consumers (KIP-392), so each replica can be checked for corruption. */
   readonly followerFetching: boolean;
+  /** A follower truncates its log by leader epoch (KIP-101), and not to its checkpointed high watermark. */
+  readonly epochTruncation: boolean;
   /** A running broker can move a replica to another of its log directories (KIP-113). */
   readonly logDirMoves: boolean;
   /** SASL/SCRAM users, with their ACLs and quotas. */

@@ -9,7 +9,7 @@ import type { Risk } from './plan/action.js';
 export interface ComponentRuntime {
   readonly name: ComponentName;
   /** Returns the readiness condition for the instances on `hosts`. It ignores instances on other hosts that are known to be down. */
-  ready(resolved: ResolvedCluster, hosts: readonly string[]): ReadinessGate;
+  ready(resolved: ResolvedCluster, hosts: readonly string[], truncating?: HostName): ReadinessGate;
   /** Why clients cannot use the instance that has just started on this host and is ready; null if they can. */
   readonly clientProblem?: (host: HostName, resolved: ResolvedCluster, live: LiveCluster) => Promise<string | null>;
   /**

@@ -38,9 +38,9 @@ export function applyHostLimit(
   const chosen = (action: Action, { ignoresLimit }: Stage): boolean => ignoresLimit === true || limit.includes(action.host);
   const skipped = stages.flatMap((stage) => stage.actions.filter((action) => !chosen(action, stage)));
   const notStarted = new Set(skipped.filter(({ kind }) => kind === 'service-start').map(({ host, component }) => `${host}/${component}`));
-  const awaited = ({ component, hosts }: ReadinessGateRef): ReadinessGateRef => ({
-    component,
-    hosts: hosts.filter((host) => !notStarted.has(`${host}/${component}`)),
+  const awaited = (gate: ReadinessGateRef): ReadinessGateRef => ({
+    ...gate,
+    hosts: gate.hosts.filter((host) => !notStarted.has(`${host}/${gate.component}`)),
   });
   return {
     stages: stages

@@ -59,6 +59,16 @@ is_checkpoint() {
     [ "$(printf %s "$text" | head -n 2 | tr '\n' ' ')" = "0 $(($(printf %s "$text" | wc -l) - 2)) " ]
 }
 
+# A Kafka 0.8 follower without high watermarks deletes all of its records. The file is rightly empty until the directory has a replica.
+scan_watermarks() {
+  [ ! -e meta.properties ] && [ ! -s replication-offset-checkpoint ] || return 0
+  for file in ./*-*[0-9]/*.log; do
+    [ -s "$file" ] && [ ! -e "${file%/*}/partition.metadata" ] || continue
+    report file replication-offset-checkpoint
+    break
+  done
+}
+
 topic_id_line='^topic_id: [A-Za-z0-9_-]{22}$'
 
 scan_topic_ids() {
@@ -246,6 +256,8 @@ scan_damage() {
   scan_metadata_log
   in_batches scan_checkpoints ./*/leader-epoch-checkpoint
   in_batches scan_topic_ids ./*/partition.metadata
+  [ "$depth" = stopped ] || return 0
+  scan_watermarks
   # shellcheck disable=SC2046
-  [ "$depth" != stopped ] || in_batches scan_indexes $(trusted_indexes)
+  in_batches scan_indexes $(trusted_indexes)
 } 2>/dev/null

@@ -65,6 +65,7 @@ export const kafka4: KafkaGeneration = {
     chroot: false,
     directoryIds: true,
     followerFetching: true,
+    epochTruncation: true,
     logDirMoves: true,
   },
   config: kraftConfigRules,

@@ -38,7 +38,7 @@ import { kafkaTopics } from '../checks/topics.js';
 import { kafkaVersion } from '../checks/version.js';
 import { kafkaGenerationOf } from '../generations.js';
 import { assessBrokerStopRisks } from './stop-risks.js';
-import { assessBrokerReadiness, leaderlessPartitions, type BrokerMetadataReply } from './readiness.js';
+import { assessBrokerReadiness, assessTruncation, leaderlessPartitions, type BrokerMetadataReply } from './readiness.js';
 
 /** After a crash, a broker recovers its unflushed segments before it registers, which can take minutes. */
 const READY_TIMEOUT_MS = 180_000;
@@ -75,7 +75,8 @@ export const createBrokerRuntime = (
   checksAfter: Readonly<Record<string, readonly Check[]>> = {},
 ): ComponentRuntime => ({
   name: KAFKA_COMPONENT,
-  ready: (resolved, hosts) => readinessGate(createAdmin, resolved, hosts),
+  ready: (resolved, hosts, truncating) =>
+    truncating === undefined ? readinessGate(createAdmin, resolved, hosts) : truncationGate(createAdmin, resolved, hosts, truncating),
   stopRisks: async (instance, resolved, live, leaving, reassigned = [], ignored = []) => {
     const metadata = await tryMetadata(createAdmin(resolved, live, REQUEST_TIMEOUT_MS));
     if (typeof metadata === 'string') {
@@ -128,6 +129,25 @@ function readinessGate(createAdmin: KafkaAdminFactory, resolved: ResolvedCluster
       availableSince = available ? (availableSince ?? elapsedMs) : null;
       const graceExpired = availableSince !== null && elapsedMs - availableSince > ISR_GRACE_MS;
       return { done: available && inSync, giveUp: graceExpired, left, detail };
+    },
+  };
+}
+
+function truncationGate(
+  createAdmin: KafkaAdminFactory,
+  resolved: ResolvedCluster,
+  hosts: readonly string[],
+  truncating: string,
+): ReadinessGate {
+  const idsOn = (names: readonly string[]): readonly number[] =>
+    brokersOf(resolved).flatMap(({ instance }) => (names.includes(instance.host.name) ? [instance.id] : []));
+  return {
+    waitsFor: `the stopped brokers to leave the ISRs before ${truncating} starts without its high watermarks`,
+    deadlineMs: READY_TIMEOUT_MS,
+    poll: async (live) => {
+      const metadata = await tryMetadata(createAdmin(resolved, live, REQUEST_TIMEOUT_MS));
+      if (typeof metadata === 'string') return { done: false, detail: `could not read the cluster metadata (${metadata})` };
+      return assessTruncation(idsOn([truncating]), idsOn(hosts), metadata);
     },
   };
 }

@@ -1,4 +1,5 @@
 // Broker readiness: registered at the inventory address, aware of the other brokers, and back in every ISR.
+import type { GatePollResult } from '../../model/live.js';
 import type { BrokerMetadata, RegisteredBroker, ClusterMetadata } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { pluralize, formatList } from '../../util/text.js';
@@ -41,6 +42,23 @@ export function assessBrokerReadiness(replies: readonly BrokerMetadataReply[], m
   ];
   const detail = `brokers ${formatList(ids.map(String))} registered and responding, ${pending.join('; ') || 'all replicas in sync'}`;
   return { available: true, inSync: pending.length === 0, left: 0, detail };
+}
+
+/**
+ * A Kafka 0.8 follower truncates to its high watermark, so one that has lost it must not start as an in-sync follower: it could be elected
+ * without its records. Nor may another stopped broker hold back the leader's high watermark, which is all that it must reach to rejoin.
+ * An ISR without a running member is safe: the broker either leads with its whole log, or has no leader to follow.
+ */
+export function assessTruncation(truncating: readonly number[], started: readonly number[], metadata: ClusterMetadata): GatePollResult {
+  const registered = registeredBrokerIds(metadata);
+  const absent = started.filter((id) => !registered.has(id));
+  if (absent.length > 0) return { done: false, detail: `not registered yet: ${formatList(absent.map(String))}` };
+  const isRunning = (id: number): boolean => registered.has(id) && !truncating.includes(id);
+  const stale = activePartitions(metadata)
+    .filter(({ replicas, isr }) => replicas.some((id) => truncating.includes(id)) && isr.some(isRunning) && !isr.every(isRunning))
+    .map(partitionName);
+  if (stale.length === 0) return { done: true, detail: 'no stopped broker is an in-sync follower' };
+  return { done: false, left: stale.length, detail: `a stopped broker is still in the ISR of ${formatList(stale, 3)}` };
 }
 
 function describeUnregistered(missing: readonly BrokerMetadataReply[], { brokers }: ClusterMetadata): string {

@@ -64,6 +64,7 @@ export const kafka08: KafkaGeneration = {
     chroot: true,
     directoryIds: false,
     followerFetching: false,
+    epochTruncation: false,
     logDirMoves: false,
   },
   config: kafka08ConfigRules,

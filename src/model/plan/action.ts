@@ -222,6 +222,8 @@ export interface Stage {
 export interface ReadinessGateRef {
   readonly component: ComponentName;
   readonly hosts: readonly HostName[];
+  /** Waits instead until the stopped broker on this host can truncate its logs safely, with those on `hosts` registered. */
+  readonly truncating?: HostName;
 }
 
 export interface Plan {

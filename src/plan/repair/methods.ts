@@ -3,7 +3,7 @@
 // Invariant: a quorum member gives up its copy of the metadata only if another member has an intact one, and the members that have given
 // theirs up never form a majority. Unless the user accepts the risk `quorum`, the others first have a quorum without it.
 import { refusal, type AppError } from '../../errors/app-error.js';
-import { findDamagedKraftFiles, type RepairMethod } from '../../kafka/index.js';
+import { findDamagedKraftFiles, kafkaGenerationOf, type RepairMethod } from '../../kafka/index.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { FactsByHost, HostFacts } from '../../model/facts.js';
 import { instanceHoldsData, instancesOf, majorityOf, placedInstancesOf, quorumComponent } from '../../model/queries/instances.js';
@@ -15,6 +15,8 @@ export interface NodeRepair {
   /** Null if no other member has the metadata, so that the node must be left as it is. */
   readonly method: RepairMethod | null;
   readonly losesMetadata: boolean;
+  /** Whether the broker has lost its high watermarks, and drops acknowledged records when it becomes a follower. */
+  readonly truncates: boolean;
   /** Whether the node still works, so that it is stopped only as in a rolling restart. */
   readonly isServing: boolean;
 }
@@ -48,10 +50,12 @@ export function chooseRepairs(resolved: ResolvedCluster, component: ComponentNam
     if (lost.includes(node) && lost.indexOf(node) >= missingVotes) return 'rejoin';
     return size === 1 ? 'recover' : 'recover-unproven';
   };
+  const { epochTruncation } = kafkaGenerationOf(resolved.cluster.software.kafka.version).supports;
   return damaged.map((node) => ({
     node,
     method: methodOf(node),
     losesMetadata: lost.includes(node),
+    truncates: !epochTruncation && damagedDataFiles(node, hostOf(node)).some(({ name }) => name === 'replication-offset-checkpoint'),
     isServing: isServing(node, hostOf(node)),
   }));
 }

@@ -26,9 +26,9 @@ const nodesOf = (repairs: readonly NodeRepair[]): readonly PlacedInstance[] => r
 export function planStorageRepairs(resolved: ResolvedCluster, component: ComponentName, facts: FactsByHost): StorageRepairPlan {
   const repairs = chooseRepairs(resolved, component, facts);
   const down = repairs.filter(({ isServing }) => !isServing);
-  const early = down.filter(({ method }) => method !== 'rejoin');
+  const early = down.filter(({ method, truncates }) => method !== 'rejoin' && !truncates);
   // Repair the nodes that are down first: a working node may be stopped only after all the others have recovered.
-  const late = [...down.filter(({ method }) => method === 'rejoin'), ...repairs.filter(({ isServing }) => isServing)];
+  const late = [...down.filter((repair) => !early.includes(repair)), ...repairs.filter(({ isServing }) => isServing)];
   const stop = ({ node }: NodeRepair): readonly Action[] =>
     isServiceActive(facts.get(hostOf(node))?.services[component]) ? [stopAction(hostOf(node), node.layout.service, false)] : [];
   const actionsOf = (repair: NodeRepair): readonly Action[] => repairActions(resolved, repair, facts);
@@ -44,6 +44,7 @@ export function planStorageRepairs(resolved: ResolvedCluster, component: Compone
       const others = placedInstancesOf(resolved, component)
         .filter((other) => instanceHoldsData(other, facts) && !pending.includes(other))
         .map(hostOf);
+      const gate = { component, hosts: others, ...(repair.truncates && { truncating: host }) };
       const stops = repair.isServing ? stop(repair) : [];
       return [
         { id: `stop:${host}/${component}`, title: `Stop ${component} on ${host}`, actions: stops, width: 'one', after: [] },
@@ -52,7 +53,7 @@ export function planStorageRepairs(resolved: ResolvedCluster, component: Compone
           title: `${title} on ${host}`,
           actions: [...actionsOf(repair), startAction(repair.node)],
           width: 'all',
-          before: repair.method === 'rejoin' ? [{ component, hosts: others }] : refetchGates(resolved, [repair]),
+          before: repair.method === 'rejoin' || repair.truncates ? [gate] : refetchGates(resolved, [repair]),
           after: [{ component, hosts: [...others, host] }],
         },
       ];

@@ -138,9 +138,10 @@ describe.each(SHELLS)('%s', (shell) => {
     expect([await node.repair([name]), readTree(node.dir)]).toEqual(['changed', asBytes(HEALTHY)]);
   });
 
-  it('gives a Kafka 0.8 broker high watermarks that keep its closed segments', async () => {
+  it.each(['\0', ''])('replaces the high watermarks %j of Kafka 0.8 with ones that keep the closed segments', async (text) => {
     const name = 'replication-offset-checkpoint';
-    const node = nodeWith(shell, { [name]: '\0', [segment('web-1-0', 0, '.log')]: 'x', [segment('web-1-0', 80, '.log')]: 'x' });
+    const node = nodeWith(shell, { [name]: text, [segment('web-1-0', 0, '.log')]: 'x', [segment('web-1-0', 80, '.log')]: 'x' });
+    expect(await nodeWith(shell, { [name]: '', [segment('web-0', 0, '.log')]: '' }).scan()).toEqual([]);
     await node.repair([name]);
     expect(readFileSync(join(node.dir, name), 'utf8')).toBe('0\n1\nweb-1 0 80\n');
   });
