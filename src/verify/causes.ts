@@ -1,6 +1,6 @@
 // Traces findings to their root cause, so that one incident has one remedy and raises one alert. No status changes.
 import type { Check, CheckReport, Finding } from '../model/check.js';
-import { CLUSTER_FINDING_TARGET, NO_REMEDY } from '../model/checks/check.js';
+import { CLUSTER_FINDING_TARGET, findingKey, NO_REMEDY } from '../model/checks/check.js';
 import type { ComponentName } from '../model/cluster.js';
 import { instancesOf, KAFKA_COMPONENT, majorityOf, quorumComponent } from '../model/queries/instances.js';
 import type { ResolvedCluster } from '../model/resolved.js';
@@ -18,12 +18,13 @@ export interface JudgedReport extends Required<Pick<Finding, 'causedByHosts' | '
 export function attributeToCauses(judged: readonly JudgedReport[], resolved: ResolvedCluster): readonly CheckReport[] {
   const problems = judged.filter(isProblem);
   const outages = new Outages(problems, resolved);
+  const byKey = groupBy(problems, ({ report }) => findingKey(report));
   const roots = new Set(outages.causes());
   const outageOf = (one: JudgedReport): CheckReport | undefined =>
     isProblem(one) && !roots.has(one.report) ? outages.causeOf(one) : undefined;
   return judged.map((one) => {
     const { causedBy, ...report } = one.report;
-    const named = causedBy && problems.find(({ report: { id, target } }) => id === causedBy.id && target === causedBy.target);
+    const named = causedBy && byKey.get(findingKey(causedBy))?.[0];
     const cause = named === undefined ? outageOf(one) : (outageOf(named) ?? named.report);
     if (cause === undefined) return report;
     // The remedy of host.ssh can replace a host, which is offered only once.
@@ -48,6 +49,8 @@ class Outages {
   private readonly unreachable: ReadonlyMap<string, CheckReport>;
   /** By `host/component`; undefined for a service that works, or fails for no known reason. */
   private readonly byService = new Map<string, CheckReport | undefined>();
+  /** The findings of services that run and respond again after a crash. They explain a shrunken ISR, but no outage. */
+  private readonly recovered = new Set<CheckReport>();
 
   constructor(problems: readonly JudgedReport[], resolved: ResolvedCluster) {
     this.resolved = resolved;
@@ -57,6 +60,8 @@ class Outages {
     for (const { host, component } of resolved.instances) {
       const service = `${host.name}/${component}`;
       const symptoms = (byTarget.get(service) ?? []).filter((one) => isSymptom(one) || one.explains.includes(service));
+      const [first] = symptoms;
+      if (symptoms.length === 1 && first?.report.value === 'running') this.recovered.add(first.report);
       const diagnosis = symptoms.length === 0 ? undefined : diagnoses.find(({ explains }) => explains.includes(service));
       this.byService.set(service, this.unreachable.get(host.name) ?? (diagnosis ?? symptoms.find(isServiceDown))?.report);
     }
@@ -114,7 +119,7 @@ class Outages {
   }
 
   private causeIfFewerThan(working: number, component: ComponentName): CheckReport | undefined {
-    const causes = this.of(component);
+    const causes = this.of(component).filter((cause) => !this.recovered.has(cause));
     return instancesOf(this.resolved, component).length - causes.length < working ? causes[0] : undefined;
   }
 

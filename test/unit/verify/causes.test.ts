@@ -17,14 +17,17 @@ import { outcomeOf, resolved } from '../views/verify-outcomes.js';
 const HOSTS = ['n1', 'n2', 'n3'];
 const REFUSED = failedRead('connection refused');
 
-function withState(answers: Answers, host: string, component: ComponentName, state: ServiceFacts['state']): Answers {
+function withService(answers: Answers, host: string, component: ComponentName, change: Partial<ServiceFacts>): Answers {
   const facts = answers.facts.get(host);
   const service = facts?.ok === true ? facts.value.services[component] : undefined;
   if (facts?.ok !== true || service === undefined) return answers;
-  const services = { ...facts.value.services, [component]: { ...service, state, pid: null } };
-  const listeners = facts.value.listeners.filter(({ pid }) => pid !== service.pid);
+  const services = { ...facts.value.services, [component]: { ...service, ...change } };
+  const listeners = facts.value.listeners.filter(({ pid }) => change.pid !== null || pid !== service.pid);
   return withHost(answers, 'facts', host, read({ ...facts.value, services, listeners }));
 }
+
+const withState = (answers: Answers, host: string, component: ComponentName, state: ServiceFacts['state']): Answers =>
+  withService(answers, host, component, { state, pid: null });
 
 function withoutBroker(answers: Answers, host: string, state: ServiceFacts['state'] = 'stopped'): Answers {
   const down = withHost(withState(answers, host, 'kafka', state), 'brokerAnswers', host, REFUSED);
@@ -116,6 +119,12 @@ it('starts several stopped services with one command', () => {
 
 it('blames a lost quorum for brokers that cannot start', () => {
   expect(rootsOf(problemsOf(allCrashed()))).toEqual(HOSTS.map((host) => `host.service ${host}/zookeeper`));
+});
+
+it('does not blame a quorum that has a warning but responds', () => {
+  const crashed = withoutBroker(healthy(resolved), 'n3', 'failed');
+  const unsupervised = HOSTS.reduce((answers, host) => withService(answers, host, 'zookeeper', { supervisorPid: null }), crashed);
+  expect(rootsOf(problemsOf(unsupervised))).toContain('host.service n3/kafka');
 });
 
 it('lists each cause before its consequences, and alerts at the worst status, whatever is down', () => {
