@@ -41,6 +41,7 @@ export interface StallInputs {
 }
 
 const PARALLEL_GROUPS = 4;
+const CLOCK_SKEW_MS = 60_000;
 
 /** As `readGroupsWithOffsets`, with `stalls` set on the groups that have any. */
 export async function readGroupsWithStalls(inputs: StallInputs, which: 'all' | 'registered'): Promise<GroupsWithOffsets> {
@@ -90,14 +91,17 @@ async function screenByRecordAge(
     const found = distinct.size === 0 ? [] : await admin.offsetsForTime([...distinct.values()], Math.round(now - ms));
     return new Map([...found].flatMap(([name, read]) => (read.ok ? [[name, read.value.latest] as const] : [])));
   };
-  const [fresh, recent] = await Promise.all([
+  const [fresh, future, recent] = await Promise.all([
     offsetsAgo(stallLimitsOf(cluster, now).suspectMs, ({ committed }) => committed !== null),
+    offsetsAgo(-CLOCK_SKEW_MS, ({ committed }) => committed !== null),
     offsetsAgo(HISTORY_MS, ({ committed }) => committed === null),
   ]);
-  return (entry, group) =>
-    entry.committed === null
-      ? !hasCommitted(group) || (recent.get(partitionName(entry)) ?? 0) < (entry.latest ?? 0)
-      : entry.committed < (fresh.get(partitionName(entry)) ?? Infinity);
+  return (entry, group) => {
+    const name = partitionName(entry);
+    if (entry.committed === null) return !hasCommitted(group) || (recent.get(name) ?? 0) < (entry.latest ?? 0);
+    // A timestamp in the future makes every later record look new.
+    return entry.committed < (fresh.get(name) ?? Infinity) || (future.get(name) ?? Infinity) <= entry.committed;
+  };
 }
 
 /** Share groups commit to another topic. Without a group type, __consumer_offsets has only commits. */

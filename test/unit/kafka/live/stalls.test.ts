@@ -93,6 +93,7 @@ it.each<[string, string, Partial<Scene>]>([
   ],
   ['has just started', 'ok', { events: [...past, generation(1800), generation(30, 'c')] }],
   ['has just got a record with an old timestamp', 'ok', { logs: [[1950, { age: 2, stamped: 9000 }]] }],
+  ['is stuck after a record with a future timestamp', 'consumer', { logs: [[{ age: 1950, stamped: -1000 }, 600]] }],
   ['has only a marker left', 'ok', { logs: [[1950, marker]] }],
   ['has just got a record after an old marker', 'ok', { logs: [[1950, marker, 2]] }],
   ['elects the calculator', 'ok', { group: { name: hotListJobGroupId(resolved.cluster) }, offsets: [{}] }],
