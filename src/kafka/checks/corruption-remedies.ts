@@ -1,6 +1,6 @@
 // How `verify` and `replace --replica` describe corrupt replicas, and the ways on.
 import type { Remedy } from '../../model/check.js';
-import { changes, conditional, destroys, NO_REMEDY, remedy, restarts } from '../../model/checks/remedy.js';
+import { changes, conditional, destroys, NO_REMEDY, ops, remedy, restarts } from '../../model/checks/remedy.js';
 import type { HostName } from '../../model/cluster.js';
 import { isCorrupt, replicaName, type OffsetRange, type ReplicaCondition } from '../../model/corruption.js';
 import type { GroupWithOffsets } from '../../model/observed.js';
@@ -46,6 +46,13 @@ export function skipRemedies({ partition, replicas }: PartitionDamage, groups: r
   });
 }
 
+function stuckFollowerRemedies({ partition: { topic, isr, replicas } }: PartitionDamage): readonly Remedy[] {
+  if (isr.length > 1 || replicas.length === 1) return [];
+  return [
+    remedy`The followers cannot fetch past the damage, so writes with acks=all may be rejected. To accept them on one replica, set min.insync.replicas to 1 for ${topic} in the inventory and run ${conditional(ops.provision)}.`,
+  ];
+}
+
 /** The ways on if no replica is intact. */
 export function lostRecordsRemedies(damage: PartitionDamage, groups: readonly GroupWithOffsets[]): readonly Remedy[] {
   const { topic, isCompacted } = damage.partition;
@@ -57,6 +64,7 @@ export function lostRecordsRemedies(damage: PartitionDamage, groups: readonly Gr
   const restore = conditional(changes('fams-ops restore DIR --topics', topic, '--as', `${topic}-restored`));
   const until = isCompacted ? 'the topic is deleted' : 'retention deletes the segment';
   return [
+    ...stuckFollowerRemedies(damage),
     ...skipRemedies(damage, groups),
     remedy`To get the records from a backup, run ${restore}. Until ${until}, new consumers must start after these offsets.`,
   ];
