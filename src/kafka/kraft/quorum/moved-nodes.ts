@@ -1,10 +1,11 @@
 // Finds the KRaft nodes whose host has another address in the inventory than in their deployed config.
 import type { DeployedConfig } from '../../../model/component.js';
 import type { FactsByHost } from '../../../model/facts.js';
-import { instanceHoldsData, majorityOf, quorumMembersOf } from '../../../model/queries/instances.js';
+import { flatMapWithFacts, instanceHoldsData, majorityOf, quorumMembersOf } from '../../../model/queries/instances.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
 import { deployedConfigsOf } from '../../../service-files/deployed-config.js';
 import { controllerSpec } from '../controller-spec.js';
+import { hasForeignMetaProperties } from '../damaged-files.js';
 
 export interface MovedNode {
   readonly node: PlacedInstance;
@@ -72,5 +73,9 @@ export function keepsVoters(resolved: ResolvedCluster, facts: FactsByHost): bool
     if (onDisk?.quorumMembers.size !== voters.length || !instanceHoldsData(voter, facts)) return false;
     return onDisk.address !== host.address || listsAll(onDisk);
   });
-  return existing.length >= majorityOf(voters.length);
+  // A mistyped address can lead to a node of another cluster with the same name, which also lists only unknown addresses.
+  const foreign = flatMapWithFacts(resolved.placed, facts, ({ layout }, host) =>
+    layout.dataDirs.filter(({ path }) => hasForeignMetaProperties(layout, path, host)),
+  );
+  return foreign.length === 0 && existing.length >= majorityOf(voters.length);
 }

@@ -98,6 +98,14 @@ it('ignores another service at a previous address, but not a probe that could no
   await expect(planFor(NEW, movedTo(NEW), failWith('HOST_LOST'))).rejects.toThrow('HOST_LOST');
 });
 
+it('refuses a mistyped address that leads to a broker of another cluster with the same name', async () => {
+  const hosts = [...OLD, 'typo'];
+  const mixed = new Map([...deployedAt(hosts), ...[...deployedAt([...NEW, 'typo'])].slice(3)]);
+  const meta = fileOf(`cluster.id=${'x'.repeat(22)}\n`, 0o640);
+  const facts = changeHost(mixed, 'typo', ({ files }) => ({ files: { ...files, '/home/fams/kafka-logs/meta.properties': meta } }));
+  expect(await planFor(hosts, facts)).toContain('on typo uses the metadata quorum new1');
+});
+
 it('refuses an unmounted disk, the data of another cluster, and --limit', async () => {
   const unmounted = changeHost(movedTo(NEW), 'new2', ({ dirs }) => ({ dirs: { ...dirs, [DIR]: dirOf([]) } }));
   expect(await planFor(NEW, unmounted)).toContain('Check that its disk is mounted');
