@@ -107,7 +107,8 @@ async function prepareAction(
   ledger: ActionResultCollector,
 ): Promise<void> {
   try {
-    const stopped = action.kind === 'service-stop' ? [action.component] : componentsRestartedBy(action);
+    const stopped =
+      action.kind === 'service-stop' || action.kind === 'segments-restart' ? [action.component] : componentsRestartedBy(action);
     for (const component of stopped.toReversed()) await waitUntilSafeToStop({ ...action, component }, context);
     if (componentsRestartedBy(action).includes(KAFKA_COMPONENT)) await requireDroppedLogDirsEmpty(action.host, files, context);
     if (context.signal.aborted) throw interruptedRunError(`before changing ${action.host}`);

@@ -95,7 +95,7 @@ export async function waitUntilSafeToStop(action: Action, context: ApplyContext)
   const runtime = context.runtimeOf(action.component);
   /** Since when every poll has reported a transient risk, such as a leader election; null if the last poll reported none. */
   let transientSince: number | null = null;
-  const ignored = action.kind === 'service-stop' ? action.unwritable : [];
+  const ignored = action.kind === 'segments-restart' ? action.unwritable : [];
   let refused: readonly Risk[] = [];
   const poll = async (): Promise<GatePollResult> => {
     const { risks, detail, left } = await runtime.stopRisks(placed.instance, context.resolved, context.live, [], [], ignored);

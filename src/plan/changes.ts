@@ -6,7 +6,7 @@ import { describeAcls } from '../model/queries/acls.js';
 import { simpleChange, type ClusterChange } from '../model/history.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { ClusterMetadata, ReadResult } from '../model/observed.js';
-import type { Action, ActionKind, ActionOfKind } from '../model/plan/action.js';
+import type { Action, ActionKind, ActionOfKind, SegmentDeletion } from '../model/plan/action.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { programNameOf } from './maintenance.js';
 import { FEATURE_ACTION_CHANGES } from '../registry/plan.js';
@@ -22,15 +22,21 @@ type ChangeDescriber<K extends ActionKind> = (action: ActionOfKind<K>, before: S
 
 const none = (): readonly ClusterChange[] => [];
 
+const trimmedPartitions = ({ replicas }: SegmentDeletion, host: string): readonly ClusterChange[] =>
+  replicas.flatMap(({ name, keepFrom }) =>
+    keepFrom === null ? [] : simpleChange(`partition ${name}`, `trimmed to offset ${Number(keepFrom)}`, host),
+  );
+
 const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
   dir: none,
   identity: none,
   'disk-reserve': none,
   'segments-expire': none,
-  'segments-delete': ({ host, replicas }) =>
-    replicas.flatMap(({ name, keepFrom }) =>
-      keepFrom === null ? [] : simpleChange(`partition ${name}`, `trimmed to offset ${Number(keepFrom)}`, host),
-    ),
+  'segments-delete': (action) => trimmedPartitions(action, action.host),
+  'segments-restart': ({ host, component, deletions }) => [
+    ...simpleChange(component, 'restarted', host),
+    ...deletions.flatMap((deletion) => trimmedPartitions(deletion, host)),
+  ],
   'topic-metadata': ({ topic, change }) =>
     change === null
       ? [{ of: `topic ${topic}`, what: 'deleted', operation: 'deleted', hosts: [] }]

@@ -2,8 +2,10 @@
 import { readBrokerFiles } from '../kafka/live.js';
 import { dataDisksOf, isFullWithReserve } from '../model/queries/disks.js';
 import { KAFKA_COMPONENT, placedInstancesOf } from '../model/queries/instances.js';
+import type { BrokerConfigs } from '../model/queries/topic-settings.js';
 import { assessDiskIncident, isRunning, type DiskIncident } from '../plan/disks/incident.js';
 import type { KnownTopics } from '../plan/disks/protected-topics.js';
+import { readBrokerConfigs } from './kafka-context.js';
 import type { ClusterObservation } from './observe.js';
 import { lockHostsOf } from './reconcile/locked-run.js';
 import type { Run } from './run.js';
@@ -18,6 +20,13 @@ export async function readDiskIncident(observed: ClusterObservation, run: Run, t
   const live = { ...run.connections.live, signal };
   const files = await Promise.all(brokers.map(async (broker) => [broker.instance.host.name, await readBrokerFiles(broker, live)] as const));
   return assessDiskIncident(observed, new Map(files), { limit, ...(topic !== undefined && { topic }) });
+}
+
+/** Empty if no broker answers. */
+export async function readRunningConfigs({ resolved, facts, metadata }: ClusterObservation, run: Run): Promise<BrokerConfigs> {
+  if (!metadata.ok) return new Map();
+  const admin = run.dependencies.createAdmin(resolved, { ...run.connections.live, signal: run.options.signal });
+  return readBrokerConfigs(admin, resolved, facts).catch((): BrokerConfigs => new Map());
 }
 
 export async function readKnownTopics({ metadata }: ClusterObservation, run: Run): Promise<KnownTopics> {

@@ -78,7 +78,7 @@ describeGenerations('histories of a topic', options, ({ bed, generation, fams, f
     };
     const [kept, dropped, replaced] = [numbered('kept', 100), numbered('dropped', 100), numbered('new', 100)];
     await kcat.produce(topic, kept);
-    await whileStopped(`tar czSf cold.tgz ${data}`);
+    await whileStopped(`tar czSf cold.tgz --exclude '.reserve.*' ${data}`);
     await kcat.produce(topic, dropped);
     const [first] = (await backUp(topic)).result.topics;
     await whileStopped(`mkdir away && mv ${data} away && tar xzf cold.tgz`);

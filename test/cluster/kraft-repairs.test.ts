@@ -55,7 +55,7 @@ describeCluster('a single-host Kafka 4 cluster', { hosts: 1, generation: KAFKA_4
 
   it('restores a deleted topic from a cold backup', async () => {
     await fams.succeed('stop');
-    await onHost(`tar czf backup.tgz ${DIRS}`);
+    await onHost(`tar czf backup.tgz --exclude '.reserve.*' ${DIRS}`);
     await fams.succeed('start');
     await topicTool('--delete --topic orders');
     expect((await kcat.metadata()).topics.map(({ topic }) => topic)).not.toContain('orders');

@@ -125,6 +125,7 @@ export function simulatedExecutors(operator: Operator): CoreExecutors {
     // The model's disks never fill up.
     'disk-reserve': on(() => Promise.resolve('ok')),
     'segments-delete': allExecutors['segments-delete'],
+    'segments-restart': allExecutors['segments-restart'],
     'segments-expire': allExecutors['segments-expire'],
     'topic-metadata': allExecutors['topic-metadata'],
     'service-marks': on(({ service }, machine) => Promise.resolve(serviceScript.marks(machine, service))),

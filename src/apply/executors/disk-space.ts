@@ -1,6 +1,7 @@
 // Frees and reserves space in data directories. A script that changes one first checks the directory's identity file.
-import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
+import { concatRemoteScripts, loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import type { DataDir } from '../../model/component.js';
+import type { SegmentDeletion } from '../../model/plan/action.js';
 import { RESERVE_FILE } from '../../model/queries/disks.js';
 import { metadataOf } from '../../model/queries/topics.js';
 import { pluralize } from '../../util/text.js';
@@ -25,13 +26,30 @@ export const diskReserveExecutor = sequentialExecutor<'disk-reserve', ExecutorCo
   }),
 );
 
+const DELETION_SCRIPTS = ['placing', 'own-data-dir', 'segments-delete'];
+
+const deletionArgs = ({ dir, replicas }: SegmentDeletion, base: string): readonly string[] => [
+  ...ownDirArgs(dir),
+  base,
+  ...replicas.flatMap(({ name, keepFrom }) => [name, keepFrom ?? 'nothing']),
+];
+
 export const segmentsDeleteExecutor = sequentialExecutor<'segments-delete', ExecutorContext>(({ dir, replicas }, context) =>
   runScriptStep(context, `delete segments in ${dir.path}`, {
-    scripts: ['placing', 'own-data-dir', 'segments-delete'],
-    args: [...ownDirArgs(dir), context.base, ...replicas.flatMap(({ name, keepFrom }) => [name, keepFrom ?? 'nothing'])],
+    scripts: DELETION_SCRIPTS,
+    args: deletionArgs({ dir, replicas }, context.base),
     deadlineMs: DEADLINE_MS,
   }),
 );
+
+export const segmentsRestartExecutor = sequentialExecutor<'segments-restart', ExecutorContext>((action, context) => {
+  const lists = action.deletions.map((deletion) => deletionArgs(deletion, context.base)).flatMap((args) => [String(args.length), ...args]);
+  return runScriptStep(context, 'restart the broker with free space', {
+    scripts: ['detached'],
+    args: [loadRemoteScript('segments-restart'), context.base, action.component, concatRemoteScripts(...DELETION_SCRIPTS), ...lists],
+    deadlineMs: action.stopMs + DEADLINE_MS,
+  });
+});
 
 /** By default, a broker checks the retention 30 s after its start, and then every 5 minutes. */
 const EXPIRY_MS = 360_000;

@@ -4,7 +4,13 @@ import { replicaCatchUpExecutor } from './catch-up.js';
 import { certificateExecutor } from './certificate.js';
 import { preferredElectionExecutor } from './elect.js';
 import { clusterSettingExecutor, finalizeExecutor } from './cluster-setting.js';
-import { diskReserveExecutor, segmentsDeleteExecutor, segmentsExpireExecutor, topicMetadataExecutor } from './disk-space.js';
+import {
+  diskReserveExecutor,
+  segmentsDeleteExecutor,
+  segmentsExpireExecutor,
+  segmentsRestartExecutor,
+  topicMetadataExecutor,
+} from './disk-space.js';
 import type { CoreExecutors } from './executor.js';
 import { listenerCertificateExecutor } from './listener-certificate.js';
 import { logDirCleanupExecutor } from './log-dir-cleanup.js';
@@ -58,6 +64,7 @@ export const allExecutors: CoreExecutors = {
   'topic-delete': topicDeleteExecutor,
   'topic-metadata': topicMetadataExecutor,
   'segments-delete': segmentsDeleteExecutor,
+  'segments-restart': segmentsRestartExecutor,
   'segments-expire': segmentsExpireExecutor,
   'cluster-setting': clusterSettingExecutor,
   finalize: finalizeExecutor,

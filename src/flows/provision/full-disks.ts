@@ -3,7 +3,7 @@ import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { planRetentionRepair } from '../../plan/disks/retention.js';
 import { describeStuck, noSpaceRefusals } from '../../plan/disks/topic-repair.js';
 import { inProvisionOrder, placeStages } from '../../plan/provision-order.js';
-import { readDiskIncident, readKnownTopics } from '../../run/disk-incident.js';
+import { readDiskIncident, readKnownTopics, readRunningConfigs } from '../../run/disk-incident.js';
 import type { ObservationWithReadCache } from '../../run/observe.js';
 import type { ProvisionDecision } from '../../run/participants.js';
 import type { Run } from '../../run/run.js';
@@ -23,6 +23,7 @@ export async function withFullDisksRepaired(
   const { freeing, beforeBrokers, rolling, afterBrokers, stuck, facts, consequences } = planRetentionRepair(
     incident,
     await readKnownTopics(observed, run),
+    await readRunningConfigs(observed, run),
   );
   // While the others serve, a host that cannot start counts as down, and blocks only what needs it.
   const skipped = incident.isOutage ? [] : stuck;

@@ -23,7 +23,8 @@ const kraftConfigRules: KafkaConfigRules = {
   compactedTopicDefaults: () => ({}),
   effectiveMinIsr,
   // min.insync.replicas cannot do it, because it is capped at the replication factor.
-  rejectWrites: { 'max.message.bytes': '1' },
+  // A transaction marker has 78 bytes and must fit: the coordinator does not retry one that is too large.
+  rejectWrites: { 'max.message.bytes': '78' },
   keylessRecordEffect: 'Brokers reject records without a key for a compacted topic.',
   parseNodeConfig: staticNodeConfig,
   validate: ({ hosts }) =>

@@ -52,9 +52,13 @@ interface CoreActionFields {
   /** Writes the endpoints of the controllers to the metadata log, while all nodes are stopped. */
   readonly 'voter-endpoints': VoterEndpointChange;
   /** Deletes the segments before `keepFrom` from replicas of a stopped broker. Null deletes the replica. */
-  readonly 'segments-delete': {
-    readonly dir: Pick<DataDir, 'path' | 'record'>;
-    readonly replicas: readonly { readonly name: string; readonly keepFrom: string | null }[];
+  readonly 'segments-delete': SegmentDeletion;
+  /** The host stops a broker that still serves, deletes segments, and starts it again. */
+  readonly 'segments-restart': {
+    readonly stopMs: number;
+    readonly deletions: readonly SegmentDeletion[];
+    /** Partitions whose replica here is on a full disk. They do not count when the stop is checked for safety. */
+    readonly unwritable: readonly string[];
   };
   /** Waits until the broker has deleted these segment files. */
   readonly 'segments-expire': { readonly paths: readonly string[] };
@@ -65,8 +69,6 @@ interface CoreActionFields {
     readonly service: ServiceDefinition;
     /** Kill the process on timeout. */
     readonly kill: boolean;
-    /** Partitions whose replica here is on a full disk. They do not count when the stop is checked for safety. */
-    readonly unwritable?: readonly string[];
   };
   /** `rollback`: the config file to go back to if the service then fails to start, or fails its clients. */
   readonly 'service-restart': { readonly service: ServiceDefinition; readonly rollback?: PlannedFile };
@@ -151,6 +153,11 @@ export interface HostMaintenance {
 export function componentsRestartedBy(action: Action): readonly ComponentName[] {
   if (action.kind === 'exec') return action.services.map(({ component }) => component);
   return action.kind === 'service-restart' || action.kind === 'replica-set-aside' ? [action.component] : [];
+}
+
+export interface SegmentDeletion {
+  readonly dir: Pick<DataDir, 'path' | 'record'>;
+  readonly replicas: readonly { readonly name: string; readonly keepFrom: string | null }[];
 }
 
 /** A directory tree to remove, with proof that fams-ops created it. */

@@ -39,6 +39,7 @@ const EFFECTS: EffectsByKind = {
   forget: GUARDED,
   remove: GUARDED,
   'segments-delete': DECLARED_BY_PLANNER,
+  'segments-restart': DECLARED_BY_PLANNER,
   'topic-metadata': DECLARED_BY_PLANNER,
   secret: DECLARED_BY_PLANNER,
   certificate: DECLARED_BY_PLANNER,

@@ -1,7 +1,7 @@
 // The stages that free full disks. Segments are deleted while their broker is stopped: Kafka itself would take minutes, in which the
 // producers fill the disk again.
 import type { FactsByHost } from '../../model/facts.js';
-import { actionHead, type Action, type Risk, type Stage } from '../../model/plan/action.js';
+import { actionHead, type Action, type ActionOfKind, type Risk, type Stage } from '../../model/plan/action.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { isFull, isOutOfInodes } from '../../model/queries/disks.js';
 import { KAFKA_COMPONENT, runningBrokerId } from '../../model/queries/instances.js';
@@ -68,11 +68,13 @@ export function planDiskRepair({ observed, disks, brokers }: DiskIncident, cuts:
   };
 }
 
+type Deletion = ActionOfKind<'segments-delete'>;
+
 const deletions = (
   { placed: { instance, layout }, disks }: AffectedBroker,
   cuts: readonly Cut[],
   risks: readonly Risk[],
-): readonly Action[] =>
+): readonly Deletion[] =>
   layout.dataDirs.flatMap(({ path, record }) => {
     const inDir = cutsOn(disks, cuts).filter(({ replica }) => replica.logDir === path);
     return [...groupBy(inDir, ({ replica }) => replica.topic)].map(([topic, own]) => ({
@@ -87,23 +89,23 @@ const deletions = (
     }));
   });
 
-function restartStages({ placed, disks }: AffectedBroker, whileStopped: readonly Action[], risks: readonly Risk[]): readonly Stage[] {
+function restartStages({ placed, disks }: AffectedBroker, whileStopped: readonly Deletion[], risks: readonly Risk[]): readonly Stage[] {
   const host = placed.instance.host.name;
-  const stop: Action = {
-    ...actionHead(host, KAFKA_COMPONENT, 'service-stop'),
-    summary: `stop ${KAFKA_COMPONENT}`,
-    service: placed.layout.service,
-    kill: false,
-    risks,
+  const restart: Action = {
+    ...actionHead(host, KAFKA_COMPONENT, 'segments-restart'),
+    summary: [`restart ${KAFKA_COMPONENT}`, ...whileStopped.map(({ summary }) => summary)].join('; '),
+    stopMs: placed.layout.service.stopMs,
+    deletions: whileStopped,
+    risks: [...risks, ...new Set(whileStopped.flatMap((deletion) => deletion.risks))],
     unwritable: partitionsOnFull(disks),
   };
   const after = [{ component: KAFKA_COMPONENT, hosts: [host] }];
   return [
-    { id: `disks:stop:${host}`, title: `Stop the broker on ${host}`, actions: [stop], width: 'one', after: [] },
+    { id: `disks:restart:${host}`, title: `Restart the broker on ${host} with free space`, actions: [restart], width: 'one', after: [] },
     {
       id: `disks:start:${host}`,
-      title: `Start the broker on ${host} with free space`,
-      actions: [...whileStopped, startAction(placed)],
+      title: `Wait for the broker on ${host}`,
+      actions: [startAction(placed)],
       width: 'all',
       after,
     },

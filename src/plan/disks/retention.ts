@@ -6,11 +6,12 @@ import { actionHead, type Action, type Stage } from '../../model/plan/action.js'
 import type { Consequence } from '../../model/plan/consequence.js';
 import { fullBelowKb, isFull } from '../../model/queries/disks.js';
 import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
+import { isDynamicConfig, type BrokerConfigs } from '../../model/queries/topic-settings.js';
 import { replicaDirName } from '../../model/segments.js';
 import { groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/text.js';
 import { brokerDefaultsOf } from '../consequences/broker-defaults.js';
-import { dropRulesOf, type DropRules } from '../consequences/drop-rules.js';
+import { dropRulesOf, dropsMore, type DropRules, type TopicSettings } from '../consequences/drop-rules.js';
 import { bytesFreedBy, closedSegmentsCut, countExpired, deletedOffsetsOf, describeOffsets, type Cut } from './cuts.js';
 import type { AffectedBroker, DiskIncident } from './incident.js';
 import { protectionsOf, type KnownTopics } from './protected-topics.js';
@@ -24,7 +25,8 @@ export interface RetentionRepair extends DiskRepair {
   readonly consequences: readonly Consequence[];
 }
 
-export function planRetentionRepair(incident: DiskIncident, known: KnownTopics): RetentionRepair {
+/** @param running the configs of the brokers that answer */
+export function planRetentionRepair(incident: DiskIncident, known: KnownTopics, running: BrokerConfigs = new Map()): RetentionRepair {
   const { resolved } = incident.observed;
   const protectionOf = protectionsOf(incident, known);
   // Only for a declared topic is it certain which configs it has after the run.
@@ -32,7 +34,7 @@ export function planRetentionRepair(incident: DiskIncident, known: KnownTopics):
     .filter(({ name, derived }) => derived !== true && protectionOf(name) === null)
     .map((topic) => featureResourcesOf(resolved).withOwnConfigs(topic, known.get(topic.name) ?? {}));
   const shares = incident.brokers.flatMap((broker) => {
-    const expired = expiredOn(broker, topics, incident);
+    const expired = expiredOn(broker, topics, newDefaultsOf(broker, incident, running), incident);
     return broker.disks.map((disk) => {
       const all = cutsOn([disk], expired);
       const own = broker.condition === 'serving' ? [] : all.flatMap(({ replica, count }) => closedSegmentsCut(replica, count));
@@ -48,13 +50,7 @@ export function planRetentionRepair(incident: DiskIncident, known: KnownTopics):
   const leftToKafka = shares
     .flatMap(({ kafka }) => kafka)
     .filter(({ replica }) => !repair.stuck.some(({ host }) => host.name === replica.host));
-  const hurried = topics.flatMap((topic) =>
-    hurry(
-      topic,
-      leftToKafka.filter(({ replica }) => replica.topic === topic.name),
-      incident,
-    ),
-  );
+  const hurried = topics.flatMap((topic) => hurry(topic, leftToKafka, incident, running));
   return {
     ...repair,
     beforeBrokers: parallelStage(
@@ -81,17 +77,33 @@ export function planRetentionRepair(incident: DiskIncident, known: KnownTopics):
   };
 }
 
-function expiredOn(
-  { placed: { instance, layout }, disks }: AffectedBroker,
-  topics: readonly Topic[],
+/** A dynamic default overrides the file, and cannot be read in an outage. So a default retention counts only if this run lowers it. */
+function newDefaultsOf(
+  { placed: { instance, layout }, condition }: AffectedBroker,
   { observed }: DiskIncident,
-): readonly Cut[] {
+  running: BrokerConfigs,
+): TopicSettings {
+  // It loads its new config only after the repair.
+  if (condition === 'serving') return {};
   const host = instance.host.name;
   const planned = new Map(layout.files.filter(({ path }) => path === layout.config?.path).map(({ text }) => [host, text]));
   const { before = {}, after = {} } = brokerDefaultsOf(observed, planned).find(({ broker }) => broker === instance.id) ?? {};
-  // A dynamic default, which cannot be read now, may override the file. So a default counts only if this run changes it.
-  const changed = Object.fromEntries(Object.entries(after).filter(([key, value]) => before[key] !== value));
-  const rules = new Map<string, DropRules>(topics.map(({ name, config }) => [name, dropRulesOf({ ...changed, ...config })]));
+  const dynamic = new Map(
+    [...running.values()].flatMap(({ topicDefaults }) => [...topicDefaults].filter(([, value]) => isDynamicConfig(value))),
+  );
+  const counts = (key: string, value: string): boolean =>
+    RETENTION_KEYS.includes(key) ? !dynamic.has(key) && dropsMore(before, { ...before, [key]: value }) : before[key] !== value;
+  return Object.fromEntries(Object.entries(after).filter(([key, value]) => counts(key, value)));
+}
+
+function expiredOn(
+  { placed, disks }: AffectedBroker,
+  topics: readonly Topic[],
+  defaults: TopicSettings,
+  { observed }: DiskIncident,
+): readonly Cut[] {
+  const host = placed.instance.host.name;
+  const rules = new Map<string, DropRules>(topics.map(({ name, config }) => [name, dropRulesOf({ ...defaults, ...config })]));
   return disks
     .flatMap(({ replicas }) => replicas)
     .flatMap((replica) => {
@@ -107,19 +119,23 @@ const RETENTION_KEYS = ['retention.ms', 'retention.bytes'];
 function hurry(
   { name, config }: Topic,
   cuts: readonly Cut[],
-  { observed, isOutage }: DiskIncident,
+  incident: DiskIncident,
+  running: BrokerConfigs,
 ): readonly { readonly begin: Action; readonly end: Action }[] {
-  const host = cuts[0]?.replica.host;
+  const { observed, isOutage, brokers } = incident;
+  const host = cuts.find(({ replica }) => replica.topic === name)?.replica.host;
   if (host === undefined) return [];
   const { rejectWrites } = kafkaGenerationOf(observed.resolved.cluster.software.kafka.version).config;
-  // An active segment does not expire while it is written to. A topic that is still available gets a new one instead.
-  const temporary = { 'file.delete.delay.ms': '0', ...(isOutage ? rejectWrites : { 'segment.ms': '10000' }) };
+  // An active segment does not expire while it is written to, so the writes that are still accepted get a new one.
+  const temporary = { 'file.delete.delay.ms': '0', 'segment.ms': '10000', ...(isOutage && rejectWrites) };
   const asDeclared = (keys: readonly string[]) => ({
     partitions: null,
     set: Object.fromEntries(Object.entries(config).filter(([key]) => keys.includes(key))),
     unset: keys.filter((key) => !Object.hasOwn(config, key)),
   });
-  const retention = asDeclared(RETENTION_KEYS);
+  // Any other override stays for now: without it, a running broker would apply a default that this run may be about to raise.
+  const isNeeded = (key: string): boolean => key in config || brokers.some((broker) => key in newDefaultsOf(broker, incident, running));
+  const retention = asDeclared(RETENTION_KEYS.filter(isNeeded));
   const begin: Action = {
     ...actionHead(host, KAFKA_COMPONENT, 'topic-metadata', `${name}/temporary`),
     summary: `set the retention of ${name}, and for now ${Object.entries(temporary)

@@ -6,7 +6,7 @@ import { facts as factsSource } from '../../../../src/model/checks/check.js';
 import { buildCheckEvidence, perHostEvidenceEntry } from '../../../../src/model/checks/evidence.js';
 import type { Topic } from '../../../../src/model/cluster.js';
 import type { HostFacts } from '../../../../src/model/facts.js';
-import type { Action, Stage } from '../../../../src/model/plan/action.js';
+import type { Action, SegmentDeletion, Stage } from '../../../../src/model/plan/action.js';
 import type { ObservedCluster } from '../../../../src/model/resolved.js';
 import type { Segment } from '../../../../src/model/segments.js';
 import { assessDiskIncident, type DiskIncident } from '../../../../src/plan/disks/incident.js';
@@ -18,6 +18,7 @@ import { hostDisk } from '../../../../src/verify/checks/disk.js';
 import { diskUsageSource } from '../../../../src/verify/disk-usage.js';
 import { hostDiskSpace } from '../../../../src/verify/preflight/space.js';
 import { failedRead, healthy, hostFacts, metadata, read, reportsOf, resolvedCluster, topic } from '../../../support/fixtures/evidence.js';
+import { fileOf } from '../../../support/fixtures/facts.js';
 import { service } from '../../../support/fixtures/service-facts.js';
 
 const LOGS = '/home/fams/kafka-logs';
@@ -70,14 +71,18 @@ const SHORT = topic('t', 1, 3, { 'retention.ms': '1000' });
 /** Replays a plan, and returns how many segments each deletion takes. */
 function replay(stages: readonly Stage[], segments: readonly Segment[]): readonly number[] {
   const stopped = new Set<string>();
+  const countOf = ({ replicas }: SegmentDeletion): number => {
+    const count = segments.findIndex(({ base }) => base === replicas[0]?.keepFrom);
+    expect(count).toBeGreaterThan(0);
+    return count;
+  };
   return actionsOf(stages).flatMap((action) => {
     if (action.kind === 'service-stop') stopped.add(action.host);
     if (action.kind === 'service-start') stopped.delete(action.host);
+    if (action.kind === 'segments-restart') return action.deletions.map(countOf);
     if (action.kind !== 'segments-delete') return [];
     expect(stopped).toContain(action.host);
-    const count = segments.findIndex(({ base }) => base === action.replicas[0]?.keepFrom);
-    expect(count).toBeGreaterThan(0);
-    return [count];
+    return [countOf(action)];
   });
 }
 
@@ -106,8 +111,30 @@ describe('a lower retention', () => {
     const plan = (down: readonly string[]) => planRetentionRepair(incidentOf({ declared: SHORT, down }, oldSegments(1)), new Map());
     const { beforeBrokers, afterBrokers } = plan(['n1', 'n2', 'n3']);
     expect(actionsOf(beforeBrokers)).toMatchObject([{ change: { set: { 'retention.ms': '1000', 'min.insync.replicas': '1000' } } }]);
-    expect(actionsOf(afterBrokers).at(-1)).toMatchObject({ change: { unset: ['file.delete.delay.ms', 'min.insync.replicas'] } });
+    expect(actionsOf(afterBrokers).at(-1)).toMatchObject({
+      change: { unset: ['file.delete.delay.ms', 'segment.ms', 'min.insync.replicas'] },
+    });
     expect(actionsOf(plan(['n1']).beforeBrokers)[0]?.summary).toMatch(/delay.ms=0, segment.ms=10000$/);
+  });
+
+  it('keeps an override that the repair does not need to remove', () => {
+    const { beforeBrokers } = planRetentionRepair(incidentOf({ declared: SHORT, down: ['n1'] }, oldSegments(1)), new Map());
+    expect(actionsOf(beforeBrokers)).toMatchObject([{ change: { unset: [] } }]);
+  });
+
+  it.each([
+    ['a lowered default', 9000, 'STATIC_BROKER_CONFIG', [1, 1, 1]],
+    ['no raised default', 1, 'STATIC_BROKER_CONFIG', []],
+    ['no default that a dynamic one overrides', 9000, 'DYNAMIC_DEFAULT_BROKER_CONFIG', []],
+  ] as const)('applies %s', (_title, hours, source, counts) => {
+    const segments = segmentsOf([1e10, 0].map((ageMs) => ({ bytes: GIB, ageMs })));
+    const incident = incidentOf({}, segments);
+    const paths = incident.brokers.flatMap(({ placed: { layout } }) => (layout.config ? [layout.config.path, layout.config.started] : []));
+    const files = Object.fromEntries(paths.map((path) => [path, fileOf(`log.retention.hours=${hours}\n`, 0o644)]));
+    const facts = new Map([...incident.observed.facts].map(([name, host]) => [name, { ...host, files }]));
+    const running = new Map([[0, { settings: new Map(), topicDefaults: new Map([['retention.ms', { value: '-1', source }]]) }]]);
+    const { freeing } = planRetentionRepair({ ...incident, observed: { ...incident.observed, facts } }, new Map(), running);
+    expect(replay(freeing, segments)).toEqual(counts);
   });
 
   it('stops no broker that serves', () => {
