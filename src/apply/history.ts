@@ -75,7 +75,9 @@ export async function recordRun(places: readonly LockHost[], start: RunStartReco
         ...truncateHistoryChanges(changes),
       };
       const latest = result.snapshot ?? snapshot;
-      const lines = [...findings, last].map(formatHistoryLine).join('\n');
+      // The run may have freed a disk that had no room for its start.
+      const missed = begun.answers.size === 0 ? [line] : [];
+      const lines = [...missed, ...findings, last].map(formatHistoryLine).join('\n');
       const { answers } = await runOnAll(places, 'end', [lines, ...(latest === null ? [] : [JSON.stringify(latest)])]);
       const withHistory = places.filter((place) => answers.get(place)?.sum !== null && answers.has(place));
       if (new Set(withHistory.map((place) => answers.get(place)?.sum)).size > 1) await syncHistories(withHistory);

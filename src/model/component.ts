@@ -245,6 +245,8 @@ export interface DataDir {
   readonly fatal?: readonly string[];
   /** Path prefix of files that accumulate unless they are purged: `version-2/snapshot.` */
   readonly counted?: string;
+  /** Relative path of the file with the epoch below which a quorum member follows no leader. */
+  readonly epochFile?: string;
   holdsData(entries: readonly string[]): boolean;
   /** Minimum free space for a new installation. */
   readonly minFreeKb: number;

@@ -1,7 +1,9 @@
 // Reads what the repair of a full disk needs. A healthy cluster costs no request.
+import { readSecretFiles } from '../hosts/session/read-secret.js';
 import { readBrokerFiles } from '../kafka/live.js';
+import type { HostName } from '../model/cluster.js';
 import { dataDisksOf, isFullWithReserve } from '../model/queries/disks.js';
-import { KAFKA_COMPONENT, placedInstancesOf } from '../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf, quorumMembersOf } from '../model/queries/instances.js';
 import type { BrokerConfigs } from '../model/queries/topic-settings.js';
 import { assessDiskIncident, isRunning, type DiskIncident } from '../plan/disks/incident.js';
 import type { KnownTopics } from '../plan/disks/protected-topics.js';
@@ -19,7 +21,21 @@ export async function readDiskIncident(observed: ClusterObservation, run: Run, t
   if (!mayResume && !dataDisksOf(resolved, facts).some((disk) => isFullWithReserve(resolved.cluster, disk))) return null;
   const live = { ...run.connections.live, signal };
   const files = await Promise.all(brokers.map(async (broker) => [broker.instance.host.name, await readBrokerFiles(broker, live)] as const));
-  return assessDiskIncident(observed, new Map(files), { limit, ...(topic !== undefined && { topic }) });
+  const incident = assessDiskIncident(observed, new Map(files), { limit, ...(topic !== undefined && { topic }) });
+  return incident && { ...incident, acceptedEpochs: await readAcceptedEpochs(observed, run) };
+}
+
+const EPOCH_LIMITS = { deadlineMs: 10_000, maxOutput: 1024 };
+
+/** Leaves out the members whose epoch cannot be read. */
+async function readAcceptedEpochs({ resolved }: ClusterObservation, { connections }: Run): Promise<ReadonlyMap<HostName, number>> {
+  const reads = quorumMembersOf(resolved).map(async ({ instance: { host }, layout }) => {
+    const session = connections.sessions.get(host.name);
+    const paths = layout.dataDirs.flatMap(({ path, epochFile }) => (epochFile === undefined ? [] : [`${path}/${epochFile}`]));
+    const text = session === undefined || paths.length === 0 ? '' : await readSecretFiles(session, paths, EPOCH_LIMITS).catch(() => '');
+    return /^\d+\s*$/.test(text) ? [[host.name, Number(text)] as const] : [];
+  });
+  return new Map((await Promise.all(reads)).flat());
 }
 
 /** Empty if no broker answers. */

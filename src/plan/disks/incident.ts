@@ -26,6 +26,8 @@ export interface DiskIncident {
   readonly isOutage: boolean;
   /** Whether an interrupted repair of the same topic has left brokers stopped. */
   readonly isResumed: boolean;
+  /** Of the quorum members that have an `epochFile`. */
+  readonly acceptedEpochs?: ReadonlyMap<HostName, number>;
 }
 
 export interface RepairScope {

@@ -7,7 +7,7 @@ import { isFull, isOutOfInodes } from '../../model/queries/disks.js';
 import { KAFKA_COMPONENT, runningBrokerId } from '../../model/queries/instances.js';
 import { predictPartitionOutage } from '../../model/queries/partition-losses.js';
 import { activeTopics, minIsr } from '../../model/queries/topics.js';
-import type { ObservedCluster } from '../../model/resolved.js';
+import type { ObservedCluster, PlacedInstance } from '../../model/resolved.js';
 import { replicaDirName } from '../../model/segments.js';
 import { isServiceActive, startAction, stopAction } from '../../service-files/actions.js';
 import { groupBy, sumOf } from '../../util/collections.js';
@@ -15,6 +15,7 @@ import { formatList, pluralize } from '../../util/text.js';
 import { formatDecimalBytes } from '../../util/units.js';
 import { bytesFreedBy, type Cut } from './cuts.js';
 import { isRunning, partitionsOnFull, type AffectedBroker, type DiskIncident, type LowDisk } from './incident.js';
+import { planFirstQuorum } from './quorum-epochs.js';
 import { releaseReserve } from './reserve.js';
 
 export interface DiskRepair {
@@ -40,22 +41,26 @@ export const cutsOn = (disks: readonly LowDisk[], cuts: readonly Cut[]): readonl
 };
 
 /** @param risks those of deleting the segments */
-export function planDiskRepair({ observed, disks, brokers }: DiskIncident, cuts: readonly Cut[], risks: readonly Risk[] = []): DiskRepair {
+export function planDiskRepair(incident: DiskIncident, cuts: readonly Cut[], risks: readonly Risk[] = []): DiskRepair {
+  const { observed, disks, brokers } = incident;
   const hasCuts = (some: readonly LowDisk[]): boolean => cutsOn(some, cuts).length > 0;
   const gainsNothing = (disk: LowDisk): boolean => isFull(disk) && !hasCuts([disk]) && (disk.reserveKb === 0 || isOutOfInodes(disk));
   const helped = brokers.filter((broker) => !broker.disks.some(gainsNothing) || hasCuts(broker.disks));
   const down = helped.filter((broker) => broker.condition === 'down' && (hasCuts(broker.disks) || broker.disks.some(isFull)));
   const rolled = helped.filter((broker) => broker.condition === 'impaired' || (broker.condition === 'serving' && hasCuts(broker.disks)));
-  const stops = down
-    .filter(({ placed }) => isServiceActive(observed.facts.get(placed.instance.host.name)?.services[KAFKA_COMPONENT]))
-    .map(({ placed: { instance, layout } }) => stopAction(instance.host.name, { ...layout.service, stopMs: DOWN_STOP_MS }, true));
+  const quorum = planFirstQuorum(incident);
+  const stopped = [...down.map(({ placed }) => placed), ...quorum.late].filter(({ instance }) =>
+    isServiceActive(observed.facts.get(instance.host.name)?.services[instance.component]),
+  );
+  const stops = stopped.map(({ instance, layout }) => stopAction(instance.host.name, { ...layout.service, stopMs: DOWN_STOP_MS }, true));
   const releases = disks.filter((disk) => isFull(disk) && !gainsNothing(disk)).flatMap(releaseReserve);
   return {
     freeing: [
-      ...parallelStage('disks:stop', 'Stop the brokers that have no space', stops),
+      ...parallelStage('disks:stop', 'Stop the services that have no space', stops),
       ...parallelStage('disks:free', 'Free disk space', [...down.flatMap((broker) => deletions(broker, cuts, risks)), ...releases]),
+      ...quorum.stages,
     ],
-    facts: withBrokersStopped(observed.facts, down),
+    facts: stopped.reduce(withServiceStopped, observed.facts),
     // The risks of a later stop depend on the earlier repairs, and are assessed when it is due.
     rolling: rolled.flatMap((broker, i) =>
       restartStages(broker, deletions(broker, cuts, risks), i + down.length === 0 ? stopRisksOf(broker, observed) : []),
@@ -134,12 +139,12 @@ function stopRisksOf({ placed, disks }: AffectedBroker, { metadata }: ObservedCl
   }));
 }
 
-const withBrokersStopped = (facts: FactsByHost, stopped: readonly AffectedBroker[]): FactsByHost =>
-  new Map(
-    [...facts].map(([name, host]) => {
-      const service = host.services[KAFKA_COMPONENT];
-      if (service === undefined || !isServiceActive(service) || !stopped.some(({ placed }) => placed.instance.host.name === name))
-        return [name, host];
-      return [name, { ...host, services: { ...host.services, [KAFKA_COMPONENT]: { ...service, state: 'stopped', fingerprint: null } } }];
-    }),
-  );
+function withServiceStopped(facts: FactsByHost, { instance: { host, component } }: PlacedInstance): FactsByHost {
+  const own = facts.get(host.name);
+  const service = own?.services[component];
+  if (own === undefined || service === undefined) return facts;
+  return new Map(facts).set(host.name, {
+    ...own,
+    services: { ...own.services, [component]: { ...service, state: 'stopped', fingerprint: null } },
+  });
+}

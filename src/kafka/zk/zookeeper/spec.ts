@@ -134,6 +134,7 @@ const dataDir = (path: string, { id }: Instance, { cluster }: ResolvedInstances)
   allowedEntries: ['lost+found', 'myid'],
   entryPattern: String.raw`^(version-2|myid|zookeeper_server\.pid)$`,
   counted: 'version-2/snapshot.',
+  epochFile: 'version-2/acceptedEpoch',
   // ZooKeeper creates this directory for its snapshots and transaction logs on its first start.
   holdsData: (entries) => entries.includes('version-2'),
   // Room for two transaction logs, each preallocated in 64 MiB blocks.

@@ -137,6 +137,14 @@ describe('a lower retention', () => {
     expect(replay(freeing, segments)).toEqual(counts);
   });
 
+  it('forms the first ZooKeeper quorum with the server that has accepted the highest epoch', () => {
+    const acceptedEpochs = new Map(Object.entries({ n1: 1, n2: 1, n3: 4 }));
+    const { freeing, facts } = planRetentionRepair({ ...incidentOf({}, oldSegments(1)), acceptedEpochs }, new Map());
+    expect(freeing[0]?.actions.filter(({ component }) => component === 'zookeeper')).toMatchObject([{ host: 'n2', kind: 'service-stop' }]);
+    expect(freeing.at(-1)?.after).toEqual([{ component: 'zookeeper', hosts: ['n3', 'n1'] }]);
+    expect(facts.get('n2')?.services.zookeeper?.state).toBe('stopped');
+  });
+
   it('stops no broker that serves', () => {
     const { freeing, rolling } = planRetentionRepair(incidentOf({ declared: SHORT, down: [] }, oldSegments(3)), new Map());
     expect(actionsOf([...freeing, ...rolling]).map(({ kind }) => kind)).toEqual(Array(3).fill('disk-reserve'));
