@@ -8,8 +8,10 @@ import { followRemedies } from '../support/faults/follow-remedies.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 
 const HOSTS = [1, 2, 3];
-const SMALL_SEGMENTS = { 'segment.bytes': 5_000_000 };
+const SMALL_SEGMENTS = { 'segment.bytes': 2_000_000 };
 const ORDERS = { name: 'orders', partitions: 1 };
+/** More than all other partitions together, so that each of two log directories gets some. */
+const PARTITIONS = 7;
 const withClicks = (config: Record<string, number>): TestInventory => ({ topics: [ORDERS, { name: 'clicks', partitions: 1, config }] });
 
 const OPTIONS: ClusterOptions = {
@@ -102,24 +104,24 @@ describeGenerations('one disk full', { ...OPTIONS, disk: 'loop:2g', deploy: 'not
   const twoDisks: TestInventory = {
     hosts: [1, 2, { address: 3, kafka: { config: { 'log.dirs': dirs.map((dir) => `${dir}/kafka`).join() } } }],
   };
-  const topics: TestInventory = { topics: [ORDERS, { name: 'clicks', partitions: 2, config: SMALL_SEGMENTS }] };
+  const topics: TestInventory = { topics: [ORDERS, { name: 'clicks', partitions: PARTITIONS, config: SMALL_SEGMENTS }] };
 
   beforeAll(async () => {
     await bed.exec(3, ['sh', '-ec', 'mkdir -p /mnt/a /mnt/b; mount -t tmpfs -o size=300m tmpfs /mnt/b; chown fams /mnt/a /mnt/b']);
     await fams.writeInventory(twoDisks, topics);
     await fams.succeed('provision');
-    await bed.exec(3, ['mount', '-o', 'remount,size=100m', '/mnt/b']);
+    await bed.exec(3, ['mount', '-o', 'remount,size=60m', '/mnt/b']);
   }, 600_000);
   keepsOrders(cluster);
 
   it('trims a topic on one log directory of two, once the loss is accepted', async () => {
     await duringFlood(cluster, () => awaitFullDisk(bed, 3, '/mnt/b'));
-    const ends = await kcat.ends('clicks', 2);
+    const ends = await kcat.ends('clicks', PARTITIONS);
     expect((await fams.fail(5, 'RISK_REFUSED', 'topics', 'trim', 'clicks')).what).toMatch(/offsets 0 to \d+ of clicks-/);
     const { deleted } = (await fams.succeed('topics', 'trim', 'clicks', '--allow', 'data-loss')).result;
-    const begins = await kcat.begins('clicks', 2);
+    const begins = await kcat.begins('clicks', PARTITIONS);
     for (const { partition, last } of deleted) expect(begins[partition]).toBeLessThanOrEqual(last + 1);
-    for (const [i, end] of (await kcat.ends('clicks', 2)).entries()) expect(end).toBeGreaterThanOrEqual(ends[i] ?? NaN);
+    for (const [i, end] of (await kcat.ends('clicks', PARTITIONS)).entries()) expect(end).toBeGreaterThanOrEqual(ends[i] ?? NaN);
     await fams.succeed('verify', '--only', 'kafka.isr');
     await bed.exec(3, ['mount', '-o', 'remount,size=1g', '/mnt/b']);
   });
@@ -130,7 +132,7 @@ describeGenerations('one disk full', { ...OPTIONS, disk: 'loop:2g', deploy: 'not
       await awaitFailure(cluster, 1);
     });
     const lower: TestInventory = {
-      topics: [ORDERS, { name: 'clicks', partitions: 2, config: { ...SMALL_SEGMENTS, 'retention.bytes': 1_000_000 } }],
+      topics: [ORDERS, { name: 'clicks', partitions: PARTITIONS, config: { ...SMALL_SEGMENTS, 'retention.bytes': 1_000_000 } }],
       verify: { 'host.disk': { warnPercent: 3 } },
     };
     const { cause } = await followRemedies(fams, { prepare: () => fams.writeInventory(twoDisks, lower) });
