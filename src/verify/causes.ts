@@ -40,8 +40,7 @@ const isSymptom = ({ check, report }: JudgedReport): boolean =>
   report.status === 'unknown' || check.transient || check.failsInOutage || check.id === hostService.id;
 
 /** Such a remedy also ends the drift that comes with a new address or an expired certificate. */
-const runsProvision = (cause: CheckReport | undefined): boolean =>
-  cause?.commands.some(({ argv, conditional }) => argv[1] === 'provision' && !conditional) === true;
+const runsProvision = (cause: CheckReport | undefined): boolean => cause?.commands.some(({ argv }) => argv[1] === 'provision') === true;
 
 /** The services that do not work, each with the finding that gives the deepest known reason. */
 class Outages {

@@ -21,6 +21,7 @@ const SMALL: TestInventory = {
   controller: { config: { 'metadata.log.max.snapshot.interval.ms': 20_000 } },
   topics: [{ name: 'orders', partitions: 3 }],
 };
+const ACCEPT = { accept: /^fams-ops (provision|stop)/ };
 const OPTIONS = { generation: KAFKA_4, inventory: SMALL, timeout: 900_000 };
 
 const onAll = (act: (host: number) => Promise<unknown>): Promise<unknown> => Promise.all(HOSTS.map(act));
@@ -127,7 +128,7 @@ describeCluster('three hosts', { ...OPTIONS, hosts: 3, deploy: 'nothing', invent
     await moveTo(bed, [11, 12, 13]);
     await onAll((host) => bed.user(host, ['sh', '-c', 'for log in kafka-controller/*/*.log; do head -c 99 /dev/zero >>"$log"; done']));
     await fams.writeInventory({ hosts: [11, 12, 13] });
-    const { cause, commands } = await followRemedies(fams);
+    const { cause, commands } = await followRemedies(fams, ACCEPT);
     expect([cause.id, commands[0]]).toEqual(['kafka.addresses', 'fams-ops provision --allow quorum']);
     await expectRecovered([11, 12, 13]);
     expect((await offsetsSeenByShop(11)).match(/^[\w-]+:\d+/gm)).toEqual(['orders:0', 'orders:1', 'orders:2']);
@@ -137,7 +138,7 @@ describeCluster('three hosts', { ...OPTIONS, hosts: 3, deploy: 'nothing', invent
     await moveTo(bed, [11, 12, 13]);
     await onAll((host) => expireCertificates(bed, host, bed.address(10 + host)));
     if (state !== 'stopped') await onAll((host) => startAtBoot(bed, host));
-    const { cause, commands } = await followRemedies(fams);
+    const { cause, commands } = await followRemedies(fams, ACCEPT);
     expect([cause.id, commands[0]]).toEqual(['kafka.certificates', 'fams-ops provision --allow downtime']);
     await expectRecovered([11, 12, 13]);
   });
@@ -151,7 +152,7 @@ describeCluster('three hosts', { ...OPTIONS, hosts: 3, deploy: 'nothing', invent
     await fams.fail(5, 'RISK_REFUSED', 'provision');
     await fams.killAt(/Write the new addresses/, 'provision', '--allow', 'quorum', '--yes');
     await fams.killAt(/Prepare the hosts/, 'provision', '--allow', 'quorum', '--yes');
-    await followRemedies(fams);
+    await followRemedies(fams, ACCEPT);
     await producer.stop();
     acknowledged.push(...producer.acknowledged);
     await expectRecovered([11, 12, 13]);
@@ -168,7 +169,7 @@ describeCluster('three hosts', { ...OPTIONS, hosts: 3, deploy: 'nothing', invent
     expect((await fams.run('provision', '--allow', 'quorum', '--without', 'n3', '--yes')).error).toBeUndefined();
     expect(await kcatOn(21, 22).consume('orders')).toEqual(expect.arrayContaining(acknowledged));
     await bed.heal(3);
-    const { cause, commands } = await followRemedies(fams);
+    const { cause, commands } = await followRemedies(fams, ACCEPT);
     expect([cause.id, commands[0]]).toEqual(['kafka.addresses', 'fams-ops provision']);
     await expectRecovered([21, 22, 23]);
   });
@@ -189,7 +190,7 @@ describeCluster('a copy of the only host', { ...OPTIONS, hosts: 2, inventory: { 
     expect((await fams.fail(5, 'IDENTITY_REFUSED', 'provision', '--allow', 'quorum')).what).toContain(`still running at ${bed.address(1)}`);
     await bed.kill(1);
     await startAtBoot(bed, 2);
-    const { cause, commands } = await followRemedies(fams);
+    const { cause, commands } = await followRemedies(fams, ACCEPT);
     expect([cause.id, commands[0]]).toEqual(['kafka.addresses', 'fams-ops provision']);
     expect(await kcatOn(2).consume('orders')).toEqual(['kept']);
   });

@@ -1,7 +1,7 @@
 // The part of rebalance that works within each broker: it empties the log directories that left the inventory, and evens out the others.
 import { refusal, type AppError } from '../../errors/app-error.js';
 import type { HealthVerdict } from '../../model/check.js';
-import { facts as factsSource } from '../../model/checks/check.js';
+import { facts as factsSource, ops } from '../../model/checks/check.js';
 import { missingDiskRemedy } from '../../model/checks/log-dirs.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { LogDirAdmin, LogDirMove, LogDirReplica, LogDirUsage } from '../../model/log-dirs.js';
@@ -67,8 +67,8 @@ async function planBroker(broker: PlacedInstance, host: HostFacts, resolved: Res
   if (stuck.length > 0) return { refusals: noRoomRefusal(host.host, retiring, stuck) };
   const unused = inventoryDirsOf(broker).filter((path) => !inUse.some((dir) => dir.path === path));
   const notes = [
-    ...unused.map((path) => `the broker on ${host.host} does not use ${path} yet: run "fams-ops provision", then rebalance again`),
-    ...retiring.map((path) => `after rebalance, ${path} holds no replicas: run "fams-ops provision" to stop using it`),
+    ...unused.map((path) => `the broker on ${host.host} does not use ${path} yet: run ${ops.provision.fix}, then rebalance again`),
+    ...retiring.map((path) => `after rebalance, ${path} holds no replicas: run ${ops.provision.fix} to stop using it`),
     ...sharedDiskNotes(
       host.host,
       usage.filter(({ path }) => !retiring.includes(path)),
@@ -109,7 +109,7 @@ function noRoomRefusal(host: string, retiring: readonly string[], stuck: readonl
   return refusal('DATA_REFUSED', problem, {
     where: { host },
     todo: [
-      `Put ${formatList(retiring)} back into log.dirs, add a directory on another disk or lower a retention, and run "fams-ops provision". Then try again.`,
+      `Put ${formatList(retiring)} back into log.dirs, add a directory on another disk or lower a retention, and run ${ops.provision.fix}. Then try again.`,
     ],
   });
 }

@@ -58,10 +58,8 @@ function rollingRemedy(moved: AddressChange['moved'], resolved: ResolvedCluster)
   const listening = [...new Set(moved.filter(({ isListening }) => isListening).map(({ node }) => node.instance.host.name))];
   if (listening.length === 0) return remedy`Run ${ops.provision} to update the configs and certificates.`;
   // A rolling restart would wait for these nodes to answer at their new addresses.
-  const steps = remedy`Run ${restarts('fams-ops stop --limit', listening.join(','))}, then ${ops.provision}.`;
-  return isServing
-    ? remedy`These nodes still serve at their previous addresses, so move only one host at a time. ${conditional(steps)}`
-    : steps;
+  const steps = remedy`Run ${conditional(restarts('fams-ops stop --limit', listening.join(',')))}, then ${conditional(ops.provision)}.`;
+  return isServing ? remedy`These nodes still serve at their previous addresses, so move only one host at a time. ${steps}` : steps;
 }
 
 function lostQuorumRemedy(resolved: ResolvedCluster, hosts: FactsByHost): Remedy {
@@ -74,6 +72,8 @@ function lostQuorumRemedy(resolved: ResolvedCluster, hosts: FactsByHost): Remedy
   );
   const effect = writesLog ? 'copies the metadata log, writes the new addresses to it,' : 'updates the configs and certificates,';
   const step =
-    absent.length === 0 ? remedy`Run ${command}.` : remedy`Bring back ${formatList(absent)}, or else run ${conditional(command)}.`;
+    absent.length === 0
+      ? remedy`Run ${writesLog ? conditional(command) : command}.`
+      : remedy`Bring back ${formatList(absent)}, or else run ${conditional(command)}.`;
   return remedy`${step} It stops all nodes, ${effect} and starts them with their records, users and ACLs.`;
 }
