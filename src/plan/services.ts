@@ -19,7 +19,7 @@ const active = (facts: FactsByHost) => (placed: PlacedInstance) => isServiceActi
 
 const hostsOf = (placed: readonly PlacedInstance[]): readonly HostName[] => placed.map(({ instance }) => instance.host.name);
 
-const startStage = (component: ComponentName, stopped: readonly PlacedInstance[], awaited: readonly PlacedInstance[]): Stage => ({
+export const startStage = (component: ComponentName, stopped: readonly PlacedInstance[], awaited: readonly PlacedInstance[]): Stage => ({
   id: `start:${component}`,
   title: `Start ${component}`,
   actions: stopped.map(startAction),

@@ -4,7 +4,7 @@ import { firstNonEmptyRefusals, refusal, type AppError } from '../../errors/app-
 import type { ComponentSpec } from '../../model/component.js';
 import type { FactsByHost, HostFacts, ClusterInstallDir } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
-import type { Stage } from '../../model/plan/action.js';
+import type { Action, Stage } from '../../model/plan/action.js';
 import { plannerOf } from '../../kafka/index.js';
 import { quorumGrowthOf } from '../quorum-growth.js';
 import { unmanagedDataRefusals } from './data.js';
@@ -72,16 +72,16 @@ const addressChanges = (subjects: readonly InstanceWithHostFacts[]): ReadonlyMap
 /** Checks the instances that `start` and `restart` would start from their deployed config. */
 export function checkDirsBeforeStart(resolved: ResolvedCluster, facts: FactsByHost, stages: readonly Stage[]): readonly AppError[] {
   const { placed, specs } = resolved;
-  const starts = stages.flatMap(({ actions }) => actions).filter(({ kind }) => kind === 'service-start' || kind === 'service-restart');
-  const started = ({ instance }: PlacedInstance): boolean =>
-    starts.some(({ host, component }) => host === instance.host.name && component === instance.component);
+  const actions = stages.flatMap((stage) => stage.actions);
+  const gets = ({ instance }: PlacedInstance, ...kinds: readonly Action['kind'][]): boolean =>
+    actions.some(({ host, component, kind }) => host === instance.host.name && component === instance.component && kinds.includes(kind));
   return placed
-    .filter(started)
+    .filter((placement) => gets(placement, 'service-start', 'service-restart'))
     .flatMap((placement) => subjectOf(placement, specs, facts))
     .flatMap((subject) =>
       firstNonEmptyRefusals(
         checkNoStartOnEmptyDisk(subject, canReplaceLogDir(subject.placed, subject.facts, resolved)),
-        damagedFileRefusals(subject),
+        gets(subject.placed, 'set-aside') ? [] : damagedFileRefusals(subject),
       ),
     );
 }

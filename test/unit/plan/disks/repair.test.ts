@@ -106,6 +106,21 @@ it('keeps the invariant, and every record within the retention, on random logs',
   expect(deletions).toBeGreaterThan(20);
 });
 
+it('sets aside a file that the full disk has damaged, once there is space and before the broker starts', () => {
+  const incident = incidentOf({ reserveKb: 0 }, oldSegments(3));
+  const damaged = [{ name: 'recovery-point-offset-checkpoint', problem: 'is truncated or corrupt', losesMetadata: false } as const];
+  const facts = new Map(
+    [...incident.observed.facts].map(([name, host]) => [name, { ...host, scans: { [LOGS]: { isLoaded: false, damaged } } }]),
+  );
+  const { stages, refusals } = planTopicRepair(
+    { ...incident, observed: { ...incident.observed, facts } },
+    { cuts: chooseTrimCuts('t', incident, new Map()) },
+  );
+  expect(refusals).toEqual([]);
+  const kinds = actionsOf(stages).flatMap(({ host, component, kind }) => (host === 'n1' && component === 'kafka' ? [kind] : []));
+  expect(kinds.slice(0, 4)).toEqual(['service-stop', 'segments-delete', 'set-aside', 'service-start']);
+});
+
 describe('a lower retention', () => {
   it('rejects writes while Kafka deletes an active segment, but only in an outage', () => {
     const plan = (down: readonly string[]) => planRetentionRepair(incidentOf({ declared: SHORT, down }, oldSegments(1)), new Map());

@@ -37,13 +37,14 @@ function problemsAt(hosts: readonly string[], probed: Partial<ProbedNode> = {}):
 it('is the first finding and the only cause if all hosts have moved', () => {
   const [first, ...others] = problemsAt(NEW);
   expect(first?.message).toContain('old1 -> new1, old2 -> new2, old3 -> new3');
+  expect(first?.commands.map(commandLine)).toEqual(['fams-ops provision --allow quorum']);
   expect(new Set(others.map(({ causedBy }) => causedBy?.id))).toEqual(new Set([kafkaAddresses.id]));
 });
 
 it.each<[string, readonly string[], Partial<ProbedNode>, readonly string[]]>([
-  ['all hosts', NEW, {}, ['fams-ops provision --allow quorum']],
+  ['all hosts', NEW, {}, []],
   ['the only host', ['new1'], {}, ['fams-ops provision']],
-  ['one running host', ['old1', 'old2', 'new3'], { isListening: true }, ['fams-ops stop --limit new3', 'fams-ops provision']],
+  ['one running host', ['old1', 'old2', 'new3'], { isListening: true }, []],
   ['hosts that have both addresses', NEW, { isListening: true, answeredBy: 'itself' }, ['fams-ops plan']],
   ['clones of running hosts', NEW, { answeredBy: 'original' }, []],
 ])('offers only safe commands for %s', (_, hosts, probed, expected) => {
