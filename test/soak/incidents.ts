@@ -25,14 +25,14 @@ async function hostsWithReplica({ bed }: SoakCluster, state: DesiredState, repli
   return hostsOf(state).filter((_, i) => tests[i]?.code === 0);
 }
 
-/** The spare topic gets 100 MB, and another file takes the rest of the disks until the repair has ended. */
+/** The spare topic gets 40 MB, and another file takes the rest of the disks until the repair has ended. */
 const fullDisks: Operation = (state, random, step) => {
   const count = random.pick([1, 3]);
   const deletes = random.chance(0.5);
   const next = deletes ? { ...state, spareTopic: `topic-${step}` } : state;
   const fill = async (cluster: SoakCluster): Promise<void> => {
     const file = join(cluster.bed.home, 'filler.txt');
-    await writeFile(file, `${'x'.repeat(9999)}\n`.repeat(10_000));
+    await writeFile(file, `${'x'.repeat(9999)}\n`.repeat(4000));
     await cluster.cli.succeed('topics', 'produce', state.spareTopic, file);
     const hosts = await hostsWithReplica(cluster, state, `${state.spareTopic}-0`);
     await Promise.all(hosts.slice(0, count).map((host) => cluster.bed.fill(host)));

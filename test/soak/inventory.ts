@@ -92,7 +92,7 @@ export function inventoryText(state: DesiredState, address: (host: number) => st
     kafka: {
       version: state.release,
       heap: '256m',
-      config: { 'offsets.topic.num.partitions': 3, 'num.io.threads': state.brokerIoThreads },
+      config: { 'offsets.topic.num.partitions': 3, 'log.retention.check.interval.ms': 20_000, 'num.io.threads': state.brokerIoThreads },
     },
     controller: { heap: `${state.controllerHeapMb}m` },
     topics: [
