@@ -4,7 +4,7 @@ import type { FactsByHost } from '../../model/facts.js';
 import { actionHead, type Action, type ActionOfKind, type Risk, type Stage } from '../../model/plan/action.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { isFull, isOutOfInodes } from '../../model/queries/disks.js';
-import { KAFKA_COMPONENT, runningBrokerId } from '../../model/queries/instances.js';
+import { flatMapWithFacts, KAFKA_COMPONENT, quorumMembersOf, runningBrokerId } from '../../model/queries/instances.js';
 import { predictPartitionOutage } from '../../model/queries/partition-losses.js';
 import { activeTopics, minIsr } from '../../model/queries/topics.js';
 import type { ObservedCluster, PlacedInstance } from '../../model/resolved.js';
@@ -13,6 +13,7 @@ import { isServiceActive, startAction, stopAction } from '../../service-files/ac
 import { groupBy, sumOf } from '../../util/collections.js';
 import { formatList, pluralize } from '../../util/text.js';
 import { formatDecimalBytes } from '../../util/units.js';
+import { isListening } from '../repair/damage.js';
 import { bytesFreedBy, type Cut } from './cuts.js';
 import { isRunning, partitionsOnFull, type AffectedBroker, type DiskIncident, type LowDisk } from './incident.js';
 import { planFirstQuorum } from './quorum-epochs.js';
@@ -48,8 +49,12 @@ export function planDiskRepair(incident: DiskIncident, cuts: readonly Cut[], ris
   const helped = brokers.filter((broker) => !broker.disks.some(gainsNothing) || hasCuts(broker.disks));
   const down = helped.filter((broker) => broker.condition === 'down' && (hasCuts(broker.disks) || broker.disks.some(isFull)));
   const rolled = helped.filter((broker) => broker.condition === 'impaired' || (broker.condition === 'serving' && hasCuts(broker.disks)));
+  const crashing = crashingMembersOn(
+    disks.filter((disk) => isFull(disk) && !gainsNothing(disk)),
+    incident,
+  );
   const quorum = planFirstQuorum(incident);
-  const stopped = [...down.map(({ placed }) => placed), ...quorum.late].filter(({ instance }) =>
+  const stopped = [...down.map(({ placed }) => placed), ...new Set([...crashing, ...quorum.late])].filter(({ instance }) =>
     isServiceActive(observed.facts.get(instance.host.name)?.services[instance.component]),
   );
   const stops = stopped.map(({ instance, layout }) => stopAction(instance.host.name, { ...layout.service, stopMs: DOWN_STOP_MS }, true));
@@ -74,6 +79,14 @@ export function planDiskRepair(incident: DiskIncident, cuts: readonly Cut[], ris
 }
 
 type Deletion = ActionOfKind<'segments-delete'>;
+
+/** A quorum member in a crash loop has a process for most of the time. A new start ends its back-off and resets its restart count. */
+const crashingMembersOn = (disks: readonly LowDisk[], { observed, isOutage }: DiskIncident): readonly PlacedInstance[] =>
+  flatMapWithFacts(quorumMembersOf(observed.resolved), observed.facts, (member, host) => {
+    const hasCrashed = host.services[member.instance.component]?.lastExit !== undefined;
+    const isAffected = disks.some(({ dirs }) => dirs.some(({ owner }) => owner === member));
+    return hasCrashed && isAffected && (isOutage || !isListening(member, host)) ? [member] : [];
+  });
 
 const deletions = (
   { placed: { instance, layout }, disks }: AffectedBroker,

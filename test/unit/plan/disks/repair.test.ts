@@ -160,6 +160,22 @@ describe('a lower retention', () => {
     expect(facts.get('n2')?.services.zookeeper?.state).toBe('stopped');
   });
 
+  it('starts a quorum member anew that keeps crashing on its full disk', () => {
+    const incident = incidentOf({}, oldSegments(3));
+    const zookeeper = service({ state: 'running', lastExit: 'it exited with status 1 after 64 s' });
+    const facts = new Map(
+      [...incident.observed.facts].map(([name, host]) => [
+        name,
+        name === 'n2' ? { ...host, services: { ...host.services, zookeeper } } : host,
+      ]),
+    );
+    const { stages } = planTopicRepair({ ...incident, observed: { ...incident.observed, facts } }, { cuts: [] });
+    expect(actionsOf(stages).filter(({ component, kind }) => component === 'zookeeper' && kind !== 'disk-reserve')).toMatchObject([
+      { host: 'n2', kind: 'service-stop' },
+      { host: 'n2', kind: 'service-start' },
+    ]);
+  });
+
   it('stops no broker that serves', () => {
     const { freeing, rolling } = planRetentionRepair(incidentOf({ declared: SHORT, down: [] }, oldSegments(3)), new Map());
     expect(actionsOf([...freeing, ...rolling]).map(({ kind }) => kind)).toEqual(Array(3).fill('disk-reserve'));
