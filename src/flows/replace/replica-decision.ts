@@ -42,6 +42,12 @@ export function decideReplicaRepair(diagnosis: ReplicaDiagnosis): ReconcileDecis
   return {
     stages: planReplicaRepair({ ...diagnosis, state: partition, sources, isResumed: !needsCopy }),
     notes: replicas.some(isCorrupt) ? [`${replicaName(replica)} before the repair: ${describeDamage(replicas)}`] : [],
+    warnings: others
+      .filter(({ failure }) => failure !== null)
+      .map(
+        (down) =>
+          `the replica on ${down.host} is down, so the restart may wait for it: run "fams-ops start kafka --limit ${down.host}" first`,
+      ),
     refusals: [],
     refusesDeletions: true,
   };

@@ -60,15 +60,16 @@ function judgePartition(damage: PartitionDamage, groups: NonNullable<CorruptionE
   const target = partitionName(partition);
   const corrupt = replicas.filter(isCorrupt).map(({ host }) => host);
   const unread = replicas.filter(({ failure }) => failure !== null).map(({ host }) => host);
-  const bringBack = remedy`Bring back the replica on ${formatList(unread)} first: see ${ops.status}.`;
+  const bringBack = remedy`First bring back the replica on ${formatList(unread)} with ${ops.start('kafka', ...unread)}.`;
   if (corrupt.length === 0)
     return attributeToHostOutage(
       unread,
       unknown(target, `the replica on ${formatList(unread)} may be corrupt, and could not be read`, bringBack),
     );
   const message = `corrupt replica: ${describeDamage(replicas)}`;
+  const copyAgain = copyAgainRemedy(corrupt, partition);
   if (replicas.some((replica) => isIntact(replica) && partition.isr.includes(replica.broker)))
-    return crit(target, corrupt.length, message, copyAgainRemedy(corrupt, partition));
+    return crit(target, corrupt.length, message, unread.length === 0 ? copyAgain : remedy`${bringBack} ${copyAgain}`);
   if (unread.length > 0) return crit(target, corrupt.length, message, bringBack);
   const isConsumed = groups.some(({ partitions }) => partitions.some((other) => partitionName(other) === target));
   const finding = isConsumed && skipRemedies(damage, groups).length === 0 ? warn : crit;

@@ -13,9 +13,9 @@ import { evaluateChecks } from '../../../../src/verify/judge.js';
 import { read } from '../../../support/fixtures/evidence.js';
 import { clusterFor } from '../../../support/fixtures/facts.js';
 
-const HOSTS = ['a', 'b'];
+const HOSTS = ['a', 'b', 'c'];
 const ID = { topic: 't', partition: 0 };
-const partition = { ...ID, leader: 0, replicas: [0, 1], isr: [0, 1], isCompacted: false };
+const partition = { ...ID, leader: 0, replicas: [0, 1, 2], isr: [0, 1, 2], isCompacted: false };
 const resolved = clusterFor({ kafka: '4.4.0', hosts: HOSTS });
 
 /** `kept` and `uncleanable` are on host a. */
@@ -53,8 +53,13 @@ const RESTORE = 'fams-ops restore DIR --topics t --as t-restored';
 
 it.each<[string, Given, readonly string[]]>([
   ['one corrupt replica', { states: ['corrupt', 'intact'] }, ['crit', REPLACE]],
-  ['a suspect replica that is down', { states: ['down', 'intact'] }, ['unknown', 'fams-ops status']],
-  ['a corrupt replica while the other is down', { states: ['corrupt', 'down'] }, ['crit', 'fams-ops status']],
+  ['a suspect replica that is down', { states: ['down', 'intact'] }, ['unknown', 'fams-ops start kafka --limit a']],
+  ['a corrupt replica while the other is down', { states: ['corrupt', 'down'] }, ['crit', 'fams-ops start kafka --limit b']],
+  [
+    'a corrupt replica while a third is down',
+    { states: ['corrupt', 'down', 'intact'] },
+    ['crit', 'fams-ops start kafka --limit b', REPLACE],
+  ],
   ['no intact replica', { states: ['corrupt', 'corrupt'] }, ['crit', 'fams-ops groups reset --topic t --partition 0 --to 20 g', RESTORE]],
   ['damage that all groups have passed', { states: ['corrupt', 'corrupt'], committed: 20 }, ['warn', RESTORE]],
   ['an unfinished repair', { kept: [{ ...ID, path: '/kept' }] }, ['warn', REPLACE]],
