@@ -1,11 +1,12 @@
 // The part of rebalance that works within each broker: it empties the log directories that left the inventory, and evens out the others.
 import { refusal, type AppError } from '../../errors/app-error.js';
-import type { HealthVerdict } from '../../model/check.js';
-import { facts as factsSource, ops } from '../../model/checks/check.js';
+import type { HealthVerdict, Remedy } from '../../model/check.js';
+import { facts as factsSource, ops, remedy } from '../../model/checks/check.js';
 import { missingDiskRemedy } from '../../model/checks/log-dirs.js';
 import type { HostFacts } from '../../model/facts.js';
 import type { LogDirAdmin, LogDirMove, LogDirReplica, LogDirUsage } from '../../model/log-dirs.js';
 import { partitionName } from '../../model/plan/replicas.js';
+import { isFull } from '../../model/queries/disks.js';
 import { flatMapWithFacts, KAFKA_COMPONENT, placedInstancesOf, runningBrokerId } from '../../model/queries/instances.js';
 import { inventoryDirsOf, MIN_FREE_SHARE, replicaEntriesIn } from '../../model/queries/log-dirs.js';
 import type { ObservedCluster, PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
@@ -58,8 +59,18 @@ async function planBroker(broker: PlacedInstance, host: HostFacts, resolved: Res
   const inUse = await admin.contents(id);
   const failed = inUse.find(({ path, isOnline }) => !isOnline || !isOwnLogDir(path, broker, host));
   if (failed !== undefined) {
+    const disk = host.dirs[failed.path]?.disk;
+    if (disk && isFull(disk) && isOwnLogDir(failed.path, broker, host))
+      return {
+        refusals: failedDirRefusal(
+          host.host,
+          failed.path,
+          'is full',
+          remedy`Run ${ops.provision} to bring it online, then rebalance again.`,
+        ),
+      };
     const state = failed.isOnline ? 'lacks the identity file of this broker' : 'is offline';
-    return { refusals: failedDirRefusal(host.host, failed.path, state) };
+    return { refusals: failedDirRefusal(host.host, failed.path, state, missingDiskRemedy(host.host, failed.path)) };
   }
   const usage = await admin.usage(id);
   const retiring = retiringLogDirs(broker, host, resolved);
@@ -95,10 +106,10 @@ const sharedDiskNotes = (host: string, usage: readonly LogDirUsage[]): readonly 
     .map((dirs) => formatList(dirs.map(({ path }) => path)))
     .map((paths) => `${paths} on ${host} share one file system, so no replica moves between them; is a disk not mounted?`);
 
-const failedDirRefusal = (host: string, path: string, state: string): readonly AppError[] =>
+const failedDirRefusal = (host: string, path: string, state: string, { fix }: Remedy): readonly AppError[] =>
   refusal('DATA_REFUSED', `Cannot move replicas between the log directories on ${host}: ${path} ${state}.`, {
     where: { host, file: path },
-    todo: [missingDiskRemedy(host, path).fix],
+    todo: [fix],
   });
 
 function noRoomRefusal(host: string, retiring: readonly string[], stuck: readonly LogDirReplica[]): readonly AppError[] {

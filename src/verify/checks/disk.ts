@@ -16,6 +16,7 @@ import {
   check,
   facts,
 } from '../../model/checks/check.js';
+import { quoteShellArg } from '../../errors/shell-quote.js';
 import { formatList } from '../../util/text.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import type { Cluster } from '../../model/cluster.js';
@@ -126,7 +127,7 @@ function judgeDisk(cluster: Cluster, disk: DataDisk, usage: DiskUsage | undefine
   );
   const fix =
     share?.isForeign === true
-      ? remedy`Find the other files with ${reads('fams-ops exec -- du -xh -d 2', disk.mount)} and delete them, or enlarge the disk. ${ofKafka}`
+      ? remedy`Find the other files with ${reads('fams-ops exec -- sh -c', `du -xam ${quoteShellArg(disk.mount)} 2>/dev/null | sort -n | tail -n 20`)} and delete them, or enlarge the disk. ${ofKafka}`
       : ofKafka;
   const finding = (isCritical ? crit : warn)(host, value, share === undefined ? state : `${state}; ${share.text}`, fix);
   return asRootCause(isFull(disk) ? [...new Set(disk.dirs.map(({ owner }) => `${host}/${owner.instance.component}`))] : [], finding);
