@@ -1,7 +1,7 @@
 // Traces findings to their root cause, so that one incident has one remedy and raises one alert. No status changes.
 import type { Check, CheckReport, Finding } from '../model/check.js';
 import { CLUSTER_FINDING_TARGET, findingKey, NO_REMEDY } from '../model/checks/check.js';
-import type { ComponentName } from '../model/cluster.js';
+import type { ComponentName, HostName } from '../model/cluster.js';
 import { instancesOf, KAFKA_COMPONENT, majorityOf, quorumComponent } from '../model/queries/instances.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { groupBy } from '../util/collections.js';
@@ -15,8 +15,13 @@ export interface JudgedReport extends Required<Pick<Finding, 'causedByHosts' | '
 }
 
 /** Sets `causedBy` on each finding that follows from another, and gives it the remedy of that cause. @param judged in check order */
-export function attributeToCauses(judged: readonly JudgedReport[], resolved: ResolvedCluster): readonly CheckReport[] {
-  const problems = judged.filter(isProblem);
+export function attributeToCauses(
+  judged: readonly JudgedReport[],
+  resolved: ResolvedCluster,
+  isUnreachable: (host: HostName) => boolean,
+): readonly CheckReport[] {
+  // host.ssh also fails if its own source was not requested, as in a preflight.
+  const problems = judged.filter((one) => isProblem(one) && (one.check.id !== hostSsh.id || isUnreachable(one.report.target)));
   const outages = new Outages(problems, resolved);
   const byKey = groupBy(problems, ({ report }) => findingKey(report));
   const roots = new Set(outages.causes());
@@ -55,7 +60,8 @@ class Outages {
     this.resolved = resolved;
     this.unreachable = new Map(problems.flatMap(({ report }) => (report.id === hostSsh.id ? [[report.target, report] as const] : [])));
     const byTarget = groupBy(problems, ({ report }) => report.target);
-    const diagnoses = problems.filter(({ explains }) => explains.length > 0);
+    // The widest diagnosis goes first: a full disk or a new address also prevents the repair of one service's files.
+    const diagnoses = problems.filter(({ explains }) => explains.length > 0).toSorted((a, b) => b.explains.length - a.explains.length);
     for (const { host, component } of resolved.instances) {
       const service = `${host.name}/${component}`;
       const symptoms = (byTarget.get(service) ?? []).filter((one) => isSymptom(one) || one.explains.includes(service));

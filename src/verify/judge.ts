@@ -57,7 +57,7 @@ export function evaluateChecks(
       return { check, report, explains, causedByHosts: finding.causedByHosts ?? [] };
     });
   });
-  return attributeToCauses(judged, resolved);
+  return attributeToCauses(judged, resolved, (host) => reached.get(host)?.ok === false);
 }
 
 type PartialReport = Omit<Finding, 'status'> & Pick<CheckReport, 'status'>;

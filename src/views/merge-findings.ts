@@ -53,9 +53,10 @@ const isInternal = ({ id, target }: CheckReport): boolean => id.startsWith('kafk
 
 /** Findings are duplicates if one check gives the same message for two targets, or two checks give one target the same `unknown`. */
 function duplicateKeysOf({ status, id, target, message, causedBy, fix }: CheckReport): readonly string[] {
-  if (id === SSH_CHECK) return [];
+  const sameTarget = status === 'unknown' ? [JSON.stringify(['target', target, message])] : [];
+  if (id === SSH_CHECK) return sameTarget;
   if (causedBy !== undefined && status === 'crit') return [JSON.stringify(['consequence', id, fix])];
-  return [JSON.stringify(['check', status, id, message]), ...(status === 'unknown' ? [JSON.stringify(['target', target, message])] : [])];
+  return [JSON.stringify(['check', status, id, message]), ...sameTarget];
 }
 
 function consequencesText(consequences: readonly CheckReport[]): string {

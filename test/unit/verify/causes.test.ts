@@ -105,6 +105,12 @@ describe('a diagnosis', () => {
     expect(alertsOf(problems)).toEqual(['check="test.disk",target="cluster"} 2']);
   });
 
+  it('comes before a narrower one, which stays a finding of its own', () => {
+    const judgeFiles = () => [asRootCause(['n1/kafka'], crit('n1/kafka', 0, 'is damaged', 'Repair it.'))];
+    const problems = problemsOf(allCrashed(), [{ ...fullDisks, id: 'test.files', judge: judgeFiles }, ...allChecks, fullDisks]);
+    expect(rootsOf(problems)).toEqual([...HOSTS.map((host) => `test.disk ${host}`), 'test.files n1/kafka']);
+  });
+
   it('explains nothing while its services work', () => {
     expect(rootsOf(problemsOf({ ...healthy(resolved), groups: REFUSED }, [...allChecks, fullDisks]))).toContain('kafka.lag cluster');
   });
