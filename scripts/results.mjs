@@ -5,11 +5,9 @@ const CHECK = {
   status: 'warn',
   value: 2,
   message: '2 of 3 replicas in sync; the ISR is missing broker 2',
-  fix: 'Start broker 2 with "fams-ops start kafka" and check "fams-ops logs kafka". Its replicas catch up automatically.',
-  commands: [
-    { argv: ['fams-ops', 'start', 'kafka'], host: null, effect: 'changes', conditional: false },
-    { argv: ['fams-ops', 'logs', 'kafka'], host: null, effect: 'reads', conditional: false },
-  ],
+  fix: 'Start it with "fams-ops start kafka --limit 192.168.1.3".',
+  commands: [{ argv: ['fams-ops', 'start', 'kafka', '--limit', '192.168.1.3'], host: null, effect: 'changes', conditional: false }],
+  causedBy: { id: 'host.service', target: '192.168.1.3/kafka' },
   tier: 'storage',
   ms: 12,
 };
@@ -746,6 +744,7 @@ export const RESULTS = {
       '`target` is a host, `host/component`, a topic, `topic/partition`, `group/topic` or `cluster`.',
       '`status` is `ok`, `warn`, `crit`, `unknown` or `skip`. The overall status is never `skip`.',
       '`fix` is the remedy as text, and `commands` has [its commands](verify.md#remedies) as data.',
+      '`causedBy` is present if the finding [follows from another](verify.md#causes-and-consequences).',
       '`tier` is `streaming` for a finding about Spark or the jobs, which the exit code of `provision` ignores, and otherwise `storage`.',
       '`--watch` prints one document per poll, with the poll number in `look` and the differences from the previous poll in `changes`.',
     ],

@@ -6,6 +6,7 @@ import type { Check, Finding } from '../../../src/model/check.js';
 import { hostChecks } from '../../../src/verify/checks/catalogue.js';
 import { healthVerdictOf } from '../../../src/verify/verdict.js';
 import { componentRuntimes } from '../../../src/registry/live.js';
+import { isCheckForKafkaVersion } from '../../../src/kafka/index.js';
 import { zookeeperRuntime } from '../../../src/kafka/zk/zookeeper/live.js';
 import {
   type Answers,
@@ -24,7 +25,9 @@ import {
 } from '../../support/fixtures/evidence.js';
 
 const resolved = resolvedCluster();
-const all: readonly Check[] = [...hostChecks, ...zookeeperRuntime.checks, ...componentRuntimes.kafka.checks];
+const all: readonly Check[] = [...hostChecks, ...zookeeperRuntime.checks, ...componentRuntimes.kafka.checks].filter(({ id }) =>
+  isCheckForKafkaVersion(id, resolved.cluster.software.kafka.version),
+);
 
 const { facts, member, reach, metadata } = SOURCES;
 const HEAD = { id: 'test.check', title: 'A check', phase: 'running', limits: {}, explain: '' } as const;

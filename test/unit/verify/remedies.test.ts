@@ -6,5 +6,10 @@ it('no remedy stops a working service', () => {
   const printed = remedyTexts();
   expect(printed.length).toBeGreaterThan(100);
   // A worker whose host has left the inventory runs tasks that nobody manages.
-  expect(printed.filter((text) => /fams-ops (?:stop(?! connect --limit HOST)|destroy|launch --stop)\b/.test(text))).toEqual([]);
+  // A node at a previous address cannot take part in a rolling restart, and the same remedy starts it again.
+  expect(
+    printed.filter((text) =>
+      /fams-ops (?:stop(?! connect --limit HOST| --limit …", then "fams-ops provision")|destroy|launch --stop)\b/.test(text),
+    ),
+  ).toEqual([]);
 });
