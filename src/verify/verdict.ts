@@ -16,7 +16,7 @@ export function healthVerdictOf(reports: readonly CheckReport[]): HealthVerdict 
     const impact = impacts.get(findingKey(report));
     return impact === undefined ? RANK[report.status] : RANK[worseStatus(report.status, impact)] - 0.5;
   };
-  return { status: overallStatus(reports), checks: reports.toSorted((a, b) => rank(a) - rank(b)) };
+  return { status: overallStatus(reports), checks: reports.toSorted((a, b) => rank(a) - rank(b) || RANK[a.status] - RANK[b.status]) };
 }
 
 export const worseStatus = (a: CheckStatus, b: CheckStatus): CheckStatus => (RANK[b] < RANK[a] ? b : a);

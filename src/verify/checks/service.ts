@@ -2,11 +2,12 @@ import { usesRetiredCa } from '../../kafka/index.js';
 import { KAFKA_COMPONENT, placedInstancesOf, flatMapWithFacts } from '../../model/queries/instances.js';
 import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional, on, changes, check, facts } from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
-import { failureCauseOf, isListening } from '../../plan/repair/damage.js';
+import { allDamagedFiles, failureCauseOf, isListening } from '../../plan/repair/damage.js';
 import { deployCommandOf } from '../../registry/specs.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import type { FactsByHost, HostFacts, ServiceFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
+import { repairRemedy } from './files.js';
 
 const LIMITS = { recentMinutes: 15, warnRestarts: 2, steadySeconds: 30 };
 
@@ -29,11 +30,14 @@ export const hostService = check({
     // Such a service has a certificate from the previous CA, which the other nodes reject, so it is redeployed instead of started.
     const retired = placed.filter((node) => usesRetiredCa(node, resolved));
     const stopped = placed.filter((node) => isStoppedKafkaService(node, facts) && !retired.includes(node));
+    // `start` refuses a node with a damaged file, and its repair starts the others too.
+    const isDamaged = stopped.some((node) => allDamagedFiles(node, facts.get(node.instance.host.name)).length > 0);
+    const startAll = isDamaged ? repairRemedy(resolved, facts) : startAllRemedy(stopped);
     return [
       ...judgeAllBrokersDown(placed, facts, limits),
       ...flatMapWithFacts(placed, facts, (node, host) => {
         const finding = judgeService(node, host, limits);
-        if (stopped.length > 1 && stopped.includes(node)) return [{ ...finding, ...startAllRemedy(stopped) }];
+        if (stopped.length > 1 && stopped.includes(node)) return [{ ...finding, ...startAll }];
         if (finding.status === 'ok' || !retired.includes(node)) return [finding];
         return [{ ...finding, ...remedy`Run ${ops[deployCommandOf(node.instance.component)]}.` }];
       }),

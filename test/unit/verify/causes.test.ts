@@ -123,6 +123,17 @@ it('starts several stopped services with one command', () => {
   );
 });
 
+it('names a damaged file before the services that the same power cut has stopped, with one remedy', () => {
+  const off = HOSTS.reduce((all, host) => withState(withState(all, host, 'kafka', 'stopped'), host, 'zookeeper', 'stopped'), allCrashed());
+  const facts = off.facts.get('n2');
+  if (facts?.ok !== true) throw new Error('no facts');
+  const damaged = [{ name: 'recovery-point-offset-checkpoint', problem: 'contains only NUL bytes', losesMetadata: false } as const];
+  const scans = { '/home/fams/kafka-logs': { isLoaded: false, damaged } };
+  const problems = problemsOf(withHost(off, 'facts', 'n2', read({ ...facts.value, scans })));
+  expect(problems[0]?.id).toBe('host.files');
+  expect(new Set(problems.map(({ fix }) => fix)).size).toBe(1);
+});
+
 it('blames a lost quorum for brokers that cannot start', () => {
   expect(rootsOf(problemsOf(allCrashed()))).toEqual(HOSTS.map((host) => `host.service ${host}/zookeeper`));
 });
