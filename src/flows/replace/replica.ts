@@ -57,7 +57,7 @@ export async function replaceReplica(options: ReplaceReplicaOptions): Promise<Ou
     requireHostsInInventory(cluster, [host]);
     if (!canReadReplicas({ cluster }))
       throw new AppError('USAGE', `--replica needs Kafka 4, but the cluster runs ${cluster.software.kafka.version}.`, {
-        todo: [`To move all replicas off a failing disk, run "fams-ops drain ${host}".`],
+        todo: [`To copy all replicas again, replace the failing disk and run "fams-ops replace ${host}".`],
       });
   };
   const subject = [host, '--replica', replicaName(id)];

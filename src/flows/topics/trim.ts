@@ -74,7 +74,7 @@ export function chooseTrimCuts(topic: string, incident: DiskIncident, known: Kno
   const refuse = (why: string, ...todo: readonly string[]): AppError =>
     new AppError('DATA_REFUSED', `Cannot trim topic ${topic}: ${why}. Nothing was changed.`, { todo: [...todo, CHOOSE_ANOTHER] });
   const disks = incident.disks.map((disk) => ({ ...disk, replicas: disk.replicas.filter((replica) => replica.topic === topic) }));
-  if (disks.every(({ replicas }) => replicas.length === 0)) throw refuse('it has no replica on a full disk');
+  if (disks.every(({ replicas }) => replicas.length === 0)) throw refuse('no topic of that name has a replica on a full disk');
   const protection = protectionsOf(incident, known)(topic);
   if (protection === 'unknown') throw refuse(REASONS.unknown, 'If it is not, add it to the inventory and run the same command again.');
   if (protection !== null) throw refuse(REASONS[protection]);

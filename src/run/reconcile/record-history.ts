@@ -50,10 +50,7 @@ export async function recordInHistory<R extends object>(
   });
   const [failure] = entry.failures.values();
   if (failure !== undefined && entry.failures.size === places.length)
-    options.sink({
-      kind: 'note',
-      text: `could not record this run in the cluster history: ${failure}. It is tried again when the run ends`,
-    });
+    options.sink({ kind: 'note', text: `could not record this run in the cluster history: ${failure}. Retrying at its end` });
   // Keep the actions in start order, because parallel actions finish in any order.
   const started: Action[] = [];
   const changedActions = new Set<Action>();

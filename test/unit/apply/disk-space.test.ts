@@ -61,8 +61,8 @@ describe.each(SHELLS)('in %s', (shell) => {
     write('fams-ops.json', JSON.stringify(record));
     for (const offset of [0, 10, 20]) for (const suffix of ['log', 'index']) write(`a-b-0/${baseOf(offset)}.${suffix}`, 'abc');
   });
-  afterEach(async () => {
-    await context.session.close();
+  afterEach(() => {
+    context.session.close();
     host.remove();
   });
 

@@ -43,7 +43,7 @@ describe.each(SHELLS)('in %s', (shell) => {
     before = broker.pid('child');
   });
   afterEach(async () => {
-    await session.close();
+    session.close();
     await broker.remove();
   });
 
@@ -61,7 +61,7 @@ describe.each(SHELLS)('in %s', (shell) => {
     const running = Promise.allSettled([restart('1', interrupt.signal)]);
     await until('the stop to begin', () => broker.has('down'));
     interrupt.abort();
-    await session.close();
+    session.close();
     await running;
     expect(untrimmed()).toEqual(REPLICAS);
     letExit();

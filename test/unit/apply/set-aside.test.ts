@@ -62,7 +62,7 @@ function nodeWith(shell: ShellName, files: Files) {
   const { host, base } = service;
   const session = host.session();
   onTestFinished(async () => {
-    await session.close();
+    session.close();
     await service.remove();
   });
   const dir = join(host.home, "kafka's logs");
