@@ -58,6 +58,7 @@ const COMMAND_ARGS: Readonly<Record<string, readonly string[] | null>> = {
   'topics:produce': ['orders', 'events.txt'],
   'topics:show': ['orders'],
   'topics:tail': ['orders'],
+  'topics:trim': ['orders'],
   unlock: [],
   verify: [],
   web: null,
