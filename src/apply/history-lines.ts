@@ -16,7 +16,7 @@ interface LineBase {
 }
 
 /** Written before a run changes anything; `changes` are the planned changes. */
-export interface HistoryBeginLine extends LineBase, Pick<CommandRunEvent, 'user' | 'machine' | 'command'> {
+export interface HistoryBeginLine extends LineBase, Pick<CommandRunEvent, 'user' | 'machine' | 'login' | 'command'> {
   readonly kind: 'begin';
   /** Process id of the run, which counts as in progress while this pid holds the cluster lock. */
   readonly pid: number;
@@ -91,7 +91,11 @@ function isLine(value: unknown): value is HistoryLine {
   if (!isString(id) || !isTime(at) || !Array.isArray(changes) || !changes.every(isChange) || typeof more !== 'number') return false;
   switch (value['kind']) {
     case 'begin':
-      return ['user', 'machine', 'command'].every((key) => isString(value[key])) && typeof value['pid'] === 'number';
+      return (
+        ['user', 'machine', 'command'].every((key) => isString(value[key])) &&
+        (!('login' in value) || isString(value['login'])) &&
+        typeof value['pid'] === 'number'
+      );
     case 'end':
       return ['done', 'failed', 'interrupted'].includes(String(value['outcome'])) && isTextOrNull(value['error']);
     case 'found':

@@ -16,7 +16,7 @@ import {
 } from './history-lines.js';
 import { diffMetadataSnapshots, parseMetadataSnapshot, newestSnapshot, type MetadataSnapshot } from '../kafka/index.js';
 import type { LockHolder } from './lock/holder.js';
-import type { LockHost } from './lock/host-lock.js';
+import { withLogin, type LockHost } from './lock/host-lock.js';
 
 export interface RunStartRecord {
   readonly holder: LockHolder;
@@ -53,9 +53,10 @@ const MAX_OUTPUT = 8 << 20;
  */
 export async function recordRun(places: readonly LockHost[], start: RunStartRecord): Promise<RunRecorder> {
   const { holder, command, at, changes, snapshot } = start;
-  const { user, machine, pid } = holder;
+  const { user, machine, login, pid } = withLogin(holder, places);
+  const operator = { user, machine, ...(login !== undefined && { login }) };
   const id = randomBytes(8).toString('hex');
-  const line: HistoryBeginLine = { kind: 'begin', id, at, user, machine, command, pid, ...truncateHistoryChanges(changes) };
+  const line: HistoryBeginLine = { kind: 'begin', id, at, ...operator, command, pid, ...truncateHistoryChanges(changes) };
   const begun = await runOnAll(places, 'begin', [formatHistoryLine(line)]);
   const before = newestSnapshot([...begun.answers.values()].flatMap(({ rest }) => parseMetadataSnapshot(rest) ?? []));
   const found = before === null || snapshot === null ? [] : diffMetadataSnapshots(before, snapshot);

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { AppError, toAppError } from '../errors/app-error.js';
 import { systemClock, type Clock } from '../util/clock.js';
-import { isLockHolderDead, type LockHolder } from './lock/holder.js';
+import { describeLockHolder, isLockHolderDead, type LockHolder } from './lock/holder.js';
 import { HeartbeatLock, type ClusterLock } from './lock/heartbeat.js';
 import { readHostLock, releaseHostLock, acquireHostLock, type LockClaim, type HeldLock, type LockHost } from './lock/host-lock.js';
 
@@ -98,11 +98,11 @@ function noMajorityError(reached: number, members: number): AppError {
 function lockHeldError(others: readonly HeldLock[]): AppError {
   const [first] = others;
   if (first === undefined) throw new Error('no lock is held');
-  const { user, machine, command, pid, since } = first.holder;
+  const { command, pid, since } = first.holder;
   const hosts = [...new Set(others.filter(({ token }) => token === first.token).map(({ host }) => host))].join(', ');
   return new AppError(
     'LOCK_HELD',
-    `The cluster is locked by ${user} on ${machine} ("${command}", process ${pid}) since ${since}; ` +
+    `The cluster is locked by ${describeLockHolder(first.holder)} ("${command}", process ${pid}) since ${since}; ` +
       `it last renewed the lock ${first.secondsSinceBeat} s ago.`,
     {
       where: { host: hosts },

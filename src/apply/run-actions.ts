@@ -58,6 +58,6 @@ function contextFor(name: HostName, context: ApplyContext): ClusterExecutorConte
   const { address, connection, ssh } = host;
   // If the SSH address differs from the host's cluster address, the configured SSH port is a gateway's, so other hosts use port 22.
   const peer = { host: name, address, port: ssh.host === address ? ssh.port : 22 };
-  const sharing = connection === 'ssh' && { sharing: { relay, peer } };
+  const sharing = connection !== 'local' && { sharing: { relay, peer } };
   return { session: live.session(name), base: baseDirOf(resolved.cluster, host), bundles, ...sharing, onBytes, cluster: context };
 }

@@ -50,6 +50,8 @@ interface Details {
   readonly cause?: unknown;
   /** Why a login failed, for a message that has already named the host as unreachable. */
   readonly loginReason?: string | undefined;
+  /** Set if a login failed although the host is up, so that advice for a lost host does not apply. */
+  readonly isHostUp?: boolean | undefined;
 }
 
 export class AppError extends Error {
@@ -66,6 +68,7 @@ export class AppError extends Error {
   /** The full message, for --debug, if JVM output in it was shortened; otherwise null. */
   readonly fullMessage: string | null;
   readonly loginReason: Details['loginReason'];
+  readonly isHostUp: boolean;
 
   constructor(code: ErrorCode, headline: string, details: Details) {
     const shortened = shortenJavaOutput(headline);
@@ -80,6 +83,7 @@ export class AppError extends Error {
     this.causes = details.causes ?? [];
     this.warnings = details.warnings ?? [];
     this.loginReason = details.loginReason;
+    this.isHostUp = details.isHostUp ?? (code === 'HOST_LOGIN_REFUSED' || code === 'HOST_KEY_UNKNOWN');
   }
 
   withTodo(...lines: readonly string[]): AppError {

@@ -212,7 +212,7 @@ function failureOf(end: SparkDriverResult['end'], record: ReadonlyMap<string, st
   const killed = record.get('killed');
   const ended = record.get('ended');
   if (killed !== undefined) return `Spark killed it: ${killed}`;
-  if (end.signal !== undefined) return `the driver was killed by signal ${end.signal}`;
+  if (end.signal !== undefined) return `the driver was killed by ${end.signal}`;
   if (ended !== undefined) return `the driver stopped itself: ${ended}`;
   if (end.code === 0) return null;
   const accepted = record.has('application') ? '' : ' before the Spark master accepted an application';

@@ -5,6 +5,7 @@ import { loadInventory } from '../inventory/load.js';
 import { lockHostsOf } from '../run/reconcile/locked-run.js';
 import { requireReachableHosts, SKIP_UNREACHABLE, withConnections } from '../run/connections.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
+import { describeLockHolder } from '../apply/lock/holder.js';
 
 export interface UnlockResult {
   readonly locks: readonly HeldLock[];
@@ -34,6 +35,6 @@ export async function unlock(options: FlowOptions): Promise<Outcome<UnlockResult
 function describeHolders(locks: readonly HeldLock[]): string {
   const byToken = new Map(locks.map(({ token, holder }) => [token, holder]));
   return [...byToken.values()]
-    .map(({ user, machine, command, since }) => `${user} on ${machine} ("${command}", since ${since})`)
+    .map((holder) => `${describeLockHolder(holder)} ("${holder.command}", since ${holder.since})`)
     .join(' and by ');
 }

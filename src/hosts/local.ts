@@ -5,7 +5,6 @@ import { homedir } from 'node:os';
 import type { Duplex } from 'node:stream';
 import { ConnectionFailure } from './ssh/socket-failure.js';
 import type { HostTransport, TcpConnectOptions, ShellNotStarted, Shell, ShellExitResult } from './session/transport.js';
-import { START_SHELL_COMMAND } from './session/shell-text.js';
 import { openTcp } from './tcp.js';
 
 /** Variables that an SSH login would also set. The rest of the environment is withheld from services because it contains secrets. */
@@ -21,11 +20,11 @@ export class LocalTransport implements HostTransport {
     this.env = Object.fromEntries(INHERITED_ENV.flatMap((name) => (env[name] === undefined ? [] : [[name, env[name]]])));
   }
 
-  startShell(): Promise<Shell | ShellNotStarted> {
+  startShell(command: string): Promise<Shell | ShellNotStarted> {
     const home = this.env['HOME'] ?? homedir();
     return new Promise((resolve) => {
       // Use a separate process group, as sshd does.
-      const child = spawn('/bin/sh', ['-c', START_SHELL_COMMAND], {
+      const child = spawn('/bin/sh', ['-c', command], {
         cwd: existsSync(home) ? home : '/',
         env: this.env,
         stdio: ['pipe', 'pipe', 'pipe'],

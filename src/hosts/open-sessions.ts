@@ -11,6 +11,9 @@ import type { HostTransport } from './session/transport.js';
 import { ShellSession } from './session/shell-session.js';
 import { Semaphore } from './session/semaphore.js';
 import { DEFAULT_CONNECT_TIMEOUTS, type ConnectTimeouts } from './timing.js';
+import { requireSudo } from './session/run-as.js';
+import type { TypedSecrets } from './openssh/answers.js';
+import type { SharedJumpHosts } from './openssh/connector.js';
 import type { PrivateKeyCache } from './ssh/keys/private-keys.js';
 import type { PasswordCache } from './ssh/login/password-cache.js';
 
@@ -27,7 +30,14 @@ export interface SshConnectOptions {
   readonly parallel?: number;
   readonly timing?: Partial<ConnectTimeouts>;
   /** Pass the same object again to reconnect without asking for passphrases and passwords. */
-  readonly secrets?: { keys?: PrivateKeyCache; passwords?: PasswordCache };
+  readonly logins?: LoginCache;
+}
+
+/** What the logins of a run share. Each client creates its entries on first use. */
+export interface LoginCache {
+  keys?: PrivateKeyCache;
+  passwords?: PasswordCache;
+  openSsh?: { readonly typed: TypedSecrets; readonly jumpHosts: SharedJumpHosts };
 }
 
 export type SshConnectResult =
@@ -51,7 +61,7 @@ export async function connectHosts(hosts: readonly Host[], options: SshConnectOp
     const ms = (): number => Math.round(performance.now() - startedMs);
     try {
       if (options.signal.aborted) throw interruptedWhileConnecting(host.name);
-      const session = new ShellSession(host.name, await openTransport(host), timing.readyMs);
+      const session = await openSession(host, await openTransport(host), timing.readyMs, options.signal);
       return { ok: true, session, ms: ms() };
     } catch (error) {
       return { ok: false, error: toAppError(error), ms: ms() };
@@ -70,20 +80,53 @@ export async function connectHosts(hosts: readonly Host[], options: SshConnectOp
 /** Longest delay that a Node.js timer supports. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
-function transportFactory(options: SshConnectOptions, timing: ConnectTimeouts): (host: Host) => Promise<HostTransport> {
-  const { questions, acceptNewHostKeys, replacedHosts = [], signal, env, secrets = {} } = options;
-  let sshFactory: Promise<(host: Host) => Promise<HostTransport>> | undefined;
-  // Load the SSH libraries lazily: they take about 100 ms, and a local cluster does not need them.
-  const loadSsh = async (): Promise<(host: Host) => Promise<HostTransport>> => {
+async function openSession({ name, ssh }: Host, transport: HostTransport, readyMs: number, signal: AbortSignal): Promise<HostSession> {
+  const { user: login } = transport;
+  const { runAs: account } = ssh;
+  if (account === undefined || login === undefined || login === account) return new ShellSession(name, transport, readyMs);
+  const session = new ShellSession(name, transport, readyMs, { login, account });
+  try {
+    await requireSudo(session, { login, account }, { deadlineMs: readyMs, signal });
+    return session;
+  } catch (error) {
+    session.close();
+    throw error;
+  }
+}
+
+interface Connector {
+  connect(host: Host): Promise<HostTransport>;
+}
+
+/** Loads each SSH client on first use, because its libraries take about 100 ms. */
+function transportFactory(options: SshConnectOptions, timing: ConnectTimeouts): Connector['connect'] {
+  const { questions, acceptNewHostKeys: acceptNew, replacedHosts = [], signal, env, logins = {} } = options;
+  const loadSsh2 = async (): Promise<Connector> => {
     const [{ SshConnector }, { PrivateKeyCache }, { PasswordCache }] = await Promise.all([
       import('./ssh/dialer.js'),
       import('./ssh/keys/private-keys.js'),
       import('./ssh/login/password-cache.js'),
     ]);
-    const [keys, passwords] = [(secrets.keys ??= new PrivateKeyCache()), (secrets.passwords ??= new PasswordCache())];
-    const credentials = { home: localHomeDir(env), env, questions, keys, passwords };
-    const connector = new SshConnector(credentials, { acceptNew: acceptNewHostKeys, replacedHosts }, timing, signal);
-    return (host) => connector.connect(host);
+    logins.keys ??= new PrivateKeyCache();
+    logins.passwords ??= new PasswordCache();
+    const credentials = { home: localHomeDir(env), env, questions, keys: logins.keys, passwords: logins.passwords };
+    return new SshConnector(credentials, { acceptNew, replacedHosts }, timing, signal);
   };
-  return async (host) => (host.connection === 'local' ? new LocalTransport(env) : (await (sshFactory ??= loadSsh()))(host));
+  const loadOpenSsh = async (): Promise<Connector> => {
+    const { OpenSshConnector } = await import('./openssh/connector.js');
+    logins.openSsh ??= { typed: new Map(), jumpHosts: new Map() };
+    return new OpenSshConnector({ ...logins.openSsh, env, questions, timing, signal, acceptNew, replacedHosts });
+  };
+  let ssh2: Promise<Connector> | undefined;
+  let openSsh: Promise<Connector> | undefined;
+  return async (host) => {
+    switch (host.connection) {
+      case 'local':
+        return new LocalTransport(env);
+      case 'ssh':
+        return (await (ssh2 ??= loadSsh2())).connect(host);
+      case 'openssh':
+        return (await (openSsh ??= loadOpenSsh())).connect(host);
+    }
+  };
 }

@@ -13,6 +13,8 @@ export interface ConnectTimeouts {
   readonly retryMs: number;
 }
 
+export const CONNECT_ATTEMPTS = 3;
+
 export const DEFAULT_CONNECT_TIMEOUTS: ConnectTimeouts = {
   connectMs: 10_000,
   loginMs: 20_000,

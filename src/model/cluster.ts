@@ -102,7 +102,7 @@ export interface Host {
   readonly rack?: string;
   /** The certificate for the client listener of this host's broker, if it is not from the cluster CA. */
   readonly tls?: TlsFiles;
-  readonly connection: 'ssh' | 'local';
+  readonly connection: 'ssh' | 'openssh' | 'local';
   readonly ssh: SshAccess;
   /** Absolute path under which fams-ops installs everything, unless the inventory overrides a directory. */
   readonly home: string;
@@ -130,6 +130,8 @@ export interface SshAccess {
   readonly host: string;
   readonly port: number;
   readonly user: string;
+  /** The service account that runs everything through sudo, if that is not the user who logs in. */
+  readonly runAs?: string;
   readonly identityFile: string | null;
   /** Names of the environment variables with the SSH password and key passphrase, never the secrets themselves. */
   readonly passwordEnv: string | null;

@@ -34,6 +34,8 @@ export interface CommandRunEvent extends EventHead {
   /** The operator, as recorded in the cluster lock. */
   readonly user: string;
   readonly machine: string;
+  /** With `ssh.runAs`: the operator's SSH user, if that differs from `user`. */
+  readonly login?: string;
   /** The fams-ops command line, such as `provision` or `restart --limit 192.168.1.2`. */
   readonly command: string;
   /** Null if the run is in progress or was cut off. */

@@ -7,4 +7,6 @@ export interface Prompter {
   secret(question: string): Promise<string | undefined>;
   /** Reads a line, for destructive commands that ask the user to type a name. */
   text(question: string): Promise<string | undefined>;
+  /** Shows a line that needs no answer, after any pending question. */
+  notify?(line: string): void;
 }

@@ -12,8 +12,8 @@ interface Captured {
 export type ScriptOutcome =
   | ({ readonly kind: 'exit'; readonly code: number; readonly signal?: string } & Captured)
   | ({ readonly kind: 'lost'; readonly reason: string } & Captured)
-  /** The connection is up, but the host refuses another channel (its session limit). */
-  | ({ readonly kind: 'refused'; readonly reason: string } & Captured)
+  /** The connection is up, but the host refuses another channel (its session limit), or the login shell exits with `startupOutput`. */
+  | ({ readonly kind: 'refused'; readonly reason: string; readonly startupOutput?: string } & Captured)
   | ({ readonly kind: 'timed-out'; readonly afterMs: number } & Captured)
   | ({ readonly kind: 'aborted' } & Captured);
 
@@ -58,6 +58,8 @@ export interface HostSession {
   readonly host: HostName;
   /** `user@host:port`, or `local`. */
   readonly label: string;
+  /** With `ssh.runAs`: the user who has logged in and runs sudo. */
+  readonly sudoUser?: string | undefined;
   /** The reason the connection was lost; undefined while it is up. */
   readonly lost: string | undefined;
   /** Runs a POSIX shell script. `args` are passed verbatim as `$1`, `$2`, ... */

@@ -1,5 +1,6 @@
 // Connection pool for commands that run until Ctrl-C. It keeps one connection per host and reopens lost ones.
 import { AppError } from '../errors/app-error.js';
+import type { LoginCache } from '../hosts/open-sessions.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { Prompter } from '../model/prompter.js';
 import { connectToCluster, type HostConnections } from './connections.js';
@@ -17,6 +18,7 @@ export class SshConnectionPool {
   private readonly options: FlowOptions;
   private readonly secrets: SecretCache;
   private readonly byHost = new Map<HostName, HostConnections>();
+  private readonly openSshLogins: NonNullable<LoginCache['openSsh']> = { typed: new Map(), jumpHosts: new Map() };
   private pendingAttempt: Promise<void> | null = null;
   private lastAttemptAt = -Infinity;
   private closed = false;
@@ -96,7 +98,8 @@ export class SshConnectionPool {
     const questions = isFirst ? this.secrets.prompting : this.secrets.replaying;
     const timing = { keepaliveMs: KEEPALIVE_MS, ...(!isFirst && { connectMs: RECONNECT_TIMEOUT_MS }) };
     for (const { name } of disconnected) this.byHost.get(name)?.sessions.get(name)?.close();
-    const reopened = await connectToCluster({ ...this.cluster, hosts: disconnected }, { ...this.options, questions, timing });
+    const logins = { openSsh: this.openSshLogins };
+    const reopened = await connectToCluster({ ...this.cluster, hosts: disconnected }, { ...this.options, questions, timing, logins });
     for (const { name } of disconnected) this.byHost.set(name, reopened);
     if (this.closed) this.close();
   }

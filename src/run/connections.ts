@@ -1,7 +1,8 @@
 // Connects to the hosts, and decides which unreachable ones a command may skip.
 import type { Duplex } from 'node:stream';
 import { AppError } from '../errors/app-error.js';
-import { connectHosts } from '../hosts/open-sessions.js';
+import { connectHosts, type LoginCache } from '../hosts/open-sessions.js';
+import { commonSudoError } from '../hosts/session/run-as.js';
 import type { ConnectTimeouts } from '../hosts/timing.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { LiveCluster } from '../model/live.js';
@@ -23,11 +24,11 @@ export interface HostConnections {
 
 export async function connectToCluster(
   cluster: Cluster,
-  options: FlowOptions & { readonly timing?: Partial<ConnectTimeouts> },
+  options: FlowOptions & { readonly timing?: Partial<ConnectTimeouts>; readonly logins?: LoginCache },
 ): Promise<HostConnections> {
-  const { questions, acceptNewHostKeys, replacedHosts = [], signal, env, timing = {} } = options;
+  const { questions, acceptNewHostKeys, replacedHosts = [], signal, env, timing = {}, logins = {} } = options;
   const count = pluralize(cluster.hosts.length, 'host');
-  const settings = { questions, acceptNewHostKeys, replacedHosts, signal, env, timing, secrets: {} };
+  const settings = { questions, acceptNewHostKeys, replacedHosts, signal, env, timing, logins };
   const outcomes = [...(await withProgressMessage(options.sink, `Connecting to ${count}`, () => connectHosts(cluster.hosts, settings)))];
   const sessions = new Map(outcomes.flatMap(([host, outcome]) => (outcome.ok ? [[host, outcome.session] as const] : [])));
   const failures = new Map(outcomes.flatMap(([host, outcome]) => (outcome.ok ? [] : [[host, outcome.error] as const])));
@@ -107,8 +108,8 @@ export function requireReachableHosts(
   const hint = advice === null ? [] : [advice];
   const [first] = missing;
   if (first === undefined) return;
-  const [, error] = first;
-  if (missing.length === 1) throw error.withTodo(...hint);
+  const error = missing.length === 1 ? first[1] : commonSudoError(missing);
+  if (error !== null) throw error.withTodo(...hint);
   throw new AppError('HOSTS_FAILED', `Cannot connect or log in to ${missing.length} hosts. Nothing was changed.`, {
     todo: ['Fix these problems, then run the same command again.', ...hint],
     causes: missing.map(([, failure]) => failure),

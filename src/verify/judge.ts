@@ -1,7 +1,7 @@
 // Evaluates checks on the collected data. Anything that could not be read is reported as unknown, so it can never pass a check.
 import { tierOf } from './tier.js';
 import { replaceHostEvidence } from '../model/checks/evidence.js';
-import { errorMessageOf } from '../errors/app-error.js';
+import { AppError, errorMessageOf } from '../errors/app-error.js';
 import { facts, sshLoginTimeSource, CLUSTER_FINDING_TARGET, appendRootCause, toRemedy } from '../model/checks/check.js';
 import { isCheckForKafkaVersion } from '../kafka/index.js';
 import { formatList } from '../util/text.js';
@@ -114,10 +114,17 @@ function attributeToUnreachable(
   const down = [...reached].flatMap(([host, read]) => (read.ok ? [] : [host]));
   const host = down.find((name) => isAboutHost(report, { host: name }));
   const blamed = causedByHosts ?? (host === undefined ? [] : [host]);
-  if (id === hostSsh.id || report.status === 'ok' || blamed.length === 0 || !blamed.every((name) => down.includes(name))) return report;
+  if (id === hostSsh.id) return withLoginRemedy(report, reached.get(report.target));
+  if (report.status === 'ok' || blamed.length === 0 || !blamed.every((name) => down.includes(name))) return report;
   const message =
     causedByHosts === undefined ? report.message : appendRootCause(report.message, hostSsh.id, `${formatList(blamed)} cannot be reached`);
   return { ...report, message, ...toRemedy(sshReported ? '' : sshLoginTimeSource.fix(formatList(blamed))) };
+}
+
+/** A host that rejects the login needs the remedy of that error, and must not be replaced. */
+function withLoginRemedy(report: PartialReport, login: ReadResult<unknown> | undefined): PartialReport {
+  const error = login?.ok === false ? login.cause : undefined;
+  return error instanceof AppError && error.isHostUp && error.todo.length > 0 ? { ...report, ...toRemedy(error.todo.join(' ')) } : report;
 }
 
 const isAboutHost = ({ target }: { readonly target: string }, { host }: Pick<MissingEvidence, 'host'>): boolean =>

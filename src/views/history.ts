@@ -48,7 +48,8 @@ function localTime(iso: string): string {
   return `${at.getFullYear()}-${pad(at.getMonth() + 1)}-${pad(at.getDate())} ${pad(at.getHours())}:${pad(at.getMinutes())}`;
 }
 
-export const historyEventActor = (event: HistoryEvent): string => (event.kind === 'run' ? `${event.user}@${event.machine}` : 'external');
+export const historyEventActor = (event: HistoryEvent): string =>
+  event.kind === 'run' ? `${event.user}@${event.machine}${event.login === undefined ? '' : ` (${event.login})`}` : 'external';
 
 const OUTCOME_LABELS = { done: 'done', failed: 'FAILED', interrupted: 'interrupted', 'cut-off': 'aborted', running: 'running' } as const;
 

@@ -147,7 +147,12 @@ find_java() {
 boot_ways() {
   boot_way
   line boot-way "$way"
-  if lingers; then line lingers yes; elif [ "$way" != cron ] && [ "$way" != unwanted ] && manager; then line may-linger yes; fi
+  if lingers; then line lingers yes; elif [ "$way" != cron ] && [ "$way" != unwanted ] && has_managers; then line may-linger yes; fi
+}
+
+# has_managers: true if the host runs systemd user managers. With ssh.runAs, only the user who logged in has one.
+has_managers() {
+  manager || { [ -d /run/systemd/system ] && [ -d "/run/user/${SUDO_UID:-none}" ]; }
 }
 
 # add_user UID: queues the user for the next call of `accounts`.

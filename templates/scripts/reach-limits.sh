@@ -41,7 +41,8 @@ login1() {
   $limit busctl --system get-property org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager "$1" 2>/dev/null
 }
 if grep -q '/session-[^/]*[.]scope$' /proc/self/cgroup 2>/dev/null; then
-  user=$(id -un)
+  # With ssh.runAs, the session belongs to the user who ran sudo.
+  user=${SUDO_USER:-$(id -un)}
   ends=unknown
   case $(login1 KillUserProcesses) in
     'b false') ends=no ;;

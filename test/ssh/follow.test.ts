@@ -1,26 +1,16 @@
 // The exit status and stdin of a followed script, over SSH and locally.
 // @module-tag linux
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import type { ScriptOutputChunk, HostSession } from '../../src/model/session.js';
-import { localHost, operator, sessionTo, sshHost, type Operator } from '../support/bed/operator.js';
-import { startSshServer, type TestServer } from '../support/fakes/ssh-server.js';
+import { describeSessions } from '../support/fixtures/sessions.js';
 
 const text = (chunks: readonly ScriptOutputChunk[], stream: ScriptOutputChunk['stream']): string =>
   Buffer.concat(chunks.filter((chunk) => chunk.stream === stream).map(({ bytes }) => bytes)).toString();
 
-describe.each(['ssh', 'local'] as const)('following a script over %s', (kind) => {
-  let user: Operator;
-  let server: TestServer | undefined;
+describeSessions('following a script', [], (kind, opened) => {
   let session: HostSession;
-  beforeAll(async () => {
-    server = kind === 'ssh' ? await startSshServer() : undefined;
-    user = operator(server === undefined ? [] : [server]);
-    session = await sessionTo(user, server === undefined ? localHost : sshHost(server.port));
-  });
-  afterAll(async () => {
-    session.close();
-    await server?.stop();
-    user.remove();
+  beforeAll(() => {
+    ({ session } = opened());
   });
 
   it('returns the exit status and passes environment variables', async () => {
@@ -29,7 +19,7 @@ describe.each(['ssh', 'local'] as const)('following a script over %s', (kind) =>
       for (let next = await reading.next(); ; next = await reading.next()) if (next.done === true) return next.value;
     };
     expect(await end(`test "$WORD" = "it's" && exit 7`)).toEqual({ kind: 'exit', code: 7 });
-    expect(await end('kill -KILL $$')).toMatchObject({ kind: 'exit', signal: 'SIGKILL' });
+    expect(await end('kill -KILL $$')).toMatchObject({ kind: 'exit', signal: kind === 'openssh' ? 'a signal' : 'SIGKILL' });
   });
 
   it('streams input with backpressure and closes stdin at its end', async () => {

@@ -132,6 +132,6 @@ it('reports that a certificate was skipped', { tags: ['ssh'] }, async () => {
   execFileSync('ssh-keygen', ['-q', '-s', ca, '-I', 'me', '-n', 'fams', `${file}.pub`]);
   expect(existsSync(`${file}-cert.pub`)).toBe(true);
   const error = await failure(user, sshHost(server.port));
-  expect(error.message).toMatch(/certificate ~\/\.ssh\/id_ed25519-cert\.pub \(skipped: not supported by fams-ops\)/);
-  expect(error.todo.join('\n')).toMatch(/does not support certificates such as ~\/\.ssh\/id_ed25519-cert\.pub/);
+  expect(error.message).toMatch(/certificate ~\/\.ssh\/id_ed25519-cert\.pub \(skipped: not supported by the built-in SSH client\)/);
+  expect(error.todo.join('\n')).toMatch(/does not support certificates such as ~\/\.ssh\/id_ed25519-cert\.pub.*connection: openssh/s);
 });

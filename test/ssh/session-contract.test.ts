@@ -1,14 +1,13 @@
-// The HostSession contract, for both the SSH and the local transport.
+// The HostSession contract, for every transport.
 import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { ScriptOutputChunk, HostSession } from '../../src/model/session.js';
-import { localHost, operator, sessionTo, sshHost, type Operator } from '../support/bed/operator.js';
-import { startSshServer, type TestServer } from '../support/fakes/ssh-server.js';
+import { describeSessions } from '../support/fixtures/sessions.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 
 const shortDeadline = { deadlineMs: 10_000 };
@@ -22,24 +21,12 @@ const hasExited = (pidFile: string) => (): Promise<true | string> => {
 const text = (chunks: readonly ScriptOutputChunk[], stream: ScriptOutputChunk['stream']): string =>
   Buffer.concat(chunks.filter((chunk) => chunk.stream === stream).map(({ bytes }) => bytes)).toString();
 
-describe.each(['ssh', 'local'] as const)('a session over %s', { tags: ['linux'] }, (kind) => {
-  let user: Operator;
-  let server: TestServer | undefined;
+describeSessions('a session', ['linux'], (kind, opened) => {
   let session: HostSession;
   let dir: string;
-  beforeAll(async () => {
-    server = kind === 'ssh' ? await startSshServer() : undefined;
-    user = operator(server === undefined ? [] : [server]);
-    user.env['FAMS_SECRET'] = 'secret';
-    session = await sessionTo(user, server === undefined ? localHost : sshHost(server.port));
-  });
-  afterAll(async () => {
-    session.close();
-    await server?.stop();
-    user.remove();
-  });
   beforeEach(() => {
-    dir = mkdtempSync(join(user.home, 'test-'));
+    ({ session } = opened());
+    dir = mkdtempSync(join(opened().home, 'test-'));
   });
 
   describe('run', () => {
@@ -55,7 +42,17 @@ describe.each(['ssh', 'local'] as const)('a session over %s', { tags: ['linux'] 
     });
 
     it('distinguishes a signal from an exit code', async () => {
-      expect(await session.run('kill -TERM $$', [], shortDeadline)).toMatchObject({ kind: 'exit', code: 128, signal: 'SIGTERM' });
+      // OpenSSH does not pass on the name.
+      const signal = kind === 'openssh' ? 'a signal' : 'SIGTERM';
+      expect(await session.run('kill -TERM $$', [], shortDeadline)).toMatchObject({ kind: 'exit', code: 128, signal });
+      for (const code of [143, 255])
+        expect(await session.run(`exit ${code}`, [], shortDeadline)).toEqual({
+          kind: 'exit',
+          code,
+          stdout: '',
+          stderr: '',
+          truncated: false,
+        });
     });
 
     it('passes any argument unchanged', async () => {

@@ -126,7 +126,7 @@ describe('host keys', () => {
     user.write('config', 'KnownHostsCommand /bin/keys\nPKCS11Provider /usr/lib/p11.so\n');
     const error = await failure(user, sshHost(server.port));
     expect(error.todo[0]).toMatch(
-      /^fams-ops does not support KnownHostsCommand \/bin\/keys \(~\/\.ssh\/config:1\)\. Save the command's output to a file/,
+      /^The built-in SSH client does not support KnownHostsCommand \/bin\/keys \(~\/\.ssh\/config:1\)\. Save the command's output to a file/,
     );
     expect(error.todo.join()).not.toMatch(/PKCS11Provider/);
     user.write('known_hosts', `${server.hostKeyLine}\n`);

@@ -5,6 +5,7 @@
 #   bare          Debian with sshd: no Java
 #   uutils        bare, with uutils in place of GNU coreutils (Debian 13)
 #   systemd       java, systemd as init with user sessions, and cron
+#   sudo          systemd, with sudo and sudo-rs (Debian 13)
 #   workstation   bare, systemd as init, and the packages that the manual installs on the operator's machine
 #
 # RELEASE is the Debian release, whatever this machine runs: 12 (the default, with Java 17) or 13 (with Java 21).
@@ -21,7 +22,7 @@ die() {
   exit "$code"
 }
 
-[ $# -eq 1 ] || [ $# -eq 2 ] || die 2 "usage: rootfs.sh java|bare|uutils|systemd|workstation [12|13]"
+[ $# -eq 1 ] || [ $# -eq 2 ] || die 2 "usage: rootfs.sh java|bare|uutils|systemd|sudo|workstation [12|13]"
 name=$1
 release=${2:-12}
 case $release in
@@ -35,8 +36,9 @@ case $name in
   java) packages+=,default-jre-headless ;;
   uutils) packages+=,rust-coreutils ;;
   systemd) packages+=,default-jre-headless,systemd-sysv,libpam-systemd,dbus-user-session,cron ;;
+  sudo) packages+=,default-jre-headless,systemd-sysv,libpam-systemd,dbus-user-session,cron,sudo,sudo-rs ;;
   workstation) packages+=,systemd-sysv,dbus,sudo,curl,prometheus,prometheus-node-exporter,restic ;;
-  *) die 2 "no root file system called '$name': java, bare, uutils, systemd or workstation" ;;
+  *) die 2 "no root file system called '$name': java, bare, uutils, systemd, sudo or workstation" ;;
 esac
 
 # Tests do not need these directories, and omitting them saves a third of the size.

@@ -5,6 +5,8 @@ import { hostname, userInfo } from 'node:os';
 export interface LockHolder {
   readonly user: string;
   readonly machine: string;
+  /** With `ssh.runAs`: the operator's SSH user, if that differs from `user`. Colleagues may share a local account. */
+  readonly login?: string;
   /** The kernel's boot id. Empty on a machine without /proc, where a dead lock holder cannot be detected. */
   readonly bootId: string;
   /** PID namespace, such as `pid:[4026531836]`. Containers on one machine share the boot id but not their pids. */
@@ -16,6 +18,9 @@ export interface LockHolder {
   /** ISO 8601 UTC. */
   readonly since: string;
 }
+
+export const describeLockHolder = ({ user, machine, login }: LockHolder): string =>
+  `${user} on ${machine}${login === undefined ? '' : `, logged in as ${login}`}`;
 
 export async function currentProcessAsLockHolder(command: string): Promise<LockHolder> {
   return {

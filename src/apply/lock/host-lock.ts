@@ -30,6 +30,11 @@ export interface LockClaim {
 
 const DEADLINE_MS = 15_000;
 
+export function withLogin(holder: LockHolder, places: readonly LockHost[]): LockHolder {
+  const login = places.map(({ session }) => session.sudoUser).find((user) => user !== undefined && user !== holder.user);
+  return login === undefined ? holder : { ...holder, login };
+}
+
 /** @returns null if the lock was acquired, otherwise the current holder's lock */
 export async function acquireHostLock(
   place: LockHost,
@@ -84,6 +89,7 @@ export function parseHolder(base64: string): LockHolder {
   return {
     user: text('user', 'an unknown user'),
     machine: text('machine', 'an unknown machine'),
+    ...(text('login', '') !== '' && { login: text('login', '') }),
     bootId: text('bootId', ''),
     pidNamespace: text('pidNamespace', ''),
     pid: typeof fields['pid'] === 'number' ? fields['pid'] : 0,

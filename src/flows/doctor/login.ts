@@ -12,13 +12,24 @@ type AuthMethodsByHost = ReadonlyMap<HostName, AvailableCredentials>;
 export async function checkSshSetup(cluster: Cluster, hasInventory: boolean, options: FlowOptions): Promise<readonly DoctorFinding[]> {
   try {
     const methods = await readAuthMethods(cluster, options);
+    const openSsh = await checkOpenSsh(cluster, options);
+    if (openSsh !== null && methods.size === 0) return [openSsh];
     return [loginFinding(methods), ...(hasInventory ? [hostKeysFinding(methods)] : [])];
   } catch (error) {
-    // An SSH config file is invalid or unsupported.
+    // An SSH config file is invalid or unsupported, or ssh is missing.
     if (!(error instanceof AppError)) throw error;
     const location = error.where.file === undefined ? '' : `${error.where.file}: `;
     return [{ id: 'login', status: 'crit', message: `${location}${error.message}`, fix: error.todo.join(' ') }];
   }
+}
+
+/** Null if no host has `connection: openssh`. Only a login shows which credentials and host keys ssh has. */
+async function checkOpenSsh({ hosts }: Cluster, { env, signal }: FlowOptions): Promise<DoctorFinding | null> {
+  const host = hosts.find(({ connection }) => connection === 'openssh');
+  if (host === undefined) return null;
+  const { openSshUserOf } = await import('../../hosts/openssh/connector.js');
+  const message = `ssh is installed and would log in to ${host.name} as ${await openSshUserOf(host, env, signal)}; fams-ops check tries that`;
+  return { id: 'login', status: 'ok', message, fix: '' };
 }
 
 async function readAuthMethods({ hosts }: Cluster, { env, questions }: FlowOptions): Promise<AuthMethodsByHost> {

@@ -42,11 +42,11 @@ export function runsFromHistoryLines(
 }
 
 function entryOf(
-  { id, at, user, machine, command, changes, more }: HistoryBeginLine,
+  { id, at, user, machine, login, command, changes, more }: HistoryBeginLine,
   end: HistoryEndLine | undefined,
   running: boolean,
 ): CommandRunEvent {
-  const head = { kind: 'run', id, at, user, machine, command } as const;
+  const head = { kind: 'run', id, at, user, machine, ...(login !== undefined && { login }), command } as const;
   if (end === undefined)
     return { ...head, changes, moreChanges: more, endedAt: null, outcome: running ? 'running' : 'cut-off', error: null };
   return { ...head, changes: end.changes, moreChanges: end.more, endedAt: end.at, outcome: end.outcome, error: end.error };

@@ -126,10 +126,10 @@ export class ScriptExecution implements Pausable {
     stdin.write(this.text);
   }
 
-  private onEnded(ended: ShellExitResult): void {
+  private onEnded(ended: ShellExitResult | ShellNotStarted): void {
     if (ended.kind === 'exit' && !this.stdout.markerSeen) {
       const reason = `the login shell exited with status ${ended.code} before starting /bin/sh${this.noiseSuffix()}`;
-      this.end({ kind: 'refused', reason });
+      this.end({ kind: 'refused', reason, startupOutput: this.startupOutput });
       return;
     }
     // The shell could not parse the script, so its error message is the only output.
@@ -145,9 +145,12 @@ export class ScriptExecution implements Pausable {
     return { kind: 'refused', reason };
   }
 
+  private get startupOutput(): string {
+    return `${this.stdout.noise}\n${this.stderr.noise}`.trim().slice(-300);
+  }
+
   private noiseSuffix(): string {
-    const text = `${this.stdout.noise}\n${this.stderr.noise}`.trim();
-    return text === '' ? '' : `; output: ${text.slice(-300)}`;
+    return this.startupOutput === '' ? '' : `; output: ${this.startupOutput}`;
   }
 
   private emitOutput(stream: ScriptOutputChunk['stream'], bytes: Buffer): void {

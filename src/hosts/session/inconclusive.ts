@@ -24,6 +24,7 @@ export function isInconclusiveError(error: unknown): boolean {
 function isInconclusiveFailure({ kind, cause }: ConnectionFailure): boolean {
   switch (kind) {
     case 'busy':
+    case 'client-failed':
     case 'forbidden':
     case 'link-lost':
     case 'aborted':

@@ -16,7 +16,8 @@ import { OutputChunkQueue } from './chunk-queue.js';
 import { tcpConnectError } from '../ssh/dial-error.js';
 import { ScriptExecution, type ScriptExecutionResult, type ScriptExecutionOptions } from './execution.js';
 import type { HostTransport, TcpConnectOptions } from './transport.js';
-import { buildShellStdin, type ScriptInvocation } from './shell-text.js';
+import { buildShellStdin, START_SHELL_COMMAND, type ScriptInvocation } from './shell-text.js';
+import { sudoShellCommand, type RunAs } from './run-as.js';
 import { Semaphore } from './semaphore.js';
 import { connectionLost, loadRemoteScript, scriptNotStarted } from './scripts.js';
 import { uploadFile } from './upload.js';
@@ -30,15 +31,19 @@ const MAX_OUTPUT = 1 << 20;
 
 export class ShellSession implements HostSession {
   readonly host: string;
+  readonly sudoUser: string | undefined;
   private readonly transport: HostTransport;
   private readonly readyMs: number;
+  private readonly shellCommand: string;
   private readonly slots = new Semaphore(MAX_SESSIONS);
 
   /** @param readyMs timeout for the login shell to become ready */
-  constructor(host: string, transport: HostTransport, readyMs: number) {
+  constructor(host: string, transport: HostTransport, readyMs: number, runAs?: RunAs) {
     this.host = host;
     this.transport = transport;
     this.readyMs = readyMs;
+    this.sudoUser = runAs?.login;
+    this.shellCommand = runAs === undefined ? START_SHELL_COMMAND : sudoShellCommand(runAs.account);
   }
 
   get label(): string {
@@ -128,7 +133,10 @@ export class ShellSession implements HostSession {
       if (options.signal?.aborted) return { kind: 'aborted' };
       return { kind: 'refused', reason: `${MAX_SESSIONS} other scripts are still running on the host` };
     }
-    const execution = new ScriptExecution(() => this.transport.startShell(), shellInput, { ...options, readyMs: this.readyMs });
+    const execution = new ScriptExecution(() => this.transport.startShell(this.shellCommand), shellInput, {
+      ...options,
+      readyMs: this.readyMs,
+    });
     void execution.result.then(release);
     return execution;
   }

@@ -10,7 +10,7 @@ export interface Shell {
   readonly stdout: Readable;
   readonly stderr: Readable;
   /** Resolves after the shell has exited and all its output has been read. Never rejects. */
-  readonly ended: Promise<ShellExitResult>;
+  readonly ended: Promise<ShellExitResult | ShellNotStarted>;
   /** Closes the shell without waiting for it to exit. */
   abandon(): void;
 }
@@ -19,7 +19,12 @@ export interface Shell {
 export interface ShellNotStarted {
   readonly kind: 'refused' | 'lost';
   readonly reason: string;
+  /** What was printed, if the command exited before it started /bin/sh. */
+  readonly startupOutput?: string;
 }
+
+/** sshd frees a session slightly after the client sees it close, so with a low MaxSessions it may briefly refuse the next one. */
+export const SESSION_RETRY_DELAYS_MS = [100, 200, 400, 800];
 
 export interface TcpConnectOptions {
   readonly deadlineMs: number;
@@ -29,8 +34,11 @@ export interface TcpConnectOptions {
 export interface HostTransport {
   /** `user@host:port`, or `local`. */
   readonly label: string;
+  /** The user who has logged in; absent for a local host. */
+  readonly user?: string;
   readonly lost: string | undefined;
-  startShell(): Promise<Shell | ShellNotStarted>;
+  /** @param command START_SHELL_COMMAND, or a command that runs it */
+  startShell(command: string): Promise<Shell | ShellNotStarted>;
   /** @throws ConnectionFailure */
   connectTo(address: string, port: number, options: TcpConnectOptions): Promise<Duplex>;
   close(): void;

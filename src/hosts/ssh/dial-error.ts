@@ -28,6 +28,8 @@ export function tcpConnectError(host: string, address: string, port: number, thr
       });
     case 'busy':
       return build(`${failure.message}.`, 'This is a bug in fams-ops. Please report it.');
+    case 'client-failed':
+      return build(`${failure.message}.`, 'Check the limits on processes and open files here and on the host, then run the command again.');
     case 'link-lost':
       return connectionLost(host, `while connecting to ${to}`, failure.message);
     case 'aborted':

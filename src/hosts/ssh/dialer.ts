@@ -3,7 +3,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Duplex } from 'node:stream';
 import { AppError } from '../../errors/app-error.js';
 import type { Host, HostName } from '../../model/cluster.js';
-import { interruptedWhileConnecting, explainSshLoginFailure, hostUnreachable, type SshFailureContext } from './login/errors.js';
+import {
+  attributeToHost,
+  interruptedWhileConnecting,
+  explainSshLoginFailure,
+  hostUnreachable,
+  type SshFailureContext,
+} from './login/errors.js';
 import { ConnectionFailure } from './socket-failure.js';
 import { openSshTunnel } from './forward.js';
 import { HostKeyVerifier } from './host-keys/host-keys.js';
@@ -17,10 +23,9 @@ import { readSshConfig, type SshConfigLookup } from './config/config.js';
 import { logInOverSsh, type SshConnection } from './login/login.js';
 import { localUser } from '../paths.js';
 import { openTcp } from '../tcp.js';
-import type { ConnectTimeouts } from '../timing.js';
+import { CONNECT_ATTEMPTS, type ConnectTimeouts } from '../timing.js';
 import type { Socket } from 'node:net';
 
-const CONNECT_ATTEMPTS = 3;
 /** Time allowed for a ProxyCommand to exit after its output closes. */
 const PROXY_EXIT_WAIT_MS = 200;
 
@@ -64,7 +69,7 @@ export class SshConnector {
     const acquired: JumpHost[] = [];
     const release = (): void => acquired.splice(0).reverse().forEach(releaseJumpHost);
     try {
-      return new SshTransport(formatSshHopAddress(last), await this.open(host.name, route, acquired), release);
+      return new SshTransport(last, await this.open(host.name, route, acquired), release);
     } catch (error) {
       release();
       throw error instanceof AppError && error.where.host !== host.name ? attributeToHost(host.name, error) : error;
@@ -152,11 +157,6 @@ function isRetryable(error: unknown): boolean {
 function toConnectError(context: SshFailureContext, error: unknown): unknown {
   if (error instanceof ConnectionFailure) return hostUnreachable(context, error);
   return error instanceof SshLoginError ? explainSshLoginFailure(context, error) : error;
-}
-
-/** Rewrites a jump host's error so that it names `host`, the destination that could not be reached through the jump host. */
-function attributeToHost(host: string, error: AppError): AppError {
-  return new AppError(error.code, `${host}: ${error.message}`, { where: { ...error.where, host }, todo: error.todo, cause: error });
 }
 
 // Batches socket writes to save system calls: ssh2 writes each packet in three pieces, and a busy run sends many packets at once.

@@ -37,7 +37,8 @@ export interface SshHop {
   readonly unsupported: readonly UnsupportedSshDirective[];
 }
 
-export const formatSshHopAddress = ({ user, host, port }: SshHop): string => `${user}@${host.includes(':') ? `[${host}]` : host}:${port}`;
+export const formatSshHopAddress = ({ user, host, port }: Pick<SshHop, 'user' | 'host' | 'port'>): string =>
+  `${user}@${host.includes(':') ? `[${host}]` : host}:${port}`;
 
 /** Returns the host name and port under which the hop's key is stored in known_hosts. */
 export const knownHostsAddress = (hop: Pick<SshHop, 'hostKeyAlias' | 'host' | 'port'>): { host: string; port: number } =>

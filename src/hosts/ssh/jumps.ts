@@ -6,7 +6,7 @@ import type { SshHop } from './hop.js';
 
 const GLOBAL_KNOWN_HOSTS_FILES = ['/etc/ssh/ssh_known_hosts', '/etc/ssh/ssh_known_hosts2'];
 
-const MAX_JUMPS = 8;
+export const MAX_JUMPS = 8;
 
 /** Settings for a jump host that neither its ProxyJump entry nor its own Host block provides. */
 export type JumpHostDefaults = Pick<SshHop, 'user' | 'identityFiles' | 'agent' | 'passphraseEnv' | 'knownHosts' | 'knownHostsFiles'>;
@@ -50,7 +50,7 @@ export async function resolveJumpHosts(
   return hops;
 }
 
-interface JumpAddress {
+export interface JumpAddress {
   readonly user: string | null;
   readonly host: string;
   readonly port: number | null;
@@ -74,8 +74,8 @@ function jumpHop(part: JumpAddress, entry: SshConfigEntry, defaults: JumpHostDef
   };
 }
 
-function parseJump(name: string, text: string): JumpAddress {
-  const match = /^(?:ssh:\/\/)?(?:([^@]+)@)?(?:\[([^\]]+)\]|([^:@[\]]+))(?::(\d{1,5}))?$/.exec(text);
+export function parseJump(name: string, text: string): JumpAddress {
+  const match = /^(?:ssh:\/\/)?(?:(.+)@)?(?:\[([^\]]+)\]|([^:@[\]]+))(?::(\d{1,5}))?$/.exec(text);
   const host = match?.[2] ?? match?.[3];
   const port = match?.[4] === undefined ? null : Number(match[4]);
   if (host === undefined || port === 0 || (port ?? 1) > 65_535)
@@ -83,7 +83,7 @@ function parseJump(name: string, text: string): JumpAddress {
   return { user: match?.[1] ?? null, host, port };
 }
 
-function invalidJumpHost(host: string, problem: string): AppError {
+export function invalidJumpHost(host: string, problem: string): AppError {
   return new AppError('HOST_UNREACHABLE', `Invalid jump host for ${host}: ${problem}`, {
     where: { host },
     todo: ['Fix ssh.jump in the inventory, or ProxyJump in ~/.ssh/config.'],

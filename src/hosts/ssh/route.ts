@@ -1,6 +1,6 @@
 // Pure: resolves the route to a host, which is a single hop unless jump hosts are configured.
 import { join } from 'node:path';
-import type { Host } from '../../model/cluster.js';
+import type { Host, SshAccess } from '../../model/cluster.js';
 import { expandHome } from '../paths.js';
 import type { SshConfigLookup } from './config/config.js';
 import type { SshHop } from './hop.js';
@@ -19,10 +19,11 @@ export async function resolveSshRoute({ name, ssh }: Host, lookup: SshConfigLook
   const { home } = account;
   const explicit = new Set(ssh.given);
   const host = withoutBrackets(ssh.host);
+  const defaultUser = defaultLoginUserOf(ssh) ?? account.user;
   const entry = await lookup(host, {
     user: explicit.has('user') ? ssh.user : null,
     port: explicit.has('port') ? ssh.port : null,
-    otherwise: { user: ssh.user, port: ssh.port },
+    otherwise: { user: defaultUser, port: ssh.port },
   });
   const jumpFromInventory = explicit.has('jump') || ssh.jump !== null;
   const jump = jumpFromInventory ? ssh.jump : entry.proxyJump;
@@ -34,7 +35,7 @@ export async function resolveSshRoute({ name, ssh }: Host, lookup: SshConfigLook
     name: host,
     host: entry.hostName ?? host,
     port: (explicit.has('port') ? null : entry.port) ?? ssh.port,
-    user: (explicit.has('user') ? null : entry.user) ?? ssh.user,
+    user: (explicit.has('user') ? null : entry.user) ?? defaultUser,
     identityFiles: ssh.identityFile !== null && explicit.has('identityFile') ? [expandHome(ssh.identityFile, home)] : entry.identityFiles,
     agent: entry.identityAgent,
     passwordEnv: ssh.passwordEnv,
@@ -55,5 +56,9 @@ export async function resolveSshRoute({ name, ssh }: Host, lookup: SshConfigLook
   };
   return [...(await resolveJumpHosts({ name, lookup, sshDefaults }, jump, jumpFromInventory ? hop : sshDefaults, 0)), hop];
 }
+
+/** The user to log in as unless ssh_config names one. Null stands for the local user: with `runAs`, people log in as themselves. */
+export const defaultLoginUserOf = ({ user, runAs, given }: SshAccess): string | null =>
+  runAs === undefined || given.includes('user') ? user : null;
 
 const withoutBrackets = (host: string): string => /^\[(.*)\]$/.exec(host)?.[1] ?? host;

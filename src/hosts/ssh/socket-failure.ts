@@ -15,6 +15,8 @@ type FailureKind =
   | 'forbidden'
   /** The underlying SSH connection was lost. */
   | 'link-lost'
+  /** The ssh process failed, or the server had no channel for it. */
+  | 'client-failed'
   | 'aborted'
   | 'other';
 
@@ -67,7 +69,9 @@ export function classifySshChannelError(error: Error): ConnectionFailure {
   const text = error.message.replace(/^.*Channel open failure: */, '');
   if (reason === undefined) return new ConnectionFailure('link-lost', text, error);
   if (reason === ADMINISTRATIVELY_PROHIBITED) return new ConnectionFailure('forbidden', text, error);
-  if (reason !== CONNECT_FAILED) return new ConnectionFailure('other', text, error);
-  // The text is the server's system error message. If it is not recognized, "connection refused" is the most likely cause.
-  return new ConnectionFailure(KIND_BY_MESSAGE.find(([pattern]) => pattern.test(text))?.[1] ?? 'refused', text, error);
+  return reason === CONNECT_FAILED ? classifyConnectFailure(text, error) : new ConnectionFailure('other', text, error);
 }
+
+/** @param text the SSH server's system error message. If it is not recognized, "connection refused" is the most likely cause */
+export const classifyConnectFailure = (text: string, cause?: Error): ConnectionFailure =>
+  new ConnectionFailure(KIND_BY_MESSAGE.find(([pattern]) => pattern.test(text))?.[1] ?? 'refused', text, cause);

@@ -4,25 +4,23 @@ import type { ClientChannel } from 'ssh2';
 import { ConnectionFailure } from './socket-failure.js';
 import { openSshTunnel } from './forward.js';
 import type { HostTransport, TcpConnectOptions, ShellNotStarted, Shell, ShellExitResult } from '../session/transport.js';
-import { START_SHELL_COMMAND } from '../session/shell-text.js';
-import { Semaphore } from '../session/semaphore.js';
+import { SESSION_RETRY_DELAYS_MS } from '../session/transport.js';
+import { ForwardLimit } from '../session/forward-limit.js';
+import { formatSshHopAddress, type SshHop } from './hop.js';
 import type { SshConnection } from './login/login.js';
-
-/** sshd frees a session slightly after the client sees it close, so with a low MaxSessions it may briefly refuse the next one. */
-const SESSION_ATTEMPTS = 5;
-const SESSION_RETRY_MS = 100;
-const MAX_FORWARDS = 32;
 
 export class SshTransport implements HostTransport {
   readonly label: string;
+  readonly user: string;
   lost: string | undefined;
   private readonly login: SshConnection;
-  private readonly forwards = new Semaphore(MAX_FORWARDS);
+  private readonly forwards = new ForwardLimit();
 
   /** @param onClosed called once, when the connection has closed */
-  constructor(label: string, login: SshConnection, onClosed: () => void) {
+  constructor(hop: SshHop, login: SshConnection, onClosed: () => void) {
     const { connection } = login;
-    this.label = label;
+    this.label = formatSshHopAddress(hop);
+    this.user = hop.user;
     this.login = login;
     // Every channel adds a listener to the connection, so many listeners do not indicate a leak.
     connection.setMaxListeners(0);
@@ -34,29 +32,18 @@ export class SshTransport implements HostTransport {
     });
   }
 
-  async startShell(): Promise<Shell | ShellNotStarted> {
-    for (let attempt = 1; ; attempt += 1) {
-      const started = await this.exec();
-      if (!('kind' in started) || !started.again || attempt === SESSION_ATTEMPTS) return started;
-      await sleep(SESSION_RETRY_MS * 2 ** (attempt - 1));
+  async startShell(command: string): Promise<Shell | ShellNotStarted> {
+    for (const delayMs of SESSION_RETRY_DELAYS_MS) {
+      const started = await this.exec(command);
+      if (!('kind' in started) || !started.again) return started;
+      await sleep(delayMs);
     }
+    return this.exec(command);
   }
 
   async connectTo(address: string, port: number, options: TcpConnectOptions): Promise<Duplex> {
     if (this.lost !== undefined) throw new ConnectionFailure('link-lost', this.lost);
-    const release = await this.forwards.acquire(options);
-    if (release === undefined)
-      throw options.signal?.aborted
-        ? new ConnectionFailure('aborted', 'interrupted')
-        : new ConnectionFailure('busy', `${MAX_FORWARDS} forwarded connections are already open on this SSH connection`);
-    try {
-      const stream = await openSshTunnel(this.login.client, address, port, options);
-      stream.once('close', release);
-      return stream;
-    } catch (error) {
-      release();
-      throw error;
-    }
+    return this.forwards.open(() => openSshTunnel(this.login.client, address, port, options), options);
   }
 
   close(): void {
@@ -64,11 +51,11 @@ export class SshTransport implements HostTransport {
     this.login.close();
   }
 
-  private exec(): Promise<Shell | (ShellNotStarted & { readonly again: boolean })> {
+  private exec(command: string): Promise<Shell | (ShellNotStarted & { readonly again: boolean })> {
     return new Promise((resolve) => {
       const lost = (): void => resolve({ kind: 'lost', reason: this.reason(), again: false });
       try {
-        this.login.connection.exec(START_SHELL_COMMAND, (error, channel) => {
+        this.login.connection.exec(command, (error, channel) => {
           if (error === undefined) resolve(this.shell(channel));
           // ssh2 sets `reason` for a refused channel and uses this text for a refused command. Anything else is a lost connection.
           else if ('reason' in error) resolve({ kind: 'refused', reason: error.message, again: true });

@@ -94,7 +94,7 @@ function buildHost(host: HostEntryObject, i: number, roles: readonly ComponentNa
   const connection = host.connection ?? inventory.connection ?? INVENTORY_DEFAULTS.connection;
   const ssh = buildSsh(host, context);
   const operatorHome = connection === 'local' ? context.home : null;
-  const fallback = operatorHome ?? `/home/${ssh.user}`;
+  const fallback = operatorHome ?? `/home/${ssh.runAs ?? ssh.user}`;
   const home = resolveHostPath(host.paths?.home ?? inventory.paths?.home ?? fallback, operatorHome);
   const hostSpecs = specs.filter((spec) => roles.includes(spec.name));
   const settings = Object.fromEntries(hostSpecs.map((spec) => [spec.name, buildSettings(spec, host, i, { home, operatorHome }, context)]));
@@ -129,9 +129,10 @@ const OVERRIDING_SSH_KEYS = ['host', 'port', 'user', 'identityFile', 'jump', 'kn
 
 function buildSsh(host: HostEntryObject, { inventory, home }: BuildContext): SshAccess {
   const explicit = { ...omitUndefined(inventory.ssh), ...omitUndefined(host.ssh) };
-  const all = { ...INVENTORY_DEFAULTS.ssh, host: host.address, ...explicit };
+  const { runAs, ...all } = { ...INVENTORY_DEFAULTS.ssh, host: host.address, ...explicit };
   return {
     ...all,
+    ...(typeof runAs === 'string' && { runAs }),
     host: all.host.replace(/^\[(.*)\]$/, '$1'),
     identityFile: all.identityFile === null ? null : expandTilde(all.identityFile, home),
     knownHostsFile: expandTilde(all.knownHostsFile, home),

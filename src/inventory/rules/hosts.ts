@@ -7,6 +7,7 @@ import type { ComponentSpec } from '../../model/component.js';
 import { inventorySectionSpecs } from '../sections.js';
 import { hostEntryLabel, isSetInInventory, inventoryPathOf, type InventoryRuleContext } from './context.js';
 import { checkMetricsPorts } from './metrics.js';
+import { checkSshSettings } from './ssh.js';
 
 export function checkInventoryHosts(context: InventoryRuleContext): void {
   checkIds(context);
@@ -15,6 +16,7 @@ export function checkInventoryHosts(context: InventoryRuleContext): void {
   checkRoleDependencies(context);
   checkUnusedSettings(context);
   checkRacks(context);
+  checkSshSettings(context);
 }
 
 const isComponent = (role: string): boolean => componentSpecs.some(({ name }) => name === role);

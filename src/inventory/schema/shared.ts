@@ -33,17 +33,25 @@ export const hostPathSchema = (description: string, fallback?: string) =>
 type DocumentedDefaults<T> = { readonly [K in keyof T]?: T[K] };
 
 export const connectionSchema = (fallback?: string) =>
-  z.enum(['ssh', 'local']).meta({
-    description: 'How fams-ops connects to a host: ssh, or local for the machine that fams-ops runs on.',
+  z.enum(['ssh', 'openssh', 'local']).meta({
+    description:
+      'How fams-ops connects to a host. ssh: with its built-in SSH client. openssh: with your ssh command. local: the host is the machine that fams-ops runs on.',
     ...schemaDefaultAnnotation(fallback),
   });
 
 const sshShape = (fallback: DocumentedDefaults<typeof INVENTORY_DEFAULTS.ssh>) => ({
   user: validatedStringSchema(
     fields.validateUserName,
-    'SSH user. This user owns everything that fams-ops installs on the host and does not need root.',
+    'SSH user. Unless runAs is set, this user owns everything that fams-ops installs on the host. It does not need root. With runAs, the default is your own user name.',
     { pattern: FIELD_PATTERNS.user, default: fallback.user },
   ).optional(),
+  runAs: validatedStringSchema(
+    fields.validateUserName,
+    'Service account that owns and runs everything on the host. The SSH user switches to it with sudo -n.',
+    { pattern: FIELD_PATTERNS.user },
+  )
+    .nullable()
+    .optional(),
   port: portSchema.meta({ description: 'SSH port.', ...schemaDefaultAnnotation(fallback.port) }).optional(),
   identityFile: validatedStringSchema(
     fields.validateLocalPath,
@@ -92,7 +100,7 @@ export const hostSshSchema = z
 export const pathsSchema = z
   .strictObject({
     home: hostPathSchema(
-      'Base directory for everything that fams-ops installs on a host. "~" is allowed only with connection: local. Default: /home/<ssh.user>, or your home directory with connection: local.',
+      'Base directory for everything that fams-ops installs on a host. "~" is allowed only with connection: local. Default: /home/<ssh.runAs> or /home/<ssh.user>, or your home directory with connection: local.',
     ).optional(),
   })
   .meta({ description: 'Directories on the hosts.' });

@@ -167,7 +167,7 @@ function checkHomeDirUnchanged(resolved: ResolvedCluster, facts: FactsByHost, ch
     const conflicting = others.find((candidate) => candidate.service?.component === component && holdsPorts(candidate, placed, hostFacts));
     if (conflicting !== undefined)
       return homeChangeRefusal(resolved, host, conflicting, `where its ${component} is running on the required ports`);
-    const same = others.find(({ base }) => host.connection === 'ssh' && base.endsWith(`/.fams-ops/${resolved.cluster.name}`));
+    const same = others.find(({ base }) => host.connection !== 'local' && base.endsWith(`/.fams-ops/${resolved.cluster.name}`));
     return same !== undefined && hostFacts.dirs[hostDirsOf(resolved.cluster, host).conf]?.kind !== 'dir'
       ? homeChangeRefusal(resolved, host, same, 'and was not found in the configured home')
       : [];
@@ -193,7 +193,7 @@ function homeChangeRefusal({ cluster }: ResolvedCluster, host: Host, { base }: C
   return refusal('IDENTITY_REFUSED', problem, {
     where: { host: host.name, file: base },
     todo: [
-      `If this is the same cluster, set ${fixes.join(' and ')}, and use the SSH user that owns it.`,
+      `If this is the same cluster, set ${fixes.join(' and ')}, and name its owner in ssh.user or ssh.runAs.`,
       name === cluster.name
         ? `To move its home, run "fams-ops stop" with the old inventory, move ${base}, the software and the data directories to the new home, then provision.`
         : 'A cluster cannot be renamed, because its name is stored in every data directory. If this is a different cluster, give one of them different ports.',

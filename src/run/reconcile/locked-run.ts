@@ -12,6 +12,7 @@ import type { HostConnections } from '../connections.js';
 import type { FlowOptions } from '../options.js';
 import type { RollingRestartOptions } from './pacing.js';
 import type { Run } from '../run.js';
+import { withLogin } from '../../apply/lock/host-lock.js';
 
 export interface ClusterChangeOptions extends FlowOptions, RollingRestartOptions {
   readonly allow: readonly RiskName[];
@@ -26,7 +27,8 @@ export async function withClusterLock<T>(run: Run, work: (locked: Run) => Promis
   const aborter = new AbortController();
   const signal = combineAbortSignals(options.signal, aborter.signal);
   const { places, members } = lockHostsOf(cluster, connections);
-  const lock = await acquireLock(places, await dependencies.holder(command), { signal: options.signal, members, clock, isDead });
+  const holder = withLogin(await dependencies.holder(command), places);
+  const lock = await acquireLock(places, holder, { signal: options.signal, members, clock, isDead });
   let lost: AppError | undefined;
   lock.onLost((reason) => {
     lost = new AppError('LOCK_LOST', `Lost the cluster lock: ${reason}. The current step finished; the remaining steps were not started.`, {

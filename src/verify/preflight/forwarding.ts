@@ -1,5 +1,6 @@
 import { check, crit, ok } from '../../model/checks/check.js';
 import { portProbeSource } from './sources.js';
+import { defaultLoginUserOf } from '../../hosts/ssh/route.js';
 
 export const hostForwarding = check({
   id: 'host.forwarding',
@@ -15,13 +16,14 @@ export const hostForwarding = check({
       const forbidden = local.filter(({ outcome }) => outcome === 'forbidden');
       const [first] = forbidden;
       if (first === undefined) return ok(host, local.length, 'sshd allows port forwarding to the services');
-      const { address, ssh } = cluster.hosts.find(({ name }) => name === host) ?? { address: host, ssh: { user: 'the user' } };
+      const { address = host, ssh } = cluster.hosts.find(({ name }) => name === host) ?? {};
+      const user = (ssh && defaultLoginUserOf(ssh)) ?? 'your SSH user';
       const endpoints = forbidden.map(({ port }) => `${address}:${port}`);
       return crit(
         host,
         forbidden.length,
         `sshd refuses port forwarding to ${endpoints.join(', ')}: ${first.detail}`,
-        `fams-ops reaches all services through SSH. Set "AllowTcpForwarding local" for ${ssh.user} in /etc/ssh/sshd_config on ${host} ` +
+        `fams-ops reaches all services through SSH. Set "AllowTcpForwarding local" for ${user} in /etc/ssh/sshd_config on ${host} ` +
           `and reload sshd. If forwarding is already allowed, add ${endpoints.join(' ')} to PermitOpen, and check the key in ` +
           '~/.ssh/authorized_keys for the restrict, no-port-forwarding and permitopen options.',
       );

@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import type { Prompter } from '../../model/prompter.js';
 import { sanitizeForTerminal } from './sanitize.js';
-import { writePromptOutput, setProgressPaused, isTerminal } from './terminal.js';
+import { printNote, writePromptOutput, setProgressPaused, isTerminal } from './terminal.js';
 
 /** @param signal aborts a pending prompt (Ctrl-C), which then counts as unanswered */
 export function terminalPrompter(options: { readonly allowed: boolean; readonly yes: boolean; readonly signal: AbortSignal }): Prompter {
@@ -19,7 +19,8 @@ export function terminalPrompter(options: { readonly allowed: boolean; readonly 
     interactive,
     confirm: async (question) => options.yes || /^y(es)?$/i.test(((await ask(`${question} [y/N] `, false)) ?? '').trim()),
     secret: (question) => ask(`${question}: `, true),
-    text: (question) => ask(`${question}: `, false),
+    text: (question) => ask(question.endsWith('?') ? `${question} ` : `${question}: `, false),
+    notify: (line) => void queue.then(() => printNote(line)),
   };
 }
 

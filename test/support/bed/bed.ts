@@ -18,9 +18,9 @@ const cdsScript = join(testbed, 'cds.sh');
 
 /**
  * `java` has the release's default Java, and `systemd` is `java` with systemd as init. The others have no Java: `bare`, `uutils` (in place
- * of GNU coreutils; Debian 13 only) and `workstation`, which has systemd.
+ * of GNU coreutils; Debian 13 only) and `workstation`, which has systemd. `sudo` is `systemd` with sudo and sudo-rs (Debian 13 only).
  */
-export type Rootfs = 'java' | 'bare' | 'uutils' | 'systemd' | 'workstation';
+export type Rootfs = 'java' | 'bare' | 'uutils' | 'systemd' | 'sudo' | 'workstation';
 
 /** The software of a host. */
 export interface HostSystem {
@@ -106,10 +106,10 @@ async function systemSettings({ rootfs, debian = 12, jdk }: HostSystem, jvm: Bed
   const build = async (script: string, ...args: readonly string[]): Promise<string> =>
     (await execa(script, args, { stderr: 'inherit' })).stdout;
   const dir = await build(rootfsScript, rootfs, String(debian));
-  const isTuned = (rootfs === 'java' || rootfs === 'systemd') && jvm !== 'untuned';
+  const isTuned = ['java', 'systemd', 'sudo'].includes(rootfs) && jvm !== 'untuned';
   return {
     ROOTFS: dir,
-    INIT: rootfs === 'systemd' || rootfs === 'workstation' ? 'systemd' : 'bash',
+    INIT: ['systemd', 'sudo', 'workstation'].includes(rootfs) ? 'systemd' : 'bash',
     JAVA: jdk === undefined ? '' : await condaJdk(jdk),
     CDS: isTuned ? await build(cdsScript, dir, (await kafkaBundle(KAFKA_4_SOFTWARE)).archive) : '',
   };

@@ -9,6 +9,7 @@ import type { Host, SshAccess } from '../../../src/model/cluster.js';
 import type { Prompter } from '../../../src/model/prompter.js';
 import type { HostSession } from '../../../src/model/session.js';
 import type { TestServer } from '../fakes/ssh-server.js';
+import { findInPath } from '../../../scripts/tools.mjs';
 
 export const nonInteractive: Prompter = {
   interactive: false,
@@ -98,6 +99,24 @@ export function sshHost(port: number, ssh: Partial<SshAccess> = {}, host: Partia
     settings: {},
     ...host,
   };
+}
+
+export const openSshHost = (port: number, ssh: Partial<SshAccess> = {}, host: Partial<Host> = {}): Host =>
+  sshHost(port, ssh, { connection: 'openssh', ...host });
+
+/**
+ * OpenSSH ignores $HOME. This writes an `ssh` that reads `.ssh/config` of `home`, and by default uses the key and known hosts there.
+ * @returns a PATH that starts with it
+ */
+export function isolateOpenSsh(home: string): string {
+  const bin = join(home, '.ssh', 'bin');
+  mkdirSync(bin, { recursive: true });
+  const knownHosts = `UserKnownHostsFile ${home}/.ssh/known_hosts ${home}/.ssh/known_hosts2`;
+  writeFileSync(join(bin, 'config'), [`Include ${home}/.ssh/config`, `IdentityFile ${home}/.ssh/id_ed25519`, knownHosts, ''].join('\n'), {
+    mode: 0o600,
+  });
+  writeFileSync(join(bin, 'ssh'), `#!/bin/sh\nexec ${findInPath('ssh') ?? 'false'} -F ${bin}/config "$@"\n`, { mode: 0o700 });
+  return `${bin}:${process.env['PATH'] ?? ''}`;
 }
 
 export const localHost: Host = sshHost(0, {}, { connection: 'local' });

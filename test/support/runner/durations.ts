@@ -72,6 +72,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/mirror-faults': 600,
   'cluster/moved-data': 100,
   'cluster/noexec-home': 200,
+  'cluster/openssh': 700,
   'cluster/operator-disconnect': 50,
   'cluster/platform-debian-12': 120,
   'cluster/platform-debian-13': 200,

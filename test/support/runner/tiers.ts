@@ -38,6 +38,7 @@ export const TIERS: Readonly<Record<Tier, readonly string[]>> = {
     'mirror-model/failover',
     'mirror-model/histories',
     'ssh/connection-pool',
+    'ssh/openssh-master',
     'unit/apply/executors-killed',
     'unit/apply/set-aside',
     'unit/bundle/archive/inspection',

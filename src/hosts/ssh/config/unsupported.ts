@@ -1,4 +1,4 @@
-// The ssh_config directives that fams-ops does not support, each with a workaround.
+// The ssh_config directives that the built-in client does not support, each with a workaround.
 import { isIP } from 'node:net';
 import { AppError } from '../../../errors/app-error.js';
 import type { MatchedSshDirectives } from './match.js';
@@ -25,7 +25,10 @@ interface Rule {
   readonly instead: string;
 }
 
-const ALGORITHMS_WORKAROUND = 'fams-ops uses a fixed list of algorithms; enable one from OpenSSH 6.5 or later on the server.';
+/** The remedy for everything that ssh can do and the built-in client cannot. */
+export const USE_OPENSSH = 'If ssh can log in to the host, set "connection: openssh" in the inventory, so that fams-ops uses your ssh.';
+
+const ALGORITHMS_WORKAROUND = 'It uses a fixed list of algorithms.';
 
 /** A directive is reported only if the connection fails in the phase that it affects. */
 const RULES: readonly Rule[] = [
@@ -76,13 +79,13 @@ const RULES: readonly Rule[] = [
     name: 'ControlPath',
     stage: 'login',
     harmless: ['none'],
-    instead: 'fams-ops opens its own connections and cannot reuse a ControlMaster; use a key that needs no second factor.',
+    instead: 'It opens its own connections and cannot reuse a ControlMaster; use a key that needs no second factor.',
   },
   {
     name: 'PreferredAuthentications',
     stage: 'login',
     harmless: [],
-    instead: 'fams-ops always tries public keys first, then the password from ssh.passwordEnv.',
+    instead: 'It always tries public keys first, then the password from ssh.passwordEnv.',
   },
   { name: 'PubkeyAcceptedAlgorithms', stage: 'login', harmless: [], instead: 'Set ssh.identityFile to the key you want to use.' },
 ];
@@ -105,8 +108,11 @@ export function findUnsupportedSshDirectives(
 export function rejectUnsafeSshDirectives(values: MatchedSshDirectives, locationOf: (directive: SshDirective) => string): void {
   const refuse = (directive: SshDirective, name: string, instead: string): never => {
     const setting = `${name} ${directive.args.join(' ')} (${locationOf(directive)})`;
-    const problem = `${values.target.name}: fams-ops does not support ${setting} and cannot safely ignore it.`;
-    throw new AppError('HOST_UNREACHABLE', problem, { where: { file: directive.file, line: directive.line }, todo: [instead] });
+    const problem = `${values.target.name}: the built-in SSH client does not support ${setting} and cannot safely ignore it.`;
+    throw new AppError('HOST_UNREACHABLE', problem, {
+      where: { file: directive.file, line: directive.line },
+      todo: [instead, USE_OPENSSH],
+    });
   };
   const { name } = values.target;
   const canonical = values.first('canonicalizehostname');
@@ -134,5 +140,6 @@ export function sshDirectiveWorkarounds(
   stage: ConnectPhase,
 ): readonly string[] {
   const relevant = at.unsupported.filter((entry) => entry.stage === stage);
-  return relevant.map(({ directive, instead }) => `fams-ops does not support ${directive}. ${instead}`);
+  const workarounds = relevant.map(({ directive, instead }) => `The built-in SSH client does not support ${directive}. ${instead}`);
+  return workarounds.length === 0 ? [] : [...workarounds, USE_OPENSSH];
 }

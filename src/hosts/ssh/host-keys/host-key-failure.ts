@@ -2,7 +2,7 @@ import { AppError } from '../../../errors/app-error.js';
 import { formatSshHopAddress, knownHostsAddress, type SshHop } from '../hop.js';
 import { sshKeyFingerprint, sshKeyType, formatKnownHostsName, type HostKeyVerdict, type KnownHostsEntry } from './known-hosts.js';
 import { abbreviateHomeDir } from '../../paths.js';
-import { sshDirectiveWorkarounds } from '../config/unsupported.js';
+import { sshDirectiveWorkarounds, USE_OPENSSH } from '../config/unsupported.js';
 
 interface PresentedKey {
   readonly blob: Buffer;
@@ -10,6 +10,18 @@ interface PresentedKey {
 }
 
 const formatKey = (blob: Buffer): string => `${sshKeyType(blob)} ${sshKeyFingerprint(blob)}`;
+
+export const REVOKED_HOST_KEY_REMEDY = 'Do not log in to this host. Ask its administrator why the key was revoked and which key is valid.';
+
+export const UNKNOWN_HOST_KEY_REMEDIES = [
+  'Verify the fingerprint on the host itself (ssh-keygen -lf /etc/ssh/ssh_host_*_key.pub), then run the same command again in a terminal and type yes.',
+  'Or, on a network where connections cannot be intercepted, add --accept-new-host-keys, or set knownHosts: accept-new under ssh: in the inventory.',
+];
+
+export const changedHostKeyRemedies = (name: string, file: string | null): readonly string[] => [
+  'Find out why the key changed: either the host was reinstalled, or this is a man-in-the-middle attack.',
+  `Only after verifying the new key: ssh-keygen -R '${name}'${file === null ? '' : ` -f ${file}`}, then run the same command again in a terminal and type yes.`,
+];
 
 export function hostKeyError(host: string, hop: SshHop, { blob, verdict }: PresentedKey, home: string): AppError {
   const locationOf = (key: KnownHostsEntry): string => `${abbreviateHomeDir(key.file, home)}:${key.line}`;
@@ -22,17 +34,14 @@ export function hostKeyError(host: string, hop: SshHop, { blob, verdict }: Prese
     return new AppError('HOST_KEY_CHANGED', `${subject} ${what}`, {
       where: at,
       loginReason: loginReason(hop, `it ${what}`),
-      todo: ['Do not log in to this host. Ask its administrator why the key was revoked and which key is valid.'],
+      todo: [REVOKED_HOST_KEY_REMEDY],
     });
   }
   if (verdict.kind === 'changed') {
     const expected = verdict.lines.map((key) => `${formatKey(key.blob)} (${locationOf(key)})`).join(', ');
     const what = `presented a host key that does not match known_hosts. Expected: ${expected}. Received: ${formatKey(blob)}`;
-    const fileOption = first === undefined ? '' : ` -f ${abbreviateHomeDir(first.file, home)}`;
-    const todo = [
-      'Find out why the key changed: either the host was reinstalled, or this is a man-in-the-middle attack.',
-      `Only after verifying the new key: ssh-keygen -R '${formatKnownHostsName(address.host, address.port)}'${fileOption}, then run the same command again in a terminal and type yes.`,
-    ];
+    const knownIn = first === undefined ? null : abbreviateHomeDir(first.file, home);
+    const todo = changedHostKeyRemedies(formatKnownHostsName(address.host, address.port), knownIn);
     return new AppError('HOST_KEY_CHANGED', `${subject} ${what}`, { where: at, todo, loginReason: loginReason(hop, `it ${what}`) });
   }
   const file = hop.knownHostsFiles[0] ?? '~/.ssh/known_hosts';
@@ -40,7 +49,8 @@ export function hostKeyError(host: string, hop: SshHop, { blob, verdict }: Prese
     verdict.authority === undefined
       ? []
       : [
-          `${locationOf(verdict.authority)} has a @cert-authority entry for this host, but fams-ops cannot verify host certificates and needs the plain host key.`,
+          `${locationOf(verdict.authority)} has a @cert-authority entry for this host, but the built-in SSH client cannot verify host certificates.`,
+          USE_OPENSSH,
         ];
   return new AppError('HOST_KEY_UNKNOWN', `The host key of ${subject} is not in known_hosts: ${formatKey(blob)}`, {
     where: { host, file },
@@ -50,8 +60,7 @@ export function hostKeyError(host: string, hop: SshHop, { blob, verdict }: Prese
         ? []
         : [`The key is looked up as ${address.host}; to use another known_hosts entry, set HostKeyAlias next to the ProxyCommand.`]),
       ...caRemedy,
-      'Verify the fingerprint on the host itself (ssh-keygen -lf /etc/ssh/ssh_host_*_key.pub), then run the same command again in a terminal and type yes.',
-      'Or, on a network where connections cannot be intercepted, add --accept-new-host-keys, or set knownHosts: accept-new under ssh: in the inventory.',
+      ...UNKNOWN_HOST_KEY_REMEDIES,
     ],
   });
 }

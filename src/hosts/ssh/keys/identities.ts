@@ -6,7 +6,8 @@ import type { SshHop } from '../hop.js';
 import type { PrivateKeyLoadResult, PrivateKeyCache } from './private-keys.js';
 import type { SshAgentClient } from './agent-client.js';
 
-const DEFAULT_KEYS = ['id_ed25519', 'id_ecdsa', 'id_rsa'];
+/** The security keys cannot be used, but an error can then name them. */
+const DEFAULT_KEYS = ['id_ed25519', 'id_ecdsa', 'id_rsa', 'id_ed25519_sk', 'id_ecdsa_sk'];
 
 export interface SshIdentity {
   readonly file: string;

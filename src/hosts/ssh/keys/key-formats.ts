@@ -22,7 +22,7 @@ export function convertPrivateKey(text: string, file: string, passphrase: string
   const publicKey = extractPublicKey(text);
   const type = publicKey === null ? '' : typeOf(publicKey);
   if (!type.startsWith('sk-')) return { kind: 'text', text };
-  const why = `it is a FIDO security key (${type}), which fams-ops does not support; generate another type: ssh-keygen -t ed25519`;
+  const why = `it is a FIDO security key (${type}), which needs connection: openssh`;
   return { kind: 'unusable', why };
 }
 

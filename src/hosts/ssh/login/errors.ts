@@ -6,7 +6,8 @@ import { hasSshIdentification, type SshLoginError, type SshLoginProgress } from 
 import { sshAuthRejectedError } from './refusal.js';
 import { sanitizeToSingleLine } from './server-text.js';
 import type { ConnectTimeouts } from '../../timing.js';
-import { sshDirectiveWorkarounds } from '../config/unsupported.js';
+import { sshDirectiveWorkarounds, USE_OPENSSH } from '../config/unsupported.js';
+import { PENALTY, PENALTY_NOTICE } from './penalty.js';
 
 export interface SshFailureContext {
   readonly host: string;
@@ -20,13 +21,14 @@ export interface SshFailureContext {
 interface Diagnosis {
   readonly what: string;
   readonly todo: readonly string[];
+  readonly isHostUp?: true;
 }
 
 export function hostUnreachable(context: SshFailureContext, failure: ConnectionFailure): AppError {
   if (failure.kind === 'aborted') return interruptedWhileConnecting(context.host);
   const { what, todo } = diagnoseTcp(context, failure);
   const remedies = [...sshDirectiveWorkarounds(context.hop, 'dial'), ...todo];
-  return hostError(context, `cannot be reached: ${what}`, what, remedies, failure);
+  return hostError(context, { what: `cannot be reached: ${what}`, todo: remedies }, what, failure);
 }
 
 function diagnoseTcp({ hop, through, timing }: SshFailureContext, { kind, message }: ConnectionFailure): Diagnosis {
@@ -68,6 +70,7 @@ function diagnoseTcp({ hop, through, timing }: SshFailureContext, { kind, messag
       return { what: `the connection to jump host ${through?.host ?? ''} was lost (${message}).`, todo: ['Run the same command again.'] };
     case 'reset':
     case 'busy':
+    case 'client-failed':
     case 'aborted':
     case 'other':
       return { what: `${message}.`, todo: [`Try connecting manually: "ssh ${sshArgs(hop)}".`] };
@@ -82,14 +85,33 @@ export function explainSshLoginFailure(context: SshFailureContext, { progress }:
   if (appError !== undefined) return appError;
   if (hostKey !== undefined && hostKey.verdict.kind !== 'known') return hostKeyError(host, hop, hostKey, home);
   if (hostKey !== undefined && !progress.timedOut) return sshAuthRejectedError(host, hop, progress);
-  const { what, todo } = diagnoseHandshake(context, progress);
-  const remedies = [...sshDirectiveWorkarounds(hop, 'handshake'), ...todo];
-  return hostError(context, what, `it ${what}`, remedies, errors[0]);
+  const diagnosis = diagnoseHandshake(context, progress);
+  const todo = [...sshDirectiveWorkarounds(hop, 'handshake'), ...diagnosis.todo];
+  return hostError(context, { ...diagnosis, todo }, `it ${diagnosis.what}`, errors[0]);
 }
+
+/** The patterns match the messages of ssh2. */
+const ALGORITHM_MISMATCHES = [
+  {
+    pattern: /no matching key exchange/i,
+    kind: 'key exchange algorithm',
+    example: ', as when it allows only post-quantum ones',
+    addition: 'curve25519-sha256 to KexAlgorithms',
+  },
+  {
+    pattern: /no matching host key/i,
+    kind: 'host key type',
+    example: ', as when it has only a host certificate',
+    addition: 'ssh-ed25519 to HostKeyAlgorithms',
+  },
+  { pattern: /no matching .*cipher/i, kind: 'cipher', example: '', addition: 'aes256-gcm@openssh.com to Ciphers' },
+  { pattern: /no matching .*MAC/, kind: 'MAC', example: '', addition: 'hmac-sha2-256-etm@openssh.com to MACs' },
+];
 
 function diagnoseHandshake({ hop, timing }: SshFailureContext, { head, hostKey, timedOut, errors }: SshLoginProgress): Diagnosis {
   const within = `within ${timing.loginMs / 1000} s`;
   const port = String(hop.port);
+  if (head.startsWith(PENALTY_NOTICE)) return PENALTY;
   if (head !== '' && !hasSshIdentification(head)) {
     const line = JSON.stringify(head.split(/\r?\n/)[0]);
     return {
@@ -110,7 +132,14 @@ function diagnoseHandshake({ hop, timing }: SshFailureContext, { head, hostKey, 
       todo: ['Check whether sshd is waiting for an unresponsive name server (set UseDNS no in sshd_config) or a slow PAM module.'],
     };
   const first = sanitizeToSingleLine(errors[0]?.message ?? 'no reason given');
-  const todo = `Check the sshd log (journalctl -u ssh) for MaxStartups, hosts.deny, fail2ban or an algorithm mismatch. Try connecting manually: "ssh -v ${sshArgs(hop)}".`;
+  const mismatch = ALGORITHM_MISMATCHES.find(({ pattern }) => pattern.test(first));
+  if (mismatch !== undefined)
+    return {
+      what: `offers no ${mismatch.kind} that the built-in SSH client supports${mismatch.example}.`,
+      todo: [USE_OPENSSH, `Or add ${mismatch.addition} in the host's sshd_config.`],
+      isHostUp: true,
+    };
+  const todo = `Check the sshd log (journalctl -u ssh) for MaxStartups, PerSourcePenalties, hosts.deny or fail2ban. Try connecting manually: "ssh -v ${sshArgs(hop)}".`;
   return { what: `aborted the SSH handshake: ${first}`, todo: [todo] };
 }
 
@@ -119,7 +148,12 @@ export function interruptedWhileConnecting(host: string): AppError {
   return new AppError('INTERRUPTED', problem, { where: { host }, todo: ['Run the same command again.'] });
 }
 
-function hostError({ host, hop }: SshFailureContext, what: string, reason: string, todo: readonly string[], cause: unknown): AppError {
-  const details = { where: { host }, todo, cause, loginReason: loginReason(hop, reason) };
+/** Rewrites a jump host's error so that it names `host`, the destination that could not be reached through the jump host. */
+export function attributeToHost(host: string, error: AppError): AppError {
+  return new AppError(error.code, `${host}: ${error.message}`, { where: { ...error.where, host }, todo: error.todo, cause: error });
+}
+
+function hostError({ host, hop }: SshFailureContext, { what, todo, isHostUp }: Diagnosis, reason: string, cause: unknown): AppError {
+  const details = { where: { host }, todo: [...new Set(todo)], cause, isHostUp, loginReason: loginReason(hop, reason) };
   return new AppError('HOST_UNREACHABLE', `${describeSshHop(host, hop)} ${what}`, details);
 }

@@ -8,6 +8,7 @@ import type { SshHop } from '../hop.js';
 import { hasSshIdentification, SshLoginError, type SshLoginProgress } from './progress.js';
 import { sshAuthMethods } from '../keys/auth-methods.js';
 import type { SshCredentials } from '../keys/login-context.js';
+import { PausableTimeout } from './pausable-timeout.js';
 import { SshServerMessages } from './server-text.js';
 import type { ConnectTimeouts } from '../../timing.js';
 
@@ -186,40 +187,4 @@ const HOST_KEY_ALGORITHMS: readonly ServerHostKeyAlgorithm[] = [
 function orderHostKeyAlgorithms(types: readonly string[]): ServerHostKeyAlgorithm[] {
   const known = (name: string): boolean => types.includes(name.startsWith('rsa-') ? 'ssh-rsa' : name);
   return [...HOST_KEY_ALGORITHMS.filter(known), ...HOST_KEY_ALGORITHMS.filter((name) => !known(name))];
-}
-
-/** A timeout that is suspended while the user answers a prompt. */
-class PausableTimeout {
-  private readonly ms: number;
-  private readonly onTimeout: () => void;
-  private timer: NodeJS.Timeout | undefined;
-  private pauseCount = 0;
-  private cancelled = false;
-
-  constructor(ms: number, onTimeout: () => void) {
-    this.ms = ms;
-    this.onTimeout = onTimeout;
-    this.start();
-  }
-
-  /** Suspends the timeout while `work` runs, then restarts it from zero. */
-  readonly withoutTimeout = async <T>(work: () => Promise<T>): Promise<T> => {
-    this.pauseCount += 1;
-    clearTimeout(this.timer);
-    try {
-      return await work();
-    } finally {
-      this.pauseCount -= 1;
-      this.start();
-    }
-  };
-
-  cancel(): void {
-    this.cancelled = true;
-    clearTimeout(this.timer);
-  }
-
-  private start(): void {
-    if (this.pauseCount === 0 && !this.cancelled) this.timer = setTimeout(this.onTimeout, this.ms);
-  }
 }

@@ -2,6 +2,7 @@
 import type { AuthenticationType } from 'ssh2';
 import type { HostKeyVerdict } from '../host-keys/known-hosts.js';
 import type { AuthAttempt } from '../keys/login-context.js';
+import { PENALTY_NOTICE } from './penalty.js';
 import type { SshServerMessages } from './server-text.js';
 
 export interface SshLoginProgress {
@@ -32,7 +33,7 @@ export class SshLoginError extends Error {
   get isRetryable(): boolean {
     const { head, hostKey, timedOut, errors } = this.progress;
     if (timedOut || hostKey !== undefined) return false;
-    if (head !== '' && !hasSshIdentification(head)) return head.includes('MaxStartups');
+    if (head !== '' && !hasSshIdentification(head)) return head.includes('MaxStartups') || head.startsWith(PENALTY_NOTICE);
     const [first] = errors;
     return first !== undefined && (/lost before handshake/i.test(first.message) || ('code' in first && first.code === 'ECONNRESET'));
   }

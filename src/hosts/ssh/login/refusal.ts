@@ -4,7 +4,7 @@ import type { SshHop } from '../hop.js';
 import type { SshLoginProgress } from './progress.js';
 import type { AuthAttempt } from '../keys/login-context.js';
 import { sanitizeToSingleLine } from './server-text.js';
-import { sshDirectiveWorkarounds } from '../config/unsupported.js';
+import { sshDirectiveWorkarounds, USE_OPENSSH } from '../config/unsupported.js';
 
 export function sshAuthRejectedError(host: string, hop: SshHop, progress: SshLoginProgress): AppError {
   const { tried, allowed, errors, acceptedKey, serverText } = progress;
@@ -18,13 +18,13 @@ export function sshAuthRejectedError(host: string, hop: SshHop, progress: SshLog
     : acceptedKey !== null
       ? `accepted ${acceptedKey} but also requires ${allowed?.map(sanitizeToSingleLine).join(' or ') ?? ''}${reason}.${text}`
       : `denied access to user ${hop.user}${reason}: ${describeAttempts(tried)}${allowedText}.${text}`;
+  const todo = isDeniedAfterKey(progress)
+    ? accountRemedies(hop, serverText.summary)
+    : [...openSshRemedies(progress), ...remedies(hop, progress, first)];
   return new AppError('HOST_LOGIN_REFUSED', `${describeSshHop(host, hop)} ${what}`, {
     loginReason: loginReason(hop, `it ${what}`),
     where: { host, ...(file !== undefined && { file }) },
-    todo: [
-      ...sshDirectiveWorkarounds(hop, 'login'),
-      ...(isDeniedAfterKey(progress) ? accountRemedies(hop, serverText.summary) : remedies(hop, progress, first)),
-    ],
+    todo: [...new Set([...sshDirectiveWorkarounds(hop, 'login'), ...todo])],
     ...(first !== undefined && { cause: first }),
   });
 }
@@ -55,7 +55,7 @@ function describeAttempt(method: AuthAttempt): string {
     case 'key-locked':
       return `key ${method.file}, which ${method.why}`;
     case 'certificate':
-      return `certificate ${method.file} (skipped: not supported by fams-ops)`;
+      return `certificate ${method.file} (skipped: not supported by the built-in SSH client)`;
     case 'agent': {
       const { offered, failure } = method.agent;
       if (failure !== undefined) return `ssh-agent at ${method.path}, which did not respond (${failure})`;
@@ -66,6 +66,18 @@ function describeAttempt(method: AuthAttempt): string {
     case 'password-missing':
       return `password authentication, but $${method.variable} is not set`;
   }
+}
+
+/** Names the ways to log in that ssh may have here and the built-in client lacks. */
+function openSshRemedies({ tried, allowed, acceptedKey }: SshLoginProgress): readonly string[] {
+  const methods: readonly string[] = allowed ?? [];
+  const missing = tried.flatMap((attempt) => (attempt.kind === 'certificate' ? [`certificates such as ${attempt.file}`] : []));
+  // ssh2 leaves these out when it lists the agent's keys, so it is unknown whether there are any.
+  if (acceptedKey === null && tried.some(({ kind }) => kind === 'agent')) missing.push('certificates and security keys in ssh-agent');
+  if (acceptedKey !== null) missing.push('a connection that is shared after a second factor (ControlMaster)');
+  if (methods.some((method) => method.startsWith('gssapi-'))) missing.push('Kerberos (GSSAPI)');
+  if (methods.includes('hostbased')) missing.push('host-based authentication');
+  return missing.length === 0 ? [] : [`The built-in SSH client does not support ${missing.join(', or ')}.`, USE_OPENSSH];
 }
 
 function remedies(hop: SshHop, { tried, acceptedKey }: SshLoginProgress, first: Error | undefined): readonly string[] {
@@ -89,11 +101,6 @@ function remedies(hop: SshHop, { tried, acceptedKey }: SshLoginProgress, first: 
   if (acceptedKey === null && hop.isJump)
     todo.push(
       `If the jump host needs a different user or key, set User and IdentityFile under "Host ${hop.name}" in ~/.ssh/config, as you would for ssh.`,
-    );
-  const certificate = attemptOf('certificate');
-  if (certificate?.kind === 'certificate')
-    todo.push(
-      `fams-ops does not support certificates such as ${certificate.file}. Unlike ssh, it needs the plain public key in authorized_keys.`,
     );
   if (attemptOf('password') !== undefined) todo.push('Check that the user name and password are correct.');
   if (attemptOf('key-unusable') !== undefined) todo.push('Fix ssh.identityFile or the key file that it points to.');

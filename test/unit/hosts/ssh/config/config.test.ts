@@ -210,7 +210,7 @@ Host *
     const canonical = 'CanonicalizeHostname yes\nCanonicalDomains example.org\n';
     await expect(lookup('web1', canonical)).rejects.toMatchObject({
       code: 'HOST_UNREACHABLE',
-      message: 'web1: fams-ops does not support CanonicalizeHostname yes (~/.ssh/config:1) and cannot safely ignore it.',
+      message: 'web1: the built-in SSH client does not support CanonicalizeHostname yes (~/.ssh/config:1) and cannot safely ignore it.',
       todo: [expect.stringMatching(/ssh: \{ host: web1\.example\.org \}/) as string],
     });
     expect(await lookup('10.0.0.1', canonical)).toMatchObject({ hostName: null });
