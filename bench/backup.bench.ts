@@ -8,7 +8,7 @@ import { adminKcatFlags } from '../test/support/clients/kafka-4-client.js';
 import { softwareJars } from '../test/support/clients/kafka-jars.js';
 import { GENERATIONS, KAFKA_4 } from '../test/support/bed/streaming-generations.js';
 import { printFigures, runInterleaved, type Contender } from './figures.js';
-import { assertExitCode } from './fresh-hosts.js';
+import { withOpenSsh, assertExitCode } from './fresh-hosts.js';
 
 const ROUNDS = Number(process.env['FAMS_OPS_BENCH_ROUNDS'] ?? 3);
 const RECORDS = Number(process.env['FAMS_OPS_BENCH_GB'] ?? 2) * 5e6;
@@ -37,9 +37,9 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
   };
 
   /** @returns the time until stderr matches `until`, or else until the end */
-  async function timeCommand(name: string, args: readonly string[], until?: RegExp): Promise<number> {
+  async function timeCommand(cli: Fams, name: string, args: readonly string[], until?: RegExp): Promise<number> {
     const began = performance.now();
-    const child = fams.spawn(...args);
+    const child = cli.spawn(...args);
     let output = '';
     const times: number[] = [];
     for (const stream of [child.stdout, child.stderr])
@@ -94,14 +94,16 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
       return (await run()) ?? performance.now() - began;
     },
   });
-  const backup = (): Promise<number> => timeCommand('backup', ['backup', path('backup'), '--topics', 'source']);
+  const backup = (cli = fams): Promise<number> => timeCommand(cli, 'backup', ['backup', path('backup'), '--topics', 'source']);
   const title = `${RECORDS} records of 200 bytes in ${PARTITIONS} partitions`;
 
   it('reads', async () => {
     const remove = (name: string) => () => rm(path(name), { recursive: true, force: true });
+    const openSsh = await withOpenSsh(bed, fams);
     const reads = [
       after(remove('dump'), 'baseline: kcat reads to a file', () => shell('"$@" -e -q >dump', ...kcat, '-C', '-t', 'source')),
       after(remove('backup'), 'backup', backup),
+      after(remove('backup'), 'backup with connection: openssh', () => backup(openSsh)),
     ];
     printFigures(`Reading ${title}`, await runInterleaved(reads, ROUNDS));
     const idle = [
@@ -120,7 +122,7 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
     const writes = [
       after(recreateCopy, 'baseline: kcat writes with acks=all', () => produce('copy')),
       after(recreateCopy, 'restore without its read-back', () =>
-        timeCommand('restore', ['restore', path('backup'), '--as', 'copy', '--yes'], /All records are written/),
+        timeCommand(fams, 'restore', ['restore', path('backup'), '--as', 'copy', '--yes'], /All records are written/),
       ),
     ];
     printFigures(`Writing ${title}`, await runInterleaved(writes, ROUNDS));

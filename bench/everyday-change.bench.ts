@@ -1,4 +1,5 @@
 // A provision that changes one topic config, beside a provision without changes and Kafka's own tool making the same change.
+// Also a provision without changes through each SSH client.
 import { readFile, writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { parseDocument } from 'yaml';
@@ -6,7 +7,7 @@ import { bedAvailable } from '../test/support/bed/bed.js';
 import { DEFAULT_GENERATION, KAFKA_4 } from '../test/support/bed/streaming-generations.js';
 import { BASE } from '../test/support/faults/faults.js';
 import { printFigures, runInterleaved, SHORT_RUN_FACTOR, type Contender } from './figures.js';
-import { assertExitCode, FreshHosts } from './fresh-hosts.js';
+import { withOpenSsh, assertExitCode, FreshHosts } from './fresh-hosts.js';
 
 const ROUNDS = Number(process.env['FAMS_OPS_BENCH_ROUNDS'] ?? 3);
 /** The brokers need some client traffic before they have JIT-compiled the authentication code. */
@@ -35,8 +36,8 @@ describe.skipIf(!available.ok).each(CASES)('Kafka $version on 3 hosts', ({ gener
     await writeFile(fresh.fams.inventory, inventory.toString());
   };
 
-  const provision = async (changes: number): Promise<undefined> => {
-    const { result } = assertExitCode(await fresh.fams.run('provision'));
+  const provision = async (changes: number, fams = fresh.fams): Promise<undefined> => {
+    const { result } = assertExitCode(await fams.run('provision'));
     if (result.changes !== changes) throw new Error(`${result.changes} changes instead of ${changes}`);
     return undefined;
   };
@@ -66,6 +67,16 @@ describe.skipIf(!available.ok).each(CASES)('Kafka $version on 3 hosts', ({ gener
   });
   afterAll(async () => {
     await fresh.bed.stop();
+  });
+
+  it('changes nothing through each SSH client', async () => {
+    const openSsh = await withOpenSsh(fresh.bed, fresh.fams);
+    const contenders: readonly Contender[] = [
+      { name: 'connection: ssh', run: () => provision(0) },
+      { name: 'connection: openssh', run: () => provision(0, openSsh) },
+    ];
+    await runInterleaved(contenders, Math.min(WARM_UP_ROUNDS, ROUNDS));
+    printFigures(`provision without changes on Kafka ${version}`, await runInterleaved(contenders, SHORT_RUN_FACTOR * ROUNDS));
   });
 
   it('changes the retention of a topic', async () => {

@@ -1,7 +1,8 @@
 // Fresh test bed hosts, and the benchmark contenders that both Kafka generations share.
 import { execFileSync } from 'node:child_process';
-import { appendFile } from 'node:fs/promises';
+import { appendFile, readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
+import { parseDocument } from 'yaml';
 import { startBed, type Bed } from '../test/support/bed/bed.js';
 import { describeRun, Fams, type CliRun } from '../test/support/bed/fams.js';
 import type { Contender } from './figures.js';
@@ -12,6 +13,17 @@ const FLOOR = fileURLToPath(new URL('floor.mjs', import.meta.url));
 export function assertExitCode<Result extends object>(outcome: CliRun<Result>, code = 0): CliRun<Result> {
   if (outcome.code !== code) throw new Error(describeRun(outcome));
   return outcome;
+}
+
+/** The same cluster with `connection: openssh`. */
+export async function withOpenSsh(bed: Bed, fams: Fams): Promise<Fams> {
+  const inventory = parseDocument(await readFile(fams.inventory, 'utf8'));
+  inventory.set('connection', 'openssh');
+  inventory.setIn(['ssh', 'knownHostsFile'], bed.knownHostsFile);
+  const other = new Fams(bed, 'openssh');
+  other.usesLauncher = fams.usesLauncher;
+  await other.writeText(inventory.toString());
+  return other;
 }
 
 export class FreshHosts {

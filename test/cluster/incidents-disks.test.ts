@@ -67,7 +67,8 @@ describeGenerations('all disks full', OPTIONS, (cluster) => {
     expect(Number(before[0])).toBeGreaterThan(0);
     await duringFlood(cluster, async () => {
       await fillAll();
-      expect((await fams.exitWith(3, 'topics', '--sort', 'size')).result.topics[0]?.name).toBe('clicks');
+      // The last broker may survive and answer, because it accepts no write below min.insync.replicas.
+      expect((await fams.run('topics', '--sort', 'size')).result.topics[0]?.name).toBe('clicks');
       const [cause] = (await fams.run('verify', '--fast')).result.checks;
       expect(`${cause?.id ?? ''} ${cause?.message ?? ''}`).toMatch(/^host\.disk .* is full.*topic clicks/);
       await fams.fail(5, 'DATA_REFUSED', 'topics', 'trim', 'clicks', '--allow', 'data-loss');

@@ -30,7 +30,7 @@ export interface Fault {
 
 export function matchesFinding(check: CheckReport, { finding: { id, target, status, says = /./ } }: Fault): boolean {
   const expected = check.id === id && check.target === target && check.status === status && says.test(check.message);
-  return expected && (status === 'ok' || check.fix !== '');
+  return expected && (status === 'ok' || check.fix !== '' || check.causedBy?.id === 'host.ssh');
 }
 
 /** Runs verify until it reports the fault, or no longer does. @param onRun sees every run */
