@@ -2,6 +2,7 @@
 #   list                             prints the names of its files
 #   read FILE                        prints a file, compressed with gzip
 #   fence COPY STATE                 copies the log to the directory COPY unless that exists, then replaces quorum-state
+#   state STATE                      replaces quorum-state, if there is one
 #   append FILE SHA256 BYTES BASE64  replaces the segment, if it is unchanged, with its first BYTES and one more batch
 # Files are replaced by a rename, so an interrupted step changes nothing. Requires placing.sh.
 base=$1 component=$2 log=$3/__cluster_metadata-0 verb=$4
@@ -26,6 +27,12 @@ copy_log() {
   commit "$1"
 }
 
+write_state() {
+  part "$log/quorum-state"
+  printf %s "$1" >"$part" || exit
+  commit "$log/quorum-state"
+}
+
 # A host that has only the data directories has no service scripts.
 if [ -e "$base/bin/service.sh" ]; then
   case $(sh "$base/bin/service.sh" status "$base" "$component" </dev/null) in
@@ -42,10 +49,9 @@ case $verb in
   read) gzip -1 <"$log/$1" ;;
   fence)
     [ -d "$1" ] || copy_log "$1"
-    part "$log/quorum-state"
-    printf %s "$2" >"$part" || exit
-    commit "$log/quorum-state"
+    write_state "$2"
     ;;
+  state) [ ! -e "$log/quorum-state" ] || write_state "$1" ;;
   append)
     sum "$log/$1"
     [ "$sum" = "$2" ] || refuse "$log/$1 has changed since it was read"

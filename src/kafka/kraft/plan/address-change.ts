@@ -133,7 +133,7 @@ function endpointsStage(voters: readonly PlacedInstance[], { resolved, facts }: 
   const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT).filter((broker) => instanceHoldsData(broker, facts));
   const actions = controllers.slice(0, 1).map(({ host }): Action => ({
     ...actionHead(host, CONTROLLER, 'voter-endpoints'),
-    summary: `copy each controller's metadata log to run/metadata-log-*, and append the voters ${endpoints} to the longest`,
+    summary: `copy each controller's metadata log to run/metadata-log-*, and append the voters ${endpoints}`,
     risks: [METADATA_LOG_RISK],
     controllers,
     brokers: brokers.map(logLocationOf),

@@ -26,6 +26,8 @@ export interface MetadataLogFiles {
   read(name: string): Promise<Buffer>;
   /** Saves a copy of the log, then makes the node reject all leaders and candidates before this epoch. */
   fence(log: StoredLog, epoch: number): Promise<unknown>;
+  /** Makes a broker find the leader through its bootstrap servers. */
+  forgetLeader(epoch: number): Promise<unknown>;
   append(log: StoredLog, batch: Buffer): Promise<unknown>;
 }
 
@@ -49,6 +51,7 @@ export function metadataLogFilesAt(
     list: async () => (await run('list', 'list')).split('\n'),
     read: async (name) => gunzipSync(Buffer.from(await run('read', 'read', name), 'latin1')),
     fence: ({ end }, epoch) => run('copy', 'fence', `${base}/run/metadata-log-${end.offset}-${end.epoch}`, leaderlessQuorumState(epoch)),
+    forgetLeader: (epoch) => run('reset the leader of', 'state', leaderlessQuorumState(epoch)),
     append: ({ lastSegment: segment }, batch) =>
       run('append to', 'append', segment.name, segment.sha256, String(segment.validBytes), batch.toString('base64')),
   };

@@ -3,6 +3,10 @@
 //
 // The steps are those of a Raft election: a majority of the voters enters a new epoch, and then the one with the longest log appends a
 // record in that epoch. So wherever this is interrupted, no committed record is lost, and no epoch and offset identify two records.
+//
+// A node keeps its connection to a node id for as long as it is open. If hosts have swapped addresses, a node that starts with the old
+// endpoints therefore stays connected to the wrong controller. So brokers forget their leader, and the other voters get the record too,
+// in lower epochs, which keeps the order of their logs in an election. That needs all voters: an absent one would drop to the last place.
 import { isDeepStrictEqual } from 'node:util';
 import { AppError } from '../../../../errors/app-error.js';
 import type { MetadataLogLocation, VoterEndpointChange } from '../../../../model/membership.js';
@@ -19,7 +23,7 @@ type FilesAt = (location: MetadataLogLocation) => MetadataLogFiles;
 
 /**
  * @param now epoch ms
- * @returns false if the longest log already has these endpoints
+ * @returns false if the logs already have these endpoints
  * @throws AppError DATA_REFUSED, before any change, if committed metadata could be lost
  */
 export async function writeVoterEndpoints({ controllers, brokers }: VoterEndpointChange, filesAt: FilesAt, now: number): Promise<boolean> {
@@ -36,11 +40,15 @@ export async function writeVoterEndpoints({ controllers, brokers }: VoterEndpoin
         .map(({ id }) => `the disk of controller ${id} is missing`),
     ]);
   await Promise.all(brokers.map((broker) => requireNoNewerSnapshot(broker, longest, filesAt)));
-  const wanted = longest.log.voters.map((voter) => withEndpointOf(controllers, voter));
-  if (isDeepStrictEqual(wanted, longest.log.voters)) return false;
+  const wantedIn = (log: StoredLog): readonly Voter[] => log.voters.map((voter) => withEndpointOf(controllers, voter));
+  const hasAllVoters = voting.length === voters.length && voting.every(({ log }) => isDeepStrictEqual(idsOf(log.voters), idsOf(voters)));
+  const appending = hasAllVoters ? voting : [longest];
+  if (appending.every(({ log }) => isDeepStrictEqual(wantedIn(log), log.voters))) return false;
   const epoch = Math.max(...readable.map(({ log }) => log.epoch)) + EPOCH_GAP;
   for (const controller of readable) await filesAt(controller).fence(controller.log, epoch);
-  await filesAt(longest).append(longest.log, encodeVotersBatch(wanted, longest.log.end.offset, epoch, now));
+  await Promise.all(brokers.map((broker) => filesAt(broker).forgetLeader(epoch)));
+  for (const [rank, { log, ...controller }] of appending.entries())
+    await filesAt(controller).append(log, encodeVotersBatch(wantedIn(log), log.end.offset, epoch - rank, now));
   return true;
 }
 
@@ -57,6 +65,8 @@ async function readController(controller: Controller, filesAt: FilesAt): Promise
 /** As in Raft, a later epoch beats a higher offset. */
 const longestFirst = ({ log: a }: ReadController, { log: b }: ReadController): number =>
   b.end.epoch - a.end.epoch || b.end.offset - a.end.offset;
+
+const idsOf = (voters: readonly Voter[]): ReadonlySet<string> => new Set(voters.map(({ id, directoryId }) => `${id} ${directoryId}`));
 
 const isSameReplica = ({ id, directoryId }: Controller, voter: Voter): boolean =>
   id === voter.id && (directoryId === null || directoryId === voter.directoryId);

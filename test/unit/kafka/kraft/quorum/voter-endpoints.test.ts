@@ -1,5 +1,5 @@
-// Invariant: wherever the change is interrupted, every log keeps its valid records, and the new record follows all committed ones, in an
-// epoch that a majority has entered.
+// Invariant: wherever the change is interrupted, every log keeps its valid records, only a log with all committed records can win an
+// election, and each new record has an epoch of its own, which a majority has entered.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -60,6 +60,7 @@ function filesOn(disks: readonly Disk[], writes = Infinity): (location: Metadata
       list: () => Promise.resolve(Object.keys(disk)),
       read: (name) => Promise.resolve(read(name)),
       fence: (_log, leaderEpoch) => write('quorum-state', Buffer.from(JSON.stringify({ leaderEpoch }))),
+      forgetLeader: (leaderEpoch) => write('quorum-state', Buffer.from(JSON.stringify({ leaderEpoch }))),
       append: ({ lastSegment: { name, validBytes } }, batch) => write(name, Buffer.concat([read(name).subarray(0, validBytes), batch])),
     };
   };
@@ -87,7 +88,7 @@ it('keeps the invariant on random logs, with any majority and any interruption',
       const absent = isLast ? null : random.between(0, 3);
       await writeVoterEndpoints(
         changeOf(IDS.filter((id) => id !== absent)),
-        filesOn(disks, isLast ? Infinity : random.between(0, 4)),
+        filesOn(disks, isLast ? Infinity : random.between(0, 6)),
         0,
       ).catch((error: unknown) => expect(error).toEqual(new Error('killed')));
       expect(
@@ -95,8 +96,11 @@ it('keeps the invariant on random logs, with any majority and any interruption',
         `seed ${seed}`,
       ).toBe(true);
       const stored = await readAll();
-      for (const [id, { end }] of [...stored.entries()].filter(([, log]) => log.end.epoch > 2)) {
-        expect(startsWith(id, Buffer.concat(committed)), `seed ${seed}`).toBe(true);
+      for (const [id, { end }] of stored.entries()) {
+        const votes = stored.filter((voter) => (end.epoch - voter.end.epoch || end.offset - voter.end.offset) >= 0).length;
+        expect(votes < 2 || startsWith(id, Buffer.concat(committed)), `seed ${seed}`).toBe(true);
+      }
+      for (const { end } of stored.filter((log) => log.end.epoch > 2)) {
         expect(stored.filter(({ epoch }) => epoch >= end.epoch).length, `seed ${seed}`).toBeGreaterThan(1);
         expect(
           stored.filter((log) => log.end.epoch === end.epoch),
@@ -104,7 +108,7 @@ it('keeps the invariant on random logs, with any majority and any interruption',
         ).toHaveLength(1);
       }
     }
-    expect((await readAll()).toSorted((a, b) => b.end.epoch - a.end.epoch)[0]?.voters).toEqual(votersAt('new'));
+    for (const { voters } of await readAll()) expect(voters).toEqual(votersAt('new'));
     expect(await writeVoterEndpoints(changeOf(IDS), filesOn(disks, 0), 0)).toBe(false);
   }
 });
@@ -175,7 +179,9 @@ it.each(SHELLS)('%s copies the log, and changes it only while it is unchanged an
   await expect(files.append(log, batch)).rejects.toThrow('controller is not stopped');
 
   writeFileSync(join(host.base, 'bin/service.sh'), 'echo state stopped');
-  await files.fence(log, 5);
+  await files.forgetLeader(3);
+  await files.fence(log, 4);
+  await files.forgetLeader(5);
   expect((await readStoredLog(files)).epoch).toBe(5);
   await files.append(log, batch);
   await expect(files.append(log, batch)).rejects.toThrow('has changed since it was read');
