@@ -141,6 +141,15 @@ find_java() {
   candidate "${JAVA_HOME:-}"
   for found in /usr/lib/jvm/* /usr/java/* /opt/*; do candidate "$found"; done
   ! found=$(command -v java 2>/dev/null) || known_java "$found" || ! found=$(readlink -f "$found") || candidate "${found%/bin/java}"
+  [ -z "${SUDO_USER:-}" ] || scripted_javas
+}
+
+# With ssh.runAs, the account's profile is not read. A Java that only the profile led to is found in the start scripts.
+scripted_javas() {
+  # shellcheck disable=SC2013 # the patterns match single words
+  for found in $(sed -n 's,^JAVA_HOME=.*/java-home.sh \(/[^ ]*\) .*,\1,p; s,^exec \(/[^ ]*\)/bin/java .*,\1,p' "$base"/bin/*.run 2>/dev/null); do
+    case $found in "$base"/*) ;; *) candidate "$found" ;; esac
+  done
 }
 
 # Reports the boot method and, if there is none, whether enabling lingering would provide one.

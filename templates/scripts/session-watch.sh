@@ -12,7 +12,8 @@
   # The fields after "pid (name)" are state, parent and process group.
   set -- ${fams_ops_stat##*) }
   [ "$1" != Z ] || exit 0
-  if [ "$3" = $$ ]; then
+  # With ssh.runAs, the parent (sudo) leads the group.
+  if [ "$3" = $$ ] || { [ "$3" = "$2" ] && grep -q ^sudo "/proc/$2/comm"; }; then
     kill -TERM 0
     sleep 2
     kill -KILL 0

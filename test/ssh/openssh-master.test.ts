@@ -71,6 +71,21 @@ it('reports a lost connection instead of an exit code, and does not log in again
   expect(server.connections()).toBe(1);
 });
 
+it('does not report success if the connection drops while ssh still holds output', async () => {
+  const { server, session } = await openSshFixture({
+    onCommand: (channel) => {
+      channel.write('fams-ops-ready\n');
+      channel.exit(0);
+      channel.write('the first half');
+    },
+  });
+  const open = await session(openSshHost(server.port));
+  const reading = open.follow('', [], { signal: new AbortController().signal })[Symbol.asyncIterator]();
+  await reading.next();
+  server.drop();
+  await expect(reading.next()).rejects.toMatchObject({ code: 'HOST_LOST' });
+});
+
 it('notices a frozen host', async () => {
   const { server, session } = await openSshFixture();
   const open = await session(openSshHost(server.port), { timing: { keepaliveMs: 1000 } });

@@ -6,7 +6,7 @@ import { formatSshHopAddress } from '../ssh/hop.js';
 import { changedHostKeyRemedies, REVOKED_HOST_KEY_REMEDY, UNKNOWN_HOST_KEY_REMEDIES } from '../ssh/host-keys/host-key-failure.js';
 import { PENALTY, PENALTY_NOTICE } from '../ssh/login/penalty.js';
 import { sanitizeToSingleLine } from '../ssh/login/server-text.js';
-import type { OpenSshHop } from './hop.js';
+import { supportsPrompts, type OpenSshHop } from './hop.js';
 import { knownHostsNameOf, refusedHostKeyOf, type RefusedHostKey } from './host-key.js';
 import type { LoginFailure, LoginOptions } from './login.js';
 import { sshOptions } from './options.js';
@@ -67,12 +67,13 @@ function diagnose(hop: OpenSshHop, { log, unanswered, timedOutMs }: LoginFailure
   return unreachable(fromJump === undefined ? `cannot be reached.${quote}` : `cannot be reached from the jump host: ${fromJump.message}.`);
 }
 
-function credentialRemedies({ passwordEnv, passphraseEnv }: OpenSshHop, { env, questions }: FailureContext): readonly string[] {
-  const variables = [passwordEnv, passphraseEnv].filter((name) => name !== null);
+function credentialRemedies(hop: OpenSshHop, { env, questions }: FailureContext): readonly string[] {
+  const variables = [hop.passwordEnv, hop.passphraseEnv].filter((name) => name !== null);
   const remedies = variables.map((name) => (env[name] === undefined ? `Set $${name}.` : `Check the value of $${name}.`));
-  if (questions.interactive) return remedies;
+  if (questions.interactive && supportsPrompts(hop)) return remedies;
+  const limit = supportsPrompts(hop) ? 'Without a terminal, ssh cannot prompt' : 'Prompts need OpenSSH 8.5 or later on this machine';
   return [
     ...remedies,
-    'Without a terminal, ssh cannot prompt. If the login needs a passphrase, a password or a second factor, use ssh-agent, or first open a connection with ControlMaster and ControlPath set in ~/.ssh/config.',
+    `${limit}. If the login needs a passphrase, a password or a second factor, use ssh-agent, or first open a connection with ControlMaster and ControlPath set in ~/.ssh/config.`,
   ];
 }

@@ -37,6 +37,9 @@ export interface OpenSshHop extends ResolvedDestination, Pick<SshAccess, 'passwo
   readonly mayReplaceHostKey: boolean;
 }
 
+/** Before OpenSSH 8.5, which introduced this keyword, ssh may ignore SSH_ASKPASS, and does not name the server in its prompts. */
+export const supportsPrompts = ({ config }: ResolvedDestination): boolean => config.has('pubkeyacceptedalgorithms');
+
 interface ResolveContext extends TcpConnectOptions {
   readonly processes: SshProcesses;
   readonly localUser: string;

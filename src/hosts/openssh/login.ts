@@ -7,7 +7,7 @@ import type { ConnectTimeouts } from '../timing.js';
 import { isPassphrasePrompt, LoginSecrets, type SecretSources } from './answers.js';
 import { hasUserAskpass, startAskpass, type SshPrompt } from './askpass.js';
 import { ForwardFailures } from './forward-failures.js';
-import type { OpenSshHop } from './hop.js';
+import { supportsPrompts, type OpenSshHop } from './hop.js';
 import { ControlMaster } from './master.js';
 import { masterArgs, type MasterSettings } from './options.js';
 import { collectLines, drained, isForUser, onLines, quoteSsh } from './output.js';
@@ -67,7 +67,7 @@ export class OpenSshLogin {
       socket: join(processes.dir, 'master'),
       jumpSocket: jump?.socket ?? null,
       hostKeyChecking: this.hostKeyChecking(),
-      canPrompt: hasAnswers || questions.interactive || hasUserAskpass(env),
+      canPrompt: supportsPrompts(this.hop) && (hasAnswers || questions.interactive || hasUserAskpass(env)),
       timing,
     };
     this.ssh = processes.master(masterArgs(this.hop, settings), hasUserAskpass(env) && !hasAnswers ? {} : askpass.env);
@@ -86,8 +86,8 @@ export class OpenSshLogin {
 
   /** Never `no`, with which ssh accepts a changed key. */
   private hostKeyChecking(): MasterSettings['hostKeyChecking'] {
-    if (this.options.acceptedHostKey !== undefined) return 'ask';
     if (this.hop.acceptsNewHostKey) return 'accept-new';
+    if (this.options.acceptedHostKey !== undefined) return 'ask';
     return this.options.questions.interactive && this.hop.config.get('stricthostkeychecking')?.[0] !== 'true' ? 'ask' : 'yes';
   }
 

@@ -1,6 +1,8 @@
 // An authenticated connection of OpenSSH (a ControlMaster), which other ssh processes share through its control socket.
 import { once } from 'node:events';
 import { connect } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { hasErrorCode } from '../../errors/app-error.js';
 import type { TcpConnectOptions } from '../session/transport.js';
 import type { ForwardFailures } from './forward-failures.js';
 import type { OpenSshHop } from './hop.js';
@@ -9,6 +11,7 @@ import { outputOf } from './output.js';
 import type { SshProcess, SshProcesses } from './processes.js';
 
 const CHECK_MS = 10_000;
+const EXIT_WAIT_MS = 100;
 
 export class ControlMaster {
   lost: string | undefined;
@@ -31,8 +34,11 @@ export class ControlMaster {
   /** Asks the master whether it still runs. @returns why the connection was lost; undefined if it is up */
   async checkLost(): Promise<string | undefined> {
     if (this.lost !== undefined) return this.lost;
-    const { exit } = await outputOf(this.client(['-O', 'check']), { deadlineMs: CHECK_MS });
-    if (exit !== 0) this.close('the control socket of ssh does not respond');
+    if (await hasNoMaster(this.socket)) {
+      // The exit of the master closes this too, with a better reason.
+      await sleep(EXIT_WAIT_MS);
+      this.close('the control socket of ssh is closed');
+    }
     return this.lost;
   }
 
@@ -47,6 +53,15 @@ export class ControlMaster {
     this.processes.close();
     for (const listener of this.closeListeners.splice(0)) listener();
   }
+}
+
+/** A master greets each client. False if that cannot be determined, as when this machine is out of file descriptors. */
+function hasNoMaster(path: string): Promise<boolean> {
+  const probe = connect({ path, timeout: CHECK_MS });
+  return new Promise<boolean>((resolve) => {
+    probe.once('data', () => resolve(false)).once('timeout', () => resolve(false));
+    probe.once('end', () => resolve(true)).on('error', (error) => resolve(hasErrorCode(error, 'ENOENT', 'ECONNREFUSED', 'ECONNRESET')));
+  }).finally(() => probe.destroy());
 }
 
 /** The master that the user has open at the hop's ControlPath; null if there is none, or its connection is dead. */

@@ -61,13 +61,13 @@ export class OpenSshShell implements Shell {
 
   private async resultOf(exit: number | null | Error, logFile: string): Promise<ShellExitResult | ShellNotStarted> {
     if (exit instanceof Error) return { kind: 'refused', reason: `ssh could not be started: ${exit.message}` };
+    // The master passes on the exit status before the last output. If it has exited meanwhile, the output may be cut short.
+    const lost = this.stdout.destroyed ? 'closed' : await this.master.checkLost();
+    if (lost !== undefined) return { kind: 'lost', reason: lost };
     if (exit !== null && exit !== AMBIGUOUS_EXIT) return { kind: 'exit', code: exit };
-    if (this.stdout.destroyed) return { kind: 'lost', reason: 'closed' };
     const log = await readFile(logFile, 'utf8').catch(() => '');
     if (log.includes('Received exit status from master')) return { kind: 'exit', code: AMBIGUOUS_EXIT };
     if (log.includes(CHANNEL_REFUSED)) return SESSION_REFUSED;
-    const lost = await this.master.checkLost();
-    if (lost !== undefined) return { kind: 'lost', reason: lost };
     // The session ended without an exit status on a working connection. OpenSSH does not pass on the name of the signal.
     if (log.includes('Control master terminated unexpectedly')) return { kind: 'exit', code: 128, signal: 'a signal' };
     return { kind: 'lost', reason: quoteSsh(log.split('\n')) || 'the ssh process was killed' };

@@ -7,11 +7,12 @@ import { ConnectionFailure } from '../ssh/socket-failure.js';
 import { openForward } from './forward.js';
 import type { OpenSshHop } from './hop.js';
 import type { ControlMaster } from './master.js';
-import { outputOf } from './output.js';
+import { outputOf, type SshOutput } from './output.js';
 import { OpenSshShell } from './shell.js';
 
+const END_OF_LIST = 'fams-ops-end';
 /** State 0A is LISTEN. */
-const LIST_LISTENERS = "grep -h ' 0A ' /proc/net/tcp /proc/net/tcp6";
+const LIST_LISTENERS = `grep -h ' 0A ' /proc/net/tcp /proc/net/tcp6; echo ${END_OF_LIST}`;
 
 export class OpenSshTransport implements HostTransport {
   readonly label: string;
@@ -19,7 +20,9 @@ export class OpenSshTransport implements HostTransport {
   private readonly master: ControlMaster;
   private readonly ownAddress: string;
   private readonly forwards = new ForwardLimit();
-  private hasForwarded = false;
+  /** The endpoints that sshd is known to permit. */
+  private readonly permitted = new Set<string>();
+  private listing: Promise<SshOutput> | undefined;
 
   constructor(hop: OpenSshHop, master: ControlMaster, ownAddress: string) {
     this.label = formatSshHopAddress(hop);
@@ -42,7 +45,7 @@ export class OpenSshTransport implements HostTransport {
       async () => (await openForward(this.master, address, port, options)) ?? this.explainRefusal(address, port, options),
       options,
     );
-    this.hasForwarded = true;
+    this.permitted.add(`${address}:${port}`);
     return stream;
   }
 
@@ -52,7 +55,7 @@ export class OpenSshTransport implements HostTransport {
 
   /** The user's own master does not say why it was refused. A running service must not seem down because sshd prohibits forwarding. */
   private async explainRefusal(address: string, port: number, options: TcpConnectOptions): Promise<Duplex> {
-    if (this.hasForwarded || address !== this.ownAddress || !(await this.hasListener(port, options)))
+    if (this.permitted.has(`${address}:${port}`) || address !== this.ownAddress || !(await this.hasListener(port, options)))
       throw new ConnectionFailure('refused', 'the SSH server could not connect');
     // The service may have started to listen since the first attempt.
     const stream = await openForward(this.master, address, port, options);
@@ -61,7 +64,10 @@ export class OpenSshTransport implements HostTransport {
   }
 
   private async hasListener(port: number, options: TcpConnectOptions): Promise<boolean> {
-    const { stdout } = await outputOf(this.master.client(['-T'], LIST_LISTENERS), options);
+    // Concurrent refusals share one listing, because sshd limits the sessions.
+    this.listing ??= outputOf(this.master.client(['-T'], LIST_LISTENERS), options).finally(() => (this.listing = undefined));
+    const { stdout } = await this.listing;
+    if (!stdout.includes(END_OF_LIST)) throw new ConnectionFailure('client-failed', 'the SSH server refused it for an unknown reason');
     return stdout.some((line) => Number.parseInt(/^\s*\d+: \w+:(\w{4}) /.exec(line)?.[1] ?? '', 16) === port);
   }
 }

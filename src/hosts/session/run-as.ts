@@ -14,7 +14,12 @@ export interface RunAs {
 }
 
 /** sudo keeps the caller's directory and umask, and may keep these variables. The result must not depend on who has logged in. */
-const RESET = 'cd 2>/dev/null; umask 022; unset XDG_RUNTIME_DIR XDG_CONFIG_HOME DBUS_SESSION_BUS_ADDRESS';
+const RESET = [
+  'cd 2>/dev/null',
+  'umask 022',
+  'unset JAVA_HOME XDG_RUNTIME_DIR XDG_CONFIG_HOME DBUS_SESSION_BUS_ADDRESS',
+  'export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
+].join('; ');
 
 /** Works in any login shell, like the command that it wraps. `env` makes sudo's messages English. */
 export const sudoShellCommand = (account: string): string =>

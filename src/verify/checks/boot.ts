@@ -12,7 +12,7 @@ export const hostBoot = check({
   phase: 'any',
   needs: { facts },
   explain:
-    'If lingering is enabled for the SSH user, the systemd user manager starts the services after a reboot. Otherwise cron starts ' +
+    'If lingering is enabled for the service account, the systemd user manager starts the services after a reboot. Otherwise cron starts ' +
     'them from @reboot entries in the crontab. If neither is available, they stay stopped until you run "fams-ops start"; the cluster ' +
     'still works, so this is only a note. The check warns if systemd or cron is available but a running service is not registered ' +
     'with it. With connection: local, services are never started at boot.',

@@ -100,7 +100,7 @@ async function dial(
     const failure = error instanceof AppError ? error.cause : error;
     if (!(failure instanceof ConnectionFailure)) throw error;
     // Rethrow if the SSH connection is lost or busy or the user interrupted, because the port was then not tested.
-    if (['busy', 'link-lost', 'aborted'].includes(failure.kind)) throw error;
+    if (['busy', 'client-failed', 'link-lost', 'aborted'].includes(failure.kind)) throw error;
     return { outcome: OUTCOMES[failure.kind] ?? 'failed', detail: failure.message };
   }
 }

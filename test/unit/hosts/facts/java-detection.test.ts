@@ -54,6 +54,18 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(await java(jre)).toBeNull();
   });
 
+  test('finds the Java of a start script through sudo, which reads no profile', { timeout: TIMEOUT_MS }, async () => {
+    const testHost = host();
+    const jdk = join(testHost.home, 'jdk');
+    write(join(jdk, 'bin', 'java'), '', 0o755);
+    write(join(jdk, 'release'), 'JAVA_VERSION="99"\n');
+    testHost.env = { ...testHost.env, SUDO_USER: 'admin' };
+    for (const line of [`JAVA_HOME=$(sh ${testHost.base}/bin/java-home.sh ${jdk} 99) || exit 1`, `exec ${jdk}/bin/java \\`]) {
+      write(join(testHost.base, 'bin', 'kafka.run'), `${line}\n`);
+      expect((await gather(testHost)).java?.home).toBe(jdk);
+    }
+  });
+
   test('picks the newest compatible Java from any location, by its real path', { timeout: TIMEOUT_MS }, async () => {
     const testHost = host();
     const install = (name: string, version: string): string => {
