@@ -50,7 +50,10 @@ it("shares one connection, ignores the user's session settings, and leaves nothi
   const port = await listenForTest((socket) => socket.end('hello'));
   const settings = ['RemoteCommand exit 9', 'RequestTTY force', 'ForwardAgent yes', 'LogLevel QUIET', 'PermitLocalCommand yes'];
   const files = [`LocalCommand touch ${tmp}/ran`, `LocalForward ${tmp}/forward 127.0.0.1:1`, `ControlPath ${tmp}/user`];
-  user.write('config', [...settings, ...files, 'ControlMaster auto', 'ControlPersist yes'].join('\n'));
+  user.write(
+    'config',
+    [...settings, ...files, 'ControlMaster auto', 'ControlPersist yes', 'ForkAfterAuthentication yes', 'LogVerbose kex.c:*:*'].join('\n'),
+  );
   const open = await session(openSshHost(server.port));
   expect(await open.run('echo one', [], WAIT)).toMatchObject({ code: 0, stdout: 'one\n', stderr: '' });
   expect(await text(await open.dial('127.0.0.1', port, WAIT))).toBe('hello');
@@ -107,6 +110,21 @@ it.each(['its own', "the user's"])('does not take prohibited forwarding for a se
   expect([error, isInconclusiveError(error)]).toMatchObject([{ code: 'HOST_UNFIT' }, true]);
 });
 
+it.each(['its own', "the user's"])('gives concurrent connections their own outcomes, with %s master', async (whose) => {
+  const fixture = await openSshFixture();
+  if (whose !== 'its own') await openUserMaster(fixture);
+  const open = await fixture.session(openSshHost(fixture.server.port));
+  const echo = await listenForTest((socket) => socket.pipe(socket));
+  const ports = Array.from({ length: 20 }, (_, i) => (i % 3 === 0 ? CLOSED_PORT : echo));
+  const outcomes = ports.map((port, i) =>
+    open.dial('127.0.0.1', port, WAIT).then(
+      (stream) => text(stream.end(String(i))),
+      () => 'refused',
+    ),
+  );
+  expect(await Promise.all(outcomes)).toEqual(ports.map((port, i) => (port === echo ? String(i) : 'refused')));
+});
+
 it('ends every ssh process after kill -9, although the host no longer responds', async () => {
   const { server, user, tmp } = await openSshFixture({ onCommand: () => undefined });
   const inventory = user.write('fams.yaml', `cluster: fams\nconnection: openssh\nssh: { port: ${server.port} }\nhosts: [127.0.0.1]\n`);
@@ -132,6 +150,15 @@ describe("the user's master", () => {
     expect([await second.run('echo two', [], WAIT), server.connections()]).toMatchObject([{ stdout: 'two\n' }, 1]);
     master.stop();
     await expect.poll(() => second.lost ?? '', POLL).toContain('has exited');
+  });
+
+  it('counts as lost once the host has stopped responding', async () => {
+    const fixture = await openSshFixture();
+    await openUserMaster(fixture);
+    const open = await fixture.session(openSshHost(fixture.server.port));
+    fixture.server.freeze();
+    await open.run(':', [], { deadlineMs: 100 });
+    await expect.poll(() => open.lost ?? '', POLL).toContain('gets no response');
   });
 
   it('is not used if its connection is dead', async () => {

@@ -19,6 +19,8 @@ interface Diagnosis {
   readonly isHostUp?: true;
 }
 
+const CERTIFICATE_REMEDY = 'Check that your SSH certificate has not expired and names this user (ssh-keygen -L -f FILE).';
+
 type FailureContext = Pick<LoginOptions, 'env' | 'questions' | 'jump'>;
 
 /** Whether the server dropped the connection before its identification, as it does at MaxStartups or during a restart. */
@@ -54,17 +56,22 @@ function diagnose(hop: OpenSshHop, { log, unanswered, timedOutMs }: LoginFailure
   const quote = printed === '' ? '' : ` ssh: "${printed}"`;
   const jumps = (hop.config.get('proxyjump') ?? []).flatMap((jump) => ['-J', jump]);
   const command = ['ssh', '-v', ...jumps, ...sshOptions(...hop.options), ...hop.destination.filter((arg) => arg !== '--')];
-  const byHand = `Find the cause with: ${command.map(quoteShellArg).join(' ')}`;
+  const byHand = `Find the cause with "${command.map(quoteShellArg).join(' ')}".`;
   const unreachable = (what: string): Diagnosis => ({ code: 'HOST_UNREACHABLE', what, todo: [byHand] });
   if (timedOutMs !== null) return unreachable(`did not complete the login within ${timedOutMs / 1000} s.${quote}`);
   if (unanswered !== null || log.some((line) => line.includes('SSH2_MSG_SERVICE_ACCEPT received'))) {
     const prompt = unanswered === null ? '' : ` There was no valid answer to "${sanitizeToSingleLine(unanswered)}".`;
-    const todo = [...credentialRemedies(hop, context), byHand];
+    const hasCertificate = log.some((line) => /^debug1: Offering public key: .*-CERT /.test(line));
+    const todo = [...(hasCertificate ? [CERTIFICATE_REMEDY] : []), ...credentialRemedies(hop, context), byHand];
     return { code: 'HOST_LOGIN_REFUSED', what: `denied access to user ${hop.user}.${prompt}${quote}`, todo };
   }
   if (log.some((line) => line.includes(PENALTY_NOTICE))) return { code: 'HOST_UNREACHABLE', ...PENALTY };
-  const fromJump = context.jump?.forwardFailures?.latest(hop.host, hop.port);
-  return unreachable(fromJump === undefined ? `cannot be reached.${quote}` : `cannot be reached from the jump host: ${fromJump.message}.`);
+  const fromJump = context.jump?.forwardLog?.stdioFailureOf(hop.host, hop.port);
+  return unreachable(
+    fromJump === undefined
+      ? `did not accept a connection.${quote}`
+      : `did not accept a connection from the jump host: ${fromJump.message}.`,
+  );
 }
 
 function credentialRemedies(hop: OpenSshHop, { env, questions }: FailureContext): readonly string[] {

@@ -1,6 +1,5 @@
-// TCP connections from a host, each through the stdin and stdout of one `ssh -W`. No local port is opened.
+// TCP connections through the user's own master, each on the stdin and stdout of one `ssh -W`, which leaves no forwarding behind in it.
 import { Duplex } from 'node:stream';
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { whenAborted } from '../../util/signals.js';
 import type { TcpConnectOptions } from '../session/transport.js';
 import { ConnectionFailure } from '../ssh/socket-failure.js';
@@ -12,32 +11,29 @@ import type { SshProcess } from './processes.js';
 /** What a client of the master prints if the server refuses to open a channel. */
 export const CHANNEL_REFUSED = 'Session open refused by peer';
 
-/** @returns null if the server refused the connection and the reason is unknown @throws ConnectionFailure */
+/** @returns null if the server refused the connection, for a reason that only the master learns @throws ConnectionFailure */
 export async function openForward(master: ControlMaster, address: string, port: number, wait: TcpConnectOptions): Promise<Duplex | null> {
-  if (wait.signal?.aborted) throw new ConnectionFailure('aborted', 'interrupted');
   const client = master.client(['-W', `[${address}]:${port}`, ...sshOptions('LogLevel=DEBUG1')]);
   const stream = streamOf(client);
   const log = collectLines(client.stderr);
-  const outcome = await whenOpen(client, wait);
-  if (outcome === 'open') return stream;
+  const isOpen = new Promise<boolean>((resolve) => {
+    onLines(client.stderr, (line) => {
+      if (line.includes('master session id: ')) resolve(true);
+    });
+    void whenClosed(client.stderr).then(() => resolve(false));
+  });
+  const outcome = await untilDeadline(isOpen, wait);
+  if (outcome === true) return stream;
   stream.destroy();
-  if (outcome !== 'exited') throw outcome;
-  if (!log.some((line) => line.includes(CHANNEL_REFUSED))) {
-    const lost = await master.checkLost();
-    throw lost === undefined
-      ? new ConnectionFailure('client-failed', `ssh failed: "${quoteSsh(log)}"`)
-      : new ConnectionFailure('link-lost', lost);
-  }
-  // The master logs the reason before it replies, but its log may be read later in the same turn of the event loop.
-  await nextTurn();
-  const failure = master.forwardFailures?.latest(address, port);
-  if (failure !== undefined) throw failure;
-  return null;
+  if (outcome !== false) throw outcome;
+  if (log.some((line) => line.includes(CHANNEL_REFUSED))) return null;
+  throw await master.explainFailure(`"${quoteSsh(log)}"`);
 }
 
-function whenOpen(client: SshProcess, { deadlineMs, signal }: TcpConnectOptions): Promise<'open' | 'exited' | ConnectionFailure> {
+/** @param opening never rejects */
+export function untilDeadline<T>(opening: Promise<T>, { deadlineMs, signal }: TcpConnectOptions): Promise<T | ConnectionFailure> {
   return new Promise((resolve) => {
-    const settle = (outcome: 'open' | 'exited' | ConnectionFailure): void => {
+    const settle = (outcome: T | ConnectionFailure): void => {
       clearTimeout(timer);
       signal?.removeEventListener('abort', onAbort);
       resolve(outcome);
@@ -45,15 +41,13 @@ function whenOpen(client: SshProcess, { deadlineMs, signal }: TcpConnectOptions)
     const onAbort = (): void => settle(new ConnectionFailure('aborted', 'interrupted'));
     const timer = setTimeout(() => settle(new ConnectionFailure('silent', `timed out after ${deadlineMs / 1000} s`)), deadlineMs);
     whenAborted(signal, onAbort);
-    onLines(client.stderr, (line) => {
-      if (line.includes('master session id: ')) settle('open');
-    });
-    void whenClosed(client.stderr).then(() => settle('exited'));
+    if (signal?.aborted) onAbort();
+    void opening.then(settle);
   });
 }
 
 /** Behaves like a socket: it closes once the peer has closed and all data was read. A write after that is dropped, as in an SSH channel. */
-function streamOf(client: SshProcess): Duplex {
+export function streamOf(client: Pick<SshProcess, 'stdin' | 'stdout' | 'kill'>): Duplex {
   const { stdin, stdout } = client;
   const stream = new Duplex({
     allowHalfOpen: false,

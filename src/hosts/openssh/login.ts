@@ -6,7 +6,7 @@ import { PausableTimeout } from '../ssh/login/pausable-timeout.js';
 import type { ConnectTimeouts } from '../timing.js';
 import { isPassphrasePrompt, LoginSecrets, type SecretSources } from './answers.js';
 import { hasUserAskpass, startAskpass, type SshPrompt } from './askpass.js';
-import { ForwardFailures } from './forward-failures.js';
+import { ForwardLog } from './forward-log.js';
 import { supportsPrompts, type OpenSshHop } from './hop.js';
 import { ControlMaster } from './master.js';
 import { masterArgs, type MasterSettings } from './options.js';
@@ -93,17 +93,17 @@ export class OpenSshLogin {
 
   private outcomeOf(ssh: SshProcess, socket: string): Promise<ControlMaster | LoginFailure> {
     const log = collectLines(ssh.stderr);
-    const forwardFailures = new ForwardFailures();
+    const forwardLog = new ForwardLog();
     let master: ControlMaster | undefined;
     let lastMessage = '';
     ssh.stdout.resume();
     return new Promise((resolve) => {
       onLines(ssh.stderr, (line) => {
         if (master !== undefined) {
-          forwardFailures.read(line);
+          forwardLog.read(line);
           if (isForUser(line) && !line.startsWith('channel ')) lastMessage = line;
         } else if (line.includes('Entering interactive session') && existsSync(socket)) {
-          master = new ControlMaster(this.options.processes, socket, forwardFailures);
+          master = new ControlMaster(this.options.processes, socket, forwardLog);
           resolve(master);
         } else if (isForUser(line) && this.unshown.push(line) > MAX_SHOWN_LINES) this.unshown.shift();
       });

@@ -2,13 +2,14 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { hasErrorCode } from '../../errors/app-error.js';
 import type { TcpConnectOptions } from '../session/transport.js';
-import type { ForwardFailures } from './forward-failures.js';
+import type { ForwardLog } from './forward-log.js';
 import type { OpenSshHop } from './hop.js';
 import { ANY_DESTINATION, clientArgs } from './options.js';
 import { outputOf } from './output.js';
 import type { SshProcess, SshProcesses } from './processes.js';
+import { hasNoMaster } from './control-socket.js';
+import { ConnectionFailure } from '../ssh/socket-failure.js';
 
 const CHECK_MS = 10_000;
 const EXIT_WAIT_MS = 100;
@@ -18,13 +19,13 @@ export class ControlMaster {
   readonly processes: SshProcesses;
   readonly socket: string;
   /** Null for the user's own master, whose log fams-ops cannot read. */
-  readonly forwardFailures: ForwardFailures | null;
+  readonly forwardLog: ForwardLog | null;
   private readonly closeListeners: (() => void)[] = [];
 
-  constructor(processes: SshProcesses, socket: string, forwardFailures: ForwardFailures | null) {
+  constructor(processes: SshProcesses, socket: string, forwardLog: ForwardLog | null) {
     this.processes = processes;
     this.socket = socket;
-    this.forwardFailures = forwardFailures;
+    this.forwardLog = forwardLog;
   }
 
   client(options: readonly string[], ...command: readonly string[]): SshProcess {
@@ -42,6 +43,23 @@ export class ControlMaster {
     return this.lost;
   }
 
+  /** For a TCP connection that failed before the server was asked. */
+  async explainFailure(problem: string): Promise<ConnectionFailure> {
+    const lost = await this.checkLost();
+    return lost === undefined ? new ConnectionFailure('client-failed', `ssh failed: ${problem}`) : new ConnectionFailure('link-lost', lost);
+  }
+
+  /** Whether the server responds at all. A refusal counts, because a jump host may allow no commands. */
+  async responds(wait: TcpConnectOptions): Promise<boolean> {
+    return (await outputOf(this.client(['-T'], 'exit'), wait)).exit !== null;
+  }
+
+  /** Call this after a request got no response. The user's own master may have no keepalive, and then never notices a dead host. */
+  async closeIfUnresponsive(): Promise<void> {
+    if (this.forwardLog !== null || this.lost !== undefined) return;
+    if (!(await this.responds({ deadlineMs: CHECK_MS }))) this.close(`the ssh master at ${this.socket} gets no response from the host`);
+  }
+
   onClosed(listener: () => void): void {
     if (this.lost === undefined) this.closeListeners.push(listener);
     else listener();
@@ -53,15 +71,6 @@ export class ControlMaster {
     this.processes.close();
     for (const listener of this.closeListeners.splice(0)) listener();
   }
-}
-
-/** A master greets each client. False if that cannot be determined, as when this machine is out of file descriptors. */
-function hasNoMaster(path: string): Promise<boolean> {
-  const probe = connect({ path, timeout: CHECK_MS });
-  return new Promise<boolean>((resolve) => {
-    probe.once('data', () => resolve(false)).once('timeout', () => resolve(false));
-    probe.once('end', () => resolve(true)).on('error', (error) => resolve(hasErrorCode(error, 'ENOENT', 'ECONNREFUSED', 'ECONNRESET')));
-  }).finally(() => probe.destroy());
 }
 
 /** The master that the user has open at the hop's ControlPath; null if there is none, or its connection is dead. */
@@ -77,9 +86,8 @@ export async function findUserMaster(hop: OpenSshHop, processes: SshProcesses, w
   }
   idleClient.on('error', () => undefined);
   const master = new ControlMaster(processes, socket, null);
-  // After a laptop has slept, its master still runs but gets no response. Any response will do: a jump host may refuse commands.
-  const { exit } = await outputOf(master.client(['-T'], 'exit'), wait);
-  if (exit === null || idleClient.readableEnded || idleClient.destroyed) {
+  // After a laptop has slept, its master still runs but gets no response.
+  if (!(await master.responds(wait)) || idleClient.readableEnded || idleClient.destroyed) {
     idleClient.destroy();
     return null;
   }

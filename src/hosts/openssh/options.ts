@@ -29,8 +29,8 @@ const IGNORED_USER_SETTINGS = [
   'RequestTTY=no',
   'PermitLocalCommand=no',
 ];
-/** Older releases of ssh reject these options, so each is given only if `ssh -G` prints it. */
-const IGNORED_IF_KNOWN = ['forkafterauthentication=no', 'channeltimeout=none'];
+/** Older releases of ssh reject or misread these options, so each is given only if the config has another value. */
+const RESET_IF_SET = Object.entries({ forkafterauthentication: 'no', channeltimeout: 'none', logverbose: 'none' });
 
 export interface MasterSettings {
   readonly socket: string;
@@ -45,13 +45,13 @@ export function masterArgs(hop: OpenSshHop, { socket, jumpSocket, hostKeyCheckin
   const { config } = hop;
   const options = [
     'ControlMaster=yes',
-    // Only the debug log has the key of an unknown host, and the address of a forwarded connection that failed.
-    'LogLevel=DEBUG1',
+    // Only the debug log has the key of an unknown host, and the outcome of a forwarded connection.
+    'LogLevel=DEBUG2',
     `StrictHostKeyChecking=${hostKeyChecking}`,
     `ServerAliveInterval=${wholeSeconds(timing.keepaliveMs)}`,
     'ServerAliveCountMax=3',
     ...IGNORED_USER_SETTINGS,
-    ...IGNORED_IF_KNOWN.filter((option) => config.has(option.replace(/=.*/, ''))),
+    ...RESET_IF_SET.filter(([name, value]) => config.get(name)?.includes(value) === false).map((option) => option.join('=')),
     ...hop.options,
   ];
   if (!canPrompt) options.push('BatchMode=yes');

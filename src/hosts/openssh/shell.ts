@@ -29,6 +29,7 @@ export class OpenSshShell implements Shell {
   }
 
   abandon(): void {
+    if (this.client?.stdout.readableDidRead === false && !this.client.stdout.closed) void this.master.closeIfUnresponsive();
     this.client?.kill();
     for (const stream of [this.stdin, this.stdout, this.stderr]) stream.destroy();
   }

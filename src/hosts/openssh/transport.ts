@@ -9,6 +9,7 @@ import type { OpenSshHop } from './hop.js';
 import type { ControlMaster } from './master.js';
 import { outputOf, type SshOutput } from './output.js';
 import { OpenSshShell } from './shell.js';
+import { SocketForwards } from './socket-forwards.js';
 
 const END_OF_LIST = 'fams-ops-end';
 /** State 0A is LISTEN. */
@@ -20,6 +21,8 @@ export class OpenSshTransport implements HostTransport {
   private readonly master: ControlMaster;
   private readonly ownAddress: string;
   private readonly forwards = new ForwardLimit();
+  /** Null with the user's own master. */
+  private readonly sockets: SocketForwards | null;
   /** The endpoints that sshd is known to permit. */
   private readonly permitted = new Set<string>();
   private listing: Promise<SshOutput> | undefined;
@@ -29,6 +32,7 @@ export class OpenSshTransport implements HostTransport {
     this.user = hop.user;
     this.master = master;
     this.ownAddress = ownAddress;
+    this.sockets = master.forwardLog && new SocketForwards(master, master.forwardLog);
   }
 
   get lost(): string | undefined {
@@ -41,16 +45,17 @@ export class OpenSshTransport implements HostTransport {
 
   async connectTo(address: string, port: number, options: TcpConnectOptions): Promise<Duplex> {
     if (this.lost !== undefined) throw new ConnectionFailure('link-lost', this.lost);
-    const stream = await this.forwards.open(
-      async () => (await openForward(this.master, address, port, options)) ?? this.explainRefusal(address, port, options),
-      options,
-    );
-    this.permitted.add(`${address}:${port}`);
-    return stream;
+    return this.forwards.open(() => this.sockets?.open(address, port, options) ?? this.throughUserMaster(address, port, options), options);
   }
 
   close(): void {
     this.master.close();
+  }
+
+  private async throughUserMaster(address: string, port: number, options: TcpConnectOptions): Promise<Duplex> {
+    const stream = (await openForward(this.master, address, port, options)) ?? (await this.explainRefusal(address, port, options));
+    this.permitted.add(`${address}:${port}`);
+    return stream;
   }
 
   /** The user's own master does not say why it was refused. A running service must not seem down because sshd prohibits forwarding. */
