@@ -131,6 +131,10 @@ const DISK_ERRORS: ReadonlySet<unknown> = new Set(['ENOSPC', 'EDQUOT', 'EROFS'])
 
 export const errorMessageOf = (thrown: unknown): string => (thrown instanceof Error ? thrown.message : String(thrown));
 
+/** For a result that has only one text for a host's error. It includes the remedy if the host is up but the login failed. */
+export const hostErrorTextOf = (error: Error): string =>
+  [error.message, ...(error instanceof AppError && error.isHostUp ? error.todo : [])].join(' ');
+
 /** The message without its final period, for use inside another sentence. */
 export const errorReasonOf = (thrown: unknown): string => errorMessageOf(thrown).replace(/\.$/, '');
 

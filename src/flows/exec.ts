@@ -6,6 +6,7 @@ import { withConnections } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { requireHostsInInventory } from '../run/scope.js';
+import { hostErrorTextOf } from '../errors/app-error.js';
 
 export interface HostExecResult {
   readonly host: HostName;
@@ -45,7 +46,8 @@ export async function exec(options: ExecOptions): Promise<Outcome<ExecResult>> {
     const runOn = async ({ name }: Host): Promise<HostExecResult> => {
       const session = connections.sessions.get(name);
       if (session === undefined) {
-        const stderr = connections.failures.get(name)?.message ?? '';
+        const failure = connections.failures.get(name);
+        const stderr = failure === undefined ? '' : hostErrorTextOf(failure);
         return { host: name, exitCode: null, stdout: '', stderr, truncated: false };
       }
       const { deadlineMs, signal, command } = options;
@@ -59,6 +61,7 @@ export async function exec(options: ExecOptions): Promise<Outcome<ExecResult>> {
     const results = await withProgressMessage(options.sink, `Running ${options.command[0] ?? ''}`, () => Promise.all(hosts.map(runOn)));
     const anyUnreachable = connections.failures.size > 0;
     const failed = results.some((result) => result.exitCode !== 0);
-    return { cluster: cluster.name, ok: !failed, exitCode: anyUnreachable ? 4 : failed ? 1 : 0, result: { hosts: results, mostBytes } };
+    const failureCode = options.signal.aborted ? 130 : anyUnreachable ? 4 : 1;
+    return { cluster: cluster.name, ok: !failed, exitCode: failed ? failureCode : 0, result: { hosts: results, mostBytes } };
   });
 }

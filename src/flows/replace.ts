@@ -35,6 +35,9 @@ export async function replace(options: ReplaceOptions): Promise<Outcome<DeployRe
   const runSpec: CommandRunSpec = { command: 'replace', subject: [host], installs: 'storage', validate, hostPolicy: SKIP_UNREACHABLE };
   return withCommandRun(runSpec, { ...options, replacedHosts: [host], keepsClientCas: true }, (run) => {
     const failure = run.connections.failures.get(host);
+    if (failure?.isHostUp === true) throw failure;
+    if (failure?.code === 'HOST_KEY_CHANGED')
+      throw failure.withTodo('If this is the key of the new host, accept it in a terminal, or add --accept-new-host-keys.');
     if (failure !== undefined)
       throw failure.withTodo(
         `Start the host, or a new one at the same address. For a different address, run "fams-ops replace ${host} --with ADDRESS".`,

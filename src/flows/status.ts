@@ -14,6 +14,7 @@ import { withProgressMessage } from '../run/phase.js';
 import { observeCluster, type ClusterObservation } from '../run/observe.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { readFeatureStatus, type FeatureStatus } from '../registry/flows.js';
+import { hostErrorTextOf } from '../errors/app-error.js';
 
 export interface ServiceStatus {
   readonly host: HostName;
@@ -62,7 +63,8 @@ export async function status(options: FlowOptions): Promise<Outcome<StatusResult
       const id = instance.idSource === 'assumed' ? null : instance.id;
       const head = { host: host.name, component, id, version: service?.version ?? null };
       if (service === undefined) {
-        const reason = factErrors.get(host.name)?.message ?? 'not queried';
+        const error = factErrors.get(host.name);
+        const reason = error === undefined ? 'not queried' : hostErrorTextOf(error);
         return { ...head, state: 'unknown', pid: null, startedAt: null, supervisor: null, bootedBy: null, restarts: 0, reason };
       }
       const { state, pid, startedAt, restarts } = service;

@@ -12,6 +12,8 @@ const RECONNECT_PAUSE_MS = 5000;
 const KEEPALIVE_MS = 2000;
 /** The SSH reconnect timeout can be short, because the host has responded before. */
 const RECONNECT_TIMEOUT_MS = 3000;
+/** Pause after a host has refused two logins in a row. With more frequent attempts, sshd blocks this machine (PerSourcePenalties). */
+const REFUSED_PAUSE_MS = 30_000;
 
 export class SshConnectionPool {
   private readonly cluster: Cluster;
@@ -19,6 +21,7 @@ export class SshConnectionPool {
   private readonly secrets: SecretCache;
   private readonly byHost = new Map<HostName, HostConnections>();
   private readonly openSshLogins: NonNullable<LoginCache['openSsh']> = { typed: new Map(), jumpHosts: new Map() };
+  private readonly pausedUntil = new Map<HostName, number>();
   private pendingAttempt: Promise<void> | null = null;
   private lastAttemptAt = -Infinity;
   private closed = false;
@@ -91,7 +94,7 @@ export class SshConnectionPool {
   private async reconnect(): Promise<void> {
     const disconnected = this.cluster.hosts.filter(({ name }) => {
       const session = this.byHost.get(name)?.sessions.get(name);
-      return session === undefined || session.lost !== undefined;
+      return session === undefined ? performance.now() >= (this.pausedUntil.get(name) ?? 0) : session.lost !== undefined;
     });
     if (disconnected.length === 0) return;
     const isFirst = this.byHost.size === 0;
@@ -100,7 +103,13 @@ export class SshConnectionPool {
     for (const { name } of disconnected) this.byHost.get(name)?.sessions.get(name)?.close();
     const logins = { openSsh: this.openSshLogins };
     const reopened = await connectToCluster({ ...this.cluster, hosts: disconnected }, { ...this.options, questions, timing, logins });
-    for (const { name } of disconnected) this.byHost.set(name, reopened);
+    for (const { name } of disconnected) {
+      const isRefusedAgain = [this.byHost.get(name), reopened].every(
+        (attempt) => attempt?.failures.get(name)?.code === 'HOST_LOGIN_REFUSED',
+      );
+      if (isRefusedAgain) this.pausedUntil.set(name, performance.now() + REFUSED_PAUSE_MS);
+      this.byHost.set(name, reopened);
+    }
     if (this.closed) this.close();
   }
 }

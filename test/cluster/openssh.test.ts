@@ -81,7 +81,7 @@ describeGenerations('OpenSSH and sudo', OPTIONS, ({ bed, fams, kcat }) => {
     await fams.writeInventory(inventory);
     const { what, todo } = await fams.fail(4, 'HOST_LOGIN_REFUSED', 'provision');
     for (const host of HOSTS) expect(what).toContain(addressOf(host));
-    const line = todo[0]?.split('add: ')[1] ?? '';
+    const line = /the line "(.*)"/.exec(todo.join())?.[1] ?? '';
     for (const host of HOSTS) await asRoot(host, 'printf "%s\\n" "$@" >/etc/sudoers.d/fams-ops', line, line.replace('admin', 'oncall'));
     await fams.succeed('provision');
     for (const host of HOSTS) expect(await asRoot(host, 'find /home/fams ! -user fams; find /home/admin -name "*fams*"')).toBe('');

@@ -88,6 +88,12 @@ it('retries a read if a connection was lost during it', async () => {
   expect([echoed, reads, server.connections()]).toEqual(['here', 2, 2]);
 });
 
+it('pauses after two refused logins', async () => {
+  const { server, links } = await createPool({ methods: ['password'] });
+  for (let poll = 0; poll < 5; poll++) await links.ensureConnected();
+  expect([server.connections(), links.connections.failures.get('web1')?.code]).toEqual([2, 'HOST_LOGIN_REFUSED']);
+});
+
 it('prompts for a passphrase only once', async () => {
   const questions = answering('let me in');
   const { server, links } = await createPool({ passphrase: 'let me in' }, questions);

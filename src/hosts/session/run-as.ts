@@ -40,6 +40,8 @@ export async function requireSudo(session: HostSession, runAs: RunAs, options: R
   const outcome = await session.run(':', [], options);
   if (outcome.kind === 'refused' && outcome.startupOutput !== undefined)
     throw sudoError([session.host], new SudoFailure(sanitizeToSingleLine(outcome.startupOutput), runAs));
+  if (outcome.kind === 'exit' && outcome.code !== 0)
+    throw sudoError([session.host], new SudoFailure(sanitizeToSingleLine(outcome.stderr), runAs));
   requireScriptSuccess(session, outcome, `start a shell as ${runAs.account} through sudo`);
 }
 
@@ -64,10 +66,12 @@ function sudoError(hosts: readonly HostName[], cause: SudoFailure): AppError {
 }
 
 function remedyOf({ message, runAs: { login, account } }: SudoFailure): string {
-  const addLine = 'run "visudo -f /etc/sudoers.d/fams-ops" and add:';
-  const rule = `${addLine} ${login} ALL=(${account}) NOPASSWD: /bin/sh`;
+  // The last matching rule wins, so the file must sort after one that asks the same user for a password.
+  const add = (line: string): string => `run "visudo -f /etc/sudoers.d/zz-fams-ops" and add the line "${line}".`;
+  const addRule = add(`${login} ALL=(${account}) NOPASSWD: /bin/sh`);
   if (/unknown user|user '.*' not found/.test(message))
-    return `Correct ssh.runAs, or create the account as root: useradd --create-home --shell /usr/sbin/nologin ${account}`;
-  if (message.includes('must have a tty')) return `As root, ${addLine} Defaults:${login} !requiretty`;
-  return /env: .*sudo.*No such file/.test(message) ? `As root, install sudo, then ${rule}` : `As root, ${rule}`;
+    return `Correct ssh.runAs, or create the account as root: "useradd --create-home --shell /usr/sbin/nologin ${account}".`;
+  if (message.includes('must have a tty')) return `As root, ${add(`Defaults:${login} !requiretty`)}`;
+  if (message.includes('/bin/sh: Permission denied')) return `As root, ${add(`Defaults:${login} !noexec`)}`;
+  return /env: .*sudo.*No such file/.test(message) ? `As root, install sudo, then ${addRule}` : `As root, ${addRule}`;
 }

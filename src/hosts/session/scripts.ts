@@ -58,7 +58,9 @@ export function requireScriptSuccess(session: HostSession, outcome: ScriptOutcom
 export function scriptNotStarted(host: string, step: string, reason: string): AppError {
   return new AppError('COMMAND_FAILED', `${host} could not ${step}: ${reason}`, {
     where: { host },
-    todo: ['Log in to the host with ssh to verify that a shell starts, and check MaxSessions in its sshd_config.'],
+    todo: [
+      'Log in to the host with ssh to verify that a shell starts, and check MaxSessions in its sshd_config. With ssh.runAs, check the sudo rule too.',
+    ],
   });
 }
 

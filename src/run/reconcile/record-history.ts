@@ -26,6 +26,12 @@ const HOST_LOCAL_ACTIONS: readonly ActionKind[] = [
 ];
 const METADATA_TIMEOUT_MS = 5000;
 
+/** `exec --rolling` ends at the host whose command has failed, so that host may not have rebooted. */
+function withoutLastReboot(actions: readonly Action[]): readonly Action[] {
+  const last = actions.findLast((action) => action.kind === 'exec');
+  return actions.map((action) => (action === last ? { ...last, reboot: false } : action));
+}
+
 /** @param work applies the stages under the cluster lock and verifies the result */
 export async function recordInHistory<R extends object>(
   run: Run,
@@ -70,7 +76,7 @@ export async function recordInHistory<R extends object>(
     const metadataAfter = changed ? await readMetadataSnapshot(run, observation, now(), known) : null;
     // Kafka deletes topics asynchronously, so record a pending deletion as this run's change if the topic is gone by now.
     const deleted = pendingDeletions.filter(({ topic }) => metadataAfter?.topics.every(({ name }) => name !== topic) === true);
-    const changes = toChanges([...done, ...deleted]);
+    const changes = toChanges([...(outcome === 'done' ? done : withoutLastReboot(done)), ...deleted]);
     await entry.end({ at: now(), outcome, error: error === null ? null : redact.text(error), changes, snapshot: metadataAfter });
   };
   try {

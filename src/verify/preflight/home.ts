@@ -6,7 +6,7 @@ export const hostHome = check({
   title: 'The home directory is writable',
   phase: 'before',
   needs: { facts },
-  explain: 'Software, data and configuration are stored under paths.home by default, so the SSH user must own that directory.',
+  explain: 'Software, data and configuration are stored under paths.home by default, so the service account must own that directory.',
   judge: ({ facts }, resolved) =>
     evaluateEachHost(facts, resolved, ({ host, user, homeWritable }, [first]) => {
       if (first === undefined) return [];

@@ -38,6 +38,8 @@ async function readLine(question: string, hidden: boolean, signal: AbortSignal):
   const line = createInterface({ input: process.stdin, output: echo, terminal: true });
   // If the terminal disappears during a prompt, the prompt counts as unanswered.
   line.on('error', () => line.close());
+  // readline takes Ctrl-C for an empty answer, after which a login would go on to its next prompt.
+  if (hidden) line.on('SIGINT', () => process.kill(process.pid, 'SIGINT'));
   process.stdin.on('error', ignore);
   try {
     // Without this, Ctrl-D or a lost terminal would leave the prompt pending forever.
