@@ -51,7 +51,7 @@ export default class Launch extends BaseCommand<typeof Launch, DeployResult | Se
     flow: FlowOptions,
   ): Promise<Outcome<DeployResult | ServiceControlResult>> {
     this.view = { showAll: flags.all, inventory: nonDefaultInventoryPath(flags.inventory) };
-    const { launch, stopStreaming } = await import('../flows/launch.js');
+    const { launch, stopStreaming } = await import('../streaming/flows/launch.js');
     const options = { ...flow, allow: toRiskNames(flags.allow) };
     if (flags.stop) return stopStreaming({ ...options, components: argv });
     const [extra] = argv;

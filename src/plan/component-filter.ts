@@ -1,8 +1,9 @@
 // Restricts a cluster to some of its components or hosts. The rest is not planned, waited for or checked.
-import type { ComponentName } from '../model/cluster.js';
+import type { Cluster, ComponentName } from '../model/cluster.js';
 import type { ComponentSpec, DeploymentTier } from '../model/component.js';
 import type { FactsByHost, HostFacts } from '../model/facts.js';
 import type { ResolvedCluster } from '../model/resolved.js';
+import { componentSpecs } from '../registry/specs.js';
 
 export function filterComponents(resolved: ResolvedCluster, keep: (component: ComponentName) => boolean): ResolvedCluster {
   return {
@@ -26,6 +27,12 @@ export const componentTierFilter =
   (specs: readonly ComponentSpec[], tier: DeploymentTier) =>
   (component: string): boolean =>
     specs.some((spec) => spec.name === component && spec.tier === tier);
+
+export const isComponentName = (text: string): text is ComponentName => componentSpecs.some(({ name }) => name === text);
+
+/** The components of the tier that at least one host has as a role. */
+export const assignedRolesOf = ({ hosts }: Cluster, tier: DeploymentTier): readonly ComponentName[] =>
+  componentSpecs.filter((spec) => spec.tier === tier && hosts.some(({ roles }) => roles.includes(spec.name))).map(({ name }) => name);
 
 /** Selects the components that should be running. Streaming components are included only once one of them is installed on a host. */
 export function launchedComponentFilter(

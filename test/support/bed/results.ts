@@ -6,7 +6,7 @@ import type { DestroyResult } from '../../../src/flows/destroy.js';
 import type { DiagResult } from '../../../src/flows/diag.js';
 import type { ExecResult } from '../../../src/flows/exec.js';
 import type { FailoverResult } from '../../../src/mirror/flows/failover.js';
-import type { FeedResult } from '../../../src/flows/feed.js';
+import type { FeedResult } from '../../../src/streaming/flows/feed.js';
 import type { FirewallResult } from '../../../src/flows/firewall.js';
 import type { ConnectorDetails, ConnectorsResult } from '../../../src/connect/flows/connectors.js';
 import type { GroupsResult } from '../../../src/flows/groups.js';
@@ -18,7 +18,7 @@ import type { ReassignResult } from '../../../src/flows/reassign/reassignment.js
 import type { RestoreResult } from '../../../src/backup/flows/restore.js';
 import type { ServiceControlResult } from '../../../src/flows/services.js';
 import type { StatusResult } from '../../../src/flows/status.js';
-import type { SubmitResult } from '../../../src/flows/submit.js';
+import type { SubmitResult } from '../../../src/streaming/flows/submit.js';
 import type { TopicsResult } from '../../../src/flows/topics.js';
 import type { TopicTrimResult } from '../../../src/flows/topics/trim.js';
 import type { TopicDeleteResult } from '../../../src/flows/topics/delete.js';

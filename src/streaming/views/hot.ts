@@ -1,9 +1,9 @@
 // Formats the hot list for a terminal, with the changes since the previous list.
 import { compareHotListRanks, type HotListRankChange } from '../flows/hot/list-change.js';
 import type { HotListResult } from '../flows/hot/reader.js';
-import { sanitizeLine } from './terminal/sanitize.js';
-import { formatTable } from './terminal/table.js';
-import { pluralize } from '../util/text.js';
+import { sanitizeLine } from '../../views/terminal/sanitize.js';
+import { formatTable } from '../../views/terminal/table.js';
+import { pluralize } from '../../util/text.js';
 
 export function formatHotList(list: HotListResult, previous: HotListResult | null, failure: string | null = null): string {
   const { foreign } = list;

@@ -1,6 +1,6 @@
 // Pure: detects the format of a page-view file: pipe-delimited, as fams-ops writes it, or a spreadsheet export.
 import { CsvError, parse } from 'csv-parse/sync';
-import { AppError } from '../../errors/app-error.js';
+import { AppError } from '../../../errors/app-error.js';
 
 const FIELDS = ['page', 'clicks', 'minutes', 'like'] as const;
 type Field = (typeof FIELDS)[number];

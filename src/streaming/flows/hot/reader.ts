@@ -1,14 +1,15 @@
 // Reads hot lists in order and without duplicates, across reconnects.
-import { CLOCK_SKEW_TOLERANCE_MS, dropStaleHotLists, parseHotList } from '../../streaming/index.js';
-import { fetchHotListRecords, readMaxCalculatorEpoch } from '../../streaming/live.js';
-import { AppError } from '../../errors/app-error.js';
-import type { Cluster } from '../../model/cluster.js';
-import type { HotList } from '../../model/streaming.js';
-import type { ResolvedCluster } from '../../model/resolved.js';
-import { requireReachableHosts, SKIP_UNREACHABLE } from '../../run/connections.js';
-import type { SshConnectionPool } from '../../run/connection-pool.js';
-import { observeCluster, type ClusterObservation } from '../../run/observe.js';
-import type { FlowOptions } from '../../run/options.js';
+import { CLOCK_SKEW_TOLERANCE_MS, dropStaleHotLists, parseHotList } from '../../hot-list.js';
+import { fetchHotListRecords } from '../../live/hot-list-topic.js';
+import { readMaxCalculatorEpoch } from '../../live/committed-epoch.js';
+import { AppError } from '../../../errors/app-error.js';
+import type { Cluster } from '../../../model/cluster.js';
+import type { HotList } from '../../../model/streaming.js';
+import type { ResolvedCluster } from '../../../model/resolved.js';
+import { requireReachableHosts, SKIP_UNREACHABLE } from '../../../run/connections.js';
+import type { SshConnectionPool } from '../../../run/connection-pool.js';
+import { observeCluster, type ClusterObservation } from '../../../run/observe.js';
+import type { FlowOptions } from '../../../run/options.js';
 
 export type HotListResult = HotList & {
   /** Time since the Spark batch that produced this hot list, by the local clock. */

@@ -1,10 +1,10 @@
 // Runs the driver of a submitted Spark application: streams its output, sends heartbeats and waits for it to exit.
-import { combineAbortSignals, whenAborted } from '../../util/signals.js';
-import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
-import type { ScriptOutputChunk, StreamedScriptOutcome, HostSession } from '../../model/session.js';
-import { OutputTail } from '../../run/output-tail.js';
-import { systemClock } from '../../util/clock.js';
-import { SparkSecretMasker } from '../../util/spark-secret.js';
+import { combineAbortSignals, whenAborted } from '../../../util/signals.js';
+import { loadRemoteScript, requireScriptSuccess } from '../../../hosts/session/scripts.js';
+import type { ScriptOutputChunk, StreamedScriptOutcome, HostSession } from '../../../model/session.js';
+import { OutputTail } from '../../../run/output-tail.js';
+import { systemClock } from '../../../util/clock.js';
+import { SparkSecretMasker } from '../../../util/spark-secret.js';
 
 /** The driver exits after one minute without a heartbeat. */
 const HEARTBEAT_MS = 5000;

@@ -1,4 +1,4 @@
-import { systemClock } from '../../util/clock.js';
+import { systemClock } from '../../../util/clock.js';
 
 const NEWLINE = 0x0a;
 const RETURN = 0x0d;

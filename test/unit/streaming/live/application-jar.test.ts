@@ -4,10 +4,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { parseJavaClassFile, javaReleaseOf } from '../../../src/util/class-file.js';
-import { inspectApplicationJar } from '../../../src/bundle/application-jar.js';
-import { FUZZ_TIMEOUT_MS } from '../../support/fuzz/fuzz-limits.js';
-import { fuzzTextParser } from '../../support/fuzz/fuzz-text.js';
+import { parseJavaClassFile, javaReleaseOf } from '../../../../src/util/class-file.js';
+import { inspectApplicationJar } from '../../../../src/streaming/live/application-jar.js';
+import { FUZZ_TIMEOUT_MS } from '../../../support/fuzz/fuzz-limits.js';
+import { fuzzTextParser } from '../../../support/fuzz/fuzz-text.js';
 
 const SOURCES = {
   'org/apache/spark/streaming/kafka/KafkaUtils.java':

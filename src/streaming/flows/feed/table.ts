@@ -1,7 +1,7 @@
 // Converts the rows of a spreadsheet export to the pipe-delimited lines that the producer reads.
 import { CsvError } from 'csv-parse/sync';
 import { parseCsvRows, normalizeInteger, type CsvLayout } from './format.js';
-import { sumOf } from '../../util/collections.js';
+import { sumOf } from '../../../util/collections.js';
 
 export type RejectedLineHandler = (line: number, fault: string, text: string) => void;
 

@@ -1,23 +1,23 @@
 // feed: sends the user's events, one per line, to the input topic through the producer on a host, and reports how many were acknowledged.
 import { addAbortSignal, type Readable } from 'node:stream';
-import { stdinProducerCommand } from '../streaming/index.js';
-import { PRODUCER_JOB } from '../model/queries/jobs.js';
-import { placedInstancesOf } from '../model/queries/instances.js';
-import { AppError } from '../errors/app-error.js';
-import { nearestName } from '../errors/nearest.js';
-import { loadRemoteScript } from '../hosts/session/scripts.js';
-import { loadInventory } from '../inventory/load.js';
-import type { HostName } from '../model/cluster.js';
-import type { PlacedInstance } from '../model/resolved.js';
-import type { ScriptOutputChunk, StreamedScriptOutcome, HostSession } from '../model/session.js';
-import { withConnections } from '../run/connections.js';
+import { stdinProducerCommand } from '../producer/feed-command.js';
+import { PRODUCER_JOB } from '../../model/queries/jobs.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
+import { AppError } from '../../errors/app-error.js';
+import { nearestName } from '../../errors/nearest.js';
+import { loadRemoteScript } from '../../hosts/session/scripts.js';
+import { loadInventory } from '../../inventory/load.js';
+import type { HostName } from '../../model/cluster.js';
+import type { PlacedInstance } from '../../model/resolved.js';
+import type { ScriptOutputChunk, StreamedScriptOutcome, HostSession } from '../../model/session.js';
+import { withConnections } from '../../run/connections.js';
 import { toPageViewLines } from './feed/events.js';
 import { limitLineRate, normalizeNewlines, chunkAtLineEnds } from './feed/lines.js';
 import { decodeToUtf8 } from './feed/decode.js';
-import { observeCluster, type ClusterObservation } from '../run/observe.js';
-import type { FlowOptions, Outcome } from '../run/options.js';
-import { requireHostsInInventory } from '../run/scope.js';
-import { OutputTail } from '../run/output-tail.js';
+import { observeCluster, type ClusterObservation } from '../../run/observe.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
+import { requireHostsInInventory } from '../../run/scope.js';
+import { OutputTail } from '../../run/output-tail.js';
 
 export interface FeedOptions extends FlowOptions {
   readonly source: Readable;

@@ -1,21 +1,22 @@
 // submit: runs a user's Spark application, attached to its driver. Takes no lock: it may run for days and leaves the cluster unchanged.
 import { randomUUID } from 'node:crypto';
-import { inspectApplicationJar, type ApplicationJar } from '../bundle/application-jar.js';
-import { javaReleaseOf } from '../util/class-file.js';
-import { pluralize } from '../util/text.js';
-import { RESERVED_SPARK_CONF, sparkDriverCommand, sparkGenerationOf, submittedAppsDir } from '../streaming/index.js';
-import { querySparkMasters, summarizeSparkMasters } from '../streaming/live.js';
-import { AppError } from '../errors/app-error.js';
-import { loadRemoteScript, requireScriptSuccess } from '../hosts/session/scripts.js';
-import { loadInventory } from '../inventory/load.js';
-import { validateHeap } from '../inventory/schema/fields.js';
-import type { HostName } from '../model/cluster.js';
-import type { PlacedInstance } from '../model/resolved.js';
-import type { ScriptOutputChunk, HostSession } from '../model/session.js';
-import { withConnections, type HostConnections } from '../run/connections.js';
-import { observeCluster, type ClusterObservation } from '../run/observe.js';
-import type { FlowOptions, Outcome } from '../run/options.js';
-import { requireHostsInInventory } from '../run/scope.js';
+import { inspectApplicationJar, type ApplicationJar } from '../live/application-jar.js';
+import { javaReleaseOf } from '../../util/class-file.js';
+import { pluralize } from '../../util/text.js';
+import { RESERVED_SPARK_CONF, sparkDriverCommand, submittedAppsDir } from '../spark/driver-command.js';
+import { sparkGenerationOf } from '../spark/generations.js';
+import { querySparkMasters, summarizeSparkMasters } from '../live/spark-masters.js';
+import { AppError } from '../../errors/app-error.js';
+import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
+import { loadInventory } from '../../inventory/load.js';
+import { validateHeap } from '../../inventory/schema/fields.js';
+import type { HostName } from '../../model/cluster.js';
+import type { PlacedInstance } from '../../model/resolved.js';
+import type { ScriptOutputChunk, HostSession } from '../../model/session.js';
+import { withConnections, type HostConnections } from '../../run/connections.js';
+import { observeCluster, type ClusterObservation } from '../../run/observe.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
+import { requireHostsInInventory } from '../../run/scope.js';
 import { chooseSparkCoreCount, chooseDriverHost, requireDriverMemory, requireJavaVersion } from './submit/placement.js';
 import { runSparkDriver, collectSparkDriverStatus, type SparkDriverResult } from './submit/driver.js';
 

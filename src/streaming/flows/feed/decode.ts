@@ -1,8 +1,8 @@
 // Decodes an input file to UTF-8 without a BOM. Handles gzip and UTF-16, which spreadsheets export as "Unicode text".
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { AppError } from '../../errors/app-error.js';
-import { fileFormatOf, SIGNATURE_BYTES, type FileFormat } from '../../util/file-signatures.js';
+import { AppError } from '../../../errors/app-error.js';
+import { fileFormatOf, SIGNATURE_BYTES, type FileFormat } from '../../../util/file-signatures.js';
 
 type Bytes = AsyncIterable<Uint8Array>;
 

@@ -1,5 +1,5 @@
 // Converts an input file of any supported format to the pipe-delimited lines that the producer reads.
-import { AppError } from '../../errors/app-error.js';
+import { AppError } from '../../../errors/app-error.js';
 import { couldBeCsvHeader, detectInputFormat, detectDelimiter, type CsvLayout } from './format.js';
 import { CsvToPageViewConverter, type RejectedLineHandler } from './table.js';
 

@@ -1,7 +1,7 @@
 // Pure: computes short-term popularity trends from recent hot lists, since the daily totals only grow.
-import { compareHotListRanks, type HotListRankChange } from '../hot/list-change.js';
-import type { HotList } from '../../model/streaming.js';
-import type { HotListResult } from '../hot/reader.js';
+import { compareHotListRanks, type HotListRankChange } from './list-change.js';
+import type { HotList } from '../../../model/streaming.js';
+import type { HotListResult } from './reader.js';
 
 export interface HotListTrend {
   readonly list: HotListResult;

@@ -1,24 +1,23 @@
 // launch: starts or stops Spark, the producer and the calculator on a running Kafka cluster.
-import { AppError } from '../errors/app-error.js';
-import { requireClientCompatibility } from '../streaming/live.js';
-import { kafkaGenerationOf } from '../kafka/index.js';
-import { usersAndAclsSource } from '../kafka/live.js';
-import { componentSpecs } from '../registry/specs.js';
-import { loadInventory } from '../inventory/load.js';
-import type { Cluster } from '../model/cluster.js';
-import type { ResolvedCluster } from '../model/resolved.js';
-import type { Plan } from '../model/plan/action.js';
-import { planLaunch } from '../plan/plan.js';
-import { planStreamingUsers } from '../plan/users.js';
-import { deployRefusals } from '../plan/refusals/refusals.js';
-import { filterComponents, componentTierFilter } from '../plan/component-filter.js';
-import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from './provision/result.js';
-import type { ClusterObservation, ObservationWithReadCache } from '../run/observe.js';
-import { addPreflightResults } from './provision/preflight.js';
-import type { Outcome } from '../run/options.js';
-import { reconcile, type ReconcileDecision } from '../run/reconcile/reconcile.js';
-import { withCommandRun, type Run } from '../run/run.js';
-import { controlServices, type ServiceControlOptions, type ServiceControlResult } from './services.js';
+import { AppError } from '../../errors/app-error.js';
+import { requireClientCompatibility } from '../live/client-compatibility.js';
+import { kafkaGenerationOf } from '../../kafka/index.js';
+import { usersAndAclsSource } from '../../kafka/live.js';
+import { loadInventory } from '../../inventory/load.js';
+import type { Cluster } from '../../model/cluster.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
+import type { Plan } from '../../model/plan/action.js';
+import { planLaunch } from '../../plan/plan.js';
+import { planStreamingUsers } from '../../plan/users.js';
+import { deployRefusals } from '../../plan/refusals/refusals.js';
+import { assignedRolesOf, filterComponents, componentTierFilter, isComponentName } from '../../plan/component-filter.js';
+import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from '../../flows/provision/result.js';
+import type { ClusterObservation, ObservationWithReadCache } from '../../run/observe.js';
+import { addPreflightResults } from '../../flows/provision/preflight.js';
+import type { Outcome } from '../../run/options.js';
+import { reconcile, type ReconcileDecision } from '../../run/reconcile/reconcile.js';
+import { withCommandRun, type Run } from '../../run/run.js';
+import { controlServices, type ServiceControlOptions, type ServiceControlResult } from '../../flows/services.js';
 
 export const launch = (options: DeployOptions): Promise<Outcome<DeployResult>> =>
   withCommandRun(
@@ -28,7 +27,7 @@ export const launch = (options: DeployOptions): Promise<Outcome<DeployResult>> =
   );
 
 const streamingTierOf = ({ resolved }: ClusterObservation): ResolvedCluster =>
-  filterComponents(resolved, componentTierFilter(componentSpecs, 'streaming'));
+  filterComponents(resolved, componentTierFilter(resolved.specs, 'streaming'));
 
 /** @throws AppError NOT_READY if Kafka is not available */
 async function decide(observation: ObservationWithReadCache, run: Run, probing: boolean): Promise<ReconcileDecision> {
@@ -63,10 +62,8 @@ export function decideLaunch(observation: ClusterObservation): ReconcileDecision
 export async function stopStreaming(options: Omit<ServiceControlOptions, 'verb'>): Promise<Outcome<ServiceControlResult>> {
   const { cluster } = await loadInventory(options.inventory);
   requireStreamingRoles(cluster);
-  const assigned = streamingRolesOf(cluster);
-  const invalid = options.components.find(
-    (component) => componentSpecs.some(({ name }) => name === component) && !assigned.includes(component),
-  );
+  const assigned = assignedRolesOf(cluster, 'streaming');
+  const invalid = options.components.find((component) => isComponentName(component) && !assigned.includes(component));
   if (invalid !== undefined)
     throw new AppError('USAGE', `${invalid} is not a streaming component of this cluster.`, {
       todo: [`Streaming components: ${assigned.join(', ')}. To stop ${invalid}, run "fams-ops stop ${invalid}".`],
@@ -74,13 +71,8 @@ export async function stopStreaming(options: Omit<ServiceControlOptions, 'verb'>
   return controlServices({ ...options, verb: 'stop', components: options.components.length > 0 ? options.components : assigned });
 }
 
-function streamingRolesOf({ hosts }: Cluster): readonly string[] {
-  const streaming = componentTierFilter(componentSpecs, 'streaming');
-  return componentSpecs.map(({ name }) => name).filter((name) => streaming(name) && hosts.some(({ roles }) => roles.includes(name)));
-}
-
 function requireStreamingRoles(cluster: Cluster): void {
-  if (streamingRolesOf(cluster).length > 0) return;
+  if (assignedRolesOf(cluster, 'streaming').length > 0) return;
   throw new AppError('USAGE', 'No host has a streaming role, so there is nothing to launch.', {
     todo: ['Assign the roles spark-master, spark-worker, calculator and producer to hosts in the inventory.'],
   });

@@ -1,7 +1,12 @@
 // Gains, chart lines and rank changes, computed from the hot lists that the calculator publishes.
 import { describe, expect, it } from 'vitest';
-import { HotListHistory, TREND_CHART_WINDOW_MS, TREND_CHART_STEP_MS, type HotListTrend } from '../../../../src/flows/web/hot-trend.js';
-import { BEGIN, listAt } from '../../views/web/hot-lists.js';
+import {
+  HotListHistory,
+  TREND_CHART_WINDOW_MS,
+  TREND_CHART_STEP_MS,
+  type HotListTrend,
+} from '../../../../../src/streaming/flows/hot/trend.js';
+import { BEGIN, listAt } from '../../../views/web/hot-lists.js';
 
 /** Adds a hot list every two seconds and returns the last trend. */
 function trendAfter(

@@ -1,8 +1,8 @@
 // hot: follows the hot list (the calculator's ranking of the most popular pages), or prints the latest one. Read-only.
-import { formatInvalidHotListCount } from '../streaming/index.js';
-import { AppError, toAppError } from '../errors/app-error.js';
-import { loadInventory } from '../inventory/load.js';
-import type { Cluster } from '../model/cluster.js';
+import { formatInvalidHotListCount } from '../hot-list.js';
+import { AppError, toAppError } from '../../errors/app-error.js';
+import { loadInventory } from '../../inventory/load.js';
+import type { Cluster } from '../../model/cluster.js';
 import {
   REQUEST_TIMEOUT_MS,
   connectToAnyHost,
@@ -12,9 +12,9 @@ import {
   requireCalculatorHost,
   type HotListResult,
 } from './hot/reader.js';
-import { SshConnectionPool } from '../run/connection-pool.js';
-import type { FlowOptions, Outcome } from '../run/options.js';
-import { systemClock } from '../util/clock.js';
+import { SshConnectionPool } from '../../run/connection-pool.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
+import { systemClock } from '../../util/clock.js';
 
 export interface HotListOptions extends FlowOptions {
   /** Print only the latest list instead of following until aborted. */

@@ -1,4 +1,4 @@
-import type { HotList } from '../../model/streaming.js';
+import type { HotList } from '../../../model/streaming.js';
 
 /** Gain in rank and popularity; `new` if the page was not in the earlier list; null if there is no list to compare with. */
 export type HotListRankChange = { readonly places: number; readonly gain: number } | 'new' | null;

@@ -1,14 +1,14 @@
 // Pure: chooses the driver host and cores for a submitted Spark application, or explains why it cannot run.
-import { AppError } from '../../errors/app-error.js';
-import { nearestName } from '../../errors/nearest.js';
-import type { HostName } from '../../model/cluster.js';
-import type { FactsByHost, HostFacts } from '../../model/facts.js';
-import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
-import type { SparkMasterStatus, SparkWorkerInfo } from '../../model/streaming.js';
-import { heapSizeToKb } from '../../service-files/jvm.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
-import { pluralize } from '../../util/text.js';
-import { sumOf } from '../../util/collections.js';
+import { AppError } from '../../../errors/app-error.js';
+import { nearestName } from '../../../errors/nearest.js';
+import type { HostName } from '../../../model/cluster.js';
+import type { FactsByHost, HostFacts } from '../../../model/facts.js';
+import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
+import type { SparkMasterStatus, SparkWorkerInfo } from '../../../model/streaming.js';
+import { heapSizeToKb } from '../../../service-files/jvm.js';
+import { placedInstancesOf } from '../../../model/queries/instances.js';
+import { pluralize } from '../../../util/text.js';
+import { sumOf } from '../../../util/collections.js';
 
 /** Roles whose hosts have Spark and the jobs installed, in order of preference for the driver. */
 const DRIVER_ROLES = ['calculator', 'spark-worker', 'spark-master'];
