@@ -1,6 +1,7 @@
 import { Args, Flags } from '@oclif/core';
 import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { allowLostFilesFlag, excludedTopicsFlag, topicPatternsFlag } from '../cli/flags.js';
+import type { BackupOptions } from '../backup/flows/backup.js';
 import type { BackupResult } from '../backup/flows/backup/summary.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { backupProblemLines, formatBackupResult } from '../backup/views/backup.js';
@@ -52,7 +53,7 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
     const { backup, checkBackup, parseBackupDuration } = await import('../backup/flows/backup.js');
     if (flags.check) return checkBackup(args.dir, flow);
     const { 'bootstrap-server': bootstrapServer, 'command-config': commandConfig = null, zookeeper = null } = flags;
-    return backup({
+    const options: BackupOptions = {
       ...flow,
       dir: args.dir,
       topics: flags.topics ?? [],
@@ -62,7 +63,9 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
       allowDataLoss: flags.allow !== undefined,
       external: bootstrapServer === undefined ? null : { bootstrapServer, commandConfig, zookeeper },
       metricsFile: flags['metrics-file'] ?? null,
-    });
+    };
+    const { BACKUP_FEATURES } = await import('../registry/flows.js');
+    return backup(options, BACKUP_FEATURES);
   }
 
   protected override readonly errors = backupProblemLines;

@@ -1,7 +1,7 @@
 import { Args, Flags } from '@oclif/core';
 import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { allowLostFilesFlag, excludedTopicsFlag, topicPatternsFlag } from '../cli/flags.js';
-import type { RestoreResult } from '../backup/flows/restore.js';
+import type { RestoreOptions, RestoreResult } from '../backup/flows/restore.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { restorePlanLines, restoreResultLines } from '../backup/views/restore.js';
 
@@ -31,7 +31,7 @@ export default class Restore extends BaseCommand<typeof Restore, RestoreResult> 
 
   protected override async act({ flags, args }: CommandInput<typeof Restore>, flow: FlowOptions): Promise<Outcome<RestoreResult>> {
     const { restore, parseUntil } = await import('../backup/flows/restore.js');
-    return restore({
+    const options: RestoreOptions = {
       ...flow,
       dir: args.dir,
       topics: flags.topics ?? [],
@@ -46,7 +46,9 @@ export default class Restore extends BaseCommand<typeof Restore, RestoreResult> 
       showPlan: (plan) => {
         for (const text of restorePlanLines(plan)) flow.sink({ kind: 'note', text });
       },
-    });
+    };
+    const { BACKUP_FEATURES } = await import('../registry/flows.js');
+    return restore(options, BACKUP_FEATURES);
   }
 
   protected override show(result: RestoreResult): string {

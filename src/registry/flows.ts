@@ -1,5 +1,5 @@
 // Registry of the features' parts in other commands. See "Add a feature" in CONTRIBUTING.md.
-import type { RestoreParticipant } from '../backup/flows/participants.js';
+import type { BackupFeatures } from '../backup/flows/participants.js';
 import { connectHealthOf, type ConnectHealth } from '../connect/checks/overview.js';
 import { connectBackupOf } from '../connect/flows/backup.js';
 import { abandonedByConnectors } from '../connect/flows/destroy.js';
@@ -9,11 +9,8 @@ import { mirrorParticipant, mirrorFlagsOf } from '../mirror/flows/provision.js';
 import { checkStandbyBeforeRestore } from '../mirror/flows/restore.js';
 import { readMirrorSummary, type MirrorSummary } from '../mirror/flows/summary.js';
 import { supplyMirrorStatus } from '../mirror/flows/verify.js';
-import type { LiveCluster } from '../model/live.js';
-import type { ClusterIds } from '../model/record-log.js';
-import type { ResolvedCluster } from '../model/resolved.js';
-import type { FlowOptions } from '../run/options.js';
 import type { ProvisionParticipant, ProvisionRequest } from '../run/participants.js';
+import { INTERNAL_FEATURE_TOPICS } from './plan.js';
 
 /** Each sees the stages of those before it. */
 export const provisionParticipantsOf = (request: ProvisionRequest): readonly ProvisionParticipant[] => [
@@ -48,13 +45,13 @@ export const featureHealthOf = connectHealthOf;
 export const featureLeftoversOf = abandonedByConnectors;
 
 /** Saves and restores state that belongs with the records of topics. */
-export const backupParticipantOf = connectBackupOf;
-
-export const restoreParticipantOf =
-  (resolved: ResolvedCluster, live: LiveCluster, ids: ClusterIds, options: FlowOptions): RestoreParticipant =>
-  async (manifest, topics, scope) => {
+export const BACKUP_FEATURES: BackupFeatures = {
+  internalTopics: INTERNAL_FEATURE_TOPICS,
+  backupParticipantOf: connectBackupOf,
+  restoreParticipantOf: (resolved, live, ids, options) => async (manifest, topics, scope) => {
     const unfinished = topics.filter(({ isFinished }) => !isFinished).map(({ name }) => [name, ids.topics.get(name)] as const);
     const notes = await checkStandbyBeforeRestore(resolved, new Map(unfinished), options);
     const connectors = await connectRestoreOf(resolved, live)(manifest, topics, scope);
     return { ...connectors, notes: [...notes, ...connectors.notes] };
-  };
+  },
+};

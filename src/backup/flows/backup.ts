@@ -17,7 +17,7 @@ import { inventorySource, type BackupSource } from './backup/source.js';
 import { summarizeBackup, type BackupResult } from './backup/summary.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import { withKafkaAdmin } from '../../run/kafka-context.js';
-import { backupParticipantOf } from '../../registry/flows.js';
+import type { BackupFeatures } from './participants.js';
 
 export interface BackupOptions extends FlowOptions, BackupRequest {
   /** Null for the cluster in the inventory. */
@@ -25,11 +25,9 @@ export interface BackupOptions extends FlowOptions, BackupRequest {
   readonly metricsFile: string | null;
 }
 
-export async function backup(options: BackupOptions): Promise<Outcome<BackupResult>> {
+export async function backup(options: BackupOptions, features: BackupFeatures): Promise<Outcome<BackupResult>> {
   return options.external === null
-    ? withKafkaAdmin(options, (context) =>
-        backUpFrom({ ...inventorySource(context), participant: backupParticipantOf(context.resolved, context.live) }, options),
-      )
+    ? withKafkaAdmin(options, (context) => backUpFrom(inventorySource(context, features), options))
     : backUpFrom(await externalSource(options.external, options.signal), options);
 }
 

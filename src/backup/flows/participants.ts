@@ -1,6 +1,23 @@
 // How a feature saves and restores state that belongs with the records of topics. src/registry/flows.ts names the participants.
+import type { LiveCluster } from '../../model/live.js';
+import type { ClusterIds } from '../../model/record-log.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
+import type { FlowOptions } from '../../run/options.js';
 import { sumOver, type Manifest, type TopicCopy } from '../model/manifest.js';
 import type { TopicSelection } from '../model/topic-patterns.js';
+
+/** What the other features contribute to `backup` and `restore`. */
+export interface BackupFeatures {
+  /** The topics that they create for themselves, outside `Cluster.topics`. */
+  readonly internalTopics: readonly string[];
+  readonly backupParticipantOf: (resolved: ResolvedCluster, live: LiveCluster) => BackupParticipant;
+  readonly restoreParticipantOf: (
+    resolved: ResolvedCluster,
+    live: LiveCluster,
+    ids: ClusterIds,
+    options: FlowOptions,
+  ) => RestoreParticipant;
+}
 
 export interface BackupParticipant {
   /** The topics whose oldest records the feature needs as much as the latest, so that --keep does not prune them. */

@@ -7,6 +7,7 @@ import { openBackupForRestore } from '../live/rebuild.js';
 import { AppError } from '../../errors/app-error.js';
 import { pluralize } from '../../util/text.js';
 import { applyAndRecordChange, type ChangeRecord } from '../../run/reconcile/recorded-change.js';
+import type { BackupFeatures } from './participants.js';
 import { findUnmanagedAccess, restoreAccess, type UnmanagedAccess } from './restore/access.js';
 import { restoredPartitionsOf, RestoreLedger, restoreRecords, type RestoredPartition } from './restore/apply.js';
 import { selectTopics } from './restore/choose.js';
@@ -71,15 +72,15 @@ export interface RestoreResult {
   readonly notes: readonly string[];
 }
 
-export async function restore(options: RestoreOptions): Promise<Outcome<RestoreResult>> {
+export async function restore(options: RestoreOptions, features: BackupFeatures): Promise<Outcome<RestoreResult>> {
   const backup = await openBackupForRestore(resolve(options.dir), options.allowDataLoss);
   // Reports a wrong --topics or --as before connecting to any host.
   selectTopics(backup, options);
   const subject = [backup.dir, ...(options.staging ? ['--staging'] : [])];
   return withCommandRun({ command: 'restore', subject, installs: null, hostPolicy: SKIP_UNREACHABLE }, options, (run) =>
     restoreInto(backup, options, {
-      observe: () => observeTarget(run),
-      underLock: (record, work) => applyAndRecordChange(run, record, async (locked) => work(await observeTarget(locked))),
+      observe: () => observeTarget(run, features),
+      underLock: (record, work) => applyAndRecordChange(run, record, async (locked) => work(await observeTarget(locked, features))),
     }),
   );
 }

@@ -17,9 +17,8 @@ import { readCommittedSnapshot } from '../../../streaming/live.js';
 import { readBrokerConfigs, type KafkaAdminContext } from '../../../run/kafka-context.js';
 import { readRestoreRecords, type RestoreRecordsRead } from '../restore-record-store.js';
 import { DATA_REQUEST_MS } from '../../../run/transfer.js';
-import type { BackupParticipant } from '../participants.js';
+import type { BackupFeatures, BackupParticipant } from '../participants.js';
 import { featureResourcesOf } from '../../../model/feature-resources.js';
-import { INTERNAL_FEATURE_TOPICS } from '../../../registry/plan.js';
 
 export interface BackupSource extends ReadOnlyCluster {
   readonly name: string;
@@ -40,7 +39,10 @@ export interface BackupSource extends ReadOnlyCluster {
   readonly hotList: () => Promise<{ readonly topic: string; readonly snapshot: Buffer } | null>;
 }
 
-export function inventorySource({ cluster, connections, resolved, live, facts, metadata }: KafkaAdminContext): BackupSource {
+export function inventorySource(
+  { cluster, connections, resolved, live, facts, metadata }: KafkaAdminContext,
+  features: BackupFeatures,
+): BackupSource {
   const admin = createAdmin(resolved, live, DATA_REQUEST_MS, metadata);
   const { users } = admin;
   const isLegacy = !kafkaGenerationOf(cluster.software.kafka.version).supports.headersAndTimestamps;
@@ -48,7 +50,8 @@ export function inventorySource({ cluster, connections, resolved, live, facts, m
     ...admin,
     name: cluster.name,
     isLegacy,
-    internalTopics: [...cluster.topics.filter(({ internal }) => internal).map(({ name }) => name), ...INTERNAL_FEATURE_TOPICS],
+    internalTopics: [...cluster.topics.filter(({ internal }) => internal).map(({ name }) => name), ...features.internalTopics],
+    participant: features.backupParticipantOf(resolved, live),
     readAccess:
       users &&
       (async () => ({

@@ -16,8 +16,7 @@ import { readRestoreRecords, requireMajority, saveRestoreRecords } from '../rest
 import { DATA_REQUEST_MS, Retrier } from '../../../run/transfer.js';
 import type { Run } from '../../../run/run.js';
 import { readBrokerConfigs, requireClusterMetadata } from '../../../run/kafka-context.js';
-import type { RestoreParticipant } from '../participants.js';
-import { restoreParticipantOf } from '../../../registry/flows.js';
+import type { BackupFeatures, RestoreParticipant } from '../participants.js';
 
 export interface RestoreTarget {
   readonly sink: EventSink;
@@ -41,7 +40,7 @@ export interface RestoreTarget {
   readonly now: number;
 }
 
-export async function observeTarget(run: Run): Promise<RestoreTarget> {
+export async function observeTarget(run: Run, features: BackupFeatures): Promise<RestoreTarget> {
   const observation = await run.observe(run.options);
   const { resolved, facts } = observation;
   const live = { ...run.connections.live, signal: run.options.signal };
@@ -59,7 +58,7 @@ export async function observeTarget(run: Run): Promise<RestoreTarget> {
     resolved,
     live,
     admin,
-    participant: restoreParticipantOf(resolved, live, ids, run.options),
+    participant: features.restoreParticipantOf(resolved, live, ids, run.options),
     retrier: new Retrier(admin, live.signal, clock),
     metadata: withTopicDefaults(metadata, configs),
     defaults: Object.fromEntries([...topicDefaults].map(([key, { value }]) => [key, value ?? ''])),
