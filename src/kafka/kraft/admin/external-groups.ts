@@ -1,14 +1,21 @@
 // The group offsets of a cluster that fams-ops does not manage. ListGroups omits groups without an error, so this also reports when it may.
 import { OFFSETS_TOPIC } from '../../../model/queries/internal-topics.js';
 import { registeredBrokerIds } from '../../../model/queries/topics.js';
-import { errorMessageOf, errorReasonOf } from '../../../errors/app-error.js';
+import { errorMessageOf } from '../../../errors/app-error.js';
 import type { BrokerMetadata, ConsumerGroupList, RegisteredBroker } from '../../../model/observed.js';
 import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { brokerErrorOf, missingPermission, protocolErrorName } from '../../../wire/kafka-4/errors.js';
 import { mayDescribeCluster } from './acls.js';
 import { committedPartitionsOf, fetchedOffsetField, readShareOffsets, type OffsetsByGroup } from './group-offsets.js';
-import { listBrokerGroups, offlineCoordinatorWarnings, unreadableWarning, type ListedGroup } from './groups.js';
+import {
+  listAndDescribeGroups,
+  type DescribedGroups,
+  listBrokerGroups,
+  offlineCoordinatorWarnings,
+  unreadableWarning,
+  type ListedGroup,
+} from './groups.js';
 import { readBrokerMetadata, readTopicMetadata } from './metadata.js';
 import { readRegisteredBrokers } from './nodes.js';
 import type { WithConnection } from './record-log.js';
@@ -73,13 +80,14 @@ function coordinatorWarnings(before: BrokerMetadata, after: BrokerMetadata): rea
 const isShareGroup = ({ groupType }: ListedGroup): boolean => groupType.toLowerCase() === 'share';
 
 /** A broker lists the groups that it coordinates. */
-async function readBrokerGroups(id: number, withBroker: WithConnection): Promise<ConsumerGroupList> {
-  let listed: readonly ListedGroup[];
-  try {
-    listed = await withBroker(listBrokerGroups);
-  } catch (error) {
-    return { groups: [], missing: [`Could not list the groups of broker ${id}: ${errorReasonOf(error)}.`] };
-  }
+const readBrokerGroups = (id: number, withBroker: WithConnection): Promise<ConsumerGroupList> =>
+  listAndDescribeGroups(
+    id,
+    () => withBroker(listBrokerGroups),
+    (listed) => readOffsetsByType(withBroker, listed),
+  );
+
+async function readOffsetsByType(withBroker: WithConnection, listed: readonly ListedGroup[]): Promise<readonly DescribedGroups[]> {
   const others = await readOffsets(
     withBroker,
     listed.filter((group) => !isShareGroup(group)),
@@ -87,14 +95,14 @@ async function readBrokerGroups(id: number, withBroker: WithConnection): Promise
   );
   // Share groups come last: reading their offsets involves the share coordinators and can hang, which would delay later requests.
   const shared = await readOffsets(withBroker, listed.filter(isShareGroup), readShareOffsets);
-  return { groups: [...others.groups, ...shared.groups], missing: [...others.missing, ...shared.missing] };
+  return [others, shared];
 }
 
 async function readOffsets(
   withBroker: WithConnection,
   listed: readonly ListedGroup[],
   read: (broker: BrokerClient, names: readonly string[]) => Promise<OffsetsByGroup>,
-): Promise<ConsumerGroupList> {
+): Promise<DescribedGroups> {
   if (listed.length === 0) return { groups: [], missing: [] };
   const names = listed.map(({ groupId }) => groupId);
   let offsets: OffsetsByGroup;
@@ -110,9 +118,8 @@ async function readOffsets(
         ? [{ name: group.groupId, members: null, partitions: result.value, ...(isShareGroup(group) && { type: 'share' as const }) }]
         : [],
     ),
-    missing: results.flatMap(({ group, result }) =>
-      result?.ok === true ? [] : [unreadableWarning([group], result?.reason ?? 'it was just deleted or changed its type')],
-    ),
+    missing: results.flatMap(({ group, result }) => (result?.ok === false ? [unreadableWarning([group], result.reason)] : [])),
+    notFound: listed.filter(({ groupId }) => !offsets.has(groupId)),
   };
 }
 

@@ -66,16 +66,57 @@ export function offlineCoordinatorWarnings({
   return [`Groups may be missing: ${OFFSETS_TOPIC} has no leader for ${offline.length} of ${pluralize(partitions.length, 'partition')}.`];
 }
 
-async function readBrokerGroups(context: AdminContext, id: number, existing: ReadonlySet<string>): Promise<ConsumerGroupList> {
-  let listed: readonly ListedGroup[];
-  try {
-    listed = await withBroker(context, id, listBrokerGroups);
-  } catch (error) {
-    return { groups: [], missing: [`Could not list the groups of broker ${id}: ${errorReasonOf(error)}.`] };
+export interface DescribedGroups extends ConsumerGroupList {
+  /** Listed groups that the coordinator did not find a moment later. */
+  readonly notFound?: readonly ListedGroup[];
+}
+
+const MAX_LISTINGS = 3;
+
+/** A group that is not found was deleted, or has changed its type and still has its offsets. Only another listing tells which. */
+export async function listAndDescribeGroups(
+  brokerId: number,
+  list: () => Promise<readonly ListedGroup[]>,
+  describe: (listed: readonly ListedGroup[]) => Promise<readonly DescribedGroups[]>,
+): Promise<ConsumerGroupList> {
+  const results: DescribedGroups[] = [];
+  const resultWith = (...problems: readonly string[]): ConsumerGroupList => ({
+    groups: results.flatMap(({ groups }) => groups),
+    missing: [...results.flatMap(({ missing }) => missing), ...problems],
+  });
+  let pending: readonly ListedGroup[] = [];
+  for (let listing = 0; listing < MAX_LISTINGS; listing += 1) {
+    let listed: readonly ListedGroup[];
+    try {
+      listed = await list();
+    } catch (error) {
+      return resultWith(`Could not list the groups of broker ${brokerId}: ${errorReasonOf(error)}.`);
+    }
+    const names = new Set(pending.map(({ groupId }) => groupId));
+    const described = await describe(listing === 0 ? listed : listed.filter(({ groupId }) => names.has(groupId)));
+    results.push(...described);
+    pending = described.flatMap(({ notFound = [] }) => notFound);
+    if (pending.length === 0) return resultWith();
   }
+  return resultWith(unreadableWarning(pending, 'listed by the coordinator, but not found'));
+}
+
+const readBrokerGroups = (context: AdminContext, id: number, existing: ReadonlySet<string>): Promise<ConsumerGroupList> =>
+  listAndDescribeGroups(
+    id,
+    () => withBroker(context, id, listBrokerGroups),
+    (listed) => describeByType(context, id, listed, existing),
+  );
+
+async function describeByType(
+  context: AdminContext,
+  id: number,
+  listed: readonly ListedGroup[],
+  existing: ReadonlySet<string>,
+): Promise<readonly DescribedGroups[]> {
   const unknownTypes = listed.filter(({ groupType }) => !TYPES.some((type) => type === groupType.toLowerCase()));
   const lists = await Promise.all(
-    TYPES.map(async (type): Promise<ConsumerGroupList> => {
+    TYPES.map(async (type): Promise<DescribedGroups> => {
       const own = listed.filter(({ groupType }) => groupType.toLowerCase() === type);
       if (own.length === 0) return { groups: [], missing: [] };
       return withBroker(context, id, (broker) => describeGroups(broker, type, own, existing)).catch((error: unknown) => ({
@@ -84,9 +125,7 @@ async function readBrokerGroups(context: AdminContext, id: number, existing: Rea
       }));
     }),
   );
-  const missing = lists.flatMap((found) => found.missing);
-  if (unknownTypes.length > 0) missing.push(unreadableWarning(unknownTypes, 'unknown group type'));
-  return { groups: lists.flatMap(({ groups }) => groups), missing };
+  return unknownTypes.length === 0 ? lists : [...lists, { groups: [], missing: [unreadableWarning(unknownTypes, 'unknown group type')] }];
 }
 
 export const unreadableWarning = (groups: readonly ListedGroup[], reason: string): string =>
@@ -106,18 +145,20 @@ async function describeGroups(
   type: ConsumerGroupType,
   listed: readonly ListedGroup[],
   existing: ReadonlySet<string>,
-): Promise<ConsumerGroupList> {
+): Promise<DescribedGroups> {
   const names = listed.map(({ groupId }) => groupId);
   const readOffsets = type === 'share' ? readShareOffsets : readCommittedOffsets;
   const [members, offsets] = await Promise.all([MEMBER_READER_BY_GROUP_TYPE[type](broker, names), readOffsets(broker, names)]);
   const groups: GroupWithOffsets[] = [];
   const missing: string[] = [];
+  const notFound: ListedGroup[] = [];
   for (const group of listed) {
     const { groupId: name, protocolType } = group;
-    const [own, committed] = [members.get(name), offsets.get(name)];
+    const own = members.get(name);
+    const committed = offsets.get(name);
     if (own?.ok === false) missing.push(unreadableWarning([group], own.reason));
     else if (committed?.ok === false) missing.push(unreadableWarning([group], committed.reason));
-    else if (own === undefined) missing.push(unreadableWarning([group], 'it was just deleted or changed its type'));
+    else if (own === undefined) notFound.push(group);
     else
       groups.push({
         name,
@@ -127,7 +168,7 @@ async function describeGroups(
         partitions: withOwners(type, committed?.value ?? [], own.value, existing),
       });
   }
-  return { groups, missing };
+  return { groups, missing, notFound };
 }
 
 /** Sets each partition's owner, and adds assigned partitions with no committed offset. Skips those not in `existing` (Streams tasks). */
