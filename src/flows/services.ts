@@ -17,6 +17,8 @@ import { reconcile, type ApplyResult, type ReconcileDecision } from '../run/reco
 import { withCommandRun, type Run } from '../run/run.js';
 import { requireKnownComponents, hostAndComponentFilter } from '../run/scope.js';
 import { resolveClusterFromInventory } from '../run/assumed.js';
+import { withParticipants } from '../run/participants.js';
+import { provisionParticipantsOf } from '../registry/flows.js';
 
 export interface ServiceControlResult {
   readonly changes: number;
@@ -80,7 +82,13 @@ function buildResult({ actions }: ApplyResult, { cluster, skippedHosts, options 
 export function controlServices(options: ServiceControlOptions): Promise<Outcome<ServiceControlResult>> {
   const { verb, components } = options;
   const validate = (cluster: Cluster): void => requireKnownComponents(resolveClusterFromInventory(cluster), components);
+  const participants = verb === 'stop' ? [] : provisionParticipantsOf({});
+  const decide = async (observed: ClusterObservation, run: Run): Promise<ReconcileDecision> => {
+    let decision = decideServiceActions(options)(observed);
+    for (const one of participants) decision = (await one.planStart?.(decision, observed, run)) ?? decision;
+    return decision;
+  };
   return withCommandRun({ command: verb, subject: components, installs: null, validate, hostPolicy: SKIP_UNREACHABLE }, options, (run) =>
-    reconcile(run, { decide: decideServiceActions(options), finish: buildResult }, { ...options, planOnly: false }),
+    withParticipants(run, participants, (current) => reconcile(current, { decide, finish: buildResult }, { ...options, planOnly: false })),
   );
 }

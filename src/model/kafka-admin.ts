@@ -103,6 +103,8 @@ export interface KafkaAdmin {
 }
 
 export interface WriteBlockAdmin {
+  /** For ACL changes while no broker runs. */
+  readonly viaControllers: Pick<UserAdmin, 'listAcls' | 'createAcls'>;
   /** Deletes exact matches only. A missing ACL is not an error. */
   deleteAcls(acls: readonly Acl[]): Promise<void>;
   /** By the id of each unfenced broker. Throws if one does not respond. A fenced broker catches up before it serves clients. */

@@ -23,7 +23,7 @@ export const PROVISION_ORDER = [
   'secrets',
   // After the software, which has the first claim to the space.
   'reserve',
-  // Starts and restarts the quorum, and starts the brokers.
+  // Starts and restarts the quorum, and starts the brokers. In between, an old primary denies writes through its controllers.
   'start',
   // With its new replicas in sync, a partition stays available while its only broker restarts.
   'add-replicas-first',

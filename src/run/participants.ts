@@ -1,4 +1,4 @@
-// How a feature takes part in `provision` and `replace`. src/registry/flows.ts lists the participants.
+// How a feature takes part in `provision`, `replace` and `start`. src/registry/flows.ts lists the participants.
 import type { ExecutorsByKind } from '../apply/executors/executor.js';
 import type { ProvisionStage } from '../plan/provision-order.js';
 import type { ClusterObservation } from './observe.js';
@@ -24,6 +24,8 @@ export interface ProvisionParticipant {
   plan(decision: ProvisionDecision, observed: ClusterObservation, run: Run, probing: boolean): Promise<ProvisionDecision>;
   /** Completes the plan of `replace`. */
   planReplacement?(decision: ReconcileDecision, observed: ClusterObservation, run: Run): Promise<ReconcileDecision>;
+  /** Completes the plan of `start` and `restart`. */
+  planStart?(decision: ReconcileDecision, observed: ClusterObservation, run: Run): Promise<ReconcileDecision>;
   close?(): void;
 }
 

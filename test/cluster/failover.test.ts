@@ -12,6 +12,7 @@ import { waitUntil } from '../support/runner/wait-until.js';
 
 const PAGE = 'failover.md';
 const MIRROR = { from: 'east.yaml', topics: ['orders*'] };
+const REPARTITION = 'orders-by-user-repartition';
 const GROUPS = { 'shop-all': 0, 'shop-half': 150, 'shop-few': 7 };
 
 /** The fixture adds -i. */
@@ -164,7 +165,11 @@ describeCluster('a standby cluster', { hosts: 2, generation: KAFKA_4, deploy: 'n
     expect(result.topics).toEqual([{ name: 'orders', lastCopied: expect.stringMatching(/^\d{4}-/) as string }]);
     await produce(west, 20);
     await bed.boot(east.host);
-    await east.fams.run('start');
+    // Without the other inventory, east cannot know of the takeover, as when it starts at boot.
+    await rename(west.fams.inventory, `${west.fams.inventory}.lost`);
+    const { stderr } = await east.fams.run('start');
+    await rename(`${west.fams.inventory}.lost`, west.fams.inventory);
+    expect(stderr).toContain('so east starts as the primary');
     await east.kcat(['-P', '-t', 'orders', '-p', '0'], 'only on east\n');
     expect(await findings(west)).toMatch(/mirror.roles crit both clusters accept writes/);
     await west.fams.exitWith(1, 'provision');
@@ -180,6 +185,60 @@ describeCluster('a standby cluster', { hosts: 2, generation: KAFKA_4, deploy: 'n
     await east.fams.succeed(...manual('topics delete orders -i east.yaml --confirm orders'));
     await east.fams.succeed(...manual('provision -i east.yaml'));
     await expectEqualLogs();
+  });
+
+  /** Powers the primary off, takes over, and boots its host, on which no service starts by itself. */
+  async function losePrimary(lost: Site, standby: Site): Promise<void> {
+    await bed.kill(lost.host);
+    await standby.fams.succeed('failover', '--source-lost', '--allow', 'data-loss', '--yes');
+    await produce(standby, 20);
+    await bed.boot(lost.host);
+  }
+  async function expectOnlyDenials(outcomes: ReadonlySet<string>, topic: string): Promise<void> {
+    await waitUntil('a denied write', 120_000, () =>
+      Promise.resolve(outcomes.has(`${topic} TOPIC_AUTHORIZATION_FAILED`) || [...outcomes].join()),
+    );
+    expect([...outcomes]).not.toContain(`${topic} accepted`);
+  }
+
+  it('lets no write into an old primary that provision starts, although the run is killed', async () => {
+    await west.tool('topics', ['--create', '--topic', 'orders-new']);
+    await losePrimary(west, east);
+    const outcomes = west.keepProducing('orders', 'orders-new', 'local');
+    await west.fams.killAt(/Block writes before the brokers start/, 'provision');
+    await west.fams.killAt(/changed +start kafka/, 'provision');
+    // No run is left that could block the broker now.
+    await waitUntil('a write to a topic that is not mirrored', 180_000, () =>
+      Promise.resolve(outcomes.has('local accepted') || [...outcomes].join()),
+    );
+    await expectOnlyDenials(outcomes, 'orders-new');
+    await west.fams.succeed('topics', 'delete', 'orders-new', '--confirm', 'orders-new');
+    expect(JSON.stringify((await west.fams.succeed('provision')).result.warnings)).toMatch(/orders-new .* write block is lifted/);
+    await expectOnlyDenials(outcomes, 'orders');
+    await expectEqualLogs();
+  });
+
+  const retentionOn = async (site: Site): Promise<string | undefined> =>
+    /[ ,]retention\.ms=(-?\d+)/.exec(await site.tool('topics', ['--describe', '--topic', REPARTITION]))?.[1];
+
+  it('gives the copy of a repartition topic a retention', async () => {
+    await east.tool('topics', ['--create', '--topic', REPARTITION, '--config', 'retention.ms=-1']);
+    await east.fams.succeed('provision');
+    expect(await retentionOn(west)).toBe('604800000');
+  });
+
+  it('lets no write into an old primary that start starts', async () => {
+    await losePrimary(east, west);
+    const outcomes = east.keepProducing('orders');
+    await east.fams.succeed('start');
+    await expectOnlyDenials(outcomes, 'orders');
+    await east.fams.succeed('provision');
+    await expectEqualLogs();
+    expect((await east.fams.succeed('provision')).result.changes).toBe(0);
+  });
+
+  it('has moved that retention to the new standby', async () => {
+    expect([await retentionOn(west), await retentionOn(east)]).toEqual(['-1', '604800000']);
   });
 
   it('lifts the write block only with the risk accepted', async () => {

@@ -260,7 +260,7 @@ export class SimulatedCluster {
   }
 
   private state(isSelected: (topic: string) => boolean): MemberState {
-    const topics = [...this.topics].filter(([name]) => isSelected(name));
+    const topics = [...this.topics].filter(([name]) => isSelected(name)).toSorted(([a], [b]) => (a < b ? -1 : 1));
     const listener = { bootstrapServers: this.name, ca: '' };
     return {
       topics: new Map(

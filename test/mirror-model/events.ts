@@ -13,6 +13,9 @@ export const GROUPS = ['billing', 'workers', 'joins'] as const;
 export const GROUP_TYPES: Readonly<Record<string, ConsumerGroupType>> = { workers: 'share', joins: 'streams' };
 export const OUTAGES = ['primary', 'standby', 'workers', 'link', 'ssh'] as const;
 
+/** The group of a Kafka Streams application, and its repartition topic. */
+export const STREAMS = { group: 'orders', topic: 'orders-by-user-repartition', partition: 0 };
+
 type TopicName = (typeof TOPICS)[number];
 
 export type WorldEvent =
@@ -26,6 +29,8 @@ export type WorldEvent =
   | { readonly kind: 'recreate' | 'grow' | 'change-config'; readonly topic: TopicName }
   /** The standby's inventory gets the topic, without configs or with a shorter retention. */
   | { readonly kind: 'declare'; readonly topic: TopicName; readonly keepsLess: boolean }
+  /** Kafka Streams creates its repartition topic, or processes and purges the records that were copied. */
+  | { readonly kind: 'streams' }
   /** A negative count resets the group to an earlier offset. */
   | { readonly kind: 'consume'; readonly group: (typeof GROUPS)[number]; readonly count: number }
   | { readonly kind: 'delete-group'; readonly group: (typeof GROUPS)[number] };
@@ -80,6 +85,14 @@ function consume(live: SimulatedCluster, group: string, count: number): void {
   }
 }
 
+function runStreams(live: SimulatedCluster, standby: SimulatedCluster): void {
+  if (!live.topics.has(STREAMS.topic)) live.createTopic(STREAMS.topic, 1, { 'cleanup.policy': 'delete', 'retention.ms': '-1' });
+  const log = live.log(STREAMS);
+  const committed = live.groups.get(STREAMS.group)?.get(partitionName(STREAMS)) ?? 0;
+  log.deleteRecords(Math.max(committed, standby.workers.offsets.get(partitionName(STREAMS))?.offset ?? 0));
+  live.commit(STREAMS.group, STREAMS, log.start);
+}
+
 function startOutage(of: (typeof OUTAGES)[number], live: SimulatedCluster, standby: SimulatedCluster): void {
   if (of === 'primary' || of === 'standby') (of === 'primary' ? live : standby).isUp = false;
   else if (of === 'workers') standby.hasWorkers = false;
@@ -113,6 +126,7 @@ export function applyEvent(event: WorldEvent, world: World, live: SimulatedClust
     const [key = 0] = liveKeysOf(live.topics.get('orders-keys')?.logs[0]?.readable() ?? []).keys();
     write('orders-keys', { key, isTombstone: true });
   } else if (event.kind === 'consume') consume(live, event.group, event.count);
+  else if (event.kind === 'streams') runStreams(live, standby);
   else if (event.kind === 'delete-group') live.groups.delete(event.group);
   else endTransactions(world);
 }

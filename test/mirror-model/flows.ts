@@ -3,7 +3,7 @@ import { mirrorChecks } from '../../src/mirror/checks/mirror.js';
 import { mirrorSource } from '../../src/mirror/checks/source.js';
 import { decideFailover } from '../../src/mirror/flows/failover/decide.js';
 import type { FailoverMode, FailoverReport } from '../../src/mirror/flows/failover/decision.js';
-import type { PairMember, Pause, Wait } from '../../src/mirror/model/member.js';
+import type { PairMember, Pause, StoppedMember, Wait } from '../../src/mirror/model/member.js';
 import { readMirrorStatus } from '../../src/mirror/checks/status.js';
 import { throwIfRefused } from '../../src/errors/app-error.js';
 import { buildCheckEvidence, clusterEvidenceEntry } from '../../src/model/checks/evidence.js';
@@ -13,19 +13,24 @@ import { refuseUnacceptedRisks } from '../../src/run/reconcile/risks.js';
 import type { Finding } from '../../src/model/check.js';
 import type { Clock } from '../../src/util/clock.js';
 import type { ClusterMetadata } from '../../src/model/observed.js';
-import type { RiskName } from '../../src/model/plan/action.js';
+import type { ActionOfKind, RiskName } from '../../src/model/plan/action.js';
 import type { ResolvedCluster } from '../../src/model/resolved.js';
 import { planTopics } from '../../src/plan/topics.js';
 import { kraftCluster } from '../support/fixtures/kraft-facts.js';
 import type { SimulatedCluster } from './cluster.js';
 import { placeStages, inProvisionOrder } from '../../src/plan/provision-order.js';
 import { mirrorResourcesOf } from '../../src/mirror/model/claims.js';
+import type { ReadPair } from '../../src/mirror/flows/pair-reader.js';
+import { planStart } from '../../src/plan/services.js';
+import { aclsWithout } from '../../src/mirror/model/acls.js';
 
 /** One run of a command with the inventory of `cluster`. */
 export interface Command {
   readonly cluster: SimulatedCluster;
   /** Reads the records of both clusters again. */
   readonly pairMembers: () => readonly [own: PairMember, peer: PairMember | string];
+  /** Lets the world move on, and throws to interrupt the command. */
+  readonly tick: () => void;
   readonly pause: Pause;
   readonly wait: Wait;
   readonly allow: readonly RiskName[];
@@ -64,9 +69,61 @@ const clockOf = ({ cluster, pause }: Command): Clock => ({ now: cluster.now, sle
 
 const { signal } = new AbortController();
 
-async function decide(command: Command, mirror: MirrorProvisioner, hasChanged: boolean): Promise<ReconcileDecision> {
+/** Like a controller that has just started, it lists no ACLs at first. */
+function stoppedMemberOf({ cluster, tick }: Command): StoppedMember {
+  const call = <T>(effect: () => T): Promise<T> =>
+    Promise.resolve().then(() => {
+      tick();
+      const result = effect();
+      tick();
+      return result;
+    });
+  let listings = 0;
+  return {
+    ...cluster.member(tick),
+    declaredAcls: [],
+    save: (record) => call(() => void (cluster.stored = record)),
+    acls: () => call(() => (listings++ === 0 ? [] : [...cluster.acls])),
+    createAcls: (acls) => call(() => void (cluster.acls = [...aclsWithout(cluster.acls, acls), ...acls])),
+    topicsOnDisk: () => call(() => [...cluster.topics.keys()]),
+  };
+}
+
+function readPair(command: Command): ReadPair {
   const { cluster, pairMembers } = command;
-  const [resolved, [own, peer]] = [resolvedOf(cluster), pairMembers()];
+  const [own, peer] = pairMembers();
+  const peerCluster = cluster.peer && resolvedOf(cluster.peer).cluster;
+  return { own, stopped: stoppedMemberOf(command), peer, peerCluster, withPeerLock: (current, work) => work(current) };
+}
+
+/** Starts a cluster whose hosts are back, and whose services are stopped. @returns the plan */
+export async function start(command: Command): Promise<ReconcileDecision> {
+  const { cluster, tick } = command;
+  const mirror = new MirrorProvisioner();
+  const resolved = resolvedOf(cluster);
+  const clock = clockOf(command);
+  const decision = await mirror.addStartBlock(
+    { stages: planStart(resolved, new Map(), () => true), notes: [], refusals: [] },
+    { resolved, facts: BASE.facts },
+    { cluster: resolved.cluster, options: { limit: [], signal }, dependencies: { clock } },
+    () => Promise.resolve({ ...readPair(command), own: null }),
+  );
+  for (const action of decision.stages.flatMap(({ actions }) => actions)) {
+    if (action.kind === 'mirror') await applyAction(action, mirror, command);
+    else if (action.component === 'kafka') cluster.isUp = true;
+    tick();
+  }
+  return decision;
+}
+
+async function applyAction(action: ActionOfKind<'mirror'>, mirror: MirrorProvisioner, command: Command): Promise<void> {
+  for (const one of await mirror.apply([action], { sink: () => undefined, signal, clock: clockOf(command) }))
+    if (one.result === 'failed') throw one.error;
+}
+
+async function decide(command: Command, mirror: MirrorProvisioner, hasChanged: boolean): Promise<ReconcileDecision> {
+  const { cluster } = command;
+  const resolved = resolvedOf(cluster);
   const { actions } = planTopics(resolved, metadataOf(cluster));
   const stages = placeStages('topics', [{ id: 'topics', title: 'Topics', actions, width: 'all', after: [] }]);
   const run = {
@@ -75,9 +132,8 @@ async function decide(command: Command, mirror: MirrorProvisioner, hasChanged: b
     dependencies: { clock: clockOf(command) },
     ...(hasChanged && { hasChanged }),
   };
-  const peerCluster = cluster.peer && resolvedOf(cluster.peer).cluster;
   const decision = await mirror.add({ stages, notes: [], refusals: [] }, { resolved, facts: BASE.facts }, run, () =>
-    Promise.resolve({ own, peer, peerCluster, withPeerLock: (current, work) => work(current) }),
+    Promise.resolve(readPair(command)),
   );
   throwIfRefused(decision.refusals, hasChanged);
   return { ...decision, stages: inProvisionOrder(decision.stages) };
@@ -98,9 +154,7 @@ export async function provision(command: Command): Promise<number> {
       const [own] = command.pairMembers();
       if (action.kind === 'topic-create') await own.changeTopics([], [action.topic], []);
       else if (action.kind === 'topic-alter') await own.changeTopics([], [], [{ name: action.topic.name, change: action.change }]);
-      else if (action.kind === 'mirror')
-        for (const one of await mirror.apply([action], { sink: () => undefined, signal, clock: clockOf(command) }))
-          if (one.result === 'failed') throw one.error;
+      else if (action.kind === 'mirror') await applyAction(action, mirror, command);
       changes += 1;
     }
   }

@@ -10,6 +10,7 @@ const RUNS = Number(process.env['MIRROR_MODEL_RUNS'] ?? (IS_FULL_RUN ? 600 : 30)
 
 const [topic, group] = [fc.constantFrom(...TOPICS), fc.constantFrom(...GROUPS)];
 const fault = fc.option(fc.record({ kind: fc.constantFrom('kill', 'own-down', 'peer-down'), after: fc.nat(500) }), { freq: 2 });
+const killedAfter = fc.option(fc.nat(20), { freq: 2 });
 const kind = <const K extends string>(...kinds: readonly K[]): fc.Arbitrary<K> => fc.constantFrom(...kinds);
 
 const weighted: readonly (readonly [weight: number, step: fc.Arbitrary<Step>])[] = [
@@ -27,6 +28,8 @@ const weighted: readonly (readonly [weight: number, step: fc.Arbitrary<Step>])[]
   [3, fc.record({ kind: kind('provision'), onStandby: fc.boolean(), fault })],
   [4, fc.record({ kind: kind('failover'), fault })],
   [1, fc.record({ kind: kind('source-lost'), lost: kind('primary', 'ssh', 'network', 'frozen') })],
+  [3, fc.record({ kind: kind('start'), killedAfter })],
+  [2, fc.record({ kind: kind('streams') })],
   [1, fc.record({ kind: kind('move-key'), removesOnStandby: fc.boolean(), addsOnStandby: fc.boolean() })],
 ];
 const step = fc.oneof(...weighted.map(([weight, arbitrary]) => ({ weight, arbitrary })));
@@ -91,6 +94,16 @@ describe.each([
       'the old primary returns and gets the key',
       [SOURCE_LOST, { kind: 'move-key', removesOnStandby: false, addsOnStandby: true }, VERIFY],
       'takeover',
+    ],
+    [
+      'the start of the old primary is killed',
+      [SOURCE_LOST, { kind: 'start', killedAfter: 12 }, { kind: 'start', killedAfter: null }, VERIFY],
+      'takeover',
+    ],
+    [
+      'Kafka Streams purges its repartition topic',
+      [{ kind: 'streams' }, PROVISION, time(40, 'both'), { kind: 'streams' }, VERIFY, FAILOVER, VERIFY, FAILOVER],
+      'failover',
     ],
     ['only SSH to the primary is down', [{ ...SOURCE_LOST, lost: 'ssh' }], 'takeover refused'],
     [

@@ -16,6 +16,8 @@ export type Step =
   /** The primary is down, or only SSH to it, or SSH and the link to the standby. */
   | { readonly kind: 'source-lost'; readonly lost: 'primary' | 'ssh' | 'network' | 'frozen' }
   | { readonly kind: 'provision'; readonly onStandby: boolean; readonly fault: Fault | null }
+  /** Starts the standby or the old primary, if it is down. */
+  | { readonly kind: 'start'; readonly killedAfter: number | null }
   | { readonly kind: 'failover'; readonly fault: Fault | null }
   /** Removes the key and provisions one cluster, then puts the key into one inventory and provisions that. */
   | { readonly kind: 'move-key'; readonly removesOnStandby: boolean; readonly addsOnStandby: boolean };
@@ -57,6 +59,9 @@ export class History extends Oracle {
         return this.verify(step.kind === 'compare');
       case 'provision':
         return this.provision(step.onStandby ? this.standby : this.live, step.fault);
+      case 'start':
+        if (!this.standby.isUp) await world.start(this.standby, step.killedAfter);
+        return;
       case 'failover':
         return this.failOver(step.fault);
       case 'source-lost':

@@ -3,6 +3,7 @@ import { partitionName, type PartitionId } from '../../src/model/plan/replicas.j
 import type { SimulatedCluster } from './cluster.js';
 import { liveKeysOf, type Readable } from './log.js';
 import type { World } from './world.js';
+import { STREAMS } from './events.js';
 
 export class Oracle {
   readonly world: World;
@@ -40,6 +41,10 @@ export class Oracle {
       const settled = (records: readonly Readable[]): string =>
         JSON.stringify([...liveKeysOf(records.filter(({ key }) => !later.some((other) => other.key === key)))].toSorted());
       return settled(copied) !== settled(copies);
+    }
+    if (one.topic === STREAMS.topic) {
+      const needed = this.unread(primary, STREAMS.group, one).filter(({ offset }) => offset < position);
+      return needed.some(({ id }, i) => copies.at(i - needed.length)?.id !== id);
     }
     const config = primary.effectiveConfigOf(one.topic);
     const [ms, bytes] = [Number(config['retention.ms']), Number(config['retention.bytes'])];

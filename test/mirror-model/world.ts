@@ -163,7 +163,7 @@ export class World {
     ];
     // A wait that retries a killed command's requests ends at once.
     const pause: Pause = (seconds) => this.pause(seconds).then(() => void (this.time += run.isOver ? 600_000 : 0));
-    const result = await work({ cluster, pairMembers, allow, pause, wait: this.wait }).catch((error: unknown) => {
+    const result = await work({ cluster, pairMembers, tick, allow, pause, wait: this.wait }).catch((error: unknown) => {
       if (error instanceof AppError && error.code !== 'BUG') return error;
       throw error;
     });
@@ -174,6 +174,20 @@ export class World {
 
   plan(cluster: SimulatedCluster): Promise<ReconcileDecision | Error> {
     return this.command(cluster, null, [], flows.plan);
+  }
+
+  /** Asserts that a cluster which can know that it is the standby accepts no write, wherever the run is killed. */
+  async start(cluster: SimulatedCluster, killedAfter: number | null = null): Promise<ReconcileDecision | Error> {
+    const { stored } = cluster;
+    const peer = this.peerOf(cluster);
+    const seesTakeover = peer.isUp && peer.hasSsh && peer.stored?.role === 'primary' && peer.stored.epoch > (stored?.epoch ?? 0);
+    const recorded = stored?.role === 'standby' ? stored.topics.map(({ name }) => name) : [];
+    const topics = stored?.role === 'primary' && seesTakeover ? cluster.partitions().map(({ topic }) => topic) : recorded;
+    cluster.hasSsh = true;
+    const result = await this.command(cluster, killedAfter === null ? null : { kind: 'kill', after: killedAfter }, [], flows.start);
+    const writable = topics.filter((topic) => cluster.isUp && this.isWritable(cluster, topic));
+    assert.deepEqual(writable, [], `${cluster.name} was started without a write block`);
+    return result;
   }
 
   verify(cluster: SimulatedCluster, comparesWhole = false): Promise<readonly flows.Report[] | Error> {

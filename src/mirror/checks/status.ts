@@ -54,7 +54,7 @@ export interface OrphanedTopic {
   readonly name: string;
   /** False if the mirror has never copied it to this cluster, as when an old primary has created it. */
   readonly wasCopied: boolean;
-  /** Its offsets, so at least the number of its records. */
+  /** An upper bound: it counts offsets, which transaction markers and aborted records also take. */
   readonly records: number;
 }
 

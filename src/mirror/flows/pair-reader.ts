@@ -5,12 +5,14 @@ import type { ClusterObservation } from '../../run/observe.js';
 import type { Run } from '../../run/run.js';
 import { requireUnchangedRecord } from './member/host-state.js';
 import { connectToPeer, readPeer, memberNameOf, type Peer } from './peer.js';
-import { createPairMember } from './member/member.js';
-import type { PairMember } from '../model/member.js';
+import { createStoppedMember, createPairMember } from './member/member.js';
+import type { PairMember, StoppedMember } from '../model/member.js';
 
 export interface ReadPair {
   /** Null while no broker of this cluster responds. */
   readonly own: PairMember | null;
+  /** This cluster, for the time before its brokers start. */
+  readonly stopped: StoppedMember;
   /** Or the reason why its hosts cannot be read. */
   readonly peer: PairMember | string;
   /** Null if the peer's inventory cannot be read. */
@@ -18,6 +20,8 @@ export interface ReadPair {
   /** `work` gets a signal that also aborts if the lock is lost. @throws AppError LOCK_HELD if the peer's record has changed */
   readonly withPeerLock: <T>(signal: AbortSignal, work: (signal: AbortSignal) => Promise<T>) => Promise<T>;
 }
+
+export const hasBrokers = (metadata: ClusterObservation['metadata']): boolean => metadata.ok && metadata.value.brokers.length > 0;
 
 /** Reads the peer's hosts again for each plan. A rolling restart can outlast a connection to one of them, so it then connects again. */
 export class PairReader {
@@ -31,8 +35,10 @@ export class PairReader {
     const { cluster: peerCluster, run } = (this.#peer ??= await connectToPeer(resolved, command, options));
     const peer = await readPeer(this.#peer, cluster, options);
     const context = { resolved, facts, live: { ...connections.live, signal: options.signal }, options, dependencies };
+    const name = memberNameOf(cluster, peerCluster);
     return {
-      own: metadata.ok && metadata.value.brokers.length > 0 ? createPairMember(memberNameOf(cluster, peerCluster), context) : null,
+      own: hasBrokers(metadata) ? createPairMember(name, context) : null,
+      stopped: createStoppedMember(name, context),
       peer: peer.member,
       peerCluster,
       withPeerLock: (signal, work) =>

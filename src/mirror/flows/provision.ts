@@ -5,27 +5,27 @@ import {
   type ClusterActionContext,
   type ExecutorResult,
 } from '../../apply/executors/executor.js';
-import { instancesOf } from '../../model/queries/instances.js';
 import { mirrorRecordOf } from '../model/claims.js';
-import { formatList } from '../../util/text.js';
 import { errorReasonOf, AppError } from '../../errors/app-error.js';
-import type { Action, ActionOfKind, Stage } from '../../model/plan/action.js';
+import type { ActionOfKind, Stage } from '../../model/plan/action.js';
 import type { ReconcileDecision } from '../../run/reconcile/reconcile.js';
 import type { ClusterObservation } from '../../run/observe.js';
 import type { Run } from '../../run/run.js';
 import { isInPair } from './peer.js';
-import { PairReader, type ReadPair } from './pair-reader.js';
+import { hasBrokers, PairReader, type ReadPair } from './pair-reader.js';
 import { pauseOf, waitOf } from './member/member.js';
 import { applyMirrorStep } from '../live/steps.js';
-import { CONNECT } from '../model/connect.js';
 import { groupSteps } from '../plan/group-steps.js';
 import { NO_MIRROR_PLAN, observePair, planMirror, previewMirror, type MirrorPlan } from '../plan/plan.js';
 import { planMirrorRemoval, type PlannedStep } from '../plan/steps.js';
 import type { ProvisionDecision, ProvisionParticipant, ProvisionRequest } from '../../run/participants.js';
-import { placeStages } from '../../plan/provision-order.js';
+import type { ProvisionStage } from '../../plan/provision-order.js';
 import { withNewPasswords } from '../plan/password.js';
 import { lossesAfterPrimaryChange, standbyLosses } from '../plan/standby-losses.js';
 import type { Consequence } from '../../model/plan/consequence.js';
+import type { Wait } from '../model/member.js';
+import { applyStartBlock, planStartBlock, startBlockIndex } from './start-block.js';
+import { blockStages, mirrorStages, stageOf, startBlockStage, type Observation } from './stages.js';
 
 declare module '../../run/participants.js' {
   interface ProvisionRequest {
@@ -35,8 +35,6 @@ declare module '../../run/participants.js' {
 
 export const mirrorFlagsOf = ({ newMirrorPassword }: ProvisionRequest): readonly string[] =>
   newMirrorPassword === true ? ['--new-mirror-password'] : [];
-
-type Observation = Pick<ClusterObservation, 'resolved' | 'facts'>;
 
 interface PlanningRun extends Pick<Run, 'cluster' | 'hasChanged'> {
   readonly options: Pick<Run['options'], 'limit' | 'signal'>;
@@ -63,45 +61,50 @@ export class MirrorProvisioner {
     read: () => Promise<ReadPair>,
   ): Promise<ProvisionDecision> {
     const { resolved } = observation;
-    const { options } = run;
-    if (this.#needsNewPasswords && (mirrorRecordOf(resolved) === null || options.limit.length > 0))
+    const isLimited = run.options.limit.length > 0;
+    if (this.#needsNewPasswords && (mirrorRecordOf(resolved) === null || isLimited))
       throw new AppError('USAGE', '--new-mirror-password applies to all hosts of a primary and its standby.', {
-        todo: [options.limit.length > 0 ? 'Omit --limit.' : 'Omit the flag: this cluster is in no pair.'],
+        todo: [isLimited ? 'Omit --limit.' : 'Omit the flag: this cluster is in no pair.'],
       });
     if (!isInPair(resolved)) return decision;
-    if (options.limit.length > 0 && mirrorRecordOf(resolved)?.role !== 'standby')
+    if (isLimited && mirrorRecordOf(resolved)?.role !== 'standby')
       return { ...decision, notes: [...decision.notes, 'The mirror is not compared with --limit.'] };
     const pair = (this.#pair = await read());
     const isUp = pair.own !== null;
     const planned = await planOf(pair, run);
     const plan = this.#needsNewPasswords && isUp ? withNewPasswords(planned) : planned;
-    const block = {
-      ...stageOf('mirror-block', 'Record the roles and block writes on the standby', plan.block, pair, observation),
-      ...(!isUp && { late: 'the brokers do not respond' }),
-    };
-    const stages = [...decision.stages, ...placeStages(isUp ? 'block-writes' : 'block-writes-late', [block])];
-    const isLate = stages.length > 0 && run.hasChanged === undefined;
-    // An earlier stage may have created a topic that must be blocked too.
-    const rest = {
-      ...stageOf(
-        'mirror',
-        'Apply the mirror',
-        options.limit.length > 0 ? [] : [...(run.hasChanged ? plan.block : []), ...plan.rest],
-        pair,
-        observation,
-      ),
-      ...(options.limit.length === 0 && { before: [{ component: CONNECT, hosts: workersOf(observation) }] as const }),
-      ...(isLate && { late: 'it depends on the earlier stages' }),
-    };
+    const earlier = [...decision.stages, ...blockStages(plan, pair, observation)];
+    const last = isLimited
+      ? []
+      : mirrorStages(plan, pair, observation, { hasChanged: run.hasChanged === true, isFirst: earlier.length === 0 });
     return {
       ...decision,
-      stages: [...stages, ...placeStages('mirror', [rest])],
+      stages: [...earlier, ...last],
       consequences: [...(decision.consequences ?? []), ...(await expectedLosses(decision, plan, pair, observation))],
       // Groups can be compared only in topics that are linked, and while the connectors exist.
       ...(plan.pair !== undefined && plan.block.length > 0 && { needsAnotherRound: true }),
       // A preview is outdated when a run prints its notes.
       notes: [...decision.notes, ...(isUp || this.#isPlanOnly ? plan.notes : [])],
       refusals: [...decision.refusals, ...plan.refusals],
+    };
+  }
+
+  /** For a cluster in which no broker responds. */
+  async addStartBlock<S extends Stage>(
+    decision: ReconcileDecision<S>,
+    observation: Observation,
+    { options }: PlanningRun,
+    read: () => Promise<ReadPair>,
+  ): Promise<ReconcileDecision<S | ProvisionStage>> {
+    const index = mirrorRecordOf(observation.resolved) === null ? null : startBlockIndex(decision.stages, observation, options.limit);
+    if (index === null) return decision;
+    const pair = (this.#pair = await read());
+    const { step, warnings } = planStartBlock(pair);
+    const added = step === null ? [] : [startBlockStage(step, pair, observation)];
+    return {
+      ...decision,
+      stages: [...decision.stages.slice(0, index), ...added, ...decision.stages.slice(index)],
+      warnings: [...(decision.warnings ?? []), ...warnings],
     };
   }
 
@@ -140,44 +143,53 @@ export class MirrorProvisioner {
     actions: readonly ActionOfKind<'mirror'>[],
     { sink, signal, clock }: Pick<ClusterActionContext, 'sink' | 'signal' | 'clock'>,
   ): Promise<readonly ExecutorResult[]> {
-    const { own = null, peer = '', withPeerLock } = this.#pair ?? {};
-    if (own === null || withPeerLock === undefined) throw new Error('the mirror was not planned');
-    const other = typeof peer === 'string' ? null : peer;
+    const pair = this.#pair;
+    if (pair === undefined) throw new Error('the mirror was not planned');
     const apply = (lost: AbortSignal) =>
       runUntilFirstFailure(actions, ({ step, onPeer }) =>
         catchAsFailedResult(async () => {
           lost.throwIfAborted();
           const wait = waitOf({ options: { sink, signal }, dependencies: { clock } });
-          await (onPeer && other !== null ? applyMirrorStep(step, other, own, wait) : applyMirrorStep(step, own, other, wait));
+          await applyStep({ step, onPeer }, pair, wait);
           if (step.kind === 'credentials' && step.isRotation) this.#needsNewPasswords = false;
           return { result: 'changed' };
         }),
       );
-    return actions.some(({ step, onPeer }) => onPeer || step.kind === 'credentials') ? withPeerLock(signal, apply) : apply(signal);
+    return actions.some(({ step, onPeer }) => onPeer || step.kind === 'credentials') ? pair.withPeerLock(signal, apply) : apply(signal);
   }
 }
 
+function applyStep(
+  { step, onPeer }: Pick<ActionOfKind<'mirror'>, 'step' | 'onPeer'>,
+  { own, peer, stopped }: ReadPair,
+  wait: Wait,
+): Promise<void> {
+  if (step.kind === 'block-before-start') return applyStartBlock(step, stopped, wait);
+  if (own === null) throw new Error('the mirror was planned without brokers');
+  const other = typeof peer === 'string' ? null : peer;
+  return onPeer && other !== null ? applyMirrorStep(step, other, own, wait) : applyMirrorStep(step, own, other, wait);
+}
+
 export function mirrorParticipant(request: ProvisionRequest): ProvisionParticipant {
-  const [mirror, reader] = [new MirrorProvisioner(request), new PairReader()];
+  const mirror = new MirrorProvisioner(request);
+  const reader = new PairReader();
+  const planStart = async <S extends Stage>(
+    decision: ReconcileDecision<S>,
+    observed: ClusterObservation,
+    run: Run,
+  ): Promise<ReconcileDecision<S | ProvisionStage>> =>
+    hasBrokers(observed.metadata) ? decision : mirror.addStartBlock(decision, observed, run, () => reader.read(observed, run));
   return {
     executors: { mirror: { run: (actions, { cluster }) => mirror.apply(actions, cluster) } },
-    // `replace` changes only its own cluster.
-    plan: async (decision, observed, run) =>
-      run.command === 'replace' ? decision : mirror.add(decision, observed, run, () => reader.read(observed, run)),
+    async plan(decision, observed, run) {
+      const blocked = await planStart(decision, observed, run);
+      // `replace` changes only its own cluster.
+      return run.command === 'replace' ? blocked : mirror.add(blocked, observed, run, () => reader.read(observed, run));
+    },
+    planStart,
     planReplacement: (decision, observed, run) => mirror.addHostFiles(decision, observed, run, () => reader.read(observed, run)),
     close: () => reader.close(),
   };
-}
-
-const workersOf = ({ resolved, facts }: Observation): readonly string[] =>
-  instancesOf(resolved, CONNECT)
-    .map(({ host }) => host.name)
-    .filter((host) => facts.has(host));
-
-function stageOf(id: string, title: string, steps: readonly PlannedStep[], { own }: ReadPair, observation: Observation): Stage {
-  const host = workersOf(observation)[0] ?? [...observation.facts.keys()][0] ?? '';
-  const actions = steps.map((one, i) => actionOf(one, `${host}/${CONNECT}/${id}/${i}`, host, one.member !== own));
-  return { id, title, actions, width: 'all', ignoresLimit: true, after: [] };
 }
 
 async function planOf({ own, peer, peerCluster }: ReadPair, { cluster, dependencies, options }: PlanningRun): Promise<MirrorPlan> {
@@ -212,16 +224,3 @@ const withStandbyLosses = ({ rest, pair }: MirrorPlan): Promise<readonly Planned
         : planned,
     ),
   );
-
-function actionOf(
-  { member, step, summary, unblocks = [], consequences = [] }: PlannedStep,
-  id: string,
-  host: string,
-  onPeer: boolean,
-): Action {
-  const detail = `applications can then write to ${formatList(unblocks)} on both clusters`;
-  const remedy = 'To keep the mirror, restore mirror.topics in the inventory.';
-  const risks = unblocks.length === 0 ? [] : [{ name: 'unblock-writes', detail, lasting: true, remedy } as const];
-  const head = { id, host, component: CONNECT, summary: `mirror, on ${member.name}: ${summary}`, risks } as const;
-  return { ...head, kind: 'mirror', step, onPeer, ...(consequences.length > 0 && { consequences }) };
-}

@@ -1,13 +1,15 @@
 // The configs of a mirrored topic. The standby's inventory comes first, then the primary. While a cluster is the standby, its limits on a
-// record's size and timestamp are raised, because the mirror compresses differently and may copy late.
+// record's size and timestamp are raised, because the mirror compresses differently and may copy late. Its copies of repartition
+// topics also get a retention, because Kafka Streams purges them only on the primary.
 import { HEADROOM_KEYS, isPortableConfig } from './claims.js';
 import { retentionOf, type Retention } from '../../model/queries/topic-settings.js';
-import { isCompacted } from '../../model/queries/topics.js';
+import { isRepartitionTopic, isCompacted } from '../../model/queries/topics.js';
 import type { Topic } from '../../model/cluster.js';
 import type { CopiedConfig, MirrorRecord } from './state.js';
 import type { TopicAlteration } from '../../model/kafka-admin.js';
 import { maxRecordBytesOf, newTopicLayout } from './connectors.js';
 import type { PairMember, MirrorTopic, ObservedMember } from './member.js';
+import { DAY_MS } from '../../util/units.js';
 
 type Config = Topic['config'];
 
@@ -28,12 +30,58 @@ const copiedConfigOn = (member: PairMember, name: string): CopiedConfig | undefi
 const ownLimitsOf = (member: PairMember, name: string): Config =>
   pick({ ...copiedConfigOn(member, name)?.config, ...declaredOn(member, name)?.config }, (key) => HEADROOM_KEYS.includes(key));
 
+const RETENTION_KEY = 'retention.ms';
+const UNLIMITED = '-1';
+
+/** Kafka's default retention. It counts from the copy, because the mirror's transaction markers give each segment that timestamp. */
+export const REPARTITION_RETENTION_DAYS = 7;
+const REPARTITION_RETENTION = { [RETENTION_KEY]: String(REPARTITION_RETENTION_DAYS * DAY_MS) };
+
+/** Whether the topic is as Kafka Streams creates its repartition topics: without retention, because it deletes processed records itself. */
+export const isPurgedByStreams = (topic: MirrorTopic): boolean =>
+  isRepartitionTopic(topic.name) &&
+  topic.config[RETENTION_KEY] === UNLIMITED &&
+  !isCompacted(topic.effective) &&
+  retentionOfTopic(topic).bytes === null;
+
+/** A retention in the standby's inventory is not in `copied`, and takes precedence. */
+const needsRepartitionRetention = (source: MirrorTopic, copied: CopiedConfig | undefined): boolean =>
+  isPurgedByStreams(source) && copied?.config[RETENTION_KEY] === UNLIMITED;
+
+const hasRepartitionRetention = (actual: Config): boolean => actual[RETENTION_KEY] === REPARTITION_RETENTION[RETENTION_KEY];
+
+/** The config that replaces the retention of a repartition topic's copy; empty for any other topic. */
+const ownRetentionOf = (member: PairMember, { name, config }: MirrorTopic): Config =>
+  isRepartitionTopic(name) && hasRepartitionRetention(config) && copiedConfigOn(member, name)?.config[RETENTION_KEY] === UNLIMITED
+    ? { [RETENTION_KEY]: UNLIMITED }
+    : {};
+
+const retentionAlteration = ({ name }: MirrorTopic): TopicAlteration => ({
+  name,
+  change: { partitions: null, set: REPARTITION_RETENTION, unset: [] },
+});
+
+/** For existing copies. It may delete records, so it is apart from `alterationOf`, which a failover applies without a confirmation. */
+export const missingRepartitionRetention = (sources: readonly MirrorTopic[], standby: ObservedMember): readonly TopicAlteration[] =>
+  sources
+    .filter((source) => {
+      const actual = standby.actualConfigs.get(source.name);
+      return actual !== undefined && !hasRepartitionRetention(actual) && needsRepartitionRetention(source, configToCopy(source, standby));
+    })
+    .map(retentionAlteration);
+
+/** For the old primary, once a failover can no longer be aborted. */
+export async function setRepartitionRetention(member: PairMember, topics: readonly MirrorTopic[]): Promise<void> {
+  const limited = topics.filter((topic) => needsRepartitionRetention(topic, copiedConfigOn(member, topic.name)));
+  if (limited.length > 0) await member.changeTopics([], [], limited.map(retentionAlteration));
+}
+
 export async function observeMember(member: PairMember, isSelected: (topic: string) => boolean): Promise<ObservedMember> {
   const state = await member.observe(isSelected);
   const withoutHeadroom = (topic: MirrorTopic): MirrorTopic => {
     if (copiedConfigOn(member, topic.name)?.hasHeadroom !== true) return topic;
     const others = (config: Config): Config => pick(config, (key) => !HEADROOM_KEYS.includes(key));
-    const limits = ownLimitsOf(member, topic.name);
+    const limits = { ...ownLimitsOf(member, topic.name), ...ownRetentionOf(member, topic) };
     return {
       ...topic,
       config: { ...others(topic.config), ...limits },
@@ -51,9 +99,11 @@ export async function observeMember(member: PairMember, isSelected: (topic: stri
 
 /** The configs that the standby takes from the primary. */
 export function configToCopy(source: MirrorTopic, { member, topics, topicDefaults }: ObservedMember): CopiedConfig {
-  const [declared, copy] = [declaredOn(member, source.name)?.config ?? {}, topics.get(source.name)];
+  const declared = declaredOn(member, source.name)?.config ?? {};
+  const copy = topics.get(source.name);
   const isNeeded = (key: string, value: string): boolean =>
-    Object.hasOwn(source.config, key) && (copy === undefined || !Object.hasOwn(topicDefaults, key))
+    Object.hasOwn(source.config, key) &&
+    (copy === undefined || !Object.hasOwn(topicDefaults, key) || (key === RETENTION_KEY && isPurgedByStreams(source)))
       ? true
       : value !== (topicDefaults[key] ?? value) || (copy === undefined ? PINNED_KEYS.includes(key) : copy.config[key] === value);
   const config = pick(source.effective, (key, value) => isPortableConfig(key) && !Object.hasOwn(declared, key) && isNeeded(key, value));
@@ -107,10 +157,16 @@ const headroomFor = (source: MirrorTopic): Config => ({
 
 export function newCopyOf(source: MirrorTopic, standby: ObservedMember): Topic {
   const topic = declaredOn(standby.member, source.name) ?? { ...newTopicLayout(standby.brokers), name: source.name };
+  const copied = configToCopy(source, standby);
   return {
     ...topic,
     partitions: source.partitions,
-    config: { ...configToCopy(source, standby).config, ...topic.config, ...headroomFor(source) },
+    config: {
+      ...copied.config,
+      ...topic.config,
+      ...headroomFor(source),
+      ...(needsRepartitionRetention(source, copied) && REPARTITION_RETENTION),
+    },
   };
 }
 
@@ -129,10 +185,13 @@ function alteration(
 /** @param copy as the standby has it */
 export function alterationOf(source: MirrorTopic, copy: MirrorTopic, standby: ObservedMember): readonly TopicAlteration[] {
   const declared = declaredOn(standby.member, copy.name)?.config ?? {};
+  const actual = standby.actualConfigs.get(copy.name) ?? {};
+  const copied = configToCopy(source, standby);
+  const keepsRetention = hasRepartitionRetention(actual) && needsRepartitionRetention(source, copied);
   return alteration(
     copy.name,
-    standby.actualConfigs.get(copy.name) ?? {},
-    { ...configToCopy(source, standby).config, ...headroomFor(source) },
+    actual,
+    { ...copied.config, ...headroomFor(source), ...(keepsRetention && REPARTITION_RETENTION) },
     (key) => isPortableConfig(key) && !Object.hasOwn(declared, key),
     source.partitions > copy.partitions ? source.partitions : null,
   );
@@ -151,7 +210,9 @@ export async function resetHeadroom(member: PairMember, names: readonly string[]
   await member.changeTopics(
     [],
     [],
-    [...topics.values()].flatMap(({ name, config }) => alteration(name, config, ownLimitsOf(member, name), isHeadroom)),
+    [...topics.values()].flatMap((topic) =>
+      alteration(topic.name, topic.config, { ...ownLimitsOf(member, topic.name), ...ownRetentionOf(member, topic) }, isHeadroom),
+    ),
   );
 }
 

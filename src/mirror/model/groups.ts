@@ -70,7 +70,7 @@ export interface PositionStatus extends GroupPosition {
 const unreadOffsets = ({ snapshot, at }: GroupPosition): number => Math.max(0, snapshot.primary.end - at);
 const offsetsLeft = ({ snapshot, copyAt }: GroupPosition): number => Math.max(0, snapshot.standby.end - copyAt);
 
-/** Markers take offsets too, so this is used only where the records were not read. */
+/** Estimates `reread` from offsets, for a position whose records were not read. Transaction markers make it inexact. */
 const estimate = (position: GroupPosition): PositionStatus => ({
   ...position,
   skipped: 0,

@@ -68,6 +68,15 @@ export interface PairMember {
   removeCredentials(): Promise<void>;
 }
 
+/** A member whose brokers are not running. Its ACLs are those of the active controller. */
+export interface StoppedMember
+  extends Pick<PairMember, 'name' | 'cluster' | 'clusterId' | 'record' | 'save' | 'acls'>, Pick<MemberState, 'declaredAcls'> {
+  /** Returns once they are committed. `acls` may show them later. */
+  createAcls(acls: readonly Acl[]): Promise<void>;
+  /** The topics in the log directories that can be read. A controller does not list topics. */
+  topicsOnDisk(): Promise<readonly string[]>;
+}
+
 export type Offsets = ReadonlyMap<string, number>;
 
 export interface RecordDigest {

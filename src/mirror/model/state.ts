@@ -22,7 +22,7 @@ declare module '../../model/resolved.js' {
 declare module '../../model/plan/action.js' {
   interface ActionFields {
     /** `onPeer`: the step changes the other cluster of the pair. */
-    readonly mirror: { readonly step: MirrorStep; readonly onPeer: boolean };
+    readonly mirror: { readonly step: MirrorStep | StartBlock; readonly onPeer: boolean };
   }
 }
 
@@ -65,7 +65,10 @@ export interface CopiedConfig {
   readonly topic: string;
   /** The topic's configs that came from the peer, and not from this cluster's inventory. */
   readonly config: Topic['config'];
-  /** Whether the limits on a record's size and timestamp are raised for the mirror. Recorded before they are, and until they are reset. */
+  /**
+   * Whether the topic may have the configs of a standby: raised limits on a record's size and timestamp, and a retention if it is a
+   * repartition topic. Set before they are applied and cleared after they are reset, so that a killed run leaves none unrecorded.
+   */
   readonly hasHeadroom: boolean;
 }
 
@@ -142,6 +145,13 @@ export type MirrorStep =
     }
   /** Removes the mirror's user, ACLs, credentials and internal topics. */
   | { readonly kind: 'clean' };
+
+/** Saves the record, and denies writes through the controllers: to its topics, and to those on the disks that match `patterns`. */
+export interface StartBlock {
+  readonly kind: 'block-before-start';
+  readonly record: MirrorRecord;
+  readonly patterns: readonly string[];
+}
 
 export interface TopicStart {
   readonly name: string;

@@ -3,7 +3,7 @@ import { AppError, errorMessageOf } from '../../errors/app-error.js';
 import { formatList } from '../../util/text.js';
 import type { MirrorRecord } from '../model/state.js';
 import { unblockableWriters } from '../model/acls.js';
-import { configToCopy, lowerSettingsOf, observeMember, withCopiedConfigs, withPrimaryConfigs } from '../model/configs.js';
+import { declaredOn, configToCopy, lowerSettingsOf, observeMember, withCopiedConfigs, withPrimaryConfigs } from '../model/configs.js';
 import { topicsIn } from '../model/connectors.js';
 import { MIRROR_NAME, isSelectedTopic, RECORDS_CONNECTOR } from '../model/names.js';
 import { blockSteps, copySteps, dropSteps, namesIn, type PlannedStep } from './steps.js';
@@ -43,7 +43,7 @@ export function linkedTopicsOf({ standby, topics }: NonNullable<MirrorPlan['pair
   });
 }
 
-const patternsOf = (...pairMembers: readonly (PairMember | null)[]): readonly string[] =>
+export const patternsOf = (...pairMembers: readonly (Pick<PairMember, 'cluster'> | null)[]): readonly string[] =>
   pairMembers.flatMap((member) => member?.cluster.mirror?.topics ?? []);
 
 /** Selects the topics that are mirrored, or were until now. */
@@ -83,15 +83,24 @@ export async function planMirror({ own, peer, observed, reason }: ObservedPair):
   };
 }
 
-const withTopics = (record: MirrorRecord, names: readonly string[]): MirrorRecord => {
+export const withTopics = (record: MirrorRecord, names: readonly string[]): MirrorRecord => {
   const links = new Map(record.topics.map(({ name, link }) => [name, link]));
   return { ...record, topics: [...new Set(names)].toSorted().map((name) => ({ name, link: links.get(name) ?? null })) };
 };
 
+/** A topic is linked only after its writes are blocked. Until then, a killed run may have recorded the role without the block. */
+export const isUnlinkedStandby = (record: MirrorRecord | null): boolean =>
+  record?.role === 'standby' && record.topics.every(({ link }) => link === null);
+
 /** An old primary may have selected topics that were created after the last `provision`. They are blocked and reported too. */
 function wantedRecordOf({ member, topics }: ObservedMember, peer: PairMember): MirrorRecord {
   const record = wantedRecord(member, peer);
-  return isSuperseded(member, peer) ? withTopics(record, [...namesIn(record), ...topics.keys()]) : record;
+  if (isSuperseded(member, peer)) return withTopics(record, [...namesIn(record), ...topics.keys()]);
+  // The block before its start has recorded only the topics on the disks that could be read.
+  const wasTakenOver = peer.record()?.takeover.some(({ name, peerId }) => topics.get(name)?.id === peerId) === true;
+  if (!wasTakenOver || !isUnlinkedStandby(member.record())) return record;
+  const patterns = patternsOf(member, peer);
+  return withTopics(record, [...namesIn(record), ...[...topics.keys()].filter((name) => isSelectedTopic(name, patterns))]);
 }
 
 export const atLeastOnceErrors = ({ member, isExactlyOnce }: ObservedMember): readonly AppError[] =>
@@ -143,14 +152,16 @@ async function planPair(own: ObservedMember, peer: ObservedMember): Promise<Mirr
     : planCopy({ primary: peer, standby: own }, ofPeer, ofOwn);
 }
 
+/** The next `provision` creates a declared topic again, so that one keeps its write block. */
+const isGone = (name: string, { primary, standby }: Pair): boolean =>
+  [primary, standby].every(({ member, topics }) => !topics.has(name) && declaredOn(member, name) === undefined);
+
 async function planCopy(pair: Pair, ofPrimary: MirrorRecord, ofStandby: MirrorRecord): Promise<MirrorPlan> {
   const { primary, standby } = pair;
   const patterns = patternsOf(primary.member, standby.member);
   const selected = [...primary.topics.values()].filter(({ name }) => isSelectedTopic(name, patterns));
   const names = [...new Set([...namesIn(ofStandby), ...selected.map(({ name }) => name)])].toSorted();
-  const dropped = namesIn(ofStandby).filter(
-    (name) => !isSelectedTopic(name, patterns) || !(primary.topics.has(name) || standby.topics.has(name)),
-  );
+  const dropped = namesIn(ofStandby).filter((name) => !isSelectedTopic(name, patterns) || isGone(name, pair));
   const kept = names.filter((name) => !dropped.includes(name));
   const hasConnector = standby.connectors?.some(({ name }) => name === RECORDS_CONNECTOR) === true;
   // A worker without the mirror's certificate cannot read the offsets, and this plan gives it one.

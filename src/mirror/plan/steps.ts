@@ -6,7 +6,13 @@ import type { Acl } from '../../model/acls.js';
 import type { MirrorRecord, MirrorStep } from '../model/state.js';
 import type { TopicAlteration } from '../../model/kafka-admin.js';
 import { aclsWithout, copyingAcls, copyingAclsIn, denialsOf, planWriteBlock, standingAcls } from '../model/acls.js';
-import { topicsWithHeadroom, withoutHeadroom } from '../model/configs.js';
+import {
+  declaredOn,
+  missingRepartitionRetention,
+  REPARTITION_RETENTION_DAYS,
+  topicsWithHeadroom,
+  withoutHeadroom,
+} from '../model/configs.js';
 import { mirrorConfigs, mirrorInternalTopics } from '../model/connectors.js';
 import { MIRROR_NAME, isMirrorConnector } from '../model/names.js';
 import { activeRecordOf, hasCredentials, type PairMember, type ObservedMember, type Pair } from '../model/member.js';
@@ -57,11 +63,18 @@ function headroomSteps(member: PairMember, record: MirrorRecord, names: readonly
   return topics.length === 0 ? [] : [{ member, step: { kind: 'reset-headroom', topics }, summary }];
 }
 
-/** Lifting the block of a topic that no longer exists is no risk. */
+const liftedBlockWarning = (topic: string, { name }: PairMember): Consequence => ({
+  kind: 'affects-clients',
+  key: `write block ${topic}`,
+  text: `${topic} no longer exists on ${name} and leaves the mirror, so its write block is lifted: if it is created there again, applications can write to it`,
+});
+
+/** Lifting the block is a risk if the topic exists or the inventory creates it, and otherwise a warning. */
 export function dropSteps({ member, topics }: ObservedMember, record: MirrorRecord, dropped: readonly string[]): readonly PlannedStep[] {
   if (dropped.length === 0) return [];
   const remove = denialsOf(record.denied.filter(({ topic }) => dropped.includes(topic)));
   const isGone = (name: string): boolean => dropped.includes(name) && !topics.has(name);
+  const unblocks = dropped.filter((name) => topics.has(name) || declaredOn(member, name) !== undefined);
   const rest = {
     ...record,
     copiedConfigs: (withoutHeadroom(record, dropped).copiedConfigs ?? []).filter(({ topic }) => !isGone(topic)),
@@ -75,7 +88,8 @@ export function dropSteps({ member, topics }: ObservedMember, record: MirrorReco
       member,
       step: { kind: 'acls', create: [], remove },
       summary: `allow writes to ${formatList(dropped)}`,
-      unblocks: dropped.filter((name) => topics.has(name)),
+      unblocks,
+      consequences: dropped.filter((name) => !unblocks.includes(name)).map((name) => liftedBlockWarning(name, member)),
     },
     { member, step: { kind: 'record', record: rest }, summary: `record that ${formatList(dropped)} is no longer mirrored` },
   ];
@@ -116,6 +130,7 @@ export async function copySteps(
   const isRunning = ({ connectors, acls }: ObservedMember): boolean =>
     connectors !== null && (connectors.some(isMirrorConnector) || copyingAclsIn(acls).length > 0);
   const list = (topics: readonly { readonly name: string }[]): string => formatList(topics.map(({ name }) => name));
+  const unlimited = missingRepartitionRetention(mirrored, standby);
   const internal = standby.hasMirrorTopics || starts.length > 0 || names.length === 0 ? [] : mirrorInternalTopics(standby.brokers);
   return [
     ...when(isRunning(primary), primary.member, { kind: 'stop' }, 'delete the mirror connectors, because it is the primary'),
@@ -128,6 +143,12 @@ export async function copySteps(
       `create topic ${list([...create, ...internal])}`,
     ),
     ...when(alter.length > 0, member, { kind: 'topics', create: [], alter }, `alter topic ${formatList(alter.map(describeAlteration), 3)}`),
+    ...when(
+      unlimited.length > 0,
+      member,
+      { kind: 'topics', create: [], alter: unlimited },
+      `keep ${list(unlimited)} for ${REPARTITION_RETENTION_DAYS} days, because Kafka Streams purges only the primary`,
+    ),
     ...when(starts.length > 0, member, { kind: 'link', topics: starts, configs }, `add ${list(starts)} to the mirror`),
     ...(names.length === 0
       ? when(isRunning(standby), member, { kind: 'stop' }, 'delete the mirror connectors, because no topic can be mirrored')

@@ -1,8 +1,11 @@
 // Two one-host clusters on one test bed, and kcat as the user `shop` of each.
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { readdir, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
+import { onTestFinished } from 'vitest';
 import type { Bed, Exit } from '../bed/bed.js';
 import { Fams } from '../bed/fams.js';
 import type { TestInventory } from '../bed/inventory.js';
@@ -41,6 +44,17 @@ while (count == '0' or read < int(count)) and not (ended and len(ended) == len(c
     else: sys.exit(str(record.error()))
 if read > 0: consumer.commit(asynchronous=False)
 consumer.close()
+`;
+
+/** Prints the topic and the outcome of each attempt. A new client has no backoff and no cached error. Arguments: the topics. */
+const KEEP_PRODUCING = `
+import select
+from confluent_kafka import Producer
+def report(error, record): print(record.topic(), 'accepted' if error is None else error.name(), flush=True)
+while not select.select([sys.stdin], [], [], 0.2)[0]:
+    producer = Producer({**config, 'message.timeout.ms': 3000, 'reconnect.backoff.max.ms': 100, 'log_level': 0})
+    for topic in sys.argv[1:]: producer.produce(topic, 'stray', on_delivery=report)
+    producer.flush()
 `;
 
 export class Site {
@@ -104,6 +118,20 @@ export class Site {
     const { code, stdout, stderr } = await this.bed.operator(['python3', '-c', CONFIG + script, this.clientConfig, ...args], options);
     if (code !== 0) throw new Error(`python on ${this.name}: exit ${code}: ${stderr}`);
     return stdout;
+  }
+
+  /** Tries to write to the topics until the test ends. @returns the outcomes so far, such as `orders accepted` */
+  keepProducing(...topics: readonly string[]): ReadonlySet<string> {
+    const env = { PYTHONPATH: join(this.bed.home, 'python') };
+    const child = this.bed.spawnOperator(['python3', '-c', CONFIG + KEEP_PRODUCING, this.clientConfig, ...topics], { env });
+    const outcomes = new Set<string>();
+    for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', (line) => outcomes.add(line));
+    const closed = once(child, 'close');
+    onTestFinished(async () => {
+      child.stdin.end();
+      await closed;
+    });
+    return outcomes;
   }
 
   /** The findings of the mirror checks that are not ok, one per line. */

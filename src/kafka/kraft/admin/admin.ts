@@ -33,7 +33,7 @@ import { throttleAdmin, withLogDirMoves } from './throttle.js';
 import { alterTopics, createTopics, deleteTopics } from './topics.js';
 import { transactionAdmin } from './transactions.js';
 import { userAdmin } from './user-admin.js';
-import { deleteNamedAcls, listAcls } from './acls.js';
+import { createNamedAcls, deleteNamedAcls, listAcls } from './acls.js';
 import { readRegisteredBrokers } from './nodes.js';
 
 const REQUEST_TIMEOUT_MS = 6000;
@@ -103,6 +103,10 @@ const controllerTopicAdmin = (context: AdminContext): NonNullable<KafkaAdmin['vi
 
 /** Admin operations for blocking writes to a topic: ACL changes that every broker has confirmed, and the ends and sizes of logs. */
 const writeBlockAdmin = (leaders: LeaderRouter, context: AdminContext): WriteBlockAdmin => ({
+  viaControllers: {
+    listAcls: () => withActiveController(context, listAcls),
+    createAcls: (acls) => withActiveController(context, (controller) => createNamedAcls(controller, acls)),
+  },
   deleteAcls: (acls) => withAnyBroker(context, (broker) => deleteNamedAcls(broker, acls)),
   async aclsByBroker() {
     const { brokers } = await withAnyBroker(context, readRegisteredBrokers);

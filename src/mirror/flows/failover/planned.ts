@@ -24,6 +24,7 @@ import { activeRecordOf, hasCredentials, type PairMember, type ObservedMember } 
 import { waitForMirror } from '../../live/steps.js';
 import { planTopics } from '../../plan/topics.js';
 import { usersWithUncheckedPassword } from '../../model/acls.js';
+import { setRepartitionRetention } from '../../model/configs.js';
 
 export async function decideHandover({ pair, record, plan: base, request }: FailoverSituation): Promise<FailoverDecision> {
   const { allow, pause } = request;
@@ -65,7 +66,8 @@ export async function decideHandover({ pair, record, plan: base, request }: Fail
     const result = await handOver({ primary, standby, topics, epoch: record.epoch }, context).catch((error: unknown) =>
       abortAfterFailure(error, { primary, standby }, context),
     );
-    return { ...plan, ...result, problems: await reverseMirrorProblems(primary.member, context) };
+    const problems = [...(await retentionProblems(primary.member, topics)), ...(await reverseMirrorProblems(primary.member, context))];
+    return { ...plan, ...result, problems };
   };
   return { plan, run, changesPeer: true };
 }
@@ -135,6 +137,16 @@ async function mirrorErrors(
 async function pendingSteps(own: ObservedMember, observed: ObservedMember): Promise<readonly PlannedStep[]> {
   const { block, rest } = await planMirror({ own, peer: observed.member, observed, reason: '' });
   return [...block, ...rest].filter(({ step }) => step.kind === 'acls');
+}
+
+async function retentionProblems(member: PairMember, topics: Mirrored['topics']): Promise<readonly string[]> {
+  try {
+    await setRepartitionRetention(member, topics);
+    return [];
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error;
+    return [`The repartition topics have no retention on ${member.name}: ${error.message} Run "fams-ops provision".`];
+  }
 }
 
 /** The failover is complete by now, so a mirror that does not start is reported instead of thrown. */

@@ -1,5 +1,5 @@
 // A real cluster as a member of a pair.
-import { compareSuppliedPasswords } from '../../../kafka/live.js';
+import { readBrokerFiles, compareSuppliedPasswords } from '../../../kafka/live.js';
 import { waitUntil } from '../../../apply/wait.js';
 import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { formatList } from '../../../util/text.js';
@@ -9,13 +9,13 @@ import { partitionName, type PartitionId } from '../../../model/plan/replicas.js
 import type { ReadResult } from '../../../model/observed.js';
 import type { TransactionAdmin } from '../../../model/transactions.js';
 import { digestOf, takeoverDigestOf } from './digest.js';
-import { hostStateOf, type MemberContext } from './host-state.js';
-import { observe } from './observe.js';
+import { recordStore, hostStateOf, type MemberContext } from './host-state.js';
+import { declaredAclsOf, observe } from './observe.js';
 import { respondingBrokers } from './reach.js';
 import { aclsWithout } from '../../model/acls.js';
-import type { PairMember, Pause, Wait } from '../../model/member.js';
+import type { PairMember, Pause, StoppedMember, Wait } from '../../model/member.js';
 import { createConnectAdmin } from '../../../connect/live/admin.js';
-import { KAFKA_COMPONENT } from '../../../model/queries/instances.js';
+import { placedInstancesOf, KAFKA_COMPONENT } from '../../../model/queries/instances.js';
 import { isServiceActive } from '../../../service-files/actions.js';
 
 /** A fetch of several megabytes over a slow link takes longer than an admin request. */
@@ -132,6 +132,28 @@ export function createPairMember(name: string, context: MemberContext): PairMemb
     async commit(group, offsets) {
       const error = (await admin.commitOffsets({ members: [], partitions: [], ...group }, offsets)).find((one) => one !== null);
       if (error !== undefined) throw error;
+    },
+  };
+}
+
+/** Needs a majority of the hosts only to save a record, so that a cluster that needs no block can start without one. */
+export function createStoppedMember(name: string, context: MemberContext): StoppedMember {
+  const { resolved, facts, live } = context;
+  return {
+    name,
+    cluster: resolved.cluster,
+    clusterId: resolved.trust?.clusterId ?? '',
+    declaredAcls: declaredAclsOf(context),
+    record: () => resolved.mirror?.record ?? null,
+    save: (record) => recordStore(name, context).save(record),
+    acls: () => adminOf(context).writeBlock.viaControllers.listAcls(),
+    createAcls: (acls) => adminOf(context).writeBlock.viaControllers.createAcls(acls),
+    async topicsOnDisk() {
+      const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT).filter(({ instance }) => facts.has(instance.host.name));
+      // A failed disk must not keep the other brokers from starting.
+      const reads = await Promise.allSettled(brokers.map((broker) => readBrokerFiles(broker, live)));
+      live.signal.throwIfAborted();
+      return reads.flatMap((read) => (read.status === 'fulfilled' ? read.value.replicas.map(({ topic }) => topic) : []));
     },
   };
 }

@@ -60,7 +60,7 @@ export async function observe(
     hasMirrorTopics: MIRROR_TOPICS.every((name) => ids.topics.has(name)),
     topicDefaults: Object.fromEntries([...topicDefaults({ partitions: [] }, configs)].map(([key, { value }]) => [key, value ?? ''])),
     acls,
-    declaredAcls: [...cluster.users, ...componentUsers(resolved)].flatMap(requiredAclsOf).map(namedAclOf),
+    declaredAcls: declaredAclsOf(context),
     passwords: users.map((user) => `User:${user}`),
     suppliedPasswords: suppliedPasswordHashesOf(context),
     fetchQuota: fetchQuotaOf(MIRROR_NAME, security),
@@ -83,6 +83,9 @@ export async function observe(
     },
   };
 }
+
+export const declaredAclsOf = ({ resolved }: MemberContext): MemberState['declaredAcls'] =>
+  [...resolved.cluster.users, ...componentUsers(resolved)].flatMap(requiredAclsOf).map(namedAclOf);
 
 const suppliedPasswordHashesOf = ({ resolved, options }: MemberContext): ReadonlyMap<string, string | null> =>
   new Map(

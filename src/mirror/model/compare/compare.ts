@@ -1,11 +1,11 @@
 // Compares what both clusters hold of each mirrored topic. The mirror's position only tells where the standby's log should end.
-import { isCompacted } from '../../../model/queries/topics.js';
+import { isRepartitionTopic, isCompacted } from '../../../model/queries/topics.js';
 import { formatList, pluralize } from '../../../util/text.js';
 import { groupBy, mapInParallel, sumOf } from '../../../util/collections.js';
 import type { MirrorLink, SavedComparison } from '../state.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import { DAY_MS } from '../../../util/units.js';
-import { retentionOfTopic } from '../configs.js';
+import { isPurgedByStreams, retentionOfTopic } from '../configs.js';
 import { offsetOf, PARALLEL_PARTITIONS, type MirrorTopic, type Pair } from '../member.js';
 import { gapOf, incidentsOf, logStartDoubts, UNWATCHED, type Doubt } from './doubts.js';
 import { compareKeys } from './keys.js';
@@ -56,10 +56,34 @@ function expiryOf({ pair, topic }: Subject): Reading['isExpired'] {
   return ({ time }) => time < cutoff || time < (cutoff = pair.primary.member.now() - ms + Math.min(CLOCK_SLACK_MS, ms / 10));
 }
 
-/** Whether retention.bytes explains why this cluster has deleted more. Retention leaves at least that many bytes. */
-async function isFull({ topic }: Subject, snapshot: PartitionSnapshot, which: 'primary' | 'standby'): Promise<boolean> {
+/** Whether a purge by Kafka Streams or retention.bytes, which leaves at least that many, explains why this cluster has deleted more. */
+async function mayBeShorter({ topic }: Subject, snapshot: PartitionSnapshot, which: 'primary' | 'standby'): Promise<boolean> {
+  if (which === 'primary' && isRepartitionTopic(topic.name)) return true;
   const { bytes } = retentionOfTopic(topic);
   return bytes !== null && offsetOf(await snapshot[which].member.logBytes([snapshot]), snapshot) >= bytes;
+}
+
+/**
+ * Leaves out the records of repartition topics that their application has processed. After a failover, the new primary still has those
+ * that were purged on the old one.
+ */
+async function withoutProcessedRecords(
+  { primary }: Pair,
+  topics: readonly MirrorTopic[],
+  snapshots: readonly PartitionSnapshot[],
+): Promise<readonly PartitionSnapshot[]> {
+  const purged = new Set(topics.filter(isPurgedByStreams).map(({ name }) => name));
+  if (purged.size === 0) return snapshots;
+  // The application id is both the group id and the prefix of the topic.
+  const commits = (await primary.member.groups()).flatMap(({ name, partitions }) =>
+    partitions.filter(({ topic }) => purged.has(topic) && topic.startsWith(`${name}-`)),
+  );
+  const byPartition = groupBy(commits, partitionName);
+  return snapshots.map((snapshot) => {
+    const offsets = byPartition.get(partitionName(snapshot))?.map(({ committed }) => committed ?? 0) ?? [0];
+    const first = Math.max(snapshot.primary.first, Math.min(snapshot.primary.end, ...offsets));
+    return { ...snapshot, primary: { ...snapshot.primary, first } };
+  });
 }
 
 async function comparePartition(subject: Subject, snapshot: PartitionSnapshot, reading: Reading): Promise<Outcome | Doubt> {
@@ -68,15 +92,13 @@ async function comparePartition(subject: Subject, snapshot: PartitionSnapshot, r
   if (outcome === 'equal' || (outcome === 'unfinished' && isKeyed)) return outcome;
   if (outcome === 'unfinished') {
     const member = await shortenedMember(snapshot, reading.isExpired);
-    if (member === null || (await isFull(subject, snapshot, member))) return outcome;
+    if (member === null || (await mayBeShorter(subject, snapshot, member))) return outcome;
     const reason = `the oldest records of ${partitionName(snapshot)} seem to have been deleted only on the ${member}`;
     return { key: `oldest ${snapshot.partition} ${snapshot.primary.first} ${snapshot.standby.first}`, reason };
   }
   if (!outcome.isAtStart) return outcome;
-  const lacking = outcome.lacking > 0 && !(await isFull(subject, snapshot, 'standby')) ? outcome.lacking : 0;
-  // Kafka Streams deletes the records of a repartition topic once it has processed them.
-  const isPurged = subject.topic.name.endsWith('-repartition');
-  const extra = outcome.extra > 0 && !isPurged && !(await isFull(subject, snapshot, 'primary')) ? outcome.extra : 0;
+  const lacking = outcome.lacking > 0 && !(await mayBeShorter(subject, snapshot, 'standby')) ? outcome.lacking : 0;
+  const extra = outcome.extra > 0 && !(await mayBeShorter(subject, snapshot, 'primary')) ? outcome.extra : 0;
   return lacking + extra === 0 ? 'equal' : { ...outcome, lacking, extra };
 }
 
@@ -161,7 +183,7 @@ export async function compareTopics(
 ): Promise<readonly TopicComparison[]> {
   const { member } = pair.standby;
   const links = new Map(member.record()?.topics.map(({ name, link }) => [name, link]));
-  const byTopic = groupBy(snapshots, ({ topic }) => topic);
+  const byTopic = groupBy(await withoutProcessedRecords(pair, topics, snapshots), ({ topic }) => topic);
   const share = Math.max(MIN_ALLOWANCE, allowance / Math.max(1, snapshots.filter(({ primary }) => primary.end > primary.first).length));
   const saved = new Map((topics.length === 0 ? [] : await member.comparisons()).map((one) => [one.id, one]));
   const subjects = topics.map((topic): Subject => ({ pair, topic, snapshots: byTopic.get(topic.name) ?? [] }));
@@ -175,7 +197,8 @@ export async function compareTopics(
     const [link, id] = [links.get(name) ?? null, pair.standby.topics.get(name)?.id ?? ''];
     const last = saved.get(id)?.peerId === peerId ? saved.get(id) : undefined;
     const isOpen = ({ key }: Doubt): boolean => last?.settled.includes(key) !== true;
-    const gaps = subject.snapshots.flatMap((snapshot) => gapOf(snapshot, link));
+    // Kafka Streams purges only what it has processed, so the standby does not need those records.
+    const gaps = isPurgedByStreams(subject.topic) ? [] : subject.snapshots.flatMap((snapshot) => gapOf(snapshot, link));
     const doubts = [...ends.doubts.filter(isOpen), ...earlierDifference(last, ends)];
     const expired = sumOf(gaps.filter(isOpen), (gap) => (member.now() - gap.at < DAY_MS ? gap.records : 0));
     if (!readsWhole(name, doubts)) {

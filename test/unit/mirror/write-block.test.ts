@@ -1,0 +1,97 @@
+// Tests when the write block is set and lifted, on the clusters of test/mirror-model.
+import { describe, expect, it } from 'vitest';
+import { warningsOf } from '../../../src/run/reconcile/confirmations.js';
+import { APPLICATION, grant } from '../../mirror-model/cluster.js';
+import { expectRefusal, idleWorld } from '../../mirror-model/fixtures.js';
+import { succeed, type World } from '../../mirror-model/world.js';
+
+async function afterTakeover(): Promise<World> {
+  const world = await idleWorld();
+  world.east.isUp = false;
+  await succeed(world.failover(world.west, 'source-lost'));
+  world.isProducing = true;
+  return world;
+}
+
+describe('the start of an old primary', () => {
+  it('blocks writes between the controllers and the brokers, also to a topic that no record names', async () => {
+    const world = await afterTakeover();
+    world.east.createTopic('orders-eu', 1);
+    world.east.createTopic('local', 1);
+    const { stages, warnings } = await succeed(world.start(world.east));
+    expect(stages.slice(0, 3).map(({ id }) => id)).toEqual(['start:controller', 'mirror-start-block', 'start:kafka']);
+    expect(warnings?.join()).toContain('west has taken over');
+    expect(world.east.stored?.denied).toEqual(['orders', 'orders-eu'].map((topic) => ({ topic, principals: [APPLICATION] })));
+  });
+
+  it('accepts no write wherever it is killed, and needs the peer only until it has recorded its role', async () => {
+    for (let moment = 0; ; moment += 1) {
+      const world = await afterTakeover();
+      const { east, west } = world;
+      const result = await world.start(east, moment);
+      west.hasSsh = east.stored?.role !== 'standby';
+      if (!east.isUp) await succeed(world.start(east));
+      west.hasSsh = true;
+      await succeed(world.provision(east));
+      world.assertNothingLost(west);
+      if (!(result instanceof Error)) break;
+    }
+  });
+
+  it('leaves a topic that was on no readable disk to provision', async () => {
+    const world = await afterTakeover();
+    await succeed(world.start(world.east));
+    world.east.createTopic('orders-eu', 1);
+    await succeed(world.provision(world.east));
+    expect(world.isWritable(world.east, 'orders-eu')).toBe(false);
+  });
+
+  it('does not adopt a DENY that someone else has created', async () => {
+    const world = await afterTakeover();
+    world.east.acls.push(grant('User:audit', 'Write'), { ...grant('User:audit', 'Write'), permission: 'Deny', patternType: 'Literal' });
+    await succeed(world.start(world.east));
+    expect(world.east.stored?.denied).toEqual([{ topic: 'orders', principals: [APPLICATION] }]);
+  });
+});
+
+it.each([
+  [true, /^$/],
+  [false, /west cannot be read .* so east starts as the primary/],
+])('starts the current primary without a block (standby reachable: %s)', async (isReachable, warning) => {
+  const world = await idleWorld();
+  world.east.isUp = false;
+  world.west.hasSsh = isReachable;
+  expect((await succeed(world.start(world.east))).warnings?.join()).toMatch(warning);
+  expect(world.isWritable(world.east)).toBe(true);
+});
+
+describe('a topic that is gone from both clusters', () => {
+  const declared = [{ name: 'orders', partitions: 2, replicationFactor: 1, config: {}, internal: false }];
+  async function withoutOrders(): Promise<World> {
+    const world = await idleWorld();
+    for (const cluster of [world.east, world.west]) cluster.deleteTopic('orders');
+    return world;
+  }
+
+  it('loses its write block with a warning', async () => {
+    const world = await withoutOrders();
+    expect(warningsOf(await succeed(world.plan(world.east)))[0]?.text).toMatch(/^orders no longer exists on west .* write block is lifted/);
+    await succeed(world.provision(world.east));
+    expect(world.west.stored?.denied).toEqual([]);
+  });
+
+  it("stays blocked while the standby's inventory declares it", async () => {
+    const world = await withoutOrders();
+    world.west.declared = declared;
+    for (const cluster of [world.east, world.west]) await succeed(world.provision(cluster));
+    expect([world.west.topics.has('orders'), world.isWritable(world.west)]).toEqual([true, false]);
+    expect(await world.provision(world.east)).toBe(0);
+  });
+
+  it('needs --allow unblock-writes if it is declared and leaves mirror.topics', async () => {
+    const world = await withoutOrders();
+    world.west.declared = declared;
+    world.west.mirror = { from: 'east.yaml', topics: ['payments'] };
+    await expectRefusal(world, () => world.provision(world.east), /unblock-writes/);
+  });
+});
