@@ -3,7 +3,10 @@ package fams.connect;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -82,11 +85,15 @@ final class Progress {
   }
 
   /** By client id. */
-  private static Map<String, Long> readLags() {
+  static Map<String, Long> readLags() {
     Map<String, Long> lags = new HashMap<>();
-    for (ObjectName name : query("kafka.consumer:type=consumer-fetch-manager-metrics,partition=*,*")) {
+    Set<List<String>> counted = new HashSet<>();
+    for (ObjectName name : query("kafka.consumer:type=consumer-fetch-manager-metrics,topic=*,partition=*,*")) {
       Long lag = count(name, "records-lag");
-      if (lag != null) lags.merge(property(name, "client-id"), lag, Long::sum);
+      String client = property(name, "client-id");
+      // A topic with dots has a second, deprecated bean with underscores. Kafka refuses two topics whose names differ only in these.
+      List<String> partition = List.of(client, property(name, "topic").replace('.', '_'), property(name, "partition"));
+      if (lag != null && counted.add(partition)) lags.merge(client, lag, Long::sum);
     }
     return lags;
   }
