@@ -1,7 +1,7 @@
 // Rules for plugins and connectors, as far as they can be checked without a worker.
 import { nearestName } from '../../errors/nearest.js';
 import type { KeyPath } from '../../inventory/text/path.js';
-import { CONNECT, CONNECT_TOPICS } from '../model/names.js';
+import { CONNECT, CONNECT_TOPICS, DEFAULT_CONNECT_VERSION } from '../model/names.js';
 import { connectionSettings } from '../model/plugin-clients.js';
 import { covers, userAclsOf } from '../model/principals.js';
 import { isPlainSecret, looksLikeSecret } from '../model/plain-secrets.js';
@@ -18,7 +18,8 @@ export function checkConnect(context: FeatureRuleContext): void {
     if (isUnused) problems.keyError([CONNECT], 'needs a host with the connect role', 'Add connect to the roles of one or more hosts.');
     return;
   }
-  const { plugins, connectors } = cluster.connect;
+  const { version, plugins, connectors } = cluster.connect;
+  checkVersion(version, context);
   for (const [i, plugin] of plugins.entries()) checkPlugin(plugin, [CONNECT, 'plugins', i], context);
   for (const [i, connector] of connectors.entries()) {
     const path = [CONNECT, 'connectors', i];
@@ -31,6 +32,17 @@ export function checkConnect(context: FeatureRuleContext): void {
   }
   checkConfigTopicIsClosed(context);
   checkWorkerSecrets(context);
+}
+
+/** The extension in jobs/connect relies on log messages and internals of Connect and MirrorMaker, which a minor release may change. */
+function checkVersion(version: string, { problems }: FeatureRuleContext): void {
+  const minorOf = (release: string): number => Number(release.split('.')[1]);
+  if (minorOf(version) > minorOf(DEFAULT_CONNECT_VERSION))
+    problems.warning(
+      [CONNECT, 'version'],
+      `Kafka Connect ${version} has not been tested with this fams-ops, so lost records may go unreported and a mirror may fail`,
+      `Use ${DEFAULT_CONNECT_VERSION}, which also works with newer brokers, or update fams-ops.`,
+    );
 }
 
 function checkPlugin(plugin: ConnectPlugin, path: KeyPath, { cluster, problems }: FeatureRuleContext): void {

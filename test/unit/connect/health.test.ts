@@ -149,6 +149,11 @@ describe('a connector that Connect reports as running', () => {
       { config: { ...POSTGRES, 'event.processing.failure.handling.mode': 'skip' } },
       /^warn: may drop.*\n.*set it to warn/,
     ],
+    [
+      'lets its plugin drop values silently',
+      { config: { ...POSTGRES, 'event.converting.failure.handling.mode': 'skip' } },
+      /^warn: may drop.*\n.*set it to warn/,
+    ],
     ['has its schema history', { config: { 'connector.class': 'MySqlConnector' }, history: { start: 0, end: 4 } }, /^ok/],
     ['has an unreadable schema history', { config: { 'connector.class': 'MySqlConnector' }, history: null }, /^unknown: the offsets of/],
     ['works on with an emptied schema history', { config: { 'connector.class': 'MySqlConnector' } }, /^warn: will fail at its next start/],

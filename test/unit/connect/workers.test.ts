@@ -5,6 +5,9 @@ import type { DeployedConnector } from '../../../src/connect/model/admin.js';
 import type { HttpResponse } from '../../../src/wire/http-json.js';
 import { ConnectModel, connectorNamed, resolvedWith } from '../../support/connect/connect-model.js';
 import { planHalts, pluginVersionNotes } from '../../../src/connect/plan/workers.js';
+import { patternOfAllFamilies } from '../../../src/connect/model/plugins/registry.js';
+import { textWith } from '../../support/connect/connect-inventory.js';
+import { warningsOf } from '../inventory/read.js';
 
 const error = (status: number, message: string): HttpResponse => ({ status, text: JSON.stringify({ error_code: status, message }) });
 const ACCEPTED: HttpResponse = { status: 202, text: '' };
@@ -83,4 +86,26 @@ describe('the plan of a plugin change', () => {
       notesFor(['3.9.0', '3.10.0'], { 'connector.plugin.version': '3.9.0' }),
     ]).toEqual(['', '', '']);
   });
+});
+
+it.each([
+  ['4.2.0', false],
+  ['4.3.9', false],
+  ['4.4.0', true],
+  ['4.10.0', true],
+])('connect.version %s gets a warning as untested: %s', (version, isUntested) => {
+  expect(
+    warningsOf(textWith([], { connect: { version } }))
+      .join()
+      .includes('has not been tested'),
+  ).toBe(isUntested);
+});
+
+it.each([
+  ["Failed to properly convert data value for 'public.orders.price' of type numeric", true],
+  ['Unexpected value for JDBC type 4 and column amount INT: class=java.util.Date', true],
+  ['Error while processing event at offset {lsn=1}', true],
+  ['Connection to node 1 could not be established', false],
+])('the workers count the warning "%s" as a loss: %s', (warning, isLoss) => {
+  expect(new RegExp(patternOfAllFamilies('skipWarning')).test(warning)).toBe(isLoss);
 });

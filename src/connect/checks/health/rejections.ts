@@ -43,7 +43,7 @@ export function judgeRejections(
     const count = sumOf(drops, ({ dropped }) => dropped);
     const keep = connector.type === 'sink' ? `Set ${DEAD_LETTER_KEY} to keep such records, and` : 'Set';
     const fix = !/^all$/i.test(connector.config['errors.tolerance']?.trim() ?? '')
-      ? remedy`${ops.logs(CONNECT)} has a warning for each record that its plugin has dropped. It says why.`
+      ? remedy`${ops.logs(CONNECT)} has a warning for each record or value that its plugin has dropped. It says why.`
       : topic === ''
         ? remedy`${keep} errors.log.enable to see why they fail. Without errors.tolerance, the task stops at a bad record instead.`
         : remedy`Check ${ops.logs(CONNECT)}: records are dropped if topic ${topic} does not accept them, as without an ACL or above its max.message.bytes.`;
@@ -51,14 +51,15 @@ export function judgeRejections(
     const deleted = sumOf(drops, (one) => one.deleted);
     const missed = `Kafka deleted up to ${pluralize(deleted, 'record')} before it read them`;
     if (deleted === count) return warning(`has skipped records, the last ${when} ago: ${missed}`, RETENTION_FIX);
-    const skipped = `has skipped ${pluralize(count - deleted, 'record')} that no dead letter topic holds, the last ${when} ago${cause}`;
+    const detail = connector.type === 'sink' ? 'that no dead letter topic holds' : 'in whole or in part';
+    const skipped = `has skipped ${pluralize(count - deleted, 'record')} ${detail}, the last ${when} ago${cause}`;
     return warning(deleted === 0 ? skipped : `${skipped}; ${missed}`, fix);
   }
   const [silent] = profileOf(connector.config)?.silentSkips?.(connector.config) ?? [];
   if (silent !== undefined)
     return warning(
-      `may drop records without a trace, because of its ${silent.key}`,
-      remedy`Remove that key, or ${silent.fix} to have them counted. Then run ${conditional(ops.provision)}.`,
+      `may drop data without a trace, because of its ${silent.key}`,
+      remedy`Remove that key, or ${silent.fix} to have the losses counted. Then run ${conditional(ops.provision)}.`,
     );
   const inARow = Math.max(0, ...activities.map(({ records, rejectedInARow }) => (records === null ? 0 : rejectedInARow)));
   if (topic === '' || inARow < limits.deadLettersInARow) return null;

@@ -20,7 +20,13 @@ const SIGNAL_TOPIC = 'signal.kafka.topic';
 const NOTIFICATION_TOPIC = 'notification.sink.topic.name';
 const SERVER_ID = 'database.server.id';
 
-const SKIP_KEYS = ['event.processing.failure', 'event.deserialization.failure', 'inconsistent.schema'].map((key) => `${key}.handling.mode`);
+const SKIP_KEYS = ['event.processing.failure', 'event.deserialization.failure', 'event.converting.failure', 'inconsistent.schema'].map(
+  (key) => `${key}.handling.mode`,
+);
+
+const DROPPED_EVENT = /The event will be ignored|and the event be skipped|^Error while processing event at offset|^Received DML /;
+/** The record is written with null in that column. */
+const DROPPED_VALUE = /^Failed to properly convert data value|^Unexpected value for JDBC type/;
 
 const classOf = (name: string): string => `io.debezium.connector.${name}Connector`;
 const prefixOf = (config: ConnectorConfig): string => config['topic.prefix'] ?? '';
@@ -164,7 +170,11 @@ const sourceWithHistory = {
   ...source,
   defaults: (connector, context) => ({
     ...source.defaults(connector, context),
-    ...(hasKafkaHistory(connector.config) && { [HISTORY_TOPIC]: historyTopicOf(connector) }),
+    ...(hasKafkaHistory(connector.config) && {
+      [HISTORY_TOPIC]: historyTopicOf(connector),
+      // Up to Debezium 3.0 the default is 1, with which a leader's crash can lose a DDL statement.
+      [`${HISTORY}.producer.acks`]: 'all',
+    }),
   }),
   missingTopic: /Creation of database schema history topic failed/,
   lostPosition: [
@@ -236,7 +246,7 @@ export const debezium: PluginFamily = {
   ],
   // A snapshot starts over after a restart, unless it is incremental.
   unfinishedOffset: /"snapshot":(true|"(?!INCREMENTAL|false)\w+")(?!.*"snapshot_completed":true)/,
-  skipWarning: /The event will be ignored|and the event be skipped|^Error while processing event at offset|^Received DML /,
+  skipWarning: new RegExp(`${DROPPED_EVENT.source}|${DROPPED_VALUE.source}`),
   // Each connector is published as an archive with its drivers, which its POM leaves out.
   packaging: (group, artifact) =>
     group === 'io.debezium' && artifact.startsWith('debezium-connector-') ? { type: 'tar.gz', classifier: 'plugin' } : undefined,

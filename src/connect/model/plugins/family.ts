@@ -9,7 +9,7 @@ export interface PluginFamily {
   readonly keepsTopic?: (type: string, settings: ConnectorConfig) => boolean;
   /** Is found in the JSON of a source offset from which a restarted task starts over, instead of continuing. Java must understand it too. */
   readonly unfinishedOffset?: RegExp;
-  /** Is found in the warning that a task logs for each record that its plugin drops. Java must understand it too. */
+  /** Is found in the warning that a task logs for each record or value that its plugin drops. Java must understand it too. */
   readonly skipWarning?: RegExp;
 }
 

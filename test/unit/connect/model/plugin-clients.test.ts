@@ -56,6 +56,12 @@ describe('a Debezium source', () => {
     ]);
   });
 
+  it('writes its schema history with acks=all, unless the inventory says otherwise', () => {
+    const key = `${HISTORY}.producer.acks`;
+    const cluster = clusterWith([mysqlSource('a'), mysqlSource('b', { [key]: '1' })]);
+    expect([configOf(cluster)[key], configOf(cluster, 1)[key]]).toEqual(['all', '1']);
+  });
+
   it('keeps "topics delete" from its schema history until it is stopped', () => {
     const blockerIf = (state: 'running' | 'stopped'): string | undefined =>
       findTopicDeletionBlocker('schema-history.a', clusterWith([mysqlSource('a', {}, { state })]))?.why;
