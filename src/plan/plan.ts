@@ -1,4 +1,4 @@
-// Builds the stages of provision and launch from the resolved cluster and the facts. All decisions on what to change are made here.
+// Builds the stages of provision and launch from the resolved cluster and the facts. Features add stages of their own.
 import { KAFKA_COMPONENT, instanceHoldsData, placedInstancesOf, quorumComponent, quorumWasInService } from '../model/queries/instances.js';
 import type { Action, Risk, ReadinessGateRef, Plan, Stage } from '../model/plan/action.js';
 import type { ReadResult, ClusterMetadata } from '../model/observed.js';

@@ -49,7 +49,7 @@ export const FEATURE_CONNECTORS: readonly FeatureConnector[] = MIRROR_FEATURE_CO
 
 export const featureConnectorOf = (name: string): FeatureConnector | undefined => FEATURE_CONNECTORS.find((one) => one.name === name);
 
-/** The sections of templates/monitoring/prometheus-rules.yaml that apply to the cluster. */
+/** The features' folders in templates/monitor whose alert rules apply to the cluster. */
 export const featureAlertsOf = ({ connect, mirror }: Cluster): readonly string[] => [
   ...(connect ? ['connect'] : []),
   ...(mirror ? ['mirror'] : []),

@@ -16,7 +16,7 @@ import { describeExit, World } from './world.js';
 const TEMPORARY_DIR = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
 const RUNS_TO_RECOVER = 3;
 
-/** As a TypeScript literal, to paste into regressions.ts. */
+/** As a TypeScript literal, to paste into regressions.test.ts. */
 export const literalOf = (value: unknown): string =>
   inspect(JSON.parse(JSON.stringify(value)), { depth: null, breakLength: Infinity, compact: true });
 

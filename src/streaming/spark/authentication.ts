@@ -5,7 +5,7 @@ import { hostDirsOf } from '../../service-files/paths.js';
 import { readTemplate } from '../../service-files/formats/templates.js';
 import { JOBS_JAR, streamingJobsBundle } from './software.js';
 
-/** The file names spark.secret and spark.visitors must match jobs/common/src/main/java/fams/doors/Doors.java. */
+/** The file names spark.secret and spark.visitors must match jobs/common/src/main/java/fams/security/Authentication.java. */
 export const sparkSecretFileOf = ({ host }: Instance, { cluster, secret }: ResolvedInstances): PlannedSecret => ({
   path: `${hostDirsOf(cluster, host).conf}/spark.secret`,
   sha256: secret,

@@ -69,7 +69,7 @@ export const sourceTopics: ConnectorRule = (connector, inputs) => {
   return [{ key, message, hint, severity: hasOtherCreator ? 'warning' : severityOfMissing(connector, severity) }];
 };
 
-/** The creators of a topic that neither exists nor is declared. */
+/** Who can create a missing, undeclared topic; null if nobody. `fams-ops` stands for a source connector or the mirror. */
 function creatorOf(topic: string, cluster: Cluster): 'fams-ops' | 'application' | null {
   const sources = (cluster.connect?.connectors ?? []).filter((one) => !isSink(one));
   const mayCreate = sources.filter((source) => covers(userAclsOf(source, cluster).manage ?? [], topic));

@@ -49,7 +49,7 @@ final class Restarter {
     this.self = self;
   }
 
-  /** A standby cluster must catch up without an operator, and the mirror copies no record twice. */
+  /** Whether the connector is never held back. That suits the mirror: it must recover unattended, and a restart duplicates no record. */
   static boolean isUnlimited(String connector) {
     return connector.startsWith("fams-ops-mirror");
   }

@@ -46,7 +46,7 @@ final class TaskRun {
 
   private final Map<TopicPartition, Uncommitted> uncommitted = new HashMap<>();
   private final Deliveries deliveries = new Deliveries();
-  /** The positions that the consumer had to give up, until it has read from its new one. */
+  /** By partition, the offset that was out of range. The first record after the offset reset shows how many were deleted. */
   private final Map<String, Long> lostPositions = new HashMap<>();
   private long readAt = startedAt;
   private long skippedByPlugin;
@@ -75,7 +75,7 @@ final class TaskRun {
     if (pendingSends++ == 0) waitingSince = TaskActivity.now();
     topic = to;
     records++;
-    // The key identifies a row also if its value has the time at which it was read.
+    // Prefer the key: a value may contain the time of the read, and then differs between two runs for the same row.
     if (firstRecords.size() < SAMPLE_RECORDS) firstRecords.add((long) to.hashCode() << 32 ^ Arrays.hashCode(key == null ? value : key));
   }
 
