@@ -23,6 +23,8 @@ interface Released {
   readonly hostChecks: readonly string[];
 }
 
+const LISTS = ['hosts', 'topics', 'users', 'plugins', 'extra', 'connectors'];
+
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 const released = JSON.parse(read('./released.json')) as Released;
 const limits = thresholdNamesByCheck(allChecks);
@@ -37,7 +39,7 @@ describe('released names', () => {
   it('inventory keys are still in the schema', () => {
     const schema = inventoryJsonSchema(componentSpecs);
     const isKnown = (place: string): boolean => {
-      const path = place.split('.').flatMap((key): readonly PropertyKey[] => (key === 'hosts' || key === 'topics' ? [key, 0] : [key]));
+      const path = place.split('.').flatMap((key): readonly PropertyKey[] => (LISTS.includes(key) ? [key, 0] : [key]));
       const at = path.slice(0, path.at(-1) === 0 ? -2 : -1);
       return validKeysAt(schema, at).includes(place.split('.').at(-1) ?? '');
     };
