@@ -1,4 +1,4 @@
-// The tools that the tests need besides Node. Each is also a Vitest tag: a tagged test is skipped if the tool is missing.
+// The tools that the tests and lint need besides Node. Each is also a Vitest tag: a tagged test is skipped if the tool is missing.
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
@@ -26,6 +26,7 @@ export const TOOLS = {
   ps: 'procps',
   python3: 'python3',
   script: 'bsdutils',
+  shellcheck: 'shellcheck',
   ssh: 'openssh-client',
   'ssh-keygen': 'openssh-client',
   sshd: 'openssh-server',

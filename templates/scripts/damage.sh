@@ -120,6 +120,7 @@ has_valid_batches() {
   done
   at=0 length=0 stored=0 crc=$((0xFFFFFFFF))
   for byte in $(od -An -v -tu1 "$1"); do
+    # shellcheck disable=SC2004 # $slot expands to the name of a variable
     case $at in
       8 | 9 | 10 | 11) length=$((length << 8 | byte)) ;;
       17 | 18 | 19 | 20) stored=$((stored << 8 | byte)) ;;

@@ -5,6 +5,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runJavaTests, type JavaRun } from '../support/clients/java-tests.js';
 
+/** Files that predate the test for warnings and have some. Add no new ones. */
+const MAY_WARN = ['common/src/main/java/fams/streaming/BaseApplication.java', 'common/src/test/java/fams/streaming/SnapshotTest.java'];
+
 // Run sequentially, because two Maven processes would wait for each other's locks.
 const runs: readonly (readonly [name: string, folders: readonly string[], run: JavaRun])[] = [
   // The tests of the shared code run with this module.
@@ -13,11 +16,16 @@ const runs: readonly (readonly [name: string, folders: readonly string[], run: J
   ['Kafka Connect', ['connect'], await runJavaTests('connect')],
 ];
 
-describe.each(runs)('the Java jobs for %s', (_module, folders, { started, code, tests, said }) => {
+describe.each(runs)('the Java jobs for %s', (_module, folders, { started, code, tests, warnings, said }) => {
   it.skipIf(!started)(`build with Maven, which runs every test${started ? '' : `: Maven did not start (${said})`}`, () => {
     expect(code, said).toBe(0);
     expect(tests.length, said).toBe(folders.flatMap(testAnnotationsIn).length);
     expect(tests.filter(({ skipped }) => skipped)).toEqual([]);
+  });
+
+  // The POMs have no -Werror, because users compile these modules with their own JDK.
+  it.skipIf(!started)('compile without warnings', () => {
+    expect(warnings.filter((warning) => !MAY_WARN.some((file) => warning.includes(`/${file}:`)))).toEqual([]);
   });
 
   it.each(tests.map((test) => [test.name, test] as const))('%s', (_name, { failure }) => {

@@ -8,6 +8,7 @@ import type { SparkJobsModule } from '../../../src/bundle/jobs-jar.js';
 
 const JOBS = fileURLToPath(new URL('../../../jobs/', import.meta.url));
 const DEADLINE_MS = 600_000;
+const COMPILER_WARNING = /(?<=^\[WARNING\] ).*\.java:.*/gm;
 
 interface JavaTest {
   /** `FenceTest.aFencedCalculatorCannotCommit` */
@@ -22,6 +23,8 @@ export interface JavaRun {
   readonly started: boolean;
   readonly code: number | null;
   readonly tests: readonly JavaTest[];
+  /** The compiler's warnings: `/PATH/Fence.java:[18,5] MESSAGE`. */
+  readonly warnings: readonly string[];
   /** The tail of Maven's output. */
   readonly said: string;
 }
@@ -41,7 +44,8 @@ export async function runJavaTests(module: SparkJobsModule | 'connect'): Promise
       started: code !== null || !output.includes('ENOENT'),
       code,
       tests: await reports(join(dir, module, 'target', 'surefire-reports')),
-      said: output,
+      warnings: output.match(COMPILER_WARNING) ?? [],
+      said: output.slice(-5000),
     };
   } finally {
     await rm(dir, { recursive: true, force: true });
@@ -51,8 +55,7 @@ export async function runJavaTests(module: SparkJobsModule | 'connect'): Promise
 function maven(args: readonly string[], cwd: string): Promise<{ readonly code: number | null; readonly said: string }> {
   const child = spawn('mvn', args, { cwd, stdio: ['ignore', 'pipe', 'pipe'], timeout: DEADLINE_MS });
   let output = '';
-  for (const stream of [child.stdout, child.stderr])
-    stream.setEncoding('utf8').on('data', (text: string) => (output = (output + text).slice(-5000)));
+  for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text: string) => (output += text));
   return new Promise((resolve) => {
     child.once('error', (error) => {
       resolve({ code: null, said: error.message });
