@@ -10,11 +10,11 @@ import { checkStandbyBeforeRestore } from '../mirror/flows/restore.js';
 import { readMirrorSummary, type MirrorSummary } from '../mirror/flows/summary.js';
 import { supplyMirrorStatus } from '../mirror/flows/verify.js';
 import type { ProvisionParticipant, ProvisionRequest } from '../run/participants.js';
-import { INTERNAL_FEATURE_TOPICS } from './plan.js';
+import { INTERNAL_FEATURE_TOPICS, isCreatedByFeature } from './plan.js';
 
 /** Each sees the stages of those before it. */
 export const provisionParticipantsOf = (request: ProvisionRequest): readonly ProvisionParticipant[] => [
-  connectParticipant(request),
+  connectParticipant(request, isCreatedByFeature),
   mirrorParticipant(request),
 ];
 

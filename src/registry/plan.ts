@@ -2,18 +2,10 @@
 import { backupMonitoring } from '../backup/plan/monitoring.js';
 import { connectorDeletionBlocker } from '../connect/model/connector-topics.js';
 import { connectSecretsOf, hideSecretProperties } from '../connect/model/plain-secrets.js';
-import type { FeatureConnector } from '../connect/model/settings.js';
 import { CONNECTOR_CHANGES, CONNECTOR_EFFECTS } from '../connect/plan/actions.js';
 import { connectSpecsFor } from '../connect/plan/spec.js';
 import { MIRROR_TOPICS } from '../mirror/model/names.js';
-import {
-  isMirroredTopic,
-  MIRROR_CHANGES,
-  MIRROR_EFFECTS,
-  MIRROR_FEATURE_CONNECTORS,
-  mirrorStatePathsOf,
-  readMirrorState,
-} from '../mirror/plan/hooks.js';
+import { isMirroredTopic, MIRROR_CHANGES, MIRROR_EFFECTS, mirrorStatePathsOf, readMirrorState } from '../mirror/plan/hooks.js';
 import type { Cluster } from '../model/cluster.js';
 
 /** Each gives a feature's components for a Kafka release. */
@@ -44,10 +36,6 @@ export const featureSecretsOf = connectSecretsOf;
 
 /** For the diff of a file in a plan. */
 export const hideFeatureSecrets = hideSecretProperties;
-
-export const FEATURE_CONNECTORS: readonly FeatureConnector[] = MIRROR_FEATURE_CONNECTORS;
-
-export const featureConnectorOf = (name: string): FeatureConnector | undefined => FEATURE_CONNECTORS.find((one) => one.name === name);
 
 /** The features' folders in templates/monitor whose alert rules apply to the cluster. */
 export const featureAlertsOf = ({ connect, mirror }: Cluster): readonly string[] => [

@@ -10,7 +10,7 @@ import { connectorFilesSource, connectorsSource } from '../live/sources.js';
 import { CONNECT } from '../model/names.js';
 import { planSecretFiles, type FilesByWorker } from '../model/secret-files.js';
 import type { Connector } from '../model/settings.js';
-import { featureConnectorOf } from '../../registry/plan.js';
+import { featureConnectorOf } from '../model/feature-connectors.js';
 
 export const connectConnectors = check({
   id: 'connect.connectors',

@@ -11,7 +11,7 @@ import { NO_BACKUP_PARTICIPANT, type BackupParticipant, type ParticipantState, t
 import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { createConnectAdmin } from '../live/admin.js';
-import { featureConnectorOf } from '../../registry/plan.js';
+import { featureConnectorOf } from '../model/feature-connectors.js';
 import { isSelected, type TopicSelection } from '../../backup/model/topic-patterns.js';
 import type { PluginTopic } from '../model/plugins/family.js';
 

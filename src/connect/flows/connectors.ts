@@ -18,7 +18,7 @@ import { withSecretsHidden } from '../model/plain-secrets.js';
 import { connectorsSource } from '../live/sources.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
 import { createConnectAdmin } from '../live/admin.js';
-import { featureConnectorOf } from '../../registry/plan.js';
+import { featureConnectorOf } from '../model/feature-connectors.js';
 import { poll } from '../../util/poll.js';
 import { isSink } from '../model/connector-type.js';
 

@@ -24,7 +24,7 @@ import type { RuleInputs } from '../plan/rules/rule.js';
 import { reviewChanges } from '../plan/changes.js';
 import { readStateTopicOffsets } from '../live/sources.js';
 
-interface ConnectorRequest {
+interface ConnectorRequest extends Pick<RuleInputs, 'isCreatedByFeature'> {
   /** Whether to let a worker validate the changed configs now. They are validated again when they are applied. */
   readonly validates: boolean;
   /** The names given with --remove-connector. */
@@ -54,7 +54,10 @@ export function requireConnectFlags({ connect }: Cluster, { removeConnectors = [
     });
 }
 
-export const connectParticipant = ({ removeConnectors = [], allow = [] }: ProvisionRequest): ProvisionParticipant => ({
+export const connectParticipant = (
+  { removeConnectors = [], allow = [] }: ProvisionRequest,
+  isCreatedByFeature: RuleInputs['isCreatedByFeature'],
+): ProvisionParticipant => ({
   executors: connectorExecutors(createConnectAdmin),
   plan: async (decision, observed, run, probing) =>
     protectWorkers(
@@ -62,6 +65,7 @@ export const connectParticipant = ({ removeConnectors = [], allow = [] }: Provis
         validates: probing,
         toRemove: removeConnectors,
         allowsDataLoss: allow.includes('data-loss'),
+        isCreatedByFeature,
       }),
       observed,
     ),
@@ -71,9 +75,10 @@ async function addConnectors(
   decision: ProvisionDecision,
   observed: ClusterObservation,
   run: Run,
-  { validates, toRemove, allowsDataLoss }: ConnectorRequest,
+  { validates, toRemove, allowsDataLoss, isCreatedByFeature }: ConnectorRequest,
 ): Promise<ProvisionDecision> {
-  const [{ resolved, facts }, { cluster, connections, options, bundles }] = [observed, run];
+  const { resolved, facts } = observed;
+  const { cluster, connections, options, bundles } = run;
   if (cluster.connect === undefined) {
     const hasWorker = [...facts.values()].some(({ services }) => services[CONNECT]?.state === 'running');
     return hasWorker ? { ...decision, notes: [...decision.notes, LAST_WORKER_NOTE] } : decision;
@@ -94,7 +99,8 @@ async function addConnectors(
   ]);
   const plan = planConnectors({ cluster, deployed, ...files, host, env: options.env, toRemove, keepsSecrets: run.command === 'replace' });
   const installed = [...files.workers.values(), ...files.formerWorkers.values()].flatMap(({ certificates }) => certificates);
-  const review = reviewConnectors({ cluster, deployed, toRemove, installed, ...(await readTopicState(observed, run, deployed, admin)) });
+  const topicState = await readTopicState(observed, run, deployed, admin);
+  const review = reviewConnectors({ cluster, deployed, toRemove, installed, isCreatedByFeature, ...topicState });
   const changes = reviewChanges(cluster, deployed ?? []);
   const classes = Object.values(bundles).flatMap((bundle) => bundle.classes ?? []);
   const versionNotes = pluginVersionNotes(cluster, deployed ?? [], Object.values(bundles));

@@ -58,15 +58,3 @@ export interface Connector {
   /** By key of `config`, `secretsEnv` and `secretFiles`. */
   readonly positions: Readonly<Record<string, TextPosition>>;
 }
-
-/** A connector that another feature runs on the workers. The inventory does not declare it. */
-export interface FeatureConnector {
-  readonly name: string;
-  /** The feature's name, which is also the prefix of its check ids. */
-  readonly feature: string;
-  /** Set if the class is in neither Kafka nor a plugin. */
-  readonly className?: string;
-  readonly mayHaveNoTasks?: true;
-  /** Why its offsets must not be reset, and what to do instead. */
-  readonly reset: { readonly harm: string; readonly todo: string };
-}

@@ -7,7 +7,7 @@ import type { ConfigValidation, DeployedConnector } from '../model/admin.js';
 import { hideSecretsOf } from '../model/plain-secrets.js';
 import { BUILT_IN_CONNECTORS, isNameOf } from '../model/plugins/registry.js';
 import type { Connector, ConnectorConfig } from '../model/settings.js';
-import { FEATURE_CONNECTORS } from '../../registry/plan.js';
+import { FEATURE_CONNECTORS } from '../model/feature-connectors.js';
 
 /** The keys whose values are plugin classes. */
 const CLASS_KEY = /^(connector\.class|(key|value|header)\.converter|(transforms|predicates)\.[^.]+\.type)$/;

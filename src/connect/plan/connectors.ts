@@ -10,7 +10,7 @@ import { changedKeys, formatConfigDiff, isManagedConnector, renderConnectorConfi
 import type { Connector } from '../model/settings.js';
 import { CONNECT, sinkGroupOf } from '../model/names.js';
 import { planSecretFiles, secretFilesOf, type FilesByWorker, type SecretFile } from '../model/secret-files.js';
-import { featureConnectorOf } from '../../registry/plan.js';
+import { featureConnectorOf } from '../model/feature-connectors.js';
 import { isSink } from '../model/connector-type.js';
 
 export interface ConnectorPlanInputs {

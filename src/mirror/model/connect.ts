@@ -8,7 +8,7 @@ export { reportedTargetState, type ConnectAdmin, type ConnectorOffset, type Depl
 export { changedKeys } from '../../connect/model/connector-config.js';
 export { CONNECT, CONNECT_TOPICS, secretsDirOf, WORKER_GROUP } from '../../connect/model/names.js';
 export { lacksTaskGeneration, rootCauseOf } from '../../connect/model/root-cause.js';
-export type { ConnectorConfig, FeatureConnector } from '../../connect/model/settings.js';
+export type { ConnectorConfig } from '../../connect/model/settings.js';
 
 export const hasWorkers = ({ connect }: Cluster): boolean => connect !== undefined;
 

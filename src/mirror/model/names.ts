@@ -1,11 +1,13 @@
 // The names that the mirror uses in Kafka and on the hosts. Clusters depend on them, so they never change.
+import { MIRROR_CHECKPOINTS, MIRROR_RECORDS } from '../../connect/model/feature-connectors.js';
 import type { Cluster, Host } from '../../model/cluster.js';
 import { hostDirsOf } from '../../service-files/paths.js';
 
+/** Also the prefix of the connectors' names, on which the ACL for their transactional ids relies. */
 export const MIRROR_NAME = 'fams-ops-mirror';
 
-export const RECORDS_CONNECTOR = `${MIRROR_NAME}-records`;
-export const CHECKPOINTS_CONNECTOR = `${MIRROR_NAME}-checkpoints`;
+export const RECORDS_CONNECTOR = MIRROR_RECORDS.name;
+export const CHECKPOINTS_CONNECTOR = MIRROR_CHECKPOINTS.name;
 export const MIRROR_CONNECTORS: readonly string[] = [RECORDS_CONNECTOR, CHECKPOINTS_CONNECTOR];
 
 export const isMirrorConnector = ({ name }: { readonly name: string }): boolean => MIRROR_CONNECTORS.includes(name);
@@ -18,7 +20,7 @@ export const CHECKPOINTS_TOPIC = `${SOURCE_ALIAS}.checkpoints.internal`;
 export const MIRROR_TOPICS: readonly string[] = [`mm2-offset-syncs.${SOURCE_ALIAS}.internal`, CHECKPOINTS_TOPIC];
 
 /** See jobs/connect. */
-export const MIRROR_CONNECTOR_CLASS = 'fams.connect.mirror.MirrorConnector';
+export const MIRROR_CONNECTOR_CLASS = MIRROR_RECORDS.className;
 
 export const MIRROR_PASSWORD_FILE = `${MIRROR_NAME}@password@1`;
 

@@ -8,6 +8,7 @@ import { parse } from '../../unit/inventory/read.js';
 import { inventoryText, type TestInventory } from '../bed/inventory.js';
 import { reviewConnectors } from '../../../src/connect/plan/rules/review.js';
 import type { ConnectorConfig } from '../../../src/connect/model/settings.js';
+import { isCreatedByFeature } from '../../../src/registry/plan.js';
 
 export type ConnectorEntry = NonNullable<ConnectSection['connectors']>[number];
 
@@ -57,4 +58,4 @@ export const deployedFrom = (cluster: Cluster): readonly DeployedConnector[] =>
   }));
 
 export const review = (cluster: Cluster, inputs: Partial<RuleInputs> = {}): ReturnType<typeof reviewConnectors> =>
-  reviewConnectors({ cluster, deployed: [], installed: [], toRemove: [], topics: [], ...inputs });
+  reviewConnectors({ cluster, deployed: [], installed: [], toRemove: [], topics: [], isCreatedByFeature, ...inputs });

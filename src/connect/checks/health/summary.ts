@@ -14,7 +14,7 @@ import { activitiesOf, countRejections, judgeRejections, REJECTION_LIMITS, type 
 import { judgeSink, lagOfPartitions } from './sink.js';
 import { judgeSource, judgeState } from './source.js';
 import { judgeUnit } from './task.js';
-import { featureConnectorOf } from '../../../registry/plan.js';
+import { featureConnectorOf } from '../../model/feature-connectors.js';
 
 export interface TaskSummary {
   readonly id: number;

@@ -17,6 +17,8 @@ export interface RuleInputs {
   readonly purgedTopics?: readonly string[];
   /** The topics that exist; null if they could not be read. */
   readonly topics: readonly string[] | null;
+  /** Whether another feature creates a topic of this name, so that the inventory need not declare it. */
+  readonly isCreatedByFeature: (topic: string, cluster: Cluster) => boolean;
 }
 
 export interface ConnectorProblem {

@@ -15,7 +15,6 @@ import type { SourceOutput, PluginTopic } from '../../model/plugins/family.js';
 import { keepsTopics, profileOf } from '../../model/plugins/registry.js';
 import { covers, userAclsOf } from '../../model/principals.js';
 import { severityOf, type ConnectorProblem, type ConnectorRule, type RuleInputs } from './rule.js';
-import { isCreatedByFeature } from '../../../registry/plan.js';
 import { listIn } from '../../model/config-values.js';
 import { isSink, selectedTopics } from '../../model/connector-type.js';
 
@@ -65,12 +64,12 @@ export const sourceTopics: ConnectorRule = (connector, inputs) => {
   if (missing.length === 0) return [];
   const message = `topic ${formatList(missing)} does not exist, and user ${user} may not create it`;
   const hint = "Declare it under topics, or add it to the user's manage list.";
-  const hasOtherCreator = missing.every((topic) => creatorOf(topic, inputs.cluster) !== null);
+  const hasOtherCreator = missing.every((topic) => creatorOf(topic, inputs) !== null);
   return [{ key, message, hint, severity: hasOtherCreator ? 'warning' : severityOfMissing(connector, severity) }];
 };
 
 /** Who can create a missing, undeclared topic; null if nobody. `fams-ops` stands for a source connector or the mirror. */
-function creatorOf(topic: string, cluster: Cluster): 'fams-ops' | 'application' | null {
+function creatorOf(topic: string, { cluster, isCreatedByFeature }: RuleInputs): 'fams-ops' | 'application' | null {
   const sources = (cluster.connect?.connectors ?? []).filter((one) => !isSink(one));
   const mayCreate = sources.filter((source) => covers(userAclsOf(source, cluster).manage ?? [], topic));
   if (mayCreate.some((source) => overlaps(outputOf(source)?.topics ?? ['*'], topic))) return 'fams-ops';
@@ -85,7 +84,7 @@ export const missingSinkTopics: ConnectorRule = (connector, inputs) => {
   if (!isSink(connector) || known === null) return [];
   const key = 'topics';
   return listIn(connector.config[key]).flatMap((topic): readonly ConnectorProblem[] => {
-    const creator = !isTopicName(topic) || known.includes(topic) ? 'fams-ops' : creatorOf(topic, inputs.cluster);
+    const creator = !isTopicName(topic) || known.includes(topic) ? 'fams-ops' : creatorOf(topic, inputs);
     if (creator === 'fams-ops') return [];
     const hint = 'Correct the name, or declare the topic under topics.';
     if (creator === 'application')
