@@ -13,6 +13,7 @@ import { printFigures, runInterleaved } from './figures.js';
 const ROUNDS = Number(process.env['FAMS_OPS_BENCH_ROUNDS'] ?? 3);
 const RECORDS = Number(process.env['FAMS_OPS_BENCH_GB'] ?? 0.5) * 1e6;
 const PARTITIONS = 6;
+const SLOW_LINK_RECORDS = Math.min(RECORDS, 100_000);
 /** What fams-ops tunes. The guarantees, read_committed and exactly-once, are in other keys. */
 const TUNING = /^(source\.consumer\.(?!isolation\.)|producer\.override\.(?!ssl\.))/;
 const available = bedAvailable();
@@ -43,7 +44,7 @@ describe.skipIf(!available.ok)('a standby cluster', () => {
     [...(await rest('GET', 'offsets')).matchAll(/"offset":(\d+)/g)].reduce((sum, [, offset]) => sum + Number(offset) + 1, 0);
 
   /** From the first copied record, so that the start of the task does not count. */
-  async function timeCopy(config: object): Promise<number> {
+  async function timeCopy(config: object, records = RECORDS): Promise<number> {
     await rest('PUT', 'stop');
     await waitUntil('the offsets to be reset', 120_000, () => rest('DELETE', 'offsets').then(() => true));
     await rest('PUT', 'config', config);
@@ -51,8 +52,9 @@ describe.skipIf(!available.ok)('a standby cluster', () => {
     let first = 0;
     while ((first = await copied()) === 0) await sleep(200);
     const began = performance.now();
-    while ((await copied()) < RECORDS) await sleep(500);
-    return ((performance.now() - began) * RECORDS) / (RECORDS - first);
+    let last = first;
+    while (last < records) last = await sleep(500).then(copied);
+    return ((performance.now() - began) * records) / (last - first);
   }
 
   beforeAll(async () => {
@@ -103,6 +105,19 @@ describe.skipIf(!available.ok)('a standby cluster', () => {
       },
     ];
     printFigures('Reading both logs', await runInterleaved(contenders, ROUNDS));
+  });
+
+  // Target: 80 % of kcat's throughput, so its relative time is at least 0.80.
+  it('copies over a slow link', async () => {
+    const ours = JSON.parse(await rest('GET', 'config')) as Record<string, string>;
+    const pipe = 'kcat -F east.kcat -C -t orders -o beginning -c "$1" -q | kcat -F west.kcat -P -t local';
+    const contenders = [
+      { name: 'fams-ops mirror', run: () => timeCopy(ours, SLOW_LINK_RECORDS).finally(() => rest('PUT', 'stop')) },
+      { name: 'kcat -C | kcat -P', run: () => shell(pipe, String(SLOW_LINK_RECORDS)).then(() => undefined) },
+    ];
+    await bed.slow(east.host, 40, '50mbit');
+    const figures = await runInterleaved(contenders, ROUNDS).finally(() => bed.fast(east.host));
+    printFigures(`${SLOW_LINK_RECORDS} records of 1 kB at 50 Mbit/s with a round trip of 80 ms`, figures);
   });
 
   it('copies', async () => {

@@ -53,8 +53,8 @@ describeCluster('faults around a standby', { hosts: 2, generation: KAFKA_4, depl
     expect(problems).toMatch(/mirror.records crit topic orders-keyed: west has 1 key of orders-keyed\/0 that east has deleted/);
     expect(problems).toMatch(/mirror.lag warn topic orders-gap: the standby lacks about 3 records/);
     expect(problems).toMatch(/mirror.records warn topic orders-gap: west has 3 records of orders-gap\/0 that east has deleted/);
-    expect(problems).toMatch(/mirror.topics crit topic orders-shorter: .*deleted and created again/);
-    for (const topic of ['orders-shorter', 'orders-regrown', 'orders-gap'])
+    expect(problems).toMatch(/mirror.topics crit topic orders-recreated: .*deleted and created again/);
+    for (const topic of ['orders-shorter', 'orders-regrown', 'orders-recreated', 'orders-gap'])
       await west.fams.succeed('topics', 'delete', topic, '--confirm', topic);
     await west.fams.succeed('provision');
     await expectProblems(/^mirror.records crit topic orders-keyed[^\n]*$/);

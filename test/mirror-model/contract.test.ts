@@ -25,7 +25,8 @@ describe('the simulated mirror', () => {
         if (transaction !== undefined) logOf(topic).push(marker(world.time));
       }),
     deleteRecords: (topic, before) => done(() => logOf(topic).deleteRecords(before)),
-    truncate: (topic) => done(() => logOf(topic).truncate(0)),
+    truncate: (topics) => done(() => topics.forEach((topic) => logOf(topic).truncate(0))),
+    recreate: (topic) => done(() => east.createTopic(topic, 1)),
     compactAway: (topic, key, filler) =>
       done(() => {
         while (

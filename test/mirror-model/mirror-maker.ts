@@ -1,4 +1,5 @@
 // MirrorMaker 2 on the simulated workers, with or without the task of jobs/connect. test/support/contracts/mirror-contract.ts keeps it true.
+import assert from 'node:assert/strict';
 import { MIRROR_READER, MIRROR_WRITER } from '../../src/mirror/model/claims.js';
 import { CHECKPOINTS_CONNECTOR, RECORDS_CONNECTOR, SOURCE_ALIAS } from '../../src/mirror/model/names.js';
 import type { PairMember, MemberState } from '../../src/mirror/model/member.js';
@@ -11,6 +12,13 @@ import type { ConnectorConfig } from '../../src/connect/model/settings.js';
 type StoredOffset = Readonly<Record<string, number>> & { readonly offset: number };
 
 const isOurs = (config: ConnectorConfig): boolean => config['connector.class']?.startsWith('fams.') === true;
+
+/** MirroredTopic.java. */
+function entryOf(config: ConnectorConfig, topic: string): { tombstoneMs: number; primaryId: string; standbyId: string } {
+  const entry = config['fams-ops.topics']?.split(',').find((one) => one.startsWith(`${topic}:`));
+  const [, , tombstoneMs, primaryId = '', standbyId = ''] = entry?.split(':') ?? [];
+  return { tombstoneMs: Number(tombstoneMs), primaryId, standbyId };
+}
 
 export class MirrorMaker {
   readonly connectors = new Map<string, { config: ConnectorConfig; state: string }>();
@@ -26,6 +34,8 @@ export class MirrorMaker {
   private isStarting = false;
   /** See `lacksTaskGeneration`. */
   lacksTaskGeneration = false;
+  /** While it is set, a fetch is arriving at so many bytes per second, and nothing is copied. */
+  saturatedRate: number | null = null;
   private readonly cluster: SimulatedCluster;
 
   constructor(cluster: SimulatedCluster) {
@@ -68,10 +78,10 @@ export class MirrorMaker {
     const config = this.configOf(RECORDS_CONNECTOR) ?? {};
     const isConnected = source.isUp && !cluster.isCutOff && cluster.peerPassword !== null && cluster.peerPassword === source.password;
     if (this.isStarting) [this.hasTasks, this.isStarting] = [isConnected || isOurs(config), false];
-    if (!isConnected) return;
+    if (!isConnected || this.saturatedRate !== null) return;
     const partitions = this.hasTasks ? this.partitionsOf(RECORDS_CONNECTOR, source) : [];
     const batches = partitions
-      .filter(({ topic }) => cluster.may(MIRROR_WRITER, 'Write', topic))
+      .filter(({ topic }) => cluster.may(MIRROR_WRITER, 'Write', topic) && (!isOurs(config) || this.hasLinkedIds(topic, source, config)))
       .map((one) => {
         const records = source.readable(one, nextOffsetOf(this.offsets.get(partitionName(one)), source.log(one))).slice(0, 3);
         const rejected = records.findIndex((record) => !this.accepts(one, record));
@@ -83,6 +93,18 @@ export class MirrorMaker {
     if (!isFenced && pick(4) === 0) this.checkpoint(source, pick);
   }
 
+  /** Asserts the invariant too: the config lets a task copy only between the two topics that the standby's record links. */
+  private hasLinkedIds(topic: string, source: SimulatedCluster, config: ConnectorConfig): boolean {
+    const { primaryId, standbyId } = entryOf(config, topic);
+    const peerId = source.topics.get(topic)?.id ?? '';
+    const id = this.cluster.topics.get(topic)?.id ?? '';
+    // Simulated ids differ in length, so one can be the prefix of another.
+    if (!['', peerId.slice(0, 8)].includes(primaryId) || !['', id.slice(0, 8)].includes(standbyId)) return false;
+    const link = this.cluster.stored?.topics.find(({ name }) => name === topic)?.link ?? { id, peerId };
+    assert(link.id === id && link.peerId === peerId, `the mirror copies ${topic}, which was created again`);
+    return true;
+  }
+
   private accepts({ topic }: PartitionId, { bytes = 0, key }: Entry): boolean {
     const config = this.cluster.effectiveConfigOf(topic);
     return bytes <= Number(config['max.message.bytes']) && (key !== undefined || config['cleanup.policy'] !== 'compact');
@@ -91,12 +113,7 @@ export class MirrorMaker {
   private copy(one: PartitionId, records: readonly Readable[], source: Log, config: ConnectorConfig): void {
     if (records.length === 0) return;
     const [name, now] = [partitionName(one), this.cluster.now()];
-    const tombstoneMs = Number(
-      config['fams-ops.topics']
-        ?.split(',')
-        .find((entry) => entry.startsWith(`${one.topic}:`))
-        ?.split(':')[2],
-    );
+    const { tombstoneMs } = entryOf(config, one.topic);
     for (const { offset, ...record } of records) {
       const stored = this.offsets.get(name);
       this.offsets.set(name, isOurs(config) ? advance(stored, { ...record, offset }, source, tombstoneMs, now) : { offset });
@@ -155,6 +172,7 @@ export class MirrorMaker {
     };
     return {
       connectors: () => call(() => this.deployed()),
+      saturatedBytesPerSecond: () => send(() => this.saturatedRate),
       config: (name) => call(() => this.connectors.get(name)?.config ?? null),
       create: (name, config) => call(() => void this.connectors.set(name, { config: checked(config), state: 'STOPPED' })),
       update: (name, config) => call(() => void (existing(name).config = checked(config))),

@@ -26,6 +26,7 @@ import {
 } from './responses.js';
 import { WorkerClient } from './worker.js';
 import { poll } from '../../util/poll.js';
+import { sumOf } from '../../util/collections.js';
 
 /** For requests that a worker answers from memory. */
 export const READ_MS = 8000;
@@ -122,6 +123,15 @@ async function allWorkersHave(connectorClass: string, workers: readonly Sender[]
   return responses.every(({ status }) => status === 200);
 }
 
+const readActivity = async (worker: Sender): Promise<readonly TaskActivity[]> =>
+  parsed(activitySchema, await worker.send({ method: 'GET', path: '/fams-ops/tasks' }, READ_MS), 'read the progress of the tasks');
+
+async function saturatedRateOf(name: string, workers: readonly Sender[]): Promise<number | null> {
+  const tasks = await Promise.all(workers.map((worker) => readActivity(worker).catch(() => [])));
+  const rates = tasks.flat().flatMap((task) => (task.connector === name ? (task.saturatedBytesPerSecond ?? []) : []));
+  return rates.length === 0 ? null : sumOf(rates, (rate) => rate);
+}
+
 type Send = ReturnType<typeof senderFor>;
 
 const changerFor =
@@ -201,6 +211,7 @@ export function connectRestApi(
       return parsed(validationSchema, response, `validate the config of connector ${config['name'] ?? ''}`);
     },
     hasClass: (connectorClass) => allWorkersHave(connectorClass, workers),
+    saturatedBytesPerSecond: (name) => saturatedRateOf(name, workers),
     create: (name, config) =>
       change(`create connector ${name}`, { method: 'POST', path: '/connectors', body: { name, config, initial_state: 'STOPPED' } }),
     async update(name, config) {
@@ -223,8 +234,7 @@ export async function readConnectState(resolved: ResolvedInstances, live: LiveCl
   const activityOf = async (worker: WorkerClient): Promise<readonly [HostName, ReadResult<readonly TaskActivity[]>]> => {
     const { host } = worker;
     try {
-      const response = await worker.send({ method: 'GET', path: '/fams-ops/tasks' }, READ_MS);
-      return [host, { ok: true, value: parsed(activitySchema, response, 'read the progress of the tasks') }];
+      return [host, { ok: true, value: await readActivity(worker) }];
     } catch (error) {
       return [host, { ok: false, reason: errorReasonOf(error) }];
     }

@@ -81,6 +81,7 @@ export const activitySchema: z.ZodType<readonly TaskActivity[]> = z.array(
     warning: z.string().nullable().default(null),
     readAgeMs: z.number().nullable().default(null),
     offsetAgeMs: z.number().nullable().default(null),
+    saturatedBytesPerSecond: z.number().nullable().exactOptional(),
     uncommitted: z
       .array(
         z.object({

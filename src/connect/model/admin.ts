@@ -56,6 +56,8 @@ export interface TaskActivity {
   readonly readAgeMs: number | null;
   /** Time since a source task last changed an offset; null if it has written none. */
   readonly offsetAgeMs: number | null;
+  /** The rate at which a task of the mirror receives, while it mostly waits for the network. Absent before fams-ops 0.8.0. */
+  readonly saturatedBytesPerSecond?: number | null;
   /** The partitions in which a sink task has read beyond its last commit. */
   readonly uncommitted: readonly UncommittedRecords[];
   /** The value of `committed` in the last run that failed. */
@@ -136,6 +138,8 @@ export interface ConnectAdmin {
   validate(config: ConnectorConfig): Promise<ConfigValidation>;
   /** Whether every worker that responds has this connector class. */
   hasClass(connectorClass: string): Promise<boolean>;
+  /** The sum over the tasks on the workers that respond; null if the network limits none of them. */
+  saturatedBytesPerSecond(name: string): Promise<number | null>;
   /** Creates the connector in the stopped state. */
   create(name: string, config: ConnectorConfig): Promise<void>;
   /** The tasks of a running connector restart soon after. Those of a paused one keep the old config until after it has resumed. */

@@ -4,7 +4,7 @@ import { check, CLUSTER_FINDING_TARGET as CLUSTER, conditional, crit, ok, ops, r
 import type { Finding } from '../../model/check.js';
 import { groupBy, sumOf } from '../../util/collections.js';
 import { partitionName } from '../../model/plan/replicas.js';
-import type { PartitionLag } from '../model/lag.js';
+import { describeSaturation, type PartitionLag } from '../model/lag.js';
 import type { MirrorFlow, MirrorStatus } from './status.js';
 import { COMMON, judgeFlow, standbyFileOf } from './source.js';
 import { changes } from '../../model/checks/remedy.js';
@@ -16,8 +16,12 @@ const LIMITS = { warnRecords: 100_000, warnSeconds: 60 };
 const mirrorRemedy = (file: string) =>
   remedy`Check ${reads('fams-ops connectors -i', file)} and ${reads('fams-ops logs connect -i', file)}. The standby's workers must reach the primary's brokers.`;
 
+/** Kafka's default send buffer allows each connection about 150 kB per round trip. */
+const NETWORK_REMEDY = remedy`The mirror is working. If the lag keeps growing, the network is too slow for what the applications write: add bandwidth, let the producers compress, or mirror fewer topics. If the network should be faster than that, set socket.send.buffer.bytes: -1 in kafka.config of both clusters.`;
+
 /** A throttled consumer waits out its delay even after the quota is gone. */
-function lagRemedy({ fetchQuota }: MirrorFlow, file: string) {
+function lagRemedy({ fetchQuota, saturatedRate }: MirrorFlow, file: string) {
+  if (saturatedRate !== null) return NETWORK_REMEDY;
   const restart = conditional(changes('fams-ops connectors restart', RECORDS_CONNECTOR, '-i', file));
   if (fetchQuota === null) return remedy`${mirrorRemedy(file)} If they do and it stays stalled, run ${restart}.`;
   return remedy`A quota on the primary limits user ${MIRROR_NAME} to ${formatDecimalBytes(fetchQuota)}/s. If that is too little, give that user a higher consumer_byte_rate with kafka-configs.sh, then run ${restart}. ${mirrorRemedy(file)}`;
@@ -30,10 +34,13 @@ function judgeTopic(
   status: MirrorStatus,
   limits: typeof LIMITS,
 ): Finding {
-  const [{ at }, file] = [status, standbyFileOf(status)];
+  const { at } = status;
   const records = sumOf(partitions, (one) => one.records);
   const seconds = Math.round(partitions.reduce((most, { time }) => Math.max(most, at - (time ?? at)), 0) / 1000);
-  const [target, lag, fix] = [`topic ${topic}`, `${pluralize(records, 'record')} and ${seconds} s behind`, lagRemedy(flow, file)];
+  const target = `topic ${topic}`;
+  const cause = flow.saturatedRate === null || records === 0 ? '' : `; ${describeSaturation(flow.saturatedRate)}`;
+  const lag = `${pluralize(records, 'record')} and ${seconds} s behind${cause}`;
+  const fix = lagRemedy(flow, standbyFileOf(status));
   // One offset is usually a transaction marker.
   const deleted = sumOf(partitions, (one) => (one.deleted > 1 ? one.deleted : 0));
   if (deleted > 0 && records > 0)
@@ -81,7 +88,8 @@ export const mirrorLag = check({
   explain:
     'Reports for each topic what --source-lost would lose now: the acknowledged records that are not copied, also behind an open ' +
     'transaction, and the age of the oldest. More than warnRecords or warnSeconds is a warning. A partition that has lag and is not ' +
-    'copied for 10 seconds is critical. Records that retention has deleted before they were copied are critical too, and a warning for ' +
+    'copied for 10 seconds is critical, unless a slow network is the cause, whose rate is then reported. ' +
+    'Records that retention has deleted before they were copied are critical too, and a warning for ' +
     'a day once the mirror has passed them.',
   judge: ({ status }, _resolved, _placed, limits) =>
     judgeFlow(

@@ -8,7 +8,7 @@ import { CONNECT } from '../model/connect.js';
 export const mirrorSource = defineClusterDataSource<MirrorStatus | null>({
   id: 'mirror',
   what: 'the state of the mirror',
-  fix: 'Run "fams-ops verify" with both inventories, and fix the other problems first.',
+  fix: 'Run "fams-ops verify" with both inventories, and fix the other problems first. After a timeout, check whether the network between the clusters is saturated.',
   deadlineMs: 120_000,
   maxAgeMs: 30_000,
   read: () => Promise.resolve(null),

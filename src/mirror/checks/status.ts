@@ -17,7 +17,7 @@ import { takeSnapshots } from '../model/compare/snapshot.js';
 import { conflictRemedy } from '../plan/conflicts.js';
 import { maxRecordBytesOf } from '../model/connectors.js';
 import { checkpointedGroups, examineGroups, groupsOn, readGroups, type GroupPair, type GroupStatus } from '../model/groups.js';
-import { measureLag, stalledPartitions, type PartitionLag } from '../model/lag.js';
+import { measureLag, saturatedRateOf, stalledPartitions, type PartitionLag } from '../model/lag.js';
 import { RECORDS_CONNECTOR } from '../model/names.js';
 import { linkedTopicsOf, observePair, planMirror, shortfallsOf, type MirrorPlan } from '../plan/plan.js';
 import { copiedOffsets } from '../model/positions.js';
@@ -70,6 +70,8 @@ export interface MirrorFlow {
   readonly lags: readonly PartitionLag[] | null;
   /** The partitions that the mirror does not copy, by name, with the cause if their next record shows it. */
   readonly stalled: ReadonlyMap<string, string | null>;
+  /** The bytes per second that the mirror receives, if the network limits it. */
+  readonly saturatedRate: number | null;
   /** `fix` is set for a topic that differs. */
   readonly comparisons: readonly (TopicComparison & { readonly fix: Remedy | null })[] | null;
   readonly groups: readonly GroupStatus[] | null;
@@ -146,14 +148,16 @@ async function readFlow(pair: Planned, { pause, isCompared = () => false, onProg
     uncheckedPasswords: usersWithUncheckedPassword(standby),
     otherPasswords: usersWithOtherPassword(primary, standby),
   };
-  if (!isReadable) return { ...common, lags: null, stalled: new Map(), comparisons: null, groups: null };
+  if (!isReadable) return { ...common, lags: null, stalled: new Map(), saturatedRate: null, comparisons: null, groups: null };
   const snapshots = await takeSnapshots(pair, partitionsOf(linked), pause);
   const [{ lags, stalled }, statuses] = await Promise.all([
     readLags(pair, linked, connector?.state === 'RUNNING' ? pause : null),
     examineGroups(pair, groups, snapshots),
   ]);
+  const saturatedRate = lags?.some(({ next }) => next !== null) === true ? await saturatedRateOf(standby.member) : null;
   const compared = await compareTopics(pair, linked, snapshots, {
-    allowance: ENDS_ALLOWANCE,
+    // One of the clusters is probably read over the same network, and the checks have a deadline.
+    allowance: Math.min(ENDS_ALLOWANCE, saturatedRate ?? Infinity),
     readsWhole: isCompared,
     ...(onProgress && { onProgress }),
   });
@@ -161,7 +165,7 @@ async function readFlow(pair: Planned, { pause, isCompared = () => false, onProg
     ...one,
     fix: one.difference && (await conflictRemedy(one.name, pair, false)),
   }));
-  return { ...common, lags, stalled, comparisons, groups: statuses };
+  return { ...common, lags, stalled, saturatedRate, comparisons, groups: statuses };
 }
 
 /** @param pause null if the connector is not running */

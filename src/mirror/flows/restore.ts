@@ -33,7 +33,7 @@ export async function checkStandbyBeforeRestore(
   }
 }
 
-/** The standby's topics whose records were copied from an earlier topic of the same name. The mirror selects topics by name. */
+/** The standby's topics whose records were copied from an earlier topic of the same name. */
 export async function copiesOfDeletedTopics(standby: PairMember, ids: TopicIds): Promise<readonly string[]> {
   const { topics } = await standby.observe((name) => ids.has(name));
   const copies = (standby.record()?.topics ?? []).flatMap(({ name, link }) => {
@@ -49,7 +49,7 @@ function copyInTheWayError({ name, cluster }: PairMember, topics: readonly strin
   const [standby, primary, list] = [quoteShellArg(cluster.file), quoteShellArg(primaryFile), topics.join()];
   return new AppError(
     'DATA_REFUSED',
-    `Cannot restore into ${formatList(topics)}: the standby ${name} still has the records from before the deletion, and the mirror would append the restored ones to them.`,
+    `Cannot restore into ${formatList(topics)}: the standby ${name} still has the records from before the deletion, and the restored ones could not be mirrored.`,
     {
       where: { file: cluster.file },
       todo: [
@@ -63,4 +63,4 @@ function copyInTheWayError({ name, cluster }: PairMember, topics: readonly strin
 
 const unreadStandbyNote = (standby: string, topics: readonly string[], reason: string): string =>
   `The standby ${standby} could not be read (${reason}). It may have later records of ${formatList(topics)} than this backup, ` +
-  'and the mirror would append the restored ones to them. If you can, bring it back first.';
+  'and the restored ones cannot be mirrored while it does. If you can, bring it back first.';

@@ -8,7 +8,7 @@ import type { TopicPartitionOffset } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { aclsWithout, copyingAcls, copyingAclsIn, denialsOf, planWriteBlock } from '../model/acls.js';
 import { resetHeadroom, topicsWithHeadroom, withoutHeadroom } from '../model/configs.js';
-import { mirrorInternalTopics, topicsIn } from '../model/connectors.js';
+import { mirrorInternalTopics, topicsIn, withCopyIds } from '../model/connectors.js';
 import { CHECKPOINTS_CONNECTOR, CHECKPOINTS_TOPIC, MIRROR_CONNECTORS, MIRROR_TOPICS, RECORDS_CONNECTOR } from '../model/names.js';
 import { connectorOffsetFor, readPositions } from '../model/positions.js';
 import {
@@ -155,7 +155,9 @@ export async function setMirrorOffsets(member: PairMember, offsets: readonly Top
 export async function startMirror(member: PairMember, configs: readonly ConnectorConfig[]): Promise<void> {
   const [wanted, actual] = [copyingAcls(topicsIn(configs[0])), copyingAclsIn(await member.acls())];
   await member.changeAcls(aclsWithout(wanted, actual), []);
-  await putConnectors(member, configs);
+  const links = new Map(recordOf(member).topics.map(({ name, link }) => [name, link]));
+  const complete = configs.map((config) => withCopyIds(config, (name) => links.get(name)?.id));
+  await putConnectors(member, complete);
   await member.changeAcls([], aclsWithout(actual, wanted));
   for (const name of MIRROR_CONNECTORS) await member.connect.setState(name, 'running');
 }
@@ -192,7 +194,8 @@ async function linkTopics(
   wait: Wait,
 ): Promise<void> {
   const { topics, brokers } = await member.observe((name) => starts.some((start) => start.name === name));
-  await prepareMirror(member, brokers, configs, wait);
+  const complete = configs.map((config) => withCopyIds(config, (name) => topics.get(name)?.id));
+  await prepareMirror(member, brokers, complete, wait);
   const links = starts.flatMap((start) => {
     const topic = topics.get(start.name);
     return topic === undefined ? [] : [{ ...topic, ...start }];

@@ -15,6 +15,7 @@ import {
 } from './names.js';
 import type { Listener, MirrorTopic, MemberState } from './member.js';
 import type { ConnectorConfig } from './connect.js';
+import { HOUR_MS } from '../../util/units.js';
 
 const MIB = 1 << 20;
 const MAX_INT = 2 ** 31 - 1;
@@ -67,7 +68,7 @@ export function mirrorConfigs(primary: MemberState, standby: MemberState, topics
     'sync.group.offsets.interval.seconds': '5',
   };
   return [
-    { ...recordsConfig(topics, standby), ...common },
+    { ...recordsConfig(topics, standby), ...consumerConfig(primary, standby), ...common },
     { ...checkpoints, ...common },
   ];
 }
@@ -90,10 +91,40 @@ const maxMessageBytesOf = ({ effective }: MirrorTopic): number => Number(effecti
 /** The largest record that the mirror copies, before compression. The primary limits only the size of a compressed batch. */
 export const maxRecordBytesOf = (topic: MirrorTopic): number => Math.min(MAX_INT, Math.max(32 * MIB, 2 * maxMessageBytesOf(topic)));
 
-const topicEntry = ({ name, partitions, effective }: MirrorTopic): string =>
-  `${name}:${partitions}:${isCompacted(effective) ? (effective['delete.retention.ms'] ?? 0) : -1}`;
+const TOPICS_KEY = 'fams-ops.topics';
 
-function recordsConfig(topics: readonly MirrorTopic[], { workers, hasMirrorConnector }: MemberState): ConnectorConfig {
+/** 48 bits tell two topics of one name apart, and the config with all topics must fit into one record. */
+const shortId = (id = ''): string => id.slice(0, 8);
+
+/** See MirroredTopic.java. */
+const topicEntry = ({ name, id, partitions, effective }: MirrorTopic, copy: MirrorTopic | undefined): string =>
+  [name, partitions, isCompacted(effective) ? (effective['delete.retention.ms'] ?? 0) : -1, shortId(id), shortId(copy?.id)].join(':');
+
+/** Adds the ids of the copies that did not exist yet when the config was planned. @param idOf by topic name */
+export function withCopyIds(config: ConnectorConfig, idOf: (topic: string) => string | undefined): ConnectorConfig {
+  const complete = (entry: string): string => (entry.endsWith(':') ? entry + shortId(idOf(entry.slice(0, entry.indexOf(':')))) : entry);
+  const entries = config[TOPICS_KEY];
+  return entries === undefined ? config : { ...config, [TOPICS_KEY]: entries.split(',').map(complete).join(',') };
+}
+
+/** Each task has a fetch in flight to each broker. They share the network, and the heap of one worker if the others are down. */
+const ALL_FETCHES_BYTES = 16 * MIB;
+
+function consumerConfig({ brokers }: MemberState, { workers }: MemberState): ConnectorConfig {
+  const fetchBytes = Math.min(8 * MIB, Math.max(MIB, Math.floor(ALL_FETCHES_BYTES / (brokers * workers))));
+  return {
+    'source.consumer.isolation.level': 'read_committed',
+    'source.consumer.fetch.max.bytes': String(fetchBytes),
+    'source.consumer.max.partition.fetch.bytes': String(Math.min(4 * MIB, fetchBytes)),
+    'source.consumer.receive.buffer.bytes': '-1',
+    // These two discard a response even while it arrives. The idle timeout finds a dead broker instead, because each byte restarts it.
+    'source.consumer.request.timeout.ms': String(HOUR_MS),
+    'source.consumer.metadata.recovery.rebootstrap.trigger.ms': String(HOUR_MS),
+    'source.consumer.connections.max.idle.ms': '30000',
+  };
+}
+
+function recordsConfig(topics: readonly MirrorTopic[], { workers, hasMirrorConnector, topics: copies }: MemberState): ConnectorConfig {
   const limits = topics.map(maxMessageBytesOf);
   const requestBytes = Math.max(...topics.map(maxRecordBytesOf));
   return {
@@ -101,14 +132,9 @@ function recordsConfig(topics: readonly MirrorTopic[], { workers, hasMirrorConne
     'connector.class': hasMirrorConnector ? MIRROR_CONNECTOR_CLASS : `${PACKAGE}.mirror.MirrorSourceConnector`,
     'tasks.max': String(workers),
     'exactly.once.support': 'required',
-    'source.consumer.isolation.level': 'read_committed',
-    'source.consumer.max.poll.records': '10000',
-    'source.consumer.max.partition.fetch.bytes': String(4 * MIB),
-    'source.consumer.fetch.max.bytes': String(12 * MIB),
-    'source.consumer.receive.buffer.bytes': '-1',
     'producer.override.compression.type': 'lz4',
     'producer.override.batch.size': String(Math.min(MIB / 4, Math.floor(Math.min(...limits) / 2))),
-    'producer.override.linger.ms': '20',
+    'producer.override.linger.ms': '5',
     'producer.override.max.request.size': String(requestBytes),
     'producer.override.buffer.memory': String(requestBytes + MIB),
     // By default, a write to a partition that has just gone blocks the task for ever.
@@ -119,7 +145,10 @@ function recordsConfig(topics: readonly MirrorTopic[], { workers, hasMirrorConne
     'sync.topic.acls.enabled': 'false',
     'refresh.topics.enabled': 'false',
     // A new partition restarts the tasks only once `provision` has added it to the standby and to this list.
-    'fams-ops.topics': topics.map(topicEntry).toSorted().join(','),
+    [TOPICS_KEY]: topics
+      .map((topic) => topicEntry(topic, copies.get(topic.name)))
+      .toSorted()
+      .join(','),
   };
 }
 

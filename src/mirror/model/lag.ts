@@ -5,6 +5,7 @@ import type { OpenTransaction } from '../../model/transactions.js';
 import { readForward } from './compare/reader.js';
 import { copiedOffsets } from './positions.js';
 import { offsetOf, PARALLEL_PARTITIONS, type PairMember, type Offsets, type Pause, type RecordDigest } from './member.js';
+import { RECORDS_CONNECTOR } from './names.js';
 
 export interface PartitionLag extends PartitionId {
   /** Offsets from the first record that is not copied, so at least the number of such records. */
@@ -54,11 +55,17 @@ export async function measureLag(
   });
 }
 
+/** The bytes per second that the mirror receives while the network limits it; otherwise null. */
+export const saturatedRateOf = (standby: PairMember): Promise<number | null> => standby.connect.saturatedBytesPerSecond(RECORDS_CONNECTOR);
+
+export const describeSaturation = (bytesPerSecond: number): string =>
+  `the network from the primary limits the mirror to ${Number(((8 * bytesPerSecond) / 1e6).toPrecision(2))} Mbit/s`;
+
 const STALL_POLLS = 10;
 /** A mirror with a backlog in many partitions reaches them in turn. */
 const BUSY_POLLS = 3;
 
-/** The partitions with a committed record to copy whose position does not move within some seconds. */
+/** The partitions with a committed record to copy whose position does not move within some seconds, unless a slow fetch is arriving. */
 export async function stalledPartitions(
   standby: PairMember,
   lags: readonly PartitionLag[],
@@ -74,7 +81,7 @@ export async function stalledPartitions(
     const left = sumOf(lags, (lag) => Math.max(0, lag.records - progressOf(lag)));
     [backlog, quietPolls] = [left, left < backlog ? 0 : quietPolls + 1];
   }
-  return quietPolls < BUSY_POLLS ? [] : waiting;
+  return quietPolls < BUSY_POLLS || (await saturatedRateOf(standby)) !== null ? [] : waiting;
 }
 
 const TRANSACTION_POLLS = 15;

@@ -57,7 +57,16 @@ export interface PairMember {
   commit(group: Pick<GroupWithOffsets, 'name' | 'type'>, offsets: readonly OffsetToCommit[]): Promise<void>;
   readonly connect: Pick<
     ConnectAdmin,
-    'connectors' | 'config' | 'create' | 'update' | 'setState' | 'restart' | 'delete' | 'offsets' | 'alterOffsets'
+    | 'connectors'
+    | 'config'
+    | 'create'
+    | 'update'
+    | 'setState'
+    | 'restart'
+    | 'delete'
+    | 'offsets'
+    | 'alterOffsets'
+    | 'saturatedBytesPerSecond'
   >;
   /** The peer's password on this cluster's workers. `isComplete`: each has it, and a valid certificate. */
   credentials(): Promise<{ readonly password: string | null; readonly isComplete: boolean }>;

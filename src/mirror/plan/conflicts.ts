@@ -30,7 +30,7 @@ export async function recreatedRemedy(name: string, pair: Pair): Promise<Remedy>
   if (activeRecordOf(standby.member)?.peer.clusterId !== primary.member.clusterId) return conflictRemedy(name, pair, false);
   const remove = conditional(destroys('fams-ops topics delete', name, '-i', standby.member.cluster.file));
   const restore = conditional(changes('fams-ops restore DIR --topics', name, '-i', primary.member.cluster.file));
-  return remedy`Some of its earlier records may exist only on ${standby.member.name}, followed there by copies of the new topic's. Save them with ${backupOn(standby, name)}, and only then run ${remove}. To get them back, run ${restore}, with --as NAME if the new topic has records. Then ${conditional(ops.provision)} copies the topic anew.`;
+  return remedy`Some of its earlier records may exist only on ${standby.member.name}. Save them with ${backupOn(standby, name)}, and only then run ${remove}. To get them back, run ${restore}, with --as NAME if the new topic has records. Then ${conditional(ops.provision)} copies the topic anew.`;
 }
 
 /** @param isUnlinked whether the standby's records are its own, and not copies */

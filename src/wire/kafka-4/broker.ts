@@ -43,8 +43,8 @@ export interface BrokerClient {
 
 /** Long enough that a connection outlasts the scripts between two reads of a run, also over a slow link. */
 const IDLE_TIMEOUT_MS = 5000;
-/** The most by which throttling extends a deadline. A batch that exceeds the whole quota window is throttled forever. */
-const MAX_THROTTLED_MS = 300_000;
+/** The most by which a fetch extends a deadline. A batch that exceeds the whole quota window is throttled forever. */
+const MAX_DELAY_MS = 300_000;
 
 /** Shares connections to one cluster's brokers, because a TLS handshake costs more than most requests. */
 export class BrokerConnectionPool {
@@ -60,9 +60,9 @@ export class BrokerConnectionPool {
     const { host, deadlineMs } = options;
     const startedAt = performance.now();
     const entry = this.acquire(name, dial, options);
-    // A throttled fetch delays every request on the connection, so the timeout starts again when the throttling ends.
+    // A fetch that is throttled or arrives slowly delays every request on the connection, so the timeout starts again after it.
     const remainingMs = (): number =>
-      Math.max(startedAt, Math.min(entry.throttledUntil, startedAt + MAX_THROTTLED_MS)) + deadlineMs - performance.now();
+      Math.max(startedAt, Math.min(entry.delayedUntil, startedAt + MAX_DELAY_MS)) + deadlineMs - performance.now();
     let lastApi: string | undefined;
     let finished = false;
     const work = async (): Promise<T> => {
@@ -127,6 +127,10 @@ class PooledConnection {
 
   get throttledUntil(): number {
     return this.established?.throttledUntil ?? 0;
+  }
+
+  get delayedUntil(): number {
+    return Math.max(this.throttledUntil, this.established?.fetchProgressAt ?? 0);
   }
 
   isReusableFor(access: ConnectionSecurity): boolean {

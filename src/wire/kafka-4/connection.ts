@@ -20,6 +20,7 @@ const API_VERSIONS_VERSION = 3;
 const TLS_ALERT = Buffer.of(0x15, 0x03);
 
 interface InFlightRequest {
+  readonly api: KafkaApiName;
   readonly complete: (response: Buffer) => void;
   readonly fail: (error: Error) => void;
 }
@@ -27,6 +28,8 @@ interface InFlightRequest {
 export class KafkaConnection {
   /** After a fetch above a quota, the broker reads no request from this connection until this time, by `performance.now()`. */
   throttledUntil = 0;
+  /** When a part of a fetch response last arrived that did not complete it. */
+  fetchProgressAt = 0;
   private readonly host: string;
   private readonly stream: Duplex;
   private readonly decoder = new FrameDecoder(MAX_RESPONSE_BYTES);
@@ -105,7 +108,7 @@ export class KafkaConnection {
           this.throttledUntil = performance.now() + throttleTimeMs;
         resolve(decoded);
       };
-      this.inFlight.set(correlationId, { complete, fail: reject });
+      this.inFlight.set(correlationId, { api: name, complete, fail: reject });
       this.stream.write(request);
     });
   }
@@ -121,6 +124,8 @@ export class KafkaConnection {
         pending.complete(response);
         this.inFlight.delete(correlationId);
       }
+      const [oldest] = this.inFlight.values();
+      if (oldest?.api === 'Fetch' && this.decoder.pendingBytes > 0) this.fetchProgressAt = performance.now();
     } catch (error) {
       this.fail(error instanceof Error ? error : new Error(String(error)));
     }

@@ -123,6 +123,7 @@ export class ConnectModel {
   }
 
   readonly admin: ConnectAdmin = {
+    saturatedBytesPerSecond: () => Promise.resolve(null),
     hasClass: () => Promise.resolve(true),
     connectors: () =>
       Promise.resolve(

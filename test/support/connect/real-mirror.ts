@@ -38,6 +38,24 @@ const offsetsSchema = z.object({
 
 export const EVENTUALLY_MS = 240_000;
 
+/** The REST resource of the connector that copies records to this site. */
+export function recordsConnector(bed: Bed, { host, name }: Site) {
+  async function rest(method: string, path: string, body?: object): Promise<string> {
+    const { stdout: pem } = await bed.exec(host, ['cat', `/home/fams/.fams-ops/${name}/run/connect-rest.pem`]);
+    const url = `https://${bed.address(host)}:8083/connectors/${RECORDS_CONNECTOR}/${path}`;
+    const script = 'cat > rest.pem && curl -sS --fail-with-body --cert rest.pem --cacert rest.pem -H "Content-Type: application/json" "$@"';
+    const args = ['-X', method, url, ...(body === undefined ? [] : ['-d', JSON.stringify(body)])];
+    const { code, stdout, stderr } = await bed.operator(['sh', '-c', script, 'sh', ...args], { cwd: bed.home, input: pem });
+    if (code !== 0) throw new Error(`${method} ${path}: ${stderr}${stdout}`);
+    return stdout;
+  }
+  const offsets = async (topic: string) =>
+    offsetsSchema
+      .parse(JSON.parse(await rest('GET', 'offsets')))
+      .offsets.flatMap(({ partition, offset }) => (partition.topic === topic ? [offset] : []));
+  return { rest, offsets };
+}
+
 /** The user `shop` needs `manage` on the topics. */
 export function realMirror(bed: Bed, east: Site, west: Site): ContractPair {
   const read = (site: Site, topic: string, format: string): Promise<readonly string[]> =>
@@ -47,7 +65,14 @@ export function realMirror(bed: Bed, east: Site, west: Site): ContractPair {
   return {
     produce,
     deleteRecords: (topic, before) => east.python(DELETE, topic, String(before)),
-    truncate: (topic) => east.python(DELETE, topic),
+    async truncate(topics) {
+      await east.fams.succeed('stop', 'kafka', '--yes', '--allow', 'downtime');
+      const script = 'for topic; do cd ~/kafka-logs/"$topic"-0 && rm 0* leader-epoch-checkpoint || exit; done';
+      const { code, stderr } = await bed.user(east.host, ['sh', '-c', script, 'sh', ...topics]);
+      if (code !== 0) throw new Error(stderr);
+      await east.fams.run('start', 'kafka');
+    },
+    recreate: (topic) => east.python(DELETE, topic),
     compactAway: (topic, key, filler) =>
       waitUntil(`key ${key} to be compacted away`, EVENTUALLY_MS, async () => {
         await produce(topic, [{ key: filler, value: filler }]);
@@ -56,13 +81,7 @@ export function realMirror(bed: Bed, east: Site, west: Site): ContractPair {
     setStandbyLimit: (topic, bytes) => west.tool('configs', ['--alter', '--topic', topic, '--add-config', `max.message.bytes=${bytes}`]),
     setWorkers: (state) => west.fams.run(state === 'running' ? 'start' : 'stop', 'connect', '--yes'),
     copies: async (topic) => (await read(west, topic, '%s\n')).map((value) => (value === 'NULL' ? null : parseInt(value))),
-    async position(topic) {
-      const { stdout: pem } = await bed.exec(west.host, ['cat', '/home/fams/.fams-ops/west/run/connect-rest.pem']);
-      const url = `https://${bed.address(west.host)}:8083/connectors/${RECORDS_CONNECTOR}/offsets`;
-      const script = 'cat > rest.pem && curl -sS --fail-with-body --cert rest.pem --cacert rest.pem "$1"';
-      const { stdout } = await bed.operator(['sh', '-c', script, 'sh', url], { cwd: bed.home, input: pem });
-      return offsetsSchema.parse(JSON.parse(stdout)).offsets.find(({ partition }) => partition.topic === topic)?.offset;
-    },
+    position: async (topic) => (await recordsConnector(bed, west).offsets(topic))[0],
     eventually: (assertions) => waitUntil('the mirror', EVENTUALLY_MS, () => assertions().then(() => true)),
   };
 }

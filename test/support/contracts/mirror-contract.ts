@@ -8,6 +8,7 @@ export const CONTRACT_TOPICS = {
   'orders-gap': {},
   'orders-shorter': {},
   'orders-regrown': {},
+  'orders-recreated': {},
   'orders-limited': {},
   'orders-keyed': { 'cleanup.policy': 'compact', 'delete.retention.ms': '2000', 'segment.ms': '1000', 'min.cleanable.dirty.ratio': '0.01' },
 } as const;
@@ -24,8 +25,10 @@ export interface ContractRecord {
 export interface ContractPair {
   produce(topic: ContractTopic, records: readonly ContractRecord[], transaction?: 'committed' | 'aborted'): Promise<unknown>;
   deleteRecords(topic: ContractTopic, before: number): Promise<unknown>;
-  /** Empties the primary's log, so that its offsets start again. */
-  truncate(topic: ContractTopic): Promise<unknown>;
+  /** Empties the primary's logs, so that their offsets start again. The topics keep their ids. */
+  truncate(topics: readonly ContractTopic[]): Promise<unknown>;
+  /** Deletes the primary's topic, and creates it again. */
+  recreate(topic: ContractTopic): Promise<unknown>;
   /** Writes the key `filler` until compaction has removed every record of `key` on the primary. */
   compactAway(topic: ContractTopic, key: number, filler: number): Promise<void>;
   setStandbyLimit(topic: ContractTopic, bytes: number): Promise<unknown>;
@@ -57,9 +60,10 @@ export function mirrorContract(pair: ContractPair): void {
   it('waits at a record that the standby would reject, and copies the other topics', async () => {
     await pair.setStandbyLimit('orders-limited', 1000);
     await pair.produce('orders-limited', [{ value: 1 }, { value: 2, bytes: 5000 }, { value: 3 }]);
-    for (const topic of ['orders-gap', 'orders-shorter', 'orders-regrown'] as const) await pair.produce(topic, values(1, 2, 3));
+    for (const topic of ['orders-gap', 'orders-shorter', 'orders-regrown', 'orders-recreated'] as const)
+      await pair.produce(topic, values(1, 2, 3));
     await pair.produce('orders-keyed', [{ key: 1, value: 1 }]);
-    for (const topic of ['orders-gap', 'orders-shorter', 'orders-regrown'] as const) await expectCopies(topic, 1, 2, 3);
+    for (const topic of ['orders-gap', 'orders-shorter', 'orders-regrown', 'orders-recreated'] as const) await expectCopies(topic, 1, 2, 3);
     await expectCopies('orders-limited', 1);
     await pair.setStandbyLimit('orders-limited', 1_000_000);
     await expectCopies('orders-limited', 1, 2, 3);
@@ -71,7 +75,9 @@ export function mirrorContract(pair: ContractPair): void {
     await pair.produce('orders-plain', values(6));
     await pair.produce('orders-gap', values(4, 5, 6, 7));
     await pair.deleteRecords('orders-gap', 6);
-    for (const topic of ['orders-shorter', 'orders-regrown'] as const) await pair.truncate(topic);
+    await pair.truncate(['orders-shorter', 'orders-regrown']);
+    await pair.recreate('orders-recreated');
+    await pair.produce('orders-recreated', values(11, 12, 13, 14));
     await pair.produce('orders-shorter', values(11));
     await pair.produce('orders-regrown', values(11, 12, 13, 14));
     await pair.produce('orders-keyed', [{ key: 1, value: null }]);
@@ -95,6 +101,8 @@ export function mirrorContract(pair: ContractPair): void {
     await expectCopies('orders-regrown', 1, 2, 3, 13, 14);
     expect(await incidentsOf('orders-regrown')).toEqual(['truncatedAt']);
   });
+
+  it('does not append a topic that was created again to its old copy', () => expectCopies('orders-recreated', 1, 2, 3));
 
   it('misses a tombstone that has expired, and notes the delay', async () => {
     await pair.eventually(async () => expect(await incidentsOf('orders-keyed')).toEqual(['tombstonesAt']));

@@ -1,4 +1,5 @@
 // A Kafka 4 broker with scripted responses, for errors that a real broker cannot be made to return on demand.
+import type { Duplex } from 'node:stream';
 import { metadataOf } from '../../../src/model/queries/topics.js';
 import { kraftAdminFactory } from '../../../src/kafka/kraft/admin/admin.js';
 import { externalCluster } from '../../../src/kafka/kraft/admin/external.js';
@@ -34,7 +35,11 @@ const apiVersions = (): ProtocolStruct => ({
   }),
 });
 
-export async function startFakeKafka4(handlers: Handlers, deadlineMs = 20_000): Promise<FakeKafka4> {
+export async function startFakeKafka4(
+  handlers: Handlers,
+  deadlineMs = 20_000,
+  send = (socket: Duplex, response: Buffer): unknown => socket.write(response),
+): Promise<FakeKafka4> {
   const requests: FakeKafka4['requests'][number][] = [];
   const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, leaderId: 0 }] }];
   const all: Handlers = { ApiVersions: apiVersions, Metadata: () => ({ topics }), ...handlers };
@@ -56,7 +61,7 @@ export async function startFakeKafka4(handlers: Handlers, deadlineMs = 20_000): 
   const server = await startFakeServer((socket) => {
     const decoder = new FrameDecoder(1 << 20);
     socket.on('data', (chunk) => {
-      for (const frame of decoder.push(chunk)) socket.write(respond(frame, socket.localPort ?? 0));
+      for (const frame of decoder.push(chunk)) send(socket, respond(frame, socket.localPort ?? 0));
     });
   });
   const endpoint = { host: '127.0.0.1', port: server.port };

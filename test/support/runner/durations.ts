@@ -70,6 +70,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/migration': 170,
   'cluster/migration-by-hand': 60,
   'cluster/mirror-faults': 600,
+  'cluster/mirror-slow-link': 600,
   'cluster/moved-data': 100,
   'cluster/noexec-home': 200,
   'cluster/openssh': 700,

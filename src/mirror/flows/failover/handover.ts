@@ -17,7 +17,7 @@ import { mirrorConfigs } from '../../model/connectors.js';
 import type { FailoverContext } from './decision.js';
 import { requireEqualLogs } from './equal-logs.js';
 import { groupsOn } from '../../model/groups.js';
-import { measureLag } from '../../model/lag.js';
+import { measureLag, type PartitionLag } from '../../model/lag.js';
 import { topicFilterOf } from '../../plan/plan.js';
 import { copiedOffsets } from '../../model/positions.js';
 import { activeGroupErrors } from './readiness.js';
@@ -144,12 +144,13 @@ async function catchUp({ primary, standby, topics }: Handover, wait: Wait): Prom
   const all = partitionsOf(topics);
   for (;;) {
     const ends = await waitUntilStable(primary.member, all, wait);
-    let behind = all;
+    let lags: readonly PartitionLag[] | null = null;
     await wait(`${standby.member.name} to have every record`, async () => {
-      const lags = (await measureLag(primary.member, behind, ends, await copiedOffsets(standby.member))).filter(
-        ({ records }) => records > 0,
-      );
-      behind = lags;
+      const copied = await copiedOffsets(standby.member);
+      // Measuring fetches a batch of each partition, which would take the bandwidth that the mirror needs.
+      const isUnchanged = (one: PartitionLag): boolean => one.next !== null && (copied.get(partitionName(one)) ?? 0) <= one.next.offset;
+      const measured = await measureLag(primary.member, lags?.filter((one) => !isUnchanged(one)) ?? all, ends, copied);
+      lags = [...(lags ?? []).filter(isUnchanged), ...measured.filter(({ records }) => records > 0)];
       const left = sumOf(lags, ({ records }) => records);
       return {
         done: left === 0,

@@ -6,9 +6,17 @@ import { partitionName } from '../../../model/plan/replicas.js';
 import type { RiskName } from '../../../model/plan/action.js';
 import { missingAccess, staleCredentials, unblockableWriters } from '../../model/acls.js';
 import { groupsOn } from '../../model/groups.js';
-import { longTransactions, measureLag, stalledPartitions, type PartitionLag } from '../../model/lag.js';
+import {
+  describeSaturation,
+  longTransactions,
+  measureLag,
+  saturatedRateOf,
+  stalledPartitions,
+  type PartitionLag,
+} from '../../model/lag.js';
 import { offsetOf, partitionsOf, type PairMember, type MirrorTopic, type Offsets, type Pair, type Pause } from '../../model/member.js';
 import { sumOf } from '../../../util/collections.js';
+import { formatDecimalBytes } from '../../../util/units.js';
 
 /** A member with a pattern subscription shows its topics only by its assignment. */
 export function activeGroupErrors(
@@ -40,6 +48,25 @@ export function activeGroupErrors(
 /** Above these limits, writes would be blocked for minutes. */
 const MAX_LAG_RECORDS = 100_000;
 const MAX_UNREAD_RECORDS = 1_000_000;
+const MAX_COPY_SECONDS = 60;
+
+/** Why the mirror needs long to catch up, as at most one clause. On a slow network, few records are enough. */
+async function longBacklog(
+  { primary, standby }: Pair,
+  lags: readonly PartitionLag[],
+  first: Offsets,
+  ends: Offsets,
+): Promise<readonly string[]> {
+  const behind = lags.filter(({ records }) => records > 0);
+  const lag = sumOf(behind, ({ records }) => records);
+  const problem = `${standby.member.name} is ${pluralize(lag, 'record')} behind`;
+  if (lag > MAX_LAG_RECORDS) return [problem];
+  const rate = lag === 0 ? null : await saturatedRateOf(standby.member);
+  if (rate === null) return [];
+  const sizes = await primary.member.logBytes(behind);
+  const bytes = sumOf(behind, (one) => (offsetOf(sizes, one) * one.records) / Math.max(1, offsetOf(ends, one) - offsetOf(first, one)));
+  return bytes > rate * MAX_COPY_SECONDS ? [`${problem} (about ${formatDecimalBytes(bytes)}) and ${describeSaturation(rate)}`] : [];
+}
 
 const refuse = (problem: string, ...todo: readonly string[]): AppError => new AppError('RISK_REFUSED', `${problem}.`, { todo });
 
@@ -136,7 +163,7 @@ export async function checkReadiness(
   }));
   const moved = groups.map(({ name }) => name);
   const slow = [
-    ...(lag > MAX_LAG_RECORDS ? [`${standby.member.name} is ${pluralize(lag, 'record')} behind`] : []),
+    ...(await longBacklog({ primary, standby }, lags, first, ends)),
     ...groups
       .filter(({ unread }) => unread > MAX_UNREAD_RECORDS)
       .map(({ name, unread }) => `Group ${escapeInvisibleChars(name)} has ${unread} unread records, which must be compared`),

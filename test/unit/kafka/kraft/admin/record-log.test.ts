@@ -1,5 +1,6 @@
 // Leader epochs, and the errors of fetching and producing batches as the caller sees them.
 // @module-tag mvn
+import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import {
   BatchNotWrittenError,
@@ -49,6 +50,16 @@ function throttledOnce(throttleTimeMs: number): () => ProtocolStruct {
 it('lets topics tail wait for a throttle that is longer than its timeout', async () => {
   const { admin } = await start({ Fetch: throttledOnce(3100) }, 3000);
   expect(await admin.fetch(ORDERS, 0, 1000)).toMatchObject({ records: [{ offset: 0 }] });
+});
+
+it('waits beyond its timeout for a fetch response that keeps arriving', async () => {
+  const records = batchAt(0);
+  const broker = await startFakeKafka4({ Fetch: () => fetchResponse({ records }) }, 3000, async (socket, response) => {
+    if (!response.includes(records)) socket.write(response);
+    else for (const byte of response) socket.write(await sleep(3300 / response.length, Buffer.of(byte)));
+  });
+  onTestFinished(() => broker.stop());
+  expect(await broker.admin.fetch(ORDERS, 0, 1000)).toMatchObject({ records: [{ offset: 0 }] });
 });
 
 describe.each(['admin', 'external'] as const)('fetchBatches of the %s client', (client) => {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 
 /** What a task has read, written and committed since one start. Times are in ms of {@link TaskActivity#now}. */
@@ -34,6 +35,7 @@ final class TaskRun {
   private long committed;
 
   private final List<Long> firstRecords = new ArrayList<>();
+  private Supplier<Long> saturatedBytesPerSecond = () -> null;
   private int pendingSends;
   private String topic;
   private long waitingSince;
@@ -81,6 +83,7 @@ final class TaskRun {
 
   synchronized void onSendEnd(boolean isAcknowledged, boolean isTransactional) {
     pendingSends = Math.max(0, pendingSends - 1);
+    if (pendingSends == 0) notifyAll();
     if (!isAcknowledged) return;
     waitingSince = TaskActivity.now();
     if (!isTransactional) committed++;
@@ -100,6 +103,16 @@ final class TaskRun {
   synchronized void onOffsetAcknowledged() {
     committed = recordsBeforeOffset;
     isCommittedOffsetUnfinished = isOffsetUnfinished;
+  }
+
+  synchronized boolean awaitSends(long timeoutMs) throws InterruptedException {
+    long deadline = TaskActivity.now() + timeoutMs;
+    for (long left = timeoutMs; pendingSends > 0 && left > 0; left = deadline - TaskActivity.now()) wait(left);
+    return pendingSends == 0;
+  }
+
+  synchronized void reportSaturation(Supplier<Long> bytesPerSecond) {
+    saturatedBytesPerSecond = bytesPerSecond;
   }
 
   synchronized void onProducerClosed() {
@@ -201,6 +214,7 @@ final class TaskRun {
     report.put("runningMs", now - startedAt);
     report.put("readAgeMs", isSink ? now - readAt : null);
     report.put("committed", committed);
+    report.put("saturatedBytesPerSecond", saturatedBytesPerSecond.get());
     report.put("sending", pendingSends == 0 ? null : Map.of("topic", topic, "waitedMs", now - waitingSince));
     report.put("offsetAgeMs", sourceOffsets.isEmpty() ? null : now - offsetChangedAt);
     report.put("uncommitted", uncommitted.entrySet().stream().map(entry -> Map.of(

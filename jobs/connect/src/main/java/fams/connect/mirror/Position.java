@@ -1,8 +1,8 @@
 package fams.connect.mirror;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import java.util.zip.CRC32;
 import org.apache.kafka.connect.source.SourceRecord;
 
@@ -11,6 +11,8 @@ import org.apache.kafka.connect.source.SourceRecord;
  * a trace. Both are stored in the source offset, which is committed together with the records; src/mirror/model/positions.ts reads it.
  */
 final class Position {
+  static final long NO_JUMP = -1;
+
   private static final String[] INCIDENT_KEYS = {"truncatedAt", "gapAt", "gapFrom", "gapTo", "tombstonesAt"};
 
   private final MirroredTopic topic;
@@ -38,34 +40,38 @@ final class Position {
     return values.get(key) instanceof Number value ? value.longValue() : fallback;
   }
 
-  /** The source offset for MirrorMaker 2, which starts after it. */
-  Map<String, Object> startAfter() {
-    return Map.of("offset", expectedChecksum == null ? offset : offset - 1);
+  /** The first offset to read. */
+  long start() {
+    return expectedChecksum == null ? offset + 1 : offset;
   }
 
   boolean isLastCopied(SourceRecord record) {
     return expectedChecksum != null && offsetOf(record) == offset && expectedChecksum == checksumOf(record);
   }
 
-  /** Whether `advance` may ask for the log start offset. One missing offset is usually a transaction marker. */
-  boolean isJump(SourceRecord record) {
-    return offsetOf(record) > (expectedChecksum == null ? offset + 2 : offset);
+  /** Whether `advance` needs the log start offset. One missing offset is usually a transaction marker. */
+  boolean hasJump(List<SourceRecord> records) {
+    long expected = expectedChecksum == null ? offset + 2 : offset;
+    for (SourceRecord record : records) {
+      if (offsetOf(record) > expected) return true;
+      expected = offsetOf(record) + 2;
+    }
+    return false;
   }
 
   /**
-   * @param logStart the primary's log start offset; null unless the record is the partition's first in a poll, and a jump
+   * @param logStart the primary's log start offset; {@link #NO_JUMP} if it was not read
    * @return false if the record has already been copied
    */
-  boolean advance(SourceRecord record, LongSupplier logStart, long now) {
+  boolean advance(SourceRecord record, long logStart, long now) {
     long next = offsetOf(record);
     boolean isCopied = isLastCopied(record);
     boolean expectsLastCopied = expectedChecksum != null;
     expectedChecksum = null;
     if (isCopied) return false;
-    long start = logStart == null ? -1 : logStart.getAsLong();
-    boolean hasVanished = expectsLastCopied && !topic.isCompacted() && start <= offset;
+    boolean hasVanished = expectsLastCopied && !topic.isCompacted() && logStart <= offset;
     if (next <= offset || hasVanished) incidents.put("truncatedAt", now);
-    if (start > offset + 2) incidents.putAll(Map.of("gapAt", now, "gapFrom", offset + 1, "gapTo", Math.min(start, next)));
+    if (Math.min(logStart, next) > offset + 2) incidents.putAll(Map.of("gapAt", now, "gapFrom", offset + 1, "gapTo", Math.min(logStart, next)));
     long nextTime = record.timestamp() == null ? now : record.timestamp();
     if (mayHaveMissedTombstone(next - offset - 1, nextTime, now)) incidents.put("tombstonesAt", now);
     offset = next;

@@ -8,9 +8,8 @@ import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.source.SourceTaskContext;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 
-/** A task context with the given offsets in place of the stored ones. */
-record StartOffsets(SourceTaskContext context, Map<Map<String, ?>, Map<String, Object>> byPartition)
-    implements SourceTaskContext, OffsetStorageReader {
+/** The context for a task that reads nothing, which would otherwise look up the offset of each partition with a request of its own. */
+record WithoutOffsets(SourceTaskContext context) implements SourceTaskContext, OffsetStorageReader {
   @Override
   public Map<String, String> configs() {
     return context.configs();
@@ -28,7 +27,7 @@ record StartOffsets(SourceTaskContext context, Map<Map<String, ?>, Map<String, O
 
   @Override
   public <T> Map<String, Object> offset(Map<String, T> partition) {
-    return byPartition.get(partition);
+    return Map.of("offset", -1L);
   }
 
   @Override
