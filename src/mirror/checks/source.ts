@@ -2,7 +2,7 @@
 import { CLUSTER_FINDING_TARGET as CLUSTER, ok, ops, remedy, unknown, defineClusterDataSource } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { MirrorFlow, MirrorStatus } from './status.js';
-import { CONNECT } from '../model/connect.js';
+import { CONNECT } from '../../connect/model/names.js';
 
 /** Null outside a pair. For a cluster in a pair the flow supplies it, because reading the peer takes its inventory and SSH connections. */
 export const mirrorSource = defineClusterDataSource<MirrorStatus | null>({

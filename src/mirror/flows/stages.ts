@@ -1,7 +1,7 @@
 // Turns the mirror's steps into stages of a plan.
 import { instancesOf } from '../../model/queries/instances.js';
 import { formatList } from '../../util/text.js';
-import { CONNECT } from '../model/connect.js';
+import { CONNECT } from '../../connect/model/names.js';
 import type { StartBlock } from '../model/state.js';
 import type { Action, Stage } from '../../model/plan/action.js';
 import { placeStages, type ProvisionStage } from '../../plan/provision-order.js';

@@ -1,7 +1,8 @@
 // Rules for `mirror`, as far as they can be checked without the other cluster.
 import { resolve } from 'node:path';
 import { MIRROR_NAME, isSelectedTopic } from '../model/names.js';
-import { CONNECT, hasWorkers, declaredConnectorsOf } from '../model/connect.js';
+import { CONNECT } from '../../connect/model/names.js';
+import { hasWorkers, declaredConnectorsOf } from '../model/connect.js';
 import type { FeatureRuleContext } from '../../inventory/feature-context.js';
 
 export function checkMirror({ cluster, problems, hostsValid }: FeatureRuleContext): void {

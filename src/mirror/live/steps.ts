@@ -21,7 +21,10 @@ import {
   type Offsets,
   type Wait,
 } from '../model/member.js';
-import { changedKeys, lacksTaskGeneration, type ConnectorConfig, type DeployedConnector } from '../model/connect.js';
+import { changedKeys } from '../../connect/model/connector-config.js';
+import { lacksTaskGeneration } from '../../connect/model/root-cause.js';
+import type { ConnectorConfig } from '../../connect/model/settings.js';
+import type { DeployedConnector } from '../../connect/model/admin.js';
 
 /** @param peer null if it is unreachable; no step that needs it is planned then */
 export async function applyMirrorStep(step: MirrorStep, member: PairMember, peer: PairMember | null, wait: Wait): Promise<void> {

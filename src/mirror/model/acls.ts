@@ -3,7 +3,7 @@ import { belongsToMirror, isMirrorAcl, isWriteDenial, MIRROR_READER, MIRROR_WRIT
 import { formatList } from '../../util/text.js';
 import type { Acl } from '../../model/acls.js';
 import type { MirrorRecord } from './state.js';
-import { CONNECT_TOPICS, WORKER_GROUP } from './connect.js';
+import { CONNECT_TOPICS, WORKER_GROUP } from '../../connect/model/names.js';
 import { MIRROR_NAME, MIRROR_TOPICS } from './names.js';
 import type { MemberState } from './member.js';
 import { CERTIFICATE_PRINCIPAL_PREFIX, isIssuedByFamsOps } from '../../model/queries/users.js';

@@ -14,7 +14,7 @@ import {
   THROWAWAY_GROUPS,
 } from './names.js';
 import type { Listener, MirrorTopic, MemberState } from './member.js';
-import type { ConnectorConfig } from './connect.js';
+import type { ConnectorConfig } from '../../connect/model/settings.js';
 import { HOUR_MS } from '../../util/units.js';
 
 const MIB = 1 << 20;

@@ -7,7 +7,7 @@ import type { MirrorRecord, SavedComparison } from './state.js';
 import type { GroupWithOffsets, OffsetToCommit } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import type { OpenTransaction } from '../../model/transactions.js';
-import type { ConnectAdmin, DeployedConnector } from './connect.js';
+import type { ConnectAdmin, DeployedConnector } from '../../connect/model/admin.js';
 import { readRange } from '../../model/read-range.js';
 
 /** Every method throws unless it gets a complete answer, and returns only once its change has taken effect. */

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { RECORDS_CONNECTOR, SOURCE_ALIAS } from './names.js';
 import type { PairMember, Offsets } from './member.js';
-import type { ConnectorOffset } from './connect.js';
+import type { ConnectorOffset } from '../../connect/model/admin.js';
 
 const optional = z.number().exactOptional();
 

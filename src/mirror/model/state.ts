@@ -4,7 +4,7 @@ import type { HostName, Topic } from '../../model/cluster.js';
 import type { ConsumerGroupType } from '../../model/groups.js';
 import type { TopicPartitionOffset } from '../../model/observed.js';
 import type { TopicAlteration } from '../../model/kafka-admin.js';
-import type { ConnectorConfig } from './connect.js';
+import type { ConnectorConfig } from '../../connect/model/settings.js';
 
 declare module '../../model/cluster.js' {
   interface Cluster {

@@ -17,7 +17,9 @@ import { mirrorConfigs, mirrorInternalTopics } from '../model/connectors.js';
 import { MIRROR_NAME, isMirrorConnector } from '../model/names.js';
 import { activeRecordOf, hasCredentials, type PairMember, type ObservedMember, type Pair } from '../model/member.js';
 import type { TopicsPlan } from './topics.js';
-import { changedKeys, reportedTargetState, type ConnectorConfig } from '../model/connect.js';
+import { changedKeys } from '../../connect/model/connector-config.js';
+import { reportedTargetState } from '../../connect/model/admin.js';
+import type { ConnectorConfig } from '../../connect/model/settings.js';
 import type { Consequence } from '../../model/plan/consequence.js';
 
 export interface PlannedStep {

@@ -3,7 +3,7 @@ import { SCRAM_SETTINGS } from '../../../model/queries/users.js';
 import { instancesOf } from '../../../model/queries/instances.js';
 import { probeKafkaListener } from '../../../wire/kafka-4/listener-probe.js';
 import type { MemberContext } from './host-state.js';
-import { CONNECT } from '../../model/connect.js';
+import { CONNECT } from '../../../connect/model/names.js';
 import type { Listener } from '../../model/member.js';
 import { combineAbortSignals } from '../../../util/signals.js';
 
