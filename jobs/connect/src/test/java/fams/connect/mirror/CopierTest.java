@@ -21,7 +21,7 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.junit.Test;
 
 /** The test is the two clusters and Connect's offset store. */
-public class CopierTest implements Clusters, OffsetStorageReader {
+public final class CopierTest implements Clusters, OffsetStorageReader {
   private static final String LINKED = "a:1:-1:pa:sa,b:1:-1:pb:sb";
 
   private final Map<String, String> primaryIds = new HashMap<>(Map.of("a", "pa1", "b", "pb1"));
