@@ -102,6 +102,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/upgrade-0.4': 220,
   'cluster/upgrade-0.6': 200,
   'cluster/upgrade-0.7': 600,
+  'cluster/upgrade-0.7-connect': 300,
   'cluster/users': 150,
   'cluster/fresh-runner': 150,
   'cluster/watch': 90,
