@@ -44,10 +44,6 @@ export function mirrorConfigs(primary: MemberState, standby: MemberState, topics
     'source.cluster.sasl.jaas.config': `org.apache.kafka.common.security.scram.ScramLoginModule required ${login};`,
     'source.cluster.ssl.truststore.type': 'PEM',
     'source.cluster.ssl.truststore.certificates': primary.clientListener.ca,
-    // See connect.properties. MirrorMaker 2's admin clients read only the first of these keys, and MirrorTask's the others.
-    'admin.metadata.recovery.strategy': 'none',
-    'source.cluster.metadata.recovery.strategy': 'none',
-    'target.cluster.metadata.recovery.strategy': 'none',
     'target.cluster.alias': TARGET_ALIAS,
     'target.cluster.bootstrap.servers': standby.internalListener.bootstrapServers,
     'target.cluster.security.protocol': 'SSL',
