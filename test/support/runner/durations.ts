@@ -41,7 +41,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/incidents-disks': 1200,
   'cluster/incidents-files': 600,
   'cluster/expired-certificates': 170,
-  'cluster/failover': 280,
+  'cluster/failover': 420,
   'cluster/mirror-scale': 300,
   'cluster/firewall': 40,
   'cluster/foreign-source': 60,
