@@ -47,7 +47,10 @@ final class AdminClusters implements Clusters {
   }
 
   static Map<String, Object> clientConfig(Map<String, String> config, String prefix) {
-    return new HashMap<>(Utils.entriesWithPrefix(config, prefix));
+    Map<String, Object> client = new HashMap<>(Utils.entriesWithPrefix(config, prefix));
+    // A config of fams-ops 0.7.0 sets it to none, with which a client tries only the brokers that were the last to stop.
+    client.remove("metadata.recovery.strategy");
+    return client;
   }
 
   @Override

@@ -44,8 +44,6 @@ public final class MirrorTask extends SourceTask {
 
   private static Map<String, Object> consumerConfig(Map<String, String> config) {
     Map<String, Object> consumer = AdminClusters.clientConfig(config, "source.cluster.");
-    // Only admin clients must not return to the bootstrap servers.
-    consumer.remove("metadata.recovery.strategy");
     consumer.putAll(AdminClusters.clientConfig(config, "source.consumer."));
     consumer.put("client.id", config.get("name") + "-" + config.get("task.index"));
     consumer.put("auto.offset.reset", "earliest");
