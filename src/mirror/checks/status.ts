@@ -1,5 +1,4 @@
 // Reads what the mirror checks judge: the roles, and what a failover would lose or repeat now.
-import { isCompacted } from '../../model/queries/topics.js';
 import { mapInParallel, sumOf } from '../../util/collections.js';
 import type { MirrorRecord } from '../model/state.js';
 import { partitionName } from '../../model/plan/replicas.js';
@@ -15,9 +14,9 @@ import {
 import { compareTopics, ENDS_ALLOWANCE, type CompareOptions, type TopicComparison } from '../model/compare/compare.js';
 import { takeSnapshots } from '../model/compare/snapshot.js';
 import { conflictRemedy } from '../plan/conflicts.js';
-import { maxRecordBytesOf } from '../model/connectors.js';
+import { isPurgedByStreams } from '../model/configs.js';
 import { checkpointedGroups, examineGroups, groupsOn, readGroups, type GroupPair, type GroupStatus } from '../model/groups.js';
-import { measureLag, saturatedRateOf, stalledPartitions, type PartitionLag } from '../model/lag.js';
+import { measureLag, obstacleOf, saturatedRateOf, stalledPartitions, type PartitionLag } from '../model/lag.js';
 import { RECORDS_CONNECTOR } from '../model/names.js';
 import { linkedTopicsOf, observePair, planMirror, shortfallsOf, type MirrorPlan } from '../plan/plan.js';
 import { copiedOffsets } from '../model/positions.js';
@@ -182,25 +181,14 @@ async function readLags(pair: Planned, linked: readonly MirrorTopic[], pause: Pa
       return offset === null ? [] : [[partitionName(one), offset] as const];
     }),
   );
-  const lags = await measureLag(primary.member, partitions, ends, copied);
+  const measured = await measureLag(primary.member, partitions, ends, copied);
+  // Kafka Streams purges only what it has processed, so the standby does not need those records.
+  const purged = new Set(topics.mirrored.filter(isPurgedByStreams).map(({ name }) => name));
+  const lags = measured.map((one) => (purged.has(one.topic) ? { ...one, deleted: 0 } : one));
   const isLinked = new Set(partitionsOf(linked).map(partitionName));
   const behind = lags.filter((one) => one.next !== null && isLinked.has(partitionName(one)));
-  const stalled = pause === null ? behind : await stalledPartitions(standby.member, behind, pause);
-  return { lags, stalled: new Map(stalled.map((one) => [partitionName(one), obstacleOf(one, pair)])) };
-}
-
-/** Why the standby does not accept the next record; see Standby.java in jobs/connect. */
-function obstacleOf({ topic, next }: PartitionLag, { standby, topics }: Planned): string | null {
-  const copy = standby.topics.get(topic);
-  if (next === null || copy === undefined) return null;
-  const config = { ...copy.effective, ...standby.actualConfigs.get(topic) };
-  const record = `the record at offset ${next.offset}`;
-  if (next.key === null && isCompacted(config)) return `${record} has no key, and the copy has cleanup.policy=compact`;
-  const most = Math.max(...topics.mirrored.map(maxRecordBytesOf));
-  if (next.bytes > most)
-    return `${record} has ${next.bytes} bytes before compression, and the mirror's limit is ${most}, or twice max.message.bytes`;
-  const key = ['max.message.bytes', 'segment.bytes'].find((one) => next.bytes > Number(config[one]));
-  return key === undefined ? null : `${record} has ${next.bytes} bytes before compression, and the copy has ${key}=${config[key] ?? ''}`;
+  const stalled = pause === null ? behind : await stalledPartitions(standby, topics.mirrored, behind, pause);
+  return { lags, stalled: new Map(stalled.map((one) => [partitionName(one), obstacleOf(one, standby, topics.mirrored)])) };
 }
 
 async function readOrphans({ primary, standby }: Planned): Promise<readonly OrphanedTopic[]> {

@@ -71,10 +71,8 @@ export const missingRepartitionRetention = (sources: readonly MirrorTopic[], sta
     .map(retentionAlteration);
 
 /** For the old primary, once a failover can no longer be aborted. */
-export async function setRepartitionRetention(member: PairMember, topics: readonly MirrorTopic[]): Promise<void> {
-  const limited = topics.filter((topic) => needsRepartitionRetention(topic, copiedConfigOn(member, topic.name)));
-  if (limited.length > 0) await member.changeTopics([], [], limited.map(retentionAlteration));
-}
+export const repartitionRetentionAfterFailover = (member: PairMember, topics: readonly MirrorTopic[]): readonly TopicAlteration[] =>
+  topics.filter((topic) => needsRepartitionRetention(topic, copiedConfigOn(member, topic.name))).map(retentionAlteration);
 
 export async function observeMember(member: PairMember, isSelected: (topic: string) => boolean): Promise<ObservedMember> {
   const state = await member.observe(isSelected);

@@ -4,8 +4,19 @@ import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import type { OpenTransaction } from '../../model/transactions.js';
 import { readForward } from './compare/reader.js';
 import { copiedOffsets } from './positions.js';
-import { offsetOf, PARALLEL_PARTITIONS, type PairMember, type Offsets, type Pause, type RecordDigest } from './member.js';
+import {
+  offsetOf,
+  PARALLEL_PARTITIONS,
+  type MirrorTopic,
+  type ObservedMember,
+  type PairMember,
+  type Offsets,
+  type Pause,
+  type RecordDigest,
+} from './member.js';
 import { RECORDS_CONNECTOR } from './names.js';
+import { maxRecordBytesOf } from './connectors.js';
+import { isCompacted } from '../../model/queries/topics.js';
 
 export interface PartitionLag extends PartitionId {
   /** Offsets from the first record that is not copied, so at least the number of such records. */
@@ -61,13 +72,31 @@ export const saturatedRateOf = (standby: PairMember): Promise<number | null> => 
 export const describeSaturation = (bytesPerSecond: number): string =>
   `the network from the primary limits the mirror to ${Number(((8 * bytesPerSecond) / 1e6).toPrecision(2))} Mbit/s`;
 
+/** Why the standby does not accept the next record; see Standby.java in jobs/connect. */
+export function obstacleOf({ topic, next }: PartitionLag, standby: ObservedMember, topics: readonly MirrorTopic[]): string | null {
+  const copy = standby.topics.get(topic);
+  if (next === null || copy === undefined) return null;
+  const config = { ...copy.effective, ...standby.actualConfigs.get(topic) };
+  const record = `the record at offset ${next.offset}`;
+  if (next.key === null && isCompacted(config)) return `${record} has no key, and the copy has cleanup.policy=compact`;
+  const most = Math.max(...topics.map(maxRecordBytesOf));
+  if (next.bytes > most)
+    return `${record} has ${next.bytes} bytes before compression, and the mirror's limit is ${most}, or twice max.message.bytes`;
+  const key = ['max.message.bytes', 'segment.bytes'].find((one) => next.bytes > Number(config[one]));
+  return key === undefined ? null : `${record} has ${next.bytes} bytes before compression, and the copy has ${key}=${config[key] ?? ''}`;
+}
+
 const STALL_POLLS = 10;
 /** A mirror with a backlog in many partitions reaches them in turn. */
 const BUSY_POLLS = 3;
 
-/** The partitions with a committed record to copy whose position does not move within some seconds, unless a slow fetch is arriving. */
+/**
+ * The partitions with a committed record to copy whose position does not move within some seconds. A busy mirror or a slow network
+ * explains that only if the standby accepts the record.
+ */
 export async function stalledPartitions(
-  standby: PairMember,
+  standby: ObservedMember,
+  topics: readonly MirrorTopic[],
   lags: readonly PartitionLag[],
   pause: Pause,
 ): Promise<readonly PartitionLag[]> {
@@ -75,13 +104,14 @@ export async function stalledPartitions(
   let [backlog, quietPolls] = [Infinity, 0];
   for (let poll = 0; poll < STALL_POLLS && waiting.length > 0; poll += 1) {
     await pause();
-    const copied = await copiedOffsets(standby);
+    const copied = await copiedOffsets(standby.member);
     const progressOf = (lag: PartitionLag): number => Math.max(0, (copied.get(partitionName(lag)) ?? 0) - (lag.next?.offset ?? Infinity));
     waiting = waiting.filter((lag) => progressOf(lag) === 0);
     const left = sumOf(lags, (lag) => Math.max(0, lag.records - progressOf(lag)));
     [backlog, quietPolls] = [left, left < backlog ? 0 : quietPolls + 1];
   }
-  return quietPolls < BUSY_POLLS || (await saturatedRateOf(standby)) !== null ? [] : waiting;
+  const isBusy = quietPolls < BUSY_POLLS || (await saturatedRateOf(standby.member)) !== null;
+  return isBusy ? waiting.filter((lag) => obstacleOf(lag, standby, topics) !== null) : waiting;
 }
 
 const TRANSACTION_POLLS = 15;

@@ -1,5 +1,5 @@
 // Tests a pair whose network is slow, and topics that are created again, on the clusters of test/mirror-model.
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { expectRefusal, idleWorld, ORDERS, RECORD } from '../../mirror-model/fixtures.js';
 import { succeed, type World } from '../../mirror-model/world.js';
 
@@ -22,6 +22,32 @@ describe('on a saturated network', () => {
   it('a failover is refused if a few records would block writes for minutes', async () => {
     const world = await withBacklog();
     await expectRefusal(world, () => world.failover(world.west, 'planned'), /^(?!.*stalled).*100 records behind.*5 Mbit.*--allow downtime/);
+  });
+
+  it('a record that the standby rejects is still a stall', async () => {
+    const world = await withBacklog();
+    world.east.log({ ...ORDERS, partition: 1 }).push({ ...RECORD, bytes: 40_000_000 });
+    const lag = (await succeed(world.verify(world.west, false))).find(({ id }) => id === 'mirror.lag');
+    expect(lag?.status).toBe('crit');
+    expect(lag?.message).toMatch(/stalled.* in orders\/1, .* has 40000000 bytes/);
+    await expectRefusal(
+      world,
+      () => world.failover(world.west, 'planned', null, ['downtime']),
+      /stalled: west is 1 record behind in orders\/1 and/,
+    );
+  });
+
+  it('a failover stops waiting for records that retention has deleted', async () => {
+    const world = await withBacklog();
+    const log = world.east.log(ORDERS);
+    const readable = log.readable.bind(log);
+    vi.spyOn(log, 'readable').mockImplementation((...range) => {
+      const records = readable(...range);
+      if (!world.isWritable(world.east, 'orders')) log.deleteRecords(log.end);
+      return records;
+    });
+    await succeed(world.failover(world.west, 'planned', null, ['downtime', 'data-loss']));
+    expect(world.isWritable(world.west, 'orders')).toBe(true);
   });
 });
 

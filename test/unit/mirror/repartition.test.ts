@@ -59,6 +59,25 @@ it('asks before it shortens a copy of 0.7.0, which can fail over as it is', asyn
   await succeed(world.failover(world.west));
 });
 
+it('leaves a retention that deletes records of the old primary to provision', async () => {
+  const world = await streamsWorld();
+  world.time += 8 * DAY_MS;
+  const { problems } = await succeed(world.failover(world.west));
+  expect(retentionsIn(world)).toEqual(['-1', '-1']);
+  expect(problems).toEqual([expect.stringMatching(/orders-by-user-repartition.*fams-ops provision/)]);
+  expect(warningsOf(await succeed(world.plan(world.west)))).toMatchObject([{ kind: 'deletes-data', needsConfirmation: true }]);
+});
+
+it.each([0, 1])('reports no loss for a purge ahead of the mirror that leaves %i records', async (left) => {
+  const world = await streamsWorld();
+  const log = world.east.log(STREAMS);
+  world.west.workers.saturatedRate = 625_000;
+  log.push(...Array.from({ length: 8 }, () => world.newRecord(world.east, STREAMS)));
+  world.east.commit(STREAMS.group, STREAMS, log.end - left);
+  log.deleteRecords(log.end - left);
+  expect((await problemsIn(world)).join()).not.toContain('deleted');
+});
+
 it('reports unprocessed records that have expired on the standby', async () => {
   const world = await streamsWorld();
   world.time += 8 * DAY_MS;

@@ -146,9 +146,10 @@ async function catchUp({ primary, standby, topics }: Handover, wait: Wait): Prom
     const ends = await waitUntilStable(primary.member, all, wait);
     let lags: readonly PartitionLag[] | null = null;
     await wait(`${standby.member.name} to have every record`, async () => {
-      const copied = await copiedOffsets(standby.member);
+      const [copied, first] = await Promise.all([copiedOffsets(standby.member), primary.member.offsets(all, 'first')]);
       // Measuring fetches a batch of each partition, which would take the bandwidth that the mirror needs.
-      const isUnchanged = (one: PartitionLag): boolean => one.next !== null && (copied.get(partitionName(one)) ?? 0) <= one.next.offset;
+      const isUnchanged = (one: PartitionLag): boolean =>
+        one.next !== null && Math.max(offsetOf(first, one), copied.get(partitionName(one)) ?? 0) <= one.next.offset;
       const measured = await measureLag(primary.member, lags?.filter((one) => !isUnchanged(one)) ?? all, ends, copied);
       lags = [...(lags ?? []).filter(isUnchanged), ...measured.filter(({ records }) => records > 0)];
       const left = sumOf(lags, ({ records }) => records);

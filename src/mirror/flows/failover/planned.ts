@@ -24,7 +24,9 @@ import { activeRecordOf, hasCredentials, type PairMember, type ObservedMember } 
 import { waitForMirror } from '../../live/steps.js';
 import { planTopics } from '../../plan/topics.js';
 import { usersWithUncheckedPassword } from '../../model/acls.js';
-import { setRepartitionRetention } from '../../model/configs.js';
+import { repartitionRetentionAfterFailover } from '../../model/configs.js';
+import { standbyLosses } from '../../plan/standby-losses.js';
+import { mapInParallel } from '../../../util/collections.js';
 
 export async function decideHandover({ pair, record, plan: base, request }: FailoverSituation): Promise<FailoverDecision> {
   const { allow, pause } = request;
@@ -66,7 +68,7 @@ export async function decideHandover({ pair, record, plan: base, request }: Fail
     const result = await handOver({ primary, standby, topics, epoch: record.epoch }, context).catch((error: unknown) =>
       abortAfterFailure(error, { primary, standby }, context),
     );
-    const problems = [...(await retentionProblems(primary.member, topics)), ...(await reverseMirrorProblems(primary.member, context))];
+    const problems = [...(await retentionProblems(primary, topics)), ...(await reverseMirrorProblems(primary.member, context))];
     return { ...plan, ...result, problems };
   };
   return { plan, run, changesPeer: true };
@@ -139,10 +141,20 @@ async function pendingSteps(own: ObservedMember, observed: ObservedMember): Prom
   return [...block, ...rest].filter(({ step }) => step.kind === 'acls');
 }
 
-async function retentionProblems(member: PairMember, topics: Mirrored['topics']): Promise<readonly string[]> {
+/** Sets the retention only where it deletes no record, because a failover asks for no confirmation of that. */
+async function retentionProblems(oldPrimary: ObservedMember, topics: Mirrored['topics']): Promise<readonly string[]> {
+  const { member } = oldPrimary;
   try {
-    await setRepartitionRetention(member, topics);
-    return [];
+    const alterations = repartitionRetentionAfterFailover(member, topics);
+    const losses = await mapInParallel(alterations, 4, (one) => standbyLosses([one], oldPrimary));
+    const safe = alterations.filter((_, i) => losses[i]?.length === 0);
+    if (safe.length > 0) await member.changeTopics([], [], safe);
+    const left = alterations.filter((one) => !safe.includes(one)).map(({ name }) => name);
+    return left.length === 0
+      ? []
+      : [
+          `No retention was set for ${formatList(left)} on ${member.name}, because it may delete records. Run "fams-ops provision", which asks first.`,
+        ];
   } catch (error) {
     if (!(error instanceof AppError)) throw error;
     return [`The repartition topics have no retention on ${member.name}: ${error.message} Run "fams-ops provision".`];

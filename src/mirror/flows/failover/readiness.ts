@@ -154,7 +154,7 @@ export async function checkReadiness(
   const lags = copied === null ? [] : await measureLag(primary.member, partitions, ends, copied);
   const lag = sumOf(lags, ({ records }) => records);
   const [stalled, transactions] = await Promise.all([
-    pause === null ? [] : stalledPartitions(standby.member, lags, pause),
+    pause === null ? [] : stalledPartitions(standby, topics, lags, pause),
     pause === null || allow.includes('downtime') ? [] : transactionErrors(primary.member, topics, pause),
   ]);
   const groups = groupsOn(sourceGroups, topics, standby).map(({ name, partitions: offsets }) => ({
