@@ -33,10 +33,10 @@ export const whenClosed = (stream: Readable): Promise<void> =>
   stream.closed ? Promise.resolve() : new Promise((resolve) => stream.once('close', () => resolve()));
 
 /** Resolves when the process has exited and its output has been read. */
-export async function drained(process: SshProcess): SshProcess['exited'] {
-  const exit = await process.exited;
-  const timer = setTimeout(() => setImmediate(() => process.kill()), DRAIN_MS);
-  await Promise.all([process.stdout, process.stderr].map(whenClosed));
+export async function drained(ssh: SshProcess): SshProcess['exited'] {
+  const exit = await ssh.exited;
+  const timer = setTimeout(() => setImmediate(() => ssh.kill()), DRAIN_MS);
+  await Promise.all([ssh.stdout, ssh.stderr].map(whenClosed));
   clearTimeout(timer);
   return exit;
 }
@@ -48,18 +48,18 @@ export interface SshOutput {
 }
 
 /** Waits for a short command. At the deadline, or when aborted, it is killed and `exit` is null. */
-export async function outputOf(process: SshProcess, { deadlineMs, signal }: TcpConnectOptions): Promise<SshOutput> {
-  const stdout = collectLines(process.stdout);
-  const stderr = collectLines(process.stderr);
+export async function outputOf(ssh: SshProcess, { deadlineMs, signal }: TcpConnectOptions): Promise<SshOutput> {
+  const stdout = collectLines(ssh.stdout);
+  const stderr = collectLines(ssh.stderr);
   const killed = new AbortController();
   const kill = (): void => {
     killed.abort();
-    process.kill();
+    ssh.kill();
   };
   const timer = setTimeout(kill, deadlineMs);
   whenAborted(signal, kill);
-  process.stdin.end();
-  const exit = await drained(process);
+  ssh.stdin.end();
+  const exit = await drained(ssh);
   clearTimeout(timer);
   signal?.removeEventListener('abort', kill);
   return { exit: killed.signal.aborted ? null : exit, stdout, stderr };

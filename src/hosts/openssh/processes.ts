@@ -53,7 +53,7 @@ export class SshProcesses {
 
   close(): void {
     if (this.guard.writableEnded) return;
-    for (const process of this.running.values()) process.kill();
+    for (const ssh of this.running.values()) ssh.kill();
     this.guard.end('\n');
     try {
       rmSync(this.dir, { recursive: true, force: true });
@@ -76,19 +76,19 @@ export class SshProcesses {
       if (pid !== undefined && this.running.has(pid)) signalProcessGroup(pid, 'SIGTERM');
       for (const stream of streams) stream.destroy();
     };
-    const process = { stdin, stdout, stderr, exited, kill };
-    if (pid !== undefined) this.track(pid, process);
+    const ssh = { stdin, stdout, stderr, exited, kill };
+    if (pid !== undefined) this.track(pid, ssh);
     if (this.guard.writableEnded) kill();
-    return process;
+    return ssh;
   }
 
-  private track(pid: number, process: SshProcess): void {
+  private track(pid: number, ssh: SshProcess): void {
     const updateGuard = (): void => {
       if (this.guard.writable) this.guard.write(`${[...this.running.keys()].join(' ')}\n`);
     };
-    this.running.set(pid, process);
+    this.running.set(pid, ssh);
     updateGuard();
-    void process.exited.then(() => {
+    void ssh.exited.then(() => {
       this.running.delete(pid);
       updateGuard();
     });
