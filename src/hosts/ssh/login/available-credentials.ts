@@ -44,7 +44,9 @@ export function createSshCredentialsLookup(env: NodeJS.ProcessEnv, questions: Pr
     if (hop === undefined) throw new Error('a route has at least one hop');
     const agent = agentOf(hop, env, agents);
     const { user, passwordEnv, knownHosts } = hop;
-    const files = identityFiles(hop, home).map(async (file): Promise<SshKeyFileStatus> => {
+    // A security key at a default path may be meant for other hosts.
+    const candidates = identityFiles(hop, home).filter((file) => hop.identityFiles !== null || !file.endsWith('_sk'));
+    const files = candidates.map(async (file): Promise<SshKeyFileStatus> => {
       const { opened, agentKey } = await loadSshIdentity(file, keys, agent, (path) => keys.open(path));
       const why = opened.kind === 'unusable' ? opened.why : '';
       return { file: abbreviateHomeDir(file, home), state: agentKey === null ? opened.kind : 'signed', why };

@@ -211,7 +211,7 @@ Host *
     await expect(lookup('web1', canonical)).rejects.toMatchObject({
       code: 'HOST_UNREACHABLE',
       message: 'web1: the built-in SSH client does not support CanonicalizeHostname yes (~/.ssh/config:1) and cannot safely ignore it.',
-      todo: [expect.stringMatching(/ssh: \{ host: web1\.example\.org \}/) as string],
+      todo: [expect.stringMatching(/ssh: \{ host: web1\.example\.org \}/) as string, expect.stringContaining('connection: openssh')],
     });
     expect(await lookup('10.0.0.1', canonical)).toMatchObject({ hostName: null });
     expect(await lookup('web1.eu.example.org', canonical)).toMatchObject({ hostName: null });
