@@ -36,8 +36,18 @@ export function skipRemedies({ partition, replicas }: PartitionDamage, groups: r
     const committed = partitions.find((other) => partitionName(other) === partitionName(partition))?.committed ?? Infinity;
     const range = unreadable.find(({ to }) => committed < to);
     if (range === undefined) return [];
-    const position = ['--topic', partition.topic, '--partition', String(partition.partition), '--to', String(range.to)];
-    const reset = conditional(destroys('fams-ops groups reset', ...position, ...groupNameArgs(name)));
+    const reset = conditional(
+      destroys(
+        'fams-ops groups reset',
+        '--topic',
+        partition.topic,
+        '--partition',
+        String(partition.partition),
+        '--to',
+        String(range.to),
+        ...groupNameArgs(name),
+      ),
+    );
     const early =
       committed < range.from
         ? ` It is at ${committed}, so this now also skips ${pluralize(range.from - committed, 'readable offset')}.`

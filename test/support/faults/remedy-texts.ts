@@ -59,6 +59,13 @@ const BUILDERS = new Map<string, unknown>([
 /** Builders whose last argument is a remedy, not a word. */
 const WRAPPERS: readonly unknown[] = [build.conditional, build.on, build.forHost];
 
+/** The words of an optional or repeated flag, as in `...(isRisky ? ['--allow', 'quorum'] : [])`. Any other argument stays as it is. */
+function spreadFlags(arg: ts.Node): readonly ts.Node[] {
+  const flagsIn = (node: ts.Node): readonly ts.Node[] | undefined =>
+    ts.isArrayLiteralExpression(node) && node.getText().startsWith("['--") ? node.elements : ts.forEachChild(node, flagsIn);
+  return (ts.isSpreadElement(arg) ? flagsIn(arg) : undefined) ?? [arg];
+}
+
 function evaluate(node: ts.Node): unknown {
   if (ts.isStringLiteralLike(node)) return node.text;
   if (ts.isTemplateExpression(node)) return node.head.text + node.templateSpans.map(({ literal }) => VALUE + literal.text).join('');
@@ -77,6 +84,9 @@ function evaluate(node: ts.Node): unknown {
   if (!ts.isCallExpression(node)) return VALUE;
   const builder = BUILDERS.get(node.expression.getText());
   if (typeof builder !== 'function') return VALUE;
-  const args = node.arguments.filter((arg) => !ts.isSpreadElement(arg) || builder !== build.inSequence).map(evaluate);
+  const args = node.arguments
+    .filter((arg) => !ts.isSpreadElement(arg) || builder !== build.inSequence)
+    .flatMap(spreadFlags)
+    .map(evaluate);
   return WRAPPERS.includes(builder) && !isRemedy(args.at(-1)) ? VALUE : Reflect.apply(builder, undefined, args);
 }

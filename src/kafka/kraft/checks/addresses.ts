@@ -65,15 +65,13 @@ function rollingRemedy(moved: AddressChange['moved'], resolved: ResolvedCluster)
 function lostQuorumRemedy(resolved: ResolvedCluster, hosts: FactsByHost): Remedy {
   const absent = resolved.cluster.hosts.map(({ name }) => name).filter((name) => !hosts.has(name));
   const writesLog = deployedQuorumSize(resolved) > 1;
-  const command = restarts(
-    'fams-ops provision',
-    ...(writesLog ? ['--allow', 'quorum'] : []),
-    ...absent.flatMap((name) => ['--without', name]),
+  const command = conditional(
+    restarts('fams-ops provision', ...(writesLog ? ['--allow', 'quorum'] : []), ...absent.flatMap((name) => ['--without', name])),
   );
   const effect = writesLog ? 'copies the metadata log, writes the new addresses to it,' : 'updates the configs and certificates,';
   const step =
     absent.length === 0
-      ? remedy`Run ${writesLog ? conditional(command) : command}.`
-      : remedy`Bring back ${formatList(absent)}, or else run ${conditional(command)}.`;
+      ? remedy`Run ${writesLog ? command : restarts('fams-ops provision')}.`
+      : remedy`Bring back ${formatList(absent)}, or else run ${command}.`;
   return remedy`${step} It stops all nodes, ${effect} and starts them with their records, users and ACLs.`;
 }
