@@ -33,7 +33,7 @@ export interface SshConnectOptions {
   readonly logins?: LoginCache;
 }
 
-/** What the logins of a run share. Each client creates its entries on first use. */
+/** The state that the logins of a run share. Each client creates its entries on first use. */
 export interface LoginCache {
   keys?: PrivateKeyCache;
   passwords?: PasswordCache;

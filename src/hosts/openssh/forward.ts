@@ -8,7 +8,7 @@ import { sshOptions } from './options.js';
 import { collectLines, onLines, quoteSsh, whenClosed } from './output.js';
 import type { SshProcess } from './processes.js';
 
-/** What a client of the master prints if the server refuses to open a channel. */
+/** The message of a master's client if the server refuses to open a channel. */
 export const CHANNEL_REFUSED = 'Session open refused by peer';
 
 /** @returns null if the server refused the connection, for a reason that only the master learns @throws ConnectionFailure */

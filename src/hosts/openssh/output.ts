@@ -69,7 +69,7 @@ export async function outputOf(ssh: SshProcess, { deadlineMs, signal }: TcpConne
 export const isForUser = (line: string): boolean =>
   !/^(debug\d: |OpenSSH_|Authenticated |Transferred: |Bytes per second|@+$|\s*$)/.test(line);
 
-/** What ssh would have printed on the terminal, as one short line. */
+/** The messages that ssh would have printed on the terminal, as one short line. */
 export function quoteSsh(lines: readonly string[]): string {
   const messages = new SshServerMessages();
   for (const line of lines.filter(isForUser)) messages.add(line);

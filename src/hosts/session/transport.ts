@@ -19,7 +19,7 @@ export interface Shell {
 export interface ShellNotStarted {
   readonly kind: 'refused' | 'lost';
   readonly reason: string;
-  /** What was printed, if the command exited before it started /bin/sh. */
+  /** The output of the command, if it exited before it started /bin/sh. */
   readonly startupOutput?: string;
 }
 
