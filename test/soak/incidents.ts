@@ -34,6 +34,8 @@ const fullDisks: Operation = (state, random, step) => {
     const file = join(cluster.bed.home, 'filler.txt');
     await writeFile(file, `${'x'.repeat(9999)}\n`.repeat(4000));
     await cluster.cli.succeed('topics', 'produce', state.spareTopic, file);
+    // The repair deletes these records, which the next backup would report as lost.
+    await cluster.cli.succeed('backup', cluster.backupDir);
     const hosts = await hostsWithReplica(cluster, state, `${state.spareTopic}-0`);
     await Promise.all(hosts.slice(0, count).map((host) => cluster.bed.fill(host)));
     await expectCause(cluster, 'host.disk');
