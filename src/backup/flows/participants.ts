@@ -6,7 +6,7 @@ import type { FlowOptions } from '../../run/options.js';
 import { sumOver, type Manifest, type TopicCopy } from '../model/manifest.js';
 import type { TopicSelection } from '../model/topic-patterns.js';
 
-/** What the other features contribute to `backup` and `restore`. */
+/** The contributions of the other features to `backup` and `restore`. */
 export interface BackupFeatures {
   /** The topics that they create for themselves, outside `Cluster.topics`. */
   readonly internalTopics: readonly string[];

@@ -1,4 +1,4 @@
-// What the mirror needs to know of the Connect settings in an inventory.
+// The Connect settings of an inventory that the mirror uses.
 import type { Connector } from '../../connect/model/settings.js';
 import { sinkGroupOf } from '../../connect/model/names.js';
 import type { Cluster } from '../../model/cluster.js';

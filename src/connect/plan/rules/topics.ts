@@ -68,7 +68,7 @@ export const sourceTopics: ConnectorRule = (connector, inputs) => {
   return [{ key, message, hint, severity: hasOtherCreator ? 'warning' : severityOfMissing(connector, severity) }];
 };
 
-/** Who can create a missing, undeclared topic; null if nobody. `fams-ops` stands for a source connector or the mirror. */
+/** The possible creator of a missing, undeclared topic, or null. `fams-ops` stands for a source connector or the mirror. */
 function creatorOf(topic: string, { cluster, isCreatedByFeature }: RuleInputs): 'fams-ops' | 'application' | null {
   const sources = (cluster.connect?.connectors ?? []).filter((one) => !isSink(one));
   const mayCreate = sources.filter((source) => covers(userAclsOf(source, cluster).manage ?? [], topic));
