@@ -4,6 +4,7 @@ import { setMaxListeners } from 'node:events';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { topicAlterExecutor, topicCreateExecutor } from '../../src/apply/executors/topics.js';
 import type { ClusterActionContext } from '../../src/apply/executors/executor.js';
+import { isCheckForKafkaVersion } from '../../src/kafka/generations.js';
 import { consoleRoundTrip, createAdmin } from '../../src/kafka/live/generations.js';
 import { readGroupsWithOffsets } from '../../src/kafka/live/consumer-groups.js';
 import { componentRuntimes } from '../../src/registry/live.js';
@@ -99,7 +100,8 @@ const zookeeperStopRisks = async (node: number): Promise<readonly RiskName[]> =>
   return (await zookeeperRuntime.stopRisks(instance, bed.resolved, bed.live)).risks.map(({ name }) => name);
 };
 
-const fast = [...zookeeperRuntime.checks, ...componentRuntimes.kafka.checks].filter(({ slow }) => !slow);
+const brokerChecks = componentRuntimes.kafka.checks.filter(({ id }) => isCheckForKafkaVersion(id, '0.8.2.1'));
+const fast = [...zookeeperRuntime.checks, ...brokerChecks].filter(({ slow }) => !slow);
 
 describe('a cluster that has just started', () => {
   it('passes both readiness gates', async () => {
@@ -268,7 +270,7 @@ describe('stopping and losing nodes', () => {
       return quorum?.status === 'crit' || (quorum?.message ?? 'nothing');
     });
     // The round trip is excluded, because clients that already know the brokers keep working for a while.
-    const metadataChecks = componentRuntimes.kafka.checks.filter(({ slow, id }) => !slow && id !== 'kafka.round-trip');
+    const metadataChecks = brokerChecks.filter(({ slow, id }) => !slow && id !== 'kafka.round-trip');
     const kafka = (await reports(metadataChecks)).filter(({ target }) => target === 'cluster');
     // The version comes from the class paths of the brokers, not from the metadata.
     expect(kafka.filter(({ status }) => status !== 'unknown').map(({ id }) => id)).toEqual(['kafka.version']);

@@ -41,7 +41,7 @@ export async function loopbackLive(cluster: LoopbackCluster, topics: readonly To
     },
   });
   const libs = await softwareJars();
-  for (const { instance, layout } of resolved.placed.filter((one) => one.instance.component === 'kafka')) {
+  for (const { layout } of resolved.placed.filter((one) => one.instance.component === 'kafka')) {
     const software = layout.bundles[0]?.dir ?? '';
     cpSync(BIN, join(software, 'bin'), { recursive: true });
     for (const tool of ['run-class', 'topics', 'console-producer', 'console-consumer'])
@@ -51,7 +51,7 @@ export async function loopbackLive(cluster: LoopbackCluster, topics: readonly To
     for (const { path, text, mode } of layout.files) {
       mkdirSync(dirname(path), { recursive: true });
       // `resolvedCluster` uses a placeholder Java home, which does not match this machine.
-      writeFileSync(path, text.replace(`JAVA_HOME='${instance.java.home}'`, "JAVA_HOME=''"), { mode });
+      writeFileSync(path, text.replace(/^JAVA_HOME=.*/m, "JAVA_HOME=''"), { mode });
     }
   }
   const sessions = new Map(

@@ -177,7 +177,7 @@ const FILES: readonly Fault[] = [
     // Must be last: it is never healed.
     name: 'Java removed',
     inject: ({ faults }) => faults.root(2, ['rm', '-r', '/usr/lib/jvm']),
-    finding: { id: 'host.config', target: '192.168.1.2/kafka', status: 'warn', says: /kafka\.run/ },
+    finding: { id: 'host.java', target: '192.168.1.2/kafka', status: 'warn', says: /cannot start again, because the host has no Java/ },
     exit: [3],
   },
 ];
