@@ -62,6 +62,9 @@ describeCluster('a hardened host', { hosts: 1, rootfs: 'systemd', jvm: 'untuned'
   });
 
   it('starts ZooKeeper with an empty transaction log left by a power loss', async () => {
+    // Each start begins a new log. Without a snapshot, the first one is the only copy of the metadata, whose loss makes start refuse.
+    await fams.succeed('stop');
+    await fams.succeed('start');
     await fams.succeed('stop');
     await root('cd /srv/zk/version-2; newest=$(ls -t log.* | head -n 1); truncate -s 0 "$newest"');
     await fams.succeed('start');
