@@ -36,3 +36,5 @@ export { runReplicaScript, setAsideCommand } from './live/corruption/replica-fil
 export { findPartition, scanReplicas, scanSubjectOf, type ExaminedPartition } from './live/corruption/replicas.js';
 export { scanReplica } from './live/corruption/scan.js';
 export { canReadReplicas } from './live/corruption/sources.js';
+export { describeLosses, lossRemedy } from './checks/truncation.js';
+export { unacceptedLosses, type Truncation } from './live/corruption/truncations.js';

@@ -29,6 +29,7 @@ if [ -r "$record" ]; then
   } <"$record"
 fi
 case $seen_bytes in '' | 0?* | *[!0-9]*) seen_file='' seen_bytes=0 ;; esac
+date '+now %s'
 [ -e "$log" ] || exit 0
 
 # identify FILE: sets $id.
@@ -66,6 +67,7 @@ unread() {
 }
 
 problems='Error processing fetch|Found invalid messages during fetch|as uncleanable|Failed to load metadata from|Error loading transactions'
+problems="$problems|below high watermark"
 recoveries='Created log for partition| cleaned log |Starting the log cleaner|Finished loading'
 name='([A-Za-z0-9._-]+-[0-9]+)'
 if [ "$has_events" = yes ] || unread "$@" | grep -aqE "$problems"; then
@@ -77,6 +79,7 @@ if [ "$has_events" = yes ] || unread "$@" | grep -aqE "$problems"; then
     s/.*Marking its partition \($name\) as uncleanable.*/uncleanable \1 0/p
     s/.*Failed to load metadata from $name .*([Cc]orrupt|InvalidRecord|Record size|[Mm]agic).*/unloadable \1 0/p
     s/.*Error loading transactions from transaction log $name.*/unloadable \1 0/p
+    s/^([0-9-]+) ([0-9:]+),.* Truncating $name to offset ([0-9]+) below high watermark ([0-9]+)$/truncated \3 \4 \5 \1T\2$(date +%z)/p
     s/.*Finished loading of metadata from $name .*/loaded \1/p
     s/.*Created log for partition $name in .*/created \1/p
     s/.*Log cleaner thread [0-9]+ cleaned log $name .*/cleaned \1/p

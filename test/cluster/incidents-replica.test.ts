@@ -3,6 +3,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import type { CheckReport } from '../../src/model/check.js';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { cutPower } from '../support/faults/files.js';
 import { followRemedies } from '../support/faults/follow-remedies.js';
 import { corruptReplica } from '../support/faults/replica.js';
 import { waitUntil } from '../support/runner/wait-until.js';
@@ -15,6 +16,7 @@ const TOPICS = [
   { name: 'state', partitions: 1, config: { 'cleanup.policy': 'compact', ...SMALL_SEGMENTS } },
   { name: 'silent', partitions: 1 },
   { name: 'lost', partitions: 1 },
+  ...HOSTS.map((host) => ({ name: `cut${host}`, partitions: 1 })),
 ];
 const CONFIG = {
   'log.cleaner.backoff.ms': 2000,
@@ -158,5 +160,35 @@ describeCluster('a corrupt replica', { hosts: 3, generation: KAFKA_4, inventory,
     expect(result.actions.map(({ kind }) => kind)).toContain('replica-set-aside');
     await kcat.produce('orders', ['new']);
     expect(await readAsGroup('orders')).toEqual(['new']);
+  });
+
+  it('is reported as a loss if Kafka elects it after a power cut of all hosts', async () => {
+    // Any broker can become the leader, so each has one corrupt replica.
+    for (const host of HOSTS) await fill(`cut${host}`);
+    await waitUntil('the high watermark checkpoints', 60_000, async () => {
+      const counts = await Promise.all(
+        HOSTS.map((host) => shell(host, `grep -c '^cut. 0 ${VALUES.length}' kafka-logs/replication-*point`)),
+      );
+      return counts.every((count) => Number(count) === HOSTS.length) || counts.join();
+    });
+    await cutPower(bed, ...HOSTS);
+    for (const host of HOSTS) await corruptReplica(bed, host, `cut${host}-0`, 'byte');
+    await fams.run('provision');
+    await waitUntil(
+      'all replicas to be in sync',
+      120_000,
+      async () => (await fams.run('verify', '--only', 'kafka.isr')).code === 0 || 'not yet',
+    );
+    const left = await Promise.all(HOSTS.map((host) => read('-C', '-t', `cut${host}`)));
+    expect(left.map(({ length }) => length).toSorted((a, b) => a - b)).toEqual([0, VALUES.length, VALUES.length]);
+    const leader = left.findIndex(({ length }) => length === 0) + 1;
+
+    const finding = (await fams.run('verify', '--fast')).result.checks.find(({ id }) => id === 'kafka.truncation');
+    expect(finding).toMatchObject({ status: 'warn', value: VALUES.length });
+    const refusal = await fams.fail(5, 'DATA_REFUSED', ...replace(leader, `cut${leader}-0`));
+    expect(refusal.what).toContain(`offsets 0 to ${VALUES.length - 1} of cut${leader}-0`);
+    const acceptedUntil = Number(/acceptedUntil: (\d+)/.exec(finding?.fix ?? '')?.[1]);
+    await fams.writeInventory({ verify: { 'kafka.truncation': { acceptedUntil } } });
+    await fams.succeed('verify', '--only', 'kafka.truncation');
   });
 });

@@ -28,6 +28,8 @@ export interface FaultTarget {
   /** The hosts of its cluster, and those of the other cluster of a pair. */
   readonly clusterHosts: readonly number[];
   readonly peerHosts: readonly number[];
+  /** Kafka may elect that replica after a power cut of all hosts, and then loses records. */
+  readonly hasCorruptReplica?: boolean;
 }
 
 export type Fault = (target: FaultTarget, random: Random) => PlannedFault;
@@ -90,8 +92,8 @@ const powerOff: Fault = ({ host }, random) => ({
 });
 
 /** Half of the time, all hosts of the cluster lose power together. */
-const lateAddress: Fault = ({ host, clusterHosts }, random) => {
-  const affected = random.chance(0.5) ? clusterHosts : [host];
+const lateAddress: Fault = ({ host, clusterHosts, hasCorruptReplica = false }, random) => {
+  const affected = random.chance(0.5) && !hasCorruptReplica ? clusterHosts : [host];
   return {
     title: `power cut of host ${affected.join(', ')} with a late address`,
     seconds: random.between(40, 70),

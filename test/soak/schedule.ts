@@ -69,7 +69,8 @@ function* stepsFrom(initial: DesiredState, random: Random, options: ScheduleOpti
     const [operationName, faultName] = [operationNames.next().value, faultNames.next().value];
     const operation = ALL_OPERATIONS[operationName](state, random, number);
     const { command, line } = pickLine(operation.commands, random);
-    const fault = ALL_FAULTS[faultName](faultTarget(random.pick(hostsOf(command.state)), state), random);
+    const target = faultTarget(random.pick(hostsOf(command.state)), state);
+    const fault = ALL_FAULTS[faultName]({ ...target, hasCorruptReplica: operationName === 'corrupt-replica' }, random);
     const moment = momentAt(operation.commands.indexOf(command), line, random);
     state = operation.finalState ?? operation.commands.at(-1)?.state ?? state;
     yield { number, operation: { ...operation, name: operationName }, fault: { ...fault, name: faultName }, moment, state };

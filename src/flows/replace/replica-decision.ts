@@ -1,6 +1,14 @@
 // Pure: decides from the scans of all replicas whether one of them is copied again.
 import { refusal, type AppError } from '../../errors/app-error.js';
-import { copyAgainRemedy, describeDamage, lostRecordsRemedies, type ExaminedPartition } from '../../kafka/live.js';
+import {
+  copyAgainRemedy,
+  describeDamage,
+  describeLosses,
+  lossRemedy,
+  lostRecordsRemedies,
+  type ExaminedPartition,
+  type Truncation,
+} from '../../kafka/live.js';
 import { isCorrupt, isIntact, replicaName, type ScannedReplica } from '../../model/corruption.js';
 import type { GroupWithOffsets } from '../../model/observed.js';
 import { planReplicaRepair, type ReplicaRepair } from '../../plan/replica-repair.js';
@@ -15,6 +23,8 @@ export interface ReplicaDiagnosis extends Pick<ReplicaRepair, 'host' | 'service'
   readonly isReported: boolean;
   /** Whether an earlier run has set the replica aside. */
   readonly isKept: boolean;
+  /** Log recovery can cut a corrupt replica at the damage, after which it has only valid batches. */
+  readonly losses: readonly Truncation[];
   readonly sizeKb: number;
   readonly freeKb: number;
 }
@@ -54,9 +64,13 @@ export function decideReplicaRepair(diagnosis: ReplicaDiagnosis): ReconcileDecis
 }
 
 function decideForIntactReplica(diagnosis: ReplicaDiagnosis): ReconcileDecision {
-  const { host, replica, replicas } = diagnosis;
+  const { host, replica, replicas, losses } = diagnosis;
   const corrupt = replicas.filter(isCorrupt).map((other) => other.host);
   const verdict = `${replicaName(replica)} on ${host} is intact`;
+  if (corrupt.length === 0 && losses.length > 0) {
+    const problem = `No replica of ${replicaName(replica)} is corrupt now, but ${describeLosses(losses)}.`;
+    return refused(refusal('DATA_REFUSED', problem, { where: { host }, todo: [lossRemedy(losses).fix] }));
+  }
   if (corrupt.length === 0) return { stages: [], notes: [`${verdict}: every batch has a valid CRC`], refusals: [] };
   const todo = [copyAgainRemedy(corrupt, replica).fix];
   return refused(refusal('DATA_REFUSED', `${verdict}, but ${describeDamage(replicas)}.`, { where: { host }, todo }));

@@ -10,7 +10,9 @@ import {
   saveDamageLog,
   scanReplicas,
   suspectsOf,
+  unacceptedLosses,
   type ExaminedPartition,
+  type Truncation,
 } from '../../kafka/live.js';
 import type { Cluster, HostName } from '../../model/cluster.js';
 import { isCorrupt, parseReplicaName, replicaName, type ScannedReplica } from '../../model/corruption.js';
@@ -110,7 +112,20 @@ function replicaDecider(id: PartitionId, { host, planOnly }: ReplaceReplicaOptio
     const isKept = kept.some((other) => replicaName(other) === name);
     const isLost = replicas.every((other) => isCorrupt(other) || !partition.isr.includes(other.broker));
     const groups = isLost ? ((await admin.groups().catch(() => null))?.groups ?? []) : [];
-    const decision = decideReplicaRepair({ host, service, replica, partition, replicas, groups, isReported, isKept, sizeKb, freeKb });
+    const losses = await readLosses(name, replicas, resolved, live);
+    const decision = decideReplicaRepair({
+      host,
+      service,
+      replica,
+      partition,
+      replicas,
+      groups,
+      isReported,
+      isKept,
+      losses,
+      sizeKb,
+      freeKb,
+    });
     const restart = planRestart(resolved, facts, hostAndComponentFilter([host], [KAFKA_COMPONENT]), []);
     return { ...decision, blockers: checkDirsBeforeStart(resolved, facts, restart) };
   };
@@ -140,6 +155,19 @@ function requireReplica(
     });
   // A directory cannot be emptied before its corrupt replica is replaced.
   return { broker: withRetiringDirs(broker, facts, resolved), partition };
+}
+
+async function readLosses(
+  name: string,
+  replicas: readonly ScannedReplica[],
+  resolved: ResolvedCluster,
+  live: LiveCluster,
+): Promise<readonly Truncation[]> {
+  const hosts = replicas.filter(({ failure }) => failure === null).map(({ host }) => host);
+  const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT).filter(({ instance }) => hosts.includes(instance.host.name));
+  const logs = await Promise.all(brokers.map((broker) => readDamageLog(broker, live)));
+  const logged = logs.flatMap(({ truncations }) => truncations).filter((truncation) => replicaName(truncation) === name);
+  return unacceptedLosses(logged, resolved.cluster);
 }
 
 /** Lets `verify` report the damage for as long as it exists. */

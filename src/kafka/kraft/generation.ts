@@ -83,6 +83,7 @@ export const kafka4: KafkaGeneration = {
     'kafka.log-dirs',
     'kafka.throttle',
     'kafka.transactions',
+    'kafka.truncation',
     'kafka.users',
   ],
   clients: {

@@ -35,6 +35,7 @@ import { kafkaLeader } from '../checks/leader.js';
 import { kafkaMetadata } from '../checks/metadata.js';
 import { kafkaRegistered } from '../checks/registered.js';
 import { kafkaTopics } from '../checks/topics.js';
+import { kafkaTruncation } from '../checks/truncation.js';
 import { kafkaVersion } from '../checks/version.js';
 import { kafkaGenerationOf } from '../generations.js';
 import { assessBrokerStopRisks } from './stop-risks.js';
@@ -65,6 +66,7 @@ const CHECKS: readonly Check[] = [
   kafkaCleanStop,
   kafkaCleaner,
   kafkaLag,
+  kafkaTruncation,
   kafkaAdvertised,
   kafkaConsole,
 ];

@@ -6,6 +6,7 @@ import type { TopicPartitionOffset } from '../../../model/observed.js';
 import type { PartitionId } from '../../../model/plan/replicas.js';
 import { inventoryDirsOf } from '../../../model/queries/log-dirs.js';
 import type { PlacedInstance } from '../../../model/resolved.js';
+import { formatTruncationEvent, parseTruncationEvents, type Truncation } from './truncations.js';
 
 export const BROKER_LOG_MS = 30_000;
 const MAX_OUTPUT_BYTES = 16 << 20;
@@ -23,6 +24,7 @@ export interface DamageReport extends TopicPartitionOffset {
 
 export interface BrokerDamageLog {
   readonly reports: readonly DamageReport[];
+  readonly truncations: readonly Truncation[];
   /** The corrupt replicas that unfinished repairs have set aside. */
   readonly kept: readonly (PartitionId & { readonly path: string })[];
   /** How far the log was read; null if that is not certain. */
@@ -49,21 +51,25 @@ function afterEvent(reports: readonly DamageReport[], event: string): readonly D
   return [...open, { kind, ...partition, offset: Number(offset) }];
 }
 
-const linesOf = (reports: readonly DamageReport[]): readonly string[] =>
-  [...new Set(reports.map((report) => `${report.kind} ${replicaName(report)} ${report.offset}`))].toSorted();
+const formatReport = (report: DamageReport): string => `${report.kind} ${replicaName(report)} ${report.offset}`;
+
+const linesOf = (reports: readonly DamageReport[], truncations: readonly Truncation[] = []): readonly string[] =>
+  [...new Set([...reports.map(formatReport), ...truncations.map(formatTruncationEvent)])].toSorted();
 
 /** Parses the output of corruption-log.sh. */
 export function parseDamageLog(output: string): BrokerDamageLog {
   const lines = output.split('\n');
   const valuesOf = (key: string): readonly string[] =>
     lines.filter((line) => line.startsWith(`${key} `)).map((line) => line.slice(key.length + 1));
-  const reports = [...valuesOf('recorded'), ...valuesOf('logged')].reduce(afterEvent, []);
+  const events = [...valuesOf('recorded'), ...valuesOf('logged')];
+  const reports = events.reduce(afterEvent, []);
+  const truncations = parseTruncationEvents(events, Number(valuesOf('now')[0] ?? 0) * 1000);
   const kept = valuesOf('kept').flatMap((path) => {
     const partition = parseReplicaName(path.slice(path.lastIndexOf('/') + 1, -'.bad'.length));
     return partition === null ? [] : [{ ...partition, path }];
   });
-  const isRecordStale = lines.includes('behind') || linesOf(reports).join() !== valuesOf('recorded').toSorted().join();
-  return { reports, kept, position: valuesOf('position')[0] ?? null, isRecordStale };
+  const isRecordStale = lines.includes('behind') || linesOf(reports, truncations).join() !== valuesOf('recorded').toSorted().join();
+  return { reports, truncations, kept, position: valuesOf('position')[0] ?? null, isRecordStale };
 }
 
 const recordPathOf = ({ layout }: PlacedInstance): string => `${layout.service.base}/run/kafka.corruption`;
@@ -82,11 +88,11 @@ export async function readDamageLog(broker: PlacedInstance, live: LiveCluster): 
 export async function saveDamageLog(
   broker: PlacedInstance,
   live: LiveCluster,
-  { reports, position, isRecordStale }: BrokerDamageLog,
+  { reports, truncations, position, isRecordStale }: BrokerDamageLog,
   open: readonly DamageReport[],
 ): Promise<void> {
   if (position === null || (!isRecordStale && linesOf(open).join() === linesOf(reports).join())) return;
-  const args = ['write', recordPathOf(broker), [`position ${position}`, ...linesOf(open)].join('\n')];
+  const args = ['write', recordPathOf(broker), [`position ${position}`, ...linesOf(open, truncations)].join('\n')];
   await live
     .session(broker.instance.host.name)
     .run(loadRemoteScript('corruption-log'), args, { deadlineMs: BROKER_LOG_MS, signal: live.signal });

@@ -99,6 +99,7 @@ function contextOf(model: Partition, id: number): ClusterExecutorContext {
 async function decide(model: Partition, broker: number, change: Partial<ReplicaDiagnosis> = {}) {
   const { instance, layout } = placedInstancesOf(resolved, 'kafka')[broker] ?? notModelled();
   return decideReplicaRepair({
+    losses: [],
     host: instance.host.name,
     service: layout.service,
     replica: { topic: 't', partition: 0, broker, clusterId: '', topicId: '', logDirs: [] },

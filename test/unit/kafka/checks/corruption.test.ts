@@ -40,7 +40,7 @@ function problems({ states = [], committed = 10, kept = [], uncleanable = [] }: 
       corruptionSource,
       read({ partitions: states.length === 0 ? [] : [{ partition, replicas }], reports: new Map(), groups }),
     ),
-    perHostEvidenceEntry(damageLogSource, each({ reports: [], kept, position: null, isRecordStale: false })),
+    perHostEvidenceEntry(damageLogSource, each({ reports: [], truncations: [], kept, position: null, isRecordStale: false })),
     perHostEvidenceEntry(logCleanerSource, each({ uncleanable })),
   ]);
   return evaluateChecks([kafkaCorruption, kafkaCleaner], { evidence, ms: {} }, resolved)

@@ -11,6 +11,8 @@ import { parseReplicaName, replicaName } from '../../../../../src/model/corrupti
 import { readTemplate } from '../../../../../src/service-files/formats/templates.js';
 import { SHELLS, TestHost } from '../../../../support/fakes/test-shells.js';
 import { FUZZ_SEED } from '../../../../support/fuzz/fuzz-limits.js';
+import { formatTruncationEvent, unacceptedLosses } from '../../../../../src/kafka/live/corruption/truncations.js';
+import { DAY_MS } from '../../../../../src/util/units.js';
 
 const FETCH =
   'ERROR ReplicaManager Error processing fetch with max size 1 from consumer on partition a-_1:my.orders-1-0: PartitionData(fetchOffset=42, x)';
@@ -70,6 +72,23 @@ describe.each(SHELLS)('in %s', (shell) => {
       expect(readAndSave()).toEqual(['uncleanable state-0 5']);
       log(CREATED);
       expect(readAndSave()).toEqual([]);
+    });
+
+    it('keeps a truncation below the high watermark for a week, unless the inventory accepts it', () => {
+      const line = (days: number, replica: string, end: number): string =>
+        `${new Date(Date.now() - days * DAY_MS).toISOString().slice(0, 10)} 10:00:00,000 WARN  UnifiedLog [t] Truncating ${replica} to offset 5 below high watermark ${end}\n`;
+      put(
+        'kafka.log',
+        [line(10, 'old-0', 9), line(3, 't-0', 9), line(3, 't-0', 12), line(3, 'future moved-0', 9), line(2, 'u-1', 6)].join(''),
+      );
+      const { truncations, position } = readLog();
+      run('corruption-log', 'write', at('record'), [`position ${position ?? ''}`, ...truncations.map(formatTruncationEvent)].join('\n'));
+      rmSync(at('kafka.log'));
+      expect(readLog()).toMatchObject({ truncations, isRecordStale: false });
+      const lossesAfter = (acceptedUntil: number) =>
+        unacceptedLosses(truncations, { thresholds: { 'kafka.truncation': { acceptedUntil } } });
+      expect(lossesAfter(0)).toMatchObject([{ topic: 't', from: 5, to: 12 }, { topic: 'u' }]);
+      expect(lossesAfter((truncations[0]?.at ?? 0) / 1000)).toMatchObject([{ topic: 'u' }]);
     });
 
     it('reads the whole log if its record is damaged', () => {
