@@ -30,7 +30,9 @@ const PASSWORDS = { ORDERS_DB_PASSWORD: FIRST_PASSWORD, SHOP_DB_PASSWORD: FIRST_
 const PRODUCTS_TOPIC = 'mysql.shop.products';
 
 const [postgresYaml = '', mysqlYaml = ''] = manualBlocks(CONNECT_PAGE, 'yaml');
-const [postgresSql = '', dropSlotSql = '', mysqlSql = ''] = manualBlocks(CONNECT_PAGE, 'sql');
+const [postgresSql = ''] = manualBlocks(CONNECT_PAGE, 'sql', 'From a PostgreSQL table to another database');
+const [mysqlSql = ''] = manualBlocks(CONNECT_PAGE, 'sql', 'From a MySQL table to a topic');
+const [dropSlotSql = ''] = manualBlocks(CONNECT_PAGE, 'sql', 'Recover from a lost replication slot');
 const examples = [postgresYaml, mysqlYaml].map(exampleIn);
 const copies = [postgresYaml.replaceAll('orders', 'customers'), mysqlYaml.replaceAll('products', 'brands')].map(exampleIn);
 const connectorsIn = (inventories: typeof examples): readonly ConnectorEntry[] => inventories.flatMap(({ connect }) => connect.connectors);

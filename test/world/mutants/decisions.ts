@@ -70,8 +70,10 @@ export const DECISIONS: readonly Mutant[] = [
     name: 'changed files do not trigger a restart',
     file: RESTART,
     functions: {
-      restartReason:
-        '(service, layout, host) => original(service, { ...layout, service: { ...layout.service, fingerprint: service.fingerprint } }, host)',
+      restartReason: `(service, placed, host) => {
+        const layout = { ...placed.layout, service: { ...placed.layout.service, fingerprint: service.fingerprint } };
+        return original(service, { ...placed, layout }, host);
+      }`,
     },
     reported: /is running with outdated files/,
     chapters: ['roll'],
