@@ -25,6 +25,9 @@ class BatchLimit implements Deserializer<byte[]> {
 
   private final long maxBytes;
   private long bytes;
+  private long recordBytes;
+  /** A batch waits only once, even if that times out. */
+  private boolean hasWaited;
   private boolean hasTurn;
   /** The key and the value of one record come with the same instance. */
   private Headers current;
@@ -41,14 +44,22 @@ class BatchLimit implements Deserializer<byte[]> {
   void reset() {
     if (hasTurn) LARGE_RECORD.release();
     hasTurn = false;
+    hasWaited = false;
     bytes = 0;
     current = null;
   }
 
   /** A consumer calls no deserializer for a record that has neither a key nor a value. */
   void countRecord(Headers headers) {
-    bytes += RECORD_OVERHEAD;
-    for (Header header : headers) bytes += HEADER_OVERHEAD + header.key().length() + (header.value() == null ? 0 : header.value().length);
+    recordBytes = 0;
+    count(RECORD_OVERHEAD);
+    for (Header header : headers) count(HEADER_OVERHEAD + header.key().length() + (header.value() == null ? 0 : header.value().length));
+  }
+
+  private void count(long size) {
+    recordBytes += size;
+    if (recordBytes > maxBytes && !hasWaited) awaitTurn();
+    bytes += size;
   }
 
   @Override
@@ -58,12 +69,12 @@ class BatchLimit implements Deserializer<byte[]> {
       current = headers;
       countRecord(headers);
     }
-    if (data.remaining() > maxBytes && !hasTurn) awaitTurn();
-    bytes += data.remaining();
+    count(data.remaining());
     return Utils.toArray(data);
   }
 
   private void awaitTurn() {
+    hasWaited = true;
     try {
       hasTurn = LARGE_RECORD.tryAcquire(TURN_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {

@@ -40,10 +40,19 @@ public class BatchLimitTest {
 
   @Test(timeout = 30_000)
   public void letsOneTaskAtATimeCopyARecordThatExceedsABatch() throws InterruptedException {
+    assertWaitsForItsTurn(new RecordHeaders(), 50_000);
+  }
+
+  @Test(timeout = 30_000)
+  public void takesTurnsWithARecordThatIsLargeOnlyInItsHeaders() throws InterruptedException {
+    assertWaitsForItsTurn(new RecordHeaders().add("a", new byte[6_000]).add("b", new byte[6_000]), 1);
+  }
+
+  private void assertWaitsForItsTurn(Headers headers, int bytes) throws InterruptedException {
     BatchLimit other = new BatchLimit(10_000);
     read(limit, new RecordHeaders(), 50_000);
     read(other, new RecordHeaders(), 1);
-    Thread task = new Thread(() -> read(other, new RecordHeaders(), 50_000));
+    Thread task = new Thread(() -> read(other, headers, bytes));
     task.start();
     while (task.isAlive() && task.getState() != Thread.State.TIMED_WAITING) Thread.yield();
     assertFalse(other.isReached());
