@@ -17,11 +17,12 @@ const mirrorRemedy = (file: string) =>
   remedy`Check ${reads('fams-ops connectors -i', file)} and ${reads('fams-ops logs connect -i', file)}. The standby's workers must reach the primary's brokers.`;
 
 /** Kafka's default send buffer allows each connection about 150 kB per round trip. */
-const NETWORK_REMEDY = remedy`The mirror is working. If the lag keeps growing, the network is too slow for what the applications write: add bandwidth, let the producers compress, or mirror fewer topics. If the network should be faster than that, set socket.send.buffer.bytes: -1 in kafka.config of both clusters.`;
+const NETWORK_REMEDY = remedy`The mirror is receiving records. If the lag keeps growing, the network is too slow for what the applications write: add bandwidth, let the producers compress, or mirror fewer topics. If the network should be faster than that, set socket.send.buffer.bytes: -1 in kafka.config of both clusters.`;
 
 /** A throttled consumer waits out its delay even after the quota is gone. */
 function lagRemedy({ fetchQuota, saturatedRate }: MirrorFlow, file: string) {
-  if (saturatedRate !== null) return NETWORK_REMEDY;
+  if (saturatedRate !== null)
+    return remedy`${NETWORK_REMEDY} A slow network can hide a stalled partition: look for a failed task with ${reads('fams-ops connectors -i', file)}, and for "Not copying" in ${reads('fams-ops logs connect -i', file)}.`;
   const restart = conditional(changes('fams-ops connectors restart', RECORDS_CONNECTOR, '-i', file));
   if (fetchQuota === null) return remedy`${mirrorRemedy(file)} If they do and it stays stalled, run ${restart}.`;
   return remedy`A quota on the primary limits user ${MIRROR_NAME} to ${formatDecimalBytes(fetchQuota)}/s. If that is too little, give that user a higher consumer_byte_rate with kafka-configs.sh, then run ${restart}. ${mirrorRemedy(file)}`;

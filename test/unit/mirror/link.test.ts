@@ -16,7 +16,7 @@ describe('on a saturated network', () => {
     const lag = (await succeed(world.verify(world.west, false))).find(({ id }) => id === 'mirror.lag');
     expect(lag?.status).toBe('warn');
     expect(lag?.message).toContain('limits the mirror to 5 Mbit/s');
-    expect(lag?.fix).toMatch(/^(?!.*restart).*too slow/);
+    expect(lag?.fix).toMatch(/^(?!.*restart).*too slow.*can hide a stalled partition/);
   });
 
   it('a failover is refused if a few records would block writes for minutes', async () => {
