@@ -5,7 +5,7 @@ import { decideFailover } from '../../src/mirror/flows/failover/decide.js';
 import type { FailoverMode, FailoverReport } from '../../src/mirror/flows/failover/decision.js';
 import type { PairMember, Pause, StoppedMember, Wait } from '../../src/mirror/model/member.js';
 import { readMirrorStatus } from '../../src/mirror/checks/status.js';
-import { throwIfRefused } from '../../src/errors/app-error.js';
+import { AppError, throwIfRefused } from '../../src/errors/app-error.js';
 import { buildCheckEvidence, clusterEvidenceEntry } from '../../src/model/checks/evidence.js';
 import { MirrorProvisioner } from '../../src/mirror/flows/provision.js';
 import type { ReconcileDecision } from '../../src/run/reconcile/reconcile.js';
@@ -149,6 +149,7 @@ export async function provision(command: Command): Promise<number> {
   let changes = 0;
   for (const planned of stages) {
     const stage = planned.late === undefined ? planned : (await decide(command, mirror, true)).stages.find(({ id }) => id === planned.id);
+    if (stage?.late !== undefined) throw new AppError('NOT_READY', stage.late, { todo: [] });
     refuseUnacceptedRisks(stage === undefined ? [] : [stage], command.allow);
     for (const action of stage?.actions ?? []) {
       const [own] = command.pairMembers();

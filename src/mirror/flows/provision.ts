@@ -16,14 +16,14 @@ import { hasBrokers, PairReader, type ReadPair } from './pair-reader.js';
 import { pauseOf, waitOf } from './member/member.js';
 import { applyMirrorStep } from '../live/steps.js';
 import { groupSteps } from '../plan/group-steps.js';
-import { NO_MIRROR_PLAN, observePair, planMirror, previewMirror, type MirrorPlan } from '../plan/plan.js';
+import { NO_MIRROR_PLAN, observePair, planMirror, previewMirror, type MirrorPlan, type ObservedPair } from '../plan/plan.js';
 import { planMirrorRemoval, type PlannedStep } from '../plan/steps.js';
 import type { ProvisionDecision, ProvisionParticipant, ProvisionRequest } from '../../run/participants.js';
 import type { ProvisionStage } from '../../plan/provision-order.js';
 import { withNewPasswords } from '../plan/password.js';
 import { lossesAfterPrimaryChange, standbyLosses } from '../plan/standby-losses.js';
 import type { Consequence } from '../../model/plan/consequence.js';
-import type { Wait } from '../model/member.js';
+import { activeRecordOf, type Wait } from '../model/member.js';
 import { applyStartBlock, planStartBlock, startBlockIndex } from './start-block.js';
 import { blockStages, mirrorStages, stageOf, startBlockStage, type Observation } from './stages.js';
 
@@ -85,6 +85,9 @@ export class MirrorProvisioner {
       ...(plan.pair !== undefined && plan.block.length > 0 && { needsAnotherRound: true }),
       // A preview is outdated when a run prints its notes.
       notes: [...decision.notes, ...(isUp || this.#isPlanOnly ? plan.notes : [])],
+      ...(plan.unreadable !== undefined && {
+        warnings: [...(decision.warnings ?? []), `The mirror cannot be compared yet (${plan.unreadable})`],
+      }),
       refusals: [...decision.refusals, ...plan.refusals],
     };
   }
@@ -192,17 +195,32 @@ export function mirrorParticipant(request: ProvisionRequest): ProvisionParticipa
   };
 }
 
-async function planOf({ own, peer, peerCluster }: ReadPair, { cluster, dependencies, options }: PlanningRun): Promise<MirrorPlan> {
-  if (own === null) return previewMirror(cluster, peer);
-  if (own.cluster.mirror !== undefined || peerCluster === null || peerCluster.mirror !== undefined) {
-    const plan = await planMirror(await observePair(own, peer));
-    const groups = plan.pair === undefined ? [] : await groupSteps(plan.pair, pauseOf(dependencies.clock, options.signal));
-    return { ...plan, rest: [...(await withStandbyLosses(plan)), ...groups] };
-  }
+async function planOf({ own, peer, peerCluster }: ReadPair, run: PlanningRun): Promise<MirrorPlan> {
+  if (own === null) return previewMirror(run.cluster, peer);
+  if (own.cluster.mirror !== undefined || peerCluster === null || peerCluster.mirror !== undefined)
+    return planOrDefer(await observePair(own, peer), run);
   const { block } = await planMirror(await observePair(own, 'it is not needed'));
   const isPaired = typeof peer !== 'string' && peer.record()?.peer.clusterId === own.clusterId;
   const notes = typeof peer === 'string' ? [`${peerCluster.name} keeps its role until it is provisioned (${peer}).`] : [];
   return { ...NO_MIRROR_PLAN, block, rest: planMirrorRemoval(isPaired ? [peer, own] : [own]), notes };
+}
+
+/** An offline partition or a damaged log of either cluster must not prevent the earlier stages, which may repair it. */
+async function planOrDefer(observed: ObservedPair, { dependencies, options }: PlanningRun): Promise<MirrorPlan> {
+  let plan: MirrorPlan | undefined;
+  try {
+    plan = await planMirror(observed);
+    const groups = plan.pair === undefined ? [] : await groupSteps(plan.pair, pauseOf(dependencies.clock, options.signal));
+    return { ...plan, rest: [...(await withStandbyLosses(plan)), ...groups] };
+  } catch (error) {
+    options.signal.throwIfAborted();
+    if (!(error instanceof AppError)) throw error;
+    // The refusals of a new pair must come before any change.
+    if (activeRecordOf(observed.own.member) === null) throw error;
+    const unreadable = errorReasonOf(error);
+    const { block, refusals } = plan ?? (await planMirror({ ...observed, observed: null, reason: unreadable }));
+    return { ...NO_MIRROR_PLAN, block, refusals, unreadable };
+  }
 }
 
 async function expectedLosses(

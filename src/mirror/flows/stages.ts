@@ -44,7 +44,7 @@ export function blockStages({ block }: MirrorPlan, pair: ReadPair, observation: 
 }
 
 export function mirrorStages(
-  { block, rest }: MirrorPlan,
+  { block, rest, unreadable }: MirrorPlan,
   pair: ReadPair,
   observation: Observation,
   { hasChanged, isFirst }: { readonly hasChanged: boolean; readonly isFirst: boolean },
@@ -55,6 +55,7 @@ export function mirrorStages(
     ...stageOf('mirror', 'Apply the mirror', steps, pair, observation),
     before: [{ component: CONNECT, hosts: workersOf(observation) }],
   };
+  if (unreadable !== undefined) return placeStages('mirror', [{ ...stage, late: unreadable }]);
   return placeStages('mirror', [isFirst || hasChanged ? stage : { ...stage, late: 'it depends on the earlier stages' }]);
 }
 

@@ -19,6 +19,8 @@ export interface MirrorPlan {
   /** The notes on topics that are not copied. */
   readonly problems: readonly string[];
   readonly refusals: readonly AppError[];
+  /** Why the logs or groups could not be read. The plan then has only the write block. */
+  readonly unreadable?: string;
   /** Set if both clusters were read and no failover is unfinished. */
   readonly pair?: Pair & { readonly topics: TopicsPlan; readonly hasOffsets: boolean };
 }

@@ -1,5 +1,6 @@
 // Tests when the write block is set and lifted, on the clusters of test/mirror-model.
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import { AppError } from '../../../src/errors/app-error.js';
 import { warningsOf } from '../../../src/run/reconcile/confirmations.js';
 import { APPLICATION, grant } from '../../mirror-model/cluster.js';
 import { expectRefusal, idleWorld } from '../../mirror-model/fixtures.js';
@@ -63,6 +64,35 @@ it.each([
   world.west.hasSsh = isReachable;
   expect((await succeed(world.start(world.east))).warnings?.join()).toMatch(warning);
   expect(world.isWritable(world.east)).toBe(true);
+});
+
+describe('an offline partition', () => {
+  function takeOffline(cluster: World['east']): void {
+    const member = cluster.member.bind(cluster);
+    const offsets = () => Promise.reject(new AppError('WIRE_FAILED', 'orders/0 has no leader', { todo: [] }));
+    vi.spyOn(cluster, 'member').mockImplementation((tick) => ({ ...member(tick), offsets }));
+  }
+
+  it.each(['east', 'west'] as const)('defers only the mirror in the plan of %s', async (name) => {
+    const world = await idleWorld();
+    world[name].declared = [{ name: 'local', partitions: 1, replicationFactor: 1, config: {}, internal: false }];
+    takeOffline(world.east);
+    const { stages, warnings } = await succeed(world.plan(world[name]));
+    expect(stages.map(({ id, late }) => [id, late])).toEqual([
+      ['topics', undefined],
+      ['mirror', 'orders/0 has no leader'],
+    ]);
+    expect(warnings?.join()).toContain('orders/0 has no leader');
+  });
+
+  it('does not keep an old primary from being blocked', async () => {
+    const world = await afterTakeover();
+    world.isProducing = false;
+    world.east.isUp = true;
+    takeOffline(world.east);
+    await world.provision(world.east);
+    expect(world.isWritable(world.east, 'orders')).toBe(false);
+  });
 });
 
 describe('a topic that is gone from both clusters', () => {
