@@ -16,6 +16,8 @@ export interface JavaGuardResult {
   readonly blockers: readonly AppError[];
 }
 
+type Observation = Pick<ClusterObservation, 'resolved' | 'facts'>;
+
 interface Obstacle {
   readonly action: Action;
   readonly problem: string;
@@ -29,7 +31,7 @@ interface Obstacle {
 export async function guardAgainstBrokenJava(
   stages: readonly Stage[],
   stopsAreTemporary: boolean,
-  observation: ClusterObservation,
+  observation: Observation,
   { live, tryJava }: Pick<ApplyContext, 'live' | 'tryJava'>,
 ): Promise<JavaGuardResult> {
   const actions = stages.flatMap((stage) => stage.actions);
@@ -68,7 +70,7 @@ function trialOfDeployedScript(
   host: HostName,
   component: ComponentName,
   actions: readonly Action[],
-  { resolved, facts }: ClusterObservation,
+  { resolved, facts }: Observation,
 ): JavaTrial | null {
   const placed = resolved.placed.find(({ instance }) => instance.host.name === host && instance.component === component);
   const hostFacts = facts.get(host);
@@ -76,7 +78,8 @@ function trialOfDeployedScript(
   const { run, base } = placed.layout.service;
   const java = scriptedJavaOf(hostFacts.files[run]);
   if (java === null || actions.some((action) => action.host === host && replacesJavaOf(placed, action))) return null;
-  const { home, major, options } = java;
+  const { home, major } = java;
+  const options = java.options.filter((option) => !actions.some((action) => action.host === host && installsAgent(option, action)));
   const minMajor = supportedJavaRange([component], resolved.specs).min;
   return { home, options, minMajor, ...(major !== null && { finder: { script: javaHomeScriptPath(`${base}/bin`), major } }) };
 }
@@ -84,3 +87,6 @@ function trialOfDeployedScript(
 const replacesJavaOf = ({ instance, layout }: PlacedInstance, action: Action): boolean =>
   (action.kind === 'file' && [layout.service.run, javaHomeScriptPath(`${layout.service.base}/bin`)].includes(action.path)) ||
   (action.kind === 'bundle' && action.use.dir === instance.javaBundle?.dir);
+
+const installsAgent = (option: string, action: Action): boolean =>
+  action.kind === 'bundle' && option.startsWith(`-javaagent:${action.use.dir}/`);

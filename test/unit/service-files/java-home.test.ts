@@ -18,6 +18,8 @@ import { scriptedJavaOf } from '../../../src/model/queries/scripted-java.js';
 import { SHELLS, TestHost } from '../../support/fakes/test-shells.js';
 import { clusterFor, fileOf, freshHost, provisioned, runningService } from '../../support/fixtures/facts.js';
 import { tryJava } from '../../../src/hosts/java-trial.js';
+import { guardAgainstBrokenJava } from '../../../src/run/reconcile/java-guard.js';
+import type { LiveCluster } from '../../../src/model/live.js';
 
 describe.each(SHELLS)('java-home.sh in %s', (shell) => {
   /** The versions are far above those of the machine's own Java, which the script finds too. */
@@ -156,4 +158,34 @@ describe.each([
         'kafka',
       ]);
   });
+});
+
+it('the trial before a restart omits only an agent that the same plan installs', async () => {
+  const dir = BASE.placed[0]?.layout.bundles[0]?.dir ?? '';
+  const jvmOptions = [`-javaagent:${dir}/ours.jar`, '-javaagent:/opt/theirs.jar'];
+  const resolved = clusterFor({ hosts: [HOST], settings: { kafka: { jvmOptions } } });
+  const facts = new Map(
+    [...provisioned(resolved)].map(([name, before]) => [
+      name,
+      { ...before, bundles: {}, services: { ...before.services, kafka: runningService('outdated') } },
+    ]),
+  );
+  const host = new TestHost(SHELLS[0] ?? 'dash');
+  onTestFinished(() => host.remove());
+  const session = host.session();
+  onTestFinished(() => session.close());
+  const live: LiveCluster = {
+    signal: new AbortController().signal,
+    isReachable: () => true,
+    session: () => session,
+    dial: () => Promise.reject(new Error('unused')),
+  };
+  const tried: string[] = [];
+  const record: typeof tryJava = (_session, { options }) => {
+    tried.push(...options);
+    return Promise.resolve(null);
+  };
+  const { stages } = planProvision(resolved, facts, { ok: false, reason: 'not read' });
+  await guardAgainstBrokenJava(stages, false, { resolved, facts }, { live, tryJava: record });
+  expect(tried.filter((option) => option.startsWith('-javaagent'))).toEqual(['-javaagent:/opt/theirs.jar']);
 });
