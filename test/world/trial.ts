@@ -21,8 +21,8 @@ export interface Trial {
   readonly story: readonly string[];
 }
 
-/** A command, or a scenario: a config change, an unmanaged directory, a restart without --allow, a run right after a killed one. */
-export type ChapterName = RequestName | 'roll' | 'foreign' | 'risky restart' | 'immediate rerun';
+/** A command, or a scenario: a config change, an unmanaged directory, a restart without --allow, a run right after a killed one, two at once. */
+export type ChapterName = RequestName | 'roll' | 'foreign' | 'risky restart' | 'immediate rerun' | 'lock race';
 
 /** `grow` is a trial of its own, because it starts with one host. */
 type TrialPart = ChapterName | 'grow';
@@ -50,6 +50,7 @@ const CHAPTERS: readonly [ChapterName, ...ChapterName[]] = [
   'risky restart',
   'immediate rerun',
   'immediate rerun',
+  'lock race',
 ];
 
 export function chapterNamed(name: string): TrialPart {
@@ -119,10 +120,23 @@ async function chapter(sim: Simulation, chosen: ChapterName): Promise<void> {
   if (name === 'foreign') return provisionOverUnmanagedDir(sim);
   if (name === 'risky restart') return restartWithoutAllow(sim);
   if (name === 'immediate rerun') return rerunImmediately(sim);
+  if (name === 'lock race') return raceForLock(sim);
   if (name !== 'roll') return withFaults(sim, name);
   if (sim.world.random.chance(0.2)) await stopOne(sim);
   sim.revision++;
   return withFaults(sim, 'provision');
+}
+
+/** Runs claim all hosts at once, so only those that start together can split the lock. */
+async function raceForLock(sim: Simulation): Promise<void> {
+  sim.revision++;
+  const request = sim.consenting(requested('provision'));
+  sim.world.dataMayGo = false;
+  await sim.prepare(request);
+  sim.world.beginChapter(true);
+  const attempts = [sim.attempt(request, 'alice'), sim.attempt(request, 'bob', { desk: 'laptop' })];
+  for (const started of attempts) await runToEnd(sim.world, started);
+  await sim.comeBack(request);
 }
 
 /** Stops one instance, so that it is down when the others are due for a restart. */

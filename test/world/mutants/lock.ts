@@ -53,6 +53,7 @@ export const LOCKING: readonly Mutant[] = [
     name: 'one host is enough for the lock',
     file: LOCK,
     functions: acquiredWith('members: 1'),
+    chapters: ['lock race'],
     reported: /the lock is held on only \d hosts|change hosts at the same time/,
   },
   {
