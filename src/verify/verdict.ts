@@ -53,10 +53,18 @@ export function verdictSummary({ status, checks }: HealthVerdict): string {
     case 'warn':
       return `The cluster is degraded: ${rest}.`;
     case 'crit':
-      return `The cluster is partly unavailable, or one failure away from an outage or data loss: ${crits}${rest === '' ? '' : `, ${rest}`}.`;
+      return `${describeCriticalState(checks)}: ${crits}${rest === '' ? '' : `, ${rest}`}.`;
     case 'unknown':
       return `The health of the cluster is unknown: ${rest === '' ? 'nothing was checked' : rest}.`;
   }
+}
+
+/** A cluster that refuses every login may be serving its clients well. */
+function describeCriticalState(checks: readonly CheckReport[]): string {
+  const hasFailedLogin = checks.some(({ id, status }) => id === hostSsh.id && status === 'crit');
+  return hasFailedLogin && checks.every(({ status }) => status !== 'ok')
+    ? 'The cluster could not be checked over SSH, and may be down'
+    : 'The cluster is partly unavailable, or one failure away from an outage or data loss';
 }
 
 /** 0: healthy; 1: critical; 3: degraded or partly unknown; 4: no host is reachable. */
