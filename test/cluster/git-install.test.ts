@@ -1,5 +1,5 @@
-// Installs the package from a git URL with npm, as a dependency and globally. Each install takes minutes, because npm also installs the
-// compiler and the other dev dependencies.
+// Installs the package from a git URL with npm, as a dependency and globally, and from its tarball. An install from git takes minutes,
+// because npm also installs the compiler and the other dev dependencies.
 import { execFile, execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
-import { Fams } from '../support/bed/fams.js';
+import { LATE_BATCHES, Fams } from '../support/bed/fams.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const TIMEOUT_MS = 1_200_000;
@@ -27,7 +27,7 @@ const commit = ((): string | null => {
 
 const needs = commit === null ? ({ ok: false, reason: 'this is no git clone' } as const) : ({ ok: true } as const);
 
-describeCluster('npm install from a git URL', { hosts: 3, deploy: 'nothing', needs }, ({ bed, kcat }) => {
+describeCluster('npm install', { hosts: 3, deploy: 'nothing', needs }, ({ bed, kcat }) => {
   let folder: string;
   const url = `git+file://${ROOT.slice(0, -1)}#${commit ?? ''}`;
   // This test may run as an npm script. Remove npm's variables, which a user's shell would not have.
@@ -59,14 +59,25 @@ describeCluster('npm install from a git URL', { hosts: 3, deploy: 'nothing', nee
     await expectWorking(join(project, 'node_modules/.bin/fams-ops'));
   });
 
-  it('installs a global command that provisions a cluster', { timeout: TIMEOUT_MS }, async () => {
-    await run('npm', ['install', '-g', ALLOW_GIT, '--prefix', join(folder, 'global'), url], { cwd: folder, env });
-    const program = join(folder, 'global/bin/fams-ops');
+  async function pack(): Promise<string> {
+    const { stdout } = await run('npm', ['pack', '--ignore-scripts', '--silent', '--pack-destination', folder], { cwd: ROOT, env });
+    return join(folder, stdout.trim().split('\n').at(-1) ?? '');
+  }
+
+  it.each(['git', 'tarball'])('installs a global command from %s that provisions and launches', { timeout: TIMEOUT_MS }, async (source) => {
+    const prefix = join(folder, source);
+    await run('npm', ['install', '-g', '--prefix', prefix, ...(source === 'git' ? [ALLOW_GIT, url] : [await pack()])], {
+      cwd: folder,
+      env,
+    });
+    const program = join(prefix, 'bin/fams-ops');
     await expectWorking(program);
     const installed = new Fams(bed, 'fams', program);
     installed.usesLauncher = true;
     await installed.succeed('provision');
-    await kcat.produce('user-behavior-topic', ['one']);
-    expect(await kcat.consume('user-behavior-topic')).toEqual(['one']);
+    await kcat.produce('user-behavior-topic', [source]);
+    expect(await kcat.consume('user-behavior-topic')).toEqual([source]);
+    await installed.succeedDespite(LATE_BATCHES, 'launch');
+    await installed.succeed('destroy', '--data', '--confirm', 'fams');
   });
 });
