@@ -33,6 +33,8 @@ final class Copier {
   static final long CHECK_EVERY_MS = 5_000;
   /** Retention or compaction may remove a record that the standby would reject. */
   static final long RETRY_RECORD_MS = 120_000;
+  /** The primary's replica may be repaired, or another one may become the leader. */
+  static final long RETRY_CORRUPT_MS = 30_000;
   private static final long IDLE_MS = 500;
 
   private final Map<String, MirroredTopic> topics;
@@ -73,6 +75,10 @@ final class Copier {
 
   /** The records of one transaction; null if there are none. */
   List<SourceRecord> poll() throws InterruptedException {
+    for (TopicPartition partition : reader.takeCorruptPartitions()) {
+      LOG.warn("Not copying {}: the primary has a corrupt batch", partition);
+      suspend(partition, RETRY_CORRUPT_MS);
+    }
     if (clock.getAsLong() >= nextCheckAt) checkStandby();
     if (positions.isEmpty()) {
       Thread.sleep(IDLE_MS);
@@ -85,6 +91,13 @@ final class Copier {
     List<SourceRecord> accepted = accept(records);
     reader.retain(positions.keySet());
     return accepted.isEmpty() ? null : new Batch(accepted, maxBlockMs, System::nanoTime, () -> requireSameCopies(linked));
+  }
+
+  private void suspend(TopicPartition partition, long forMs) {
+    long now = clock.getAsLong();
+    retryAt.put(partition, now + forMs);
+    positions.remove(partition);
+    nextCheckAt = now;
   }
 
   private void checkStandby() throws InterruptedException {
@@ -100,7 +113,7 @@ final class Copier {
     Set<TopicPartition> wanted = new HashSet<>(assigned);
     wanted.removeIf(partition -> retryAt.containsKey(partition) || standby.unwritable().containsKey(partition));
     positions.keySet().retainAll(wanted);
-    reader.retain(wanted);
+    reader.retain(positions.keySet());
     wanted.removeAll(positions.keySet());
     if (!wanted.isEmpty()) resume(wanted, now);
   }
@@ -191,9 +204,7 @@ final class Copier {
       String objection = standby.objectionTo(record, now);
       if (objection != null && !position.isLastCopied(record)) {
         LOG.warn("Not copying {} from offset {} on: {}", partition, record.sourceOffset().get("offset"), objection);
-        retryAt.put(partition, now + RETRY_RECORD_MS);
-        positions.remove(partition);
-        nextCheckAt = now;
+        suspend(partition, RETRY_RECORD_MS);
         break;
       }
       if (!position.advance(record, logStart, now)) continue;

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -18,6 +20,7 @@ import org.apache.kafka.common.ClusterResourceListener;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +32,9 @@ final class Reader {
   /** Short, so that {@link Saturation} sees a response while it arrives. */
   private static final Duration POLL = Duration.ofMillis(100);
   private static final long READ_MS = 1_000;
+  /** The consumer names a corrupt partition only in the text of its exception. */
+  private static final Pattern CORRUPT_PARTITION =
+      Pattern.compile("(?:next record from|reading messages at|corrupt message .* topic-partition) ([\\w.-]+)-(\\d+)");
 
   /** A consumer tells its deserializers of each metadata response. */
   private final class Listener extends BatchLimit implements ClusterResourceListener {
@@ -49,6 +55,7 @@ final class Reader {
   private final Map<String, Metric> responsesByBroker = new HashMap<>();
   private long nextMetricsAt = now();
   private boolean hasNewMetadata;
+  private Set<TopicPartition> corrupt = Set.of();
 
   Reader(long batchBytes, Function<Deserializer<byte[]>, Consumer<byte[], byte[]>> newConsumer) {
     limit = new Listener(batchBytes);
@@ -91,9 +98,23 @@ final class Reader {
       }
     } catch (KafkaException e) {
       LOG.warn("Could not read from the primary", e);
+      corrupt = corruptPartitionsOf(e);
       Thread.sleep(POLL.toMillis());
     }
     return records;
+  }
+
+  private Set<TopicPartition> corruptPartitionsOf(KafkaException e) {
+    Matcher named = CORRUPT_PARTITION.matcher(String.valueOf(e.getMessage()));
+    if (named.find()) return Set.of(new TopicPartition(named.group(1), Integer.parseInt(named.group(2))));
+    return e instanceof CorruptRecordException ? Set.copyOf(consumer.assignment()) : Set.of();
+  }
+
+  /** Until such a partition is unassigned, the consumer keeps its corrupt batch, and returns no records of any partition. */
+  Set<TopicPartition> takeCorruptPartitions() {
+    Set<TopicPartition> result = corrupt;
+    corrupt = Set.of();
+    return result;
   }
 
   private ConsumerRecords<byte[], byte[]> poll(Duration timeout) {

@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.ClusterResourceListener;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
@@ -105,6 +107,26 @@ public final class CopierTest implements Clusters, OffsetStorageReader {
     assertEquals("b1", copy("b1"));
     standby = Standby.UNKNOWN;
     assertEquals("a1 a2", copy());
+  }
+
+  @Test
+  public void waitsAtACorruptBatchAndCopiesTheOtherTopic() throws InterruptedException {
+    copy("a0");
+    consumer.setPollException(new KafkaException("when fetching the next record from a-0. If needed"));
+    assertEquals("", copy());
+    assertEquals("b0", copy("a1", "b0"));
+    now += Copier.RETRY_CORRUPT_MS;
+    assertEquals("a1", copy());
+  }
+
+  @Test
+  public void fetchesEverythingAgainIfTheCorruptPartitionIsUnknown() throws InterruptedException {
+    consumer.setPollException(new CorruptRecordException("magic"));
+    assertEquals("", copy());
+    assertEquals("", copy("a0", "b0"));
+    assertEquals(Set.of(), consumer.assignment());
+    now += Copier.RETRY_CORRUPT_MS;
+    assertEquals("a0 b0", copy());
   }
 
   @Test
