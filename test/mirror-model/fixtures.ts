@@ -1,6 +1,8 @@
 // What the unit tests of the mirror have in common.
 import { expect } from 'vitest';
 import { AppError } from '../../src/errors/app-error.js';
+import type { PairMember } from '../../src/mirror/model/member.js';
+import type { SimulatedCluster } from './cluster.js';
 import { mirroredWorld, type World } from './world.js';
 
 export const ORDERS = { topic: 'orders', partition: 0 };
@@ -10,6 +12,15 @@ export async function idleWorld(): Promise<World> {
   const world = await mirroredWorld(1);
   world.drain();
   return world;
+}
+
+/** Replaces some requests to a cluster, in all later commands. */
+export function intercept(cluster: SimulatedCluster, requests: (real: PairMember) => Partial<PairMember>): void {
+  const create = cluster.member.bind(cluster);
+  cluster.member = (tick) => {
+    const real = create(tick);
+    return { ...real, ...requests(real) };
+  };
 }
 
 export async function expectRefusal(world: World, command: () => Promise<unknown>, message: RegExp): Promise<void> {

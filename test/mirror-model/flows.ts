@@ -164,8 +164,12 @@ export async function provision(command: Command): Promise<number> {
 
 export type Report = Finding & { readonly id: string };
 
-export async function verify({ cluster, pairMembers, pause }: Command, comparesWhole: boolean): Promise<readonly Report[]> {
-  const value = await readMirrorStatus(...pairMembers(), { pause, isCompared: () => comparesWhole });
+export async function verify(
+  { cluster, pairMembers, pause }: Command,
+  comparesWhole: boolean,
+  deadline?: AbortSignal,
+): Promise<readonly Report[]> {
+  const value = await readMirrorStatus(...pairMembers(), { pause, isCompared: () => comparesWhole, ...(deadline && { deadline }) });
   const evidence = buildCheckEvidence([clusterEvidenceEntry(mirrorSource, { ok: true, value })]);
   const context = { evidence, resolved: resolvedOf(cluster), hosts: [], placed: [] };
   return mirrorChecks.flatMap((check) => check.judge(context).map((finding) => ({ ...finding, id: check.id })));

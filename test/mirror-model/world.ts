@@ -190,8 +190,8 @@ export class World {
     return result;
   }
 
-  verify(cluster: SimulatedCluster, comparesWhole = false): Promise<readonly flows.Report[] | Error> {
-    return this.command(cluster, null, [], (command) => flows.verify(command, comparesWhole));
+  verify(cluster: SimulatedCluster, comparesWhole = false, deadline?: AbortSignal): Promise<readonly flows.Report[] | Error> {
+    return this.command(cluster, null, [], (command) => flows.verify(command, comparesWhole, deadline));
   }
 
   /** @returns the number of changes */

@@ -1,11 +1,12 @@
 // mirror.groups: where each group would continue after --source-lost.
 import { formatList, pluralize, escapeInvisibleChars } from '../../util/text.js';
-import { check, ok, okFindingWithAdvice, warn, CLUSTER_FINDING_TARGET } from '../../model/checks/check.js';
+import { check, ok, okFindingWithAdvice, unknown, warn, CLUSTER_FINDING_TARGET } from '../../model/checks/check.js';
 import { conditional, destroys, ops, reads, remedy } from '../../model/checks/remedy.js';
 import type { Finding } from '../../model/check.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { hasCheckpoints, STALE_GROUP_LIMITS, type GroupStatus } from '../model/groups.js';
-import { COMMON, judgeFlow, NOT_RUNNING, standbyFileOf } from './source.js';
+import type { PartitionFault } from '../model/member.js';
+import { COMMON, judgeFlow, NOT_RUNNING, notComparedInTime, standbyFileOf } from './source.js';
 import { sumOf } from '../../util/collections.js';
 
 const targetOf = (group: string): string => `group ${escapeInvisibleChars(group)}`;
@@ -49,6 +50,11 @@ function judgeGroup(group: GroupStatus, { warnRecords, warnSeconds }: typeof STA
   return isStale ? warn(target, seconds, message, fix) : ok(target, seconds, message);
 }
 
+const withFault = (finding: Finding, fault: PartitionFault | undefined): Finding =>
+  fault === undefined || finding.status !== 'ok'
+    ? finding
+    : unknown(finding.target, `its offsets in topic ${fault.topic} cannot be compared`, 'See the mirror.records check.');
+
 const judgeDeleted = (name: string, file: string): Finding =>
   warn(
     targetOf(name),
@@ -82,11 +88,12 @@ export const mirrorGroups = check({
   judge: ({ status }, _resolved, _placed, limits) =>
     judgeFlow(
       status,
-      ({ groups, deletedGroups, uncopiedGroups }, all) =>
+      ({ groups, deletedGroups, uncopiedGroups, faults, late }, all) =>
         groups === null
           ? NOT_RUNNING
           : [
-              ...groups.map((group) => judgeSkip(group) ?? judgeGroup(group, limits)),
+              ...groups.map((group) => withFault(judgeSkip(group) ?? judgeGroup(group, limits), faults.groups.get(group.name))),
+              ...late.groups.map((name) => notComparedInTime(targetOf(name))),
               ...deletedGroups.map((name) => judgeDeleted(name, standbyFileOf(all))),
               ...(uncopiedGroups.length === 0 ? [] : [noteUncopied(uncopiedGroups)]),
             ],

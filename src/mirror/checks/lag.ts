@@ -6,7 +6,7 @@ import { groupBy, sumOf } from '../../util/collections.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { describeSaturation, type PartitionLag } from '../model/lag.js';
 import type { MirrorFlow, MirrorStatus } from './status.js';
-import { COMMON, judgeFlow, standbyFileOf } from './source.js';
+import { COMMON, judgeFault, judgeFlow, PROVISION, standbyFileOf } from './source.js';
 import { changes } from '../../model/checks/remedy.js';
 import { MIRROR_NAME, RECORDS_CONNECTOR } from '../model/names.js';
 import { formatDecimalBytes } from '../../util/units.js';
@@ -39,9 +39,12 @@ function judgeTopic(
   const records = sumOf(partitions, (one) => one.records);
   const seconds = Math.round(partitions.reduce((most, { time }) => Math.max(most, at - (time ?? at)), 0) / 1000);
   const target = `topic ${topic}`;
-  const cause = flow.saturatedRate === null || records === 0 ? '' : `; ${describeSaturation(flow.saturatedRate)}`;
+  const needsProvision = records > 0 && partitions.every((one) => one.records === 0 || flow.unlinked.has(partitionName(one)));
+  const cause = flow.saturatedRate === null || records === 0 || needsProvision ? '' : `; ${describeSaturation(flow.saturatedRate)}`;
   const lag = `${pluralize(records, 'record')} and ${seconds} s behind${cause}`;
-  const fix = lagRemedy(flow, standbyFileOf(status));
+  const fix = needsProvision
+    ? remedy`The mirror is not set up to copy these records. ${PROVISION}`
+    : lagRemedy(flow, standbyFileOf(status));
   // One offset is usually a transaction marker.
   const deleted = sumOf(partitions, (one) => (one.deleted > 1 ? one.deleted : 0));
   if (deleted > 0 && records > 0)
@@ -98,7 +101,12 @@ export const mirrorLag = check({
       (flow, all) =>
         flow.lags === null
           ? [crit(CLUSTER, null, 'the mirror is not running, so its lag is unknown', mirrorRemedy(standbyFileOf(all)))]
-          : [...groupBy(flow.lags, ({ topic }) => topic)].map(([topic, partitions]) => judgeTopic(topic, partitions, flow, all, limits)),
+          : [
+              ...[...groupBy(flow.lags, ({ topic }) => topic)].map(([topic, partitions]) =>
+                judgeTopic(topic, partitions, flow, all, limits),
+              ),
+              ...flow.faults.lag.map(judgeFault),
+            ],
       'no topic is mirrored',
     ),
 });

@@ -7,7 +7,7 @@ import type { MirrorFlow, MirrorStatus, OrphanedTopic, MemberStatus } from './st
 import { mirrorGroups } from './groups.js';
 import { mirrorLag } from './lag.js';
 import { mirrorRecords } from './records.js';
-import { COMMON, judgeFlow, NO_PAIR, PROVISION, standbyFileOf } from './source.js';
+import { COMMON, judgeFault, judgeFlow, NO_PAIR, PROVISION, standbyFileOf } from './source.js';
 
 const roleText = ({ name, record }: MemberStatus): string =>
   `${name} ${record === null ? 'has no role' : `is the ${record.role} of epoch ${record.epoch}`}`;
@@ -101,10 +101,11 @@ function judgeOrphan({ name, wasCopied, records }: OrphanedTopic, file: string):
   );
 }
 
-function judgeTopics({ held, orphans }: MirrorFlow, status: MirrorStatus): readonly Finding[] {
+function judgeTopics({ held, orphans, faults }: MirrorFlow, status: MirrorStatus): readonly Finding[] {
   const [{ pending }, file] = [status, standbyFileOf(status)];
   return [
     ...held.map(({ name, reason, fix }) => crit(`topic ${name}`, null, `is not mirrored: ${reason}`, fix)),
+    ...faults.topics.map(judgeFault),
     ...orphans.map((orphan) => judgeOrphan(orphan, file)),
     ...(pending.length === 0 ? [] : [warn(CLUSTER, pending.length, `the mirror needs changes: ${pending.join('; ')}`, PROVISION)]),
   ];

@@ -3,7 +3,7 @@ import { formatList } from '../../util/text.js';
 import { check, conditional, crit, ok, ops, reads, remedy, restarts, warn } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { MirrorFlow, MirrorStatus } from './status.js';
-import { COMMON, judgeFlow, NOT_RUNNING, standbyFileOf } from './source.js';
+import { COMMON, judgeFault, judgeFlow, NOT_RUNNING, notComparedInTime, standbyFileOf } from './source.js';
 
 type Comparison = NonNullable<MirrorFlow['comparisons']>[number];
 
@@ -34,10 +34,12 @@ function judgeTopic({ name, isWhole, difference, doubts, fix }: Comparison, shor
   );
 }
 
-function judgeRecords({ comparisons, shortfalls, hasMirrorConnector }: MirrorFlow, status: MirrorStatus): readonly Finding[] {
+function judgeRecords({ comparisons, shortfalls, hasMirrorConnector, faults, late }: MirrorFlow, status: MirrorStatus): readonly Finding[] {
   const outdated = "the standby's workers are those of fams-ops 0.6.0, which do not notice a truncated primary or missed tombstones";
   return [
     ...(comparisons?.map((one) => judgeTopic(one, shortfalls.find(({ name }) => name === one.name)?.text)) ?? NOT_RUNNING),
+    ...faults.records.map(judgeFault),
+    ...late.topics.map((name) => notComparedInTime(`topic ${name}`)),
     ...(hasMirrorConnector
       ? []
       : [warn('workers', null, outdated, remedy`Run ${restarts('fams-ops provision -i', standbyFileOf(status))}.`)]),

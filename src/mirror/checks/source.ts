@@ -1,8 +1,24 @@
 // The data source and the helpers of the mirror checks.
-import { CLUSTER_FINDING_TARGET as CLUSTER, ok, ops, remedy, unknown, defineClusterDataSource } from '../../model/checks/check.js';
+import {
+  CLUSTER_FINDING_TARGET as CLUSTER,
+  conditional,
+  crit,
+  ok,
+  ops,
+  reads,
+  remedy,
+  restarts,
+  unknown,
+  defineClusterDataSource,
+} from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { MirrorFlow, MirrorStatus } from './status.js';
 import { CONNECT } from '../../connect/model/names.js';
+import { replicaName } from '../../model/corruption.js';
+import type { PartitionFault } from '../model/member.js';
+
+/** Shorter than the deadline of the source, so that the roles and the lag are reported even if the records arrive too slowly. */
+export const COMPARISON_DEADLINE_MS = 100_000;
 
 /** Null outside a pair. For a cluster in a pair the flow supplies it, because reading the peer takes its inventory and SSH connections. */
 export const mirrorSource = defineClusterDataSource<MirrorStatus | null>({
@@ -32,5 +48,25 @@ export function judgeFlow(
 
 export const standbyFileOf = ({ own, peer }: MirrorStatus): string =>
   (own.record?.role === 'standby' || typeof peer === 'string' ? own : peer).file;
+
+/** A broker serves a batch without verifying its checksum, so the checks of its own cluster do not see a corrupt one. */
+export function judgeFault(fault: PartitionFault): Finding {
+  const { topic, reason, file, corrupt } = fault;
+  if (corrupt === undefined) return unknown(`topic ${topic}`, reason, remedy`Find the cause with ${reads('fams-ops verify -i', file)}.`);
+  const replace = restarts('fams-ops replace', corrupt.host ?? 'HOST', '--replica', replicaName(fault), '-i', file);
+  return crit(
+    `topic ${topic}`,
+    null,
+    reason,
+    remedy`The leader's replica is corrupt. If the partition has another replica, run ${conditional(replace)}.`,
+  );
+}
+
+export const notComparedInTime = (target: string): Finding =>
+  unknown(
+    target,
+    'the records could not be compared in time',
+    'The network to one of the clusters may be slow or saturated. Try again once the mirror has caught up, or add --compare TOPIC, which has no time limit.',
+  );
 
 export const NOT_RUNNING = [unknown(CLUSTER, "the mirror's offsets cannot be read", 'See the mirror.lag check.')];

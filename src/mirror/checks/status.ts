@@ -12,7 +12,7 @@ import {
   type StaleCredential,
 } from '../model/acls.js';
 import { compareTopics, ENDS_ALLOWANCE, type CompareOptions, type TopicComparison } from '../model/compare/compare.js';
-import { takeSnapshots } from '../model/compare/snapshot.js';
+import { takeSnapshots, type PartitionSnapshot } from '../model/compare/snapshot.js';
 import { conflictRemedy } from '../plan/conflicts.js';
 import { isPurgedByStreams } from '../model/configs.js';
 import { checkpointedGroups, examineGroups, groupsOn, readGroups, type GroupPair, type GroupStatus } from '../model/groups.js';
@@ -29,10 +29,13 @@ import {
   type MirrorTopic,
   type ObservedMember,
   type Offsets,
+  type PartitionFault,
   type Pause,
   type MemberState,
 } from '../model/member.js';
 import type { HeldTopic } from '../plan/topics.js';
+import { toRemedy } from '../../model/checks/remedy.js';
+import { PartialReader } from './partial.js';
 
 export interface MemberStatus {
   readonly name: string;
@@ -46,6 +49,8 @@ export interface StatusRequest extends Pick<CompareOptions, 'onProgress'> {
   readonly pause: Pause;
   /** Selects the topics to compare whole. */
   readonly isCompared?: (topic: string) => boolean;
+  /** Ends the comparison of records and of group offsets. */
+  readonly deadline?: AbortSignal;
 }
 
 /** A topic of the record that only the standby has. */
@@ -58,6 +63,14 @@ export interface OrphanedTopic {
 }
 
 export interface MirrorFlow {
+  /** The unreadable topics that each check lacks. `groups` is by group name. */
+  readonly faults: Readonly<Record<'topics' | 'lag' | 'records', readonly PartitionFault[]>> & {
+    readonly groups: ReadonlyMap<string, PartitionFault | undefined>;
+  };
+  /** What was not compared by the deadline. */
+  readonly late: Readonly<Record<'topics' | 'groups', readonly string[]>>;
+  /** The partitions that the mirror copies only after `provision`. */
+  readonly unlinked: ReadonlySet<string>;
   readonly held: readonly HeldTopic[];
   readonly orphans: readonly OrphanedTopic[];
   readonly shortfalls: ReturnType<typeof shortfallsOf>;
@@ -107,10 +120,11 @@ function memberStatusOf(observed: ObservedMember, peer: PairMember | null): Memb
 }
 
 export async function readMirrorStatus(member: PairMember, peer: PairMember | string, request: StatusRequest): Promise<MirrorStatus> {
-  const pair = await observePair(member, peer);
+  const reader = new PartialReader(request.deadline);
+  const pair = await observePair(reader.watch(member), typeof peer === 'string' ? peer : reader.watch(peer));
   const { own, observed, reason } = pair;
   const isRemoved = pair.peer !== null && (member.cluster.mirror ?? pair.peer.cluster.mirror) === undefined;
-  const plan = isRemoved ? null : await planMirror(pair);
+  const plan = isRemoved ? null : await reader.withoutUnreadable(() => planMirror(pair, reader.isReadable));
   const target =
     pair.peer === null ? null : failoverTargetOf([member, wantedRecord(member, pair.peer)], [pair.peer, wantedRecord(pair.peer, member)]);
   return {
@@ -121,23 +135,34 @@ export async function readMirrorStatus(member: PairMember, peer: PairMember | st
     unfinished: target?.cluster.file ?? null,
     refusals: plan?.refusals ?? [],
     pending: [...(plan?.block ?? []), ...(plan?.rest ?? [])].map((one) => `on ${one.member.name}, ${one.summary}`),
-    flow: plan?.pair === undefined || plan.pair.standby.member.record()?.role === 'primary' ? null : await readFlow(plan.pair, request),
+    flow:
+      plan?.pair === undefined || plan.pair.standby.member.record()?.role === 'primary' ? null : await readFlow(plan.pair, reader, request),
   };
 }
 
 type Planned = NonNullable<MirrorPlan['pair']>;
 
-async function readFlow(pair: Planned, { pause, isCompared = () => false, onProgress }: StatusRequest): Promise<MirrorFlow> {
+const UNMEASURED = {
+  lags: null,
+  stalled: new Map<string, null>(),
+  unlinked: new Set<string>(),
+  saturatedRate: null,
+  comparisons: null,
+  groups: null,
+  late: { topics: [], groups: [] },
+};
+const UNKNOWN_REMEDY = toRemedy('Keep both copies, and try again with --compare TOPIC to learn which has the newer records.');
+
+async function readFlow(pair: Planned, reader: PartialReader, request: StatusRequest): Promise<MirrorFlow> {
   const { primary, standby, topics } = pair;
   const linked = linkedTopicsOf(pair);
-  const connector = standby.connectors?.find(({ name }) => name === RECORDS_CONNECTOR);
   const isReadable = pair.hasOffsets || (standby.connectors !== null && linked.length === 0);
   const groups = await readGroups(pair, topics.mirrored);
   const [names, groupNames] = [topics.mirrored.map(({ name }) => name), groups.source.map(({ name }) => name)];
   const common = {
     held: topics.held,
     fetchQuota: primary.fetchQuota,
-    orphans: await readOrphans(pair),
+    orphans: await reader.withoutUnreadable(() => readOrphans(pair, reader)),
     shortfalls: shortfallsOf(topics.mirrored, standby),
     hasMirrorConnector: standby.hasMirrorConnector || standby.connectors === null,
     deletedGroups: pair.hasOffsets ? await readDeletedGroups(pair, groups, linked) : [],
@@ -147,30 +172,42 @@ async function readFlow(pair: Planned, { pause, isCompared = () => false, onProg
     uncheckedPasswords: usersWithUncheckedPassword(standby),
     otherPasswords: usersWithOtherPassword(primary, standby),
   };
-  if (!isReadable) return { ...common, lags: null, stalled: new Map(), saturatedRate: null, comparisons: null, groups: null };
-  const snapshots = await takeSnapshots(pair, partitionsOf(linked), pause);
-  const [{ lags, stalled }, statuses] = await Promise.all([
-    readLags(pair, linked, connector?.state === 'RUNNING' ? pause : null),
-    examineGroups(pair, groups, snapshots),
-  ]);
-  const saturatedRate = lags?.some(({ next }) => next !== null) === true ? await saturatedRateOf(standby.member) : null;
-  const compared = await compareTopics(pair, linked, snapshots, {
+  const faults = { topics: reader.faults(), lag: [], records: reader.faults(), groups: new Map<string, PartitionFault>() };
+  if (!isReadable) return { ...common, ...UNMEASURED, faults };
+  const readable = (): readonly MirrorTopic[] => linked.filter(({ name }) => reader.isReadable(name));
+  const taken = await reader.withoutUnreadable(() => takeSnapshots(pair, partitionsOf(readable()), request.pause));
+  const snapshots = (): readonly PartitionSnapshot[] => taken.filter(({ topic }) => reader.isReadable(topic));
+  // The lag comes first, because the comparisons can take all of a slow network.
+  const measured = await reader.withoutUnreadable(() => readLags(pair, readable(), reader, request.pause));
+  const lag = reader.faults();
+  const statuses = await reader.inTime(() => reader.withoutUnreadable(() => examineGroups(pair, groups, snapshots())));
+  const byTopic = new Map(reader.faults().map((one) => [one.topic, one]));
+  const ofGroups = new Map(
+    groups.source.map(({ name, partitions }) => [name, partitions.flatMap(({ topic }) => byTopic.get(topic) ?? [])[0]]),
+  );
+  const compared = await compareTopics(pair, readable(), snapshots(), {
     // One of the clusters is probably read over the same network, and the checks have a deadline.
-    allowance: Math.min(ENDS_ALLOWANCE, saturatedRate ?? Infinity),
-    readsWhole: isCompared,
-    ...(onProgress && { onProgress }),
+    allowance: Math.min(ENDS_ALLOWANCE, measured.saturatedRate ?? Infinity),
+    readsWhole: request.isCompared ?? (() => false),
+    attempt: reader.attempt,
+    ...(request.onProgress && { onProgress: request.onProgress }),
   });
   const comparisons = await mapInParallel(compared, 2, async (one) => ({
     ...one,
-    fix: one.difference && (await conflictRemedy(one.name, pair, false)),
+    fix: one.difference && ((await reader.attempt(() => conflictRemedy(one.name, pair, false))) ?? UNKNOWN_REMEDY),
   }));
-  return { ...common, lags, stalled, saturatedRate, comparisons, groups: statuses };
+  const done = new Set(compared.map(({ name }) => name));
+  const late = { topics: readable().flatMap(({ name }) => (done.has(name) ? [] : name)), groups: statuses === null ? groupNames : [] };
+  const all = { ...faults, lag, groups: ofGroups, records: reader.faults() };
+  return { ...common, ...measured, comparisons, groups: statuses ?? [], late, faults: all };
 }
 
-/** @param pause null if the connector is not running */
-async function readLags(pair: Planned, linked: readonly MirrorTopic[], pause: Pause | null): Promise<Pick<MirrorFlow, 'lags' | 'stalled'>> {
+type Lags = Pick<MirrorFlow, 'lags' | 'stalled' | 'unlinked' | 'saturatedRate'>;
+
+async function readLags(pair: Planned, linked: readonly MirrorTopic[], { isReadable }: PartialReader, pause: Pause): Promise<Lags> {
   const { primary, standby, topics } = pair;
-  const partitions = partitionsOf(topics.mirrored);
+  const isRunning = standby.connectors?.find(({ name }) => name === RECORDS_CONNECTOR)?.state === 'RUNNING';
+  const partitions = partitionsOf(topics.mirrored).filter(({ topic }) => isReadable(topic));
   const ends = await primary.member.offsets(partitions, 'end');
   const stored: Offsets = linked.length === 0 ? new Map() : await copiedOffsets(standby.member);
   // Since 0.7.0, a partition has no position only if it was linked at offset 0.
@@ -187,14 +224,19 @@ async function readLags(pair: Planned, linked: readonly MirrorTopic[], pause: Pa
   const lags = measured.map((one) => (purged.has(one.topic) ? { ...one, deleted: 0 } : one));
   const isLinked = new Set(partitionsOf(linked).map(partitionName));
   const behind = lags.filter((one) => one.next !== null && isLinked.has(partitionName(one)));
-  const stalled = pause === null ? behind : await stalledPartitions(standby, topics.mirrored, behind, pause);
-  return { lags, stalled: new Map(stalled.map((one) => [partitionName(one), obstacleOf(one, standby, topics.mirrored)])) };
+  const stalled = isRunning ? await stalledPartitions(standby, topics.mirrored, behind, pause) : behind;
+  return {
+    lags,
+    stalled: new Map(stalled.map((one) => [partitionName(one), obstacleOf(one, standby, topics.mirrored)])),
+    unlinked: new Set(partitions.map(partitionName).filter((name) => !isLinked.has(name))),
+    saturatedRate: lags.some(({ next }) => next !== null) ? await saturatedRateOf(standby.member) : null,
+  };
 }
 
-async function readOrphans({ primary, standby }: Planned): Promise<readonly OrphanedTopic[]> {
+async function readOrphans({ primary, standby }: Planned, { isReadable }: PartialReader): Promise<readonly OrphanedTopic[]> {
   const orphans = (standby.member.record()?.topics ?? []).flatMap(({ name, link }) => {
     const topic = standby.topics.get(name);
-    return topic === undefined || primary.topics.has(name) ? [] : [{ ...topic, wasCopied: link !== null }];
+    return topic === undefined || primary.topics.has(name) || !isReadable(name) ? [] : [{ ...topic, wasCopied: link !== null }];
   });
   const [first, end] = await Promise.all([
     standby.member.offsets(partitionsOf(orphans), 'first'),

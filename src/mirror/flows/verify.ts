@@ -13,7 +13,7 @@ import { isSelectedTopic } from '../model/names.js';
 import { readMirrorStatus, type MirrorStatus, type StatusRequest } from '../checks/status.js';
 import type { CheckSelection } from '../../verify/select-checks.js';
 import type { Check } from '../../model/check.js';
-import { mirrorSource } from '../checks/source.js';
+import { COMPARISON_DEADLINE_MS, mirrorSource } from '../checks/source.js';
 
 declare module '../../verify/select-checks.js' {
   interface CheckSelection {
@@ -31,13 +31,13 @@ export async function supplyMirrorStatus(
     const status = await compareMirroredTopics(reads, options, options.compare);
     reads.supply(mirrorSource, () => Promise.resolve(status));
   } else if (isInPair(reads.resolved) && checks.some(({ needs }) => needs.includes(mirrorSource)))
-    reads.supply(mirrorSource, () => gatherMirrorStatus(reads, options));
+    reads.supply(mirrorSource, () => gatherMirrorStatus(reads, options, { deadline: AbortSignal.timeout(COMPARISON_DEADLINE_MS) }));
 }
 
 async function gatherMirrorStatus(
   reads: ClusterReadCache,
   given: FlowOptions,
-  compare: Omit<StatusRequest, 'pause'> = {},
+  compare: Omit<StatusRequest, 'pause'>,
 ): Promise<MirrorStatus> {
   const { resolved, live } = reads;
   const options = { ...given, sink: () => undefined };

@@ -86,6 +86,25 @@ export interface StoppedMember
   topicsOnDisk(): Promise<readonly string[]>;
 }
 
+export interface PartitionFault extends PartitionId {
+  /** Names the cluster and the partition. */
+  readonly reason: string;
+  /** The inventory of that cluster. */
+  readonly file: string;
+  /** Set if the leader has returned a corrupt batch. `host` is null if it could not be looked up. */
+  readonly corrupt?: { readonly host: string | null };
+}
+
+/** The `cause` of an error that affects only these partitions. */
+export class PartitionFaults extends Error {
+  readonly faults: readonly PartitionFault[];
+
+  constructor(faults: readonly PartitionFault[]) {
+    super(`unreadable: ${faults.map(partitionName).join(', ')}`);
+    this.faults = faults;
+  }
+}
+
 export type Offsets = ReadonlyMap<string, number>;
 
 export interface RecordDigest {

@@ -69,10 +69,13 @@ export async function observePair(member: PairMember, peer: PairMember | string)
   return typeof observed === 'string' ? { own, peer: other, observed: null, reason: observed } : { own, peer: other, observed, reason: '' };
 }
 
-export async function planMirror({ own, peer, observed, reason }: ObservedPair): Promise<MirrorPlan> {
+type TopicFilter = (topic: string) => boolean;
+
+/** @param isReadable only for the checks: a plan that leaves out topics must not be applied */
+export async function planMirror({ own, peer, observed, reason }: ObservedPair, isReadable?: TopicFilter): Promise<MirrorPlan> {
   const error = peer === null ? null : pairingError(own.member, peer);
   if (error !== null) return { ...NO_MIRROR_PLAN, refusals: [error] };
-  if (observed !== null) return planPair(own, observed);
+  if (observed !== null) return planPair(own, observed, isReadable);
   const recorded = activeRecordOf(own.member);
   const unknown = `The state of the mirror's other cluster is unknown (${reason})`;
   if (recorded === null) return { ...NO_MIRROR_PLAN, notes: [`${unknown}, so the mirror is not set up yet.`] };
@@ -131,7 +134,7 @@ const unblockableErrors = (observed: ObservedMember, topics: readonly string[]):
 export const heldTopicError = ({ name, reason, fix }: HeldTopic): AppError =>
   new AppError('DATA_REFUSED', `Cannot mirror topic ${name}: ${reason}.`, { todo: [fix.fix] });
 
-async function planPair(own: ObservedMember, peer: ObservedMember): Promise<MirrorPlan> {
+async function planPair(own: ObservedMember, peer: ObservedMember, isReadable?: TopicFilter): Promise<MirrorPlan> {
   const [ofOwn, ofPeer] = [wantedRecordOf(own, peer.member), wantedRecordOf(peer, own.member)];
   const target = failoverTargetOf([own, ofOwn], [peer, ofPeer]);
   if (target !== null) {
@@ -150,15 +153,15 @@ async function planPair(own: ObservedMember, peer: ObservedMember): Promise<Mirr
     };
   }
   return ofOwn.role === 'primary'
-    ? planCopy({ primary: own, standby: peer }, ofOwn, ofPeer)
-    : planCopy({ primary: peer, standby: own }, ofPeer, ofOwn);
+    ? planCopy({ primary: own, standby: peer }, ofOwn, ofPeer, isReadable)
+    : planCopy({ primary: peer, standby: own }, ofPeer, ofOwn, isReadable);
 }
 
 /** The next `provision` creates a declared topic again, so that one keeps its write block. */
 const isGone = (name: string, { primary, standby }: Pair): boolean =>
   [primary, standby].every(({ member, topics }) => !topics.has(name) && declaredOn(member, name) === undefined);
 
-async function planCopy(pair: Pair, ofPrimary: MirrorRecord, ofStandby: MirrorRecord): Promise<MirrorPlan> {
+async function planCopy(pair: Pair, ofPrimary: MirrorRecord, ofStandby: MirrorRecord, isReadable?: TopicFilter): Promise<MirrorPlan> {
   const { primary, standby } = pair;
   const patterns = patternsOf(primary.member, standby.member);
   const selected = [...primary.topics.values()].filter(({ name }) => isSelectedTopic(name, patterns));
@@ -170,7 +173,7 @@ async function planCopy(pair: Pair, ofPrimary: MirrorRecord, ofStandby: MirrorRe
   const copied = hasConnector
     ? await copiedOffsets(standby.member).catch((error: unknown) => nullIfWorkerLacksFiles(error, standby))
     : null;
-  const topics = await planTopics(pair, selected, ofStandby.topics, copied ?? new Map());
+  const topics = await planTopics(pair, selected, ofStandby.topics, copied ?? new Map(), isReadable);
   const configs = topics.mirrored.map((topic) => configToCopy(topic, standby));
   const blocked = blockSteps(standby, withCopiedConfigs(withTopics(ofStandby, names), configs));
   const isNew = activeRecordOf(standby.member) === null && !isSuperseded(standby.member, primary.member);

@@ -38,15 +38,16 @@ export interface TopicsPlan {
   readonly held: readonly HeldTopic[];
 }
 
-/** @param copied the mirror's offsets; empty if they cannot be read */
+/** @param copied the mirror's offsets; empty if they cannot be read @param isReadable nothing is planned for the other topics */
 export async function planTopics(
   pair: Pair,
   topics: readonly MirrorTopic[],
   links: MirrorRecord['topics'],
   copied: Offsets,
+  isReadable: (topic: string) => boolean = () => true,
 ): Promise<TopicsPlan> {
   const { primary, standby } = pair;
-  const ends = await primary.member.offsets(partitionsOf(topics), 'end');
+  const ends = await primary.member.offsets(partitionsOf(topics.filter(({ name }) => isReadable(name))), 'end');
   const linkOf = new Map(links.map(({ name, link }) => [name, link]));
   const plan = {
     mirrored: new Array<MirrorTopic>(),
@@ -60,6 +61,10 @@ export async function planTopics(
     const copy = standby.topics.get(name);
     const link = linkOf.get(name) ?? null;
     const isLinked = link !== null && link.id === copy?.id && link.peerId === source.id;
+    if (!isReadable(name)) {
+      if (isLinked) plan.mirrored.push(source);
+      continue;
+    }
     const start =
       (await mismatchOf(source, copy, isLinked, pair)) ??
       (await (isLinked ? truncation(source, copied, ends, pair) : startOf(source, copy, link?.id === copy?.id, pair)));

@@ -1,7 +1,9 @@
 // Tests what verify reports of a pair, and that its remedies help, on the clusters of test/mirror-model.
 import { describe, expect, it } from 'vitest';
+import { AppError } from '../../../src/errors/app-error.js';
+import { PartitionFaults, type PartitionFault } from '../../../src/mirror/model/member.js';
 import { APPLICATION, grant } from '../../mirror-model/cluster.js';
-import { expectRefusal, idleWorld, ORDERS, RECORD } from '../../mirror-model/fixtures.js';
+import { expectRefusal, idleWorld, intercept, ORDERS, RECORD } from '../../mirror-model/fixtures.js';
 import { mirroredWorld, succeed, World } from '../../mirror-model/world.js';
 
 describe('verify', () => {
@@ -28,6 +30,67 @@ describe('verify', () => {
     [world.west.isCutOff, world.east.fetchQuota] = [true, 2048];
     world.east.log(ORDERS).push(world.newRecord(world.east, ORDERS));
     expect(await findings(world, 'mirror.lag')).toMatch(/stalled.* limits user fams-ops-mirror to 2.* kB\/s.*connectors restart/);
+  });
+
+  const failWith = (fault: PartitionFault): Promise<never> =>
+    Promise.reject(new AppError('WIRE_FAILED', fault.reason, { todo: [], cause: new PartitionFaults([fault]) }));
+
+  it.each(['east', 'west'] as const)('judges the other topics while a partition is offline on %s', async (name) => {
+    const world = await idleWorld();
+    const other = { topic: 'orders-eu', partition: 0 };
+    world.east.createTopic(other.topic, 1);
+    await succeed(world.provision(world.west));
+    const fault = { ...ORDERS, reason: 'offline', file: `${name}.yaml` };
+    intercept(world[name], (real) => ({
+      offsets: (all, at) => (all.some(({ topic }) => topic === 'orders') ? failWith(fault) : real.offsets(all, at)),
+    }));
+    expect(await world.failover(world.west)).toMatchObject({ message: 'offline' });
+    world.west.isCutOff = true;
+    world.east.log(other).push(world.newRecord(world.east, other));
+    expect(await findings(world, 'mirror.lag')).toMatch(/^crit topic orders-eu the mirror is stalled.*\nunknown topic orders offline.*$/);
+    expect(await findings(world, 'mirror.records')).toMatch(/^unknown topic orders offline.*$/);
+    expect(await findings(world, 'mirror.groups')).toMatch(/^unknown group fast/);
+    expect(await findings(world, 'mirror.topics')).not.toMatch(/needs changes/);
+    expect(await findings(world, 'mirror.roles')).toBe('');
+  });
+
+  it('names the replica that has a corrupt batch', async () => {
+    const world = await idleWorld();
+    intercept(world.east, () => ({
+      fetch: () => failWith({ ...ORDERS, reason: 'CRC mismatch', file: 'east.yaml', corrupt: { host: 'b2' } }),
+    }));
+    expect(await findings(world, 'mirror.records')).toMatch(
+      /^crit topic orders .*"fams-ops replace b2 --replica orders-0 -i east.yaml"\.$/,
+    );
+    expect(await world.failover(world.west)).toMatchObject({ message: 'CRC mismatch' });
+  });
+
+  it.each(['hangs', 'fails'])('judges the lag if a fetch from the standby %s', async (kind) => {
+    const world = await idleWorld();
+    await succeed(world.provision(world.west));
+    const deadline = new AbortController();
+    intercept(world.west, () => ({
+      fetch: () =>
+        new Promise((_resolve, reject) => {
+          if (kind === 'hangs') deadline.abort();
+          else reject(new Error('timed out'));
+        }),
+    }));
+    const reports = await succeed(world.verify(world.west, false, deadline.signal));
+    expect(Object.fromEntries(reports.map(({ id, status }) => [id, status]))).toMatchObject({
+      'mirror.lag': 'ok',
+      'mirror.topics': 'ok',
+      'mirror.records': 'unknown',
+      'mirror.groups': 'unknown',
+    });
+  });
+
+  it('advises provision for the lag of a copy that was created again', async () => {
+    const world = await idleWorld();
+    world.west.deleteTopic('orders');
+    world.west.createTopic('orders', 2);
+    world.time += 100_000;
+    expect(await findings(world, 'mirror.lag')).toMatch(/^warn topic orders (?!.*restart).*fams-ops provision/);
   });
 
   it('names the groups of console consumers, whose offsets are not copied', async () => {
@@ -136,6 +199,51 @@ describe('verify', () => {
     world.east.log({ topic: 'orders', partition: 1 }).truncate(1);
     expect(await findings(world, 'mirror.topics')).toMatch(/west has newer records than east/);
     expect(await findings(world, 'mirror.topics')).not.toMatch(/topics delete/);
+  });
+});
+
+describe('the comparison under the write block', () => {
+  /** @param change runs after the first comparison @returns also the fetches from the standby while writes are blocked */
+  async function failOver(change: (world: World) => void) {
+    const world = new World(1);
+    [world.isProducing, world.recordBytes] = [false, 1_000_000];
+    for (const one of world.east.partitions())
+      world.east.log(one).push(...Array.from({ length: 100 }, () => world.newRecord(world.east, one)));
+    await succeed(world.provision(world.west));
+    world.drain();
+    const fetches: { readonly partition: number; readonly from: number }[] = [];
+    intercept(world.west, (real) => ({
+      save(record) {
+        if (record.phase === 'handover' && real.record()?.phase === null) change(world);
+        return real.save(record);
+      },
+      fetch(one, from, maxBytes) {
+        if (!world.isWritable(world.east)) fetches.push({ partition: one.partition, from });
+        return real.fetch(one, from, maxBytes);
+      },
+    }));
+    return { result: await world.failover(world.west), fetches };
+  }
+
+  it('reads only the ends that have moved', async () => {
+    const { result, fetches } = await failOver((world) => {
+      world.east.log(ORDERS).push(world.newRecord(world.east, ORDERS));
+    });
+    expect(result).toMatchObject({ primary: 'west' });
+    expect(fetches).not.toEqual([]);
+    expect(fetches.filter(({ partition, from }) => partition === 1 || from === 0)).toEqual([]);
+  });
+
+  it.each([
+    ['east', 'deleteRecords'],
+    ['west', 'deleteRecords'],
+    ['east', 'truncate'],
+    ['west', 'truncate'],
+  ] as const)('refuses after a late change on %s: %s', async (name, change) => {
+    const { result } = await failOver((world) => {
+      world[name].log(ORDERS)[change](50);
+    });
+    expect(result).toMatchObject({ code: 'DATA_REFUSED' });
   });
 });
 

@@ -55,8 +55,15 @@ async function unreadAndDeleted(
   return differences;
 }
 
-/** Before writes are blocked. Topics in doubt are compared whole, unless the user accepts any result. @returns the accepted differences */
-export async function checkLogs(mirrored: Mirrored, { allow, pause, onProgress }: FailoverRequest): Promise<readonly TopicDifference[]> {
+export interface CheckedLogs {
+  /** Those that the user has accepted. */
+  readonly differences: readonly TopicDifference[];
+  /** The state in which the logs were found equal. */
+  readonly proven: readonly PartitionSnapshot[];
+}
+
+/** Before writes are blocked. Topics in doubt are compared whole, unless the user accepts any result. */
+export async function checkLogs(mirrored: Mirrored, { allow, pause, onProgress }: FailoverRequest): Promise<CheckedLogs> {
   const { topics, primary } = mirrored;
   const isAccepted = allow.includes('data-loss');
   const groups = await readGroups(mirrored, topics);
@@ -66,7 +73,7 @@ export async function checkLogs(mirrored: Mirrored, { allow, pause, onProgress }
     await compareTopics(mirrored, topics, snapshots, { allowance: ENDS_ALLOWANCE, readsWhole, onProgress }),
   );
   const unread = await unreadAndDeleted(mirrored, groups, snapshots);
-  if (isAccepted) return [...differences, ...unread];
+  if (isAccepted) return { differences: [...differences, ...unread], proven: [] };
   throwIfRefused([
     ...(await Promise.all(differences.map((one) => differenceError(one, mirrored)))),
     ...unread.map(
@@ -76,14 +83,15 @@ export async function checkLogs(mirrored: Mirrored, { allow, pause, onProgress }
         }),
     ),
   ]);
-  return [];
+  return { differences: [], proven: snapshots };
 }
 
-/** Once the mirror has caught up. Writes are blocked, so it reads little, except after an incident since `checkLogs`. */
-export async function requireEqualLogs(mirrored: Mirrored, pause: Pause): Promise<void> {
+/** Once the mirror has caught up. Writes are blocked, so it reads only the ends that moved since `checkLogs`, except after an incident. */
+export async function requireEqualLogs(mirrored: Mirrored & Pick<CheckedLogs, 'proven'>, pause: Pause): Promise<void> {
   const snapshots = await takeSnapshots(mirrored, partitionsOf(mirrored.topics), pause);
   const comparisons = await compareTopics(mirrored, mirrored.topics, snapshots, {
     allowance: ENDS_ALLOWANCE / 16,
+    proven: mirrored.proven,
     readsWhole: (_topic, doubts) => doubts.some((doubt) => doubt !== UNWATCHED),
   });
   const [difference] = differencesIn(comparisons);

@@ -15,7 +15,7 @@ import { logStartsOf } from '../../model/compare/doubts.js';
 import { alterationOf, configToCopy, currentCopiedConfig, headroomAlteration, withCopiedConfigs } from '../../model/configs.js';
 import { mirrorConfigs } from '../../model/connectors.js';
 import type { FailoverContext } from './decision.js';
-import { requireEqualLogs } from './equal-logs.js';
+import { requireEqualLogs, type CheckedLogs } from './equal-logs.js';
 import { groupsOn } from '../../model/groups.js';
 import { measureLag, type PartitionLag } from '../../model/lag.js';
 import { topicFilterOf } from '../../plan/plan.js';
@@ -47,7 +47,7 @@ import { sumOf } from '../../../util/collections.js';
 
 const TOPICS_CHANGED = 'topics have changed';
 
-export interface Handover extends Pair {
+export interface Handover extends Pair, Pick<CheckedLogs, 'proven'> {
   /** The topics as they are on the old primary. */
   readonly topics: readonly MirrorTopic[];
   /** The standby's epoch. */

@@ -52,7 +52,7 @@ export async function decideHandover({ pair, record, plan: base, request }: Fail
   const readiness = await checkReadiness({ primary, standby }, topics, copied, allow, isResumed || incomplete.length > 0 ? null : pause);
   throwIfRefused([...incomplete, ...readiness.refusals]);
   // A resumed run compares the logs only once the mirror has caught up again.
-  const differences = isResumed ? [] : await checkLogs({ primary, standby, topics }, request);
+  const { differences, proven } = isResumed ? { differences: [], proven: [] } : await checkLogs({ primary, standby, topics }, request);
   const unchecked = usersWithUncheckedPassword(standby);
   const plan: FailoverReport = {
     ...base,
@@ -65,7 +65,7 @@ export async function decideHandover({ pair, record, plan: base, request }: Fail
     ...(unchecked.length > 0 && { uncheckedPasswords: unchecked }),
   };
   const run = async (context: FailoverContext): Promise<FailoverReport> => {
-    const result = await handOver({ primary, standby, topics, epoch: record.epoch }, context).catch((error: unknown) =>
+    const result = await handOver({ primary, standby, topics, proven, epoch: record.epoch }, context).catch((error: unknown) =>
       abortAfterFailure(error, { primary, standby }, context),
     );
     const problems = [...(await retentionProblems(primary, topics)), ...(await reverseMirrorProblems(primary.member, context))];

@@ -13,9 +13,9 @@ import { recordStore, hostStateOf, type MemberContext } from './host-state.js';
 import { declaredAclsOf, observe } from './observe.js';
 import { respondingBrokers } from './reach.js';
 import { aclsWithout } from '../../model/acls.js';
-import type { PairMember, Pause, StoppedMember, Wait } from '../../model/member.js';
+import { PartitionFaults, type PairMember, type PartitionFault, type Pause, type StoppedMember, type Wait } from '../../model/member.js';
 import { createConnectAdmin } from '../../../connect/live/admin.js';
-import { placedInstancesOf, KAFKA_COMPONENT } from '../../../model/queries/instances.js';
+import { instancesOf, placedInstancesOf, KAFKA_COMPONENT } from '../../../model/queries/instances.js';
 import { isServiceActive } from '../../../service-files/actions.js';
 
 /** A fetch of several megabytes over a slow link takes longer than an admin request. */
@@ -54,22 +54,41 @@ function adminOf({ resolved, live, dependencies }: MemberContext): Admin {
 
 type Reader = Pick<PairMember, 'offsets' | 'offsetForTime' | 'fetch' | 'takeoverDigest' | 'logBytes' | 'openTransactions' | 'groups'>;
 
-function readerOf(name: string, admin: Admin, { resolved }: MemberContext): Reader {
-  const failure = (problem: string): AppError =>
-    new AppError('WIRE_FAILED', `${name}: ${problem}`, {
-      todo: [`Run "fams-ops verify -i ${resolved.cluster.file}" to find the cause, then run the same command again.`],
+async function leaderHostOf({ topic, partition }: PartitionId, admin: Admin, { resolved }: MemberContext): Promise<string | null> {
+  const metadata = await admin.metadata().catch(() => null);
+  const leader = metadata?.topics.find(({ name }) => name === topic)?.partitions.find((one) => one.partition === partition)?.leader;
+  return instancesOf(resolved, KAFKA_COMPONENT).find(({ id }) => id === leader)?.host.name ?? null;
+}
+
+function readerOf(name: string, admin: Admin, context: MemberContext): Reader {
+  const { file } = context.resolved.cluster;
+  const todo = [`Run "fams-ops verify -i ${file}" to find the cause, then run the same command again.`];
+  const faultOf = (partition: PartitionId, problem: string): PartitionFault => ({ ...partition, file, reason: `${name}: ${problem}` });
+  const failure = (faults: readonly PartitionFault[]): AppError =>
+    new AppError('WIRE_FAILED', faults[0]?.reason ?? name, { todo, cause: new PartitionFaults(faults) });
+  const valueOf = <T>(
+    partition: PartitionId,
+    results: ReadonlyMap<string, ReadResult<T>>,
+    all: readonly PartitionId[] = [partition],
+  ): T => {
+    const own = results.get(partitionName(partition));
+    if (own?.ok === true) return own.value;
+    const faults = all.flatMap((one) => {
+      const read = results.get(partitionName(one));
+      return read?.ok === true ? [] : [faultOf(one, `could not read the offsets of ${partitionName(one)}: ${read?.reason ?? 'no result'}`)];
     });
-  const valueOf = <T>(partition: string, read: ReadResult<T> | undefined): T => {
-    if (read?.ok === true) return read.value;
-    throw failure(`could not read the offsets of ${partition}: ${read?.reason ?? 'no result'}`);
+    throw failure(faults);
   };
   const valuesOf = <T>(partitions: readonly PartitionId[], results: ReadonlyMap<string, ReadResult<T>>): ReadonlyMap<string, T> =>
-    new Map(partitions.map(partitionName).map((one) => [one, valueOf(one, results.get(one))]));
+    new Map(partitions.map((one) => [partitionName(one), valueOf(one, results, partitions)]));
   const fetch: Admin['fetch'] = async (partition, from, maxBytes) => {
     const fetched = await admin.fetch(partition, from, maxBytes);
     const [damaged] = fetched.unreadable;
-    if (damaged !== undefined) throw failure(`offset ${damaged.offset} of ${partitionName(partition)} is unreadable: ${damaged.reason}`);
-    return fetched;
+    if (damaged === undefined) return fetched;
+    const fault = faultOf(partition, `offset ${damaged.offset} of ${partitionName(partition)} is unreadable: ${damaged.reason}`);
+    // A batch that has a valid checksum and cannot be decoded is the same on every replica.
+    if (!damaged.reason.includes('CRC mismatch')) throw failure([fault]);
+    throw failure([{ ...fault, corrupt: { host: await leaderHostOf(partition, admin, context) } }]);
   };
   return {
     async offsets(partitions, at) {
@@ -81,8 +100,7 @@ function readerOf(name: string, admin: Admin, { resolved }: MemberContext): Read
       };
       return valuesOf(partitions, await read[at]());
     },
-    offsetForTime: async (partition, time) =>
-      valueOf(partitionName(partition), (await admin.offsetsForTime([partition], time)).get(partitionName(partition))).earliest,
+    offsetForTime: async (partition, time) => valueOf(partition, await admin.offsetsForTime([partition], time)).earliest,
     async fetch(partition, from, maxBytes) {
       const { records, next } = await fetch(partition, from, maxBytes);
       return { next, records: records.map(digestOf) };
@@ -92,13 +110,9 @@ function readerOf(name: string, admin: Admin, { resolved }: MemberContext): Read
     openTransactions: async (partitions) => (await admin.transactions.open(partitions)).open,
     async groups() {
       const { groups, missing } = await admin.groups();
-      const [problem] = [
-        ...missing,
-        ...groups.flatMap(({ name: group, partitions }) =>
-          partitions.flatMap(({ reason }) => (reason === '' ? [] : [`${group}: ${reason}`])),
-        ),
-      ];
-      if (problem !== undefined) throw failure(`could not read all groups: ${problem}`);
+      const failed = groups.flatMap((group) => group.partitions.flatMap(({ reason }) => (reason === '' ? [] : `${group.name}: ${reason}`)));
+      const [problem] = [...missing, ...failed];
+      if (problem !== undefined) throw new AppError('WIRE_FAILED', `${name}: could not read all groups: ${problem}`, { todo });
       return groups;
     },
   };

@@ -11,7 +11,7 @@ import { gapOf, incidentsOf, logStartDoubts, UNWATCHED, type Doubt } from './dou
 import { compareKeys } from './keys.js';
 import { shortenedMember } from './oldest.js';
 import { compareRecords, type Difference, type Outcome, type Reading } from './records.js';
-import type { PartitionSnapshot } from './snapshot.js';
+import { haveSameStarts, isUnchanged, type PartitionSnapshot } from './snapshot.js';
 
 export interface TopicComparison {
   readonly name: string;
@@ -31,6 +31,10 @@ export interface CompareOptions {
   /** Whether to read a topic whole, given why it is in doubt. The result is then saved on the standby. */
   readonly readsWhole: (topic: string, doubts: readonly Doubt[]) => boolean;
   readonly onProgress?: (topic: string, fraction: number) => void;
+  /** The snapshots of an earlier comparison that found no difference and left no doubt. What has not changed is not read again. */
+  readonly proven?: readonly PartitionSnapshot[];
+  /** Runs the reads of one topic. If it returns null, the result leaves that topic out. */
+  readonly attempt?: <T extends object>(read: () => Promise<T>) => Promise<T | null>;
 }
 
 /** With it, small topics are compared whole, and `verify` stays quick. */
@@ -46,6 +50,8 @@ interface Subject {
   readonly pair: Pair;
   readonly topic: MirrorTopic;
   readonly snapshots: readonly PartitionSnapshot[];
+  /** By partition name. */
+  readonly proven?: ReadonlyMap<string, PartitionSnapshot>;
 }
 
 function expiryOf({ pair, topic }: Subject): Reading['isExpired'] {
@@ -87,10 +93,14 @@ async function withoutProcessedRecords(
 }
 
 async function comparePartition(subject: Subject, snapshot: PartitionSnapshot, reading: Reading): Promise<Outcome | Doubt> {
+  // Which part of a repartition topic is compared also depends on its group.
+  const proven = isPurgedByStreams(subject.topic) ? undefined : subject.proven?.get(partitionName(snapshot));
+  if (proven !== undefined && isUnchanged(proven, snapshot)) return 'equal';
   const isKeyed = isCompacted(subject.topic.effective);
   const outcome = await (isKeyed ? compareKeys : compareRecords)(snapshot, reading);
   if (outcome === 'equal' || (outcome === 'unfinished' && isKeyed)) return outcome;
   if (outcome === 'unfinished') {
+    if (proven !== undefined && proven.primary.end > proven.primary.first && haveSameStarts(proven, snapshot)) return outcome;
     const member = await shortenedMember(snapshot, reading.isExpired);
     if (member === null || (await mayBeShorter(subject, snapshot, member))) return outcome;
     const reason = `the oldest records of ${partitionName(snapshot)} seem to have been deleted only on the ${member}`;
@@ -179,7 +189,7 @@ export async function compareTopics(
   pair: Pair,
   topics: readonly MirrorTopic[],
   snapshots: readonly PartitionSnapshot[],
-  { allowance, readsWhole, onProgress }: CompareOptions,
+  { allowance, readsWhole, onProgress, proven = [], attempt = (read) => read() }: CompareOptions,
 ): Promise<readonly TopicComparison[]> {
   const { member } = pair.standby;
   const links = new Map(member.record()?.topics.map(({ name, link }) => [name, link]));
@@ -187,12 +197,14 @@ export async function compareTopics(
   const share = Math.max(MIN_ALLOWANCE, allowance / Math.max(1, snapshots.filter(({ primary }) => primary.end > primary.first).length));
   const saved = new Map((topics.length === 0 ? [] : await member.comparisons()).map((one) => [one.id, one]));
   const subjects = topics.map((topic): Subject => ({ pair, topic, snapshots: byTopic.get(topic.name) ?? [] }));
+  const earlier = new Map(proven.map((one) => [partitionName(one), one]));
   const passes = await mapInParallel(subjects, 4, async (subject) => ({
     subject,
-    pass: await compareTopic(subject, links.get(subject.topic.name) ?? null, share, () => undefined),
+    pass: await attempt(() => compareTopic({ ...subject, proven: earlier }, links.get(subject.topic.name) ?? null, share, () => undefined)),
   }));
   const results: TopicComparison[] = [];
   for (const { subject, pass: ends } of passes) {
+    if (ends === null) continue;
     const { name, id: peerId } = subject.topic;
     const [link, id] = [links.get(name) ?? null, pair.standby.topics.get(name)?.id ?? ''];
     const last = saved.get(id)?.peerId === peerId ? saved.get(id) : undefined;
@@ -209,7 +221,9 @@ export async function compareTopics(
     const total = sumOf(subject.snapshots, ({ primary }) => primary.end - primary.first);
     let read = 0;
     const onRead = (offsets: number): void => onProgress?.(name, (read += offsets) / total);
-    const { difference } = await compareTopic(subject, link, Infinity, onRead);
+    const whole = await attempt(() => compareTopic(subject, link, Infinity, onRead));
+    if (whole === null) continue;
+    const { difference } = whole;
     const incidents = [...subject.snapshots.flatMap(incidentsOf), ...logStartDoubts(subject.topic, subject.snapshots, link), UNWATCHED];
     const settled = [...new Set([...ends.doubts, ...incidents, ...gaps].map(({ key }) => key))];
     saved.set(id, { id, peerId, at: Math.round(member.now()), settled, difference: difference?.text ?? null });

@@ -1,4 +1,5 @@
 // Finds the ranges of two logs that must have the same records, while the mirror keeps copying.
+import { isDeepStrictEqual } from 'node:util';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import { readPositions, type Position } from '../positions.js';
 import { offsetOf, type PairMember, type Pair, type Pause } from '../member.js';
@@ -20,6 +21,21 @@ export interface PartitionSnapshot extends PartitionId {
   /** The primary's last stable offset. */
   readonly stable: number;
   readonly position: Position | undefined;
+}
+
+export const haveSameStarts = (a: PartitionSnapshot, b: PartitionSnapshot): boolean =>
+  a.primary.first === b.primary.first && a.standby.first === b.standby.first;
+
+/** The position has the incidents, such as a truncation after which the log has grown to the same end. */
+export function isUnchanged(a: PartitionSnapshot, b: PartitionSnapshot): boolean {
+  const endsOf = (one: PartitionSnapshot): readonly unknown[] => [
+    one.primary.end,
+    one.standby.end,
+    one.inFlightEnd,
+    one.stable,
+    one.position,
+  ];
+  return haveSameStarts(a, b) && isDeepStrictEqual(endsOf(a), endsOf(b));
 }
 
 const MARKER_POLLS = 12;
