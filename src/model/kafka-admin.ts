@@ -185,6 +185,8 @@ export interface UnreadableRecord {
   readonly offset: number;
   /** Why the record is unreadable, such as a checksum mismatch, worded for use in a message. */
   readonly reason: string;
+  /** Set only on Kafka 4. */
+  readonly hasInvalidCrc?: boolean;
 }
 
 export interface FetchedRecords {

@@ -78,6 +78,27 @@ describeCluster('faults around a standby', { hosts: 2, generation: KAFKA_4, depl
     await expectHealthy();
   });
 
+  it('goes on with the other topics at a corrupt batch, names it, and resumes after its repair', async () => {
+    const overwrite = async (from: string, to: string): Promise<void> => {
+      const script =
+        'cd ~/kafka-logs/orders-plain-0 && printf "$2" | dd of="$(ls *.log)" bs=1 seek="$(grep -abo "$1" *.log | cut -d: -f1)" conv=notrunc';
+      expect(await bed.user(east.host, ['sh', '-c', script, 'sh', from, to])).toMatchObject({ code: 0 });
+    };
+    const before = await mirror.copies('orders-plain');
+    await mirror.setWorkers('stopped');
+    for (const value of ['100', '101 intact']) await east.kcat(['-P', '-t', 'orders-plain', '-z', 'none'], `${value}\n`);
+    await overwrite('intact', 'broken');
+    await mirror.setWorkers('running');
+    await mirror.eventually(async () => expect(await mirror.copies('orders-plain')).toEqual([...before, 100]));
+    await mirror.produce('orders-limited', [{ value: 5 }]);
+    await mirror.eventually(async () => expect(await mirror.copies('orders-limited')).toContain(5));
+    const { checks } = (await west.fams.exitWith(1, 'verify', '--only', 'mirror')).result;
+    expect(checks[0]?.fix).toContain(`replace ${bed.address(east.host)} --replica orders-plain-0`);
+    await overwrite('broken', 'intact');
+    await mirror.eventually(async () => expect(await mirror.copies('orders-plain')).toEqual([...before, 100, 101]));
+    await expectHealthy();
+  });
+
   it('copies a record that fits on the primary only because it compresses well', async () => {
     const random = Array.from({ length: 120_000 }, (_, i) => ((i * 2_654_435_761) % 1e9).toString(8).padEnd(12, '7')).join('');
     await east.kcat(['-P', '-t', 'orders', '-z', 'zstd', '-X', 'message.max.bytes=10000000'], `${random}\n`);

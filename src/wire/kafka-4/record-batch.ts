@@ -41,7 +41,11 @@ export function decodeRecordBatches(bytes: Buffer, aborted: readonly AbortedTran
       if (!isFormatV2(batch)) throw new MalformedDataError(`record batch format v${batch.readInt8(AT.magic)} is not supported by Kafka 4`);
       if (isVisible(batch, lastOffset)) for (const record of recordsOf(batch)) records.push(record);
     } catch (error) {
-      unreadable.push({ offset: lastOffset, reason: describeConnectionError(error) });
+      unreadable.push({
+        offset: lastOffset,
+        reason: describeConnectionError(error),
+        hasInvalidCrc: isFormatV2(batch) && !hasValidCrc(batch),
+      });
     }
     next = lastOffset + 1;
   }

@@ -87,7 +87,7 @@ function readerOf(name: string, admin: Admin, context: MemberContext): Reader {
     if (damaged === undefined) return fetched;
     const fault = faultOf(partition, `offset ${damaged.offset} of ${partitionName(partition)} is unreadable: ${damaged.reason}`);
     // A batch that has a valid checksum and cannot be decoded is the same on every replica.
-    if (!damaged.reason.includes('CRC mismatch')) throw failure([fault]);
+    if (damaged.hasInvalidCrc !== true) throw failure([fault]);
     throw failure([{ ...fault, corrupt: { host: await leaderHostOf(partition, admin, context) } }]);
   };
   return {
