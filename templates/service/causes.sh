@@ -1,4 +1,4 @@
-# Finds the reason why a service cannot start. Sourced by supervise.sh.
+# Finds the reason why a service cannot start, and keeps the evidence of a crash. Sourced by supervise.sh.
 # bin/COMPONENT.needs has one requirement per line: `dir PATH` for a data directory, `peer HOST` for a member of the service's quorum.
 
 # needs KIND: prints the requirements of that kind.
@@ -26,6 +26,31 @@ replaced_dir() {
     break
   done
 }
+
+# full_dir: prints the first data directory of a KRaft node that has no room for log recovery, which writes a small file per partition.
+# Kafka 4 takes a failed write there for corruption, and deletes the segment. The limits are within those of a full disk in host.disk.
+full_dir() {
+  needs dir | while IFS= read -r dir; do
+    [ -e "$dir/meta.properties" ] || continue
+    set -- "$dir"/*
+    stat -f -c '%S %b %a %c %d' "$dir" 2>/dev/null | {
+      read -r block_size blocks free_blocks inodes free_inodes || exit 1
+      free_kib=$((free_blocks * block_size / 1024))
+      [ $((free_kib < 2048 + 8 * $# && free_kib < 16384 && free_blocks < blocks / 100 || inodes > 0 && free_inodes < 32)) = 1 ]
+    } || continue
+    printf '%s\n' "$dir"
+    break
+  done
+}
+
+# save_watermarks: after a crash, Kafka silently lowers the checkpointed high watermarks to what the disk has kept. kafka.truncation
+# needs the earlier ones.
+save_watermarks() {
+  watermarks=$(needs dir | while IFS= read -r dir; do
+    [ ! -e "$dir/meta.properties" ] || [ -e "$dir/.kafka_cleanshutdown" ] || tr -d '\000' <"$dir/replication-offset-checkpoint"
+  done)
+  [ -z "$watermarks" ] || put watermarks "$watermarks"
+} 2>/dev/null
 
 # await_peer_names: waits until a majority of the peers can be resolved. ZooKeeper 3.4 resolves them only once (ZOOKEEPER-1506), so a server
 # that starts before DNS is available keeps running but never joins the ensemble.

@@ -70,6 +70,7 @@ note_marks() {
 
 launch() {
   note_marks
+  save_watermarks
   [ ! -f "$out" ] || [ "$(wc -c <"$out")" -le "$max_out" ] || mv -f "$out" "$out.1"
   sum=$(fingerprint)
   sum=${sum%% *}
@@ -202,15 +203,17 @@ await_recovery() {
   done
 }
 
-# await_mounts: a service that started on an empty mount point would look to its peers as if it had lost its data. If a new disk appears
+# await_data_dirs: a service that started on an empty mount point would look to its peers as if it had lost its data. If a new disk appears
 # instead, the start is left to fams-ops, which first checks that the others have the data.
-await_mounts() {
-  reported=''
+await_data_dirs() {
+  reported='' was_missing=''
   while :; do
-    dir=$(unmounted_dir)
-    reason="waiting for the data directory $dir, which is missing or empty: is its disk mounted?"
-    if [ -z "$dir" ]; then
-      [ -n "$reported" ] && dir=$(replaced_dir) && [ -n "$dir" ] && [ -n "$failing" ] || break
+    if dir=$(unmounted_dir) && [ -n "$dir" ]; then
+      reason="waiting for the data directory $dir, which is missing or empty: is its disk mounted?" was_missing=yes
+    elif dir=$(full_dir) && [ -n "$dir" ]; then
+      reason="waiting for free space or inodes in $dir, because log recovery on a full disk would delete records"
+    else
+      [ -n "$was_missing" ] && dir=$(replaced_dir) && [ -n "$dir" ] && [ -n "$failing" ] || break
       reason="the data directory $dir is new, so the service waits for \"fams-ops provision\""
     fi
     [ "$reason" = "$reported" ] || say "$reason"
@@ -277,7 +280,7 @@ main() {
     if lives "$run.child"; then
       adopt
     else
-      await_mounts
+      await_data_dirs
       launch
       await_recovery
       await

@@ -163,6 +163,27 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(it.out.match(/waiting for the data directory/g)).toHaveLength(1);
   });
 
+  // Busybox runs its own stat instead of the fake one.
+  test.skipIf(shell === 'busybox').each([
+    ['space', '4096 1000000 100 0 0'],
+    ['inodes', '4096 1000000 500000 1000 3'],
+  ])('starts no KRaft node without free %s, and then keeps its high watermarks', { timeout: LONG }, async (_, full) => {
+    const it = service(`echo begun; ${FOREVER}`);
+    const data = join(it.host.dir, 'data');
+    const stat = join(it.host.fakes, 'stat');
+    mkdirSync(data);
+    for (const name of ['meta.properties', 'fams-ops.json']) writeFileSync(join(data, name), '');
+    writeFileSync(join(data, 'replication-offset-checkpoint'), '0\n1\nt 0 9\n');
+    writeFileSync(join(it.base, 'bin', 'kafka.needs'), `dir ${data}\n`);
+    writeFileSync(join(data, 'free'), `${full}\n`);
+    writeFileSync(stat, `#!/bin/sh\n[ "$1" = -f ] || exec /usr/bin/stat "$@"\nhead -n 1 '${data}/free'\n`, { mode: 0o755 });
+    expect((await it.call('start')).stderr).toContain(`waiting for free space or inodes in ${data}`);
+    expect(it.out).not.toContain('begun');
+    writeFileSync(join(data, 'free'), '4096 1000000 1000 0 0\n');
+    await until(it, 'the start', () => it.out.includes('begun'));
+    expect([it.has('failing'), it.text('watermarks').trim()]).toEqual([false, '0\n1\nt 0 9']);
+  });
+
   test('leaves the first start on a replacement disk to fams-ops', { timeout: LONG }, async () => {
     const it = service(`echo begun; ${FOREVER}`);
     const data = join(it.host.dir, 'data');
