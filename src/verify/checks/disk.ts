@@ -125,10 +125,11 @@ function judgeDisk(cluster: Cluster, disk: DataDisk, usage: DiskUsage | undefine
     disk,
     topics.find((topic) => !isInternalName(topic)),
   );
-  const fix =
-    share?.isForeign === true
-      ? remedy`Find the other files with ${reads('fams-ops exec -- sh -c', `du -xam ${quoteShellArg(disk.mount)} 2>/dev/null | sort -n | tail -n 20`)} and delete them, or enlarge the disk. ${ofKafka}`
-      : ofKafka;
+  const du = `du ${inodes < space ? '-x --inodes' : '-xam'} ${quoteShellArg(disk.mount)} 2>/dev/null | sort -n | tail -n 20`;
+  const ofOthers = remedy`Find the other files with ${reads('fams-ops exec -- sh -c', du)} and delete them, or enlarge the disk.`;
+  // Deleting records frees only a few inodes per segment.
+  const ofBoth = inodes < space ? ofOthers : remedy`${ofOthers} ${ofKafka}`;
+  const fix = share?.isForeign === true ? ofBoth : ofKafka;
   const finding = (isCritical ? crit : warn)(host, value, share === undefined ? state : `${state}; ${share.text}`, fix);
   return asRootCause(isFull(disk) ? [...new Set(disk.dirs.map(({ owner }) => `${host}/${owner.instance.component}`))] : [], finding);
 }
