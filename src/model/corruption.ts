@@ -56,3 +56,6 @@ export function parseReplicaName(name: string): PartitionId | null {
   const [, topic, partition] = /^([\w.-]+)[-/](\d{1,9})$/.exec(name) ?? [];
   return topic === undefined ? null : { topic, partition: Number(partition) };
 }
+
+/** Its first line is a position in the broker's log, and each further one an open report. */
+export const damageRecordPath = (base: string): string => `${base}/run/kafka.corruption`;

@@ -67,10 +67,11 @@ unread() {
 }
 
 problems='Error processing fetch|Found invalid messages during fetch|as uncleanable|Failed to load metadata from|Error loading transactions'
-problems="$problems|below high watermark"
+problems="$problems|below high watermark|marked as RECOVERING"
 recoveries='Created log for partition| cleaned log |Starting the log cleaner|Finished loading'
 name='([A-Za-z0-9._-]+-[0-9]+)'
 if [ "$has_events" = yes ] || unread "$@" | grep -aqE "$problems"; then
+  zone=$(date +%z)
   # A consumer that retries causes the same line many times a second, so only the last of equal events is printed.
   unread "$@" | grep -aE "$problems|$recoveries" | sed -nE "
     s/.*Error processing fetch .* on partition ([^ ]*:)?$name: .*fetchOffset=([0-9]+).*/suspect \2 \3/p
@@ -79,12 +80,21 @@ if [ "$has_events" = yes ] || unread "$@" | grep -aqE "$problems"; then
     s/.*Marking its partition \($name\) as uncleanable.*/uncleanable \1 0/p
     s/.*Failed to load metadata from $name .*([Cc]orrupt|InvalidRecord|Record size|[Mm]agic).*/unloadable \1 0/p
     s/.*Error loading transactions from transaction log $name.*/unloadable \1 0/p
-    s/^([0-9-]+) ([0-9:]+),.* Truncating $name to offset ([0-9]+) below high watermark ([0-9]+)$/truncated \3 \4 \5 \1T\2$(date +%z)/p
+    s/^([0-9-]+) ([0-9:]+),.* Truncating $name to offset ([0-9]+) below high watermark ([0-9]+)$/truncated \3 \4 \5 \1T\2$zone/p
     s/.*Finished loading of metadata from $name .*/loaded \1/p
     s/.*Created log for partition $name in .*/created \1/p
     s/.*Log cleaner thread [0-9]+ cleaned log $name .*/cleaned \1/p
     s/.*Starting the log cleaner.*/restarted/p" |
     grep -n '' | sed 's/:/ /' | sort -k 2 -k 1,1nr | uniq -f 1 | sort -n | sed 's/^[0-9]*/logged/'
+  # Unclean elections of this broker. Without a previous leader, a starting broker is replaying an earlier one.
+  watermarks=${record%.*}.watermarks
+  if [ -r "$watermarks" ] && unread "$@" | grep -aE 'marked as RECOVERING|starts at leader epoch' | sed -nE "/RECOVERING/{
+    n
+    s/^([0-9-]+) ([0-9:]+),.* Leader $name .* from offset ([0-9]+) .*Previous leader Some.*/elected \3 \4 \1T\2$zone/p
+  }" | grep .; then
+    stat -c 'restart %Y' "$watermarks"
+    sed -nE 's/^([^ ]+) ([0-9]+) ([0-9]+)$/watermark \1-\2 \3/p' "$watermarks"
+  fi
 fi
 
 # After a rotation in the meantime, lines may have been missed. The next call then reads them again.

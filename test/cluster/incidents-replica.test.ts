@@ -16,6 +16,7 @@ const TOPICS = [
   { name: 'state', partitions: 1, config: { 'cleanup.policy': 'compact', ...SMALL_SEGMENTS } },
   { name: 'silent', partitions: 1 },
   { name: 'lost', partitions: 1 },
+  { name: 'cutAll', partitions: 1 },
   ...HOSTS.map((host) => ({ name: `cut${host}`, partitions: 1 })),
 ];
 const CONFIG = {
@@ -164,15 +165,16 @@ describeCluster('a corrupt replica', { hosts: 3, generation: KAFKA_4, inventory,
 
   it('is reported as a loss if Kafka elects it after a power cut of all hosts', async () => {
     // Any broker can become the leader, so each has one corrupt replica.
-    for (const host of HOSTS) await fill(`cut${host}`);
+    for (const suffix of [...HOSTS, 'All']) await fill(`cut${suffix}`);
+    await readAsGroup('cutAll');
     await waitUntil('the high watermark checkpoints', 60_000, async () => {
       const counts = await Promise.all(
-        HOSTS.map((host) => shell(host, `grep -c '^cut. 0 ${VALUES.length}' kafka-logs/replication-*point`)),
+        HOSTS.map((host) => shell(host, `grep -c '^cut.* 0 ${VALUES.length}' kafka-logs/replication-*point`)),
       );
-      return counts.every((count) => Number(count) === HOSTS.length) || counts.join();
+      return counts.every((count) => Number(count) === HOSTS.length + 1) || counts.join();
     });
     await cutPower(bed, ...HOSTS);
-    for (const host of HOSTS) await corruptReplica(bed, host, `cut${host}-0`, 'byte');
+    for (const host of HOSTS) for (const suffix of [host, 'All']) await corruptReplica(bed, host, `cut${suffix}-0`, 'byte');
     await fams.run('provision');
     await waitUntil(
       'all replicas to be in sync',
@@ -184,10 +186,16 @@ describeCluster('a corrupt replica', { hosts: 3, generation: KAFKA_4, inventory,
     const leader = left.findIndex(({ length }) => length === 0) + 1;
 
     const finding = (await fams.run('verify', '--fast')).result.checks.find(({ id }) => id === 'kafka.truncation');
-    expect(finding).toMatchObject({ status: 'warn', value: VALUES.length });
+    expect(finding).toMatchObject({ status: 'warn', value: 2 * VALUES.length });
+    await fams.exitWith(3, 'provision');
+    await kcat.produce('cutAll', ['new']);
+    await fams.succeed(...(finding?.commands.find(({ argv }) => argv.includes('reset'))?.argv.slice(1) ?? []), '--yes');
+    expect(await read('-G', 'cutAll-reader', 'cutAll')).toEqual(['new']);
     const refusal = await fams.fail(5, 'DATA_REFUSED', ...replace(leader, `cut${leader}-0`));
     expect(refusal.what).toContain(`offsets 0 to ${VALUES.length - 1} of cut${leader}-0`);
     const acceptedUntil = Number(/acceptedUntil: (\d+)/.exec(finding?.fix ?? '')?.[1]);
+    await fams.writeInventory({ verify: { 'kafka.truncation': { acceptedUntil: acceptedUntil * 1000 } } });
+    await fams.exitWith(2, 'verify');
     await fams.writeInventory({ verify: { 'kafka.truncation': { acceptedUntil } } });
     await fams.succeed('verify', '--only', 'kafka.truncation');
   });

@@ -24,6 +24,7 @@ import type { Run } from '../../run/run.js';
 import { checksAfterMetadataChange } from './metadata-change.js';
 import { checkHealthAfterSettling, waitForClusterToSettle } from './settle.js';
 import type { PlanWarning } from '../../model/plan/consequence.js';
+import { damageRecordPath } from '../../model/corruption.js';
 
 export interface DeployOptions extends ClusterChangeOptions {
   readonly planOnly: boolean;
@@ -82,10 +83,20 @@ interface FinalHealth extends TierHealth {
   readonly isLatest: boolean;
 }
 
+/** A single pass does not look for corrupt replicas or lost records, so it must not overrule a `verify` that has found some. */
+function hasDamageReports({ observation, lockedPlan }: ApplyResult): boolean {
+  const before = observation ?? lockedPlan?.observation;
+  return (before?.resolved.placed ?? []).some(({ instance, layout }) => {
+    const record = before?.facts.get(instance.host.name)?.files[damageRecordPath(layout.service.base)];
+    return record?.kind === 'file' && (record.text?.trimEnd().includes('\n') ?? true);
+  });
+}
+
 /** Runs the fast checks, after waiting for transient problems if needed. A change to Kafka's hosts also gets the console round trip. */
 async function checkAfterRun(tier: DeploymentTier, applied: ApplyResult, run: Run): Promise<FinalHealth> {
   const quick = tier === 'storage' ? checksAfterMetadataChange(applied) : null;
-  const choice = quick?.choice ?? { fast: applied.kind !== 'changed' || tier !== 'storage', singlePass: applied.kind === 'unchanged' };
+  const usual = quick?.choice ?? { fast: applied.kind !== 'changed' || tier !== 'storage', singlePass: applied.kind === 'unchanged' };
+  const choice = hasDamageReports(applied) ? { ...usual, singlePass: false } : usual;
   const judge = (reads: ClusterReadCache | null): Promise<TierHealth> =>
     withProgressMessage(run.options.sink, VERIFY_PHASE[choice.fast ? 'fast' : 'full'], () => checkTierHealth(tier, run, choice, reads));
   const first = quick === null ? null : await judge(quick.reads);

@@ -64,12 +64,12 @@ export function decideReplicaRepair(diagnosis: ReplicaDiagnosis): ReconcileDecis
 }
 
 function decideForIntactReplica(diagnosis: ReplicaDiagnosis): ReconcileDecision {
-  const { host, replica, replicas, losses } = diagnosis;
+  const { host, replica, replicas, losses, groups } = diagnosis;
   const corrupt = replicas.filter(isCorrupt).map((other) => other.host);
   const verdict = `${replicaName(replica)} on ${host} is intact`;
   if (corrupt.length === 0 && losses.length > 0) {
     const problem = `No replica of ${replicaName(replica)} is corrupt now, but ${describeLosses(losses)}.`;
-    return refused(refusal('DATA_REFUSED', problem, { where: { host }, todo: [lossRemedy(losses).fix] }));
+    return refused(refusal('DATA_REFUSED', problem, { where: { host }, todo: [lossRemedy(losses, groups).fix] }));
   }
   if (corrupt.length === 0) return { stages: [], notes: [`${verdict}: every batch has a valid CRC`], refusals: [] };
   const todo = [copyAgainRemedy(corrupt, replica).fix];

@@ -111,8 +111,8 @@ function replicaDecider(id: PartitionId, { host, planOnly }: ReplaceReplicaOptio
     const isReported = reports.some((report) => report.kind !== 'suspect' && replicaName(report) === name);
     const isKept = kept.some((other) => replicaName(other) === name);
     const isLost = replicas.every((other) => isCorrupt(other) || !partition.isr.includes(other.broker));
-    const groups = isLost ? ((await admin.groups().catch(() => null))?.groups ?? []) : [];
     const losses = await readLosses(name, replicas, resolved, live);
+    const groups = isLost || losses.length > 0 ? ((await admin.groups().catch(() => null))?.groups ?? []) : [];
     const decision = decideReplicaRepair({
       host,
       service,

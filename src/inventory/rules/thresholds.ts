@@ -1,5 +1,6 @@
 import { nearestName } from '../../errors/nearest.js';
 import type { InventoryRuleContext } from './context.js';
+import { DAY_MS } from '../../util/units.js';
 
 export type ThresholdNamesByCheck = Readonly<Record<string, readonly string[]>>;
 
@@ -10,6 +11,13 @@ export function checkThresholdNames({ inventory, problems }: InventoryRuleContex
     else
       for (const name of Object.keys(limits))
         if (!names.includes(name)) problems.keyError(['verify', id, name], 'unknown limit', () => unknownNameHint(name, names));
+    // A day allows for a host whose clock is ahead.
+    if ((limits['acceptedUntil'] ?? 0) * 1000 > Date.now() + DAY_MS)
+      problems.keyError(
+        ['verify', id, 'acceptedUntil'],
+        'is in the future, and would hide later losses',
+        () => 'Use the value that verify has printed, which is in seconds.',
+      );
   }
 }
 

@@ -31,7 +31,8 @@ export const kafkaLag = check({
     'Groups named console-consumer-NUMBER are skipped, as are Kafka 0.8 groups that commit offsets without registering; "fams-ops ' +
     'groups" lists those too. On Kafka 4, all group types are checked. A group that commits without members counts as active for five ' +
     'minutes after a commit, or longer if it regularly commits at longer intervals. Lag that consists only of transaction markers is ' +
-    'not a warning. On a standby, inactive groups of mirrored topics are left to mirror.groups.',
+    'not a warning, but an inactive group past the log end is. On a standby, ' +
+    'inactive groups of mirrored topics are left to mirror.groups.',
   judge: ({ groups: { groups, missing, now } }, resolved, _placed, limits) => {
     const owned = new Set(componentUsers(resolved).flatMap(({ ownedGroups = [] }) => ownedGroups));
     const copies = new Set(featureResourcesOf(resolved).unconsumedTopics);
@@ -44,7 +45,8 @@ export const kafkaLag = check({
         .filter((topic) => state.active === true || state.isOwned || !copies.has(topic))
         .map((topic) => {
           const stall = summarizeStalls(stalls.get(topic) ?? [], now);
-          return judgeTopic(group, { ...state, topic, stall }, offsets.get(topic) ?? [], limits.warnRecords);
+          const finding = judgeTopic(group, { ...state, topic, stall }, offsets.get(topic) ?? [], limits.warnRecords);
+          return finding.status === 'ok' && state.active === false ? judgeBeyondEnd(finding, group, offsets.get(topic) ?? []) : finding;
         });
     });
     if (missing.length > 0)
@@ -64,6 +66,32 @@ function rootCauseOf({ cause }: StallVerdict, { stalls = [] }: ConsumerGroup, to
   // A corrupt replica explains only a stall that is limited to its partition.
   const [only, ...others] = stalls.filter((stall) => stall.topic === topic);
   return only === undefined || others.length > 0 ? {} : { causedBy: { id: 'kafka.corruption', target: partitionName(only) } };
+}
+
+/** A running consumer resets such an offset itself. */
+function judgeBeyondEnd(passed: Finding, { name }: ConsumerGroup, partitions: readonly GroupPartitionOffsets[]): Finding {
+  const beyond = partitions.filter(({ committed, latest }) => committed !== null && latest !== null && committed > latest);
+  const [first] = beyond;
+  if (first === undefined) return passed;
+  const message = `the committed offset is past the log end in ${pluralize(beyond.length, 'partition')} (${formatPartitions(beyond)}), so the group would skip new records`;
+  const reset = conditional(
+    destroys(
+      'fams-ops groups reset',
+      '--topic',
+      first.topic,
+      '--partition',
+      String(first.partition),
+      '--to',
+      'earliest',
+      ...groupNameArgs(name),
+    ),
+  );
+  return warn(
+    passed.target,
+    passed.value,
+    message,
+    remedy`The topic was recreated or its log was truncated. To read a partition again, run ${reset}.`,
+  );
 }
 
 interface Subscription {

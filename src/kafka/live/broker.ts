@@ -65,8 +65,8 @@ const CHECKS: readonly Check[] = [
   kafkaSteady,
   kafkaCleanStop,
   kafkaCleaner,
-  kafkaLag,
   kafkaTruncation,
+  kafkaLag,
   kafkaAdvertised,
   kafkaConsole,
 ];

@@ -19,6 +19,7 @@ import { readFeatureState, featureStatePathsOf } from '../../registry/plan.js';
 import { mostFrequent } from '../../util/collections.js';
 import { caKeyFilesOf } from '../../model/membership.js';
 import { appliedInventoriesPath } from '../applied-inventories.js';
+import { damageRecordPath } from '../../model/corruption.js';
 
 type Bundles = Readonly<Record<string, SoftwareArchiveIdentity>>;
 
@@ -145,10 +146,10 @@ export function dataDirsNotInInventory({ placed, specs }: ResolvedCluster, host:
   return [...new Set(deployed)].filter((path) => path.startsWith('/') && !listed.includes(path));
 }
 
-/** Files that exist only after an upgrade, or with `tls` in the inventory. */
+/** Files that exist only after an upgrade or an incident, or with `tls` in the inventory. */
 export const optionalFiles = ({ membership, service, listenerCertificate }: Layout): readonly string[] => [
   ...(listenerCertificate === undefined ? [] : [listenerCertificate.publicPath, listenerCertificate.caPath]),
-  ...(membership === undefined ? [] : [featureFloorPath(service.base)]),
+  ...(membership === undefined ? [] : [featureFloorPath(service.base), damageRecordPath(service.base)]),
   fingerprintRecordPath(service),
 ];
 

@@ -1,12 +1,12 @@
 // What a broker has logged about corrupt replicas. Some lines appear only once, so open reports are kept in a file on the host.
 import { loadRemoteScript, requireScriptSuccess } from '../../../hosts/session/scripts.js';
-import { parseReplicaName, replicaName, type ReplicaCondition } from '../../../model/corruption.js';
+import { damageRecordPath, parseReplicaName, replicaName, type ReplicaCondition } from '../../../model/corruption.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { TopicPartitionOffset } from '../../../model/observed.js';
 import type { PartitionId } from '../../../model/plan/replicas.js';
 import { inventoryDirsOf } from '../../../model/queries/log-dirs.js';
 import type { PlacedInstance } from '../../../model/resolved.js';
-import { formatTruncationEvent, parseTruncationEvents, type Truncation } from './truncations.js';
+import { truncationEventsOfLeader, formatTruncationEvent, parseTruncationEvents, type Truncation } from './truncations.js';
 
 export const BROKER_LOG_MS = 30_000;
 const MAX_OUTPUT_BYTES = 16 << 20;
@@ -63,7 +63,9 @@ export function parseDamageLog(output: string): BrokerDamageLog {
     lines.filter((line) => line.startsWith(`${key} `)).map((line) => line.slice(key.length + 1));
   const events = [...valuesOf('recorded'), ...valuesOf('logged')];
   const reports = events.reduce(afterEvent, []);
-  const truncations = parseTruncationEvents(events, Number(valuesOf('now')[0] ?? 0) * 1000);
+  const timeOf = (key: string): number => Number(valuesOf(key)[0] ?? 0) * 1000;
+  const ofLeader = truncationEventsOfLeader(valuesOf('elected'), valuesOf('watermark'), timeOf('restart'));
+  const truncations = parseTruncationEvents([...events, ...ofLeader], timeOf('now'));
   const kept = valuesOf('kept').flatMap((path) => {
     const partition = parseReplicaName(path.slice(path.lastIndexOf('/') + 1, -'.bad'.length));
     return partition === null ? [] : [{ ...partition, path }];
@@ -72,7 +74,7 @@ export function parseDamageLog(output: string): BrokerDamageLog {
   return { reports, truncations, kept, position: valuesOf('position')[0] ?? null, isRecordStale };
 }
 
-const recordPathOf = ({ layout }: PlacedInstance): string => `${layout.service.base}/run/kafka.corruption`;
+const recordPathOf = ({ layout }: PlacedInstance): string => damageRecordPath(layout.service.base);
 
 /** @throws AppError if the script fails */
 export async function readDamageLog(broker: PlacedInstance, live: LiveCluster): Promise<BrokerDamageLog> {

@@ -1,4 +1,4 @@
-// A follower truncates its log below the high watermark only if the leader lacks committed records. Kafka logs that once.
+// Committed records that an elected leader lacks: a follower truncates below its high watermark, or the leader starts below its own.
 import type { Cluster } from '../../../model/cluster.js';
 import { parseReplicaName, replicaName, type OffsetRange } from '../../../model/corruption.js';
 import type { PartitionId } from '../../../model/plan/replicas.js';
@@ -18,6 +18,23 @@ const MAX_PER_BROKER = 500;
 export const formatTruncationEvent = (truncation: Truncation): string =>
   `truncated ${replicaName(truncation)} ${truncation.from} ${truncation.to} ${new Date(truncation.at).toISOString()}`;
 
+/**
+ * @param elections `REPLICA LOG_END TIME`
+ * @param watermarks `REPLICA OFFSET`, from before the crash that the broker has restarted from at `restartedAt`
+ */
+export function truncationEventsOfLeader(
+  elections: readonly string[],
+  watermarks: readonly string[],
+  restartedAt: number,
+): readonly string[] {
+  const committed = new Map(watermarks.map((line) => line.split(' ')).map(([name, offset]) => [name, Number(offset)]));
+  return elections.flatMap((line) => {
+    const [name = '', end = '', time = ''] = line.split(' ');
+    const watermark = committed.get(name) ?? 0;
+    return Number(end) < watermark && Date.parse(time) >= restartedAt ? [`truncated ${name} ${end} ${watermark} ${time}`] : [];
+  });
+}
+
 /** Picks the recent truncations from the events of corruption-log.sh. */
 export const parseTruncationEvents = (events: readonly string[], now: number): readonly Truncation[] =>
   events
@@ -29,7 +46,7 @@ export const parseTruncationEvents = (events: readonly string[], now: number): r
     })
     .slice(-MAX_PER_BROKER);
 
-/** Merges the followers' reports of each loss, and omits those that the inventory accepts. */
+/** Merges the replicas' reports of each loss, and omits those that the inventory accepts. */
 export function unacceptedLosses(truncations: readonly Truncation[], { thresholds }: Pick<Cluster, 'thresholds'>): readonly Truncation[] {
   const acceptedUntilMs = (thresholds['kafka.truncation']?.['acceptedUntil'] ?? 0) * 1000;
   const open = truncations.filter(({ at }) => at > acceptedUntilMs);

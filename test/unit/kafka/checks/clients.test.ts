@@ -101,6 +101,12 @@ describe('kafka.lag', () => {
     expect(one({ committed: 5000 })).toMatchObject([{ status: 'ok', value: 0 }]);
   });
 
+  it('warns of an inactive group past the log end, as groups does', () => {
+    const [report] = one({ owner: null, committed: 5000 }, []);
+    expect(report?.status).toBe('warn');
+    expect(report?.fix).toContain('"fams-ops groups reset --topic t --partition 0 --to earliest readers"');
+  });
+
   it('warns above the threshold', () => {
     expect(brief(one({ latest: 100_100 }))).toEqual(['warn readers/t']);
     const lenient = resolvedCluster({ thresholds: { 'kafka.lag': { warnRecords: 200_000 } } });

@@ -1,7 +1,7 @@
 // corruption-log.sh with its parser, and replica.sh, on plain directories.
 // @module-tag linux
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -34,7 +34,7 @@ describe.each(SHELLS)('in %s', (shell) => {
     host = new TestHost(shell);
   });
   afterEach(() => host.remove());
-  const readLog = () => parseDamageLog(run('corruption-log', 'read', at('record'), at('kafka.log'), at('data')).stdout);
+  const readLog = () => parseDamageLog(run('corruption-log', 'read', at('kafka.corruption'), at('kafka.log'), at('data')).stdout);
 
   describe('corruption-log.sh', () => {
     const log = (...lines: readonly string[]): void =>
@@ -42,7 +42,7 @@ describe.each(SHELLS)('in %s', (shell) => {
     function readAndSave(): readonly string[] {
       const { reports, position } = readLog();
       const lines = reports.map((report) => `${report.kind} ${replicaName(report)} ${report.offset}`);
-      run('corruption-log', 'write', at('record'), [`position ${position ?? ''}`, ...lines].join('\n'));
+      run('corruption-log', 'write', at('kafka.corruption'), [`position ${position ?? ''}`, ...lines].join('\n'));
       return lines;
     }
 
@@ -82,7 +82,12 @@ describe.each(SHELLS)('in %s', (shell) => {
         [line(10, 'old-0', 9), line(3, 't-0', 9), line(3, 't-0', 12), line(3, 'future moved-0', 9), line(2, 'u-1', 6)].join(''),
       );
       const { truncations, position } = readLog();
-      run('corruption-log', 'write', at('record'), [`position ${position ?? ''}`, ...truncations.map(formatTruncationEvent)].join('\n'));
+      run(
+        'corruption-log',
+        'write',
+        at('kafka.corruption'),
+        [`position ${position ?? ''}`, ...truncations.map(formatTruncationEvent)].join('\n'),
+      );
       rmSync(at('kafka.log'));
       expect(readLog()).toMatchObject({ truncations, isRecordStale: false });
       const lossesAfter = (acceptedUntil: number) =>
@@ -91,9 +96,19 @@ describe.each(SHELLS)('in %s', (shell) => {
       expect(lossesAfter((truncations[0]?.at ?? 0) / 1000)).toMatchObject([{ topic: 'u' }]);
     });
 
+    it('reports a leader that was elected below its own high watermark, but no earlier or replayed election', () => {
+      const elected = (year: number, replica: string, previous = 'Some(-1)'): string =>
+        `${year}-01-01 10:00:00,000 The topic partition ${replica} was marked as RECOVERING.\n` +
+        `${year}-01-01 10:00:00,000 INFO Leader ${replica} with id x starts at leader epoch 2 from offset 5 with y. Previous leader ${previous}\n`;
+      put('kafka.watermarks', '0\n4\nt 0 9\nt 1 9\nt 2 5\nt 3 9\n');
+      utimesSync(at('kafka.watermarks'), new Date('2100-01-01'), new Date('2100-01-01'));
+      put('kafka.log', [elected(2099, 't-0'), elected(2101, 't-1', 'None'), elected(2101, 't-2'), elected(2101, 't-3')].join(''));
+      expect(readLog().truncations).toMatchObject([{ topic: 't', partition: 3, from: 5, to: 9 }]);
+    });
+
     it('reads the whole log if its record is damaged', () => {
       log(GAVE_UP);
-      put('record', 'position x $(y)\n\0\0\0');
+      put('kafka.corruption', 'position x $(y)\n\0\0\0');
       expect(readAndSave()).toEqual(['uncleanable state-0 5']);
     });
   });
