@@ -144,7 +144,9 @@ a_service() {
     now=running
   elif [ "$supervisor" != - ]; then
     now=starting
-    waits=$(blocked "$run")
+    # On a full disk, the supervisor cannot record what it waits for.
+    failing=$(sh -c 'base=$1 component=$2 && . "$base/bin/causes.sh" && space_problem' sh "$base" "$2" 2>/dev/null)
+    if [ -n "$failing" ]; then line failing "$1 $failing"; else waits=$(blocked "$run"); fi
   elif [ -e "$run.failed" ]; then
     now=failed
   elif [ -e "$base/bin/$2.run" ]; then

@@ -1,4 +1,4 @@
-# Finds the reason why a service cannot start, and keeps the evidence of a crash. Sourced by supervise.sh.
+# Finds the reason why a service cannot start, and keeps the evidence of a crash. Sourced by supervise.sh, service.sh and facts.sh.
 # bin/COMPONENT.needs has one requirement per line: `dir PATH` for a data directory, `peer HOST` for a member of the service's quorum.
 
 # needs KIND: prints the requirements of that kind.
@@ -27,18 +27,20 @@ replaced_dir() {
   done
 }
 
-# full_dir: prints the first data directory of a KRaft node that has no room for log recovery, which writes a small file per partition.
+# space_problem: says which data directory of a KRaft node has no room for log recovery, which writes a small file per partition.
 # Kafka 4 takes a failed write there for corruption, and deletes the segment. The limits are within those of a full disk in host.disk.
-full_dir() {
+space_problem() {
   needs dir | while IFS= read -r dir; do
     [ -e "$dir/meta.properties" ] || continue
     set -- "$dir"/*
-    stat -f -c '%S %b %a %c %d' "$dir" 2>/dev/null | {
+    # Root can also use the blocks that ext4 reserves.
+    if [ "$(id -u)" = 0 ]; then available=%f; else available=%a; fi
+    stat -f -c "%S %b $available %c %d" "$dir" 2>/dev/null | {
       read -r block_size blocks free_blocks inodes free_inodes || exit 1
       free_kib=$((free_blocks * block_size / 1024))
       [ $((free_kib < 2048 + 8 * $# && free_kib < 16384 && free_blocks < blocks / 100 || inodes > 0 && free_inodes < 32)) = 1 ]
     } || continue
-    printf '%s\n' "$dir"
+    printf 'waiting for free space or inodes in %s, because log recovery on a full disk would delete records\n' "$dir"
     break
   done
 }

@@ -28,6 +28,13 @@ restart() {
     say "cannot write to $base/run, so the service was not stopped: ${output:-no space left}"
     exit 1
   }
+  problem=$(ask_space_problem)
+  [ -z "$problem" ] || {
+    look
+    report
+    say "the service was not stopped, since it would then be $problem"
+    exit 1
+  }
   apart sh "$base/bin/service.sh" restarting "$base" "$component" "$@" >"$run.restart.out" 2>"$run.restart.err"
   follow "$1"
 }

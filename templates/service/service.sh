@@ -83,6 +83,12 @@ is_outdated() {
   [ -n "$supervisor" ] && { read -r line && { read -r line; [ "$line" != "$revision" ]; }; } 2>/dev/null <"$run.pid"
 }
 
+# ask_space_problem: during an upgrade, causes.sh may still be that of an earlier release.
+ask_space_problem() {
+  # shellcheck source=/dev/null
+  (. "$base/bin/causes.sh" && space_problem) 2>/dev/null
+}
+
 start_service() {
   rm -f "$run.down"
   look
@@ -194,6 +200,9 @@ start_now() {
         exit 1
       elif [ -e "$run.failing" ]; then
         cat "$run.failing" >&2
+        exit 1
+      elif problem=$(ask_space_problem) && [ -n "$problem" ]; then
+        say "$problem"
         exit 1
       elif [ "$recorded" = gone- ]; then
         say "no process started within $start_deadline s; last lines of $out:"

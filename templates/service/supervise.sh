@@ -210,9 +210,7 @@ await_data_dirs() {
   while :; do
     if dir=$(unmounted_dir) && [ -n "$dir" ]; then
       reason="waiting for the data directory $dir, which is missing or empty: is its disk mounted?" was_missing=yes
-    elif dir=$(full_dir) && [ -n "$dir" ]; then
-      reason="waiting for free space or inodes in $dir, because log recovery on a full disk would delete records"
-    else
+    elif reason=$(space_problem); [ -z "$reason" ]; then
       [ -n "$was_missing" ] && dir=$(replaced_dir) && [ -n "$dir" ] && [ -n "$failing" ] || break
       reason="the data directory $dir is new, so the service waits for \"fams-ops provision\""
     fi

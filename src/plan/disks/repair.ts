@@ -26,7 +26,7 @@ export interface DiskRepair {
   readonly facts: FactsByHost;
   /** Frees the disks of the brokers that still serve, one at a time. */
   readonly rolling: readonly Stage[];
-  /** The disks on which a service is down and nothing can be freed. */
+  /** The disks on which a service is down or cannot be restarted, and nothing can be freed. */
   readonly stuck: readonly LowDisk[];
 }
 
@@ -48,7 +48,13 @@ export function planDiskRepair(incident: DiskIncident, cuts: readonly Cut[], ris
   const gainsNothing = (disk: LowDisk): boolean => isFull(disk) && !hasCuts([disk]) && (disk.reserveKb === 0 || isOutOfInodes(disk));
   const helped = brokers.filter((broker) => !broker.disks.some(gainsNothing) || hasCuts(broker.disks));
   const down = helped.filter((broker) => broker.condition === 'down' && (hasCuts(broker.disks) || broker.disks.some(isFull)));
-  const rolled = helped.filter((broker) => broker.condition === 'impaired' || (broker.condition === 'serving' && hasCuts(broker.disks)));
+  const due = helped.filter((broker) => broker.condition === 'impaired' || (broker.condition === 'serving' && hasCuts(broker.disks)));
+  // A KRaft node does not start again while any of its disks is full.
+  const rolled = due.filter((broker) => broker.placed.layout.membership === undefined || !broker.disks.some(gainsNothing));
+  const blocking = due.filter((broker) => !rolled.includes(broker)).flatMap((broker) => broker.disks);
+  // Root can still write to the blocks that ext4 reserves.
+  const keepsServiceDown = (disk: LowDisk): boolean =>
+    observed.facts.get(disk.host.name)?.uid !== 0 && disk.dirs.some(({ owner }) => !isRunning(owner, observed));
   const crashing = crashingMembersOn(
     disks.filter((disk) => isFull(disk) && !gainsNothing(disk)),
     incident,
@@ -70,11 +76,7 @@ export function planDiskRepair(incident: DiskIncident, cuts: readonly Cut[], ris
     rolling: rolled.flatMap((broker, i) =>
       restartStages(broker, deletions(broker, cuts, risks), i + down.length === 0 ? stopRisksOf(broker, observed) : []),
     ),
-    // Root can still write to the blocks that ext4 reserves.
-    stuck: disks.filter(
-      (disk) =>
-        gainsNothing(disk) && observed.facts.get(disk.host.name)?.uid !== 0 && disk.dirs.some(({ owner }) => !isRunning(owner, observed)),
-    ),
+    stuck: disks.filter((disk) => gainsNothing(disk) && (keepsServiceDown(disk) || blocking.includes(disk))),
   };
 }
 
