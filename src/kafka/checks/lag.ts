@@ -46,7 +46,7 @@ export const kafkaLag = check({
         .map((topic) => {
           const stall = summarizeStalls(stalls.get(topic) ?? [], now);
           const finding = judgeTopic(group, { ...state, topic, stall }, offsets.get(topic) ?? [], limits.warnRecords);
-          return finding.status === 'ok' && state.active === false ? judgeBeyondEnd(finding, group, offsets.get(topic) ?? []) : finding;
+          return state.active === false ? judgeBeyondEnd(finding, group, offsets.get(topic) ?? []) : finding;
         });
     });
     if (missing.length > 0)
@@ -69,10 +69,10 @@ function rootCauseOf({ cause }: StallVerdict, { stalls = [] }: ConsumerGroup, to
 }
 
 /** A running consumer resets such an offset itself. */
-function judgeBeyondEnd(passed: Finding, { name }: ConsumerGroup, partitions: readonly GroupPartitionOffsets[]): Finding {
+function judgeBeyondEnd(ofLag: Finding, { name }: ConsumerGroup, partitions: readonly GroupPartitionOffsets[]): Finding {
   const beyond = partitions.filter(({ committed, latest }) => committed !== null && latest !== null && committed > latest);
   const [first] = beyond;
-  if (first === undefined) return passed;
+  if (first === undefined) return ofLag;
   const message = `the committed offset is past the log end in ${pluralize(beyond.length, 'partition')} (${formatPartitions(beyond)}), so the group would skip new records`;
   const reset = conditional(
     destroys(
@@ -86,12 +86,9 @@ function judgeBeyondEnd(passed: Finding, { name }: ConsumerGroup, partitions: re
       ...groupNameArgs(name),
     ),
   );
-  return warn(
-    passed.target,
-    passed.value,
-    message,
-    remedy`The topic was recreated or its log was truncated. To read a partition again, run ${reset}.`,
-  );
+  const fix = remedy`The topic was recreated or its log was truncated. To read a partition again from its start, run ${reset}.`;
+  const both = ofLag.status === 'ok' ? message : `${message}; ${ofLag.message}`;
+  return { ...warn(ofLag.target, ofLag.value, both, fix), causedBy: { id: 'kafka.truncation', target: CLUSTER_FINDING_TARGET } };
 }
 
 interface Subscription {

@@ -32,7 +32,7 @@ it('generations list only checks that exist', () => {
 it('the broker checks of Kafka 0.8 are reported among the shared ones', () => {
   const ids = componentRuntimes.kafka.checks.map(({ id }) => id).join(' ');
   expect(ids).toContain('kafka.registered kafka.controller kafka.metadata');
-  expect(ids).toContain('kafka.clean-stop kafka.cleaner kafka.lag');
+  expect(ids).toContain('kafka.clean-stop kafka.cleaner kafka.truncation kafka.lag');
 });
 
 describe.each(kafkaVersions)('Kafka %s', (version) => {

@@ -49,7 +49,10 @@ export const parseTruncationEvents = (events: readonly string[], now: number): r
 /** Merges the replicas' reports of each loss, and omits those that the inventory accepts. */
 export function unacceptedLosses(truncations: readonly Truncation[], { thresholds }: Pick<Cluster, 'thresholds'>): readonly Truncation[] {
   const acceptedUntilMs = (thresholds['kafka.truncation']?.['acceptedUntil'] ?? 0) * 1000;
-  const open = truncations.filter(({ at }) => at > acceptedUntilMs);
+  // A replica that returns later logs the same loss again.
+  const rangeOf = (truncation: Truncation): string => `${replicaName(truncation)} ${truncation.from} ${truncation.to}`;
+  const accepted = new Set(truncations.filter(({ at }) => at <= acceptedUntilMs).map(rangeOf));
+  const open = truncations.filter((truncation) => !accepted.has(rangeOf(truncation)));
   return [...groupBy(open, (truncation) => `${replicaName(truncation)} ${truncation.from}`).values()].map((alike) => ({
     ...alike[0],
     to: Math.max(...alike.map(({ to }) => to)),
