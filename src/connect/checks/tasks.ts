@@ -18,7 +18,8 @@ export const connectTasks = check({
     'than the failed run or run for steadySeconds; a task that keeps logging exceptions; a task that has been starting, or waiting for a topic, for ' +
     'waitSeconds; a source whose heartbeats have stopped for stalledSeconds and three intervals; a sink with consumer lag whose offsets ' +
     'have not advanced for stalledSeconds; a sink that does not read a topic that its config selects; and a sink whose lag has grown in ' +
-    'each of the last minutes, by growingLagRecords in all. A source without heartbeats that writes nothing is taken to have no input.',
+    'each of the last minutes, by growingLagRecords in all, or has stayed above that number and risen by as much again. ' +
+    'A source without heartbeats that writes nothing is taken to have no input.',
   judge: ({ state }, resolved, _placed, limits) => {
     const findings = state.connectors.map((connector) => {
       const { name, status, lag, message, fix, commands } = summarizeProgress(connector, state, state.groups, resolved, limits);

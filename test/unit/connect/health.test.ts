@@ -183,6 +183,12 @@ describe('a connector that Connect reports as running', () => {
     ['is a stalled sink', { lag: 7 }, /^warn: .*copied nothing .* 7 records/],
     ['is a busy sink', { lag: 7000, activity: { idleMs: 10, lagByMinute: [9000, 8000, 7000] } }, /^ok/],
     ['is a sink that falls behind', { lag: 9000, activity: { idleMs: 10, lagByMinute: [1000, 4000, 8000] } }, /^warn: .*has grown/],
+    [
+      'is a sink that needs minutes for one fetch',
+      { lag: 9000, activity: { idleMs: 10, lagByMinute: [3000, 2900, 2800] } },
+      /^warn: .*is now 9000/,
+    ],
+    ['is a sink that has just got a burst', { lag: 9000, activity: { idleMs: 10, lagByMinute: [30, 20, 10] } }, /^ok/],
     ['is a sink whose group cannot be read', { lag: 'unknown' }, /^unknown/],
   ])('%s', (_title, situation, expected) => {
     expect(judge(situation)).toMatch(expected);

@@ -111,12 +111,15 @@ function judgeCommits(
 
 function judgeGrowth({ task, lagByMinute: lags }: TaskActivity, own: Partitions, limits: Limits): Problem | null {
   const [first = 0, last = 0] = [lags[0], lags.at(-1)];
-  const isGrowing = lags.length >= 3 && lags.every((one, i) => one > (lags[i - 1] ?? -1)) && last - first >= limits.growingLagRecords;
-  if (!isGrowing || (lagOfPartitions(own) ?? 0) <= first) return null;
-  return warning(
-    `the lag of task ${task} has grown from ${first} to ${last} records in ${lags.length - 1} minutes`,
-    remedy`Check the system that it writes to, or raise tasks.max up to the number of partitions.`,
-  );
+  const current = lagOfPartitions(own) ?? 0;
+  if (lags.length < 3 || current <= first) return null;
+  const fix = remedy`Check the system that it writes to, or raise tasks.max up to the number of partitions.`;
+  if (lags.every((one, i) => one > (lags[i - 1] ?? -1)) && last - first >= limits.growingLagRecords)
+    return warning(`the lag of task ${task} has grown from ${first} to ${last} records in ${lags.length - 1} minutes`, fix);
+  // A consumer learns the log end only with a fetch, so its own figure falls for as long as a slow task works through one.
+  const lowest = Math.min(...lags);
+  if (lowest < limits.growingLagRecords || current - Math.max(...lags) < limits.growingLagRecords) return null;
+  return warning(`the lag of task ${task} has been at least ${lowest} records for ${lags.length} minutes, and is now ${current}`, fix);
 }
 
 /** A consumer silently leaves the topics that it may not describe out of a pattern. */
