@@ -89,11 +89,15 @@ export function dropSteps({ member, topics }: ObservedMember, record: MirrorReco
     {
       member,
       step: { kind: 'acls', create: [], remove },
-      summary: `allow writes to ${formatList(dropped)}`,
+      summary: `allow writes to ${formatList(dropped, Infinity)}`,
       unblocks,
       consequences: dropped.filter((name) => !unblocks.includes(name)).map((name) => liftedBlockWarning(name, member)),
     },
-    { member, step: { kind: 'record', record: rest }, summary: `record that ${formatList(dropped)} is no longer mirrored` },
+    {
+      member,
+      step: { kind: 'record', record: rest },
+      summary: `record that ${formatList(dropped)} ${dropped.length === 1 ? 'is' : 'are'} no longer mirrored`,
+    },
   ];
 }
 
@@ -204,7 +208,7 @@ export const planMirrorRemoval = (pairMembers: readonly PairMember[]): readonly 
             {
               member,
               step: { kind: 'acls', create: [], remove: denialsOf(record.denied) },
-              summary: `allow writes to ${formatList(unblocks)}`,
+              summary: `allow writes to ${formatList(unblocks, Infinity)}`,
               unblocks,
             } as const,
           ]),
