@@ -161,7 +161,7 @@ const parallelBatches = (group: readonly Action[]): readonly (readonly Action[])
   group[0]?.kind === 'service-start' ? group.map((action) => [action]) : [group];
 
 const combinedError = (errors: readonly AppError[]): AppError =>
-  new AppError('ACTIONS_FAILED', `${errors.length} hosts failed.`, {
+  new AppError('ACTIONS_FAILED', `${errors.length} actions failed.`, {
     todo: ['Fix the errors above, then run the same command again to resume.'],
     causes: errors,
   });

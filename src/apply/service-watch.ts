@@ -19,7 +19,7 @@ export async function detectServiceFailure(
   return new AppError('SERVICE_FAILED', `${component} on ${session.host} cannot start: ${stdout.trim()}`, {
     where: { host: session.host, file: run },
     todo: [
-      'Fix the error in its log, then run the same command again.',
+      'Fix the cause, then run the same command again. "fams-ops verify" says how to repair a full disk or a damaged file.',
       `See the full log with "fams-ops logs ${component} --limit ${session.host}".`,
     ],
   });

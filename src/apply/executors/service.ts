@@ -47,7 +47,10 @@ async function start(service: ServiceDefinition, context: ExecutorContext): Prom
   const todo =
     code === ORPHAN
       ? [`Restart it with "fams-ops restart ${service.component} --limit ${host}".`]
-      : ['Fix the error in its log, then run the same command again.', `See the full log with "fams-ops logs ${service.component}".`];
+      : [
+          'Fix the cause, then run the same command again. "fams-ops verify" says how to repair a full disk or a damaged file.',
+          `See the full log with "fams-ops logs ${service.component}".`,
+        ];
   return failed(service, context, `Could not start ${service.component} on ${host}: ${stderr.trim()}`, todo);
 }
 
@@ -72,7 +75,7 @@ async function restart(service: ServiceDefinition, context: ExecutorContext): Pr
   return failed(service, context, `Could not restart ${component} on ${context.session.host}: ${stderr.trim()}`, [
     code === WRONG_ARGUMENTS
       ? 'The scripts on the host are from an older fams-ops. Update them with "fams-ops provision" ("fams-ops launch" for the streaming tier).'
-      : 'Fix the error in its log, then run the same command again.',
+      : 'Fix the cause, then run the same command again. "fams-ops verify" says how to repair a full disk or a damaged file.',
     `See the full log with "fams-ops logs ${component}".`,
   ]);
 }
