@@ -87,13 +87,13 @@ if [ "$has_events" = yes ] || unread "$@" | grep -aqE "$problems"; then
     s/.*Starting the log cleaner.*/restarted/p" |
     grep -n '' | sed 's/:/ /' | sort -k 2 -k 1,1nr | uniq -f 1 | sort -n | sed 's/^[0-9]*/logged/'
   # Unclean elections of this broker. Without a previous leader, a starting broker is replaying an earlier one.
-  watermarks=${record%.*}.watermarks
-  if [ -r "$watermarks" ] && unread "$@" | grep -aE 'marked as RECOVERING|starts at leader epoch' | sed -nE "/RECOVERING/{
+  if unread "$@" | grep -aE 'marked as RECOVERING|starts at leader epoch' | sed -nE "/RECOVERING/{
     n
     s/^([0-9-]+) ([0-9:]+),.* Leader $name .* from offset ([0-9]+) .*Previous leader Some.*/elected \3 \4 \1T\2$zone/p
   }" | grep .; then
-    stat -c 'restart %Y' "$watermarks"
-    sed -nE 's/^([^ ]+) ([0-9]+) ([0-9]+)$/watermark \1-\2 \3/p' "$watermarks"
+    for file in "${record%.*}".watermarks.[1-9]; do
+      [ ! -r "$file" ] || sed -nE "s/^([^ ]+) ([0-9]+) ([0-9]+)$/watermark \1-\2 \3 $(stat -c %Y "$file")/p" "$file"
+    done
   fi
 fi
 

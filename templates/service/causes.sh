@@ -46,12 +46,14 @@ space_problem() {
 }
 
 # save_watermarks: after a crash, Kafka silently lowers the checkpointed high watermarks to what the disk has kept. kafka.truncation
-# needs the earlier ones.
+# needs the earlier ones, also after further crashes.
 save_watermarks() {
   watermarks=$(needs dir | while IFS= read -r dir; do
     [ ! -e "$dir/meta.properties" ] || [ -e "$dir/.kafka_cleanshutdown" ] || tr -d '\000' <"$dir/replication-offset-checkpoint"
   done)
-  [ -z "$watermarks" ] || put watermarks "$watermarks"
+  [ -n "$watermarks" ] && [ "$watermarks" != "$(cat "$run.watermarks.1")" ] || return 0
+  for older in 9 8 7 6 5 4 3 2; do mv -f "$run.watermarks.$((older - 1))" "$run.watermarks.$older"; done
+  put watermarks.1 "$watermarks"
 } 2>/dev/null
 
 # await_peer_names: waits until a majority of the peers can be resolved. ZooKeeper 3.4 resolves them only once (ZOOKEEPER-1506), so a server

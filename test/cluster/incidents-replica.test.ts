@@ -69,6 +69,18 @@ describeCluster('a corrupt replica', { hosts: 3, generation: KAFKA_4, inventory,
     return checks.filter(({ status }) => status !== 'ok' && status !== 'skip');
   }
 
+  async function startWithoutDiagnosis(): Promise<void> {
+    const base = '/home/fams/.fams-ops/fams';
+    await Promise.all(
+      HOSTS.map((host) => shell(host, `for one in controller kafka; do sh ${base}/bin/service.sh boot ${base} $one; done`)),
+    );
+    await waitUntil(
+      'all replicas to be in sync',
+      240_000,
+      async () => (await fams.run('verify', '--only', 'kafka.isr')).code === 0 || 'not yet',
+    );
+  }
+
   it('is copied again under load, although the next leader is corrupt too', async () => {
     await fill('orders');
     await fill('orders');
@@ -175,16 +187,14 @@ describeCluster('a corrupt replica', { hosts: 3, generation: KAFKA_4, inventory,
     });
     await cutPower(bed, ...HOSTS);
     for (const host of HOSTS) for (const suffix of [host, 'All']) await corruptReplica(bed, host, `cut${suffix}-0`, 'byte');
-    await fams.run('provision');
-    await waitUntil(
-      'all replicas to be in sync',
-      120_000,
-      async () => (await fams.run('verify', '--only', 'kafka.isr')).code === 0 || 'not yet',
-    );
+    await startWithoutDiagnosis();
     const left = await Promise.all(HOSTS.map((host) => read('-C', '-t', `cut${host}`)));
     expect(left.map(({ length }) => length).toSorted((a, b) => a - b)).toEqual([0, VALUES.length, VALUES.length]);
     const leader = left.findIndex(({ length }) => length === 0) + 1;
 
+    // A second crash must not hide the loss of the first.
+    await cutPower(bed, ...HOSTS);
+    await startWithoutDiagnosis();
     const finding = (await fams.run('verify', '--fast')).result.checks.find(({ id }) => id === 'kafka.truncation');
     expect(finding).toMatchObject({ status: 'warn', value: 2 * VALUES.length });
     await fams.exitWith(3, 'provision');

@@ -31,7 +31,7 @@ export const kafkaLag = check({
     'Groups named console-consumer-NUMBER are skipped, as are Kafka 0.8 groups that commit offsets without registering; "fams-ops ' +
     'groups" lists those too. On Kafka 4, all group types are checked. A group that commits without members counts as active for five ' +
     'minutes after a commit, or longer if it regularly commits at longer intervals. Lag that consists only of transaction markers is ' +
-    'not a warning, but an inactive group past the log end is. On a standby, ' +
+    'not a warning, but a group without members past the log end is. On a standby, ' +
     'inactive groups of mirrored topics are left to mirror.groups.',
   judge: ({ groups: { groups, missing, now } }, resolved, _placed, limits) => {
     const owned = new Set(componentUsers(resolved).flatMap(({ ownedGroups = [] }) => ownedGroups));
@@ -46,7 +46,7 @@ export const kafkaLag = check({
         .map((topic) => {
           const stall = summarizeStalls(stalls.get(topic) ?? [], now);
           const finding = judgeTopic(group, { ...state, topic, stall }, offsets.get(topic) ?? [], limits.warnRecords);
-          return state.active === false ? judgeBeyondEnd(finding, group, offsets.get(topic) ?? []) : finding;
+          return !hasMembers(group) && finding.status !== 'crit' ? judgeBeyondEnd(finding, group, offsets.get(topic) ?? []) : finding;
         });
     });
     if (missing.length > 0)
@@ -68,7 +68,7 @@ function rootCauseOf({ cause }: StallVerdict, { stalls = [] }: ConsumerGroup, to
   return only === undefined || others.length > 0 ? {} : { causedBy: { id: 'kafka.corruption', target: partitionName(only) } };
 }
 
-/** A running consumer resets such an offset itself. */
+/** A member resets such an offset itself. */
 function judgeBeyondEnd(ofLag: Finding, { name }: ConsumerGroup, partitions: readonly GroupPartitionOffsets[]): Finding {
   const beyond = partitions.filter(({ committed, latest }) => committed !== null && latest !== null && committed > latest);
   const [first] = beyond;

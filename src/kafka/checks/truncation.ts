@@ -13,7 +13,7 @@ import { groupNameArgs } from '../live/consumer-groups.js';
 import { joinRemedies } from './corruption-remedies.js';
 
 const MAX_LISTED = 20;
-const MAX_RESETS = 5;
+const MAX_RESETS = 20;
 
 export const kafkaTruncation = check({
   id: 'kafka.truncation',
@@ -85,7 +85,7 @@ function rewindRemedies(losses: readonly Truncation[], groups: readonly GroupWit
     }),
   );
   if (resets.length === 0) return [];
-  const more = resets.length > MAX_RESETS ? `, and likewise for ${resets.length - MAX_RESETS} more` : '';
+  const more = resets.length > MAX_RESETS ? `. The next run lists ${resets.length - MAX_RESETS} more` : '';
   return [
     remedy`New records reuse these offsets, so a group that had read them skips records. Unless you have reset it since, stop its consumers and run ${joinRemedies(resets.slice(0, MAX_RESETS), ', ')}${more}.`,
   ];

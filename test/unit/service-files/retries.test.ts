@@ -181,7 +181,7 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(it.out).not.toContain('begun');
     writeFileSync(join(data, 'free'), '4096 1000000 1000 0 0\n');
     await until(it, 'the start', () => it.out.includes('begun'));
-    expect([it.has('failing'), it.text('watermarks').trim()]).toEqual([false, '0\n1\nt 0 9']);
+    expect([it.has('failing'), it.text('watermarks.1').trim()]).toEqual([false, '0\n1\nt 0 9']);
     const child = it.text('child');
     writeFileSync(join(data, 'free'), `${full}\n`);
     expect((await it.call('restart', '10')).stderr).toContain('the service was not stopped');

@@ -63,9 +63,8 @@ export function parseDamageLog(output: string): BrokerDamageLog {
     lines.filter((line) => line.startsWith(`${key} `)).map((line) => line.slice(key.length + 1));
   const events = [...valuesOf('recorded'), ...valuesOf('logged')];
   const reports = events.reduce(afterEvent, []);
-  const timeOf = (key: string): number => Number(valuesOf(key)[0] ?? 0) * 1000;
-  const ofLeader = truncationEventsOfLeader(valuesOf('elected'), valuesOf('watermark'), timeOf('restart'));
-  const truncations = parseTruncationEvents([...events, ...ofLeader], timeOf('now'));
+  const ofLeader = truncationEventsOfLeader(valuesOf('elected'), valuesOf('watermark'));
+  const truncations = parseTruncationEvents([...events, ...ofLeader], Number(valuesOf('now')[0] ?? 0) * 1000);
   const kept = valuesOf('kept').flatMap((path) => {
     const partition = parseReplicaName(path.slice(path.lastIndexOf('/') + 1, -'.bad'.length));
     return partition === null ? [] : [{ ...partition, path }];

@@ -20,18 +20,17 @@ export const formatTruncationEvent = (truncation: Truncation): string =>
 
 /**
  * @param elections `REPLICA LOG_END TIME`
- * @param watermarks `REPLICA OFFSET`, from before the crash that the broker has restarted from at `restartedAt`
+ * @param watermarks `REPLICA OFFSET SECONDS`, as saved at each start after a crash; newest first
  */
-export function truncationEventsOfLeader(
-  elections: readonly string[],
-  watermarks: readonly string[],
-  restartedAt: number,
-): readonly string[] {
-  const committed = new Map(watermarks.map((line) => line.split(' ')).map(([name, offset]) => [name, Number(offset)]));
+export function truncationEventsOfLeader(elections: readonly string[], watermarks: readonly string[]): readonly string[] {
+  const byReplica = groupBy(
+    watermarks.map((line) => line.split(' ')),
+    ([name = '']) => name,
+  );
   return elections.flatMap((line) => {
     const [name = '', end = '', time = ''] = line.split(' ');
-    const watermark = committed.get(name) ?? 0;
-    return Number(end) < watermark && Date.parse(time) >= restartedAt ? [`truncated ${name} ${end} ${watermark} ${time}`] : [];
+    const [, watermark = '0'] = byReplica.get(name)?.find(([, , savedAt]) => Number(savedAt) * 1000 <= Date.parse(time)) ?? [];
+    return Number(end) < Number(watermark) ? [`truncated ${name} ${end} ${watermark} ${time}`] : [];
   });
 }
 

@@ -96,13 +96,18 @@ describe.each(SHELLS)('in %s', (shell) => {
       expect(lossesAfter((truncations[0]?.at ?? 0) / 1000)).toMatchObject([{ topic: 'u' }]);
     });
 
-    it('reports a leader that was elected below its own high watermark, but no earlier or replayed election', () => {
+    it('reports a leader that was elected below its own high watermark, but no earlier, later or replayed election', () => {
       const elected = (year: number, replica: string, previous = 'Some(-1)'): string =>
         `${year}-01-01 10:00:00,000 The topic partition ${replica} was marked as RECOVERING.\n` +
         `${year}-01-01 10:00:00,000 INFO Leader ${replica} with id x starts at leader epoch 2 from offset 5 with y. Previous leader ${previous}\n`;
-      put('kafka.watermarks', '0\n4\nt 0 9\nt 1 9\nt 2 5\nt 3 9\n');
-      utimesSync(at('kafka.watermarks'), new Date('2100-01-01'), new Date('2100-01-01'));
-      put('kafka.log', [elected(2099, 't-0'), elected(2101, 't-1', 'None'), elected(2101, 't-2'), elected(2101, 't-3')].join(''));
+      put('kafka.watermarks.2', '0\n4\nt 0 9\nt 1 9\nt 2 5\nt 3 9\n');
+      utimesSync(at('kafka.watermarks.2'), new Date('2100-01-01'), new Date('2100-01-01'));
+      put('kafka.watermarks.1', '0\n1\nt 3 5\n');
+      utimesSync(at('kafka.watermarks.1'), new Date('2102-01-01'), new Date('2102-01-01'));
+      put(
+        'kafka.log',
+        [elected(2099, 't-0'), elected(2101, 't-1', 'None'), elected(2101, 't-2'), elected(2101, 't-3'), elected(2103, 't-3')].join(''),
+      );
       expect(readLog().truncations).toMatchObject([{ topic: 't', partition: 3, from: 5, to: 9 }]);
     });
 
