@@ -2,6 +2,7 @@
 import { AppError, errorMessageOf } from '../../errors/app-error.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { PartitionFaults, type PairMember, type PartitionFault } from '../model/member.js';
+import { whenAborted } from '../../util/signals.js';
 
 const faultsIn = (error: unknown): readonly PartitionFault[] =>
   error instanceof AppError && error.cause instanceof PartitionFaults ? error.cause.faults : [];
@@ -16,7 +17,7 @@ export class PartialReader {
   constructor(deadline: AbortSignal = new AbortController().signal) {
     this.#deadline = deadline;
     this.#timedOut = new Promise((resolve) => {
-      deadline.addEventListener('abort', () => {
+      whenAborted(deadline, () => {
         resolve(null);
       });
     });

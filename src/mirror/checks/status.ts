@@ -67,7 +67,7 @@ export interface MirrorFlow {
   readonly faults: Readonly<Record<'topics' | 'lag' | 'records', readonly PartitionFault[]>> & {
     readonly groups: ReadonlyMap<string, PartitionFault | undefined>;
   };
-  /** What was not compared by the deadline. */
+  /** The topics and groups that were not compared by the deadline. */
   readonly late: Readonly<Record<'topics' | 'groups', readonly string[]>>;
   /** The partitions that the mirror copies only after `provision`. */
   readonly unlinked: ReadonlySet<string>;
