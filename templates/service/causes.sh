@@ -38,7 +38,9 @@ space_problem() {
     stat -f -c "%S %b $available %c %d" "$dir" 2>/dev/null | {
       read -r block_size blocks free_blocks inodes free_inodes || exit 1
       free_kib=$((free_blocks * block_size / 1024))
-      [ $((free_kib < 2048 + 8 * $# && free_kib < 16384 && free_blocks < blocks / 100 || inodes > 0 && free_inodes < 32)) = 1 ]
+      lacks_space=$((free_kib < 2048 + 8 * $# && free_kib < 16384 && free_blocks < blocks / 100))
+      lacks_inodes=$((free_inodes < 32 || free_inodes < 32 + 2 * $# && free_inodes < 4096 && free_inodes < inodes / 100))
+      [ $((lacks_space || inodes > 0 && lacks_inodes)) = 1 ]
     } || continue
     printf 'waiting for free space or inodes in %s, because log recovery on a full disk would delete records\n' "$dir"
     break

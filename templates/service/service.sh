@@ -202,6 +202,7 @@ start_now() {
         cat "$run.failing" >&2
         exit 1
       elif problem=$(ask_space_problem) && [ -n "$problem" ]; then
+        [ -n "$supervisor" ] || problem="$problem; its supervisor cannot run either, so start it again afterwards"
         say "$problem"
         exit 1
       elif [ "$recorded" = gone- ]; then

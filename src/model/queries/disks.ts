@@ -58,10 +58,11 @@ export const roomBesideReserveKb = (cluster: Cluster, { sizeKb }: DiskFacts): nu
 
 /** Below this, the next writes fail. A service that exits on a full disk leaves a little space behind. */
 export const fullBelowKb = ({ sizeKb }: DiskFacts): number => Math.min(16 * MIB_KB, sizeKb / 100);
-const FULL_BELOW_INODES = 32;
+/** Log recovery writes a file per partition; see space_problem in causes.sh. */
+const fullBelowInodes = (inodes: number): number => Math.max(32, Math.min(4096, inodes / 100));
 
 /** File systems without a fixed inode count report 0. */
-export const isOutOfInodes = ({ inodes, freeInodes }: DiskFacts): boolean => inodes > 0 && freeInodes < FULL_BELOW_INODES;
+export const isOutOfInodes = ({ inodes, freeInodes }: DiskFacts): boolean => inodes > 0 && freeInodes < fullBelowInodes(inodes);
 
 export const isFull = (disk: DiskFacts): boolean => disk.freeKb < fullBelowKb(disk) || isOutOfInodes(disk);
 

@@ -167,6 +167,7 @@ describe.each(SHELLS)('%s', (shell) => {
   test.skipIf(shell === 'busybox').each([
     ['space', '4096 1000000 100 0 0'],
     ['inodes', '4096 1000000 500000 1000 3'],
+    ['inodes for each partition', '4096 1000000 500000 1000000 35'],
   ])('starts no KRaft node without free %s, and then keeps its high watermarks', { timeout: LONG }, async (_, full) => {
     const it = service(`echo begun; ${FOREVER}`);
     const data = join(it.host.dir, 'data');

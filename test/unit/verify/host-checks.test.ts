@@ -187,6 +187,11 @@ describe('host.disk', () => {
     expect(disk(change).map((report) => report.status)).toEqual([status]);
   });
 
+  it('calls a disk full wherever the supervisor may wait for inodes', () => {
+    expect(disk({ inodes: 1_000_000, freeInodes: 4095 })[0]?.message).toContain('is full');
+    expect(disk({ inodes: 1_000_000, freeInodes: 4096 })[0]?.message).not.toContain('is full');
+  });
+
   it('reports a file system with several data directories once', () => {
     expect(disk({})).toHaveLength(1);
   });
