@@ -18,7 +18,8 @@ import { formatMebibytes } from '../../util/units.js';
 export interface ReplicaDiagnosis extends Pick<ReplicaRepair, 'host' | 'service' | 'replica'> {
   readonly partition: ExaminedPartition;
   readonly replicas: readonly ScannedReplica[];
-  readonly groups: readonly GroupWithOffsets[];
+  /** Null if they could not be read. */
+  readonly groups: readonly GroupWithOffsets[] | null;
   /** Whether the broker's log cleaner or a coordinator has failed on the replica. A damaged index can cause that too. */
   readonly isReported: boolean;
   /** Whether an earlier run has set the replica aside. */
@@ -99,6 +100,6 @@ function noSourceRefusals(diagnosis: ReplicaDiagnosis): readonly AppError[] {
         `Find the broker's error with "fams-ops logs kafka --limit ${host}". It tries again after "fams-ops restart kafka --limit ${host}".`,
       ],
     });
-  const todo = lostRecordsRemedies(diagnosis, groups).map(({ fix }) => fix);
+  const todo = lostRecordsRemedies(diagnosis, groups ?? []).map(({ fix }) => fix);
   return refusal('DATA_REFUSED', `${problem}: ${describeDamage(replicas)}.`, { where: { host }, todo });
 }

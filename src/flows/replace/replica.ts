@@ -112,7 +112,7 @@ function replicaDecider(id: PartitionId, { host, planOnly }: ReplaceReplicaOptio
     const isKept = kept.some((other) => replicaName(other) === name);
     const isLost = replicas.every((other) => isCorrupt(other) || !partition.isr.includes(other.broker));
     const losses = await readLosses(name, replicas, resolved, live);
-    const groups = isLost || losses.length > 0 ? ((await admin.groups().catch(() => null))?.groups ?? []) : [];
+    const groups = isLost || losses.length > 0 ? ((await admin.groups().catch(() => null))?.groups ?? null) : [];
     const decision = decideReplicaRepair({
       host,
       service,

@@ -86,9 +86,9 @@ function judgeBeyondEnd(ofLag: Finding, { name }: ConsumerGroup, partitions: rea
       ...groupNameArgs(name),
     ),
   );
-  const fix = remedy`The topic was recreated or its log was truncated. To read a partition again from its start, run ${reset}.`;
+  const fix = remedy`The topic was recreated or its log was truncated. If kafka.truncation lists the partition, use the reset given there. To read a partition again from its start, run ${reset}.`;
   const both = ofLag.status === 'ok' ? message : `${message}; ${ofLag.message}`;
-  return { ...warn(ofLag.target, ofLag.value, both, fix), causedBy: { id: 'kafka.truncation', target: CLUSTER_FINDING_TARGET } };
+  return warn(ofLag.target, ofLag.value, both, fix);
 }
 
 interface Subscription {

@@ -35,7 +35,7 @@ export const kafkaTruncation = check({
         CLUSTER_FINDING_TARGET,
         sumOf(losses, ({ from, to }) => to - from),
         describeLosses(losses),
-        lossRemedy(losses, corruption.groups ?? []),
+        lossRemedy(losses, corruption.groups),
       ),
     ];
   },
@@ -85,21 +85,25 @@ function rewindRemedies(losses: readonly Truncation[], groups: readonly GroupWit
     }),
   );
   if (resets.length === 0) return [];
-  const more = resets.length > MAX_RESETS ? `. The next run lists ${resets.length - MAX_RESETS} more` : '';
+  const more =
+    resets.length > MAX_RESETS ? `. Keep the consumers stopped and run verify again, for ${resets.length - MAX_RESETS} more` : '';
   return [
-    remedy`New records reuse these offsets, so a group that had read them skips records. Unless you have reset it since, stop its consumers and run ${joinRemedies(resets.slice(0, MAX_RESETS), ', ')}${more}.`,
+    remedy`New records reuse these offsets, so a group that had read them skips records. Unless you have reset it or recreated the topic since, stop its consumers and run ${joinRemedies(resets.slice(0, MAX_RESETS), ', ')}${more}.`,
   ];
 }
 
 const LOST_COMMITS = remedy`Offset commits were lost too: compare ${conditional(reads('fams-ops groups'))} with your applications. A group that is missing starts at its auto.offset.reset, which by default skips its backlog, so set its offsets first.`;
 
-export function lossRemedy(losses: readonly Truncation[], groups: readonly GroupWithOffsets[]): Remedy {
+const UNREAD_GROUPS = remedy`The consumer groups could not be read, and some may skip the records that reuse these offsets. Run verify again once kafka.lag can read them.`;
+
+/** @param groups null if they could not be read */
+export function lossRemedy(losses: readonly Truncation[], groups: readonly GroupWithOffsets[] | null): Remedy {
   const accept = `kafka.truncation: { acceptedUntil: ${Math.ceil(latestOf(losses) / 1000)} }`;
   const steps = [
     ...restoreRemedies(losses),
-    ...rewindRemedies(losses, groups),
+    ...rewindRemedies(losses, groups ?? []),
     ...(losses.some(({ topic }) => topic === OFFSETS_TOPIC) ? [LOST_COMMITS] : []),
-    remedy`To accept the loss, set ${accept} under verify: in the inventory.`,
+    groups === null ? UNREAD_GROUPS : remedy`To accept the loss, set ${accept} under verify: in the inventory.`,
   ];
   return joinRemedies(steps, ' ');
 }

@@ -1,13 +1,16 @@
-// The findings of kafka.corruption, and of kafka.cleaner on Kafka 4.
-import { expect, it } from 'vitest';
+// The findings of kafka.corruption and kafka.truncation, and of kafka.cleaner on Kafka 4.
+import { describe, expect, it } from 'vitest';
 import { kafkaCleaner } from '../../../../src/kafka/checks/cleaner.js';
 import { kafkaCorruption } from '../../../../src/kafka/checks/corruption.js';
+import { kafkaLag } from '../../../../src/kafka/checks/lag.js';
+import { kafkaTruncation } from '../../../../src/kafka/checks/truncation.js';
 import type { BrokerDamageLog } from '../../../../src/kafka/live/corruption/broker-log.js';
 import { corruptionSource, damageLogSource } from '../../../../src/kafka/live/corruption/sources.js';
 import { logCleanerSource, type UncleanablePartitions } from '../../../../src/kafka/live/log-cleaner.js';
-import { metadata } from '../../../../src/kafka/live/sources.js';
+import { consumerGroupsSource, metadata } from '../../../../src/kafka/live/sources.js';
 import { buildCheckEvidence, clusterEvidenceEntry, perHostEvidenceEntry } from '../../../../src/model/checks/evidence.js';
 import { commandLine } from '../../../../src/model/checks/remedy.js';
+import type { ConsumerGroup } from '../../../../src/model/observed.js';
 import { metadataOf } from '../../../../src/model/queries/topics.js';
 import { evaluateChecks } from '../../../../src/verify/judge.js';
 import { read } from '../../../support/fixtures/evidence.js';
@@ -68,4 +71,34 @@ it.each<[string, Given, readonly string[]]>([
   ['a corrupt and uncleanable one', { states: ['corrupt', 'intact'], uncleanable: [{ ...ID, isKnownCorrupt: true }] }, ['crit', REPLACE]],
 ])('gives one finding for %s', (_name, given, expected) => {
   expect(problems(given)).toEqual([expected]);
+});
+
+describe('after a truncation of t-0', () => {
+  const pastTheEnd = { committed: 20, owner: null, committedAt: null, storage: null, reason: '', earliest: 0, latest: 10 };
+  const groupOn = (topic: string, name = 'g'): ConsumerGroup => ({ name, members: [], partitions: [{ ...ID, topic, ...pastTheEnd }] });
+
+  function remedyOf(checkId: string, groups: readonly ConsumerGroup[] | null) {
+    const log = { reports: [], truncations: [{ ...ID, from: 10, to: 20, at: 1000 }], kept: [], position: null, isRecordStale: false };
+    const evidence = buildCheckEvidence([
+      clusterEvidenceEntry(metadata, read(metadataOf([], [{ name: 't', config: {}, partitions: [partition] }]))),
+      clusterEvidenceEntry(corruptionSource, read({ partitions: [], reports: new Map(), groups })),
+      clusterEvidenceEntry(consumerGroupsSource, read({ groups: groups ?? [], missing: [], now: 2000 })),
+      perHostEvidenceEntry(damageLogSource, new Map(HOSTS.map((host) => [host, read(log)]))),
+    ]);
+    return evaluateChecks([kafkaTruncation, kafkaLag], { evidence, ms: {} }, resolved).find(({ id }) => id === checkId)?.fix;
+  }
+
+  it('a group past the log end of another topic keeps its own remedy', () => {
+    expect(remedyOf('kafka.lag', [groupOn('u')])).toContain('groups reset --topic u --partition 0');
+  });
+
+  it('the loss is not offered for acceptance while the groups are unreadable', () => {
+    expect(remedyOf('kafka.truncation', [])).toContain('acceptedUntil');
+    expect(remedyOf('kafka.truncation', null)).toMatch(/^(?!.*acceptedUntil).*groups could not be read/);
+  });
+
+  it('the consumers must stay stopped until every reset has been listed', () => {
+    const groups = Array.from({ length: 23 }, (_, i) => groupOn('t', `g${i}`));
+    expect(remedyOf('kafka.truncation', groups)).toMatch(/Keep the consumers stopped.* 3 more/);
+  });
 });
