@@ -16,6 +16,8 @@ export interface OperatorOptions {
   readonly release?: string;
   /** Called before each step with its number, starting at 1. */
   readonly onStep?: (step: number, operator: Operator) => void;
+  /** Delays it between its first plan and the lock, as an open prompt does. */
+  readonly beforeLock?: () => Promise<unknown>;
 }
 
 /** Suspends a killed operator forever. */
@@ -28,6 +30,7 @@ export class Operator implements Clock {
   readonly name: string;
   readonly desk: string;
   readonly release: string;
+  readonly beforeLock: NonNullable<OperatorOptions['beforeLock']>;
   readonly looks = new Observations();
   readonly conduct: ActionMonitor;
   readonly aborter = new AbortController();
@@ -48,7 +51,7 @@ export class Operator implements Clock {
     world: World,
     cluster: Cluster,
     request: Request,
-    { name, desk = 'desk', release = '1.0.0', onStep = () => undefined }: OperatorOptions,
+    { name, desk = 'desk', release = '1.0.0', onStep = () => undefined, beforeLock = () => Promise.resolve() }: OperatorOptions,
   ) {
     this.world = world;
     this.cluster = cluster;
@@ -57,6 +60,7 @@ export class Operator implements Clock {
     this.desk = desk;
     this.release = release;
     this.onStep = onStep;
+    this.beforeLock = beforeLock;
     this.conduct = new ActionMonitor(world, cluster, name, request, this.looks);
     this.pid = 100 + world.operators.length;
     this.boots = new Map([...world.machines.values()].map(({ name: host, boot }) => [host, boot]));

@@ -94,7 +94,7 @@ function dependenciesOf(operator: Operator): ApplyDependencies {
     serviceFailure: () => Promise.resolve(null),
     tryJava: () => Promise.resolve(null),
     clock: operator,
-    holder: () => Promise.resolve(operator.holder()),
+    holder: () => operator.beforeLock().then(() => operator.holder()),
     isDead: (holder, us) => operator.gone(holder, us),
     release: operator.release,
     journal: () => ({ path: null, sink: () => undefined, close: () => undefined }),

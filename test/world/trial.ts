@@ -22,7 +22,7 @@ export interface Trial {
 }
 
 /** A command, or a scenario: a config change, an unmanaged directory, a restart without --allow, a run right after a killed one, two at once. */
-export type ChapterName = RequestName | 'roll' | 'foreign' | 'risky restart' | 'immediate rerun' | 'lock race';
+export type ChapterName = RequestName | 'roll' | 'foreign' | 'risky restart' | 'immediate rerun' | 'lock race' | 'overtaken';
 
 /** `grow` is a trial of its own, because it starts with one host. */
 type TrialPart = ChapterName | 'grow';
@@ -54,8 +54,9 @@ const CHAPTERS: readonly [ChapterName, ...ChapterName[]] = [
 ];
 
 export function chapterNamed(name: string): TrialPart {
-  const chapter = [...CHAPTERS, 'grow' as const].find((candidate) => candidate === name);
-  if (chapter === undefined) throw new Error(`unknown chapter "${name}"; expected one of: ${[...new Set(CHAPTERS)].join(', ')}, grow`);
+  const known: readonly TrialPart[] = [...new Set(CHAPTERS), 'overtaken', 'grow'];
+  const chapter = known.find((candidate) => candidate === name);
+  if (chapter === undefined) throw new Error(`unknown chapter "${name}"; expected one of: ${known.join(', ')}`);
   return chapter;
 }
 
@@ -121,6 +122,7 @@ async function chapter(sim: Simulation, chosen: ChapterName): Promise<void> {
   if (name === 'risky restart') return restartWithoutAllow(sim);
   if (name === 'immediate rerun') return rerunImmediately(sim);
   if (name === 'lock race') return raceForLock(sim);
+  if (name === 'overtaken') return overtakeBeforeLock(sim);
   if (name !== 'roll') return withFaults(sim, name);
   if (sim.world.random.chance(0.2)) await stopOne(sim);
   sim.revision++;
@@ -136,6 +138,17 @@ async function raceForLock(sim: Simulation): Promise<void> {
   sim.world.beginChapter(true);
   const attempts = [sim.attempt(request, 'alice'), sim.attempt(request, 'bob', { desk: 'laptop' })];
   for (const started of attempts) await runToEnd(sim.world, started);
+  await sim.comeBack(request);
+}
+
+/** A second run applies the whole change after the first has planned it. Random delays almost never give that order. */
+async function overtakeBeforeLock(sim: Simulation): Promise<void> {
+  sim.revision++;
+  const request = sim.consenting(requested('provision'));
+  sim.world.dataMayGo = false;
+  await sim.prepare(request);
+  sim.world.beginChapter(false);
+  await runToEnd(sim.world, sim.attempt(request, 'alice', { beforeLock: () => sim.attempt(request, 'bob', { desk: 'laptop' }).result }));
   await sim.comeBack(request);
 }
 

@@ -16,6 +16,10 @@ describe('all invariants hold', () => {
     }
     expect(failures).toEqual([]);
   });
+
+  it('if another run applies the change between the plan and the lock', async () => {
+    for (let seed = 0; seed < 10; seed++) expect((await runTrial(seed, { chapters: ['overtaken'] })).failure, `seed ${seed}`).toBeNull();
+  });
 });
 
 it('is deterministic for a given seed', async () => {

@@ -32,7 +32,7 @@ export const DECISIONS: readonly Mutant[] = [
       }`,
     },
     reported: /started although the service is up to date/,
-    chapters: ['roll'],
+    chapters: ['overtaken'],
   },
   {
     name: 'a host without facts is ignored',

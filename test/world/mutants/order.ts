@@ -72,7 +72,8 @@ export const ORDER: readonly Mutant[] = [
     functions: {
       decideDestroy: `(options) => (observation) => {
         const decision = original(options)(observation);
-        return { ...decision, stages: decision.stages.toSorted((a, b) => (b.id === 'remove') - (a.id === 'remove')) };
+        const stages = decision.stages.map(({ late, ...stage }) => stage);
+        return { ...decision, stages: stages.toSorted((a, b) => (b.id === 'remove') - (a.id === 'remove')) };
       }`,
     },
     reported: /remove\/.* started while \S+ is running on the host/,
