@@ -63,23 +63,45 @@ const anyBroker = fc
   );
 const anyRetiring = fc.subarray(['/0/0', '/1/0', '/1/1'], { maxLength: 2 });
 
+/** Runs again, as the error advises, only if a copy has ended before its cancellation and moving it back would fill its old disk. */
+async function rebalance(broker: LogDirBroker, retiring: readonly string[], onPoll?: () => boolean) {
+  const { replicas } = broker;
+  const first = planFor(broker, retiring);
+  const cancelled = first.moves.filter(
+    ({ partition, from, to }) => replicas[partition]?.future?.path === from && replicas[partition].path === to,
+  );
+  const ending = await apply(broker, first, onPoll);
+  if (!cancelled.some(({ partition, to }) => ending.includes(`t/${partition} on broker 0 to ${to}: ${to} has only`)))
+    return { plan: first, ending };
+  const plan = planFor(broker, retiring);
+  return { plan, ending: await apply(broker, plan, onPoll) };
+}
+
 it('after any interrupted runs: fills no disk, copies only under the throttle, empties what retires, and then moves nothing', async () => {
   const interruptions = fc.array(fc.record({ retiring: anyRetiring, polls: fc.nat(8) }), { maxLength: 3 });
   const property = fc.asyncProperty(anyBroker, interruptions, anyRetiring, async (create, earlier, retiring) => {
     const broker = create();
     for (const run of earlier) {
       let polls = 0;
-      expect(await apply(broker, planFor(broker, run.retiring), () => polls++ === run.polls)).toMatch(/^done|^Interrupted/);
+      expect((await rebalance(broker, run.retiring, () => polls++ === run.polls)).ending).toMatch(/^done|^Interrupted/);
     }
-    const plan = planFor(broker, retiring);
+    const { plan, ending } = await rebalance(broker, retiring);
     fc.pre(plan.stuck.length === 0);
-    expect(await apply(broker, plan)).toBe('done');
+    expect(ending).toBe('done');
     expect(broker.lowestFreeShare).toBeGreaterThanOrEqual(0.05);
     expect(broker).toMatchObject({ unthrottledBytes: 0, rate: null, isMoving: false });
     expect(broker.replicas.filter(({ path }) => retiring.includes(path))).toEqual([]);
     expect(planFor(broker, retiring).moves).toEqual([]);
   });
   await fc.assert(property, { seed: 113, numRuns: IS_FULL_RUN ? 2000 : 150 });
+});
+
+it('does not fill a disk to undo a copy that ends before it is cancelled, and finds another target in the next run', async () => {
+  const almostMoved = { path: '/a', bytes: 30 * GB, future: { path: '/b', bytes: 29 * GB } };
+  const broker = new LogDirBroker([disk(100, 69, '/a'), disk(100, 0, '/b'), disk(100, 0, '/c')], [almostMoved]);
+  expect(await apply(broker, planFor(broker, ['/b']))).toContain('/a has only 31 GB free');
+  expect(await apply(broker, planFor(broker, ['/b']))).toBe('done');
+  expect(broker.replicas).toMatchObject([{ path: '/c' }]);
 });
 
 it('leaves the same share of unequal disks free, counting other files', async () => {
