@@ -1,6 +1,6 @@
 // The wrapper scripts for Kafka's console tools, run in every supported shell with fake tools.
 // @module-tag linux
-import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { toKafkaToolResult, runKafkaTool, toolOutputTail, type ConsoleToolScript } from '../../../../src/kafka/live/run-tool.js';
@@ -114,6 +114,7 @@ describe.each(SHELLS)('in %s', (shell) => {
     ['fams-ops', '#!/bin/sh', 'exec "${self%/*}/kafka-run-class.sh" kafka.tools.ConsoleProducer "$@"', 'true'],
     ['Apache', '#!/bin/bash', 'exec $(dirname $0)/kafka-run-class.sh kafka.tools.ConsoleProducer $@', '[[ -n $BASH ]]'],
   ])('runs a tool of the %s bundle although its scripts cannot be executed', async (_bundle, shebang, call, condition) => {
+    if (shebang === '#!/bin/bash') symlinkSync('/bin/bash', join(host.fakes, 'bash'));
     tool('kafka-console-producer.sh', call);
     const bin = file('kafka_2.10-0.8.2.1/bin');
     chmodSync(join(bin, 'kafka-console-producer.sh'), 0o644);
