@@ -61,7 +61,7 @@ async function runReplacement(
     const decide: Reconciler<DeployResult>['decide'] = (observation, { connections, options: { signal } }) =>
       decideQuorumRestore(host, observation, { ...connections.live, signal });
     if (options.planOnly) return reconcile(run, { decide, finish }, options);
-    await reconcile(run, { decide, finish: () => successOutcome(run.cluster.name, {}) }, options);
+    await reconcile(run, { restoresQuorum: true, decide, finish: () => successOutcome(run.cluster.name, {}) }, options);
     return reconcile({ ...run, hasChanged: true }, { decide: replacement, finish }, options);
   }
   return reconcile(run, { decide: replacement, finish }, options);

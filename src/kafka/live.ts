@@ -8,7 +8,13 @@ export { clientListenersSource, summarizeClientListeners } from './kraft/securit
 export { createBrokerRuntime } from './live/broker.js';
 export { readGroupsWithOffsets, groupNameArgs, type GroupsWithOffsets } from './live/consumer-groups.js';
 export { diagnosticQueries, type DiagnosticQuery } from './live/diagnostics.js';
-export { chooseUncleanLeaders, clientListenerProblem, createAdmin, lostVoterIdentityReader } from './live/generations.js';
+export {
+  chooseUncleanLeaders,
+  clientListenerProblem,
+  createAdmin,
+  lostVoterIdentityReader,
+  strandedObserversReader,
+} from './live/generations.js';
 export { readOffsetSamples, type OffsetSampleWindow } from './live/offset-samples.js';
 export { availableMemberHosts, quorumMembers } from './live/quorum.js';
 export {

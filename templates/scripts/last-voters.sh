@@ -1,7 +1,9 @@
 # last-voters.sh JAVA CLASS_PATH DIR: reads the quorum state of a KRaft controller from disk, because it answers no requests without a
 # majority. Prints its quorum-state file, then the last KRaftVoters record. Prints nothing if it has no metadata yet.
 java=$1 class_path=$2
-cd "$3/__cluster_metadata-0" || exit
+cd "$3" || exit
+[ -e __cluster_metadata-0 ] || exit 0
+cd __cluster_metadata-0 || exit
 
 # List snapshots first, because a voters record in the log is newer.
 files=''

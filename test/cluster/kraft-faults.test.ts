@@ -162,4 +162,26 @@ describeCluster('Kafka 4 failures', { hosts: 4, generation: KAFKA_4, inventory, 
     expect(actions.filter(({ host, kind }) => host !== downHost && ['file', 'service-restart'].includes(kind))).toEqual([]);
     await expectFullQuorum();
   });
+
+  it('rebuilds the quorum if a second controller is lost before the replacement of the first has become a voter', async () => {
+    await new Faults(bed).signal(1, 'controller', 'STOP');
+    await bed.kill(2);
+    await bed.wipe(2);
+    await bed.boot(2);
+    await fams.killAt(/format \S+kafka-controller/, 'replace', bed.address(2));
+    const restartAsReplacement = `base=~/.fams-ops/fams && sh $base/bin/service.sh stop $base controller 1 30 &&
+      cd ~/kafka-controller && find . -mindepth 1 ! -name meta.properties ! -name fams-ops.json -delete &&
+      sed -i 's/^directory.id=.*/directory.id=bm90LWEtdm90ZXIteWV0IQ/' meta.properties &&
+      sh $base/bin/service.sh start $base controller 10`;
+    expect(await bed.user(1, ['sh', '-c', restartAsReplacement])).toMatchObject({ code: 0, stderr: '' });
+    const formatted = '/home/fams/kafka-controller/meta.properties';
+    expect(JSON.stringify(await fams.fail(5, 'DATA_REFUSED', 'replace', bed.address(2)))).toContain(`Delete ${formatted}`);
+    await bed.user(2, ['rm', formatted]);
+    await fams.fail(5, 'RISK_REFUSED', 'replace', bed.address(2));
+    await fams.succeed('replace', bed.address(2), '--allow', 'quorum');
+    await expectFullQuorum();
+    await clientCertificate(bed);
+    const stored = new Set(await kcatOn(1).consume(TOPIC));
+    expect(records(0, 20_000).filter((line) => !stored.has(line))).toEqual([]);
+  });
 });

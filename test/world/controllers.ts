@@ -74,6 +74,12 @@ export class Controllers implements MetadataQuorum {
     return this.leader?.id ?? null;
   }
 
+  /** Whether another controller is still waiting to replace a lost voter. */
+  hasObserverBeside(host: HostName): boolean {
+    const voting = new Set(this.voters.values());
+    return this.clusterId !== null && [...this.logs].some(([other, { directoryId }]) => other !== host && !voting.has(directoryId));
+  }
+
   serving(host: HostName): boolean {
     const node = this.nodes.get(host);
     return node !== undefined && this.takesPart(node) && this.serves;

@@ -43,6 +43,8 @@ export async function bootstrapWithFaults(sim: Simulation): Promise<void> {
 /** Any disk may be lost until a topic exists. After that only one may, because the cluster relies on the others. */
 function loseDisk(sim: Simulation, host: HostName): void {
   const { world } = sim;
+  // That would lose the majority of the voters, which only `replace --allow quorum` restores.
+  if (world.controllers.hasObserverBeside(host)) return;
   if (hasPartitions(world)) {
     if (sim.maimed !== null) return;
     sim.maimed = host;

@@ -1,7 +1,7 @@
 // Plans a host replacement while the metadata quorum is down: the new quorum member is started first to restore it.
 import { KAFKA_COMPONENT, majorityOf, quorumMembersOf, instanceHoldsData } from '../../model/queries/instances.js';
 import { plannerOf } from '../../kafka/index.js';
-import { lostVoterIdentityReader } from '../../kafka/live.js';
+import { lostVoterIdentityReader, strandedObserversReader } from '../../kafka/live.js';
 import type { HostName } from '../../model/cluster.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { Action, ReadinessGateRef, Stage } from '../../model/plan/action.js';
@@ -20,12 +20,22 @@ export function needsQuorumRestore(host: HostName, { resolved, facts, metadata }
   return !metadata.ok && member !== undefined && instanceHasNoData(member, facts);
 }
 
+/** Drops the facts of the members that have data but no vote, so that they do not count towards the majority. */
+async function omitStrandedObservers(observation: ClusterObservation, live: LiveCluster): Promise<ClusterObservation> {
+  const { resolved, facts } = observation;
+  const survivors = quorumMembersOf(resolved).filter((member) => instanceHoldsData(member, facts));
+  if (survivors.length < majorityOf(quorumMembersOf(resolved).length)) return observation;
+  const observers = await strandedObserversReader(resolved)(survivors, facts, live);
+  const omitted = new Set(observers.map(({ instance }) => instance.host.name));
+  return { ...observation, facts: new Map([...facts].filter(([name]) => !omitted.has(name))) };
+}
+
 /**
  * Plans only the quorum members, then waits for the running brokers to reconnect, because they hold the data to re-replicate.
  * @throws AppError if the disk of a surviving member cannot be read
  */
 export async function decideQuorumRestore(host: HostName, observation: ClusterObservation, live: LiveCluster): Promise<ReconcileDecision> {
-  const { resolved, facts } = omitOtherEmptyHosts(host, observation);
+  const { resolved, facts } = await omitStrandedObservers(omitOtherEmptyHosts(host, observation), live);
   const members = quorumMembersOf(resolved);
   const planned = planQuorum(resolved, facts);
   const hosts = [...facts].filter(([, { services }]) => services.kafka?.state === 'running').map(([name]) => name);
@@ -45,8 +55,16 @@ export async function decideQuorumRestore(host: HostName, observation: ClusterOb
   const readVote = lostVoterIdentityReader(resolved);
   if (decision.refusals.length > 0 || replacement === undefined || readVote === null || survivors.length >= majorityOf(members.length))
     return decision;
-  const vote = await readVote(replacement, survivors, live);
+  const vote = await readVote(replacement, survivors, facts, live);
   if (!vote.ok) return { ...decision, refusals: [vote.refusal] };
-  const applyVote = (action: Action): Action => plannerOf(resolved).withLostVoterIdentity(action, replacement, vote.value);
+  const applyVote = (action: Action): Action =>
+    plannerOf(resolved).withLostVoterIdentity(withQuorumRisk(action, host), replacement, vote.value);
   return { ...decision, stages: decision.stages.map((stage) => ({ ...stage, actions: stage.actions.map(applyVote) })) };
+}
+
+/** The plan of a growing quorum has no such risk of its own. */
+function withQuorumRisk(action: Action, host: HostName): Action {
+  if (action.kind !== 'service-start' || action.host !== host || action.risks.some(({ name }) => name === 'quorum')) return action;
+  const detail = `the controller on ${host} takes over a lost voter without its log: metadata stored only on the missing members would be lost`;
+  return { ...action, risks: [...action.risks, { name: 'quorum', detail, lasting: true }] };
 }

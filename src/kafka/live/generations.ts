@@ -15,7 +15,7 @@ import { zkAdminFactory } from '../zk/admin/admin.js';
 import { loadAdminCredentials } from '../kraft/admin/admin-certificate.js';
 import { kraftAdminFactory } from '../kraft/admin/admin.js';
 import { kraftConsoleTools } from '../kraft/admin/console-tools.js';
-import { readLostVoterIdentity } from '../kraft/quorum/live/lost-majority.js';
+import { readLostVoterIdentity, readStrandedObservers } from '../kraft/quorum/live/lost-majority.js';
 import { startedListenerProblem } from '../kraft/security/live/client-listeners.js';
 import { kraftProbeSender } from '../kraft/admin/probe.js';
 import type { ProbeRecordSenderFactory } from './probe.js';
@@ -32,6 +32,7 @@ interface GenerationOps {
   readonly chooseLeaders: UncleanLeaderChooser;
   /** Reads the identity that a new controller needs to replace a lost voter when there is no majority. Null if the node id is enough. */
   readonly lostVote: typeof readLostVoterIdentity | null;
+  readonly strandedObservers: typeof readStrandedObservers;
   readonly probeSender: ProbeRecordSenderFactory;
   readonly consoleTools: ConsoleTools;
   /** Null if clients use the listener that the brokers use among themselves. */
@@ -44,6 +45,7 @@ const GENERATION_OPS: Readonly<Record<string, GenerationOps>> = {
     createAdmin: zkAdminFactory,
     chooseLeaders: chooseZkUncleanLeaders,
     lostVote: null,
+    strandedObservers: () => Promise.resolve([]),
     probeSender: zkProbeSender,
     consoleTools: zkConsoleTools,
     startedListenerProblem: null,
@@ -53,6 +55,7 @@ const GENERATION_OPS: Readonly<Record<string, GenerationOps>> = {
     createAdmin: kraftAdminFactory(loadAdminCredentials),
     chooseLeaders: chooseKraftUncleanLeaders,
     lostVote: readLostVoterIdentity,
+    strandedObservers: readStrandedObservers,
     probeSender: kraftProbeSender,
     consoleTools: kraftConsoleTools,
     startedListenerProblem,
@@ -75,6 +78,9 @@ export const chooseUncleanLeaders: GenerationOps['chooseLeaders'] = (lost, leade
 
 /** Null if a new quorum member needs only the lost member's node id to replace it, as in ZooKeeper. */
 export const lostVoterIdentityReader = (resolved: ResolvedCluster): GenerationOps['lostVote'] => generationOps(resolved).lostVote;
+
+export const strandedObserversReader = (resolved: ResolvedCluster): GenerationOps['strandedObservers'] =>
+  generationOps(resolved).strandedObservers;
 
 /** A null `topic` means the probe topic. Throws an AppError if no broker host is reachable. */
 export const consoleRoundTrip = (

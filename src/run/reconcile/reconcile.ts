@@ -71,6 +71,8 @@ export interface ApplyResult {
 
 /** The command-specific steps of `reconcile`: planning the changes and verifying the result. */
 export interface Reconciler<R extends object> {
+  /** True if brokers cannot register before the plan is applied, so waiting for them would only prolong the outage. */
+  readonly restoresQuorum?: true;
   /** Plans the changes. Called before and after taking the cluster lock; `probing` (run slow host checks) is true only the first time. */
   decide(observation: ObservationWithReadCache, run: Run, probing: boolean): ReconcileDecision | Promise<ReconcileDecision>;
   /** Verifies that the cluster reached the desired state, and builds the result. */
@@ -115,7 +117,7 @@ export async function reconcile<R extends object>(run: Run, reconciler: Reconcil
 
 async function decideFirst<R extends object>(run: Run, reconciler: Reconciler<R>, { planOnly }: ReconcileOptions): Promise<PreparedPlan> {
   // A plan shows the current state and does not wait for starting brokers.
-  if (planOnly) return decide(await run.observe(run.options), run, reconciler, true);
+  if (planOnly || reconciler.restoresQuorum === true) return decide(await run.observe(run.options), run, reconciler, true);
   const first = await decide(await observeAfterBrokersStart(run), run, reconciler, true);
   if (first.stages.length > 0 || run.command !== 'provision' || first.observation.metadata.ok) return first;
   // After a killed run, all services may still be starting. Topics and users can be compared only once they are up.

@@ -63,6 +63,7 @@ describe.each(SHELLS)('%s', (shell) => {
     async () => {
       const it = service();
       const log = join(it.base, '__cluster_metadata-0');
+      expect(await run(it, 'last-voters', 'java', 'libs/*', it.base)).toMatchObject({ code: 0, stdout: '' });
       mkdirSync(log);
       writeFileSync(join(log, 'quorum-state'), '{"leaderEpoch":4}');
       writeFileSync(join(log, '00000000000000000000-0000000000.checkpoint'), 'x');

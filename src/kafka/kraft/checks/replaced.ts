@@ -4,11 +4,11 @@ import type { Finding } from '../../../model/check.js';
 import type { HostFacts } from '../../../model/facts.js';
 import type { PlacedInstance } from '../../../model/resolved.js';
 import { conditional, ops, reads, remedy, restarts } from '../../../model/checks/remedy.js';
-import { readProperties } from '../../../service-files/formats/properties-parser.js';
 import { hasStoppedFetching, type Quorum } from '../admin/quorum.js';
 import { controllerConnections, controllerStatusSource } from '../quorum/live/sources.js';
 import { CONTROLLER } from '../controller-spec.js';
 import { latestQuorum } from '../quorum/live/voters.js';
+import { directoryIdsOf } from '../directory-ids.js';
 
 export const controllerReplaced = check({
   id: 'controller.replaced',
@@ -79,16 +79,3 @@ function duplicatesOf(
     );
   });
 }
-
-/** Null unless the id of every data directory is known. A running node can use one that has left the inventory. */
-function directoryIdsOf({ layout, running }: PlacedInstance, host: HostFacts | undefined): readonly string[] | null {
-  const paths = running?.dataDirs ?? layout.dataDirs.map(({ path }) => path);
-  const ids = paths.flatMap((path) => {
-    const file = host?.files[`${path}/${layout.membership?.format.markerFile ?? ''}`];
-    const id = file?.kind === 'file' ? readProperties(file.text ?? '').get('directory.id') : undefined;
-    return id?.length === DIRECTORY_ID_LENGTH ? [id] : [];
-  });
-  return ids.length === paths.length ? ids : null;
-}
-
-const DIRECTORY_ID_LENGTH = 22;

@@ -8,7 +8,7 @@ import type { Run } from '../../../../src/run/run.js';
 import type { LiveCluster } from '../../../../src/model/live.js';
 import type { ResolvedCluster } from '../../../../src/model/resolved.js';
 import type { HostSession } from '../../../../src/model/session.js';
-import { clusterFor, dirOf, freshHost, provisioned } from '../../../support/fixtures/facts.js';
+import { clusterFor, dirOf, fileOf, freshHost, provisioned } from '../../../support/fixtures/facts.js';
 
 const HOSTS = ['10.0.0.1', '10.0.0.2', '10.0.0.3'] as const;
 const ZK_CLUSTER = clusterFor({ hosts: HOSTS });
@@ -24,14 +24,34 @@ const lastVotersOutput = (epoch: number, hosts: readonly string[] = HOSTS): stri
   return `${JSON.stringify({ leaderId: 3002, leaderEpoch: epoch })}\n${JSON.stringify({ version: 0, voters })}\n`;
 };
 
+const JOINER_ID = 'n'.repeat(22);
+const JOINER_FILES = {
+  '/home/fams/kafka-controller/meta.properties': fileOf(
+    `version=1\ncluster.id=${'c'.repeat(22)}\nnode.id=3003\ndirectory.id=${JOINER_ID}\n`,
+    0o640,
+  ),
+};
+
+interface Earlier {
+  /** The host whose controller has JOINER_ID. */
+  readonly formatted?: string;
+  /** The cluster whose files its hosts still have. */
+  readonly deployed?: ResolvedCluster;
+}
+
 /** Plans the replacement of the second host, with the given hosts empty. */
-async function planRestore(resolved: ResolvedCluster, empty: readonly string[], stdout = lastVotersOutput(7)) {
+async function planRestore(
+  resolved: ResolvedCluster,
+  empty: readonly string[],
+  stdout = lastVotersOutput(7),
+  { formatted, deployed = resolved }: Earlier = {},
+) {
   const started = { '/home/fams/kafka-controller': dirOf(['meta.properties', '.lock'], { identity: '{}' }) };
   const facts = new Map(
-    [...provisioned(resolved)].map(([host, stored]) => [
-      host,
-      empty.includes(host) ? freshHost(host) : { ...stored, dirs: { ...stored.dirs, ...started } },
-    ]),
+    [...provisioned(resolved), ...provisioned(deployed)].map(([host, stored]) => {
+      const one = empty.includes(host) ? freshHost(host) : { ...stored, dirs: { ...stored.dirs, ...started } };
+      return [host, { ...one, files: { ...one.files, ...(host === formatted && JOINER_FILES) } }];
+    }),
   );
   const asked: string[] = [];
   const session = (host: string): HostSession => ({
@@ -99,6 +119,18 @@ describe('a controller that restores the majority', () => {
     expect((await planRestore(KRAFT_CLUSTER, HOSTS.slice(1), stdout)).refusals).toEqual([expect.stringMatching(refusal)]);
   });
 
+  it('is refused if an earlier run has formatted it with another directory id than that of the lost voter', async () => {
+    const refusalsWith = async (stdout: string) =>
+      (await planRestore(KRAFT_CLUSTER, HOSTS.slice(1), stdout, { formatted: HOSTS[1] })).refusals;
+    expect(await refusalsWith(lastVotersOutput(7))).toEqual([expect.stringContaining('cannot take over the lost voter')]);
+    expect(await refusalsWith(lastVotersOutput(7).replace('dir2', JOINER_ID))).toEqual([]);
+  });
+
+  it('needs --allow quorum also while the quorum is growing', async () => {
+    const deployed = clusterFor({ hosts: [HOSTS[0]], kafka: '4.4.0', access: 'closed' });
+    expect((await planRestore(KRAFT_CLUSTER, HOSTS.slice(1), lastVotersOutput(7), { deployed })).risks).toContain('quorum on 10.0.0.2');
+  });
+
   it('fails if the metadata log lists no voters', async () => {
     await expect(planRestore(KRAFT_CLUSTER, HOSTS.slice(1), '{"leaderEpoch":7}\n')).rejects.toThrow('lists no voters');
   });
@@ -107,6 +139,26 @@ describe('a controller that restores the majority', () => {
     const [empty] = KRAFT_CLUSTER.placed;
     const stored = [lastVotersOutput(3, ['10.0.0.9']), lastVotersOutput(9)].flatMap((text) => parseOnDiskQuorumState(text) ?? []);
     expect(empty && lostVoterIdentityOf(empty, stored)).toMatchObject({ ok: true, value: { epoch: 1009 } });
+  });
+});
+
+describe('a surviving controller that has replaced a voter', () => {
+  const planWith = (stdout: string) => planRestore(KRAFT_CLUSTER, [HOSTS[1]], stdout, { formatted: HOSTS[2] });
+
+  it('does not count towards the majority before it has joined', async () => {
+    expect(await planWith(lastVotersOutput(7))).toMatchObject({
+      refusals: [],
+      risks: ['quorum on 10.0.0.2'],
+      foundings: [{ epoch: 1007 }],
+    });
+  });
+
+  it.each([
+    ['a metadata log cannot be read', '{}'],
+    ['it has joined', lastVotersOutput(7).replace('dir3', JOINER_ID)],
+    ['the other survivor is the only voter, and will add it', lastVotersOutput(7, [HOSTS[0]])],
+  ])('counts if %s', async (_, stdout) => {
+    expect(await planWith(stdout)).toMatchObject({ refusals: [], risks: [], foundings: [null] });
   });
 });
 

@@ -1,13 +1,15 @@
 // Recovery from losing the KRaft quorum. Adding a voter requires a majority, so the new controller takes over the lost voter's directory id
 // instead. Its log is empty, so a surviving controller with the metadata wins the election.
 import { z } from 'zod';
-import { instanceEndpoint } from '../../../../model/queries/instances.js';
+import { instanceEndpoint, majorityOf } from '../../../../model/queries/instances.js';
 import { AppError } from '../../../../errors/app-error.js';
 import { requireScriptSuccess, loadRemoteScript } from '../../../../hosts/session/scripts.js';
+import type { FactsByHost } from '../../../../model/facts.js';
 import type { LiveCluster } from '../../../../model/live.js';
 import type { InitialQuorum } from '../../../../model/membership.js';
 import type { PlacedInstance } from '../../../../model/resolved.js';
 import { CONTROLLER_LISTENER } from '../../config/listeners.js';
+import { directoryIdsOf } from '../../directory-ids.js';
 
 /** Time for a JVM to scan the metadata log, which holds up to two weeks of records. */
 const READ_TIMEOUT_MS = 300_000;
@@ -56,6 +58,34 @@ async function readStoredQuorum({ instance, layout }: PlacedInstance, live: Live
   }
 }
 
+const readStoredQuorums = async (survivors: readonly PlacedInstance[], live: LiveCluster): Promise<readonly OnDiskQuorumState[]> =>
+  (await Promise.all(survivors.map((survivor) => readStoredQuorum(survivor, live)))).filter((quorum) => quorum !== null);
+
+/**
+ * The survivors that were replacing a voter, and had not joined when the quorum was lost. They have data but no vote.
+ * Empty if the others can elect a leader, which then adds them.
+ */
+export async function readStrandedObservers(
+  survivors: readonly PlacedInstance[],
+  facts: FactsByHost,
+  live: LiveCluster,
+): Promise<readonly PlacedInstance[]> {
+  const replacements = survivors.flatMap((node) => {
+    const [directoryId] = directoryIdsOf(node, facts.get(node.instance.host.name)) ?? [];
+    const initialVoters = node.layout.membership?.format.initialQuorum?.voters ?? '';
+    return directoryId === undefined || initialVoters.includes(directoryId) ? [] : [{ node, directoryId }];
+  });
+  if (replacements.length === 0) return [];
+  // After a power failure, a log may be unreadable until its controller has started. The start then waits for the survivors' own quorum.
+  const stored = await readStoredQuorums(survivors, live).catch((error: unknown) => {
+    if (error instanceof AppError && error.code === 'COMMAND_FAILED') return [];
+    throw error;
+  });
+  const voterIds = new Set(stored.flatMap(({ voters }) => voters.map(({ directoryId }) => directoryId)));
+  const observers = replacements.filter(({ directoryId }) => !voterIds.has(directoryId)).map(({ node }) => node);
+  return stored.some(({ voters }) => survivors.length - observers.length < majorityOf(voters.length)) ? observers : [];
+}
+
 /** The format parameters with which a new controller takes over the lost voter's identity, or the reason why it cannot. */
 export type LostVoterIdentity =
   { readonly ok: true; readonly value: Pick<InitialQuorum, 'voters' | 'epoch'> } | { readonly ok: false; readonly refusal: AppError };
@@ -64,11 +94,17 @@ export type LostVoterIdentity =
 export async function readLostVoterIdentity(
   replacement: PlacedInstance,
   survivors: readonly PlacedInstance[],
+  facts: FactsByHost,
   live: LiveCluster,
 ): Promise<LostVoterIdentity> {
-  const stored = await Promise.all(survivors.map((survivor) => readStoredQuorum(survivor, live)));
-  const withMetadata = stored.filter((quorum) => quorum !== null);
-  return lostVoterIdentityOf(replacement, withMetadata);
+  const host = replacement.instance.host.name;
+  const identity = lostVoterIdentityOf(replacement, await readStoredQuorums(survivors, live));
+  const [directoryId] = directoryIdsOf(replacement, facts.get(host)) ?? [];
+  if (!identity.ok || directoryId === undefined || identity.value.voters.includes(directoryId)) return identity;
+  const file = `${replacement.layout.dataDirs[0]?.path ?? ''}/meta.properties`;
+  const problem = `An earlier run formatted the controller on ${host} to join a working quorum, so it cannot take over the lost voter.`;
+  const todo = [`That controller has never started. Delete ${file} on ${host}, then run the same command again.`];
+  return { ok: false, refusal: new AppError('DATA_REFUSED', problem, { where: { host, file }, todo }) };
 }
 
 /** @param stored the stored quorum of each controller that has metadata */
