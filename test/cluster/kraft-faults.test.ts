@@ -164,24 +164,26 @@ describeCluster('Kafka 4 failures', { hosts: 4, generation: KAFKA_4, inventory, 
   });
 
   it('rebuilds the quorum if a second controller is lost before the replacement of the first has become a voter', async () => {
-    await new Faults(bed).signal(1, 'controller', 'STOP');
-    await bed.kill(2);
-    await bed.wipe(2);
-    await bed.boot(2);
-    await fams.killAt(/format \S+kafka-controller/, 'replace', bed.address(2));
+    // A replacement starts only after an election, so the survivor must not take its id for the leader's.
+    const [observer, lost] = (await activeController([1, 2, 3, 4])) === 1 ? [2, 1] : [1, 2];
+    await new Faults(bed).signal(observer, 'controller', 'STOP');
+    await bed.kill(lost);
+    await bed.wipe(lost);
+    await bed.boot(lost);
+    await fams.killAt(/format \S+kafka-controller/, 'replace', bed.address(lost));
     const restartAsReplacement = `base=~/.fams-ops/fams && sh $base/bin/service.sh stop $base controller 1 30 &&
       cd ~/kafka-controller && find . -mindepth 1 ! -name meta.properties ! -name fams-ops.json -delete &&
       sed -i 's/^directory.id=.*/directory.id=bm90LWEtdm90ZXIteWV0IQ/' meta.properties &&
       sh $base/bin/service.sh start $base controller 10`;
-    expect(await bed.user(1, ['sh', '-c', restartAsReplacement])).toMatchObject({ code: 0, stderr: '' });
+    expect(await bed.user(observer, ['sh', '-c', restartAsReplacement])).toMatchObject({ code: 0, stderr: '' });
     const formatted = '/home/fams/kafka-controller/meta.properties';
-    expect(JSON.stringify(await fams.fail(5, 'DATA_REFUSED', 'replace', bed.address(2)))).toContain(`Delete ${formatted}`);
-    await bed.user(2, ['rm', formatted]);
-    await fams.fail(5, 'RISK_REFUSED', 'replace', bed.address(2));
-    await fams.succeed('replace', bed.address(2), '--allow', 'quorum');
+    expect(JSON.stringify(await fams.fail(5, 'DATA_REFUSED', 'replace', bed.address(lost)))).toContain(`Delete ${formatted}`);
+    await bed.user(lost, ['rm', formatted]);
+    await fams.fail(5, 'RISK_REFUSED', 'replace', bed.address(lost));
+    await fams.succeed('replace', bed.address(lost), '--allow', 'quorum');
     await expectFullQuorum();
     await clientCertificate(bed);
-    const stored = new Set(await kcatOn(1).consume(TOPIC));
+    const stored = new Set(await kcatOn(observer).consume(TOPIC));
     expect(records(0, 20_000).filter((line) => !stored.has(line))).toEqual([]);
   });
 });
