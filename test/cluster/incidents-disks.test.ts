@@ -116,7 +116,8 @@ describeGenerations('one disk full', { ...OPTIONS, disk: 'loop:2g', deploy: 'not
   keepsOrders(cluster);
 
   it('trims a topic on one log directory of two, once the loss is accepted', async () => {
-    await duringFlood(cluster, () => awaitFullDisk(bed, 3, '/mnt/b'));
+    // A disk counts as full below 1%, which is about 600 KiB here.
+    await duringFlood(cluster, () => awaitFullDisk(bed, 3, '/mnt/b', 512));
     const ends = await kcat.ends('clicks', PARTITIONS);
     expect((await fams.fail(5, 'RISK_REFUSED', 'topics', 'trim', 'clicks')).what).toMatch(/offsets 0 to \d+ of clicks-/);
     const { deleted } = (await fams.succeed('topics', 'trim', 'clicks', '--allow', 'data-loss')).result;

@@ -27,10 +27,10 @@ export function flood(bed: Bed, topic: string, flags: readonly string[]): { stop
 }
 
 /** Resolves once writes have taken the last space of the file system of `dir`. */
-export const awaitFullDisk = (bed: Bed, host: number, dir = DATA): Promise<unknown> =>
+export const awaitFullDisk = (bed: Bed, host: number, dir = DATA, belowKb = 1024): Promise<unknown> =>
   waitUntil(`${dir} on host ${host} to be full`, 180_000, async () => {
     const kb = await freeKb(bed, host, dir);
-    return kb < 1024 || `${kb} KiB free`;
+    return kb < belowKb || `${kb} KiB free`;
   });
 
 /** Leaves `leaveKb` to a producer that is running, and waits until it has used them. `bed.drain` undoes it. */
