@@ -631,7 +631,7 @@ export const RESULTS = {
     },
     notes: [
       "`mirror` is null unless the cluster is in a [pair](failover.md). `role` is `primary` or `standby`, as its hosts record it. `lag` is the standby's; it is null if it could not be read, and `reason` says why.",
-      "A service's `state` is `running`, `starting`, `stopped`, `failed`, `absent`, or `unknown` if the host could not be read; `reason` says why. While `starting`, `pid` is null: the service is waiting to start, or keeps exiting and is being retried. A `failed` service is not retried.",
+      "A service's `state` is `running`, `starting`, `stopped`, `failed`, `absent`, or `unknown` if the host could not be read; `reason` says why, and for a `running` service why it was last restarted. While `starting`, `pid` is null: the service is waiting to start, or keeps exiting and is being retried. A `failed` service is not retried.",
       '`version` is the Kafka or Spark version that the process runs, or null if it is not running.',
       '`supervisor` is `systemd-user` or `detached`. `bootedBy` is `systemd`, `cron`, or null if nothing starts the service at boot.',
       '`job` (the calculator), `producer` and `spark` are null if they were not launched.',
