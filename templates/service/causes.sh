@@ -98,9 +98,11 @@ written_since() {
 }
 
 # root_cause: prints the innermost exception of the last stack trace on stdin. The shutdown that follows a failed start of Kafka can fail
-# too, and Kafka then exits with that exception, so it counts only if there is no earlier one.
+# too, and Kafka then exits with that exception, so it counts only if there is no earlier one. A broker whose registration times out
+# exits with a CancellationException that has no message.
 root_cause() {
   LC_ALL=C sed -nE -e '/Fatal error during [a-z]+ shutdown/{x;/./q;x;}' \
+    -e '/unable to register with the controller quorum/{s/.*/the broker could not register with the KRaft quorum in time/p;q;}' \
     -e 's/^(Caused by: |Exception in thread "[^"]*" )?(([a-z][A-Za-z0-9_]*\.)+[A-Za-z0-9_$]*(Exception|Error)(:.*)?)$/\2/' \
     -e 't found' -e 'd' -e ':found' -e 'h;p' |
     tail -n 1

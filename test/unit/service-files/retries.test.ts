@@ -106,6 +106,11 @@ describe.each(SHELLS)('%s', (shell) => {
       BIND,
     ],
     [
+      'a broker without a quorum',
+      `printf '%s\\n' '${TRACE}' 'ERROR unable to register with the controller quorum.' 'java.util.concurrent.CancellationException'`,
+      'the broker could not register with the KRaft quorum in time',
+    ],
+    [
       'a JVM that is out of memory',
       `printf '%s\\n' '${TRACE}' 'Terminating due to java.lang.OutOfMemoryError: Java heap space'`,
       'java.lang.OutOfMemoryError: Java heap space',
