@@ -135,7 +135,7 @@ describeGenerations('one disk full', { ...OPTIONS, disk: 'loop:2g', deploy: 'not
     });
     const lower: TestInventory = {
       topics: [ORDERS, { name: 'clicks', partitions: PARTITIONS, config: { ...SMALL_SEGMENTS, 'retention.bytes': 1_000_000 } }],
-      verify: { 'host.disk': { warnPercent: 3 } },
+      verify: { 'host.disk': { warnPercent: 3, critPercent: 1 } },
     };
     const { cause } = await followRemedies(fams, { prepare: () => fams.writeInventory(twoDisks, lower) });
     expect(cause).toMatchObject({ id: 'host.disk', target: bed.address(2) });

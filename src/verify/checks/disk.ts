@@ -38,7 +38,7 @@ export const hostDisk = check({
     'Checks the free space and free inodes of each file system that contains data. A broker halts as soon as a write fails, so the ' +
     'check is critical before the disk is completely full. It warns below warnPercent or warnMegabytes (in MiB) of free space and is critical ' +
     'below critPercent. It is also critical if a file system that fams-ops or its services write to is mounted read-only, which Linux ' +
-    'does after disk errors. The disk reserve counts as free until the disk is full. A finding says how much of the space Kafka takes.',
+    'does after disk errors. The disk reserve counts as free only for the warning. A finding says how much of the space Kafka takes.',
   judge: ({ facts, usage }, resolved, placed) => {
     const { cluster } = resolved;
     const disks = groupBy(dataDisksOf({ placed }, facts), ({ host }) => host.name);
@@ -107,7 +107,8 @@ const largestTopics = (usages: readonly DiskUsage[]): readonly string[] =>
 
 function judgeDisk(cluster: Cluster, disk: DataDisk, usage: DiskUsage | undefined, ranking: readonly string[]): Finding {
   const host = disk.host.name;
-  const space = ((disk.freeKb + (isFull(disk) ? 0 : disk.reserveKb)) / Math.max(1, disk.sizeKb)) * 100;
+  // A broker cannot write to the reserve, which may be larger than critPercent.
+  const space = (disk.freeKb / Math.max(1, disk.sizeKb)) * 100;
   // File systems without a fixed inode count report 0.
   const inodes = disk.inodes === 0 ? 100 : (disk.freeInodes / disk.inodes) * 100;
   const freePercent = Math.min(space, inodes);

@@ -248,6 +248,7 @@ describe('the reserve', () => {
   it.each([
     ['causes no warning', hostDisk, { freeKb: 9.5 * GIB_KB }, 'ok'],
     ['hides no full disk', hostDisk, { reserveKb: 5 * GIB_KB }, 'crit'],
+    ['hides no nearly full disk', hostDisk, { freeKb: GIB_KB / 10, reserveKb: 4 * GIB_KB }, 'crit'],
     ['causes no preflight refusal', hostDiskSpace, {}, 'ok'],
   ])('%s', (_title, check, scene, status) => {
     const { resolved, facts } = observe(scene);
