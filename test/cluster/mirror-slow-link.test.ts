@@ -95,9 +95,10 @@ describeCluster('a standby on a slow link', { hosts: 2, generation: KAFKA_4, dep
     await connector.rest('PUT', 'config', ours);
     await waitForCopies('orders', 1);
     const { checks } = (await west.fams.run('verify', '--only', 'mirror')).result;
-    expect(JSON.stringify(checks.filter(({ id, status }) => id === 'mirror.lag' && status !== 'ok'))).toMatch(
-      /^(?!.*(restart|stalled)).*the network from the primary limits the mirror to [\d.]+ Mbit/,
-    );
+    const findings = checks.filter(({ id, status }) => id === 'mirror.lag' && status !== 'ok');
+    expect(findings).toMatchObject([{ target: 'topic orders', status: 'warn' }]);
+    expect(findings[0]?.message).toMatch(/^\d+ records and \d+ s behind; the network from the primary limits the mirror to [\d.]+ Mbit/);
+    expect(JSON.stringify(findings)).not.toContain('restart');
     await waitUntil("the group's checkpoint", EVENTUALLY_MS, async () => {
       const { result } = await west.fams.run('groups');
       return JSON.stringify(result).includes('billing') || 'the standby lacks the group';
