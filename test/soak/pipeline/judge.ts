@@ -12,6 +12,7 @@ export interface Report {
 export type Deliveries = Readonly<Record<End, readonly number[]>>;
 
 const REPORT_WITHIN_MS = 120_000;
+const RESUME_WITHIN_MS = 60_000;
 const STEADY_MS = 60_000;
 const LONGEST_STEADY_GAP_MS = 15_000;
 /** The slot confirms records up to two samples after the sink has written them. */
@@ -21,6 +22,13 @@ const SLOT_DELAY_SAMPLES = 2;
 function stalledSince(end: End, deliveries: Deliveries, { to }: Report): number {
   const last = deliveries[end].findLast((at) => at <= to) ?? Infinity;
   return end === 'source' ? last : (deliveries.source.filter((at) => at > last)[SLOT_DELAY_SAMPLES] ?? Infinity);
+}
+
+/** Whether the last of `reports` follows a reported outage. A task that has just started is ok before its database sees a delivery. */
+function isRecovery(end: End, deliveries: Deliveries, reports: readonly Report[], since: number): boolean {
+  const outage = reports.findLastIndex(({ to, statuses }) => to > since && statuses[end]?.status !== 'ok');
+  const firstOk = outage === -1 ? undefined : reports[outage + 1];
+  return firstOk !== undefined && deliveries[end].some((at) => at > firstOk.to && at <= firstOk.to + RESUME_WITHIN_MS);
 }
 
 function isSteady(times: readonly number[], { from, to }: Report): boolean {
@@ -37,8 +45,9 @@ export function judgeReports(deliveries: Deliveries, reports: readonly Report[])
       report !== undefined && ['warn', 'crit'].includes(report.statuses[end]?.status ?? '') && isSteady(deliveries[end], report);
     return reports.flatMap((report, i) => {
       const { status = '', message = '' } = report.statuses[end] ?? {};
-      const [when, stalledMs] = [`after ${Math.round(report.from / 1000)} s`, report.from - stalledSince(end, deliveries, report)];
-      if (status === 'ok' && stalledMs > REPORT_WITHIN_MS)
+      const since = stalledSince(end, deliveries, report);
+      const [when, stalledMs] = [`after ${Math.round(report.from / 1000)} s`, report.from - since];
+      if (status === 'ok' && stalledMs > REPORT_WITHIN_MS && !isRecovery(end, deliveries, reports.slice(0, i + 1), since))
         return [`${when}, the ${end} was ok, but had delivered nothing for ${Math.round(stalledMs / 1000)} s`];
       // A single report may fail to reach a worker, as when its SSH connection is cut. The next may catch a brief stop by `provision`.
       return isFalseAlarm(report) && isFalseAlarm(reports[i - 1]) && causeOf(message) === causeOf(reports[i - 1]?.statuses[end]?.message)

@@ -1,6 +1,6 @@
 // The checker of the soak's Kafka Connect pipeline.
 import { expect, it } from 'vitest';
-import { compareRows, judgeReports, type Report } from '../../soak/pipeline/judge.js';
+import { compareRows, judgeReports, type Deliveries, type Report } from '../../soak/pipeline/judge.js';
 
 /** A delivery every 5 s, up to this second. */
 const until = (seconds: number): readonly number[] => Array.from({ length: seconds / 5 + 1 }, (_, i) => i * 5000);
@@ -23,6 +23,16 @@ it('blames a stalled source, but not its sink, which has no input', () => {
   expect(judgeReports({ source: until(100), sink: until(100) }, [report(300, 'ok', 'ok')]).join()).toMatch(
     /^[^,]*, the source was ok[^,]*,[^,]*$/,
   );
+});
+
+it('accepts ok after a reported outage only if a delivery soon confirms it', () => {
+  const outage = { ...report(280, '', ''), statuses: {} };
+  const recovered = [report(300, 'ok', 'ok'), report(320, 'ok', 'ok')];
+  const resumedAt = (second: number): Deliveries => ({ source: [...until(100), second * 1000], sink: until(100) });
+  expect(judgeReports(resumedAt(330), [outage, ...recovered])).toEqual([]);
+  expect(judgeReports(resumedAt(370), [outage, ...recovered])).toHaveLength(2);
+  expect(judgeReports(resumedAt(330), recovered)).toHaveLength(2);
+  expect(judgeReports(resumedAt(330), [report(50, 'warn', 'ok'), ...recovered])).toHaveLength(2);
 });
 
 it('finds a lasting false alarm', () => {
