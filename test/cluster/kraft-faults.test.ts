@@ -64,6 +64,22 @@ describeCluster('Kafka 4 failures', { hosts: 4, generation: KAFKA_4, inventory, 
     await fams.healthy(60_000);
   });
 
+  it('reports a lost quorum as critical while all controllers respond', async () => {
+    const next = (host: number): number => (host % 3) + 1;
+    for (const host of [1, 2, 3]) await bed.part(host, next(host));
+    try {
+      await waitUntil('the lost quorum', 120_000, async () => {
+        const { checks } = (await fams.run('verify', '--only', 'controller.quorum')).result;
+        const isLost = checks.some(({ status, message }) => status === 'crit' && message.startsWith('no active controller'));
+        return (isLost && !checks.some(({ message }) => message.includes('is not responding'))) || JSON.stringify(checks);
+      });
+    } finally {
+      for (const host of [1, 2, 3]) await bed.join(host, next(host));
+    }
+    await fams.succeed('start');
+    await fams.healthy(120_000);
+  });
+
   it('lists the topics immediately after the host of the active controller loses power', async () => {
     const active = await activeController();
     await bed.kill(active);

@@ -17,7 +17,7 @@ import { kafkaCertificates } from '../checks/certificates.js';
 import { controllerDeparted } from '../checks/departed.js';
 import { controllerQuorum } from '../checks/quorum.js';
 import { controllerReplaced } from '../checks/replaced.js';
-import { controllerQueries, pollAllControllers, type ControllerQueries } from './live/controllers.js';
+import { controllerQueries, pollAllControllers, whyQuorumIsUnknown, type ControllerQueries } from './live/controllers.js';
 import { CONTROLLER } from '../controller-spec.js';
 import { CONTROLLER_LABELS, toQuorumMembers } from './live/voters.js';
 import { kafkaClientCertificates } from '../checks/client-certificates.js';
@@ -42,13 +42,17 @@ export const createControllerRuntime = (reads: ControllerQueries): ComponentRunt
     deadlineMs: READY_TIMEOUT_MS,
     poll: async (live) => quorumStatus(toQuorumMembers(await pollAllControllers(resolved, live, REQUEST_TIMEOUT_MS, reads)), hosts),
   }),
-  stopRisks: async ({ host }, resolved, live, leaving = []) =>
-    quorumStopRisks(toQuorumMembers(await pollAllControllers(resolved, live, REQUEST_TIMEOUT_MS, reads)), host.name, {
+  stopRisks: async ({ host }, resolved, live, leaving = []) => {
+    const replies = await pollAllControllers(resolved, live, REQUEST_TIMEOUT_MS, reads);
+    const detail = whyQuorumIsUnknown(replies);
+    if (detail !== null) return { risks: [{ name: 'quorum', detail, lasting: false }], detail };
+    return quorumStopRisks(toQuorumMembers(replies), host.name, {
       named: CONTROLLER_LABELS,
       behind: null,
       alone: isFirstOfTwo(resolved, host.name),
       leaving,
-    }),
+    });
+  },
   lastToStop: async (resolved, live) =>
     toQuorumMembers(await pollAllControllers(resolved, live, REQUEST_TIMEOUT_MS, reads)).find(({ leads }) => leads)?.host ?? null,
   // Most of these checks also cover brokers. New addresses, duplicate ids and expired certificates can break the quorum, so they come first.

@@ -3,7 +3,7 @@ import { errorMessageOf } from '../../../../errors/app-error.js';
 import type { HostName } from '../../../../model/cluster.js';
 import type { LiveCluster } from '../../../../model/live.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../../model/resolved.js';
-import { placedInstancesOf, portOf } from '../../../../model/queries/instances.js';
+import { majorityOf, placedInstancesOf, portOf } from '../../../../model/queries/instances.js';
 import { loadAdminCredentials } from '../../admin/admin-certificate.js';
 import { withNodeConnection, withAnyBroker, type AdminContext } from '../../admin/connections.js';
 import { readFeatures } from '../../admin/features.js';
@@ -24,6 +24,8 @@ export interface ControllerReply {
   readonly responded: boolean;
   /** Set until the controller has replayed the metadata log. A release that cannot read the log joins the quorum before it fails. */
   readonly replaying?: true;
+  /** Set if the controller accepted the connection, but did not say in time whether it is active. */
+  readonly timedOut?: true;
   /** Why the controller did not describe the quorum. */
   readonly reason: string;
 }
@@ -39,10 +41,21 @@ export const controllerQueries: ControllerQueries = {
   active: (context) => withAnyBroker(context, (_broker, quorum) => Promise.resolve(quorum)).catch(() => null),
 };
 
+/** Why the replies do not show whether a controller is active, or null. A follower gives the same reply with and without one. */
+export function whyQuorumIsUnknown(replies: readonly ControllerReply[]): string | null {
+  const slow = replies.find(({ timedOut }) => timedOut);
+  const hasMajority = replies.filter(({ responded }) => responded).length >= majorityOf(replies.length);
+  if (slow === undefined || !hasMajority || replies.some(({ quorum }) => quorum !== null)) return null;
+  return `the controller on ${slow.host} is running, but did not describe the quorum in time`;
+}
+
 /** Followers fetch from the active controller twice a second. */
 const RECENT_FETCH_MS = 1000;
 
-/** Asks the active controller, then only the controllers that have not fetched recently. Use `pollAllControllers` before stopping one. */
+/**
+ * Asks the active controller, then only the controllers that have not fetched recently. Use `pollAllControllers` before stopping one.
+ * @throws if it is unknown whether a controller is active
+ */
 export async function pollControllersViaLeader(
   resolved: ResolvedCluster,
   live: LiveCluster,
@@ -52,7 +65,12 @@ export async function pollControllersViaLeader(
   // There are two requests in sequence, so each gets half of the timeout.
   const context: AdminContext = { resolved, live, deadlineMs: deadlineMs / 2, access: () => loadAdminCredentials(resolved, live) };
   const quorum = await reads.active(context);
-  if (quorum === null) return queryAll(context, reads);
+  if (quorum === null) {
+    const replies = await queryAll(context, reads);
+    const reason = whyQuorumIsUnknown(replies);
+    if (reason !== null) throw new Error(reason);
+    return replies;
+  }
   const now = Math.max(...quorum.voters.map(({ fetchedAt }) => fetchedAt));
   const recentlyFetched = new Set(
     [...quorum.voters, ...quorum.observers].filter(({ fetchedAt }) => now - fetchedAt < RECENT_FETCH_MS).map(({ id }) => id),
@@ -97,14 +115,20 @@ export async function queryController(
   const port = running?.ports[CONTROLLER_LISTENER.port] ?? portOf(instance, CONTROLLER_LISTENER.port);
   const reply = { host, id: running?.id ?? instance.id, reached: context.live.isReachable(host) };
   let state: Pick<ControllerReply, 'responded' | 'replaying'> = { responded: false };
+  let pending: Pick<ControllerReply, 'timedOut'> = {};
   try {
     const quorum = await withNodeConnection(context, host, port, async (controller) => {
       state = { responded: true, replaying: true };
-      if ((await readFeatures(controller)) !== null) state = { responded: true };
-      return readQuorum(controller);
+      pending = { timedOut: true };
+      try {
+        if ((await readFeatures(controller)) !== null) state = { responded: true };
+        return await readQuorum(controller);
+      } finally {
+        pending = {};
+      }
     });
     return { ...reply, ...state, quorum, reason: '' };
   } catch (error) {
-    return { ...reply, ...state, quorum: null, reason: errorMessageOf(error) };
+    return { ...reply, ...state, ...pending, quorum: null, reason: errorMessageOf(error) };
   }
 }

@@ -29,12 +29,13 @@ export function voterHealthProblem(id: number, quorum: Quorum): string | null {
 
 export const toQuorumMembers = (replies: readonly ControllerReply[]): readonly QuorumMember[] => {
   const quorum = latestQuorum(replies);
-  const members = replies.map(({ host, id, reached, responded, replaying, reason }) => {
+  const members = replies.map(({ host, id, reached, responded, replaying, timedOut, reason }) => {
     const leads = quorum?.leader === id;
     // The active controller still reports a stopped controller as healthy for a few seconds.
     const silent = !responded && (reached || quorum === null);
     const replayProblem = replaying === true ? 'has not replayed the metadata log yet' : null;
-    const quorumProblem = quorum === null ? 'has no active controller to follow' : (voterHealthProblem(id, quorum) ?? replayProblem);
+    const leaderProblem = timedOut === true ? 'did not describe the quorum in time' : 'has no active controller to follow';
+    const quorumProblem = quorum === null ? leaderProblem : (voterHealthProblem(id, quorum) ?? replayProblem);
     const problem = silent ? `is not responding (${reason})` : quorumProblem;
     return {
       host,

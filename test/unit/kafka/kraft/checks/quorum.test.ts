@@ -1,14 +1,20 @@
 // KRaft quorum status and stop risks, derived from the active controller's DescribeQuorum response.
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import {
   pollControllersViaLeader,
   pollAllControllers,
+  queryController,
+  type ControllerQueries,
   type ControllerReply,
 } from '../../../../../src/kafka/kraft/quorum/live/controllers.js';
 import { voterHealthProblem, CONTROLLER_LABELS, toQuorumMembers } from '../../../../../src/kafka/kraft/quorum/live/voters.js';
 import { isCaughtUpVoter, type Quorum, type QuorumNode } from '../../../../../src/kafka/kraft/admin/quorum.js';
 import { quorumStatus, quorumStopRisks, countVoters } from '../../../../../src/model/queries/quorum.js';
 import type { LiveCluster } from '../../../../../src/model/live.js';
+import { createControllerRuntime } from '../../../../../src/kafka/kraft/quorum/live.js';
+import { placedInstancesOf } from '../../../../../src/model/queries/instances.js';
+import { startFakeServer } from '../../../../support/fakes/fake-server.js';
+import { answerVersions } from '../../../../support/fakes/versions-only.js';
 import { clusterFor } from '../../../../support/fixtures/facts.js';
 
 const NOW = 1_798_000_000_000;
@@ -171,5 +177,44 @@ describe('polling all controllers', () => {
 
   it('queries no broker when one of the controllers is active', async () => {
     expect((await pollAll(3001, quorum({ leader: 3009 }))).map(({ quorum }) => quorum?.leader)).toEqual([3001, undefined, undefined]);
+  });
+});
+
+describe('a controller that accepts the connection and then times out', () => {
+  const first = placedInstancesOf(resolved, 'controller')[0] ?? expect.fail('there is no controller');
+  const UNKNOWN = 'the controller on n1 is running, but did not describe the quorum in time';
+  const queriesOf = (all: readonly ControllerReply[]): ControllerQueries => ({
+    controller: ({ instance }) => {
+      const reply = all.find(({ host }) => host === instance.host.name) ?? expect.fail('there is no reply');
+      return Promise.resolve(reply.host === 'n1' ? { ...reply, timedOut: true } : reply);
+    },
+    active: () => Promise.resolve(null),
+  });
+
+  it.each([
+    { answers: false, deadlineMs: 2000, timedOut: true },
+    { answers: true, deadlineMs: 60_000, timedOut: undefined },
+  ])('is told from one whose request fails (answers: $answers)', { tags: ['mvn'] }, async ({ answers, deadlineMs, timedOut }) => {
+    const server = await startFakeServer((socket) => answerVersions(socket, () => answers));
+    onTestFinished(() => server.stop());
+    const context = { resolved, live: { ...live, dial: server.dial }, deadlineMs, access: () => Promise.resolve({ tls: null }) };
+    const reply = await queryController(first, context);
+    expect([reply.responded, reply.quorum, reply.timedOut]).toEqual([true, null, timedOut]);
+  });
+
+  it('leaves the quorum unknown to the checks', async () => {
+    await expect(pollControllersViaLeader(resolved, live, 1000, queriesOf(replies(null)))).rejects.toThrow(UNKNOWN);
+  });
+
+  it.each([
+    ['a lost majority', replies(null, [3002, 3003])],
+    ['another active controller', replies(quorum({ leader: 3002 }))],
+  ])('does not hide %s', async (_, all) => {
+    expect(await pollControllersViaLeader(resolved, live, 1000, queriesOf(all))).toMatchObject(all);
+  });
+
+  it('is a risk for a stop that does not expire like an election', async () => {
+    const runtime = createControllerRuntime(queriesOf(replies(null, [3003])));
+    expect((await runtime.stopRisks(first.instance, resolved, live)).risks).toEqual([{ name: 'quorum', detail: UNKNOWN, lasting: false }]);
   });
 });
