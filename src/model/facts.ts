@@ -222,6 +222,8 @@ export interface ServiceFacts {
   readonly hasOldSupervisor?: true;
   /** Process id of the JVM. */
   readonly pid: number | null;
+  /** While `isRetrying`: the process of the current start attempt, which may already listen on the service's ports. */
+  readonly attemptPid?: number;
   /** The Kafka or Spark version that the JVM runs, from its class path. */
   readonly version?: string;
   /** Null if the process has lost its supervisor. */

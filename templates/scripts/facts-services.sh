@@ -135,6 +135,7 @@ a_service() {
   restarts=$word waits='' failing=''
   if [ "$supervisor" != - ] && { read -r failing <"$run.failing"; } 2>/dev/null; then
     # A process that exists now is one more attempt, until the supervisor has seen it stay up.
+    line attempt "$1 $pid"
     now=starting pid=- since=- open=- process_state=- fingerprint=- jvm=''
     line failing "$1 $failing"
   elif [ "$pid" != - ] && { read -r waits <"$run.waits"; } 2>/dev/null; then

@@ -13,11 +13,7 @@ export function parseServiceFacts(
   files: ReadonlyMap<string, Buffer>,
 ): Readonly<Partial<Record<ComponentName, ServiceFacts>>> {
   const states = records.numbered('service');
-  const failures = records.blocks('failure');
-  const waits = records.numbered('waits');
-  const retries = records.numbered('retry');
-  const failing = records.numbered('failing');
-  const lastExits = records.numbered('last-exit');
+  const failureOf = parseFailures(records);
   const oldSupervisors = records.numbered('old-supervisor');
   const managed = records.numbered('managed');
   const down = records.numbered('down');
@@ -39,7 +35,6 @@ export function parseServiceFacts(
       const facts: ServiceFacts = {
         state,
         ...(down.has(i) && { stoppedOnPurpose: true }),
-        ...(failing.has(i) && { isRetrying: true }),
         ...(oldSupervisors.has(i) && { hasOldSupervisor: true }),
         pid: numberOrNull(pid),
         supervisorPid: numberOrNull(supervisor),
@@ -50,8 +45,7 @@ export function parseServiceFacts(
         hasOffsetSampler: withSampler.has(i),
         restarts: numberOrNull(restarts) ?? 0,
         fingerprint: /^[0-9a-f]{64}$/.test(fingerprint ?? '') ? (fingerprint ?? null) : null,
-        failure: failures.get(i)?.toString('utf8').trim() ?? waits.get(i) ?? retryReason(retries.get(i), failing.get(i)),
-        ...(lastExits.has(i) && { lastExit: lastExits.get(i) ?? '' }),
+        ...failureOf(i),
         openFiles: numberOrNull(open),
         // Null if the limit is "unlimited".
         openFilesLimit: parseProcFileNumber(files.get(procLimitsPath(pid)), 'Max open files'),
@@ -66,6 +60,27 @@ export function parseServiceFacts(
       return [name, facts];
     }),
   );
+}
+
+type FailureFacts = Pick<ServiceFacts, 'failure' | 'lastExit' | 'isRetrying' | 'attemptPid'>;
+
+/** Returns a lookup of a service's failures and retries by service index. */
+function parseFailures(records: ParsedScriptOutput): (service: number) => FailureFacts {
+  const failures = records.blocks('failure');
+  const waits = records.numbered('waits');
+  const retries = records.numbered('retry');
+  const failing = records.numbered('failing');
+  const attempts = records.numbered('attempt');
+  const lastExits = records.numbered('last-exit');
+  return (i) => {
+    const attemptPid = numberOrNull(attempts.get(i));
+    return {
+      failure: failures.get(i)?.toString('utf8').trim() ?? waits.get(i) ?? retryReason(retries.get(i), failing.get(i)),
+      ...(lastExits.has(i) && { lastExit: lastExits.get(i) ?? '' }),
+      ...(failing.has(i) && { isRetrying: true }),
+      ...(attemptPid !== null && { attemptPid }),
+    };
+  };
 }
 
 /** @param retry the service's `.retry` file: the next start time in epoch seconds, then how the last process exited */

@@ -4,6 +4,7 @@ import type { Finding } from '../../model/check.js';
 import type { HostFacts, ListeningSocket } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { flatMapWithFacts } from '../../model/queries/instances.js';
+import { belongsTo, hasExited } from '../../model/queries/sockets.js';
 
 export const hostPorts = check({
   id: 'host.ports',
@@ -28,7 +29,7 @@ function judgePorts({ instance, layout }: PlacedInstance, host: HostFacts): read
   const servicePid = service?.pid ?? null;
   const holders = layout.ports.flatMap((port) => {
     const on = listenersOn(port, host);
-    return on.some(({ pid }) => pid !== null && pid === servicePid)
+    return on.some((listener) => belongsTo(listener, service))
       ? []
       : on.filter((listener) => !hasExited(listener)).map((listener) => ({ port, listener }));
   });
@@ -51,8 +52,8 @@ function judgePorts({ instance, layout }: PlacedInstance, host: HostFacts): read
     return [unknown(target, `cannot identify the process that listens on port ${formatList(unidentified)}`, fix)];
   }
   // A job on standby opens no web UI port, so a closed port is not a problem. Such a job reports its health in its state file.
-  if (layout.ports.every(({ webUi = false }) => webUi) && layout.stateFile !== null)
-    return [ok(target, portsInUse(layout, host).length, 'no other process uses its ports')];
+  const isJob = layout.ports.every(({ webUi = false }) => webUi) && layout.stateFile !== null;
+  if (isJob || service?.attemptPid !== undefined) return [ok(target, portsInUse(layout, host).length, 'no other process uses its ports')];
   if (servicePid === null) return [ok(target, 0, 'is not running, and its ports are free')];
   const open = portsInUse(layout, host);
   if (open.every(({ metrics = false }) => metrics)) {
@@ -61,9 +62,6 @@ function judgePorts({ instance, layout }: PlacedInstance, host: HostFacts): read
   }
   return [ok(target, open.length, `listens on ${open.map(({ port, name }) => `${port} (${name})`).join(', ')}`)];
 }
-
-/** A process that exits while facts are collected can still appear as a listener, but it no longer has a command line. */
-const hasExited = ({ pid, command }: ListeningSocket): boolean => pid !== null && command === null;
 
 const portsInUse = ({ ports }: PlacedInstance['layout'], host: HostFacts): readonly Port[] =>
   ports.filter((port) => listenersOn(port, host).length > 0);

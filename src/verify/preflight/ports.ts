@@ -1,7 +1,8 @@
 import { check, facts, crit, ok } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
-import type { HostFacts, ListeningSocket } from '../../model/facts.js';
+import type { HostFacts, ListeningSocket, ServiceFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
+import { belongsTo, hasExited } from '../../model/queries/sockets.js';
 import { conflictsWithAddress } from '../../plan/refusals/address-conflict.js';
 import { orphanedServices } from '../../plan/orphans.js';
 import { evaluateEachHost, machineIdOf } from './hosts.js';
@@ -17,31 +18,34 @@ export const hostPortsFree = check({
   judge: ({ facts }, resolved) => {
     const orphans = orphanedServices(resolved, facts).flatMap(({ component, host }) => {
       const hostFacts = facts.get(host.name);
-      return hostFacts === undefined ? [] : [{ machine: machineIdOf(hostFacts), pid: hostFacts.services[component]?.pid }];
+      return hostFacts === undefined ? [] : [{ machine: machineIdOf(hostFacts), service: hostFacts.services[component] }];
     });
     return evaluateEachHost(facts, resolved, (host, placed) => {
       // Ports of orphaned services count as free: those are stopped first. Match by machine, as several inventory hosts may share one.
-      const isOrphaned = ({ pid }: ListeningSocket): boolean =>
-        orphans.some((orphan) => orphan.pid === pid && orphan.machine === machineIdOf(host));
-      const conflicts = placed.flatMap((placement) =>
-        portConflicts({ ...host, listeners: host.listeners.filter((held) => !isOrphaned(held)) }, placement),
-      );
+      const isOrphaned = (held: ListeningSocket): boolean =>
+        orphans.some(({ service, machine }) => machine === machineIdOf(host) && mayBelongTo(held, service, host));
+      const listeners = host.listeners.filter((held) => !hasExited(held) && !isOrphaned(held));
+      const conflicts = placed.flatMap((placement) => portConflicts({ ...host, listeners }, placement));
       return conflicts.length > 0 ? conflicts : [ok(host.host, 0, 'all ports are free or used by services of this cluster')];
     });
   },
 });
 
+/** The sockets of a JVM that is exiting have no visible owner. By then, its service may be waiting for the next start. */
+const mayBelongTo = (socket: ListeningSocket, service: ServiceFacts | undefined, host: HostFacts): boolean =>
+  socket.pid === null
+    ? socket.uid === host.uid && (service?.state === 'running' || service?.state === 'starting')
+    : belongsTo(socket, service);
+
 function portConflicts(host: HostFacts, { instance, layout }: PlacedInstance): readonly Finding[] {
-  const servicePid = host.services[instance.component]?.pid ?? null;
-  const mayBeOneOf = (pids: readonly (number | null)[], { pid, uid }: ListeningSocket): boolean =>
-    pid === null ? uid === host.uid : pids.includes(pid);
-  const ourPids = Object.values(host.services).map(({ pid }) => pid);
+  const service = host.services[instance.component];
   return layout.ports.flatMap(({ name, address, port, metrics = false, webUi = false }) => {
     const holders = host.listeners.filter((listener) => listener.port === port && conflictsWithAddress(listener, address, host));
+    const isHeldBy = (owner: ServiceFacts | undefined): boolean => holders.some((one) => mayBelongTo(one, owner, host));
     // A running service may be about to get this port, and would fail after its restart. Spark's web UIs take the next port instead.
-    const isFreeForRestart = webUi || holders.some((one) => mayBeOneOf(metrics ? [servicePid] : ourPids, one));
+    const isFreeForRestart = webUi || (!metrics && Object.values(host.services).some(isHeldBy));
     const [holder] = holders;
-    if (holder === undefined || (servicePid !== null && isFreeForRestart)) return [];
+    if (holder === undefined || isHeldBy(service) || (service?.state === 'running' && isFreeForRestart)) return [];
     const fix = metrics
       ? 'Choose a free port with metrics.brokerPort or metrics.quorumPort in the inventory.'
       : `Ask ${holder.user} about the process; fams-ops does not take over a manually installed ${instance.component}. If it is something else, stop it the way it was started, or set ${instance.component}.ports.${name} to another port.`;

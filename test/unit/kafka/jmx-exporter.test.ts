@@ -61,7 +61,7 @@ describe.each([
     { holder: 'another process', pid: 701, status: 'crit' },
     { holder: 'a process of another user', pid: null, status: 'crit' },
   ])('is $status in the preflight check of a running broker if $holder uses the port', ({ pid, status }) => {
-    const listener: ListeningSocket = { address: HOST, port: 9404, uid: 4711, user: 'other', pid, command: null };
+    const listener: ListeningSocket = { address: HOST, port: 9404, uid: 4711, user: 'other', pid, command: pid === null ? null : 'java' };
     const host = freshHost(HOST, { listeners: [listener], services: { kafka: runningService('', { pid: BROKER_PID }) } });
     expect(findingsOf(hostPortsFree, { facts: new Map([[HOST, host]]) }, enabled)).toMatchObject([{ status }]);
   });

@@ -106,6 +106,8 @@ describe('checks based on host facts', () => {
       ]);
     expect(problemsOf(hostPortsFree, on({}, 'b007'), resolved)).toHaveLength(1);
     expect(problemsOf(hostPortsFree, on({ calculator: runningService('', { pid: 77 }) }, 'b007'), resolved)).toEqual([]);
+    const failing = runningService('', { state: 'starting', pid: null, attemptPid: 77 });
+    expect(problemsOf(hostPortsFree, on({ calculator: failing }, 'b007'), resolved)).toEqual([]);
     expect(problemsOf(hostPortsFree, on({ calculator: runningService('', { pid: 77 }) }, 'other'), resolved)).toHaveLength(1);
   });
 

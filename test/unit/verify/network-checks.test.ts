@@ -1,11 +1,12 @@
 // host.peers, host.ports and host.names: connectivity, port conflicts and name resolution.
 import { describe, expect, it } from 'vitest';
 import type { CheckReport } from '../../../src/model/check.js';
-import type { HostFacts, ListeningSocket } from '../../../src/model/facts.js';
+import type { HostFacts, ListeningSocket, ServiceFacts } from '../../../src/model/facts.js';
 import type { PeerConnectionTest } from '../../../src/model/observed.js';
 import { hostNames } from '../../../src/verify/checks/names.js';
 import { hostPeers } from '../../../src/verify/checks/peers.js';
 import { hostPorts } from '../../../src/verify/checks/ports.js';
+import { hostPortsFree } from '../../../src/verify/preflight/ports.js';
 import {
   type Answers,
   brief,
@@ -65,6 +66,29 @@ describe('host.peers', () => {
   });
 });
 
+describe('host.ports-free for a broker that is not running', () => {
+  function statusesOf(kafka: Partial<ServiceFacts>, holder: Partial<ListeningSocket>): readonly string[] {
+    const host = hostFacts(resolved, 'n2');
+    const listeners = host.listeners.map((one) => (one.port === 9092 ? { ...one, ...holder } : one));
+    const facts = read({ ...host, listeners, services: { ...host.services, kafka: service({ ...kafka, pid: null }) } });
+    return brief(reportsOf(hostPortsFree, withHost(healthy(resolved), 'facts', 'n2', facts), resolved));
+  }
+
+  it.each([
+    ['ok', 'its start attempt', { pid: 77, command: 'java' }],
+    ['ok', 'a process that has exited since', { pid: 76, command: null }],
+    ['ok', 'an exiting process, which has no visible sockets', { pid: null, command: null }],
+    ['crit', 'another process', { pid: 78, command: 'nc' }],
+    ['crit', 'another user', { pid: null, command: null, uid: 0 }],
+  ])('is %s if the broker keeps exiting and the port is used by %s', (status, _, holder) => {
+    expect(statusesOf({ state: 'starting', attemptPid: 77 }, holder)).toContain(`${status} n2`);
+  });
+
+  it('is critical if the broker is stopped and the process cannot be identified', () => {
+    expect(statusesOf({ state: 'stopped' }, { pid: null, command: null })).toContain('crit n2');
+  });
+});
+
 describe('host.ports', () => {
   const onN2 = (change: Partial<HostFacts>): readonly CheckReport[] =>
     reportsOf(hostPorts, withHost(healthy(resolved), 'facts', 'n2', read({ ...hostFacts(resolved, 'n2'), ...change })), resolved).filter(
@@ -97,6 +121,15 @@ describe('host.ports', () => {
     const ended = broker({ pid: 7, command: null });
     for (const services of [stopped, hostFacts(resolved, 'n2').services])
       expect(onN2({ listeners: ended, services })[1]?.status).toBe('ok');
+  });
+
+  it('tells a start attempt of a failing service from an unmanaged process', () => {
+    const services = { ...stopped, kafka: service({ state: 'starting', pid: null, attemptPid: 7 }) };
+    expect(onN2({ listeners: broker({ pid: 7 }), services })[1]).toMatchObject({
+      status: 'ok',
+      message: 'no other process uses its ports',
+    });
+    expect(onN2({ listeners: broker({ pid: 8 }), services })[1]?.status).toBe('crit');
   });
 
   it('is unknown if the process cannot be identified', () => {

@@ -59,7 +59,7 @@ describe.each(SHELLS)('%s', (shell) => {
       await it.call('start');
       writeFileSync(join(it.base, 'run', 'kafka.failing'), 'it keeps exiting\n');
       const failing = { state: 'starting', isRetrying: true, pid: null, fingerprint: null, failure: 'it keeps exiting' };
-      expect([(await gather(it)).services.kafka, await gateFailure()]).toMatchObject([failing, '']);
+      expect([(await gather(it)).services.kafka, await gateFailure()]).toMatchObject([{ ...failing, attemptPid: it.pid('child') }, '']);
       await it.call('stop', '20');
       expect((await gather(it)).services.kafka).toMatchObject({ state: 'stopped', failure: null });
       writeFileSync(join(it.base, 'bin', 'kafka.needs'), 'dir /no/such/disk\n');
