@@ -1,6 +1,5 @@
 // Kafka 4 failure scenarios: a repeatedly killed first provision, a frozen controller, a replaced host that returns, losing the last
 // in-sync replica or the controller majority, and a host that misses a CA rotation.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { describeRun } from '../support/bed/fams.js';
@@ -49,18 +48,23 @@ describeCluster('Kafka 4 failures', { hosts: 4, generation: KAFKA_4, inventory, 
     return active ?? expect.fail('no controller is active');
   };
 
-  it('keeps the brokers registered while the active controller is frozen', async () => {
+  // A broker looks for the new active controller among the bootstrap servers at random. If it picks the frozen one, it can be fenced briefly.
+  it('serves from all brokers while the former active controller stays frozen', async () => {
     const active = await activeController();
     const faults = new Faults(bed);
     await faults.signal(active, 'controller', 'STOP');
-    // A broker that finds the new active controller too late would lose its session within this time.
-    for (const end = performance.now() + 20_000; performance.now() < end;) {
-      const { result } = await fams.run('verify', '--fast');
-      const bad = result.checks.filter(({ id, status }) => status === 'crit' || (id === 'kafka.registered' && status !== 'ok'));
-      expect(bad).toEqual([]);
-      await sleep(1000);
+    try {
+      let lastProblem = { at: performance.now(), detail: 'none' };
+      await waitUntil('all brokers to stay registered for longer than a session', 120_000, async () => {
+        const { checks } = (await fams.run('verify', '--fast')).result;
+        const bad = checks.filter(({ id, status }) => status === 'crit' || (id === 'kafka.registered' && status !== 'ok'));
+        if (bad.length > 0) lastProblem = { at: performance.now(), detail: JSON.stringify(bad) };
+        return performance.now() - lastProblem.at > 20_000 || lastProblem.detail;
+      });
+    } finally {
+      await faults.signal(active, 'controller', 'CONT');
     }
-    await faults.signal(active, 'controller', 'CONT');
+    await fams.succeed('start');
     await fams.healthy(60_000);
   });
 
