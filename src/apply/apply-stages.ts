@@ -12,7 +12,7 @@ import {
 import type { HostName } from '../model/cluster.js';
 import type { ApplyContext } from './context.js';
 import { requireDroppedLogDirsEmpty } from './executors/log-dir-cleanup.js';
-import { waitForClientListeners, waitForReadinessGate, waitUntilSafeToStop } from './gates.js';
+import { prepareRestartGate, waitForClientListeners, waitForReadinessGate, waitUntilSafeToStop } from './gates.js';
 import { ActionResultCollector } from './ledger.js';
 import { rollBack } from './rollback.js';
 import { runActions } from './run-actions.js';
@@ -80,10 +80,12 @@ async function applySerially(stage: Stage, context: ApplyContext, ledger: Action
     await prepareAction(action, hostFiles, context, ledger);
     let wasReady = false;
     try {
+      const requireStateKept = await prepareRestartGate(action, context);
       await runActions([action], context, ledger);
       await passGates(stage.after, context);
       wasReady = true;
       await waitForClientListeners([action], stage.after, context);
+      await requireStateKept();
     } catch (error) {
       throw context.pacing.onAborted(
         action,

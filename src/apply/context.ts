@@ -17,6 +17,7 @@ import type { RollingRestartPacer } from './pacing.js';
 import type { ArchiveDistributor } from './relay.js';
 import type { tryJava } from '../hosts/java-trial.js';
 import type { readLastSnapshot } from './last-snapshot.js';
+import type { Checkout } from '../plan/inventory-standing.js';
 
 /** All I/O needed to apply a plan. Tests inject simulated implementations. */
 export interface ApplyDependencies {
@@ -35,6 +36,7 @@ export interface ApplyDependencies {
   readonly journal: typeof openJournal;
   readonly recordRun: typeof recordRun;
   readonly lastSnapshot: typeof readLastSnapshot;
+  readonly readCheckout: (resolved: ResolvedCluster, env: NodeJS.ProcessEnv) => Promise<Checkout>;
   /** Version of the running fams-ops. */
   readonly release: string;
 }

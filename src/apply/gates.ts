@@ -7,6 +7,7 @@ import type { HostName } from '../model/cluster.js';
 import type { GatePollResult } from '../model/live.js';
 import type { ApplyContext } from './context.js';
 import { waitUntil } from './wait.js';
+import { poll as pollUntil } from '../util/poll.js';
 
 /** While waiting for readiness, how often to check whether a service keeps exiting. */
 const WATCH_EVERY_MS = 3000;
@@ -14,6 +15,8 @@ const WATCH_EVERY_MS = 3000;
 const SAFE_TO_STOP_MS = 300_000;
 /** A broker opens all listeners together, so this only allows for slow handshakes. */
 const CLIENT_LISTENER_MS = 30_000;
+/** Allows for a change that has reached only some of the instances yet. */
+const LOST_STATE_MS = 15_000;
 
 export type GateContext = Pick<ApplyContext, 'runtimeOf' | 'serviceFailure' | 'clock' | 'resolved' | 'live' | 'sink' | 'signal'>;
 
@@ -74,6 +77,35 @@ export async function waitForClientListeners(
       },
     });
   }
+}
+
+/**
+ * Call it before the action.
+ * @returns a gate for after the action, which throws AppError SERVICE_FAILED if a restarted instance has lost state
+ */
+export async function prepareRestartGate(action: Action, context: GateContext): Promise<() => Promise<void>> {
+  const { host } = action;
+  const { resolved, live, clock, signal } = context;
+  const components = action.kind === 'segments-restart' ? [action.component] : componentsRestartedBy(action);
+  const watches = await Promise.all(
+    components.map(async (component) => ({ component, loss: await context.runtimeOf(component).watchRestart?.(host, resolved, live) })),
+  );
+  return async () => {
+    for (const { component, loss } of watches) {
+      if (loss === undefined || loss === null) continue;
+      const options = { timeoutMs: LOST_STATE_MS, intervalMs: 500, clock, signal };
+      const problem = await pollUntil(
+        () => loss().catch(errorMessageOf),
+        (found) => found === null,
+        options,
+      );
+      if (problem === null) continue;
+      throw new AppError('SERVICE_FAILED', `${component} on ${host} has restarted, but ${problem}. Nothing else was restarted after it.`, {
+        where: { host },
+        todo: ['Run "fams-ops verify --only kafka.users" and follow its remedy before you restart another broker.'],
+      });
+    }
+  };
 }
 
 async function throwIfServiceFailed(component: string, hosts: readonly HostName[], context: GateContext): Promise<void> {

@@ -15,10 +15,21 @@ export async function loadClientCas(path: string, deployed: string, now: number)
   try {
     const certificates = readCertificates(file);
     for (const certificate of certificates) if (!deployed.includes(certificate.toString())) requireValidCa(certificate, path, now);
-    return [...new Set(certificates.map(String))].toSorted().join('');
+    return joinSorted(certificates);
   } catch (error) {
     if (!(error instanceof CertificateError)) throw error;
     return { reason: error.message, remedy: error.remedy, isHarmless: false };
+  }
+}
+
+const joinSorted = (certificates: readonly X509Certificate[]): string => [...new Set(certificates.map(String))].toSorted().join('');
+
+/** As `loadClientCas` returns them, for the text of an earlier file; null if it is invalid. */
+export function canonicalCas(text: string): string | null {
+  try {
+    return joinSorted(readCertificates({ path: '', bytes: Buffer.from(text) }));
+  } catch {
+    return null;
   }
 }
 

@@ -1,7 +1,7 @@
 // provision: brings up Kafka as the inventory describes it, and verifies it.
 import { EMPTY_SECURITY_STATE } from '../model/queries/acls.js';
 import { kafkaGenerationOf, plannerOf } from '../kafka/index.js';
-import { compareSuppliedPasswords, lookUpInPasswordHistory, usersAndAclsSource } from '../kafka/live.js';
+import { compareSuppliedPasswords, lookUpInPasswordHistory, lostPasswordsSource, usersAndAclsSource } from '../kafka/live.js';
 import { componentSpecs } from '../registry/specs.js';
 import { AppError } from '../errors/app-error.js';
 import type { Cluster, HostName } from '../model/cluster.js';
@@ -39,7 +39,13 @@ import { inProvisionOrder, placeStages } from '../plan/provision-order.js';
 import { featureResourcesOf } from '../model/feature-resources.js';
 import { featureFlagsOf, provisionParticipantsOf, requireFeatureFlags } from '../registry/flows.js';
 import { hasCertificateUsers } from '../model/queries/users.js';
-import { newClientCaNotes, passwordRefusals, revokedCertificateRefusals, cutOffCertificateRefusals } from '../plan/credentials.js';
+import {
+  newClientCaNotes,
+  passwordRefusals,
+  revokedCertificateRefusals,
+  cutOffCertificateRefusals,
+  withLostPasswords,
+} from '../plan/credentials.js';
 import { reserveStage } from '../plan/disks/reserve.js';
 import { withRetentionSetFirst } from '../plan/consequences/keep-records.js';
 
@@ -175,7 +181,9 @@ async function decideUsers(observed: ObservationWithReadCache, run: Run, removeU
     ...cutOffCertificateRefusals(resolved, state ?? EMPTY_SECURITY_STATE, removeUsers),
   ];
   if (refused !== undefined) throw refused;
-  const plan = planUsers(resolved, security, removeUsers, await lookUpInPasswordHistory(passwords, resolved, reads.live, run.options.env));
+  const lost = passwords.size > 0 && (state?.managedUsers.length ?? 0) > 0 ? await reads.read(lostPasswordsSource) : null;
+  const compared = lost?.ok === true ? withLostPasswords(passwords, lost.value) : passwords;
+  const plan = planUsers(resolved, security, removeUsers, await lookUpInPasswordHistory(compared, resolved, reads.live, run.options.env));
   return { ...plan, stages: [...passwordHistoryStages(resolved, observed.facts), ...plan.stages] };
 }
 

@@ -44,3 +44,4 @@ export { scanReplica } from './live/corruption/scan.js';
 export { canReadReplicas } from './live/corruption/sources.js';
 export { describeLosses, lossRemedy } from './checks/truncation.js';
 export { unacceptedLosses, type Truncation } from './live/corruption/truncations.js';
+export { lostPasswordsSource } from './kraft/security/live/lost-passwords.js';

@@ -42,6 +42,8 @@ export interface ScramCredential {
 
 export interface CredentialsAndAcls {
   readonly credentials: readonly ScramCredential[];
+  /** The users that have a placeholder in place of a password; absent if there are none. See queries/scram-placeholders.ts. */
+  readonly placeholders?: readonly string[];
   /** ACLs of the kind that fams-ops creates, whoever created them. */
   readonly acls: readonly ManagedAcl[];
   /** All other ACLs, except the marker ACLs that record `managedUsers`. */
@@ -96,8 +98,21 @@ export interface UnusablePassword {
   readonly reason: string;
 }
 
+/** The passwords that existed, and that running brokers no longer have. */
+export interface LostPasswords {
+  /** By user name: the hosts of those brokers. */
+  readonly hostsByUser: ReadonlyMap<string, readonly string[]>;
+  /** What could not be read, with the reason. */
+  readonly unread: readonly string[];
+}
+
+interface ComparedPassword {
+  /** Set if a broker has lost the user's password. */
+  readonly isLost?: true;
+}
+
 /** A supplied password that the brokers have not accepted. */
-interface UnacceptedPassword {
+interface UnacceptedPassword extends ComparedPassword {
   readonly endsWithWhiteSpace?: true;
   /** The password's status in the password history. Absent for a new password, and if the history was not read. */
   readonly recorded?: 'current' | 'retired';
@@ -106,7 +121,7 @@ interface UnacceptedPassword {
 /** Whether the brokers accept the password that the inventory supplies. Never contains the password. */
 export type SuppliedPasswordState =
   /** `whenTrimmed`: only without the white space at its end. */
-  | { readonly kind: 'matches'; readonly whenTrimmed?: true }
+  | ({ readonly kind: 'matches'; readonly whenTrimmed?: true } & ComparedPassword)
   | ({ readonly kind: 'differs' } & UnacceptedPassword)
   | ({ readonly kind: 'unknown'; readonly reason: string } & UnacceptedPassword)
   | UnusablePassword;

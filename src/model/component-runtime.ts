@@ -13,6 +13,11 @@ export interface ComponentRuntime {
   /** Why clients cannot use the instance that has just started on this host and is ready; null if they can. */
   readonly clientProblem?: (host: HostName, resolved: ResolvedCluster, live: LiveCluster) => Promise<string | null>;
   /**
+   * Reads, before a restart, what the instance must still know after it.
+   * @returns a function that says what the restarted instance has lost, or null for nothing; null if there is nothing to compare
+   */
+  readonly watchRestart?: (host: HostName, resolved: ResolvedCluster, live: LiveCluster) => Promise<(() => Promise<string | null>) | null>;
+  /**
    * The risks of stopping this instance now; none if all other instances have fully recovered. `detail` describes the observed state.
    * @param leaving hosts whose instances are removed from the cluster at the same time
    * @param reassigned reassignments that the plan completes before the stop

@@ -226,6 +226,8 @@ export interface PortSpec {
   readonly admin?: true;
   /** Set if applications connect to this port, but cluster services and fams-ops do not. */
   readonly clients?: true;
+  /** Set if clients need no credential here, although the Kafka generation has authentication. */
+  readonly isUnauthenticated?: true;
   /** Set for the port of the Prometheus exporter. It opens before the service itself starts, and only Prometheus connects to it. */
   readonly metrics?: true;
   /** Set if only the quorum leader listens on this port. */

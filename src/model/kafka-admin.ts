@@ -135,6 +135,10 @@ export interface ThrottleAdmin {
 /** Manages client access: SASL/SCRAM credentials, ACLs, quotas and the listener certificate. */
 export interface UserAdmin {
   read(): Promise<CredentialsAndAcls>;
+  /** What this one broker knows, which is what it enforces. Has no quotas. */
+  readFrom(broker: number): Promise<CredentialsAndAcls>;
+  /** Replaces any password of these users. */
+  setPlaceholders(users: readonly string[]): Promise<void>;
   alterAcls(changes: readonly AclChange[]): Promise<void>;
   /** All ACLs, except the markers of fams-ops. */
   listAcls(): Promise<readonly Acl[]>;

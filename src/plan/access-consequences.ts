@@ -3,7 +3,7 @@ import type { AclChange, CredentialsAndAcls, SuppliedPasswordState } from '../mo
 import type { UserQuota } from '../model/cluster.js';
 import type { Action } from '../model/plan/action.js';
 import type { Consequence, ConsequenceKind } from '../model/plan/consequence.js';
-import { describeAcls, type UndeclaredPrincipal } from '../model/queries/acls.js';
+import { aclsBeyond, coversAcl, describeAcls, subtractAcls, type UndeclaredPrincipal } from '../model/queries/acls.js';
 import { isRetired } from '../model/queries/issued-certificates.js';
 import { describeQuota } from '../model/queries/quotas.js';
 import { describeCredential } from '../model/queries/users.js';
@@ -42,14 +42,23 @@ export function passwordConsequences(name: string, source: string, state: Suppli
   ];
 }
 
-export function aclConsequences({ user, owner, toDelete }: AclChange, security: CredentialsAndAcls): readonly Consequence[] {
+export function aclConsequences({ user, owner, toCreate, toDelete }: AclChange, security: CredentialsAndAcls): readonly Consequence[] {
+  const current = toDelete.length === 0 ? [] : security.acls.filter((acl) => acl.user === user);
+  const kept = [...subtractAcls(current, toDelete), ...toCreate];
+  const lost = aclsBeyond(toDelete, kept);
+  const remaining = describeAcls(kept.filter((acl) => acl.operation !== 'describe' && lost.some((wider) => coversAcl(wider, acl))));
+  const exception = remaining.length === 0 ? '' : `; it can still ${formatList(remaining, 5)}`;
   const returns =
     owner === undefined
       ? `user ${user} was removed with --remove-user, and gets access again`
       : `the ${describeCredential(user)} was removed with --remove-user, and gets access again as user ${owner}`;
   return [
     ...consequenceIf(isRetired(user, security), 'restores-access', returns),
-    ...consequenceIf(toDelete.length > 0, 'removes-access', `user ${owner ?? user} can no longer ${formatList(describeAcls(toDelete), 5)}`),
+    ...consequenceIf(
+      lost.length > 0,
+      'removes-access',
+      `user ${owner ?? user} can no longer ${formatList(describeAcls(lost), 5)}${exception}`,
+    ),
   ];
 }
 

@@ -19,6 +19,24 @@ export interface AppliedInventory {
   readonly at: string;
   /** `user@machine` */
   readonly by: string;
+  /** Kept only for the last inventory of each tier. Releases before 0.9.0 record none. */
+  readonly origin?: InventoryOrigin;
+}
+
+/** The checkout that has applied an inventory. */
+export interface InventoryOrigin {
+  /** See `Checkout.id`. */
+  readonly id: string;
+  readonly git?: {
+    readonly clone: string;
+    readonly branch: string | null;
+    /** The last commit that had changed the inventory, abbreviated. */
+    readonly commit: string;
+    /** False if the applied inventory had uncommitted changes. */
+    readonly isCommitted: boolean;
+    /** The commits that had been followed by another inventory; absent for a shallow clone. */
+    readonly earlier?: readonly string[];
+  };
 }
 
 /** In conf/, so that the `destroy` of any release deletes it. */
@@ -30,11 +48,23 @@ function isEntry(value: unknown): value is AppliedInventory {
   return (tier === 'storage' || tier === 'streaming') && Number.isSafeInteger(sequence) && [digest, at, by].every(isString);
 }
 
+function hasValidOrigin({ origin }: { readonly origin?: unknown }): boolean {
+  if (!isObject(origin) || !isString(origin['id'])) return false;
+  const { git } = origin;
+  if (!isObject(git)) return git === undefined;
+  const { clone, branch, commit, isCommitted, earlier = [] } = git;
+  return (
+    [clone, branch ?? '', commit].every(isString) && typeof isCommitted === 'boolean' && Array.isArray(earlier) && earlier.every(isString)
+  );
+}
+
+const withoutOrigin = ({ tier, digest, sequence, at, by }: AppliedInventory): AppliedInventory => ({ tier, digest, sequence, at, by });
+
 /** A damaged copy, or one in a later format, counts as empty. */
 export function parseAppliedInventories(text: string): readonly AppliedInventory[] {
   const document = parseJsonObject(text);
   const applied = document?.['format'] === FORMAT ? document['applied'] : null;
-  return Array.isArray(applied) ? applied.filter(isEntry) : [];
+  return Array.isArray(applied) ? applied.filter(isEntry).map((entry) => (hasValidOrigin(entry) ? entry : withoutOrigin(entry))) : [];
 }
 
 /** Oldest first, with the last entry of each inventory. */
@@ -54,21 +84,7 @@ export const appliedInventoriesOf = (cluster: Cluster, facts: FactsByHost): read
   );
 
 export function formatAppliedInventories(earlier: readonly AppliedInventory[], entry: Omit<AppliedInventory, 'sequence'>): string {
-  const applied = merged([...earlier, { ...entry, sequence: (earlier.at(-1)?.sequence ?? 0) + 1 }]).slice(-MAX_ENTRIES);
+  const kept = earlier.map((one) => (one.tier === entry.tier ? withoutOrigin(one) : one));
+  const applied = merged([...kept, { ...entry, sequence: (earlier.at(-1)?.sequence ?? 0) + 1 }]).slice(-MAX_ENTRIES);
   return `${JSON.stringify({ format: FORMAT, applied })}\n`;
 }
-
-export type InventoryStanding = { readonly kind: 'new' | 'current' } | { readonly kind: 'superseded'; readonly by: AppliedInventory };
-
-export function standingOf(
-  { tier, digest }: Pick<AppliedInventory, 'tier' | 'digest'>,
-  applied: readonly AppliedInventory[],
-): InventoryStanding {
-  const ofTier = applied.filter((entry) => entry.tier === tier);
-  const latest = ofTier.at(-1);
-  if (latest === undefined || !ofTier.some((entry) => entry.digest === digest)) return { kind: 'new' };
-  return latest.digest === digest ? { kind: 'current' } : { kind: 'superseded', by: latest };
-}
-
-export const describeSuperseded = ({ by, at }: AppliedInventory): string =>
-  `This inventory is an old one: ${by} applied a newer one on ${at.slice(0, 10)} at ${at.slice(11, 19)} UTC. Update your checkout, unless you mean to go back.`;

@@ -101,6 +101,7 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
   'listener-certificate': ({ host }) => simpleChange('kafka', 'listener certificate installed', host),
   'user-password': ({ user }) => simpleChange(`user ${user}`, 'new password'),
   'password-history': none,
+  'scram-placeholders': () => simpleChange('cluster', 'SCRAM placeholders added'),
   'user-remove': ({ user }) => simpleChange(`user ${user}`, 'removed'),
   // Reassignments can be numerous, so `actionsToHistoryChanges` reports only their count.
   reassign: none,

@@ -1,6 +1,6 @@
 // Plans the passwords that the inventory supplies, and refuses credentials that cannot be used. A password that is not on this machine stays.
 import { refusal, type AppError } from '../errors/app-error.js';
-import type { CredentialsAndAcls, SuppliedPasswordState } from '../model/acls.js';
+import type { CredentialsAndAcls, LostPasswords, SuppliedPasswordState } from '../model/acls.js';
 import type { Cluster, HostName, PasswordSource } from '../model/cluster.js';
 import { actionHead, type Action } from '../model/plan/action.js';
 import { KAFKA_COMPONENT } from '../model/queries/instances.js';
@@ -24,6 +24,14 @@ import { passwordConsequences, withConsequences } from './access-consequences.js
 /** By user name. */
 export type SuppliedPasswords = ReadonlyMap<string, SuppliedPasswordState>;
 
+export const withLostPasswords = (passwords: SuppliedPasswords, { hostsByUser }: LostPasswords): SuppliedPasswords =>
+  new Map(
+    [...passwords].map(([name, state]) => [
+      name,
+      hostsByUser.has(name) && (state.kind === 'matches' || state.kind === 'differs') ? { ...state, isLost: true } : state,
+    ]),
+  );
+
 /** @param security null if it cannot be read yet. The plan then has only the passwords that are known to be retired */
 export function planPasswords(
   host: HostName,
@@ -45,7 +53,11 @@ export function planPasswords(
       notes.push(`user ${name} ${exists ? 'keeps its current password' : 'gets no password'}, because ${state.reason}`);
     else if (state.kind === 'matches' && state.whenTrimmed === true)
       notes.push(`user ${name} keeps its current password: ${describePasswordSource(source)} differs only in white space at its end`);
-    else if (state.kind !== 'matches' || !security.credentials.some((one) => one.user === name && hasOurScramSettings(one)))
+    else if (
+      state.kind !== 'matches' ||
+      state.isLost === true ||
+      !security.credentials.some((one) => one.user === name && hasOurScramSettings(one))
+    )
       actions.push(passwordAction(host, { name, source }, state, exists));
   }
   return { actions, notes };
@@ -58,7 +70,12 @@ interface PasswordUser {
 
 function passwordAction(host: HostName, user: PasswordUser, state: SuppliedPasswordState, exists: boolean): Action {
   const { name, source } = user;
-  const effect = exists && state.kind === 'differs' ? '; the previous one stops working' : '';
+  const isRestored = 'isLost' in state && (state.kind === 'matches' || state.recorded === 'current');
+  const effect = isRestored
+    ? ' again, because a broker has lost it'
+    : exists && state.kind === 'differs'
+      ? '; the previous one stops working'
+      : '';
   const doubt = exists && state.kind === 'unknown' ? `; it cannot be compared with the current one (${state.reason})` : '';
   return {
     ...actionHead(host, KAFKA_COMPONENT, 'user-password', name),

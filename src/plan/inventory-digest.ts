@@ -37,10 +37,14 @@ function canonical(value: unknown, isLocalPath = false, isConfig = false): strin
   return `{${entries.toSorted().join()}}`;
 }
 
-/** Covers only what the tier's command applies, so that an edit for `launch` does not make a new inventory for `provision`. */
+/**
+ * Covers only what the tier's command applies, so that an edit for `launch` does not make a new inventory for `provision`.
+ * @param clientCas the content of tls.clientCa, to which a colleague may have added a CA; undefined if no user has a certificate
+ */
 export function inventoryDigestOf(
   tier: DeploymentTier,
-  { cluster, specs, trust }: Pick<ResolvedCluster, 'cluster' | 'specs' | 'trust'>,
+  { cluster, specs }: Pick<ResolvedCluster, 'cluster' | 'specs'>,
+  clientCas?: string,
 ): string {
   const { software, spark, streaming, hosts, ...storage } = cluster;
   const isOfTier = componentTierFilter(specs, tier);
@@ -54,8 +58,7 @@ export function inventoryDigestOf(
       ids: Object.fromEntries(ofTier(host.ids)),
       settings: Object.fromEntries(ofTier(host.settings)),
     }));
-  // A checkout also has the file of tls.clientCa, to which a colleague may have added a CA.
-  const trustedCas = trust?.clients?.otherCas.replaceAll(/\s/g, '');
+  const trustedCas = clientCas?.replaceAll(/\s/g, '');
   const own = tier === 'storage' ? { ...storage, software: software.kafka, trustedCas } : { software: software.spark, spark, streaming };
   return sha256(canonical({ ...own, hosts: tierHosts }));
 }

@@ -15,6 +15,8 @@ import { reassignAction, type ReassignmentLimits } from './replicas/stages.js';
 import { planReplicationFactors } from './replication-factors.js';
 import { featureResourcesOf } from '../model/feature-resources.js';
 import { describeConfigValue } from '../model/queries/config-units.js';
+import { plannedDefaultsOf } from './consequences/broker-defaults.js';
+import { describeRetention, type TopicSettings } from './consequences/drop-rules.js';
 
 export interface TopicPlan {
   readonly actions: readonly Action[];
@@ -47,10 +49,11 @@ export function planTopics(
   const { raising, lowering, protectsRestart, postponed } = planReplicationFactors(resolved, cluster, metadata, starting);
   const existing = indexByName(metadata.topics);
   const deleting = new Set(metadata.deleting);
+  let defaults: TopicSettings | undefined;
   const plans = [...cluster.topics, ...internalTopicsWithNewMinIsr(cluster, metadata)].map((topic): Changes => {
     const current = existing.get(topic.name);
     if (deleting.has(topic.name)) return { actions: [], notes: [`Topic ${topic.name} is being deleted; provision again once it is gone.`] };
-    if (current === undefined) return { actions: [createAction(host, topic)], notes: [] };
+    if (current === undefined) return { actions: [createAction(host, topic, (defaults ??= plannedDefaultsOf(resolved)))], notes: [] };
     const wanted = featureResourcesOf(resolved).withOwnConfigs(topic, current.config);
     return diffTopic(host, postponed.has(topic.name) ? withoutHigherMinIsr(wanted, current) : wanted, current);
   });
@@ -148,12 +151,12 @@ function departedBrokerNotes({ placed, instances }: ResolvedCluster, metadata: C
   );
 }
 
-const describeTopic = ({ partitions, replicationFactor }: Topic): string =>
-  `${pluralize(partitions, 'partition')}, replication factor ${replicationFactor}`;
+const describeTopic = ({ partitions, replicationFactor, config, internal }: Topic, defaults: TopicSettings): string =>
+  `${pluralize(partitions, 'partition')}, replication factor ${replicationFactor}${internal ? '' : `, ${describeRetention({ ...defaults, ...config })}`}`;
 
-const createAction = (host: HostName, topic: Topic): Action => ({
+const createAction = (host: HostName, topic: Topic, defaults: TopicSettings): Action => ({
   ...actionHead(host, 'kafka', 'topic-create', topic.name),
-  summary: `create topic ${topic.name} (${describeTopic(topic)})`,
+  summary: `create topic ${topic.name} (${describeTopic(topic, defaults)})`,
   topic,
 });
 

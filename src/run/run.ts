@@ -20,6 +20,7 @@ import { SoftwareSupply, type SoftwareBundles } from './software.js';
 import { systemClock } from '../util/clock.js';
 import { tryJava } from '../hosts/java-trial.js';
 import { readLastSnapshot } from '../apply/last-snapshot.js';
+import { readCheckout } from './checkout.js';
 
 export interface Run {
   /** Command name, as recorded in the lock and the journal. */
@@ -64,6 +65,7 @@ export const REAL_DEPENDENCIES: ApplyDependencies = {
   journal: openJournal,
   recordRun,
   lastSnapshot: readLastSnapshot,
+  readCheckout,
   release: packageVersion(),
 };
 

@@ -1,7 +1,9 @@
 // Slips in the inventory on a real broker. kcat counts what is left.
+import { copyFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { PlanWarning } from '../../src/model/plan/consequence.js';
 import { describeGenerations } from '../support/bed/cluster-fixture.js';
+import { Fams } from '../support/bed/fams.js';
 import type { TestInventory } from '../support/bed/inventory.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 
@@ -99,15 +101,45 @@ describeGenerations(
       await fams.succeed('provision');
     });
 
-    it('a shorter retention that deletes nothing needs no confirmation, and the earlier inventory is then an old one', async () => {
+    it('a shorter retention that deletes nothing needs no confirmation, and the earlier inventory is an old one only in another checkout', async () => {
       await fams.writeInventory(edited({ 'retention.ms': '7d', 'min.cleanable.dirty.ratio': '1' }));
       expect((await fams.succeed('provision')).result).toMatchObject({ changes: 1 });
       await fams.succeed('plan', '--exit-code');
       await fams.writeInventory(edited(KEPT));
-      const { warnings } = (await fams.succeed('plan')).result;
+      expect((await fams.succeed('plan')).result.warnings).toBeUndefined();
+      const colleague = new Fams(bed, 'colleague');
+      copyFileSync(fams.inventory, colleague.inventory);
+      const { warnings } = (await colleague.succeed('plan')).result;
       expect(warnings).toMatchObject([{ kind: 'superseded-inventory', needsConfirmation: false }]);
       await fams.succeed('provision');
       expect((await fams.succeed('plan')).result.warnings).toBeUndefined();
+    });
+
+    it('records that were to be kept for ever need a confirmation before they can expire', async () => {
+      expect(await refused(KEPT, {})).toEqual([
+        expect.stringMatching(/^state: .* nothing yet, but up to 100 existing records .* will expire$/),
+      ]);
+    });
+
+    it('a new topic shows its retention, and more partitions warn only if there are records', async () => {
+      const inventory = (partitions: number): TestInventory => ({
+        ...edited(KEPT),
+        topics: [
+          { name: 'orders', partitions, config: KEPT },
+          { name: 'payments', partitions, config: { 'retention.ms': '604800' } },
+        ],
+      });
+      await fams.writeInventory(inventory(1));
+      expect((await fams.succeed('provision')).result).toMatchObject({
+        actions: [{ summary: expect.stringContaining('retention 10 min') as unknown }],
+        warnings: [{ text: 'payments: each record will be kept for only 10 min', needsConfirmation: false }],
+      });
+      await fams.writeInventory(inventory(2));
+      expect((await fams.succeed('plan')).result.warnings?.map(({ text }) => text)).toEqual([
+        expect.stringMatching(/^orders: .* keys move/),
+      ]);
+      await fams.writeInventory(edited(KEPT));
+      await fams.succeed('provision');
     });
 
     it('a stopped cluster counts as a loss, and starts without a question if nothing is shortened', async () => {

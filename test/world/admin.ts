@@ -179,7 +179,7 @@ export function simulatedAdmin(operator: Operator): KafkaAdmin {
     },
     features: null,
     throttle: null,
-    users: null,
+    users: world.access?.adminOf(requireQuorum) ?? null,
     transactions: null,
   };
 }

@@ -138,6 +138,7 @@ export function simulatedExecutors(operator: Operator): CoreExecutors {
     'cluster-setting': real(allExecutors['cluster-setting']),
     'user-rights': real(allExecutors['user-rights']),
     'user-remove': real(allExecutors['user-remove']),
+    'scram-placeholders': real(allExecutors['scram-placeholders']),
     reassign: real(allExecutors.reassign),
     succeed: real(allExecutors.succeed),
     elect: real(allExecutors.elect),

@@ -99,6 +99,7 @@ function dependenciesOf(operator: Operator): ApplyDependencies {
     release: operator.release,
     journal: () => ({ path: null, sink: () => undefined, close: () => undefined }),
     lastSnapshot: () => Promise.resolve(null),
+    readCheckout: ({ cluster }) => Promise.resolve({ id: cluster.file, git: null }),
     recordRun: () => Promise.resolve({ failures: new Map(), end: () => Promise.resolve() }),
   };
 }
@@ -150,7 +151,7 @@ async function observe(operator: Operator, live: LiveCluster): Promise<Observati
   }
 }
 
-/** Simulated sessions support only the lock and replica-bytes scripts; the executors simulate everything else. */
+/** Simulated sessions support only the lock, the replica sizes and an empty password history; the executors simulate everything else. */
 function sessionTo(operator: Operator, host: HostName): HostSession {
   const { world, conduct } = operator;
   const refuse = (): never => {
@@ -168,6 +169,7 @@ function sessionTo(operator: Operator, host: HostName): HostSession {
       if (!operator.reaches(host)) return lost;
       if (script === loadRemoteScript('replica-bytes'))
         return { kind: 'exit', code: 0, stdout: world.brokers.listingOn(host), stderr: '', truncated: false };
+      if (script === loadRemoteScript('password-history')) return { kind: 'exit', code: 0, stdout: '\n.\n', stderr: '', truncated: false };
       if (script !== loadRemoteScript('lock')) refuse();
       const answer = runLockScript(world.machine(host), args, world.time.now());
       if (args[0] === 'take' && answer === 'mine') conduct.lockedAt = world.time.now();

@@ -17,6 +17,7 @@ import { Random } from './random.js';
 import { Scheduler } from './scheduler.js';
 import { serviceScript } from './service-model.js';
 import type { MetadataQuorum } from './quorum.js';
+import type { Access } from './access.js';
 
 /** A violated invariant of the product. */
 export class Violation extends Error {}
@@ -34,6 +35,8 @@ export class World {
   readonly controllers: Controllers;
   readonly brokers: Brokers;
   readonly jobs: Jobs;
+  /** Set by the histories that have users. */
+  access: Access | null = null;
   /** The id that each instance has run with, keyed by `host component`. */
   readonly ids = new Map<string, number>();
   /** Event log, printed when a seed is replayed. */

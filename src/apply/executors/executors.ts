@@ -37,7 +37,7 @@ import {
 import { electUncleanExecutor } from './elect-unclean.js';
 import { topicAlterExecutor, topicCreateExecutor } from './topics.js';
 import { topicDeleteExecutor } from './topic-delete.js';
-import { userAclsExecutor, userQuotaExecutor, userRemoveExecutor, userPasswordExecutor } from './users.js';
+import { scramPlaceholdersExecutor, userAclsExecutor, userQuotaExecutor, userRemoveExecutor, userPasswordExecutor } from './users.js';
 import { voterEndpointsExecutor } from './voter-endpoints.js';
 
 export const hostActionExecutors = {
@@ -71,6 +71,7 @@ export const allExecutors: CoreExecutors = {
   exec: maintenanceExecutor(() => undefined),
   'user-rights': userAclsExecutor,
   'user-remove': userRemoveExecutor,
+  'scram-placeholders': scramPlaceholdersExecutor,
   secret: secretExecutor,
   certificate: certificateExecutor,
   'listener-certificate': listenerCertificateExecutor,

@@ -105,6 +105,23 @@ export const userRemoveExecutor = sequentialExecutor<'user-remove'>(async ({ use
   return { result: 'changed' };
 });
 
+export const scramPlaceholdersExecutor = sequentialExecutor<'scram-placeholders'>(async ({ users }, { cluster }) => {
+  const admin = userAdminOf(cluster);
+  await admin.setPlaceholders(users);
+  await waitUntil({
+    ...cluster,
+    waitsFor: 'the brokers to apply the SCRAM placeholders',
+    deadlineMs: PROPAGATION_MS,
+    todo: ['Run "fams-ops verify" to check the brokers.'],
+    poll: async () => {
+      const { placeholders = [] } = await admin.read();
+      const pending = users.filter((user) => !placeholders.includes(user));
+      return { done: pending.length === 0, detail: pending.length === 0 ? 'applied' : `pending for ${formatList(pending)}` };
+    },
+  });
+  return { result: 'changed' };
+});
+
 function userAdminOf({ admin }: ClusterActionContext): UserAdmin {
   if (admin.users === null) throw new Error('this cluster has no client authentication');
   return admin.users;

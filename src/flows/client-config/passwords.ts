@@ -24,9 +24,12 @@ export async function generatedPasswordLogin(request: LoginRequest): Promise<Pre
   // 32 characters that need no escaping in any config format.
   const login = { user: user.name, password: randomBytes(24).toString('base64url') };
   const apply = async (): Promise<void> => {
+    const record = (): Promise<void> => recordPasswords([user.name], { ...observation, live: request.live, sink: options.sink });
     // Check for an existing password again under the cluster lock: another run may have just set one.
-    if (await checkPasswordChange(request)) await recordPasswords([user.name], { ...observation, live: request.live, sink: options.sink });
+    if (await checkPasswordChange(request)) await record();
     await setPassword(users, login);
+    // Lets verify notice a loss of this password later. The config must be written even if this fails.
+    await record().catch(() => undefined);
   };
   return { login, test: login, replaced: await checkPasswordChange(request), change: { what: 'new password', apply } };
 }

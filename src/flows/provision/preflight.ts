@@ -17,6 +17,7 @@ const ADMIN_API_ACTIONS: readonly ActionKind[] = [
   'user-quota',
   'user-password',
   'user-remove',
+  'scram-placeholders',
   'unthrottle',
 ];
 export const changesHost = ({ kind }: Pick<Action, 'kind'>): boolean => !ADMIN_API_ACTIONS.includes(kind);

@@ -11,7 +11,13 @@ import { kafkaDistributionDirs } from '../distribution.js';
 import { NEWEST_RELEASE_CONFIG_KEYS } from './config/keys.js';
 import { listenerCertificateFiles, listenerKeystoreConfigs } from './security/listener-certificate.js';
 import { storageFormatParams } from './storage-format.js';
-import { brokerListenersFor, formatAdvertisedListeners, formatListenersConfig, INTERNAL_LISTENER } from './config/listeners.js';
+import {
+  brokerListenersFor,
+  formatAdvertisedListeners,
+  formatListenersConfig,
+  INTERNAL_LISTENER,
+  PLAINTEXT_LISTENER,
+} from './config/listeners.js';
 import { nodeDataDir, kraftNodeLayout } from './node-layout.js';
 import { renderNodeProperties, renderNodeIdList } from './config/node-properties.js';
 import { kraftConfigReader } from './config/deployed-config.js';
@@ -58,6 +64,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
       address: host.address,
       port: portOf(instance, port),
       ...(port === INTERNAL_LISTENER.port ? { admin: true, internal: true } : { clients: true }),
+      ...(port === PLAINTEXT_LISTENER.port && { isUnauthenticated: true }),
     })),
     connectsTo: ['controller', 'kafka'],
     dataDirs,

@@ -40,6 +40,7 @@ import { kafkaVersion } from '../checks/version.js';
 import { kafkaGenerationOf } from '../generations.js';
 import { assessBrokerStopRisks } from './stop-risks.js';
 import { assessBrokerReadiness, assessTruncation, leaderlessPartitions, type BrokerMetadataReply } from './readiness.js';
+import { watchBrokerAccess } from './broker-access.js';
 
 /** After a crash, a broker recovers its unflushed segments before it registers, which can take minutes. */
 const READY_TIMEOUT_MS = 180_000;
@@ -79,6 +80,7 @@ export const createBrokerRuntime = (
   name: KAFKA_COMPONENT,
   ready: (resolved, hosts, truncating) =>
     truncating === undefined ? readinessGate(createAdmin, resolved, hosts) : truncationGate(createAdmin, resolved, hosts, truncating),
+  watchRestart: (host, resolved, live) => watchBrokerAccess(host, createAdmin(resolved, live, REQUEST_TIMEOUT_MS), resolved, live),
   stopRisks: async (instance, resolved, live, leaving, reassigned = [], ignored = []) => {
     const metadata = await tryMetadata(createAdmin(resolved, live, REQUEST_TIMEOUT_MS));
     if (typeof metadata === 'string') {

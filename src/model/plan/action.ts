@@ -92,6 +92,8 @@ interface CoreActionFields {
   readonly 'user-password': { readonly user: string; readonly source: PasswordSource };
   /** Merges the password history of all controller hosts into this host's file. */
   readonly 'password-history': { readonly path: string };
+  /** See src/model/queries/scram-placeholders.ts. */
+  readonly 'scram-placeholders': { readonly users: readonly string[] };
   /** Deletes the user's credentials and ACLs. */
   readonly 'user-remove': { readonly user: string };
   readonly reassign: {

@@ -4,9 +4,11 @@ import { groupBy } from '../../util/collections.js';
 /**
  * `deletes-data`: Kafka drops existing records or group offsets. `restores-access`: a retired credential works again.
  * `removes-access`: a client loses a permission or its login. `affects-clients`: clients may fail or behave differently.
+ * `opens-access`: clients need no credential.
  * `weakens-durability`: nothing is lost now, but records are less protected.
  */
-export type ConsequenceKind = 'deletes-data' | 'restores-access' | 'removes-access' | 'affects-clients' | 'weakens-durability';
+export type ConsequenceKind =
+  'deletes-data' | 'restores-access' | 'removes-access' | 'opens-access' | 'affects-clients' | 'weakens-durability';
 
 export interface Consequence {
   readonly kind: ConsequenceKind;

@@ -3,11 +3,14 @@ import type { TopicAlteration } from '../kafka-admin.js';
 import type { ObservedCluster } from '../resolved.js';
 import type { ActionKind, ActionOfKind } from './action.js';
 import type { Consequence } from './consequence.js';
+import type { Topic } from '../cluster.js';
 
 export interface ActionEffect {
   readonly consequences?: readonly Consequence[];
   /** Measured on the live cluster, together with `brokerConfig`. */
   readonly alteration?: TopicAlteration;
+  /** A new topic, whose settings are judged against the brokers' defaults. */
+  readonly created?: Topic;
   /** The config file that the broker on the action's host is going to load. */
   readonly brokerConfig?: string;
 }

@@ -53,6 +53,24 @@ export function subtractAcls(acls: readonly ManagedAcl[], others: readonly Manag
   return acls.filter((acl) => !excluded.has(keyOf(acl)));
 }
 
+/** Kafka's authorizer also allows the key to whoever may do one of its values. */
+const IMPLIED_BY: Readonly<Partial<Record<AclOperation, readonly AclOperation[]>>> = {
+  describe: ['read', 'write', 'delete', 'alter'],
+  describeConfigs: ['alterConfigs'],
+};
+
+/** Whether `wider` allows everything that `acl` allows. Both are of one principal. */
+export function coversAcl(wider: ManagedAcl, acl: ManagedAcl): boolean {
+  const operations = [acl.operation, 'all', ...(IMPLIED_BY[acl.operation] ?? [])];
+  if (wider.on !== acl.on || !operations.includes(wider.operation)) return false;
+  if (wider.pattern === 'prefix') return acl.name.startsWith(wider.name);
+  return wider.name === '*' || (acl.pattern === 'exactly' && acl.name === wider.name);
+}
+
+/** The ACLs that allow something which `others` do not. */
+export const aclsBeyond = (acls: readonly ManagedAcl[], others: readonly ManagedAcl[]): readonly ManagedAcl[] =>
+  acls.filter((acl) => !others.some((other) => coversAcl(other, acl)));
+
 export interface UserAclDiff {
   readonly missing: readonly ManagedAcl[];
   /** ACLs that the inventory does not grant. */

@@ -1,5 +1,6 @@
 import type { PlacedInstance } from '../resolved.js';
 import { formatList } from '../../util/text.js';
+import type { PortSpec } from '../component.js';
 
 /** The running process's client ports by inventory name, ignoring pending changes. Empty if clients and brokers share one port. */
 export function clientPorts({ layout, running }: PlacedInstance): readonly { readonly name: string; readonly port: number }[] {
@@ -18,10 +19,23 @@ export function advertisedAddressOf(
   return { host, port: Number(advertisedPort) };
 }
 
-/** One sentence on the ports that running brokers listen on but that are no longer in the inventory; none if there are no such ports. */
+/** The client ports that the inventory adds to brokers that have been deployed. */
+export const openingPortsOf = (brokers: readonly PlacedInstance[]): readonly PortSpec[] =>
+  brokers.flatMap(({ layout, running, onDisk }) => {
+    const deployed = running ?? onDisk;
+    return deployed === null ? [] : layout.ports.filter(({ name, clients }) => clients === true && deployed.ports[name] === undefined);
+  });
+
+export function unauthenticatedPortWarnings(brokers: readonly PlacedInstance[]): readonly string[] {
+  const ports = new Set(openingPortsOf(brokers).flatMap(({ port, isUnauthenticated }) => (isUnauthenticated === true ? [port] : [])));
+  const effect = 'Anyone who can reach it can read, write and delete every topic, whatever the ACLs say.';
+  return ports.size === 0 ? [] : [`Brokers will listen on port ${formatList([...ports].map(String))} without authentication. ${effect}`];
+}
+
+/** One sentence on the ports that brokers listen on but that are no longer in the inventory; none if there are no such ports. */
 export function closingPortWarnings(brokers: readonly PlacedInstance[]): readonly string[] {
-  const ports = brokers.flatMap(({ layout, running }) =>
-    Object.values(running?.ports ?? {}).filter((port) => !layout.ports.some((wanted) => wanted.port === port)),
+  const ports = brokers.flatMap(({ layout, running, onDisk }) =>
+    Object.values((running ?? onDisk)?.ports ?? {}).filter((port) => !layout.ports.some((wanted) => wanted.port === port)),
   );
   const list = formatList([...new Set(ports)].map(String));
   return ports.length === 0 ? [] : [`Brokers will stop listening on port ${list}. Clients that still use it will be disconnected.`];

@@ -2,7 +2,7 @@
 import { deployedProperties, kafkaGenerationOf } from '../../kafka/index.js';
 import type { HostName } from '../../model/cluster.js';
 import type { NodeConfig } from '../../model/kafka-config.js';
-import type { ObservedCluster, PlacedInstance } from '../../model/resolved.js';
+import type { ObservedCluster, PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import { KAFKA_COMPONENT, placedInstancesOf, runningBrokerId } from '../../model/queries/instances.js';
 import { isDynamicConfig, type BrokerConfigs } from '../../model/queries/topic-settings.js';
 import { dropsMore, inheritedSettingsOf, type TopicSettings } from './drop-rules.js';
@@ -11,6 +11,14 @@ export interface DefaultsChange {
   readonly broker: number;
   readonly before: TopicSettings;
   readonly after: TopicSettings;
+}
+
+/** The defaults that a new topic inherits once the inventory is applied, apart from dynamic ones. */
+export function plannedDefaultsOf(resolved: ResolvedCluster): TopicSettings {
+  const { version } = resolved.cluster.software.kafka;
+  const layout = placedInstancesOf(resolved, KAFKA_COMPONENT)[0]?.layout;
+  const text = layout?.files.find(({ path }) => path === layout.config?.path)?.text ?? '';
+  return inheritedSettingsOf(kafkaGenerationOf(version).config.parseNodeConfig(text, version));
 }
 
 /**

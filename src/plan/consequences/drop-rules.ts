@@ -50,6 +50,13 @@ export const compactsMore = (before: DropRules, after: DropRules): boolean =>
 export const suggestsWrongUnit = ({ ms: before }: DropRules, { ms: after }: DropRules): boolean =>
   after < before && (after < HOUR_MS || (after < DAY_MS && before !== Infinity && after * 1000 <= before));
 
+/** Some write a century in place of -1. */
+const FOR_EVER_MS = 100 * 365 * DAY_MS;
+
+/** Whether records that no retention would have deleted are going to expire. */
+export const endsUnlimitedRetention = (before: DropRules, after: DropRules): boolean =>
+  before.ms >= FOR_EVER_MS && (after.ms < FOR_EVER_MS || (before.bytes === Infinity && after.bytes < Infinity));
+
 export function dropsMore(before: TopicSettings, after: TopicSettings): boolean {
   const was = dropRulesOf(before);
   const is = dropRulesOf(after);
@@ -58,6 +65,29 @@ export function dropsMore(before: TopicSettings, after: TopicSettings): boolean 
 
 export const readableSetting = (settings: TopicSettings, key: string): string =>
   humanConfigValue(key, settings[key] ?? '') ?? (settings[key] === undefined || settings[key] === '' ? '(none)' : settings[key]);
+
+const MIN_PLAUSIBLE_BYTES = 1 << 20;
+
+/** One phrase for each limit that is so low that its unit may be wrong. @param before limits that are not lower than these are left out */
+export function describeTightLimits(settings: TopicSettings, before: TopicSettings = {}): readonly string[] {
+  const was = dropRulesOf(before);
+  const { ms, bytes } = dropRulesOf(settings);
+  return [
+    ...(ms < Math.min(DAY_MS, was.ms) ? [`each record will be kept for only ${readableSetting(settings, 'retention.ms')}`] : []),
+    ...(bytes < Math.min(MIN_PLAUSIBLE_BYTES, was.bytes)
+      ? [`each partition will keep only ${readableSetting(settings, 'retention.bytes')} beyond its active segment`]
+      : []),
+  ];
+}
+
+/** `retention 7 d`, `retention 7 d or 1 GiB` or `compacted`. */
+export function describeRetention(settings: TopicSettings): string {
+  const { ms, bytes } = dropRulesOf(settings);
+  const limits = [...(ms < Infinity ? ['retention.ms'] : []), ...(bytes < Infinity ? ['retention.bytes'] : [])];
+  const retention = `retention ${limits.map((key) => readableSetting(settings, key)).join(' or ') || 'unlimited'}`;
+  if (!isCompacted(settings)) return retention;
+  return limits.length === 0 ? 'compacted' : `compacted, ${retention}`;
+}
 
 /** The part of a change that drops more: `retention 30 d -> 43 min`, or `cleanup.policy compact -> delete with retention 7 d`. */
 export function describeStricterRules(before: TopicSettings, after: TopicSettings): string {

@@ -1,5 +1,5 @@
 // Every action kind declares what it can do to existing data and to clients. The compiler rejects a kind that is missing here.
-import type { HostName } from '../../model/cluster.js';
+import type { HostName, Topic } from '../../model/cluster.js';
 import type { Action, ActionKind, ActionOfKind } from '../../model/plan/action.js';
 import type { Consequence } from '../../model/plan/consequence.js';
 import { DECLARED_BY_PLANNER, GUARDED, HARMLESS, type ActionEffect, type EffectsByKind } from '../../model/plan/effect.js';
@@ -10,7 +10,7 @@ import type { ObservedCluster, PlacedInstance } from '../../model/resolved.js';
 import { FEATURE_ACTION_EFFECTS } from '../../registry/plan.js';
 import { pluralize } from '../../util/text.js';
 import type { PlannedAlterations } from './topic-settings.js';
-import { closingPortWarnings } from '../../model/queries/client-ports.js';
+import { closingPortWarnings, unauthenticatedPortWarnings } from '../../model/queries/client-ports.js';
 
 const EFFECTS: EffectsByKind = {
   dir: HARMLESS,
@@ -19,10 +19,10 @@ const EFFECTS: EffectsByKind = {
   'disk-reserve': HARMLESS,
   'segments-expire': HARMLESS,
   'password-history': HARMLESS,
+  'scram-placeholders': HARMLESS,
   'service-boot': HARMLESS,
   'service-marks': HARMLESS,
   'service-supervisor': HARMLESS,
-  'topic-create': HARMLESS,
   'catch-up': HARMLESS,
   elect: HARMLESS,
   unthrottle: HARMLESS,
@@ -51,18 +51,15 @@ const EFFECTS: EffectsByKind = {
   ...FEATURE_ACTION_EFFECTS,
   file: ({ host, path, text }, observed) => {
     if (brokerOn(host, observed)?.layout.config?.path !== path) return {};
-    const closing = closingPortWarnings(placedInstancesOf(observed.resolved, KAFKA_COMPONENT));
-    return { brokerConfig: text, consequences: closing.map((warning) => ({ kind: 'removes-access', text: warning })) };
+    return { brokerConfig: text, consequences: listenerConsequences(observed) };
   },
   'service-start': ({ host, component }, observed) => (component === KAFKA_COMPONENT ? brokerStart(host, observed) : {}),
   'service-restart': ({ host, component }, observed) => (component === KAFKA_COMPONENT ? brokerStart(host, observed) : {}),
   'replica-set-aside': ({ host }, observed) => brokerStart(host, observed),
   exec: ({ host, services }, observed) =>
     services.some(({ component }) => component === KAFKA_COMPONENT) ? brokerStart(host, observed) : {},
-  'topic-alter': (action, observed) => ({
-    alteration: { name: action.topic.name, change: action.change },
-    consequences: morePartitionsWarnings(action, observed),
-  }),
+  'topic-create': ({ topic }) => ({ created: topic }),
+  'topic-alter': ({ topic, change }) => ({ alteration: { name: topic.name, change } }),
   'cluster-setting': ({ key, value }, { metadata }) => {
     const current = metadata.ok ? metadata.value.settings?.[key] : undefined;
     const text = `with the default ${key} ${current ?? ''} -> ${value}, a write with acks=all is acknowledged with fewer replicas`;
@@ -85,11 +82,12 @@ function brokerStart(host: HostName, observed: ObservedCluster): ActionEffect {
   return file?.kind === 'file' && file.text !== null ? { brokerConfig: file.text } : {};
 }
 
-function morePartitionsWarnings({ topic, change }: ActionOfKind<'topic-alter'>, { metadata }: ObservedCluster): readonly Consequence[] {
-  if (change.partitions === null || topic.internal || !metadata.ok) return [];
-  const current = metadata.value.topics.find(({ name }) => name === topic.name)?.partitions.length ?? 0;
-  const effect = 'most keys move to another partition, so their new records can be read before their old ones. This cannot be undone';
-  return [{ kind: 'affects-clients', text: `${topic.name}: with ${current} -> ${change.partitions} partitions, ${effect}` }];
+function listenerConsequences({ resolved }: ObservedCluster): readonly Consequence[] {
+  const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT);
+  return [
+    ...closingPortWarnings(brokers).map((text): Consequence => ({ kind: 'removes-access', text })),
+    ...unauthenticatedPortWarnings(brokers).map((text): Consequence => ({ kind: 'opens-access', text })),
+  ];
 }
 
 const isOf = <K extends ActionKind>(kind: K, action: Action): action is ActionOfKind<K> => action.kind === kind;
@@ -101,6 +99,7 @@ const effectOf = <K extends ActionKind>(kind: K, table: Pick<EffectsByKind, K>, 
 export interface PlanEffects {
   readonly consequences: readonly Consequence[];
   readonly alterations: PlannedAlterations;
+  readonly created: readonly Topic[];
   /** By host: the config file that its broker is going to load. */
   readonly brokerConfigs: ReadonlyMap<HostName, string>;
 }
@@ -118,6 +117,7 @@ export function effectsOf(actions: readonly Action[], observed: ObservedCluster)
   return {
     consequences: effects.flatMap(({ consequences = [] }) => consequences),
     alterations: { early: alterationsIn(effects.slice(0, split)), late: alterationsIn(effects.slice(split)) },
+    created: effects.flatMap(({ created }) => created ?? []),
     brokerConfigs: new Map(configs),
   };
 }

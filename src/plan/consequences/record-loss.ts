@@ -7,9 +7,15 @@ import { CONSOLE_GROUP_PATTERN } from '../../model/queries/consumer-lag.js';
 import { isCompacted } from '../../model/queries/topics.js';
 import { groupBy, sumOf } from '../../util/collections.js';
 import { escapeInvisibleChars, formatCount, formatList } from '../../util/text.js';
-import { DAY_MS } from '../../util/units.js';
 import { countDroppedRecords, type LogInspector, type PartitionLoss, type TopicLoss } from './count-dropped.js';
-import { describeStricterRules, dropRulesOf, dropsMore, readableSetting, type TopicSettings } from './drop-rules.js';
+import {
+  describeStricterRules,
+  describeTightLimits,
+  dropRulesOf,
+  dropsMore,
+  endsUnlimitedRetention,
+  type TopicSettings,
+} from './drop-rules.js';
 
 export interface SettingsChange {
   readonly topic: string;
@@ -18,6 +24,8 @@ export interface SettingsChange {
   readonly after: TopicSettings;
   /** Where the new settings come from or hold, if not from the topic's own configs: `a broker default`. */
   readonly origin?: string;
+  /** False if a later step of the plan changes the settings again. */
+  readonly isFinal?: boolean;
   /** Set if the topic is in another cluster than the run's own. */
   readonly cluster?: string;
 }
@@ -37,6 +45,10 @@ const droppedIn = ({ first, keptFrom, compacted }: PartitionLoss): number => kep
 /** An unmeasured loss ranks above any measured one. */
 const sizeOf = (loss: TopicLoss): number => (loss.ok ? sumOf([...loss.value.values()], droppedIn) : Number.MAX_SAFE_INTEGER);
 
+/** Among changes that delete equally much today. A topic has several if its brokers' defaults differ. */
+const laterRank = ({ before, after, isFinal }: SettingsChange): number =>
+  isFinal === false ? 0 : 1 + Number(endsUnlimitedRetention(dropRulesOf(before), dropRulesOf(after)));
+
 /** At most one consequence per topic, the largest loss first. */
 export async function recordLosses(all: readonly SettingsChange[], logs: LogInspector): Promise<readonly Consequence[]> {
   const changes = all.filter(({ before, after }) => dropsMore(before, after));
@@ -52,13 +64,13 @@ export async function recordLosses(all: readonly SettingsChange[], logs: LogInsp
   const results = changes.flatMap((change, i) =>
     counted[i] === undefined ? [] : [{ change, loss: counted[i], size: sizeOf(counted[i]) }],
   );
-  const ranked = results.toSorted((a, b) => b.size - a.size);
+  const ranked = results.toSorted((a, b) => b.size - a.size || laterRank(b.change) - laterRank(a.change));
   const worst = [...groupBy(ranked, ({ change }) => change.topic).values()].map(([largest]) => largest);
   const groups = worst.some(({ loss, size }) => loss.ok && size > 0) ? await readGroups(logs) : null;
   const readers = groups?.ok === true ? readersByTopic(groups.value) : new Map<string, readonly Reader[]>();
   return worst.flatMap(({ change, loss, size }) => {
     if (!loss.ok) return [unmeasuredLoss(change, loss.reason)];
-    if (size === 0) return shortRetentionWarnings(change);
+    if (size === 0) return change.isFinal === false ? [] : laterLosses(change, recordsIn(loss.value));
     const unread =
       groups?.ok === false ? [`the groups cannot be read (${groups.reason})`] : unreadBy(readers.get(change.topic), loss.value);
     return [deletion(change, [`${headOf(change)} ${describeLoss(change, loss.value)}`, ...unread].join('; '))];
@@ -75,19 +87,28 @@ function describeLoss({ before }: SettingsChange, byPartition: ReadonlyMap<strin
   const losses = [...byPartition.values()];
   // The offsets of a compacted log have gaps.
   const bound = isCompacted(before) || losses.some(({ isUpperBound }) => isUpperBound) ? 'up to' : 'about';
-  const total = sumOf(losses, ({ first, end }) => end - first);
+  const total = recordsIn(byPartition);
   const byCompaction = losses.some(({ compacted }) => compacted > 0)
     ? ', because compaction keeps only the latest value of each key, and no record without one'
     : '';
   return `deletes ${bound} ${formatCount(sumOf(losses, droppedIn))} of ${formatCount(total)} record${total === 1 ? '' : 's'}${byCompaction}`;
 }
 
-/** Nothing is lost yet, so there is no question. */
-function shortRetentionWarnings(change: SettingsChange): readonly Consequence[] {
-  const { ms } = dropRulesOf(change.after);
-  if (ms >= DAY_MS || ms >= dropRulesOf(change.before).ms) return [];
-  const text = `${headOf(change)} deletes nothing yet, but each record will be kept for only ${readableSetting(change.after, 'retention.ms')}`;
-  return [{ kind: 'weakens-durability', key: keyOf(change), text }];
+const recordsIn = (losses: ReadonlyMap<string, PartitionLoss>): number => sumOf([...losses.values()], ({ first, end }) => end - first);
+
+/** For a change that deletes nothing today. It needs a confirmation only if existing records were to be kept for ever. */
+function laterLosses(change: SettingsChange, records: number): readonly Consequence[] {
+  const { before, after } = change;
+  // A standby only follows its primary, where the change is confirmed.
+  const expires = change.cluster === undefined && endsUnlimitedRetention(dropRulesOf(before), dropRulesOf(after));
+  const head = `${headOf(change)} deletes nothing yet, but`;
+  if (expires && records > 0) {
+    const count = `${isCompacted(before) ? 'up to ' : ''}${formatCount(records)} existing record${records === 1 ? '' : 's'}`;
+    return [deletion(change, `${head} ${count} that had no time limit will expire`)];
+  }
+  const effects = describeTightLimits(after, before);
+  if (!expires && effects.length === 0) return [];
+  return [{ kind: 'weakens-durability', key: keyOf(change), text: `${head} ${effects.join(' and ') || 'new records will expire'}` }];
 }
 
 interface Reader {

@@ -14,7 +14,6 @@ export interface PlannedAlterations {
 }
 
 export interface TopicTransition extends SettingsChange {
-  /** False if a later step of the plan changes the settings again. */
   readonly isFinal: boolean;
 }
 

@@ -4,13 +4,13 @@ import type { Stage } from '../../model/plan/action.js';
 import { abridgeWarnings, type Consequence, type PlanWarning } from '../../model/plan/consequence.js';
 import type { Run } from '../run.js';
 import { commandLineOf } from './next-command.js';
+import type { Staleness } from './inventory-record.js';
 
 export interface WarnedPlan {
   readonly stages: readonly Stage[];
   /** Those that belong to no single action. */
   readonly consequences?: readonly Consequence[];
-  /** Says who has applied a newer inventory. */
-  readonly superseded?: string | undefined;
+  readonly stale?: Staleness | undefined;
   readonly warnings?: readonly string[];
   readonly confirmation?: string;
 }
@@ -19,17 +19,17 @@ interface KeyedWarning extends PlanWarning {
   readonly key: string;
 }
 
-function keyedWarningsOf({ stages, consequences = [], superseded, warnings = [] }: WarnedPlan): readonly KeyedWarning[] {
+function keyedWarningsOf({ stages, consequences = [], stale, warnings = [] }: WarnedPlan): readonly KeyedWarning[] {
   const ofActions = stages
     .flatMap(({ actions }) => actions)
     .flatMap(({ id, summary, consequences: own = [] }) => own.map((one) => ({ key: `${id} ${summary}`, ...one })));
   const needsConfirmation = ({ kind }: Consequence): boolean =>
-    kind === 'deletes-data' || kind === 'restores-access' || (kind === 'removes-access' && superseded !== undefined);
+    kind === 'deletes-data' || kind === 'restores-access' || (kind === 'removes-access' && stale !== undefined);
   const plain = (kind: PlanWarning['kind'], text: string): KeyedWarning => ({ kind, text, key: text, needsConfirmation: false });
   return [
-    ...(superseded === undefined ? [] : [plain('superseded-inventory', superseded)]),
+    ...(stale === undefined ? [] : [plain('superseded-inventory', stale.warning)]),
     ...warnings.map((text) => plain('other', text.replace(/^warning: /, ''))),
-    ...[...ofActions, ...consequences].map((one) => ({
+    ...[...ofActions, ...consequences, ...(stale?.returning ?? [])].map((one) => ({
       kind: one.kind,
       text: one.text,
       key: `${one.kind} ${one.key ?? one.text}`,

@@ -22,14 +22,17 @@ import { readBrokerConfigs } from '../kafka-context.js';
 import type { ClusterObservation } from '../observe.js';
 import type { Run } from '../run.js';
 import { lockHostsOf } from './locked-run.js';
+import { morePartitionsWarnings } from '../../plan/consequences/more-partitions.js';
+import { newTopicWarnings } from '../../plan/consequences/new-topics.js';
 
 /** Never throws for the cluster's sake: what cannot be read counts as a loss. */
 export async function findConsequences(stages: readonly Stage[], observed: ClusterObservation, run: Run): Promise<readonly Consequence[]> {
   const { resolved, facts, metadata } = observed;
-  const { consequences, alterations, brokerConfigs } = effectsOf(
+  const { alterations, brokerConfigs, ...effects } = effectsOf(
     stages.flatMap(({ actions }) => actions),
     observed,
   );
+  const consequences = [...effects.consequences, ...newTopicWarnings(effects.created, resolved)];
   const fromFiles = brokerDefaultsOf(observed, brokerConfigs);
   if (!metadata.ok) {
     const plansTopics = stages.some(({ id }) => id === 'topics');
@@ -38,8 +41,9 @@ export async function findConsequences(stages: readonly Stage[], observed: Clust
   }
   const topics = activeTopics(metadata.value);
   const byName = indexByName(topics);
-  const mayMatter = [...alterations.early, ...alterations.late].some(({ name, change }) =>
-    mayTighten(change, byName.get(name), [...DROP_KEYS, ...WARNED_KEYS]),
+  const altered = [...alterations.early, ...alterations.late];
+  const mayMatter = altered.some(
+    ({ name, change }) => change.partitions !== null || mayTighten(change, byName.get(name), [...DROP_KEYS, ...WARNED_KEYS]),
   );
   if (topics.length === 0 || !(mayMatter || fromFiles.some(changesDefaults))) return consequences;
 
@@ -52,12 +56,15 @@ export async function findConsequences(stages: readonly Stage[], observed: Clust
   const final = transitions.filter(({ isFinal }) => isFinal);
   const logs = inspectorOf(admin, observed, live);
   const offsetsRetention = lowerOffsetsRetention(defaults);
-  const [records, offsets] = await Promise.all([
+  const internal = new Set(resolved.cluster.topics.flatMap((topic) => (topic.internal ? [topic.name] : [])));
+  const ofUsers = topics.filter(({ name }) => !internal.has(name));
+  const [partitions, records, offsets] = await Promise.all([
+    morePartitionsWarnings(altered, ofUsers, logs),
     recordLosses(transitions, logs),
     offsetsRetention === undefined ? [] : readGroups(logs).then((groups) => offsetLosses(offsetsRetention, groups, logs.now)),
   ]);
   run.options.signal.throwIfAborted();
-  return [...consequences, ...settingWarnings(final), ...records, ...offsets, ...uncleanElectionLosses(final, topics)];
+  return [...consequences, ...partitions, ...settingWarnings(final), ...records, ...offsets, ...uncleanElectionLosses(final, topics)];
 }
 
 const changesDefaults = ({ before, after }: DefaultsChange): boolean => Object.keys(after).some((key) => before[key] !== after[key]);

@@ -1,4 +1,4 @@
-// Recognises an inventory that a later run has superseded, and records the one that this run applies.
+// Recognises a stale checkout, and records the one that this run applies.
 import type { ApplyContext } from '../../apply/context.js';
 import { writeUnplannedFiles } from '../../apply/release-file.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
@@ -7,9 +7,7 @@ import type { DeploymentTier } from '../../model/component.js';
 import {
   appliedInventoriesOf,
   appliedInventoriesPath,
-  describeSuperseded,
   formatAppliedInventories,
-  standingOf,
   type AppliedInventory,
 } from '../../plan/applied-inventories.js';
 import { inventoryDigestOf } from '../../plan/inventory-digest.js';
@@ -18,6 +16,11 @@ import type { ClusterObservation } from '../observe.js';
 import type { Run } from '../run.js';
 import type { Stage } from '../../model/plan/action.js';
 import type { FactsByHost } from '../../model/facts.js';
+import type { Consequence } from '../../model/plan/consequence.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
+import { describeStale, originOf, standingOf, type InventoryStanding } from '../../plan/inventory-standing.js';
+import { returningAccess } from '../../plan/returning-access.js';
+import { resolveClusterFromInventory } from '../assumed.js';
 
 interface InventoryPlan {
   readonly appliesTier?: DeploymentTier;
@@ -25,23 +28,44 @@ interface InventoryPlan {
   readonly stages: readonly Stage[];
 }
 
-/** Says who has applied a newer inventory; undefined if nobody has. */
-export function supersededWarningOf(tier: DeploymentTier | undefined, { resolved, facts }: ClusterObservation): string | undefined {
-  if (tier === undefined) return undefined;
-  const standing = standingOf({ tier, digest: inventoryDigestOf(tier, resolved) }, appliedInventoriesOf(resolved.cluster, facts));
-  return standing.kind === 'superseded' ? describeSuperseded(standing.by) : undefined;
+const digestOf = (tier: DeploymentTier, resolved: ResolvedCluster): string =>
+  inventoryDigestOf(tier, resolved, resolved.trust?.clients?.otherCas);
+
+async function readStanding(tier: DeploymentTier, { resolved, facts }: ClusterObservation, run: Run): Promise<InventoryStanding> {
+  const own = { cluster: resolved.cluster, digest: digestOf(tier, resolved) };
+  const applied = appliedInventoriesOf(resolved.cluster, facts).filter((entry) => entry.tier === tier);
+  // Spares a run without changes the calls to git.
+  if (applied.at(-1)?.digest === own.digest) return { kind: 'applied' };
+  return standingOf(own, applied, await run.dependencies.readCheckout(resolved, run.options.env));
+}
+
+export interface Staleness {
+  /** Says who has applied a newer inventory. */
+  readonly warning: string;
+  /** The access that the plan gives back. */
+  readonly returning: readonly Consequence[];
+}
+
+/** Undefined unless the checkout is stale. */
+export async function stalenessOf({ appliesTier: tier, observation, stages }: InventoryPlan, run: Run): Promise<Staleness | undefined> {
+  const standing = tier === undefined ? undefined : await readStanding(tier, observation, run);
+  if (standing?.kind !== 'stale') return undefined;
+  return {
+    warning: describeStale(standing),
+    returning: returningAccess(stages, observation.resolved, resolveClusterFromInventory(standing.base)),
+  };
 }
 
 /** A run that has waited at a prompt may find that its inventory, although new, lacks what a colleague has applied meanwhile. */
-export function overtakenWarningOf(first: InventoryPlan, { observation: { resolved, facts } }: InventoryPlan): string | undefined {
+export function overtakenBy(first: InventoryPlan, { observation: { resolved, facts }, stages }: InventoryPlan): Staleness | undefined {
   const { appliesTier: tier, observation } = first;
   if (tier === undefined) return undefined;
   const latestIn = (some: FactsByHost): AppliedInventory | undefined =>
     appliedInventoriesOf(resolved.cluster, some).findLast((entry) => entry.tier === tier);
   const latest = latestIn(facts);
-  if (latest === undefined || [latestIn(observation.facts)?.digest, inventoryDigestOf(tier, resolved)].includes(latest.digest))
-    return undefined;
-  return `${latest.by} has applied another inventory since this run made its first plan, and this run would undo that.`;
+  if (latest === undefined || [latestIn(observation.facts)?.digest, digestOf(tier, resolved)].includes(latest.digest)) return undefined;
+  const warning = `${latest.by} has applied another inventory since this run made its first plan, and this run would undo that.`;
+  return { warning, returning: returningAccess(stages, resolved, resolved) };
 }
 
 /**
@@ -49,7 +73,7 @@ export function overtakenWarningOf(first: InventoryPlan, { observation: { resolv
  * it is applied whole: until then, the rest of it must still be recognised.
  */
 export async function withInventoryRecorded<T>(
-  { appliesTier: tier, observation, stages }: InventoryPlan,
+  { appliesTier: tier, observation, stages, stale }: InventoryPlan & { readonly stale?: Staleness | undefined },
   run: Run,
   context: ApplyContext,
   work: () => Promise<T>,
@@ -59,11 +83,12 @@ export async function withInventoryRecorded<T>(
   const { resolved, facts } = observation;
   const { cluster } = resolved;
   const applied = appliedInventoriesOf(cluster, facts);
-  const digest = inventoryDigestOf(tier, resolved);
-  const { kind } = standingOf({ tier, digest }, applied);
+  const digest = digestOf(tier, resolved);
+  const { kind } = stale === undefined ? await readStanding(tier, observation, run) : ({ kind: 'stale' } as const);
+  const origin = originOf(await run.dependencies.readCheckout(resolved, run.options.env), tier, digest);
   const { user, machine } = await run.dependencies.holder(run.command);
-  const entry = { tier, digest, at: new Date(medianHostTime(facts)).toISOString(), by: `${user}@${machine}` };
-  const text = formatAppliedInventories(applied, kind === 'current' ? (applied.findLast((one) => one.tier === tier) ?? entry) : entry);
+  const entry = { tier, digest, at: new Date(medianHostTime(facts)).toISOString(), by: `${user}@${machine}`, origin };
+  const text = formatAppliedInventories(applied, kind === 'applied' ? (applied.findLast((one) => one.tier === tier) ?? entry) : entry);
   const write = (hosts: readonly Host[]): Promise<void> =>
     writeUnplannedFiles(hosts, (host) => ({ path: appliedInventoriesPath(cluster, host), text }), context);
   const isInstalled = (host: Host): boolean => facts.get(host.name)?.dirs[`${baseDirOf(cluster, host)}/conf`]?.kind === 'dir';
@@ -75,7 +100,7 @@ export async function withInventoryRecorded<T>(
   const lacksRecord = (host: Host): boolean => facts.get(host.name)?.files[appliedInventoriesPath(cluster, host)]?.kind !== 'file';
   if (kind === 'new') await write(hosts.filter(isInstalled));
   const result = await work();
-  if (kind === 'superseded') await write(limit.length === 0 ? hosts : []);
+  if (kind === 'stale') await write(limit.length === 0 ? hosts : []);
   else await write(hosts.filter((host) => (kind === 'new' ? !isInstalled(host) : lacksRecord(host))));
   return result;
 }

@@ -10,7 +10,7 @@ import type { Action, ActionReport, RiskName, Stage } from '../../model/plan/act
 import { mergeStartStages } from '../../plan/order.js';
 import { famsOpsUpgradeNotes, famsOpsDowngradeRefusal } from '../../plan/release.js';
 import { withDependencyGates } from '../../plan/readiness-gates.js';
-import { unthrottleStages } from '../../plan/throttle.js';
+import { firstStagesOf } from './first-stages.js';
 import { Confirmations, deletionRefusals, warningsOf, withPendingQuestions, type WarnedPlan } from './confirmations.js';
 import { awaitStartingBrokers, observeAfterBrokersStart } from './await-brokers.js';
 import { withClusterLock } from './locked-run.js';
@@ -26,7 +26,7 @@ import { applyHostLimit } from '../scope.js';
 import { guardAgainstBrokenJava } from './java-guard.js';
 import type { Consequence, PlanWarning } from '../../model/plan/consequence.js';
 import { findConsequences } from './consequences.js';
-import { overtakenWarningOf, supersededWarningOf, withInventoryRecorded } from './inventory-record.js';
+import { overtakenBy, stalenessOf, withInventoryRecorded } from './inventory-record.js';
 import type { DeploymentTier } from '../../model/component.js';
 
 /** The work that a command plans from an observation. */
@@ -101,9 +101,10 @@ export async function reconcile<R extends object>(run: Run, reconciler: Reconcil
   const warned = await confirmStopsIfNeeded(first, run, flags, []);
   return withClusterLock(run, async (locked) => {
     // Another run may have changed the cluster before the lock was acquired.
-    const prepared = await decide(await locked.observe(locked.options), locked, reconciler, false);
+    const replanned = await decide(await locked.observe(locked.options), locked, reconciler, false);
+    const prepared = { ...replanned, stale: replanned.stale ?? overtakenBy(first, replanned) };
     requireSafeToApply(prepared, locked, flags);
-    await confirmations.require({ ...prepared, superseded: prepared.superseded ?? overtakenWarningOf(first, prepared) }, locked);
+    await confirmations.require(prepared, locked);
     await confirmStopsIfNeeded(prepared, locked, flags, warned);
     return recordInHistory(locked, prepared, async (current) => {
       const actions = await applyInRounds(current, { reconciler, confirmations }, prepared, flags);
@@ -162,7 +163,7 @@ async function applyInRounds<R extends object>(
   }
 }
 
-interface PreparedPlan extends ReconcileDecision, Pick<WarnedPlan, 'superseded'> {
+interface PreparedPlan extends ReconcileDecision, Pick<WarnedPlan, 'stale'> {
   readonly observation: ObservationWithReadCache;
   /** Actions on hosts excluded by --limit. */
   readonly skipped: readonly ActionReport[];
@@ -177,7 +178,8 @@ async function decide<R extends object>(
   requireAllHostFacts(observation, run.skippedHosts);
   const decision = await reconciler.decide(observation, run, probing);
   throwIfRefused(decision.refusals, run.hasChanged);
-  const { stages, skipped } = applyHostLimit([...unthrottleStages(observation), ...decision.stages], run.options.limit);
+  const firstStages = await firstStagesOf(decision.stages, decision.appliesTier === 'storage', observation);
+  const { stages, skipped } = applyHostLimit([...firstStages, ...decision.stages], run.options.limit);
   const live = liveOf(run);
   const { resolved } = observation;
   const gated = withDependencyGates(mergeStartStages(stages, resolved.specs), observation);
@@ -195,7 +197,7 @@ async function decide<R extends object>(
     notes: [...famsOpsUpgradeNotes(run.dependencies.release, run.cluster, observation.facts, stages), ...decision.notes],
     observation,
     stages: java.stages,
-    superseded: supersededWarningOf(decision.appliesTier, observation),
+    stale: await stalenessOf({ ...decision, observation, stages: java.stages }, run),
     consequences: [...(await findConsequences(java.stages, observation, run)), ...(decision.consequences ?? [])],
     skipped: skipped.map((action: Action) => ({ ...actionReportOf(action), outcome: 'skipped' })),
   };

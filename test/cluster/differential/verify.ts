@@ -7,6 +7,7 @@ import { HOSTS } from '../commands/generations.js';
 import { parseTable } from '../commands/kafka-tools.js';
 import { DEADLINE_MS, type SharedCluster } from '../commands/shared-cluster.js';
 import { acls, brokerOverrides, logDirs, scramUsers, transactions, type Acl } from './kafka-tool-output.js';
+import { SCRAM_ANCHOR } from '../../../src/model/queries/scram-placeholders.js';
 
 const CAUSED_BY_WORKLOAD = ['kafka.dynamic-config', 'kafka.transactions', 'kafka.users'];
 /** fams-ops sets this dynamic config itself. */
@@ -73,7 +74,7 @@ export function describeVerify(cluster: () => SharedCluster, managedAcls: () => 
 
     it('reports each ACL and credential that fams-ops did not create', async () => {
       const [unmanaged, users] = await Promise.all([unmanagedAcls(), scramUsers(cluster().tools)]);
-      expect([unmanaged.length, users.toSorted()]).toEqual([3, ['contractor', 'shop']]);
+      expect([unmanaged.length, users.toSorted()]).toEqual([3, ['contractor', SCRAM_ANCHOR, 'shop']]);
       const reported = findings('kafka.users').filter(hasRemedy);
       expect(reported.map(({ target }) => target).toSorted()).toEqual(['User:*', 'User:contractor', 'User:shop']);
       for (const { principal, permission, operation, resource, host } of unmanaged) {
@@ -94,7 +95,7 @@ export function describeVerify(cluster: () => SharedCluster, managedAcls: () => 
         acls(cluster().tools),
         scramUsers(cluster().tools),
       ]);
-      expect({ open, dynamic, users }).toEqual({ open: [], dynamic: [], users: ['shop'] });
+      expect({ open, dynamic, users: users.toSorted() }).toEqual({ open: [], dynamic: [], users: [SCRAM_ANCHOR, 'shop'] });
       expect(all.map(aclText).toSorted()).toEqual(managedAcls().map(aclText).toSorted());
       await cluster().fams.succeed('verify', '--only', CAUSED_BY_WORKLOAD.join());
     });

@@ -55,6 +55,7 @@ function contextOf(kafka: Partial<ComponentRuntime>, allow: readonly Risk['name'
     journal: openJournal,
     recordRun: recordRun,
     lastSnapshot: () => Promise.resolve(null),
+    readCheckout: () => Promise.resolve({ id: '', git: null }),
     release: '1.0.0',
   };
   const planUnchanged = (stage: Stage): Promise<Stage> => Promise.resolve(stage);

@@ -1,16 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { parseInventory } from '../../../src/inventory/parse.js';
 import type { DeploymentTier } from '../../../src/model/component.js';
-import {
-  formatAppliedInventories,
-  parseAppliedInventories,
-  standingOf,
-  type AppliedInventory,
-} from '../../../src/plan/applied-inventories.js';
+import { formatAppliedInventories, parseAppliedInventories, type AppliedInventory } from '../../../src/plan/applied-inventories.js';
 import { inventoryDigestOf } from '../../../src/plan/inventory-digest.js';
 import { componentSpecs } from '../../../src/registry/specs.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { Random } from '../../world/random.js';
+import { standingOf } from '../../../src/plan/inventory-standing.js';
 
 const INVENTORY = `cluster: fams
 ssh: { user: fams }
@@ -53,6 +49,13 @@ cluster: fams
     expect(digestOf(INVENTORY.replace(from, to))).not.toBe(digestOf(INVENTORY));
   });
 
+  it('is the one that fams-ops 0.8.0 has recorded', () => {
+    expect([digestOf(INVENTORY), digestOf(INVENTORY, '/home/alice', 'streaming')]).toEqual([
+      '748e923117be2debf8b745f0dcef06540b7b8e084838bc06e22c9bd921fb9e13',
+      '6e0a7c6e46c74c1fec0a4c3f7b858c9cefcaa3abee9a941795d2fd9bfec5303e',
+    ]);
+  });
+
   it('keeps the tiers apart', () => {
     const streaming = `${INVENTORY}streaming: { calculator: { top: 3 } }\n`;
     expect(digestOf(streaming)).toBe(digestOf(INVENTORY));
@@ -65,6 +68,7 @@ describe('the list of applied inventories', () => {
     const random = new Random(80);
     let applied: readonly AppliedInventory[] = [];
     const seen = new Set<string>();
+    const { cluster } = parseInventory(INVENTORY, 'fams.yaml', { home: '/', specs: componentSpecs });
     for (let i = 0; i < 300; i += 1) {
       const digest = String(random.between(1, 40));
       // The clock jumps, and must not decide.
@@ -72,8 +76,8 @@ describe('the list of applied inventories', () => {
       applied = parseAppliedInventories(formatAppliedInventories(applied, entry));
       seen.add(digest);
       const asked = String(random.between(1, 40));
-      const expected = asked === digest ? { kind: 'current' } : seen.has(asked) ? { kind: 'superseded', by: entry } : { kind: 'new' };
-      expect(standingOf({ tier: 'storage', digest: asked }, applied)).toMatchObject(expected);
+      const expected = asked === digest ? { kind: 'applied' } : seen.has(asked) ? { kind: 'stale', by: entry } : { kind: 'new' };
+      expect(standingOf({ cluster, digest: asked }, applied, { id: 'desk', git: null })).toMatchObject(expected);
     }
   });
 

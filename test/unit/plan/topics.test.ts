@@ -23,7 +23,7 @@ const plan = (topics: readonly TopicState[], deleting: readonly string[] = []) =
 
 describe('planTopics', () => {
   it('creates a missing topic and leaves a matching one unchanged', () => {
-    expect(plan([])).toEqual({ summaries: ['create topic clicks (3 partitions, replication factor 3)'], notes: [] });
+    expect(plan([])).toEqual({ summaries: ['create topic clicks (3 partitions, replication factor 3, retention 1 s)'], notes: [] });
     expect(plan([state(3)])).toEqual({ summaries: [], notes: [] });
   });
 

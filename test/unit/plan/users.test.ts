@@ -143,3 +143,27 @@ describe('a plan with manually created users', () => {
     expect(planUsers(resolved, { ok: false, reason: 'off' }, []).notes).toEqual([expect.stringContaining('cannot be read now')]);
   });
 });
+
+describe('warnings about ACLs', () => {
+  const warnings = (from: Partial<KafkaUser>, to: Partial<KafkaUser>): readonly string[] =>
+    plan([user('shop', to)], { ...EMPTY_SECURITY_STATE, acls: requiredAclsOf(user('shop', from)), managedUsers: ['shop'] })
+      .actions.flatMap(({ consequences = [] }) => consequences)
+      .map(({ text }) => text);
+
+  it.each<readonly [Partial<KafkaUser>, Partial<KafkaUser>]>([
+    [{ write: ['orders'] }, { write: ['orders*'] }],
+    [{ write: ['orders-*'] }, { write: ['ord*'] }],
+    [{ read: ['orders', 'clicks-*'] }, { read: ['*'] }],
+    [{ write: ['orders', 'ord*'] }, { write: ['ord*'] }],
+    [{ read: ['orders'] }, { manage: ['o*'] }],
+    [{ groups: ['shop'] }, { groups: ['shop*'] }],
+  ])('are absent if %j becomes %j', (from, to) => expect(warnings(from, to)).toEqual([]));
+
+  it('name only what is lost', () => {
+    expect(warnings({ write: ['orders', 'clicks'] }, { write: ['orders*'] })).toEqual(['user shop can no longer write topic clicks']);
+    expect(warnings({ write: ['*'] }, { write: ['orders'] })).toEqual([
+      'user shop can no longer write topic *; it can still write topic orders',
+    ]);
+    expect(warnings({ write: ['orders'] }, { read: ['orders*'] })).toEqual(['user shop can no longer write topic orders']);
+  });
+});

@@ -9,6 +9,7 @@ import type { ScramCredential, CredentialsAndAcls, PasswordLogin } from '../../.
 import { throwOnErrorCode, ERROR_FIELDS } from './error-codes.js';
 import { readAcls } from './acls.js';
 import { bytesField, numberField, nullableField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
+import { PLACEHOLDER_ITERATIONS, separatePlaceholders } from '../../../model/queries/scram-placeholders.js';
 
 const SHA_512 = 2;
 const MECHANISMS: Readonly<Record<number, string>> = { 1: 'SCRAM-SHA-256', [SHA_512]: 'SCRAM-SHA-512' };
@@ -41,7 +42,7 @@ export async function readScramCredentials(broker: BrokerClient): Promise<readon
 
 export async function readCredentialsAndAcls(broker: BrokerClient): Promise<CredentialsAndAcls> {
   const [credentials, acls] = await Promise.all([readScramCredentials(broker), readAcls(broker)]);
-  return { credentials, ...acls };
+  return { ...separatePlaceholders(credentials), ...acls };
 }
 
 const alterCall = defineKafkaApiCall(
@@ -69,6 +70,19 @@ export async function upsertScramCredential(broker: BrokerClient, { user, passwo
   const credential = { mechanism: SHA_512, iterations, salt, saltedPassword };
   const { results } = await broker.send(alterCall, { deletions: [], upsertions: [{ name: user, ...credential }] });
   for (const result of results) throwOnErrorCode(broker, `Could not set the password of user ${user}`, result);
+}
+
+/** No password is known for the random bytes that stand in for the salted password. */
+export async function upsertScramPlaceholders(broker: BrokerClient, users: readonly string[]): Promise<void> {
+  const upsertions = users.map((name) => ({
+    name,
+    mechanism: SHA_512,
+    iterations: PLACEHOLDER_ITERATIONS,
+    salt: randomBytes(SALT_BYTES),
+    saltedPassword: randomBytes(HASH_BYTES),
+  }));
+  const { results } = await broker.send(alterCall, { deletions: [], upsertions });
+  for (const result of results) throwOnErrorCode(broker, `Could not set the placeholder credential of user ${result.user}`, result);
 }
 
 /** @returns whether the credential existed */

@@ -1,10 +1,12 @@
 // Manages the SCRAM users and ACLs of a running Kafka 4 cluster.
 import type { UserAdmin } from '../../../model/kafka-admin.js';
-import { withAnyBroker, type AdminContext } from './connections.js';
+import { withAnyBroker, withBroker, type AdminContext } from './connections.js';
 import { applyAclChanges, createNamedAcls, deleteUserAcls, listAcls } from './acls.js';
 import { checkCanReload, reloadListenerCertificate } from './listener-reload.js';
 import { alterClientQuotas, readClientQuotas } from './quotas.js';
-import { readCredentialsAndAcls, deleteScramCredential, upsertScramCredential } from './scram.js';
+import { readCredentialsAndAcls, deleteScramCredential, upsertScramCredential, upsertScramPlaceholders } from './scram.js';
+import { removePassword, setPassword, type ScramStore } from './passwords.js';
+import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import type { HostName } from '../../../model/cluster.js';
 import { KAFKA_COMPONENT, placedInstancesOf, portOf } from '../../../model/queries/instances.js';
 import { SCRAM_SETTINGS } from '../../../model/queries/users.js';
@@ -20,6 +22,8 @@ export function userAdmin(context: AdminContext): UserAdmin {
         const [security, quotas] = await Promise.all([readCredentialsAndAcls(broker), readClientQuotas(broker)]);
         return { ...security, ...(quotas.length > 0 && { quotas }) };
       }),
+    readFrom: (id) => withBroker(context, id, readCredentialsAndAcls),
+    setPlaceholders: (users) => withAnyBroker(context, (broker) => upsertScramPlaceholders(broker, users)),
     alterQuotas: (changes) => alterClientQuotas(context, changes),
     listAcls: () => withAnyBroker(context, listAcls),
     createAcls: (acls) => withAnyBroker(context, (broker) => createNamedAcls(broker, acls)),
@@ -28,13 +32,19 @@ export function userAdmin(context: AdminContext): UserAdmin {
     alterAcls: (changes) => withAnyBroker(context, (broker) => applyAclChanges(broker, changes)),
     remove: (user) =>
       withAnyBroker(context, async (broker) => {
-        await deleteScramCredential(broker, user);
+        await removePassword(scramStoreOf(broker), user);
         await deleteUserAcls(broker, user);
       }),
-    setPassword: (user, password) => withAnyBroker(context, (broker) => upsertScramCredential(broker, { user, password })),
+    setPassword: (user, password) => withAnyBroker(context, (broker) => setPassword(scramStoreOf(broker), { user, password })),
     ...loginAdmin(context),
   };
 }
+
+const scramStoreOf = (broker: BrokerClient): ScramStore => ({
+  upsert: (login) => upsertScramCredential(broker, login),
+  upsertPlaceholders: (users) => upsertScramPlaceholders(broker, users),
+  delete: (user) => deleteScramCredential(broker, user),
+});
 
 async function listenerOn({ resolved, live, deadlineMs, access }: AdminContext, host: HostName, portKey: string) {
   const { tls } = await access();

@@ -15,31 +15,35 @@ import { removeQuotaCommand, revokeUserAccessCommand } from '../security/removal
 import { usersAndAclsSource } from '../../live/sources.js';
 import { sumOf } from '../../../util/collections.js';
 import { suppliedPasswordsSource } from '../security/live/supplied-passwords.js';
+import { lostPasswordsSource } from '../security/live/lost-passwords.js';
+import { judgeLostPasswords } from './lost-passwords.js';
 
 export const kafkaUsers = check({
   id: 'kafka.users',
   title: 'User ACLs and quotas match the inventory',
-  needs: { users: usersAndAclsSource, passwords: suppliedPasswordsSource },
+  needs: { users: usersAndAclsSource, passwords: suppliedPasswordsSource, lost: lostPasswordsSource },
   of: 'kafka',
   explain:
     'Compares the ACLs and quota of each user with the inventory. A missing ACL blocks an application, and an extra one grants too much; both ' +
     'are warnings that "fams-ops provision" fixes. A missing DescribeConfigs ACL for read is only a note. ' +
     'A quota for the user together with a client id takes precedence over the one in the inventory, and is a warning. ' +
     'A supplied password is tested with a login if it is on this machine, and is a warning if the brokers lack or reject it. ' +
+    'A password that a running broker lacks, although another broker, the metadata log or the password history has it, is critical. ' +
     'A user that was removed from the inventory but can still authenticate is also a ' +
     'warning, and so is the previous password or certificate of a user that has a new one. ACLs and SCRAM credentials that fams-ops did not create are reported by principal, with the command that removes them; ' +
     'fams-ops never deletes them itself. A credential with the name of a super user is critical. An ACL for User:*, a deny or ' +
     'per-host ACL for a user in the inventory, and a credential with the certificate name of a streaming job, a Connect worker or a connector are warnings. ' +
     'Anything else, such as a user that you manage manually, is a note and does not affect the exit code.',
-  judge: ({ users: state, passwords }, resolved) => {
+  judge: ({ users: state, passwords, lost }, resolved) => {
     const { cluster } = resolved;
     const unmanaged = state === null ? [] : findUnmanagedPrincipals(resolved, state).map((found) => judgeUnmanaged(found, resolved));
     if (state === null || cluster.access === 'open')
       return [ok(CLUSTER_FINDING_TARGET, null, 'clients do not authenticate (access: open)'), ...unmanaged];
     const departed = undeclaredPrincipals(cluster.users, state);
     const findings = [
+      ...judgeLostPasswords(lost, resolved),
       ...cluster.users.flatMap((user) => [
-        judgeUser(user, state, passwords.get(user.name)),
+        ...(lost.hostsByUser.has(user.name) ? [] : [judgeUser(user, state, passwords.get(user.name))]),
         ...judgeCompetingQuotas(user, state, resolved),
       ]),
       ...departed.map((one) => departedUserWarning(one, replacedCredentialOf(one, cluster.users, state))),

@@ -3,6 +3,7 @@
 import { createHash, createHmac, pbkdf2 } from 'node:crypto';
 import { promisify } from 'node:util';
 import { SCRAM_SETTINGS } from '../../../model/queries/users.js';
+import { PLACEHOLDER_ITERATIONS } from '../../../model/queries/scram-placeholders.js';
 
 export interface StoredCredential {
   readonly user: string;
@@ -62,8 +63,9 @@ export function findLoggedCredentials(log: Buffer, user: string): LoggedCredenti
   for (let at = log.indexOf(start); at !== -1; at = log.indexOf(start, at + 1)) {
     const credential = readCredential(log.subarray(at + start.length), user);
     if (credential === null) continue;
-    all.push(credential);
-    if (at > removedAt) current = credential;
+    const isPassword = credential.iterations !== PLACEHOLDER_ITERATIONS;
+    if (isPassword) all.push(credential);
+    if (at > removedAt) current = isPassword ? credential : null;
   }
   return { all, current };
 }

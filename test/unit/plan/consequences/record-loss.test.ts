@@ -86,7 +86,7 @@ describe('a change of the settings of a topic', () => {
   it.each<[string, SettingsChange]>([
     ['a shorter retention that no record has reached', change({ 'retention.ms': days(21) })],
     ['a longer one', change({ 'retention.ms': '-1' })],
-    ['a size above the log', change({ 'retention.bytes': '100000' })],
+    ['a size above the log', change({ 'retention.bytes': '2000000' })],
     ['the retention of a compacted topic', change({ 'retention.ms': '1' }, COMPACT)],
     ['the compaction of distinct keys', change(COMPACT)],
   ])('finds no loss in %s', async (_, one) => {
@@ -95,7 +95,7 @@ describe('a change of the settings of a topic', () => {
 
   it('only warns of a short retention on an empty topic', async () => {
     expect(await linesOf(change({ 'retention.ms': '30', 'retention.bytes': '1' }), inspector([]))).toEqual([
-      expect.stringMatching(/^weakens-durability: .*kept for only 30 ms$/),
+      expect.stringMatching(/^weakens-durability: .*kept for only 30 ms and .* only 1 B /),
     ]);
   });
 
@@ -191,5 +191,30 @@ describe('a lower offsets.retention.minutes', () => {
     expect(textsOf(group('nightly', 1, NOW - 5 * HOUR_MS), group('unknown', 1))).toEqual([
       expect.stringMatching(/7 d -> 1 h deletes committed offsets of 2 groups \(nightly, unknown\).*commit of unknown cannot be dated/),
     ]);
+  });
+});
+
+describe('a change that deletes nothing today', () => {
+  const FOR_EVER = { 'retention.ms': '-1' };
+
+  it.each([
+    [{ 'retention.ms': days(90) }, FOR_EVER],
+    [{ 'retention.ms': days(90) }, { 'retention.ms': '9223372036854775807' }],
+    [{ 'retention.bytes': String(2 ** 30) }, FOR_EVER],
+    [{ 'cleanup.policy': 'delete' }, { 'cleanup.policy': 'compact' }],
+    [{ 'cleanup.policy': 'compact,delete' }, { 'cleanup.policy': 'compact' }],
+  ])('to %j from %j needs a confirmation only if the topic has records', async (after, before) => {
+    expect(await linesOf(change(after, before))).toEqual([
+      expect.stringMatching(/^deletes-data: .* 1,000 existing records .* will expire$/),
+    ]);
+    expect(await linesOf(change(after, before), inspector([]))).toEqual([expect.stringMatching(/^weakens-durability: .* will expire$/)]);
+  });
+
+  it('is ignored if a later step of the plan undoes it', async () => {
+    expect(await linesOf({ ...change({ 'retention.ms': days(90) }, FOR_EVER), isFinal: false })).toEqual([]);
+  });
+
+  it('warns of a size that suggests a wrong unit', async () => {
+    expect(await linesOf(change({ 'retention.bytes': '500' }), inspector([]))).toEqual([expect.stringContaining('will keep only 500 B')]);
   });
 });

@@ -78,12 +78,15 @@ export async function lookUpInPasswordHistory(
   const names = pending.map(({ name }) => name);
   const history = await readPasswordHistory(resolved, live, names);
   const found = pending.map(async ({ name, state, password }): Promise<readonly [string, SuppliedPasswordState]> => {
-    const isAmong = async (credentials: readonly StoredCredential[]): Promise<boolean> => {
-      const own = credentials.filter(({ user }) => user === name);
-      return (await Promise.all(own.flatMap((one) => spellingsOf(password).map((text) => isCredentialOf(text, one))))).includes(true);
-    };
-    if (state.kind === 'unknown' && (await isAmong(history.current))) return [name, { ...state, recorded: 'current' }];
-    return [name, (await isAmong(history.credentials)) ? { ...state, recorded: 'retired' } : state];
+    const matches = async (one: StoredCredential): Promise<boolean> =>
+      (await Promise.all(spellingsOf(password).map((text) => isCredentialOf(text, one)))).includes(true);
+    const compare = (credentials: readonly StoredCredential[]): Promise<readonly boolean[]> =>
+      Promise.all(credentials.filter(({ user }) => user === name).map(matches));
+    const current = await compare(history.current);
+    // A broker that has lost the password rejects any, so only the metadata logs can tell. One of them may lag behind a rotation.
+    const isCurrent = current.includes(true) && (state.kind === 'unknown' || (state.isLost === true && !current.includes(false)));
+    if (isCurrent) return [name, { ...state, recorded: 'current' }];
+    return [name, (await compare(history.credentials)).includes(true) ? { ...state, recorded: 'retired' } : state];
   });
   return new Map([...states, ...(await Promise.all(found))]);
 }

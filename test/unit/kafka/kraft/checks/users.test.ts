@@ -14,6 +14,7 @@ import { evaluateChecks } from '../../../../../src/verify/judge.js';
 import { clusterFor } from '../../../../support/fixtures/facts.js';
 import { mirrorResourcesOf } from '../../../../../src/mirror/model/claims.js';
 import { suppliedPasswordsSource } from '../../../../../src/kafka/kraft/security/live/supplied-passwords.js';
+import { lostPasswordsSource, NO_LOST_PASSWORDS } from '../../../../../src/kafka/kraft/security/live/lost-passwords.js';
 
 const base = clusterFor({ kafka: '4.4.0', access: 'closed', hosts: ['a', 'b', 'c'] });
 const SHOP: KafkaUser = { name: 'shop', read: [], write: ['orders'], groups: [], transactions: [] };
@@ -33,6 +34,7 @@ const reports = (state: ReadResult<CredentialsAndAcls | null>, users: readonly K
       evidence: buildCheckEvidence([
         clusterEvidenceEntry(usersSource, state),
         clusterEvidenceEntry(suppliedPasswordsSource, { ok: true, value: new Map() }),
+        clusterEvidenceEntry(lostPasswordsSource, { ok: true, value: NO_LOST_PASSWORDS }),
       ]),
       ms: {},
     },

@@ -1,0 +1,87 @@
+// Reads the committed versions of files from the local git.
+import { realpath, stat } from 'node:fs/promises';
+import { dirname, relative } from 'node:path';
+import { execa } from 'execa';
+
+const GIT_TIMEOUT_MS = 20_000;
+/** A checkout that is this many edits ahead of the cluster counts as not having its inventory. */
+const MAX_COMMITS = 100;
+const MAX_BYTES = 256 << 20;
+const ID_LENGTH = 12;
+
+export interface FileCommit {
+  readonly id: string;
+  /** Null if the commit lacks the file. */
+  readonly text: string | null;
+  readonly companionText: string | null;
+}
+
+export interface FileHistory {
+  /** Identifies the git directory. */
+  readonly clone: string;
+  /** Null for a detached HEAD. */
+  readonly branch: string | null;
+  readonly isShallow: boolean;
+  /** Newest first. */
+  readonly commits: readonly FileCommit[];
+}
+
+async function git(cwd: string, args: readonly string[], input = ''): Promise<Buffer> {
+  // A repository's own config can name programs for git to run. A partial clone must not wait for a password.
+  const safe = ['-c', 'core.fsmonitor=', '-c', 'log.showSignature=false', '-c', 'log.follow=false', '--literal-pathspecs'];
+  const env = { GIT_TERMINAL_PROMPT: '0' };
+  const { stdout } = await execa('git', [...safe, ...args], {
+    cwd,
+    env,
+    input,
+    encoding: 'buffer',
+    stripFinalNewline: false,
+    timeout: GIT_TIMEOUT_MS,
+    maxBuffer: MAX_BYTES,
+  });
+  return Buffer.from(stdout);
+}
+
+/**
+ * Follows renames of `path`. A commit that changes only `companion` counts too.
+ * @returns null if the file is in no repository, or if git is missing or cannot read the repository
+ */
+export const readFileHistory = (path: string, companion?: string): Promise<FileHistory | null> =>
+  historyOf(path, companion).catch(() => null);
+
+async function historyOf(path: string, companion: string | undefined): Promise<FileHistory> {
+  const file = await realpath(path);
+  const query = ['rev-parse', '--show-toplevel', '--absolute-git-dir', '--is-shallow-repository', '--abbrev-ref', 'HEAD'];
+  const [top = '', gitDir = '', shallow, branch = 'HEAD'] = String(await git(dirname(file), query)).split('\n');
+  const name = relative(top, file);
+  const other = companion === undefined ? '..' : relative(top, await realpath(companion).catch(() => companion));
+  const companions = other.split('/')[0] === '..' ? [] : [other];
+  const limit = `--max-count=${MAX_COMMITS}`;
+  const followed = String(await git(top, ['log', '--follow', limit, '--name-only', '-z', '--format=', 'HEAD', '--', name]));
+  const names = [...new Set([name, ...followed.split('\0').filter((one) => one !== '' && !one.includes('\n'))])];
+  const paths = [...names, ...companions];
+  const listed = String(await git(top, ['rev-list', '--full-history', '--date-order', limit, 'HEAD', '--', ...paths]));
+  const ids = listed.split('\n').filter((id) => id !== '');
+  const objects = ids.flatMap((id) => paths.map((one) => `${id}:${one}\n`));
+  const texts = parseBatchOutput(await git(top, ['cat-file', '--batch'], objects.join('')));
+  const commits = ids.map((id, i): FileCommit => {
+    const own = texts.slice(i * paths.length, (i + 1) * paths.length);
+    const text = own.slice(0, names.length).find((one) => one !== null) ?? null;
+    return { id: id.slice(0, ID_LENGTH), text, companionText: own[names.length] ?? null };
+  });
+  const { ino, birthtimeMs } = await stat(gitDir);
+  return { clone: `${ino}-${Math.round(birthtimeMs)}`, branch: branch === 'HEAD' ? null : branch, isShallow: shallow === 'true', commits };
+}
+
+/** Each object is a line `ID TYPE SIZE` followed by its content and a line break, or the line `NAME missing`. */
+function parseBatchOutput(output: Buffer): readonly (string | null)[] {
+  const texts: (string | null)[] = [];
+  for (let at = 0; at < output.length;) {
+    const end = output.indexOf('\n', at);
+    if (end === -1) throw new Error('the output of git cat-file is incomplete');
+    const [, type, size] = /^\w+ (\w+) (\d+)$/.exec(output.toString('latin1', at, end)) ?? [];
+    texts.push(type === 'blob' ? output.toString('utf8', end + 1, end + 1 + Number(size)) : null);
+    at = end + 1 + (size === undefined ? 0 : Number(size) + 1);
+  }
+  return texts;
+}

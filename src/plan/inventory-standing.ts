@@ -1,0 +1,114 @@
+// Tells a stale checkout from a deliberate change, by comparing its history with the inventories that were applied to the cluster.
+import type { Cluster } from '../model/cluster.js';
+import type { DeploymentTier } from '../model/component.js';
+import type { AppliedInventory, InventoryOrigin } from './applied-inventories.js';
+
+export interface InventoryVersion {
+  readonly cluster: Cluster;
+  readonly digest: string;
+}
+
+export interface InventoryCommit {
+  /** Abbreviated. */
+  readonly id: string;
+  /** Parses the inventory of this commit; null if it is invalid. */
+  version(tier: DeploymentTier): InventoryVersion | null;
+}
+
+export interface GitCheckout {
+  /** Differs after a new clone into the same directory. */
+  readonly clone: string;
+  /** Null unless a person has chosen the branch. A CI job points its branch at any commit, such as that of a repeated old run. */
+  readonly branch: string | null;
+  readonly isShallow: boolean;
+  /** Those that have changed the inventory, newest first. */
+  readonly commits: readonly [InventoryCommit, ...InventoryCommit[]];
+}
+
+export interface Checkout {
+  /** A hash of the machine, the user and the inventory's path. */
+  readonly id: string;
+  /** Null if git does not track the inventory. */
+  readonly git: GitCheckout | null;
+}
+
+export interface StaleInventory {
+  readonly kind: 'stale';
+  readonly by: AppliedInventory;
+  /** Whether the git history has shown it. Otherwise the inventory equals a superseded one. */
+  readonly byHistory: boolean;
+  /** The inventory before this checkout's own edits. What it grants and the cluster lacks has been taken away since. */
+  readonly base: Cluster;
+}
+
+/** `applied`: it is the cluster's last inventory. `new`: it is a deliberate change, as far as can be told. */
+export type InventoryStanding = { readonly kind: 'applied' | 'new' } | StaleInventory;
+
+/** @param applied those of one tier, oldest first */
+export function standingOf(own: InventoryVersion, applied: readonly AppliedInventory[], checkout: Checkout): InventoryStanding {
+  const latest = applied.at(-1);
+  if (latest === undefined) return { kind: 'new' };
+  if (latest.digest === own.digest) return { kind: 'applied' };
+  if (hasApplied(checkout, latest.origin)) return { kind: 'new' };
+  const superseded = new Set(applied.slice(0, -1).map(({ digest }) => digest));
+  const { git } = checkout;
+  if (git !== null && containsLatest(git, latest, superseded)) return { kind: 'new' };
+  // Every commit is invalid if git stores the file encrypted.
+  const hasHistory = git !== null && !git.isShallow && git.commits.some((commit) => commit.version(latest.tier) !== null);
+  if (hasHistory) return { kind: 'stale', by: latest, byHistory: true, base: (baseOf(own, git, latest, superseded) ?? own).cluster };
+  return superseded.has(own.digest) ? { kind: 'stale', by: latest, byHistory: false, base: own.cluster } : { kind: 'new' };
+}
+
+/** A switch to another branch makes it another checkout, whereas an amended or reset branch stays the same. */
+function hasApplied({ id, git }: Checkout, origin: InventoryOrigin | undefined): boolean {
+  if (origin?.id !== id) return false;
+  const then = origin.git;
+  if (then === undefined || git === null) return true;
+  const isSameBranch = git.branch !== null && git.branch === then.branch;
+  return git.clone === then.clone && (isSameBranch || git.commits.some((commit) => commit.id === then.commit));
+}
+
+/**
+ * Compares by content, because a squash merge or a rebase makes new commits. After a revert, the history of a stale branch also has the
+ * last inventory, but as the commit from before the reverted change, which then follows it.
+ */
+function containsLatest({ commits }: GitCheckout, { tier, digest, origin }: AppliedInventory, superseded: ReadonlySet<string>): boolean {
+  const then = origin?.git;
+  if (then?.isCommitted === true && commits.some(({ id }) => id === then.commit)) return true;
+  const at = commits.findIndex((commit) => commit.version(tier)?.digest === digest);
+  const match = commits[at];
+  if (match === undefined) return false;
+  const digestOf = (commit: InventoryCommit): string => commit.version(tier)?.digest ?? '';
+  const later = commits.slice(0, at);
+  const earlier = then?.earlier;
+  if (earlier !== undefined)
+    return !earlier.includes(match.id) || !later.some((commit) => earlier.includes(commit.id) || superseded.has(digestOf(commit)));
+  // Without the other checkout's commits, only a return to an inventory of this history is known to be deliberate.
+  const repeated = later.map(digestOf).filter((one) => superseded.has(one));
+  return repeated.every((one) => commits.slice(at).some((commit) => digestOf(commit) === one));
+}
+
+/** The newest inventory that this checkout shares with the cluster, or with the checkout that has applied the last one. */
+function baseOf(
+  own: InventoryVersion,
+  { commits }: GitCheckout,
+  latest: AppliedInventory,
+  superseded: ReadonlySet<string>,
+): InventoryVersion | null {
+  if (superseded.has(own.digest)) return own;
+  const shared = commits.find(
+    (commit) => latest.origin?.git?.earlier?.includes(commit.id) === true || superseded.has(commit.version(latest.tier)?.digest ?? ''),
+  );
+  return shared?.version(latest.tier) ?? null;
+}
+
+export function originOf({ id, git }: Checkout, tier: DeploymentTier, digest: string): InventoryOrigin {
+  if (git === null) return { id };
+  const { clone, branch, commits, isShallow } = git;
+  const other = commits.findIndex((commit) => commit.version(tier)?.digest !== digest);
+  const earlier = (other === -1 ? [] : commits.slice(other)).map((commit) => commit.id);
+  return { id, git: { clone, branch, commit: commits[0].id, isCommitted: other !== 0, ...(!isShallow && { earlier }) } };
+}
+
+export const describeStale = ({ by: { by, at }, byHistory }: StaleInventory): string =>
+  `This inventory is an old one: ${by} applied a newer one on ${at.slice(0, 10)} at ${at.slice(11, 19)} UTC${byHistory ? ', which is not in your git history' : ''}. Update your checkout, unless you mean to go back.`;

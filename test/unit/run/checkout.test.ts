@@ -1,0 +1,165 @@
+// @module-tag git
+// @module-tag openssl
+// The standing of real git checkouts, and the access that a stale one would give back.
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { loadClientCas } from '../../../src/certificates/client-ca.js';
+import { loadInventory } from '../../../src/inventory/load.js';
+import { formatAppliedInventories, parseAppliedInventories, type AppliedInventory } from '../../../src/plan/applied-inventories.js';
+import { inventoryDigestOf } from '../../../src/plan/inventory-digest.js';
+import { originOf, standingOf } from '../../../src/plan/inventory-standing.js';
+import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
+import { readCheckout } from '../../../src/run/checkout.js';
+import { CompanyCa } from '../../support/fixtures/company-ca.js';
+
+let root = '';
+let applied: readonly AppliedInventory[] = [];
+
+const git = (dir: string, ...args: readonly string[]): void =>
+  void execFileSync('git', ['-C', join(root, dir), '-c', 'user.name=test', '-c', 'user.email=test@example.invalid', ...args], {
+    stdio: 'pipe',
+  });
+
+function edit(dir: string, topics: string, rest = '', file = 'fams.yaml'): void {
+  const text = `cluster: fams\nhosts: [10.0.0.1]\nssh: { user: fams }\nkafka: { version: 4.4.0 }\nusers: [{ name: shop, read: [${topics}]${rest} }]\n`;
+  writeFileSync(join(root, dir, file), rest === '' ? text : `${text}tls: { clientCa: cas.pem }\n`);
+}
+
+function commit(dir: string, ...change: [string, string?, string?]): void {
+  edit(dir, ...change);
+  git(dir, 'add', '.');
+  git(dir, 'commit', '--allow-empty', '-m', change[0]);
+}
+
+const clone = (dir: string, ...flags: readonly string[]): void => git('.', 'clone', ...flags, `file://${join(root, 'main')}`, dir);
+
+async function read(dir: string, env: NodeJS.ProcessEnv = {}, file = 'fams.yaml') {
+  const { cluster } = await loadInventory(join(root, dir, file));
+  const resolved = resolveClusterFromInventory(cluster);
+  const cas = cluster.clientCa === undefined ? undefined : await loadClientCas(cluster.clientCa, '', Date.now());
+  const digest = inventoryDigestOf('storage', resolved, typeof cas === 'string' ? cas : undefined);
+  return { own: { cluster, digest }, checkout: await readCheckout(resolved, env) };
+}
+
+async function apply(dir: string, { isEarlierRelease = false, env = {} } = {}): Promise<void> {
+  const { own, checkout } = await read(dir, env);
+  const origin = !isEarlierRelease && { origin: originOf(checkout, 'storage', own.digest) };
+  applied = parseAppliedInventories(formatAppliedInventories(applied, { tier: 'storage', digest: own.digest, at: '', by: dir, ...origin }));
+}
+
+async function standing(...where: Parameters<typeof read>): Promise<string> {
+  const { own, checkout } = await read(...where);
+  const found = standingOf(own, applied, checkout);
+  return found.kind === 'stale' ? `stale, from ${found.base.users[0]?.read.join() ?? ''}` : found.kind;
+}
+
+beforeEach(async () => {
+  root = mkdtempSync(join(tmpdir(), 'fams-checkout-'));
+  applied = [];
+  git('.', 'init', '--initial-branch=main', 'main');
+  commit('main', 'a');
+  await apply('main');
+});
+afterEach(() => rmSync(root, { recursive: true }));
+
+describe.each([false, true])('with entries of 0.8.0: %s', (isEarlierRelease) => {
+  const change = async (topics: string): Promise<void> => {
+    commit('main', topics);
+    await apply('main', { isEarlierRelease });
+  };
+
+  it('a branch is stale until it has merged the last inventory', async () => {
+    clone('branch');
+    await change('a, b');
+    commit('branch', 'a, c');
+    expect(await standing('branch')).toBe('stale, from a');
+    git('branch', 'pull', '--no-rebase', '--strategy-option=ours', '--no-edit');
+    expect(await standing('branch')).toBe('new');
+  });
+
+  it('a revert is deliberate, but a clone from before the revert is stale', async () => {
+    await change('a, b');
+    clone('old');
+    clone('reverting');
+    git('reverting', 'revert', '--no-edit', 'HEAD');
+    expect(await standing('reverting')).toBe('new');
+    await change('a');
+    expect(await standing('old')).toBe('stale, from a,b');
+    commit('old', 'a, b, c');
+    expect(await standing('old')).toBe('stale, from a,b');
+    clone('again');
+    git('again', 'revert', '--no-edit', 'HEAD');
+    expect(await standing('again')).toBe('new');
+  });
+
+  it('a squash merge, a comment and a new file name hide nothing', async () => {
+    clone('feature');
+    commit('feature', 'a, x');
+    commit('feature', 'a, b');
+    await apply('feature', { isEarlierRelease });
+    commit('main', 'b, a');
+    git('main', 'mv', 'fams.yaml', 'prod.yaml');
+    git('main', 'commit', '-m', 'rename');
+    commit('main', 'a', '', 'prod.yaml');
+    expect(await standing('main', {}, 'prod.yaml')).toBe('new');
+  });
+
+  it('a shallow clone is stale only if it equals a superseded inventory', async () => {
+    clone('shallow', '--depth=1');
+    await change('a, b');
+    expect(await standing('shallow')).toBe('stale, from a');
+    edit('shallow', 'a, c');
+    expect(await standing('shallow')).toBe('new');
+  });
+});
+
+it('the checkout that has applied uncommitted changes stays current, and others are stale', async () => {
+  clone('other');
+  edit('main', 'a, b');
+  await apply('main');
+  commit('main', 'a, c');
+  expect([await standing('main'), await standing('other')]).toEqual(['new', 'stale, from a']);
+});
+
+it('a reset is deliberate, but not another branch, a repeated CI job or a new clone in the same directory', async () => {
+  git('main', 'branch', 'old');
+  commit('main', 'a, b');
+  clone('desk');
+  await apply('desk');
+  git('desk', 'checkout', 'old');
+  expect(await standing('desk')).toBe('stale, from a');
+  git('desk', 'checkout', 'main');
+  git('desk', 'reset', '--hard', 'HEAD~');
+  expect([await standing('desk'), await standing('desk', { GITHUB_ACTIONS: 'true' })]).toEqual(['new', 'stale, from a']);
+  git('main', 'reset', '--hard', 'HEAD~');
+  execFileSync('mv', [join(root, 'desk'), join(root, 'moved')]);
+  clone('desk');
+  expect(await standing('desk')).toBe('stale, from a');
+});
+
+it('without git, the file that was applied last may go back, and a copy may not', async () => {
+  rmSync(join(root, 'main/.git'), { recursive: true });
+  edit('main', 'a', '', 'copy.yaml');
+  edit('main', 'a, b');
+  await apply('main');
+  edit('main', 'a');
+  expect([await standing('main'), await standing('main', {}, 'copy.yaml')]).toEqual(['new', 'stale, from a']);
+});
+
+it('a commit that changes only tls.clientCa counts', async () => {
+  const pki = new CompanyCa(join(root, 'pki'));
+  const certificate = ', certificate: CN=shop';
+  writeFileSync(join(root, 'main/cas.pem'), pki.read('root.crt'));
+  commit('main', 'a', certificate);
+  await apply('main');
+  clone('old');
+  writeFileSync(join(root, 'main/cas.pem'), pki.read('root.crt') + pki.read('intermediate.crt'));
+  commit('main', 'a', certificate);
+  await apply('main', { isEarlierRelease: true });
+  clone('new');
+  for (const dir of ['old', 'new']) commit(dir, 'a, b', certificate);
+  expect([await standing('old'), await standing('new')]).toEqual(['stale, from a', 'new']);
+});
