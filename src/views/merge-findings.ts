@@ -1,6 +1,7 @@
 // Collapses repeated findings into one line for text output. JSON output keeps every finding.
 import { abbreviateRootCause, findingKey } from '../model/checks/check.js';
 import type { CheckReport, CheckStatus } from '../model/check.js';
+import { withoutWord } from '../model/plan/similar-notes.js';
 import { groupBy } from '../util/collections.js';
 import { formatList, pluralize } from '../util/text.js';
 
@@ -14,14 +15,23 @@ interface Row {
   readonly report: CheckReport;
   readonly duplicates: CheckReport[];
   readonly consequences: CheckReport[];
+  /** Set if the duplicates differ in their details. */
+  readonly isFolded?: true;
 }
 
 const SSH_CHECK = 'host.ssh';
 /** Number of duplicates listed by name; the rest are counted. */
 const MAX_LISTED = 3;
 
-/** Consequences are counted under their cause. Critical ones say what clients see, so they keep a line per check. @param reports causes first */
-export function mergeFindings(reports: readonly CheckReport[]): readonly MergedFinding[] {
+/** With fewer similar findings, the details of each are worth their lines. */
+const MIN_FOLDED = 4;
+
+/**
+ * Consequences are counted under their cause. Critical ones say what clients see, so they keep a line per check.
+ * @param reports causes first
+ * @param foldsSimilar also merge findings that differ only in their details
+ */
+export function mergeFindings(reports: readonly CheckReport[], foldsSimilar = false): readonly MergedFinding[] {
   const rows: Row[] = [];
   const rowsByFinding = new Map<string, Row>();
   const rowsByKey = new Map<string, Row>();
@@ -41,11 +51,34 @@ export function mergeFindings(reports: readonly CheckReport[]): readonly MergedF
     } else original.duplicates.push(shown);
     if (!rowsByFinding.has(findingKey(report))) rowsByFinding.set(findingKey(report), row);
   }
-  return rows.map((row) => {
+  return (foldsSimilar ? foldSimilarRows(rows) : rows).map((row) => {
     const userTopicsFirst = [row.report, ...row.duplicates].toSorted((a, b) => Number(isInternal(a)) - Number(isInternal(b)));
     const [report = row.report, ...duplicates] = userTopicsFirst;
-    return { report, also: [duplicatesText(report, duplicates), consequencesText(row.consequences)].filter(Boolean).join('  ') };
+    return {
+      report,
+      also: [duplicatesText(report, duplicates, row.isFolded ? 'similar' : 'also'), consequencesText(row.consequences)]
+        .filter(Boolean)
+        .join('  '),
+    };
   });
+}
+
+/** Kafka's checks can have a finding for each topic or user. Those that begin alike state the same problem. Critical ones are not folded. */
+function foldSimilarRows(rows: readonly Row[]): readonly Row[] {
+  const groups = groupBy(rows, ({ report: { id, status, target, message }, consequences }, i) => {
+    if (!id.startsWith('kafka.') || status === 'crit' || consequences.length > 0) return i;
+    const opening = withoutWord(message, target).replaceAll(/\d+/g, '').split(' ', 3);
+    const reason = /: (\D{0,20})[^:]*$/.exec(message)?.[1];
+    return JSON.stringify([id, status, opening, reason]);
+  });
+  const folded = new Map<Row, readonly Row[]>();
+  for (const [first, ...others] of groups.values()) {
+    if (others.length + 1 < MIN_FOLDED) continue;
+    const duplicates = [...first.duplicates, ...others.flatMap((row) => [row.report, ...row.duplicates])];
+    folded.set(first, [{ ...first, duplicates, isFolded: true }]);
+    for (const row of others) folded.set(row, []);
+  }
+  return rows.flatMap((row) => folded.get(row) ?? [row]);
 }
 
 /** Whether the target is an internal topic of Kafka or fams-ops. Only a few targets are listed, so user topics go first. */
@@ -69,9 +102,9 @@ function consequencesText(consequences: readonly CheckReport[]): string {
   return parts.length === 0 ? '' : `+ causes ${parts.join(' and ')}: ${formatList(checks, MAX_LISTED)}`;
 }
 
-function duplicatesText(report: CheckReport, duplicates: readonly CheckReport[]): string {
+function duplicatesText(report: CheckReport, duplicates: readonly CheckReport[], label: string): string {
   if (duplicates.length === 0) return '';
   const names = [...new Set(duplicates.map((duplicate) => (duplicate.id === report.id ? duplicate.target : duplicate.id)))];
   const rest = names.length - MAX_LISTED;
-  return `+ also: ${names.slice(0, MAX_LISTED).join(', ')}${rest > 0 ? ` and ${rest} more` : ''}`;
+  return `+ ${label}: ${names.slice(0, MAX_LISTED).join(', ')}${rest > 0 ? ` and ${rest} more` : ''}`;
 }

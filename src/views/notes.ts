@@ -1,6 +1,5 @@
-// Formats the notes of a run. A note that applies to several hosts or users is printed once.
-import { groupBy } from '../util/collections.js';
-import { formatList } from '../util/text.js';
+// Formats the notes of a run. A note that applies to several hosts is printed once.
+import { withoutWord } from '../model/plan/similar-notes.js';
 import { wrapWithHangingIndent } from './terminal/wrap.js';
 import { stdoutWidth } from './verdict.js';
 import { abridgeWarnings, type PlanWarning } from '../model/plan/consequence.js';
@@ -24,36 +23,6 @@ export function formatRunNotes(notes: readonly string[], columns = stdoutWidth()
     return wrapWithHangingIndent(PREFIX, note + same, columns);
   });
 }
-
-const USER = /^user (\S+) /;
-/** Fewer similar notes are printed one by one. */
-const MIN_SUMMARIZED = 4;
-const MAX_NAMED_USERS = 10;
-
-/** Replaces notes that say the same of many users, apart from its reason, with the first one and the names of the other users. */
-export function summarizeUserNotes(notes: readonly string[]): readonly string[] {
-  const userOf = (note: string): string | undefined => USER.exec(note)?.[1];
-  const groups = groupBy(notes, (note, i) => {
-    const user = userOf(note);
-    return user === undefined ? i : withoutWord(note.replace(/, because .*/s, ''), user);
-  });
-  return [...groups.values()].flatMap((group) => {
-    if (group.length < MIN_SUMMARIZED) return group;
-    const [first, ...others] = group;
-    const names = formatList(
-      others.flatMap((note) => userOf(note) ?? []),
-      MAX_NAMED_USERS,
-    );
-    return [`${first.replace(/\.$/, '')}. Likewise for ${others.length} more users: ${names}. Use --all to list each.`];
-  });
-}
-
-/** Removes whole words only, because a name may be a substring of another word. */
-const withoutWord = (note: string, name: string): string =>
-  note
-    .split(' ')
-    .filter((word) => word.replace(/[.,:;"]+$/, '') !== name)
-    .join(' ');
 
 const formatWarning = ({ text }: PlanWarning): string => wrapWithHangingIndent('warning: ', text, stdoutWidth());
 

@@ -9,7 +9,8 @@ import { formatTable } from './terminal/table.js';
 import { verdictForTier, verdictWithoutStreaming } from '../verify/tier.js';
 import { changeCountText, formatChangesApplied } from './actions.js';
 import { webUiLines } from './web-uis.js';
-import { formatRunNotes, formatSupersededInventory, summarizeUserNotes } from './notes.js';
+import { formatRunNotes, formatSupersededInventory } from './notes.js';
+import { summarizeSimilarNotes } from '../model/plan/similar-notes.js';
 import { formatDeployPlan } from './plan.js';
 import { formatPostChangeVerdict } from './run-verdict.js';
 import { withInventoryFlag } from './verdict.js';
@@ -29,7 +30,7 @@ const MAX_TOPICS = 10;
 export const DEFAULT_PROVISION_OUTPUT: ProvisionOutputOptions = { showAll: false, inventory: null };
 
 export function formatProvisionResult(full: DeployResult, { showAll, inventory, healthy }: ProvisionOutputOptions): string {
-  const result = showAll ? full : { ...full, notes: summarizeUserNotes(full.notes) };
+  const result = showAll ? full : { ...full, notes: summarizeSimilarNotes(full.notes, 'Use --all to list each.') };
   const { changes, verify, next } = result;
   if (verify === null && changes === 0) return formatDeployPlan(result, showAll);
   if (verify === null) return `${formatDeployPlan(result, showAll)}\nNext: ${withInventoryFlag(next, inventory)}`;

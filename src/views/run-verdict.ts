@@ -28,5 +28,5 @@ export function formatPostChangeVerdict(
     ...(problems === 0 ? [] : [`The exit code ignores ${pluralize(problems, 'finding')} about applications.`]),
   ];
   const verdict = { status: deciding.status, checks: [...deciding.checks, ...others] };
-  return verdictText(verdict, sentences.join(' '), false, { ...options, next: next && deciding.status !== 'ok' });
+  return verdictText(verdict, sentences.join(' '), false, { ...options, foldsSimilar: true, next: next && deciding.status !== 'ok' });
 }

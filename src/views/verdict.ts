@@ -29,6 +29,8 @@ interface VerdictOptions {
   readonly inventory?: string | null;
   /** False if the caller prints the next command. */
   readonly next?: boolean;
+  /** Print one line for many findings that differ only in their details. */
+  readonly foldsSimilar?: boolean;
 }
 
 /** @param showAll also show passing checks, and do not merge duplicates */
@@ -37,7 +39,9 @@ export function verdictText(verdict: HealthVerdict, sentence: string, showAll: b
   const problems = verdict.checks.filter(({ status }) => status !== 'ok' && status !== 'skip');
   const advice = verdict.checks.filter(({ status, fix }) => status === 'ok' && fix !== '');
   const shown = byRemedy(
-    showAll ? selected(verdict.checks).map((report) => ({ report, also: '' })) : mergeFindings([...problems, ...advice]),
+    showAll
+      ? selected(verdict.checks).map((report) => ({ report, also: '' }))
+      : mergeFindings([...problems, ...advice], options.foldsSimilar),
   );
   const next = suggestNext ? nextCommand(problems, inventory) : null;
   return [

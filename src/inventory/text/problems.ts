@@ -4,15 +4,16 @@ import { formatKeyPath, type KeyPath } from './path.js';
 import type { YamlSource } from './source.js';
 import type { InventoryProblem } from '../../errors/app-error.js';
 
-/** Nobody reads more problems than this, and a file that has more is probably not an inventory. */
-const MAX_PROBLEMS = 100;
+/** Nobody reads more errors than this, and a file that has more is probably not an inventory. */
+const MAX_ERRORS = 100;
 
 /** Pass a function for an expensive hint, such as a spelling suggestion, so that it is computed only if the problem is shown. */
 type Hint = string | undefined | (() => string | undefined);
 
 export class InventoryProblemCollector {
   private readonly found: InventoryProblem[] = [];
-  private readonly counts = { error: 0, warning: 0 };
+  private readonly seen = new Set<string>();
+  private errors = 0;
   private omittedErrors = 0;
   private readonly source: YamlSource;
   private readonly file: string;
@@ -49,18 +50,18 @@ export class InventoryProblemCollector {
   }
 
   private add(position: () => TextPosition, path: KeyPath, message: string, hint: Hint, severity: InventoryProblem['severity']): void {
-    // Counted by severity, so that warnings cannot displace an error.
-    if (this.counts[severity] >= MAX_PROBLEMS) {
-      if (severity === 'error') this.omittedErrors++;
+    // Warnings have no limit: a valid inventory can have one for each ACL, and they must not displace those that follow.
+    if (severity === 'error' && this.errors >= MAX_ERRORS) {
+      this.omittedErrors++;
       return;
     }
     const hintText = typeof hint === 'function' ? hint() : hint;
     const problem = { file: this.file, ...position(), path: formatKeyPath(path), message, severity };
     // Several hosts may inherit the same invalid line.
-    const isDuplicate = (other: InventoryProblem): boolean =>
-      other.line === problem.line && other.column === problem.column && other.path === problem.path && other.message === message;
-    if (this.found.some(isDuplicate)) return;
+    const key = JSON.stringify([problem.line, problem.column, problem.path, message]);
+    if (this.seen.has(key)) return;
+    this.seen.add(key);
     this.found.push({ ...problem, ...(hintText !== undefined && { hint: hintText }) });
-    this.counts[severity]++;
+    if (severity === 'error') this.errors++;
   }
 }

@@ -1,5 +1,6 @@
 // The effects of a change on existing data and on clients. A run shows its consequences before it changes anything, and asks once.
 import { groupBy } from '../../util/collections.js';
+import { summarizeSimilarNotes } from './similar-notes.js';
 
 /**
  * `deletes-data`: Kafka drops existing records or group offsets. `restores-access`: a retired credential works again.
@@ -31,7 +32,13 @@ const MAX_LISTED = 20;
 
 /** For text output: a broker default can affect thousands of topics. Each kind is cut separately, so that none hides another. */
 export const abridgeWarnings = (warnings: readonly PlanWarning[]): readonly PlanWarning[] =>
-  [...groupBy(warnings, ({ kind }) => kind).values()].flatMap((same) => {
-    const rest = same.length - MAX_LISTED;
-    return rest <= 1 ? same : [...same.slice(0, MAX_LISTED), { ...same[0], text: `and ${rest} more like these; --json lists them all` }];
+  [...groupBy(warnings, ({ kind }) => kind).values()].flatMap((all) => {
+    const [first] = all;
+    // These are unrelated to each other, so many of one sort must not push the others past the limit.
+    if (first.kind === 'other') {
+      const texts = all.map(({ text }) => text);
+      return summarizeSimilarNotes(texts, '--json lists them all.').map((text) => ({ ...first, text }));
+    }
+    const rest = all.length - MAX_LISTED;
+    return rest <= 1 ? all : [...all.slice(0, MAX_LISTED), { ...first, text: `and ${rest} more like these; --json lists them all` }];
   });
