@@ -9,6 +9,7 @@ import { flatMapWithFacts } from '../../model/queries/instances.js';
 import { repairRemedy } from './files.js';
 import { missingDiskRemedy } from '../../model/checks/log-dirs.js';
 import { canReplaceLogDir, retiringLogDirs } from '../../plan/log-dirs/retirement.js';
+import { checkDataMatchesKafkaVersion } from '../../plan/refusals/generation.js';
 import { hasIdentityFile } from '../../plan/refusals/identity-files.js';
 
 export const hostIdentity = check({
@@ -19,8 +20,14 @@ export const hostIdentity = check({
     'A service starts with whatever data it finds, even that of another instance, so fams-ops keeps an identity file (fams-ops.json) ' +
     'in each data directory. The check is critical if that file is missing (the disk may not be mounted), is unreadable or belongs to ' +
     'another instance, because data may have been swapped or lost. It is also critical if data is in a directory that is not in the ' +
-    'inventory or, on Kafka 4, if meta.properties or quorum-state is empty or truncated.',
+    'inventory or, on Kafka 4, if meta.properties or quorum-state is empty or truncated. If the data is that of another Kafka ' +
+    'generation than kafka.version specifies, that is the only finding.',
   judge: ({ facts }, resolved, placed) => {
+    const [otherGeneration] = checkDataMatchesKafkaVersion(resolved, facts);
+    if (otherGeneration !== undefined) {
+      const services = placed.map(({ instance }) => `${instance.host.name}/${instance.component}`);
+      return [asRootCause(services, crit(CLUSTER_FINDING_TARGET, null, otherGeneration.message, otherGeneration.todo.join(' ')))];
+    }
     const findings = flatMapWithFacts(placed, facts, (node, host) => {
       const { instance, layout, running, onDisk } = node;
       const target = `${host.host}/${instance.component}`;
