@@ -10,6 +10,7 @@ import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import type { ClusterPki } from '../../model/pki.js';
 import { javaOf, supportedJavaRange } from './java-fit.js';
 import { assignNodeIds, checkNodeIdConflicts, readNodeIdentities, type KnownNodeIds } from './ids.js';
+import { checkClusterName } from './cluster-name.js';
 import { featureFloorPath, quorumStatePath } from '../../kafka/index.js';
 import { sortByStartOrder } from '../order.js';
 import { famsOpsVersionPath } from '../release.js';
@@ -55,6 +56,7 @@ export function resolveCluster(
   const assumed = resolveClusterOffline(cluster, bundles);
   const { specs } = assumed;
   const unreachable = new Set(cluster.hosts.map(({ name }) => name).filter((name) => !facts.has(name)));
+  throwIfRefused(checkClusterName(assumed, facts));
   const recorded = new Map(specs.map((spec) => [spec, readNodeIdentities(assumed, spec, facts)]));
   throwIfRefused(
     [...recorded].flatMap(([spec, { records, refusals }]) => firstNonEmptyRefusals(refusals, checkNodeIdConflicts(cluster, spec, records))),

@@ -5,6 +5,7 @@ import type { ComponentSpec } from '../../model/component.js';
 import type { FactsByHost } from '../../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import { checkNodeIdConflicts, readNodeIdentities } from '../../plan/resolve/ids.js';
+import { checkClusterName } from '../../plan/resolve/cluster-name.js';
 import { emptyQuorumRefusals } from '../../plan/refusals/data.js';
 import { checkInstanceDirs } from '../../plan/refusals/directories.js';
 import { checkImplicitQuorumMembers } from '../../plan/refusals/implicit-members.js';
@@ -21,6 +22,8 @@ export const hostData = check({
     'data; or a host would join a running metadata quorum only because its entry has no `roles:`.',
   judge: ({ facts }, resolved) => {
     if (facts.size === 0) return [];
+    const misnamed = checkClusterName(resolved, facts).map(findingOn(CLUSTER_FINDING_TARGET));
+    if (misnamed.length > 0) return misnamed;
     const refused = [
       ...unmanagedDirFindings(resolved, facts),
       ...resolved.specs.flatMap((spec) => identityFindings(spec, resolved, facts)),
