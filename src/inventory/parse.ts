@@ -6,6 +6,7 @@ import { clusterFromInventory, type ClusterModelOptions } from './build/build.js
 import { INVENTORY_DEFAULTS } from './build/defaults.js';
 import type { DefaultRoleScope } from './build/roles.js';
 import { migrateDeprecatedKeys } from './deprecated.js';
+import { completionsOf, PLACEHOLDER_HOST, type Omission, type OmittedLine } from './omissions.js';
 import { checkClientListeners } from './rules/client-listener.js';
 import { reportSchemaIssue, flattenUnionIssue, type SchemaIssue } from './text/explain.js';
 import { inventoryJsonSchema, type JsonSchema } from './schema/json-schema.js';
@@ -52,8 +53,27 @@ export function parseInventory(text: string, file: string, options: ParseOptions
   if (full.cluster !== undefined && first === undefined) return deepFreeze({ cluster: full.cluster, warnings: [...full.warnings] });
   // Compatibility: fams-ops 0.1.0 gave no host default Spark roles if any host had `roles`. Retry validation without those defaults.
   const { cluster, errors, warnings } = first !== undefined && hasMixedRoles(full.cluster) ? validateWith('storage') : full;
-  if (first === undefined || cluster === undefined || errors.length > 0) throw invalidInventoryError(file, full.errors);
+  if (first === undefined || cluster === undefined || errors.length > 0)
+    throw invalidInventoryError(file, full.errors, omissionIn(source, file, options));
   return deepFreeze({ cluster, warnings: [skippedStreamingWarning(first), ...warnings] });
+}
+
+/** For an invalid inventory. Null unless a single missing line explains all its errors. */
+export const findOmission = (text: string, file: string, options: ParseOptions): Omission | null =>
+  omissionIn(new YamlSource(text), file, options);
+
+function omissionIn(source: YamlSource, file: string, options: ParseOptions): Omission | null {
+  if (source.faults.length > 0) return null;
+  const schema = inventorySchema(options.specs);
+  const migrated = migrateDeprecatedKeys(source, options.specs, new InventoryProblemCollector(source, file));
+  for (const { line, value } of completionsOf(migrated)) {
+    if (!schema.safeParse(value).success) continue;
+    const problems = new InventoryProblemCollector(source, file);
+    const cluster = validate(source, problems, { ...options, file, defaults: 'all' }, value);
+    if (cluster !== undefined && problems.list('error').length === 0)
+      return { line, draft: { ...cluster, hosts: cluster.hosts.filter(({ address }) => address !== PLACEHOLDER_HOST) } };
+  }
+  return null;
 }
 
 interface ValidationResult {
@@ -76,11 +96,19 @@ interface ValidateOptions extends ParseOptions {
   readonly defaults: DefaultRoleScope;
 }
 
-/** Validates the inventory against the schema, then applies the semantic rules (rules/) to the parts that passed. */
-function validate(source: YamlSource, problems: InventoryProblemCollector, options: ValidateOptions): Cluster | undefined {
+/**
+ * Validates the inventory against the schema, then applies the semantic rules (rules/) to the parts that passed.
+ * @param completed validated in place of the source's own value
+ */
+function validate(
+  source: YamlSource,
+  problems: InventoryProblemCollector,
+  options: ValidateOptions,
+  completed?: object,
+): Cluster | undefined {
   const { specs } = options;
   const schema = inventorySchema(specs);
-  const value = migrateDeprecatedKeys(source, specs, problems);
+  const value = completed ?? migrateDeprecatedKeys(source, specs, problems);
   const parsed = schema.safeParse(value);
   const issues = (parsed.error?.issues ?? []).flatMap(flattenUnionIssue).filter(isNotRedundant);
   // The YAML parser has already reported values that are missing because of an undefined alias.
@@ -149,14 +177,25 @@ const MAX_REPAIR_ROUNDS = 4;
 const affectsHostsOrRoles = ({ path }: SchemaIssue): boolean =>
   path.length === 0 || (path[0] === 'hosts' && (path.length <= 2 || path[2] === 'roles'));
 
-function invalidInventoryError(file: string, problems: readonly InventoryProblem[]): AppError {
+/** Part of the headline, because the hints of the problems would remove users or replicas from a deployed cluster. */
+const OMISSION_HINTS: Readonly<Record<OmittedLine, string>> = {
+  cluster: '',
+  'kafka.version': 'It has no kafka.version, and is valid with Kafka 4. If the cluster runs that, add its version first. ',
+  host: "It is valid with one more broker. If a host's line was lost, put it back first. ",
+};
+
+function invalidInventoryError(file: string, problems: readonly InventoryProblem[], omission: Omission | null): AppError {
   const count = pluralize(problems.length, 'problem');
   const [first] = problems;
-  return new AppError('INVENTORY_INVALID', `The inventory has ${count}. Nothing was changed.`, {
-    where: { file, ...(first && { line: first.line, column: first.column }) },
-    todo: ['Fix the problems above, then run the command again.'],
-    problems,
-  });
+  return new AppError(
+    'INVENTORY_INVALID',
+    `The inventory has ${count}. ${omission === null ? '' : OMISSION_HINTS[omission.line]}Nothing was changed.`,
+    {
+      where: { file, ...(first && { line: first.line, column: first.column }) },
+      todo: ['Fix the problems above, then run the command again.'],
+      problems,
+    },
+  );
 }
 
 function deepFreeze<T>(value: T): T {

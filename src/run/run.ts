@@ -12,6 +12,9 @@ import type { Cluster, HostName } from '../model/cluster.js';
 import type { DeploymentTier } from '../model/component.js';
 import { packageVersion } from '../util/package-files.js';
 import { requireReachableHosts, withConnections, type HostConnections, type UnreachableHostPolicy } from './connections.js';
+import { AppError } from '../errors/app-error.js';
+import { withOmittedHosts } from '../plan/omitted-hosts.js';
+import { explainInvalidInventory, requireDeployedGeneration } from './omitted-lines.js';
 import { withProgressMessage } from './phase.js';
 import { observeCluster, type ObservationWithReadCache, type ReadAhead } from './observe.js';
 import type { FlowOptions } from './options.js';
@@ -78,20 +81,30 @@ export async function withCommandRun<R>(
   options: FlowOptions,
   work: (run: Run) => Promise<R>,
 ): Promise<R> {
-  const { cluster, warnings } = await loadInventory(options.inventory);
+  const appliesInventory = command === 'provision' || command === 'launch';
+  const { cluster, warnings } = await loadInventory(options.inventory).catch(async (error: unknown) => {
+    throw appliesInventory ? await explainInvalidInventory(error, options) : error;
+  });
   requireHostsInInventory(cluster, [...options.limit, ...(hostPolicy.skippable === 'any' ? [] : hostPolicy.skippable)]);
   await validate?.(cluster);
   return withConnections(cluster, options, async (connections) => {
     requireReachableHosts(connections, options.limit, hostPolicy);
+    const explainFetchFailure = async (error: unknown): Promise<never> => {
+      await requireDeployedGeneration(cluster, connections, options);
+      throw error;
+    };
     const software =
       installs === null
         ? null
-        : await withProgressMessage(options.sink, 'Fetching software', () => SoftwareSupply.prepare(cluster, installs, options));
+        : await withProgressMessage(options.sink, 'Fetching software', () => SoftwareSupply.prepare(cluster, installs, options)).catch(
+            explainFetchFailure,
+          );
+    let latest: ObservationWithReadCache | undefined;
     const inspect: Run['observe'] = (current) =>
       withProgressMessage(current.sink, 'Inspecting hosts', () =>
         observeCluster(cluster, connections, software?.identities ?? null, current, readAhead),
       );
-    return work({
+    const run: Run = {
       command,
       subject,
       cluster,
@@ -104,8 +117,13 @@ export async function withCommandRun<R>(
       observe: async (current) => {
         const observed = await inspect(current);
         // A download can take minutes, in which the hosts may change.
-        return (await software?.fetchLacking(observed.resolved, observed.facts, current)) === true ? inspect(current) : observed;
+        const hasFetched = await software?.fetchLacking(observed.resolved, observed.facts, current).catch(explainFetchFailure);
+        latest = hasFetched === true ? await inspect(current) : observed;
+        return latest;
       },
+    };
+    return work(run).catch((error: unknown) => {
+      throw appliesInventory && latest !== undefined && error instanceof AppError ? withOmittedHosts(error, latest) : error;
     });
   });
 }

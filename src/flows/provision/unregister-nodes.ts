@@ -3,6 +3,7 @@ import { KAFKA_COMPONENT, placedInstancesOf } from '../../model/queries/instance
 import { nodesToUnregister } from '../../model/queries/departed-nodes.js';
 import { registeredNodes } from '../../kafka/live.js';
 import type { ReadResult, RegisteredNode } from '../../model/observed.js';
+import { omittedBrokerWarnings } from '../../plan/omitted-hosts.js';
 import { unregisterNodesStage } from '../../plan/unregister.js';
 import type { ObservationWithReadCache } from '../../run/observe.js';
 import { placeStages } from '../../plan/provision-order.js';
@@ -15,8 +16,13 @@ export const readRegisteredNodes = async ({
 }: ObservationWithReadCache): Promise<ReadResult<readonly RegisteredNode[]> | null> =>
   metadata.ok && metadata.value.brokers.length > 0 ? reads.read(registeredNodes) : null;
 
-/** Plans unregistering the nodes removed from the inventory. If the registered nodes cannot be read, that is left to a later run. */
-export async function addUnregisterNodesStage(decision: ProvisionDecision, observed: ObservationWithReadCache): Promise<ProvisionDecision> {
+/**
+ * Plans unregistering the nodes removed from the inventory, and warns of brokers among them that still run. If the registered nodes cannot
+ * be read, unregistering is left to a later run.
+ */
+export async function addUnregisterNodesStage(planned: ProvisionDecision, observed: ObservationWithReadCache): Promise<ProvisionDecision> {
+  const omitted = omittedBrokerWarnings(observed);
+  const decision = { ...planned, notes: [...omitted, ...planned.notes], warnings: [...omitted, ...(planned.warnings ?? [])] };
   const { resolved, metadata } = observed;
   const [broker] = placedInstancesOf(resolved, KAFKA_COMPONENT);
   if (!metadata.ok || broker === undefined) return decision;

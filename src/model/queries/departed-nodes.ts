@@ -13,8 +13,10 @@ export const nodesRemovedFromInventory = (
   );
 
 /** Whether the node is a broker with assigned replicas, which must be reassigned first. */
-export const holdsReplicas = ({ component, id }: RegisteredNode, { topics }: Pick<ClusterMetadata, 'topics'>): boolean =>
-  component === KAFKA_COMPONENT && topics.some(({ partitions }) => partitions.some(({ replicas }) => replicas.includes(id)));
+export const holdsReplicas = (
+  { component, id }: Pick<RegisteredNode, 'component' | 'id'>,
+  { topics }: Pick<ClusterMetadata, 'topics'>,
+): boolean => component === KAFKA_COMPONENT && topics.some(({ partitions }) => partitions.some(({ replicas }) => replicas.includes(id)));
 
 /** Departed nodes that are down and hold no replicas. */
 export const nodesToUnregister = (
