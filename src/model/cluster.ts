@@ -6,10 +6,17 @@ export type HostName = string;
 /** The components that shared code refers to. Any other one adds its name from its own folder, with `declare module`. */
 export interface ComponentNames {
   readonly core: 'zookeeper' | 'controller' | 'kafka' | 'spark-master' | 'spark-worker' | 'producer' | 'calculator';
+  /** See queries/applications.ts. */
+  readonly application: `app-${string}`;
 }
 
 /** Also the name of the host role. */
 export type ComponentName = ComponentNames[keyof ComponentNames];
+
+/** Unlike `Partial`, this keeps `undefined` out of the values of the applications. */
+export type ByComponent<T> = Readonly<
+  Partial<Record<Exclude<ComponentName, ComponentNames['application']>, T>> & Record<ComponentNames['application'], T>
+>;
 
 export interface Cluster {
   /** `[a-z][a-z0-9-]{0,30}` */
@@ -111,9 +118,9 @@ export interface Host {
   /** Set if the inventory lists no roles for the host, so that it has the default roles. */
   readonly byDefault?: true;
   /** Node ids set in the inventory, by component. Without one, the id already deployed on the host is kept, or a new one is derived. */
-  readonly ids: Readonly<Partial<Record<ComponentName, number>>>;
+  readonly ids: ByComponent<number>;
   /** Settings for each of the host's roles: the component's inventory section with this host's overrides applied. */
-  readonly settings: Readonly<Partial<Record<ComponentName, ComponentSettings>>>;
+  readonly settings: ByComponent<ComponentSettings>;
 }
 
 /** Paths of PEM files on the local machine. */

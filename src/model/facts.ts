@@ -1,5 +1,5 @@
 // Facts: the observed state of a host, gathered by one script in each run. They are immutable and never contain desired state.
-import type { ComponentName, HostName } from './cluster.js';
+import type { ByComponent, ComponentName, HostName } from './cluster.js';
 import type { DataDirScan } from './damage.js';
 
 /** Omits hosts whose facts could not be gathered. */
@@ -75,7 +75,7 @@ export interface HostFacts {
   readonly occupancy: Readonly<Record<string, SoftwareDirUsage>>;
   /** Maps paths that involve a symlink to their real paths. Covers `home`, its `.ssh` and `.fams-ops`, and the cluster's directories. */
   readonly links: Readonly<Record<string, string>>;
-  readonly services: Readonly<Partial<Record<ComponentName, ServiceFacts>>>;
+  readonly services: ByComponent<ServiceFacts>;
   readonly names: Readonly<Record<string, readonly string[]>>;
   readonly boot: AutostartFacts;
   /** All visible fams-ops clusters on this host, including those in other homes and of other users. */

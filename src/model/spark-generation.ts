@@ -24,6 +24,8 @@ export interface SparkGeneration {
   /** Whether the web UIs bind to all interfaces instead of only the configured address. */
   readonly uiBindsAllInterfaces: boolean;
   readonly supportsStandbyMasters: boolean;
+  /** With it come PySpark for today's Python, and S3. */
+  readonly hasStructuredStreaming: boolean;
   /** The template and file name suffix of the log4j configuration. */
   readonly logging: { readonly template: string; readonly suffix: string; readonly log4j2?: true };
   /** The Spark properties that set the ports of drivers and executors. */

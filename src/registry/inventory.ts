@@ -8,19 +8,26 @@ import type { FeatureBuildContext, FeatureRuleContext } from '../inventory/featu
 import { checkMirror } from '../mirror/inventory/rules.js';
 import { mirrorSchema, mirrorSettingsOf } from '../mirror/inventory/schema.js';
 import type { Cluster } from '../model/cluster.js';
+import { applicationSettingsOf, sparkStorageOf } from '../applications/inventory/build.js';
+import { checkApplications } from '../applications/inventory/rules.js';
+import { applicationsSchema, storageSchema } from '../applications/inventory/schema.js';
 
 /** Top-level keys. */
-export const FEATURE_KEYS = { mirror: mirrorSchema.optional() };
+export const FEATURE_KEYS = { applications: applicationsSchema.optional(), mirror: mirrorSchema.optional() };
 
 /** The keys that a component's section has beyond those of every component. */
-export const FEATURE_SECTION_KEYS = { connect: CONNECT_FIELDS };
+export const FEATURE_SECTION_KEYS = { connect: CONNECT_FIELDS, spark: { storage: storageSchema.optional() } };
+
+/** Whether the hosts get the roles of a Spark cluster by default even with `streaming: false`. */
+export const needsSparkCluster = (inventory: object): boolean => sparkStorageOf(inventory) !== undefined;
 
 export const buildFeatureSettings = (inventory: object, context: FeatureBuildContext): Partial<Cluster> => ({
   ...connectSettingsOf(inventory, context),
   ...mirrorSettingsOf(inventory, context),
+  ...applicationSettingsOf(inventory, context),
 });
 
-export const FEATURE_RULES: readonly ((context: FeatureRuleContext) => void)[] = [checkConnect, checkMirror];
+export const FEATURE_RULES: readonly ((context: FeatureRuleContext) => void)[] = [checkConnect, checkMirror, checkApplications];
 
 /** The topics that a feature needs, which `provision` creates unless the inventory declares them. */
 export const featureTopicsOf = derivedTopicsOf;

@@ -9,6 +9,7 @@ import { sparkGenerationOf } from '../streaming/index.js';
 import { connectSoftware, connectLockFilesOf } from '../connect/live/software/sources.js';
 import { javaProduct } from '../bundle/products/java.js';
 import { javaBundleNameOf } from '../model/queries/java.js';
+import { applicationSoftware } from '../applications/live/software/sources.js';
 
 /** Only the software that a layout names is obtained. */
 export const softwareSourcesOf = (cluster: Cluster): readonly SoftwareSource[] => [
@@ -16,6 +17,7 @@ export const softwareSourcesOf = (cluster: Cluster): readonly SoftwareSource[] =
   productSource(sparkProduct, cluster.software.spark),
   sparkJobsSource(sparkGenerationOf(cluster).jobs),
   ...connectSoftware(cluster),
+  ...applicationSoftware(cluster),
   ...javaSoftware(cluster),
   ...(cluster.metrics === undefined
     ? []

@@ -1,4 +1,4 @@
-import type { ComponentName } from '../../model/cluster.js';
+import type { ByComponent } from '../../model/cluster.js';
 import type { ChildJvm, HostFactsRequest, RunningJvmFacts, ServiceFacts, LogErrors } from '../../model/facts.js';
 import type { ParsedScriptOutput } from './records.js';
 import { javaMajor } from '../../model/queries/java.js';
@@ -11,7 +11,7 @@ export function parseServiceFacts(
   records: ParsedScriptOutput,
   { services, logs = {} }: HostFactsRequest,
   files: ReadonlyMap<string, Buffer>,
-): Readonly<Partial<Record<ComponentName, ServiceFacts>>> {
+): ByComponent<ServiceFacts> {
   const states = records.numbered('service');
   const failureOf = parseFailures(records);
   const oldSupervisors = records.numbered('old-supervisor');

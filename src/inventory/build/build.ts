@@ -30,7 +30,7 @@ import {
 import type { HostEntryObject, Inventory, InventorySection } from '../schema/schema.js';
 import type { YamlSource } from '../text/source.js';
 import { buildUsers } from './users.js';
-import { buildFeatureSettings } from '../../registry/inventory.js';
+import { buildFeatureSettings, needsSparkCluster } from '../../registry/inventory.js';
 import { formatConfigValues, withPlainNumbers } from '../text/config-values.js';
 import { parseAdvertise } from '../schema/client-listener.js';
 
@@ -54,7 +54,8 @@ export function clusterFromInventory(
   defaults: DefaultRoleScope = 'all',
 ): Cluster {
   const context = { ...options, inventory, source, file };
-  const roles = assignRoles(inventory.hosts, options.specs, inventory.streaming === false ? 'storage' : defaults);
+  const withoutJobs = needsSparkCluster(inventory) ? 'spark' : 'storage';
+  const roles = assignRoles(inventory.hosts, options.specs, inventory.streaming === false ? withoutJobs : defaults);
   const hosts = inventory.hosts.map((entry, i) => buildHost(normalizeHostEntry(entry), i, roles[i] ?? [], context));
   const streaming = buildStreamingSettings(typeof inventory.streaming === 'boolean' ? undefined : inventory.streaming);
   const software = buildSoftware(inventory, file, options.home);

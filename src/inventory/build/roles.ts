@@ -3,9 +3,10 @@ import type { ComponentName } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import type { HostEntry } from '../schema/schema.js';
 import { normalizeHostEntry } from '../text/accessors.js';
+import { isExampleJob } from '../../model/queries/jobs.js';
 
-/** Which roles a host without `roles` can get: `all`, or only `storage` (brokers and the metadata quorum, but no Spark or its jobs). */
-export type DefaultRoleScope = 'all' | 'storage';
+/** Which roles a host without `roles` can get: `all`, `storage` (brokers and the metadata quorum), or those and `spark` without its jobs. */
+export type DefaultRoleScope = 'all' | 'storage' | 'spark';
 
 /** Returns the components of each host, in start order. */
 export function assignRoles(
@@ -32,6 +33,7 @@ function isAssignedByDefault(
   scope: DefaultRoleScope,
 ): boolean {
   if (spec.tier === 'storage') return true;
+  if (scope === 'spark' && isExampleJob(spec.name)) return false;
   if (scope === 'storage' || (spec.placement !== 'all' && assigned.has(spec.name))) return false;
   const streaming = specs.filter(({ name, tier }) => tier === 'streaming' && assigned.has(name));
   const isStreaming = (name: string): boolean => specs.some((other) => other.name === name && other.tier === 'streaming');

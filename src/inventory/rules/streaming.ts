@@ -5,6 +5,8 @@ import { heapSizeToKb } from '../../service-files/jvm.js';
 import { validateHeap } from '../schema/fields.js';
 import { normalizeHostEntry } from '../text/accessors.js';
 import type { InventoryRuleContext } from './context.js';
+import { isExampleJob } from '../../model/queries/jobs.js';
+import { needsSparkCluster } from '../../registry/inventory.js';
 
 /** Shorter Spark Streaming batches take longer to schedule than to process. */
 const MIN_INTERVAL_MS = 500;
@@ -69,9 +71,12 @@ function checkExecutorMemory({ cluster, problems, source }: InventoryRuleContext
   }
 }
 
-function checkNoStreamingRoles({ cluster, specs, problems }: InventoryRuleContext): void {
+function checkNoStreamingRoles({ cluster, inventory, specs, problems }: InventoryRuleContext): void {
   for (const [i, { roles }] of cluster.hosts.entries()) {
-    const streaming = specs.filter(({ name, tier }) => tier === 'streaming' && roles.includes(name)).map(({ name }) => name);
+    const isRefused = (name: string): boolean => isExampleJob(name) || !needsSparkCluster(inventory);
+    const streaming = specs
+      .filter(({ name, tier }) => tier === 'streaming' && roles.includes(name) && isRefused(name))
+      .map(({ name }) => name);
     if (streaming.length > 0)
       problems.error(
         ['hosts', i, 'roles'],

@@ -99,7 +99,11 @@ function hostSchema(specs: readonly ComponentSpec[]) {
     .meta({ description: 'A host, with settings that override the top-level ones.' });
 }
 
-const EXTRAS: Readonly<Record<string, z.ZodRawShape>> = { ...EXTRA_KAFKA_SPARK_FIELDS, ...FEATURE_SECTION_KEYS };
+const EXTRAS: Readonly<Record<string, z.ZodRawShape>> = {
+  ...EXTRA_KAFKA_SPARK_FIELDS,
+  ...FEATURE_SECTION_KEYS,
+  spark: { ...EXTRA_KAFKA_SPARK_FIELDS.spark, ...FEATURE_SECTION_KEYS.spark },
+};
 
 const schemaCache = new WeakMap<readonly ComponentSpec[], ReturnType<typeof buildSchema>>();
 

@@ -8,26 +8,18 @@ import { parseBytes } from '../../util/units.js';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import { configKeyJsonSchemas } from './config-keys.js';
 import * as fields from './fields.js';
-import { checksumFields, hostPathSchema, schemaDefaultAnnotation, portSchema, validatedStringSchema, memorySchema } from './shared.js';
+import {
+  checksumFields,
+  hostPathSchema,
+  jvmOptionsSchema,
+  schemaDefaultAnnotation,
+  portSchema,
+  validatedStringSchema,
+  memorySchema,
+} from './shared.js';
 import { inventorySectionSpecs, type InventorySectionSpec } from '../sections.js';
 
 const { FIELD_PATTERNS } = fields;
-
-const validateJvmOption: fields.FieldValidator = (text) => {
-  if (/^-(?:Xm[sx]|XX:(?:Max|Initial)HeapSize=)/.test(text)) return { message: 'sets the heap size', hint: 'Use the heap key instead.' };
-  if (/^(?:-cp|-classpath|--class-path|-jar|-m|--module|--?version|--?help|--dry-run)(?:$|[\s=])/.test(text))
-    return { message: 'would keep the service from starting', hint: 'Remove this option.' };
-  if (!text.startsWith('-') || /^-[^\s"']*\s+-/.test(text))
-    return {
-      message: 'is not a single JVM option',
-      hint: 'Use one list entry per option, such as -XX:MaxGCPauseMillis=20 or --add-opens=MODULE/PACKAGE=TARGET.',
-    };
-  return fields.validatePlainText(text);
-};
-
-const jvmOptionsSchema = z
-  .array(validatedStringSchema(validateJvmOption, 'One JVM option.'))
-  .meta({ description: "Additional JVM options. They follow those that fams-ops sets, and a host's options follow the top-level ones." });
 
 const scalar = z.union([z.string(), z.number(), z.boolean()]);
 const configValue = z.union([z.string(), z.number(), z.boolean(), z.array(scalar)]);

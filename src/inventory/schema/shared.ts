@@ -141,3 +141,19 @@ export const javaSchema = z
 
 export const memorySchema = (description: string, fallback: string) =>
   validatedStringSchema(fields.validateHeap, description, { pattern: FIELD_PATTERNS.heap, default: fallback }).optional();
+
+const validateJvmOption: fields.FieldValidator = (text) => {
+  if (/^-(?:Xm[sx]|XX:(?:Max|Initial)HeapSize=)/.test(text)) return { message: 'sets the heap size', hint: 'Use the heap key instead.' };
+  if (/^(?:-cp|-classpath|--class-path|-jar|-m|--module|--?version|--?help|--dry-run)(?:$|[\s=])/.test(text))
+    return { message: 'would keep the service from starting', hint: 'Remove this option.' };
+  if (!text.startsWith('-') || /^-[^\s"']*\s+-/.test(text))
+    return {
+      message: 'is not a single JVM option',
+      hint: 'Use one list entry per option, such as -XX:MaxGCPauseMillis=20 or --add-opens=MODULE/PACKAGE=TARGET.',
+    };
+  return fields.validatePlainText(text);
+};
+
+export const jvmOptionsSchema = z
+  .array(validatedStringSchema(validateJvmOption, 'One JVM option.'))
+  .meta({ description: "Additional JVM options. They follow those that fams-ops sets, and a host's options follow the top-level ones." });

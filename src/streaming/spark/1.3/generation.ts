@@ -36,6 +36,7 @@ export const spark13Generation: SparkGeneration = {
   hostOption: '--ip',
   uiBindsAllInterfaces: true,
   supportsStandbyMasters: true,
+  hasStructuredStreaming: false,
   logging: { template: 'spark/log4j.properties', suffix: 'log4j.properties' },
   programPorts: [
     'spark.driver.port',

@@ -69,6 +69,7 @@ export const spark4Generation: SparkGeneration = {
   uiBindsAllInterfaces: false,
   // Master failover requires ZooKeeper.
   supportsStandbyMasters: false,
+  hasStructuredStreaming: true,
   logging: { template: 'spark/4/log4j2.properties', suffix: 'log4j2.properties', log4j2: true },
   programPorts: ['spark.driver.port', 'spark.driver.blockManager.port', 'spark.blockManager.port'],
   consoleLog: '-Dlog4j2.configurationFile=submitted-log4j2.properties',

@@ -1,0 +1,108 @@
+// The rules for `applications` and `spark.storage` that involve more than one key.
+import { nearestName } from '../../errors/nearest.js';
+import type { FeatureRuleContext } from '../../inventory/feature-context.js';
+import { validateEnvVarName } from '../../inventory/schema/fields.js';
+import { kafkaGenerationOf } from '../../kafka/index.js';
+import { isApplication } from '../../model/queries/applications.js';
+import { sparkGenerationOf, supportedSparkVersions } from '../../streaming/index.js';
+import { applicationsOf, sharedStorageOf, usesSpark, type Application } from '../model/settings.js';
+import { RESERVED_APPLICATION_PROPERTIES } from '../model/spark-properties.js';
+
+type Report = (keys: readonly (string | number)[], message: string, hint: string) => void;
+
+const PLAIN_SECRET = /password|secret|token|api_?key/i;
+/** The start script needs these. */
+const RESERVED_VARIABLE = /^(FAMS_OPS_.*|JAVA_HOME|SPARK_HOME|PYSPARK_PYTHON|PYSPARK_DRIVER_PYTHON|PYTHONPATH|CLASSPATH|IFS)$/;
+
+const suggest = (name: string, known: readonly string[], otherwise: string): string => {
+  const guess = nearestName(name, known);
+  return guess === undefined ? otherwise : `Did you mean "${guess}"?`;
+};
+
+export function checkApplications(context: FeatureRuleContext): void {
+  const { cluster, problems, specs } = context;
+  if (!supportedSparkVersions.includes(cluster.software.spark.version)) return;
+  checkStorage(context);
+  const applications = applicationsOf(cluster);
+  const hosts = cluster.hosts.map(({ name }) => name);
+  for (const [i, application] of applications.entries()) {
+    const report: Report = (keys, message, hint) => problems.error(['applications', i, ...keys], message, hint);
+    const { name, host } = application;
+    if (applications.findIndex((other) => other.name === name) < i)
+      report(['name'], 'is the name of another application', 'Choose another name.');
+    if (isApplication(name) || specs.some((spec) => spec.name === name))
+      report(
+        ['name'],
+        'would be mistaken for a component in commands such as "restart"',
+        'Choose another name, which does not start with app-.',
+      );
+    if (context.hostsValid && !hosts.includes(host))
+      report(['host'], 'is not in the inventory', suggest(host, hosts, `Use one of: ${hosts.join(', ')}.`));
+    checkProgram(application, context, report, (key) => context.source.has(['applications', i, key]));
+    checkUser(application, context, report);
+    checkVariables(application, report, (keys, ...rest) => problems.warning(['applications', i, ...keys], ...rest));
+  }
+}
+
+function checkStorage({ cluster, problems, hostsValid }: FeatureRuleContext): void {
+  const { sparkStorage, hosts } = cluster;
+  if (sparkStorage === undefined) return;
+  const path = ['spark', 'storage'];
+  if (sparkStorage.kind === 's3' && !sparkGenerationOf(cluster).hasStructuredStreaming)
+    problems.error(path, 'S3 requires Spark 4', 'Use a shared directory, or set kafka.version to a Kafka 4 release.');
+  for (const role of ['spark-master', 'spark-worker'] as const)
+    if (hostsValid && !hosts.some(({ roles }) => roles.includes(role)))
+      problems.error(
+        path,
+        `needs a host with the ${role} role`,
+        'Add the role to a host, or remove this key to run each application in one JVM.',
+      );
+}
+
+function checkProgram(application: Application, { cluster }: FeatureRuleContext, report: Report, has: (key: string) => boolean): void {
+  const { program, config } = application;
+  const refuse = (keys: readonly string[], reason: string): void => {
+    for (const key of keys.filter(has)) report([key], reason, 'Remove this key.');
+  };
+  if (program.kind === 'python') refuse(['class'], 'has no effect on a Python script');
+  else refuse(['requirements', 'python'], 'applies only to a Python script');
+  if (!usesSpark(application)) refuse(['cores', 'config', 'executorMemory'], 'applies only to a Spark application');
+  else if (sharedStorageOf(application, cluster) === undefined && has('executorMemory'))
+    report(['executorMemory'], 'has no effect without spark.storage, because the tasks run in the driver', 'Use memory instead.');
+  if (program.kind === 'python' && !sparkGenerationOf(cluster).hasStructuredStreaming)
+    report(['file'], 'Python applications require Spark 4', 'Set kafka.version to a Kafka 4 release, or use a jar.');
+  if (program.kind === 'java' && program.main.path.endsWith('.py'))
+    report(['type'], 'java needs a jar', 'Remove this key to run the script with PySpark.');
+  for (const key of Object.keys(config)) {
+    const reason = Object.hasOwn(RESERVED_APPLICATION_PROPERTIES, key) ? RESERVED_APPLICATION_PROPERTIES[key] : undefined;
+    if (!/^spark\.[\w.-]+$/.test(key))
+      report(['config', key], 'is not a Spark property', "Pass the application's own settings in args or env.");
+    else if (reason !== undefined) report(['config', key], `cannot be set: ${reason}`, 'Remove this property.');
+  }
+}
+
+function checkUser({ user }: Application, { cluster }: FeatureRuleContext, report: Report): void {
+  const names = cluster.users.map(({ name }) => name);
+  if (!kafkaGenerationOf(cluster.software.kafka.version).supports.acls) {
+    if (user !== null) report(['user'], `has no effect: Kafka ${cluster.software.kafka.version} has no ACLs`, 'Remove this key.');
+  } else if (user === null) {
+    if (cluster.access !== 'open') report([], 'has no user', 'Set user to an entry of users, whose ACLs the application gets.');
+  } else if (!names.includes(user))
+    report(['user'], 'is not in users', suggest(user, names, 'Add it to users, with the topics that the application reads and writes.'));
+}
+
+function checkVariables({ env, secretsEnv, args }: Application, report: Report, warn: Report): void {
+  for (const [key, variables] of Object.entries({ env, secretsEnv }))
+    for (const name of Object.keys(variables)) {
+      const fault = validateEnvVarName(name);
+      if (fault !== undefined) report([key, name], fault.message, fault.hint ?? '');
+      else if (RESERVED_VARIABLE.test(name)) report([key, name], 'is set by fams-ops', 'Use another name.');
+    }
+  for (const [name, value] of Object.entries(env)) {
+    if (Object.hasOwn(secretsEnv, name)) report(['env', name], 'is also in secretsEnv', 'Remove one of the two.');
+    else if (value.includes('\0')) report(['env', name], 'contains a NUL character', 'Remove it.');
+    else if (PLAIN_SECRET.test(name) && !/(file|path|url)$/i.test(name))
+      warn(['env', name], 'looks like a secret, and would be shown in plans', 'Move it to secretsEnv.');
+  }
+  for (const [j, text] of args.entries()) if (text.includes('\0')) report(['args', j], 'contains a NUL character', 'Remove it.');
+}

@@ -1,0 +1,89 @@
+// The applications of the inventory, and the storage that they share.
+import type { Cluster, HostName } from '../../model/cluster.js';
+import { applicationNameOf } from '../../model/queries/applications.js';
+
+declare module '../../model/cluster.js' {
+  interface Cluster {
+    /** Absent if there are none. */
+    readonly applications?: readonly Application[];
+    /** Absent if Spark applications run in local mode. */
+    readonly sparkStorage?: SparkStorage;
+  }
+}
+
+/** A file or directory on the operator's machine. */
+export interface LocalPath {
+  readonly path: string;
+}
+
+/** What an application or a submitted job runs. */
+export interface Program {
+  /** `python` and `spark-jar` are Spark applications. */
+  readonly kind: 'python' | 'spark-jar' | 'java';
+  /** The script or the jar. */
+  readonly main: LocalPath;
+  /** Null for Python, and for a jar whose manifest names it. */
+  readonly mainClass: string | null;
+  /** Further files and directories, which are installed beside `main`. */
+  readonly files: readonly LocalPath[];
+  /** pip's requirements file. */
+  readonly requirements: LocalPath | null;
+  /** Maven coordinates: `group:artifact:version`. */
+  readonly packages: readonly string[];
+  /** The interpreter on the hosts: a name in PATH, or an absolute path. */
+  readonly python: string;
+}
+
+export interface Application {
+  readonly name: string;
+  readonly program: Program;
+  readonly args: readonly string[];
+  /** Null only if clients need no login. */
+  readonly user: string | null;
+  /** As declared. With shared storage, the application runs elsewhere while this host is lost; the hosts' roles say where. */
+  readonly host: HostName;
+  readonly cores: number;
+  /** The heap of the driver, or of the plain JVM. */
+  readonly memory: string;
+  readonly executorMemory: string;
+  readonly jvmOptions: readonly string[];
+  /** Spark properties. */
+  readonly config: Readonly<Record<string, string>>;
+  readonly env: Readonly<Record<string, string>>;
+  /** Maps the application's variables to those on the operator's machine. */
+  readonly secretsEnv: Readonly<Record<string, string>>;
+}
+
+export type SparkStorage =
+  | { readonly kind: 'directory'; readonly url: string; readonly directory: string }
+  | {
+      readonly kind: 's3';
+      /** `s3a://bucket/prefix`, without a final slash. */
+      readonly url: string;
+      /** Null for AWS itself. */
+      readonly endpoint: string | null;
+      readonly region: string;
+      readonly accessKeyEnv: string;
+      readonly secretKeyEnv: string;
+    };
+
+export const applicationsOf = ({ applications = [] }: Pick<Cluster, 'applications'>): readonly Application[] => applications;
+
+export const findApplication = (cluster: Pick<Cluster, 'applications'>, component: string): Application | undefined =>
+  applicationsOf(cluster).find(({ name }) => name === applicationNameOf(component));
+
+export const usesSpark = ({ program }: Pick<Application, 'program'>): boolean => program.kind !== 'java';
+
+/** The storage of an application that runs on the standalone cluster; undefined if it runs in one JVM. */
+export const sharedStorageOf = (application: Pick<Application, 'program'>, { sparkStorage }: Cluster): SparkStorage | undefined =>
+  usesSpark(application) ? sparkStorage : undefined;
+
+/** Maps the variables of the application's process to those on the operator's machine. */
+export function secretVariablesOf(application: Pick<Application, 'program' | 'secretsEnv'>, cluster: Cluster): Application['secretsEnv'] {
+  const storage = sharedStorageOf(application, cluster);
+  const ofStorage = storage?.kind === 's3' && {
+    FAMS_OPS_S3_ACCESS_KEY: storage.accessKeyEnv,
+    FAMS_OPS_S3_SECRET_KEY: storage.secretKeyEnv,
+  };
+  return { ...application.secretsEnv, ...ofStorage };
+}

@@ -1,0 +1,18 @@
+// Each application of the inventory is a component of its own, so that every command can name it. See src/applications.
+import type { ComponentName } from '../cluster.js';
+
+const PREFIX = 'app-';
+
+export type ApplicationComponent = `app-${string}`;
+
+/** Stands for all applications in the `of` of a check. */
+export const ANY_APPLICATION: ApplicationComponent = 'app-*';
+
+export const applicationComponentOf = (name: string): ApplicationComponent => `${PREFIX}${name}`;
+
+export const isApplication = (component: string): component is ApplicationComponent => component.startsWith(PREFIX);
+
+export const applicationNameOf = (component: string): string => component.slice(PREFIX.length);
+
+export const matchesComponent = (pattern: string, component: ComponentName): boolean =>
+  pattern === component || (pattern === ANY_APPLICATION && isApplication(component));
