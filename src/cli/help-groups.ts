@@ -6,7 +6,7 @@ export const HELP_COMMAND_GROUPS: readonly { readonly title: string; readonly co
     commands: ['status', 'verify', 'web', 'topics', 'groups', 'connectors', 'history', 'logs', 'client-config', 'monitor'],
   },
   { title: 'Maintenance commands', commands: ['start', 'stop', 'restart', 'exec', 'drain', 'rebalance', 'destroy'] },
-  { title: 'Streaming commands', commands: ['launch', 'hot', 'feed', 'submit'] },
+  { title: 'Streaming commands', commands: ['launch', 'applications', 'hot', 'feed', 'submit'] },
   { title: 'Recovery commands', commands: ['backup', 'restore', 'failover', 'whatif', 'replace', 'diag', 'unlock'] },
 ];
 

@@ -7,7 +7,7 @@ import type { PlacedInstance } from '../model/resolved.js';
 import type { HostSession } from '../model/session.js';
 import { withConnections } from '../run/connections.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
-import { requireKnownComponents, requireHostsInInventory, hostAndComponentFilter } from '../run/scope.js';
+import { componentNamed, requireKnownComponents, requireHostsInInventory, hostAndComponentFilter } from '../run/scope.js';
 import { resolveClusterFromInventory } from '../run/assumed.js';
 import { maskSparkSecrets } from '../util/spark-secret.js';
 
@@ -40,7 +40,7 @@ export async function logs(options: LogsOptions): Promise<Outcome<LogsResult>> {
   requireHostsInInventory(cluster, options.limit);
   const resolved = resolveClusterFromInventory(cluster);
   requireKnownComponents(resolved, [options.component]);
-  const chosen = hostAndComponentFilter(options.limit, [options.component]);
+  const chosen = hostAndComponentFilter(options.limit, [componentNamed(options.component, cluster)]);
   const placed = resolved.placed.filter(({ instance }) => chosen(instance));
   const wanted = new Set(placed.map(({ instance }) => instance.host.name));
   const lines: LogLine[] = [];

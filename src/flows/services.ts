@@ -5,6 +5,7 @@ import { firstNonEmptyRefusals, refusal, type AppError } from '../errors/app-err
 import type { ActionReport, Stage } from '../model/plan/action.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import type { Cluster, HostName } from '../model/cluster.js';
+import { isApplication } from '../model/queries/applications.js';
 import { checkDirsBeforeStart } from '../plan/refusals/directories.js';
 import { electionStagesAfter } from '../plan/preferred-election.js';
 import { planRestart, planStart, planStop } from '../plan/services.js';
@@ -15,7 +16,7 @@ import type { Outcome } from '../run/options.js';
 import { SKIP_UNREACHABLE } from '../run/connections.js';
 import { reconcile, type ApplyResult, type ReconcileDecision } from '../run/reconcile/reconcile.js';
 import { withCommandRun, type Run } from '../run/run.js';
-import { requireKnownComponents, hostAndComponentFilter } from '../run/scope.js';
+import { componentNamed, requireKnownComponents, hostAndComponentFilter } from '../run/scope.js';
 import { resolveClusterFromInventory } from '../run/assumed.js';
 import { withParticipants } from '../run/participants.js';
 import { provisionParticipantsOf } from '../registry/flows.js';
@@ -51,7 +52,13 @@ type ServiceRequest = Pick<ServiceControlOptions, 'verb' | 'limit' | 'components
 function planOf({ verb, limit, components }: ServiceRequest, resolved: ResolvedCluster, facts: FactsByHost): readonly Stage[] {
   const chosen = hostAndComponentFilter(limit, components);
   if (verb === 'restart') return planRestart(resolved, facts, chosen, components);
-  return verb === 'start' ? planStart(resolved, facts, chosen) : planStop(resolved, facts, chosen);
+  if (verb === 'stop') return planStop(resolved, facts, chosen);
+  // An application that has finished, or was never launched, starts only if it is named.
+  return planStart(resolved, facts, (instance) => {
+    const service = facts.get(instance.host.name)?.services[instance.component];
+    const isIdle = isApplication(instance.component) && (service?.isFinished === true || service?.state === 'absent');
+    return chosen(instance) && (!isIdle || components.length > 0);
+  });
 }
 
 /** Without component names, selects the Kafka tier, plus the streaming tier if it has been launched. */
@@ -84,7 +91,7 @@ export function controlServices(options: ServiceControlOptions): Promise<Outcome
   const validate = (cluster: Cluster): void => requireKnownComponents(resolveClusterFromInventory(cluster), components);
   const participants = verb === 'stop' ? [] : provisionParticipantsOf({});
   const decide = async (observed: ClusterObservation, run: Run): Promise<ReconcileDecision> => {
-    let decision = decideServiceActions(options)(observed);
+    let decision = decideServiceActions({ ...options, components: components.map((name) => componentNamed(name, run.cluster)) })(observed);
     for (const one of participants) decision = (await one.planStart?.(decision, observed, run)) ?? decision;
     return decision;
   };

@@ -1,5 +1,5 @@
 // Facts: the observed state of a host, gathered by one script in each run. They are immutable and never contain desired state.
-import type { ByComponent, ComponentName, HostName } from './cluster.js';
+import type { ByComponent, ComponentName, ComponentNames, HostName } from './cluster.js';
 import type { DataDirScan } from './damage.js';
 
 /** Omits hosts whose facts could not be gathered. */
@@ -76,6 +76,8 @@ export interface HostFacts {
   /** Maps paths that involve a symlink to their real paths. Covers `home`, its `.ssh` and `.fams-ops`, and the cluster's directories. */
   readonly links: Readonly<Record<string, string>>;
   readonly services: ByComponent<ServiceFacts>;
+  /** The installed applications, whether or not the inventory has them; absent if there are none. */
+  readonly applications?: readonly ComponentNames['application'][];
   readonly names: Readonly<Record<string, readonly string[]>>;
   readonly boot: AutostartFacts;
   /** All visible fams-ops clusters on this host, including those in other homes and of other users. */
@@ -216,6 +218,8 @@ export interface ServiceFacts {
   readonly state: 'running' | 'starting' | 'stopped' | 'failed' | 'absent';
   /** Set if the service was stopped by a stop command, rather than by a kill or a reboot. */
   readonly stoppedOnPurpose?: true;
+  /** Set if an application has exited with 0. It counts as stopped on purpose. */
+  readonly isFinished?: true;
   /** Set in the state `starting` if the service keeps exiting or a data directory is not mounted. The supervisor keeps retrying. */
   readonly isRetrying?: true;
   /** Set if the running supervisor was started by an earlier release of fams-ops. */

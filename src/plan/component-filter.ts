@@ -3,7 +3,9 @@ import type { Cluster, ComponentName } from '../model/cluster.js';
 import type { ComponentSpec, DeploymentTier } from '../model/component.js';
 import type { FactsByHost, HostFacts } from '../model/facts.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import { componentSpecs } from '../registry/specs.js';
+import { isApplication } from '../model/queries/applications.js';
+import { assignedSpecs } from '../model/queries/instances.js';
+import { clusterSpecsOf, componentSpecs } from '../registry/specs.js';
 
 export function filterComponents(resolved: ResolvedCluster, keep: (component: ComponentName) => boolean): ResolvedCluster {
   return {
@@ -26,13 +28,13 @@ export const dropUnreachableHosts = (resolved: ResolvedCluster, facts: FactsByHo
 export const componentTierFilter =
   (specs: readonly ComponentSpec[], tier: DeploymentTier) =>
   (component: string): boolean =>
-    specs.some((spec) => spec.name === component && spec.tier === tier);
+    isApplication(component) ? tier === 'streaming' : specs.some((spec) => spec.name === component && spec.tier === tier);
 
 export const isComponentName = (text: string): text is ComponentName => componentSpecs.some(({ name }) => name === text);
 
 /** The components of the tier that at least one host has as a role. */
-export const assignedRolesOf = ({ hosts }: Cluster, tier: DeploymentTier): readonly ComponentName[] =>
-  componentSpecs.filter((spec) => spec.tier === tier && hosts.some(({ roles }) => roles.includes(spec.name))).map(({ name }) => name);
+export const assignedRolesOf = (cluster: Cluster, tier: DeploymentTier): readonly ComponentName[] =>
+  assignedSpecs({ cluster, specs: clusterSpecsOf(cluster) }).flatMap((spec) => (spec.tier === tier ? [spec.name] : []));
 
 /** Selects the components that should be running. Streaming components are included only once one of them is installed on a host. */
 export function launchedComponentFilter(

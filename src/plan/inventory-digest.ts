@@ -2,6 +2,7 @@
 import { basename } from 'node:path';
 import type { DeploymentTier } from '../model/component.js';
 import type { ResolvedCluster } from '../model/resolved.js';
+import { isApplication } from '../model/queries/applications.js';
 import { isObject } from '../util/json.js';
 import { sha256 } from '../util/sha256.js';
 import { componentTierFilter } from './component-filter.js';
@@ -46,8 +47,9 @@ export function inventoryDigestOf(
   { cluster, specs }: Pick<ResolvedCluster, 'cluster' | 'specs'>,
   clientCas?: string,
 ): string {
-  const { software, spark, streaming, hosts, ...storage } = cluster;
-  const isOfTier = componentTierFilter(specs, tier);
+  const { software, spark, streaming, applications, sparkStorage, hosts, ...storage } = cluster;
+  // An application may run on another host than the declared one.
+  const isOfTier = (component: string): boolean => !isApplication(component) && componentTierFilter(specs, tier)(component);
   const ofTier = <T>(byComponent: Readonly<Record<string, T>>): readonly (readonly [string, T])[] =>
     Object.entries(byComponent).filter(([component]) => isOfTier(component));
   const tierHosts = hosts
@@ -59,6 +61,9 @@ export function inventoryDigestOf(
       settings: Object.fromEntries(ofTier(host.settings)),
     }));
   const trustedCas = clientCas?.replaceAll(/\s/g, '');
-  const own = tier === 'storage' ? { ...storage, software: software.kafka, trustedCas } : { software: software.spark, spark, streaming };
+  const own =
+    tier === 'storage'
+      ? { ...storage, software: software.kafka, trustedCas }
+      : { software: software.spark, spark, streaming, applications, sparkStorage };
   return sha256(canonical({ ...own, hosts: tierHosts }));
 }

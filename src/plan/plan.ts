@@ -1,4 +1,5 @@
 // Builds the stages of provision and launch from the resolved cluster and the facts. Features add stages of their own.
+import { isApplication } from '../model/queries/applications.js';
 import { KAFKA_COMPONENT, instanceHoldsData, placedInstancesOf, quorumComponent, quorumWasInService } from '../model/queries/instances.js';
 import type { Action, Risk, ReadinessGateRef, Plan, Stage } from '../model/plan/action.js';
 import type { ReadResult, ClusterMetadata } from '../model/observed.js';
@@ -129,6 +130,8 @@ function planServices(
     ];
     return withRetriesStopped(actions, placed, hostFacts);
   });
+  // src/applications plans when the applications start and stop.
+  const components = resolved.components.filter((component) => !isApplication(component));
   const running = resolved.placed.filter((placement) => requiredStep(placement, facts) === 'nothing');
   const stages: readonly Stage[] = [
     ...planner.writeNodeIdListsLast(
@@ -136,11 +139,11 @@ function planServices(
       resolved,
       facts,
     ),
-    ...resolved.components
+    ...components
       .filter((component) => instancesToStart(resolved, component, facts).length === 0)
       .toReversed()
       .map((component) => stopOrphansStage(component, orphans, resolved.cluster)),
-    ...resolved.components.flatMap((component) => serviceStages(resolved, component, facts, orphans, { hasRun, growth })),
+    ...components.flatMap((component) => serviceStages(resolved, component, facts, orphans, { hasRun, growth })),
     supervisorUpdateStage(running, facts),
     enableAtBootStage(running, facts),
     offsetSamplerStage(running, facts),
@@ -278,7 +281,7 @@ const FULL_RESTART_RISK: Risk = {
 
 type ServiceStep = 'nothing' | 'start' | 'restart';
 
-function requiredStep(placed: PlacedInstance, facts: FactsByHost): ServiceStep {
+export function requiredStep(placed: PlacedInstance, facts: FactsByHost): ServiceStep {
   const { instance } = placed;
   const host = facts.get(instance.host.name);
   const service = host?.services[instance.component];

@@ -1,6 +1,6 @@
 // Plans the deletions of `destroy`. Only directories recorded as owned by this cluster are deleted, and the host checks each again.
 import { previousSoftwareRemoval } from '../service-files/actions.js';
-import { BASE_DIR_ENTRY_PATTERN } from '../service-files/paths.js';
+import { BASE_DIR_ENTRY_PATTERN, CHECKPOINTS_DIR } from '../service-files/paths.js';
 import type { Action, DirectoryRemoval, Plan } from '../model/plan/action.js';
 import type { Host } from '../model/cluster.js';
 import type { SoftwareInstallPaths, DataDir } from '../model/component.js';
@@ -52,12 +52,13 @@ function planHostRemoval(host: Host, placed: readonly PlacedInstance[], facts: H
   const data = withData ? placed.flatMap(({ layout }) => layout.dataDirs.flatMap((dir) => dataRemovals(dir, facts))) : [];
   const bases = [...new Set(placed.map(({ layout }) => layout.service.base))].filter((base) => facts.dirs[base]?.kind === 'dir');
   const removalOf = (path: string, proof: DirectoryRemoval['proof']): DirectoryRemoval => ({ path, real: realPath(facts, path), proof });
+  const baseEntries = withData ? `${BASE_DIR_ENTRY_PATTERN}|^${CHECKPOINTS_DIR}$` : BASE_DIR_ENTRY_PATTERN;
   return {
     removals: [
       ...software.map(({ dir, record }) => removalOf(dir, { of: 'software', record })),
       ...(facts.previousSoftware ?? []).map(previousSoftwareRemoval),
       ...data,
-      ...bases.map((base) => removalOf(base, { of: 'base', names: BASE_DIR_ENTRY_PATTERN })),
+      ...bases.map((base) => removalOf(base, { of: 'base', names: baseEntries })),
     ],
     kept: [
       ...[...reasons].flatMap(([{ dir }, reason]) => (reason === null ? [] : [`${dir} on ${host.name} is kept: ${reason}`])),

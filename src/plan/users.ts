@@ -1,4 +1,5 @@
 // Compares the inventory's users with the cluster's. Managed users get exactly the declared ACLs; other users' ACLs are never deleted.
+import { isApplication } from '../model/queries/applications.js';
 import { KAFKA_COMPONENT } from '../model/queries/instances.js';
 import { diffUserAcls, describeAcls, undeclaredPrincipals, type UndeclaredPrincipal } from '../model/queries/acls.js';
 import { currentQuotaOf, describeQuota, hasQuotaDrift } from '../model/queries/quotas.js';
@@ -41,7 +42,11 @@ export function planUsers(
     return { stages: [{ ...stage, actions, late: security.reason }], notes: [USERS_LATER, ...unmanagedNotes] };
   }
   if (security.value === null) return { stages: [], notes: [] };
-  const plans = [diffUsers(users, security.value, host, toRemove), planPasswords(host, resolved.cluster, security.value, passwords)];
+  const plans = [
+    diffUsers(users, security.value, host, toRemove),
+    planApplicationAccess(host, resolved, security.value),
+    planPasswords(host, resolved.cluster, security.value, passwords),
+  ];
   const [actions, notes] = [plans.flatMap((plan) => plan.actions), plans.flatMap((plan) => plan.notes)];
   return {
     stages: actions.length === 0 ? [] : [{ ...stage, actions }],
@@ -80,12 +85,26 @@ export function withoutAccessChanges({ stages, notes }: Plan): Plan {
 export function planStreamingUsers(resolved: ResolvedCluster, security: CredentialsAndAcls): Plan {
   const host = hostOf(resolved.placed);
   if (host === undefined) return { stages: [], notes: [] };
-  const plans = componentUsersIn('streaming', resolved).map((user) => diffUser(host, user, security));
+  const specs = resolved.specs.filter(({ name }) => !isApplication(name));
+  const plans = componentUsersIn('streaming', { ...resolved, specs }).map((user) => diffUser(host, user, security));
   // The applications are deployed together with their ACLs, so no client is affected.
   const actions = plans.flatMap((plan) => plan.actions).flatMap((one) => (one.kind === 'user-rights' ? [aclAction(host, one.change)] : []));
   const title = 'Apply the ACLs of the streaming applications';
   const stage: Stage = { id: 'program-users', title, actions, width: 'all', after: [], ignoresLimit: true };
   return { stages: actions.length === 0 ? [] : [stage], notes: plans.flatMap(({ notes }) => notes) };
+}
+
+/** Plans the ACLs and the quota of a principal that no client outside the cluster has, so that there is nothing to warn of. */
+export const planPrincipalAccess = (host: HostName, user: KafkaUser, security: CredentialsAndAcls): readonly Action[] =>
+  [...diffUser(host, user, security).actions, ...quotaActions(host, user, security)].map(
+    ({ consequences: _consequences, ...action }) => action,
+  );
+
+/** A running application has the ACLs of its user, so it follows their changes without a `launch`. */
+function planApplicationAccess(host: HostName, { cluster, specs }: ResolvedCluster, security: CredentialsAndAcls): UserPlan {
+  const principals = componentUsers({ cluster, specs: specs.filter(({ name }) => isApplication(name)) });
+  const assigned = principals.filter(({ name }) => security.managedUsers.includes(name));
+  return { actions: assigned.flatMap((user) => planPrincipalAccess(host, user, security)), notes: [] };
 }
 
 export const componentUsersIn = (tier: DeploymentTier, { cluster, specs }: ResolvedCluster): readonly KafkaUser[] =>

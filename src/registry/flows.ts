@@ -1,4 +1,5 @@
 // Registry of the features' parts in other commands. See "Add a feature" in CONTRIBUTING.md.
+import { applicationsParticipant } from '../applications/flows/launch.js';
 import type { BackupFeatures } from '../backup/flows/participants.js';
 import { connectHealthOf, type ConnectHealth } from '../connect/checks/overview.js';
 import { connectBackupOf } from '../connect/flows/backup.js';
@@ -17,6 +18,8 @@ export const provisionParticipantsOf = (request: ProvisionRequest): readonly Pro
   connectParticipant(request, isCreatedByFeature),
   mirrorParticipant(request),
 ];
+
+export const launchParticipantOf = applicationsParticipant;
 
 /** The features' flags of `provision`, for the history. */
 export const featureFlagsOf = (request: ProvisionRequest): readonly string[] => [...connectFlagsOf(request), ...mirrorFlagsOf(request)];

@@ -1,4 +1,6 @@
 // Registry of component runtimes. See "Add a component" in CONTRIBUTING.md.
+import { anyApplicationRuntime, applicationRuntimeOf } from '../applications/live/runtime.js';
+import { isApplication } from '../model/queries/applications.js';
 import type { ComponentName } from '../model/cluster.js';
 import type { ComponentRuntime } from '../model/component-runtime.js';
 import { calculatorRuntime, producerRuntime, sparkMasterRuntime, sparkWorkerRuntime } from '../streaming/live.js';
@@ -22,9 +24,11 @@ export const componentRuntimes = {
   'spark-worker': sparkWorkerRuntime,
   producer: producerRuntime,
   calculator: calculatorRuntime,
+  applications: anyApplicationRuntime,
 };
 
 export function runtimeOf(component: ComponentName): ComponentRuntime {
+  if (isApplication(component)) return applicationRuntimeOf(component);
   const runtime = Object.values(componentRuntimes).find(({ name }) => name === component);
   if (runtime === undefined) throw new Error(`no runtime is registered for ${component}`);
   return runtime;

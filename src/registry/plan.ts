@@ -1,4 +1,12 @@
 // Registry of what the features contribute without I/O. See "Add a feature" in CONTRIBUTING.md.
+import { relocateApplications } from '../applications/model/placement.js';
+import { APPLICATION_CHANGES, APPLICATION_EFFECTS } from '../applications/plan/actions.js';
+import {
+  applicationSecretPathsOf,
+  applicationSecretVariablesOf,
+  applicationStatePathsOf,
+  withoutApplicationsOnStandby,
+} from '../applications/plan/hooks.js';
 import { backupMonitoring } from '../backup/plan/monitoring.js';
 import { connectorDeletionBlocker } from '../connect/model/connector-topics.js';
 import { connectSecretsOf, hideSecretProperties } from '../connect/model/plain-secrets.js';
@@ -6,22 +14,34 @@ import { CONNECTOR_CHANGES, CONNECTOR_EFFECTS } from '../connect/plan/actions.js
 import { connectSpecsFor } from '../connect/plan/spec.js';
 import { MIRROR_TOPICS } from '../mirror/model/names.js';
 import { isMirroredTopic, MIRROR_CHANGES, MIRROR_EFFECTS, mirrorStatePathsOf, readMirrorState } from '../mirror/plan/hooks.js';
-import type { Cluster } from '../model/cluster.js';
+import type { Cluster, Host } from '../model/cluster.js';
 
 /** Each gives a feature's components for a Kafka release. */
 export const FEATURE_SPEC_SOURCES = [connectSpecsFor];
 
 /** The files on a host in which features record their state. They are read with the host's facts. */
-export const featureStatePathsOf = mirrorStatePathsOf;
+export const featureStatePathsOf = (cluster: Cluster, host: Host): readonly string[] => [
+  ...mirrorStatePathsOf(cluster, host),
+  ...applicationStatePathsOf(cluster, host),
+];
+
+/** Like `featureStatePathsOf`, but the facts have only their hashes. */
+export const featureSecretPathsOf = applicationSecretPathsOf;
+
+/** Gives other hosts the roles that can leave an unreachable one. */
+export const relocateFeatureRoles = relocateApplications;
+
+/** Takes away the roles that must not run in the state that the hosts report. */
+export const withoutSuspendedRoles = withoutApplicationsOnStandby;
 
 /** The fields of `ResolvedCluster` that come from those files. */
 export const readFeatureState = readMirrorState;
 
 /** The history entries of each action kind. */
-export const FEATURE_ACTION_CHANGES = { ...CONNECTOR_CHANGES, ...MIRROR_CHANGES };
+export const FEATURE_ACTION_CHANGES = { ...CONNECTOR_CHANGES, ...MIRROR_CHANGES, ...APPLICATION_CHANGES };
 
 /** The effect of each action kind on existing data and on clients. */
-export const FEATURE_ACTION_EFFECTS = { ...CONNECTOR_EFFECTS, ...MIRROR_EFFECTS };
+export const FEATURE_ACTION_EFFECTS = { ...CONNECTOR_EFFECTS, ...MIRROR_EFFECTS, ...APPLICATION_EFFECTS };
 
 /** The topics that features create for themselves, outside `Cluster.topics`. */
 export const INTERNAL_FEATURE_TOPICS = MIRROR_TOPICS;
@@ -32,7 +52,10 @@ export const isCreatedByFeature = isMirroredTopic;
 /** Why `topics delete` refuses a topic; null if no feature depends on it. */
 export const featureDeletionBlocker = connectorDeletionBlocker;
 
-export const featureSecretsOf = connectSecretsOf;
+export function featureSecretsOf(cluster: Cluster): ReturnType<typeof connectSecretsOf> {
+  const { variables, values } = connectSecretsOf(cluster);
+  return { variables: [...variables, ...applicationSecretVariablesOf(cluster)], values };
+}
 
 /** For the diff of a file in a plan. */
 export const hideFeatureSecrets = hideSecretProperties;

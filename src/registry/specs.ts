@@ -1,7 +1,9 @@
 // Registry of component specs. See "Add a component" in CONTRIBUTING.md.
+import { applicationSpecsOf, bareApplicationSpec } from '../applications/plan/spec.js';
 import { AppError } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
-import type { ComponentName, KafkaSoftware } from '../model/cluster.js';
+import type { Cluster, ComponentName, KafkaSoftware } from '../model/cluster.js';
+import { isApplication, type ApplicationComponent } from '../model/queries/applications.js';
 import type { ComponentSpec } from '../model/component.js';
 import { streamingSpecsFor } from '../streaming/index.js';
 import { kafkaReleaseOf, newestKafkaReleases, type KafkaRelease } from '../kafka/index.js';
@@ -23,6 +25,12 @@ export function componentSpecsFor({ kafka }: { readonly kafka: Pick<KafkaSoftwar
   return specs;
 }
 
+/** The specs of the cluster's Kafka release, then those of its applications. @param installed applications that the hosts have */
+export function clusterSpecsOf(cluster: Cluster, installed: readonly ApplicationComponent[] = []): readonly ComponentSpec[] {
+  const applications = applicationSpecsOf(cluster, installed);
+  return applications.length === 0 ? componentSpecsFor(cluster.software) : [...componentSpecsFor(cluster.software), ...applications];
+}
+
 const allSpecs = newestKafkaReleases().flatMap((kafka) => componentSpecsFor({ kafka }));
 
 /**
@@ -41,6 +49,7 @@ export const componentSpecs: readonly ComponentSpec[] = Object.freeze(
 
 /** @throws AppError USAGE for an unknown name, which may be user input */
 export function componentSpecOf(name: string): ComponentSpec {
+  if (isApplication(name)) return bareApplicationSpec(name);
   const spec = componentSpecs.find((candidate) => candidate.name === name);
   if (spec !== undefined) return spec;
   const names = componentSpecs.map((known) => known.name);

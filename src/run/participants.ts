@@ -1,7 +1,7 @@
-// How a feature takes part in `provision`, `replace` and `start`. src/registry/flows.ts lists the participants.
+// How a feature takes part in `provision`, `replace`, `start` and `launch`. src/registry/flows.ts lists the participants.
 import type { ExecutorsByKind } from '../apply/executors/executor.js';
 import type { ProvisionStage } from '../plan/provision-order.js';
-import type { ClusterObservation } from './observe.js';
+import type { ClusterObservation, ObservationWithReadCache } from './observe.js';
 import type { ReconcileDecision } from './reconcile/reconcile.js';
 import type { Run } from './run.js';
 import type { RiskName } from '../model/plan/action.js';
@@ -29,10 +29,15 @@ export interface ProvisionParticipant {
   close?(): void;
 }
 
+/** Takes part in `launch`. */
+export interface LaunchParticipant extends Pick<ProvisionParticipant, 'executors' | 'close'> {
+  plan(decision: ReconcileDecision, observed: ObservationWithReadCache, run: Run): Promise<ReconcileDecision>;
+}
+
 /** Runs `work` with the executors of the participants, and closes them afterwards. */
 export async function withParticipants<T>(
   run: Run,
-  participants: readonly ProvisionParticipant[],
+  participants: readonly Pick<ProvisionParticipant, 'executors' | 'close'>[],
   work: (run: Run) => Promise<T>,
 ): Promise<T> {
   const executors = participants.reduce<Run['dependencies']['executors']>(

@@ -7,6 +7,7 @@ import type { HostConnections } from './connections.js';
 import { gatherFacts } from '../hosts/facts/gather.js';
 import type { HostFactsRequest, HostFacts } from '../model/facts.js';
 import type { HostSession } from '../model/session.js';
+import { relocateFeatureRoles } from '../registry/plan.js';
 import { formerHostnames } from '../kafka/index.js';
 import { buildHostFactsRequest, dataDirsNotInInventory } from '../plan/resolve/resolve.js';
 
@@ -18,10 +19,11 @@ interface ReadsOptions {
 }
 
 export function createReadCache(
-  cluster: Cluster,
+  declared: Cluster,
   { live, failures, loginMs }: HostConnections,
   { signal, env, topic = null }: ReadsOptions,
 ): ClusterReadCache {
+  const cluster = relocateFeatureRoles(declared, (host) => !failures.has(host));
   const readFacts: ClusterReadCache['readFacts'] = (host) => inspectHost(live.session(host), cluster, signal);
   const resolved = resolveClusterFromInventory(cluster);
   const stateDir = stateDirOf(cluster.name, env);
@@ -34,7 +36,7 @@ const FACTS_TIMEOUT_MS = 60_000;
 const inspectHost = (session: HostSession, cluster: Cluster, signal: AbortSignal): Promise<HostFacts> =>
   queryHostFacts((request) => gatherFacts(session, request, { deadlineMs: FACTS_TIMEOUT_MS, signal }), cluster, session.host);
 
-/** Gathers a host's facts, with a second query if its deployed config names directories or hosts that are not in the inventory. */
+/** Gathers a host's facts, with a second query if it has directories, peers or applications that are not in the inventory. */
 export async function queryHostFacts(
   query: (request: HostFactsRequest) => Promise<HostFacts>,
   cluster: Cluster,
@@ -46,5 +48,8 @@ export async function queryHostFacts(
   const first = await query(buildHostFactsRequest(assumed, host));
   const formerDirs = dataDirsNotInInventory(assumed, host, first);
   const names = formerHostnames(assumed, first);
-  return formerDirs.length + names.length === 0 ? first : query(buildHostFactsRequest(assumed, host, formerDirs, names));
+  const removed = (first.applications ?? []).filter((component) => !assumed.components.includes(component));
+  if (formerDirs.length + names.length + removed.length === 0) return first;
+  const request = buildHostFactsRequest(assumed, host, formerDirs, names);
+  return query({ ...request, services: [...request.services, ...removed] });
 }

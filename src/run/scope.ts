@@ -4,6 +4,7 @@ import { nearestName } from '../errors/nearest.js';
 import type { Action, ReadinessGateRef, Stage } from '../model/plan/action.js';
 import type { Cluster } from '../model/cluster.js';
 import type { Instance } from '../model/component.js';
+import { applicationComponentOf, applicationNameOf, isApplication } from '../model/queries/applications.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 
 export function requireHostsInInventory(cluster: Cluster, limit: readonly string[]): void {
@@ -12,7 +13,12 @@ export function requireHostsInInventory(cluster: Cluster, limit: readonly string
 }
 
 export function requireKnownComponents(resolved: ResolvedCluster, names: readonly string[]): void {
-  refuseUnknown('component', names, resolved.components);
+  const short = (name: string): string => (isApplication(name) ? applicationNameOf(name) : name);
+  refuseUnknown(
+    'component',
+    names.filter((name) => !resolved.components.some((component) => component === name)),
+    resolved.components.map(short),
+  );
 }
 
 export function refuseUnknown(kind: string, names: readonly string[], known: readonly string[]): void {
@@ -54,3 +60,7 @@ export function applyHostLimit(
     skipped,
   };
 }
+
+/** An application can be named without the prefix of its component. */
+export const componentNamed = (name: string, { hosts }: Cluster): string =>
+  hosts.some(({ roles }) => roles.includes(applicationComponentOf(name))) ? applicationComponentOf(name) : name;

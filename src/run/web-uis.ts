@@ -22,6 +22,6 @@ function urlsOf(placed: PlacedInstance, facts: HostFacts): readonly string[] {
   const { instance, layout } = placed;
   const uiPorts = layout.ports.filter(({ webUi = false }) => webUi);
   if (layout.stateFile === null) return uiPorts.map(({ port }) => `http://${instance.host.address}:${port}`);
-  const url = uiPorts.length === 0 ? undefined : jobStateOf(placed, facts)?.webUrl;
+  const url = jobStateOf(placed, facts)?.webUrl;
   return url === undefined ? [] : [url];
 }

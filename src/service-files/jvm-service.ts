@@ -13,7 +13,8 @@ export interface JvmService {
   readonly mainClass: string;
   readonly flags?: readonly string[];
   readonly arguments: readonly string[];
-  readonly heap: string;
+  /** Null if `preStart` sets the script's arguments to the heap and the user's options. */
+  readonly heap: string | null;
   /** The component's own files; a change requires a restart. */
   readonly configFiles: readonly PlannedFile[];
   /**
@@ -136,14 +137,15 @@ const quotedPaths = (dirs: readonly DataDir[]): string => dirs.map(({ path }) =>
 
 function startScript(instance: Instance, dirs: HostDirs, jvm: JvmService): string {
   const { component, java } = instance;
-  const args = [
-    ...withUserOptions([...serviceJvmFlags(java, jvm.heap, component), tmpDirFlag(dirs), ...(jvm.flags ?? [])], instance.settings),
+  const { heap, flags = [] } = jvm;
+  const options = [
+    ...(heap === null
+      ? flags
+      : withUserOptions([...serviceJvmFlags(java, heap, component), tmpDirFlag(dirs), ...flags], instance.settings)),
     `-D${jvm.log4j2 === true ? 'log4j2.configurationFile' : 'log4j.configuration'}=${fileUrl(jvm.log4j.path)}`,
-    '-cp',
-    jvm.classPath.join(':'),
-    jvm.mainClass,
-    ...jvm.arguments,
   ];
+  const program = ['-cp', jvm.classPath.join(':'), jvm.mainClass, ...jvm.arguments];
+  const words = [...options.map(quoteShellArg), ...(heap === null ? ['"$@"'] : []), ...program.map(quoteShellArg)];
   const environment = Object.entries(jvm.environment ?? {}).map(([name, value]) => `\nexport ${name}=${quoteShellArg(value)}`);
   return fillTemplate(readTemplate('service/jvm.run'), {
     component,
@@ -153,7 +155,7 @@ function startScript(instance: Instance, dirs: HostDirs, jvm: JvmService): strin
     before: jvm.preStart === undefined ? '' : `. ${quoteShellArg(jvm.preStart.path)}\n`,
     started: saveConfigLines(instance, dirs, jvm),
     javaHome: javaHomeExpression(java, dirs),
-    arguments: args.map(quoteShellArg).join(' \\\n  '),
+    arguments: words.join(' \\\n  '),
   });
 }
 

@@ -33,6 +33,9 @@ export function hostDirsOf(cluster: Cluster, host: Host): HostDirs {
 /** Extended regular expression for the entries that fams-ops creates in the base directory. `destroy` keeps all other entries. */
 export const BASE_DIR_ENTRY_PATTERN = '^(bin|bundles|conf|damaged|history|jmx-exporter|jobs|lock|log|run|spark|submitted|tmp)$';
 
+/** In the base directory, or in spark.storage. Only `destroy --data` removes the former. */
+export const CHECKPOINTS_DIR = 'checkpoints';
+
 /** Logs and runtime state are private to the service user. The rest contains no secrets and stays readable for troubleshooting. */
 export function baseDirLayout(host: Host, dirs: HostDirs): Layout['dirs'] {
   const publicDirs = [`${host.home}/.fams-ops`, dirs.base, dirs.conf, dirs.bundles, dirs.bin];

@@ -2,6 +2,9 @@
 export { activeCalculators, totalCalculatorLag } from './calculator/active-calculators.js';
 export { ageByHostClockMs, jobStateOf } from './job-state.js';
 export { countedRangesOf, withCountedRanges, type CountedRange } from './snapshot-text.js';
-export { sparkAppPortRange } from './spark/application-ports.js';
+export { driverUiPortRange, sparkAppPortProperties, sparkAppPortRange, sparkDriverUiPort } from './spark/application-ports.js';
+export { sparkSecretFileOf, uiAllowListFile } from './spark/authentication.js';
+export { masterUrl, sparkEnvironment, sparkScratchDir } from './spark/paths.js';
+export { JOBS_JAR, sparkBundle, sparkInstallDirs, sparkJarsClasspath, streamingJobsBundle } from './spark/software.js';
 export { sparkGenerationOf, supportedSparkVersions } from './spark/generations.js';
 export { streamingSpecsFor } from './specs.js';

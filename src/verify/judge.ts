@@ -4,6 +4,7 @@ import { replaceHostEvidence } from '../model/checks/evidence.js';
 import { AppError, errorMessageOf } from '../errors/app-error.js';
 import { facts, sshLoginTimeSource, CLUSTER_FINDING_TARGET, appendRootCause, toRemedy } from '../model/checks/check.js';
 import { isCheckForKafkaVersion } from '../kafka/index.js';
+import { ANY_APPLICATION, matchesComponent } from '../model/queries/applications.js';
 import { formatList } from '../util/text.js';
 import type {
   Check,
@@ -68,11 +69,12 @@ function judgeOne(check: Check, evidence: CheckEvidence, resolved: ResolvedClust
     return [plainReport('skip', CLUSTER_FINDING_TARGET, `does not apply to Kafka ${version}`, '')];
   const roles = [check.of].flat();
   const all = roles.includes('hosts');
-  const placed = resolved.placed.filter(({ instance }) => all || roles.includes(instance.component));
+  const placed = resolved.placed.filter(({ instance }) => all || roles.some((role) => matchesComponent(role, instance.component)));
   const relevantHosts = all ? resolved.cluster.hosts.map((host) => host.name) : placed.map(({ instance }) => instance.host.name);
   const hosts = [...new Set(relevantHosts)];
-  if (hosts.length === 0) return [plainReport('skip', CLUSTER_FINDING_TARGET, `no host has the ${roles.join(' or ')} role`, '')];
-  const singleRole = roles.length > 1 ? null : (roles.find((role) => role !== 'hosts') ?? null);
+  const absence = check.of === ANY_APPLICATION ? 'no application has been launched' : `no host has the ${roles.join(' or ')} role`;
+  if (hosts.length === 0) return [plainReport('skip', CLUSTER_FINDING_TARGET, absence, '')];
+  const singleRole = roles.length > 1 ? null : (roles.filter((role) => role !== 'hosts').find((role) => role !== ANY_APPLICATION) ?? null);
   const unread = findMissingEvidence(check.needs, evidence, hosts, placed, singleRole);
   const inconclusiveHosts = new Set(unread.flatMap((source) => (source.inconclusive && source.host !== null ? [source.host] : [])));
   const judged = unread.some(({ host }) => host === null)

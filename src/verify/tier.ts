@@ -1,6 +1,7 @@
 // Selects the findings that determine the exit code of a command that changes the cluster. Other findings are only displayed.
 import { remedy, ops, conditional } from '../model/checks/remedy.js';
 import { componentRuntimes } from '../registry/live.js';
+import { componentTierFilter } from '../plan/component-filter.js';
 import { formatList } from '../util/text.js';
 import { componentSpecs } from '../registry/specs.js';
 import type { CheckReport, HealthVerdict, Remedy, RemedyCommand } from '../model/check.js';
@@ -16,10 +17,12 @@ const APPLICATION_CHECKS = new Set(
   Object.values(componentRuntimes).flatMap(({ checks }) => checks.flatMap(({ id, subject }) => (subject === 'applications' ? [id] : []))),
 );
 
+const isStreaming = componentTierFilter(componentSpecs, 'streaming');
+
 /** The tier of the check's component. For a host check, that of the component in a `host/component` target, otherwise Kafka's. */
 export function tierOf(checkId: string, target: string): DeploymentTier {
   const component = COMPONENT_OF_CHECK.get(checkId) ?? target.split('/')[1];
-  return componentSpecs.find(({ name }) => name === component)?.tier ?? 'storage';
+  return isStreaming(component ?? '') ? 'streaming' : 'storage';
 }
 
 const isStreamingReport = ({ tier }: CheckReport): boolean => tier === 'streaming';
@@ -46,7 +49,7 @@ export function summarizeStreamingProblems(reports: readonly CheckReport[], fact
     ({ name, failure }) => `${name} keeps crashing (${failure?.split('\n')[0] ?? 'see its log'})`,
   );
   if (failed.length > 0) return remedy`Streaming tier: ${formatList(failed, 2)}. Fix the cause, then run ${conditional(ops.launch)}.`;
-  const stopped = streamingServices(facts, ({ state }) => state === 'stopped').map(({ name }) => name);
+  const stopped = streamingServices(facts, ({ state, isFinished }) => state === 'stopped' && isFinished !== true).map(({ name }) => name);
   if (stopped.length > 0) return remedy`Streaming tier: not running: ${formatList(stopped, 3)}. To start them, run ${ops.launch}.`;
   const more = problems.length === 1 ? '' : `, and ${problems.length - 1} more`;
   const launchFixes = problems.some(({ commands }) => commands.some((command) => isLaunch(command) && !command.conditional));
@@ -57,10 +60,7 @@ export const isLaunch = ({ argv }: RemedyCommand): boolean => argv.join(' ') ===
 
 const streamingServices = (facts: FactsByHost, matches: (service: ServiceFacts) => boolean) =>
   [...facts].flatMap(([host, { services }]) =>
-    componentSpecs.flatMap(({ name, tier }) => {
-      const service = services[name];
-      return tier === 'streaming' && service !== undefined && matches(service)
-        ? [{ name: `${name} on ${host}`, failure: service.failure }]
-        : [];
-    }),
+    Object.entries(services).flatMap(([name, service]) =>
+      isStreaming(name) && matches(service) ? [{ name: `${name} on ${host}`, failure: service.failure }] : [],
+    ),
   );

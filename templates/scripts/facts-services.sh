@@ -116,6 +116,15 @@ is_outdated() {
   { read -r revision && { read -r revision; [ "$revision" != 'revision 3' ]; }; } 2>/dev/null <"$run.pid"
 }
 
+# applications: reports the installed applications, which the inventory may no longer have.
+applications() {
+  for script in "$base"/bin/app-*.run; do
+    [ -e "$script" ] || continue
+    script=${script##*/}
+    line application "${script%.run}"
+  done
+}
+
 # a_service N COMPONENT LOG
 a_service() {
   run=$base/run/$2
@@ -161,6 +170,7 @@ a_service() {
   booted_by
   line booted-by "$1 $by"
   if [ "$now" = stopped ] && [ -e "$run.down" ]; then line down "$1"; fi
+  if [ "$now" = stopped ] && [ -e "$run.finished" ]; then line finished "$1"; fi
   if lives "$run.marks.pid"; then line marks "$1"; fi
   if [ "$supervisor" != - ] && is_outdated; then line old-supervisor "$1"; fi
   if managed "$supervisor"; then line managed "$1"; fi

@@ -63,6 +63,7 @@ facts() {
   report_real_path "$home/.fams-ops"
   report_real_path "$base"
   boot_ways
+  applications
   while [ $# -ge 4 ]; do
     case $1 in
       file) a_file "$2" "$3" ;;

@@ -117,6 +117,8 @@ out_of_memory() {
 # only to its log.
 last_error() {
   error=$(out_of_memory)
+  # The launcher of an application records it.
+  [ -n "$error" ] || error=$(head -n 1 "$run.failure" 2>/dev/null)
   [ -n "$error" ] || error=$(written_since "$out" "$out_from" | root_cause)
   [ -n "$error" ] || error=$(written_since "$log" "$log_from" | root_cause)
   [ -n "$error" ] || error=$(written_since "$out" "$out_from" | without_stack_frames | tail -n 3 | tr '\n' ' ')

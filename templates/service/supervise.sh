@@ -6,6 +6,7 @@
 # - COMPONENT.failing: why the service cannot start; present while the supervisor retries, until a process stays up
 # - COMPONENT.failed: why the supervisor has stopped retrying
 # - COMPONENT.waits: written by a child that must wait before it starts the service; contains the reason and is removed afterwards
+# - COMPONENT.finished: an application has exited with 0, and stays stopped until it is started or changed
 # - COMPONENT.events: the starts and exits of the service, for the cluster history
 set -u
 umask 022
@@ -254,6 +255,14 @@ record_exit() {
   [ "$short" -lt "$max_short" ] || report_failing "it keeps exiting within $within s of its start, most recently $(how)${cause:+: $cause}"
 }
 
+# finish: the application is marked as stopped too, so that a reboot does not start it.
+finish() {
+  put finished 0
+  true >"$run.down"
+  note finished
+  leave 0
+}
+
 leave() {
   end_marks
   lives "$run.child" || rm -f "$run.child"
@@ -272,7 +281,7 @@ main() {
   for left in "$run".*.claim "$run.child"; do
     lives "$left" || rm -f "$left"
   done
-  rm -f "$run.failed"
+  rm -f "$run.failed" "$run.finished"
   restarts=0 short=0 delay=1 last_sum=''
   while :; do
     if lives "$run.child"; then
@@ -289,7 +298,11 @@ main() {
       note stopped
       leave 0
     fi
-    [ "$status" != "$fatal" ] || give_up "manual intervention required: $(tail -n 1 "$out" | cut -c 1-1000)"
+    # The other exit codes of an application are its own.
+    case $component in
+      app-*) [ "$status" != 0 ] || finish ;;
+      *) [ "$status" != "$fatal" ] || give_up "manual intervention required: $(tail -n 1 "$out" | cut -c 1-1000)" ;;
+    esac
     record_exit
     pause "$delay"
     [ -z "$stopping" ] || leave 0

@@ -6,7 +6,7 @@ import { parseListeningSockets } from './listeners.js';
 import { parseDirFacts, parseFileFacts, parsePreviousSoftware, parseSecretFileFacts, parseSoftwareFacts } from './paths.js';
 import { ParsedScriptOutput } from './records.js';
 import { dirsToInspect } from './request.js';
-import { parseServiceFacts } from './services.js';
+import { parseInstalledApplications, parseServiceFacts } from './services.js';
 import { MEMINFO_PATH, parseProcFileNumber, splitConcatenatedFiles, UPTIME_PATH } from './file-contents.js';
 import { chooseJava, withStableLink, type JavaInUse } from './java.js';
 import { javaMajor } from '../../model/queries/java.js';
@@ -54,6 +54,7 @@ export function parseFacts(host: string, request: HostFactsRequest, output: stri
     occupancy: parseSoftwareDirUsers(records, request),
     links: Object.fromEntries(records.of('link').map(({ block }) => parseLink(block))),
     services,
+    ...parseInstalledApplications(records),
     names: parseNames(records, request),
     boot: {
       way:

@@ -1,6 +1,7 @@
 import type { ByComponent } from '../../model/cluster.js';
-import type { ChildJvm, HostFactsRequest, RunningJvmFacts, ServiceFacts, LogErrors } from '../../model/facts.js';
+import type { ChildJvm, HostFacts, HostFactsRequest, RunningJvmFacts, ServiceFacts, LogErrors } from '../../model/facts.js';
 import type { ParsedScriptOutput } from './records.js';
+import { isApplication } from '../../model/queries/applications.js';
 import { javaMajor } from '../../model/queries/java.js';
 import { procLimitsPath, parseProcFileNumber, procStatusPath } from './file-contents.js';
 
@@ -17,6 +18,7 @@ export function parseServiceFacts(
   const oldSupervisors = records.numbered('old-supervisor');
   const managed = records.numbered('managed');
   const down = records.numbered('down');
+  const finished = records.numbered('finished');
   const withSampler = records.numbered('marks');
   const bootedBy = records.numbered('booted-by');
   const runtimes = parseRuntimes(records);
@@ -35,6 +37,7 @@ export function parseServiceFacts(
       const facts: ServiceFacts = {
         state,
         ...(down.has(i) && { stoppedOnPurpose: true }),
+        ...(finished.has(i) && { isFinished: true }),
         ...(oldSupervisors.has(i) && { hasOldSupervisor: true }),
         pid: numberOrNull(pid),
         supervisorPid: numberOrNull(supervisor),
@@ -142,4 +145,9 @@ function logErrorsSince(since: string, text: string): LogErrors {
   const lines = text.split('\n').filter((line) => line.slice(0, TIMESTAMP_LENGTH) > since && /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d /.test(line));
   const newest = lines.at(-1)?.slice(TIMESTAMP_LENGTH + 1);
   return { readable: true, count: lines.length, newest: newest?.trim() ?? null };
+}
+
+export function parseInstalledApplications(records: ParsedScriptOutput): Pick<HostFacts, 'applications'> {
+  const applications = records.of('application').flatMap(({ text }) => (isApplication(text) && /^[\w-]{5,64}$/.test(text) ? [text] : []));
+  return applications.length === 0 ? {} : { applications };
 }

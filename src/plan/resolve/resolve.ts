@@ -1,6 +1,6 @@
 // Combines the inventory with the facts: gives every instance its actual id, its Java and its layout.
 import { baseDirOf, hostDirsOf, planJavaInstall } from '../../service-files/paths.js';
-import { componentSpecsFor } from '../../registry/specs.js';
+import { clusterSpecsOf } from '../../registry/specs.js';
 import { placedInstancesOf } from '../../model/queries/instances.js';
 import { AppError, firstNonEmptyRefusals, throwIfRefused } from '../../errors/app-error.js';
 import type { Cluster, Host, HostName } from '../../model/cluster.js';
@@ -16,7 +16,7 @@ import { sortByStartOrder } from '../order.js';
 import { famsOpsVersionPath } from '../release.js';
 import { configCopyPaths, deployedDataDirs, deployedConfigsOf } from '../../service-files/deployed-config.js';
 import { fingerprintRecordPath } from '../../service-files/fingerprint.js';
-import { readFeatureState, featureStatePathsOf } from '../../registry/plan.js';
+import { featureSecretPathsOf, featureStatePathsOf, readFeatureState, withoutSuspendedRoles } from '../../registry/plan.js';
 import { mostFrequent } from '../../util/collections.js';
 import { caKeyFilesOf } from '../../model/membership.js';
 import { appliedInventoriesPath } from '../applied-inventories.js';
@@ -26,7 +26,7 @@ type Bundles = Readonly<Record<string, SoftwareArchiveIdentity>>;
 
 /** Resolves without contacting hosts, so Java and any ids not in the inventory are assumed. @throws AppError IDENTITY_REFUSED */
 export function resolveClusterOffline(cluster: Cluster, bundles: Bundles): ResolvedCluster {
-  const specs = componentSpecsFor(cluster.software);
+  const specs = clusterSpecsOf(cluster);
   throwIfRefused(specs.flatMap((spec) => checkNodeIdConflicts(cluster, spec, NO_KNOWN_IDS.records)));
   const ids = new Map(specs.map((spec) => [spec.name, assignNodeIds(cluster, spec, NO_KNOWN_IDS)]));
   return placeInstances(cluster, specs, { bundles, secret: '', trust: null }, (spec, host) => ({
@@ -46,15 +46,19 @@ const NO_ID = { id: 0, idSource: 'assumed' } as const;
  * @throws AppError IDENTITY_REFUSED
  */
 export function resolveCluster(
-  cluster: Cluster,
+  declared: Cluster,
   bundles: Bundles,
   facts: FactsByHost,
   inUse: Readonly<Record<string, readonly number[]>> = {},
   secret = '',
   trust: ClusterPki | null = null,
 ): ResolvedCluster {
+  const cluster = withoutSuspendedRoles(declared, facts);
   const assumed = resolveClusterOffline(cluster, bundles);
-  const { specs } = assumed;
+  const specs = clusterSpecsOf(
+    cluster,
+    [...facts.values()].flatMap(({ applications = [] }) => applications),
+  );
   const unreachable = new Set(cluster.hosts.map(({ name }) => name).filter((name) => !facts.has(name)));
   throwIfRefused(checkClusterName(assumed, facts));
   const recorded = new Map(specs.map((spec) => [spec, readNodeIdentities(assumed, spec, facts)]));
@@ -210,7 +214,7 @@ export function buildHostFactsRequest(
     scanned: all(({ dataDirs, service }) => dataDirs.map(({ path }) => ({ dir: path, component: service.component }))),
     bundles: [...uses.values()],
     logs: Object.fromEntries(layouts.flatMap(({ service }) => service.logs.slice(0, 1).map((log) => [service.component, log]))),
-    secrets: all(secretPathsOf),
+    secrets: [...all(secretPathsOf), ...featureSecretPathsOf(assumed.cluster, host)],
     services: assumed.components,
     names: [...new Set([...assumed.cluster.hosts.map((host) => host.address), ...names])],
   };

@@ -16,30 +16,39 @@ import type { ClusterObservation, ObservationWithReadCache } from '../../run/obs
 import { addPreflightResults } from '../../flows/provision/preflight.js';
 import type { Outcome } from '../../run/options.js';
 import { reconcile, type ReconcileDecision } from '../../run/reconcile/reconcile.js';
+import { withParticipants, type LaunchParticipant } from '../../run/participants.js';
+import { launchParticipantOf } from '../../registry/flows.js';
+import { isApplication } from '../../model/queries/applications.js';
 import { withCommandRun, type Run } from '../../run/run.js';
 import { controlServices, type ServiceControlOptions, type ServiceControlResult } from '../../flows/services.js';
 
-export const launch = (options: DeployOptions): Promise<Outcome<DeployResult>> =>
-  withCommandRun(
-    { command: 'launch', installs: 'streaming', validate: requireStreamingRoles, hostPolicy: deployUnreachablePolicy(options) },
-    options,
-    (run) => reconcile(run, { decide, finish: verifyDeployedTier('streaming') }, options),
+export function launch(options: DeployOptions): Promise<Outcome<DeployResult>> {
+  const participant = launchParticipantOf(options.env);
+  const reconciler = { decide: decideWith(participant), finish: verifyDeployedTier('streaming') };
+  return withCommandRun({ command: 'launch', installs: 'streaming', hostPolicy: deployUnreachablePolicy(options) }, options, (run) =>
+    withParticipants(run, [participant], (current) => reconcile(current, reconciler, options)),
   );
+}
 
 const streamingTierOf = ({ resolved }: ClusterObservation): ResolvedCluster =>
   filterComponents(resolved, componentTierFilter(resolved.specs, 'streaming'));
 
 /** @throws AppError NOT_READY if Kafka is not available */
-async function decide(observation: ObservationWithReadCache, run: Run, probing: boolean): Promise<ReconcileDecision> {
-  const decision = decideLaunch(observation);
-  if (decision.refusals.length > 0) return decision;
-  const { metadata, resolved } = observation;
-  const live = { ...run.connections.live, signal: run.options.signal };
-  if (metadata.ok) await requireClientCompatibility({ resolved, live, metadata: metadata.value, deadlineMs: CLIENT_CHECK_TIMEOUT_MS });
-  const { stages, notes } = await planStreamingAcls(observation);
-  const withAcls = { ...decision, stages: [...stages, ...decision.stages], notes: [...decision.notes, ...notes] };
-  return addPreflightResults(withAcls, streamingTierOf(observation), observation, probing);
-}
+const decideWith =
+  (participant: LaunchParticipant) =>
+  async (observation: ObservationWithReadCache, run: Run, probing: boolean): Promise<ReconcileDecision> => {
+    // The last application may have been removed from the inventory, and still be on its host.
+    if (!observation.resolved.components.some(isApplication)) requireStreamingRoles(run.cluster);
+    const decision = decideLaunch(observation);
+    if (decision.refusals.length > 0) return decision;
+    const { metadata, resolved } = observation;
+    const live = { ...run.connections.live, signal: run.options.signal };
+    if (metadata.ok) await requireClientCompatibility({ resolved, live, metadata: metadata.value, deadlineMs: CLIENT_CHECK_TIMEOUT_MS });
+    const { stages, notes } = await planStreamingAcls(observation);
+    const withAcls = { ...decision, stages: [...stages, ...decision.stages], notes: [...decision.notes, ...notes] };
+    const complete = await participant.plan(withAcls, observation, run);
+    return complete.refusals.length > 0 ? complete : addPreflightResults(complete, streamingTierOf(observation), observation, probing);
+  };
 
 /** Plans the ACLs of the streaming jobs. The plan is empty if clients do not authenticate. */
 async function planStreamingAcls({ resolved, reads }: ObservationWithReadCache): Promise<Plan> {
@@ -74,7 +83,7 @@ export async function stopStreaming(options: Omit<ServiceControlOptions, 'verb'>
 function requireStreamingRoles(cluster: Cluster): void {
   if (assignedRolesOf(cluster, 'streaming').length > 0) return;
   throw new AppError('USAGE', 'No host has a streaming role, so there is nothing to launch.', {
-    todo: ['Assign the roles spark-master, spark-worker, calculator and producer to hosts in the inventory.'],
+    todo: ['Add an entry to applications, or assign the roles spark-master, spark-worker, calculator and producer to hosts.'],
   });
 }
 

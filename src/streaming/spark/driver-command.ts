@@ -1,13 +1,11 @@
 import type { Instance, ResolvedInstances } from '../../model/component.js';
 import { sparkDriverJvmFlags, tmpDirFlag } from '../../service-files/jvm.js';
 import { hostDirsOf } from '../../service-files/paths.js';
-import { portOf } from '../../model/queries/instances.js';
 import { sparkAuthJavaAgentFlag } from './authentication.js';
 import { sparkGenerationOf } from './generations.js';
 import { UTF8_JVM_OPTIONS } from './encoding.js';
-import { sparkAppPortProperties } from './application-ports.js';
+import { sparkAppPortProperties, sparkDriverUiPort } from './application-ports.js';
 import { masterUrl, sparkBaseEnvironment } from './paths.js';
-import { DRIVER_UI_PORT } from './section.js';
 import { JOBS_JAR, streamingJobsBundle, sparkJarsClasspath, sparkBundle } from './software.js';
 
 export interface SubmittedApp {
@@ -27,12 +25,6 @@ export interface SubmittedApp {
 /** The host directory for submitted applications: their jars, working directories and active runs. */
 export const submittedAppsDir = ({ host }: Instance, { cluster }: ResolvedInstances): string =>
   `${hostDirsOf(cluster, host).base}/submitted`;
-
-/** First web UI port that a submitted application's driver tries: one above the calculator job's port, which must stay free. */
-function driverUiPort({ host }: Instance, { instances }: ResolvedInstances): number {
-  const calculator = instances.find((instance) => instance.host.name === host.name && instance.settings.ports['driverWeb'] !== undefined);
-  return (calculator === undefined ? DRIVER_UI_PORT : portOf(calculator, 'driverWeb')) + 1;
-}
 
 const LAUNCHER_CLASS = 'fams.streaming.SubmittedProgram';
 /** Properties that --conf rejects, each with the reason or the alternative. */
@@ -72,7 +64,7 @@ export function sparkDriverCommand(
   const { javaOptions, consoleLog, submitted } = sparkGenerationOf(resolved.cluster);
   conf.set('spark.extraListeners', [...submitted.listeners, conf.get('spark.extraListeners')].filter(Boolean).join(','));
   const extraClassPath = conf.get('spark.driver.extraClassPath');
-  const ports = [...sparkAppPortProperties(resolved.cluster), ['spark.ui.port', String(driverUiPort(instance, resolved))]];
+  const ports = [...sparkAppPortProperties(resolved.cluster), ['spark.ui.port', String(sparkDriverUiPort(instance, resolved))]];
   const argv = [
     `${java.home}/bin/java`,
     ...sparkDriverJvmFlags(java, app.driverMemory),

@@ -1,4 +1,5 @@
-import { ok, warn, remedy, reads, check, facts } from '../../model/checks/check.js';
+import { ok, warn, remedy, ops, reads, check, facts } from '../../model/checks/check.js';
+import { isApplication } from '../../model/queries/applications.js';
 import { formatList } from '../../util/text.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
@@ -21,12 +22,19 @@ export const hostRoles = check({
       const orphans = runningComponents(hostFacts).filter((component) => !host.roles.some((role) => role === component));
       if (orphans.length === 0) return [ok(host.name, 0, 'no orphaned services')];
       return orphans.map((component) =>
-        warn(
-          `${host.name}/${component}`,
-          'running',
-          `is running, but is not among the roles of the host (${formatList(host.roles, 10)})`,
-          remedy`To keep it, set ${formatRoles(host, [component])} for ${host.name}. To stop it, see ${reads('fams-ops verify --explain host.roles')}.`,
-        ),
+        isApplication(component)
+          ? warn(
+              `${host.name}/${component}`,
+              'running',
+              'is running, but the inventory does not have it here',
+              remedy`Run ${ops.launch} to stop it. Its checkpoint stays.`,
+            )
+          : warn(
+              `${host.name}/${component}`,
+              'running',
+              `is running, but is not among the roles of the host (${formatList(host.roles, 10)})`,
+              remedy`To keep it, set ${formatRoles(host, [component])} for ${host.name}. To stop it, see ${reads('fams-ops verify --explain host.roles')}.`,
+            ),
       );
     }),
 });

@@ -1,6 +1,7 @@
 import { usesRetiredCa } from '../../kafka/index.js';
 import { KAFKA_COMPONENT, placedInstancesOf, flatMapWithFacts } from '../../model/queries/instances.js';
 import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional, on, changes, check, facts } from '../../model/checks/check.js';
+import { isApplication } from '../../model/queries/applications.js';
 import { pluralize } from '../../util/text.js';
 import { allDamagedFiles, failureCauseOf, isListening } from '../../plan/repair/damage.js';
 import { deployCommandOf } from '../../registry/specs.js';
@@ -81,7 +82,7 @@ function isBrokerDown(placed: PlacedInstance, host: HostFacts, limits: typeof LI
 const ranOutOfHeap = ({ lastExit = '' }: ServiceFacts): boolean => /OutOfMemoryError: (Java heap space|GC overhead)/.test(lastExit);
 
 const heapRemedy = ({ instance: { component, settings } }: PlacedInstance): Remedy =>
-  remedy`Raise the heap of ${component} in the inventory (it is ${settings.heap}), then run ${conditional(ops[deployCommandOf(component)])}.`;
+  remedy`Raise the ${isApplication(component) ? 'memory' : 'heap'} of ${component} in the inventory (it is ${settings.heap}), then run ${conditional(ops[deployCommandOf(component)])}.`;
 
 function judgeService(placed: PlacedInstance, host: HostFacts, limits: typeof LIMITS): Finding {
   const { instance, layout } = placed;
@@ -91,6 +92,7 @@ function judgeService(placed: PlacedInstance, host: HostFacts, limits: typeof LI
   const logs = remedy`Check ${ops.logs(component, host.host)}`;
   if (service === undefined || service.state === 'absent')
     return warn(target, 'absent', 'is not installed', remedy`Run ${ops[deployCommandOf(component)]}.`);
+  if (service.isFinished === true) return ok(target, 'finished', 'has finished');
   const cause = failureCauseOf(placed, host);
   const because = cause === null ? '' : `: ${cause}`;
   const moreHeap = ranOutOfHeap(service) ? heapRemedy(placed) : null;
@@ -103,7 +105,8 @@ function judgeService(placed: PlacedInstance, host: HostFacts, limits: typeof LI
   if (service.state === 'stopped') {
     const start = remedy`Start it with ${ops.start(component, host.host)}.`;
     if (service.stoppedOnPurpose !== true) return warn(target, 'stopped', 'is stopped', start);
-    return warn(target, 'stopped', 'was stopped intentionally', deployCommandOf(component) === 'launch' ? RELAUNCH_REMEDY : start);
+    const hasRole = deployCommandOf(component) === 'launch' && !isApplication(component);
+    return warn(target, 'stopped', 'was stopped intentionally', hasRole ? RELAUNCH_REMEDY : start);
   }
   if (service.state === 'starting') {
     const restarts = service.restarts === 0 ? '' : ` after ${pluralize(service.restarts, 'restart')}`;

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.apache.spark.package$;
 
 /** Turns common failures of a submitted application into a one-line cause and remedy, which replaces the stack trace. */
-final class SubmitDiagnostics {
+public final class SubmitDiagnostics {
   private static final Pattern SIGNATURE_ERROR = Pattern.compile("signature file|signature block|digest error|signer information");
   /** The declaring class in a NoSuchMethodError, whether the return type comes first (Java 11 and later) or last. */
   private static final Pattern DECLARING_CLASS = Pattern.compile("([\\w.$]+)\\.[\\w$<>]+\\(");
@@ -16,7 +16,7 @@ final class SubmitDiagnostics {
   private SubmitDiagnostics() {}
 
   /** @return null if the failure is not a known one */
-  static String explain(Throwable failure) {
+  public static String explain(Throwable failure) {
     // Failures in a static initializer, such as the body of a Scala object, arrive wrapped.
     if (failure instanceof ExceptionInInitializerError && failure.getCause() != null) return explain(failure.getCause());
     String message = String.valueOf(failure.getMessage());

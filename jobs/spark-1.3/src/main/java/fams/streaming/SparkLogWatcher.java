@@ -7,7 +7,7 @@ import org.apache.log4j.Logger;
 import org.apache.log4j.spi.LoggingEvent;
 
 /** Extracts events that Spark 1.3.1 reports only in its log. */
-final class SparkLogWatcher extends AppenderSkeleton {
+public final class SparkLogWatcher extends AppenderSkeleton {
   private static final String SCHEDULER_LOGGER = "org.apache.spark.scheduler.cluster.SparkDeploySchedulerBackend";
   private final String prefix;
   private final Consumer<String> listener;
@@ -18,7 +18,7 @@ final class SparkLogWatcher extends AppenderSkeleton {
   }
 
   /** Passes on why the master removed the application. The driver then exits with 0. */
-  static void onKilled(Consumer<String> listener) {
+  public static void onKilled(Consumer<String> listener) {
     Logger.getLogger(SCHEDULER_LOGGER).addAppender(new SparkLogWatcher("Application has been killed. Reason: ", listener));
   }
 
@@ -28,7 +28,7 @@ final class SparkLogWatcher extends AppenderSkeleton {
   }
 
   /** Passes on the URL of the driver's UI, whose port can differ from the configured one. */
-  static void onUiStarted(Consumer<String> listener) {
+  public static void onUiStarted(Consumer<String> listener) {
     Logger logger = Logger.getLogger("org.apache.spark.ui.SparkUI");
     logger.addAppender(new SparkLogWatcher("Started SparkUI at ", listener));
     // Capture INFO messages without printing them to the console.

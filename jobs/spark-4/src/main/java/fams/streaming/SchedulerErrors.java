@@ -9,17 +9,18 @@ import org.apache.logging.log4j.core.appender.AbstractAppender;
 import org.apache.logging.log4j.core.config.Property;
 
 /** Captures why the master removed the application. Spark only logs the reason. */
-final class SchedulerErrors extends AbstractAppender {
+public final class SchedulerErrors extends AbstractAppender {
   private static final String SCHEDULER_LOGGER = "org.apache.spark.scheduler.cluster.StandaloneSchedulerBackend";
+  private static final String KILLED = "Application has been killed. Reason: ";
   private final Consumer<String> listener;
   private volatile String lastError;
 
-  SchedulerErrors() {
+  public SchedulerErrors() {
     this(message -> {});
   }
 
-  /** @param listener receives each error as it is logged */
-  SchedulerErrors(Consumer<String> listener) {
+  /** @param listener receives the reason when the scheduler gives up the application */
+  public SchedulerErrors(Consumer<String> listener) {
     super("scheduler-errors", null, null, true, Property.EMPTY_ARRAY);
     this.listener = listener;
     start();
@@ -34,7 +35,8 @@ final class SchedulerErrors extends AbstractAppender {
   @Override
   public void append(LogEvent event) {
     if (!event.getLevel().isMoreSpecificThan(Level.ERROR)) return;
-    lastError = event.getMessage().getFormattedMessage().replace("Application has been killed. Reason: ", "");
-    listener.accept(lastError);
+    String message = event.getMessage().getFormattedMessage();
+    lastError = message.replace(KILLED, "");
+    if (message.startsWith(KILLED)) listener.accept(lastError);
   }
 }

@@ -1,0 +1,16 @@
+package fams.application;
+
+/** The cluster's word on whether this host may run the application. A host that was declared lost may return with its old files. */
+interface Assignment {
+  /** @throws Hold unless this host is known to have the assignment */
+  void require() throws Hold;
+
+  /** How long a running application may go on while {@link #require} gets no answer. */
+  long leaseMs();
+
+  /** Differs for a cluster that was built again. */
+  String clusterId() throws Hold;
+
+  /** Whether a run on any host has committed offsets for the application. */
+  boolean hasCommittedOffsets() throws Hold;
+}

@@ -1,0 +1,68 @@
+package fams.application;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.Paths;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+
+/** The settings of the cluster, which are always the current ones, and those of the version of the application that runs. */
+final class LaunchSettings {
+  private final Properties properties = new Properties();
+
+  LaunchSettings(Path clusterFile) throws IOException {
+    properties.putAll(load(clusterFile));
+    properties.putAll(load(version().resolve("version.properties")));
+  }
+
+  static Properties load(Path file) throws IOException {
+    Properties properties = new Properties();
+    try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
+      properties.load(reader);
+    }
+    return properties;
+  }
+
+  /** Empty if the key is absent. */
+  String get(String key) {
+    return properties.getProperty(key, "");
+  }
+
+  /** The values of KEY.0, KEY.1 and so on. */
+  List<String> list(String key) {
+    List<String> values = new ArrayList<>();
+    for (int i = 0; properties.containsKey(key + "." + i); i++) values.add(get(key + "." + i));
+    return values;
+  }
+
+  /** The entries whose keys start with the prefix, without it. */
+  Map<String, String> section(String prefix) {
+    Map<String, String> entries = new TreeMap<>();
+    for (String key : properties.stringPropertyNames()) if (key.startsWith(prefix)) entries.put(key.substring(prefix.length()), get(key));
+    return entries;
+  }
+
+  /** One of the application's files in the supervisor's directory. */
+  Path runFile(String suffix) {
+    return Paths.get(get("run") + "." + suffix);
+  }
+
+  /** The directory of the running version; see templates/applications/application.before. */
+  Path version() {
+    return runFile("current");
+  }
+
+  boolean usesSpark() {
+    return !get("kind").equals("java");
+  }
+
+  boolean runsOnCluster() {
+    return get("master").startsWith("spark://");
+  }
+}

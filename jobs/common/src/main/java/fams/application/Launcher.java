@@ -1,0 +1,286 @@
+package fams.application;
+
+import fams.streaming.Signals;
+import fams.streaming.SubmitDiagnostics;
+import fams.streaming.Timestamps;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.Paths;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs an application once this host has its assignment and its checkpoint, reports its state, and stops it between two batches.
+ *
+ * <p>The only argument is the file with the cluster's settings. An exit with 0 means that the application has finished for good.
+ */
+public final class Launcher {
+  private static final long POLL_MS = 2000;
+  private static final long REPORT_MS = 1000;
+  private static final long STARTING_REPORT_MS = 200;
+  /** The host that had the checkpoint notices its loss within a poll, unless its storage is slow. */
+  private static final long TAKEOVER_MS = 5 * POLL_MS;
+  private static final long SHUTDOWN_HOOKS_MS = 20_000;
+  /** service.sh takes an earlier exit for a JVM that could not start. */
+  private static final long MIN_UPTIME_MS = 4000;
+  private static final long MAX_LOG_BYTES = 10 << 20;
+  private static final int EXIT_FAILED = 1;
+  private static final int EXIT_TERMINATED = 143;
+
+  private static volatile long startedNs;
+
+  final LaunchSettings settings;
+  final Checkpoint checkpoint;
+  final Generation generation;
+  private final Status status;
+  private final Versions versions;
+  private final Workload workload;
+  private final Semaphore wakeUp = new Semaphore(0);
+  private volatile Hold hold;
+  private volatile boolean isStopping;
+  private volatile boolean isReady;
+
+  private Launcher(LaunchSettings settings) throws Exception {
+    this.settings = settings;
+    List<String> values = new ArrayList<>();
+    for (String name : settings.list("secret")) values.add(System.getenv(name));
+    values.add(System.getProperty("spark.authenticate.secret"));
+    Secrets secrets = new Secrets(values);
+    RollingLog log = new RollingLog(Paths.get(settings.get("log") + ".log"), MAX_LOG_BYTES, secrets);
+    System.setOut(new PrintStream(log.newStream(), true, "UTF-8"));
+    System.setErr(new PrintStream(log.newStream(), true, "UTF-8"));
+    status = new Status(settings, secrets);
+    versions = new Versions(settings);
+    generation = new Generation(settings);
+    checkpoint = new Checkpoint(generation.storage(), settings.get("checkpoint"), settings.get("address"), settings.runFile("checkpoint"));
+    workload = settings.usesSpark() ? generation.sparkWorkload(this) : new JavaProgram();
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    new Launcher(new LaunchSettings(Paths.get(arguments[0]))).run();
+  }
+
+  /** The time since the application's own code was called; 0 before that. */
+  static long workingMs() {
+    return startedNs == 0 ? 0 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNs));
+  }
+
+  private void run() throws InterruptedException {
+    Signals.onStop(this::stop);
+    Runtime.getRuntime().addShutdownHook(new Thread(this::beforeExit, "fams-ops-exit"));
+    daemon("fams-ops-report", this::report);
+    awaitClearance();
+    say("starting the application");
+    startedNs = System.nanoTime();
+    daemon("fams-ops-watch", this::watch);
+    try {
+      if (settings.usesSpark()) {
+        generation.onRemovedByMaster(reason -> {
+          if (!isStopping) abandon("the Spark master has removed the application: " + reason);
+        });
+        SparkProgram.run(settings);
+      } else {
+        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> onThreadFailure(failure));
+        JavaProgram.run(settings);
+      }
+    } catch (Throwable failure) {
+      if (isStopping) Thread.currentThread().join();
+      String known = settings.usesSpark() ? SubmitDiagnostics.explain(failure) : null;
+      fail(known == null ? Status.rootCauseOf(failure) : known, Status.stackTraceOf(failure));
+    }
+    // A stop must not look like an application that has finished.
+    if (isStopping) Thread.currentThread().join();
+    String unfinished = workload.unfinished();
+    if (unfinished != null) fail(unfinished, "");
+    // The threads of Spark and Py4J may outlive a script that has not stopped its session.
+    if (settings.get("kind").equals("python")) System.exit(0);
+  }
+
+  /** Otherwise the JVM would exit with 0 after the program's last thread has died, or stay up without it. */
+  private void onThreadFailure(Throwable failure) {
+    if (Thread.currentThread().isDaemon() || isStopping) failure.printStackTrace();
+    else fail(Status.rootCauseOf(failure), Status.stackTraceOf(failure));
+  }
+
+  private void awaitClearance() throws InterruptedException {
+    for (;;) {
+      try {
+        Assignment assignment = generation.assignment();
+        assignment.require();
+        checkpoint.resetIfRequested(settings.runFile("reset"));
+        String root = settings.get("sharedDirectory");
+        if (!root.isEmpty() && !Files.isDirectory(Paths.get(root))) throw new IOException(root + " does not exist: is it mounted?");
+        boolean hadOtherHost = checkpoint.open(assignment.clusterId(), settings.usesSpark() && assignment.hasCommittedOffsets());
+        setHold(null);
+        if (hadOtherHost && settings.runsOnCluster()) Thread.sleep(TAKEOVER_MS);
+        return;
+      } catch (Hold reason) {
+        setHold(reason);
+      } catch (IOException | RuntimeException e) {
+        setHold(storageProblem(e));
+      }
+      Thread.sleep(POLL_MS);
+    }
+  }
+
+  private Hold storageProblem(Exception cause) {
+    return new Hold(Hold.Cause.UNAVAILABLE, "cannot use the checkpoint " + checkpoint.location() + ": " + Status.rootCauseOf(cause));
+  }
+
+  void setHold(Hold reason) {
+    if (reason != null && (hold == null || hold.cause != reason.cause)) say(reason.getMessage());
+    hold = reason;
+  }
+
+  /** Has the offsets of a batch committed without waiting for the next poll. */
+  void requestSynchronization() {
+    wakeUp.release();
+  }
+
+  private void watch() throws InterruptedException {
+    Assignment assignment = generation.assignment();
+    long confirmedMs = workingMs();
+    while (hold == null || hold.cause != Hold.Cause.CHECKPOINT) {
+      wakeUp.tryAcquire(POLL_MS, TimeUnit.MILLISECONDS);
+      wakeUp.drainPermits();
+      Hold problem = null;
+      // Each check also runs if the other gets no answer: a host may be cut off from Kafka alone, or from the storage alone.
+      if (workingMs() - confirmedMs >= POLL_MS) {
+        problem = attempt(assignment::require);
+        if (problem == null) confirmedMs = workingMs();
+        else if (workingMs() - confirmedMs > assignment.leaseMs()) abandon(problem.getMessage());
+        Hold ofStorage = attempt(checkpoint::requireOwnership);
+        if (problem == null) problem = ofStorage;
+      }
+      if (problem == null) problem = attempt(workload::synchronize);
+      if (hold == null || hold.cause == Hold.Cause.UNAVAILABLE) setHold(problem);
+    }
+  }
+
+  private interface Step {
+    void run() throws Hold, IOException;
+  }
+
+  /** @return the reason if Kafka or the storage is unavailable. Any other reason ends the process */
+  private Hold attempt(Step step) {
+    try {
+      step.run();
+      return null;
+    } catch (Hold reason) {
+      if (reason.cause != Hold.Cause.UNAVAILABLE) abandon(reason.getMessage());
+      return reason;
+    } catch (IOException | RuntimeException e) {
+      return storageProblem(e);
+    }
+  }
+
+  /** Ends the process at once, without its shutdown hooks: another copy may be working. The next start waits and says why. */
+  private void abandon(String reason) {
+    say("stopping the application: " + reason);
+    status.recordFailure(reason, "");
+    quietly(versions::cancelTrial);
+    Runtime.getRuntime().halt(EXIT_FAILED);
+  }
+
+  private void report() throws InterruptedException {
+    Path console = Paths.get(settings.get("log") + ".out");
+    for (;;) {
+      Workload.Phase phase = startedNs == 0 ? Workload.Phase.STARTING : workload.phase();
+      if (phase != Workload.Phase.STARTING) quietly(phase == Workload.Phase.PROVEN ? versions::markProven : versions::markReady);
+      isReady |= phase != Workload.Phase.STARTING;
+      writeState();
+      // Child processes and native code write past System.out.
+      if (console.toFile().length() > MAX_LOG_BYTES) quietly(() -> FileChannel.open(console, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING).close());
+      Thread.sleep(isReady ? REPORT_MS : STARTING_REPORT_MS);
+    }
+  }
+
+  private void writeState() {
+    Hold reason = hold;
+    boolean isHeld = reason != null && (startedNs == 0 || reason.cause != Hold.Cause.UNAVAILABLE);
+    status.write(isHeld ? "held" : isStopping ? "stopping" : isReady ? "running" : "starting", reason, state -> {
+      if (startedNs != 0 && settings.usesSpark()) state.put("appId", JobWatch.appId()).put("webUrl", generation.webUrl());
+      workload.describe(state);
+    });
+  }
+
+  private void stop() {
+    isStopping = true;
+    say("stopping the application");
+    quietly(versions::cancelTrial);
+    try {
+      workload.drain(Long.parseLong(settings.get("drainMs")));
+    } catch (InterruptedException e) {
+      // This thread is never interrupted.
+    }
+    System.exit(EXIT_TERMINATED);
+  }
+
+  /** Ends the process from another thread, because the caller may hold a lock that a shutdown hook needs. Never returns. */
+  void fail(String summary, String details) {
+    if (!isStopping) {
+      quietly(status::recordPythonFailure);
+      status.recordFailure(summary, details);
+      say("the application has failed: " + summary + (details.isEmpty() ? "" : "\n" + details));
+      new Thread(() -> System.exit(EXIT_FAILED), "fams-ops-fail").start();
+    }
+    new Semaphore(0).acquireUninterruptibly();
+  }
+
+  /** Also runs if the application calls System.exit itself, as Spark does for a Python script that has failed. */
+  private void beforeExit() {
+    daemon("fams-ops-halt", () -> {
+      Thread.sleep(SHUTDOWN_HOOKS_MS);
+      Runtime.getRuntime().halt(isStopping ? EXIT_TERMINATED : EXIT_FAILED);
+    });
+    if (isStopping) return;
+    quietly(status::recordPythonFailure);
+    if (startedNs == 0) return;
+    quietly(workload::synchronize);
+    quietly(checkpoint::requireOwnership);
+    writeState();
+    // A failure during an outage of Kafka or the storage says nothing about a new version.
+    if (hold != null) quietly(versions::cancelTrial);
+    else if (workload.phase() == Workload.Phase.PROVEN) quietly(versions::markProven);
+    try {
+      Thread.sleep(Math.max(0, MIN_UPTIME_MS - ManagementFactory.getRuntimeMXBean().getUptime()));
+    } catch (InterruptedException e) {
+      // This thread is never interrupted.
+    }
+  }
+
+  private static void quietly(Step step) {
+    try {
+      step.run();
+    } catch (Hold | IOException | RuntimeException e) {
+      // The step is repeated later, or is not essential.
+    }
+  }
+
+  private interface Loop {
+    void run() throws InterruptedException;
+  }
+
+  private static void daemon(String name, Loop loop) {
+    Thread thread = new Thread(() -> {
+      try {
+        loop.run();
+      } catch (InterruptedException e) {
+        // These threads are never interrupted.
+      }
+    }, name);
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private static void say(String message) {
+    System.err.println(Timestamps.iso(System.currentTimeMillis()) + " fams-ops: " + message);
+  }
+}

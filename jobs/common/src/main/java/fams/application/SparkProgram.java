@@ -1,0 +1,95 @@
+package fams.application;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.Paths;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.apache.spark.deploy.SparkSubmit;
+
+/** Runs a Spark application. Its properties are on no command line, because they may hold secrets. */
+final class SparkProgram {
+  private SparkProgram() {}
+
+  static void run(LaunchSettings settings) throws IOException {
+    Map<String, String> conf = settings.section("cluster.conf.");
+    conf.putAll(Generation.storageProperties(settings));
+    conf.putAll(settings.section("conf."));
+    prepend(conf, "spark.extraListeners", JobWatch.class.getName());
+    Generation.addProperties(conf);
+    boolean isPython = settings.get("kind").equals("python");
+    if (settings.runsOnCluster()) distribute(settings, conf, isPython);
+    Path main = settings.version().resolve("code").resolve(settings.get("main"));
+    String master = settings.runsOnCluster() ? settings.get("master") : "local[" + settings.get("cores") + "]";
+    List<String> arguments = new ArrayList<>(Arrays.asList("--master", master, "--name", settings.get("name")));
+    // Spark 1.3.1 replaces the property spark.jars with this option.
+    String jars = conf.remove("spark.jars");
+    if (jars != null) arguments.addAll(Arrays.asList("--jars", jars));
+    conf.forEach((key, value) -> arguments.addAll(Arrays.asList("--conf", key + "=" + value)));
+    if (isPython) arguments.add(settings.get("pythonDriver"));
+    else arguments.addAll(Arrays.asList("--class", JavaProgram.mainClassOf(settings, main)));
+    arguments.add(main.toString());
+    arguments.addAll(settings.list("arg"));
+    SparkSubmit.main(arguments.toArray(new String[0]));
+  }
+
+  static void prepend(Map<String, String> conf, String key, String value) {
+    conf.merge(key, value, (existing, added) -> added + "," + existing);
+  }
+
+  /** The workers have nothing of the application. Spark copies these files to the working directory of each executor. */
+  private static void distribute(LaunchSettings settings, Map<String, String> conf, boolean isPython) throws IOException {
+    conf.put("spark.cores.max", settings.get("cores"));
+    List<Path> jars = new ArrayList<>(LocalFiles.jarsIn(settings.version().resolve("packages")));
+    jars.add(Paths.get(settings.get("jobsJar")));
+    if (!settings.get("s3Jars").isEmpty()) jars.addAll(LocalFiles.jarsIn(Paths.get(settings.get("s3Jars"))));
+    for (Path jar : jars) prepend(conf, "spark.jars", jar.toUri().toString());
+    for (String name : settings.list("clientFile")) {
+      // The Kafka options name these files without a directory, so the driver needs them in its own too.
+      Path file = Paths.get(name);
+      Files.deleteIfExists(file.getFileName());
+      Files.createSymbolicLink(file.getFileName(), file);
+      prepend(conf, "spark.files", file.toUri().toString());
+    }
+    for (String name : settings.list("variable")) if (System.getenv(name) != null) conf.put("spark.executorEnv." + name, System.getenv(name));
+    if (!isPython) return;
+    List<String> pythonPath = new ArrayList<>();
+    for (String part : new String[] {"code", "wheels"}) {
+      if (!Files.isDirectory(settings.version().resolve(part))) continue;
+      prepend(conf, "spark.archives", zip(settings.version().resolve(part)).toUri() + "#" + part);
+      pythonPath.add(part);
+    }
+    for (Path library : LocalFiles.list(Paths.get(settings.get("pyspark")))) {
+      if (!library.toString().endsWith(".zip")) continue;
+      prepend(conf, "spark.files", library.toUri().toString());
+      pythonPath.add(library.getFileName().toString());
+    }
+    // The Python workers of a SQL session run one directory further down.
+    conf.put("spark.executorEnv.PYTHONPATH", pythonPath.stream().map(part -> part + ":../" + part).collect(Collectors.joining(":")));
+  }
+
+  /** The archive stays with the version, so that a restart need not pack it again. */
+  private static Path zip(Path directory) throws IOException {
+    Path archive = directory.resolveSibling(directory.getFileName() + ".zip");
+    if (Files.exists(archive)) return archive;
+    Path temporary = directory.resolveSibling(directory.getFileName() + ".new");
+    try (ZipOutputStream output = new ZipOutputStream(Files.newOutputStream(temporary)); Stream<Path> paths = Files.walk(directory)) {
+      output.setLevel(Deflater.BEST_SPEED);
+      for (Path file : paths.filter(Files::isRegularFile).filter(path -> !path.toString().contains("/__pycache__/")).collect(Collectors.toList())) {
+        output.putNextEntry(new ZipEntry(directory.relativize(file).toString()));
+        Files.copy(file, output);
+      }
+    }
+    LocalFiles.sync(temporary);
+    return Files.move(temporary, archive, StandardCopyOption.ATOMIC_MOVE);
+  }
+}

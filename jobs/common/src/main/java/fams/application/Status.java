@@ -1,0 +1,81 @@
+package fams.application;
+
+import fams.streaming.Json;
+import fams.streaming.Timestamps;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.lang.management.ManagementFactory;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.Paths;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/** Writes the files from which fams-ops and the supervisor learn how the application is. Write errors never stop it. */
+final class Status {
+  private static final int MAX_FAILURE_CHARS = 8000;
+  private static final int MAX_SUMMARY_CHARS = 500;
+  private final LaunchSettings settings;
+  private final Secrets secrets;
+  private final long pid = Long.parseLong(ManagementFactory.getRuntimeMXBean().getName().split("@")[0]);
+  private final String secretsSha256;
+
+  Status(LaunchSettings settings, Secrets secrets) throws IOException, NoSuchAlgorithmException {
+    this.settings = settings;
+    this.secrets = secrets;
+    Path file = Paths.get(settings.get("secrets"));
+    byte[] digest = Files.exists(file) ? MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)) : null;
+    secretsSha256 = digest == null ? null : String.format("%064x", new BigInteger(1, digest));
+  }
+
+  /** @param hold null unless the application is held */
+  synchronized void write(String state, Hold hold, Consumer<Json> more) {
+    Json json = new Json().put("state", state).put("pid", pid).put("at", Timestamps.iso(System.currentTimeMillis())).put("secretsSha256", secretsSha256);
+    if (hold != null) json.put("cause", hold.cause.name().toLowerCase(Locale.ROOT)).put("reason", secrets.redact(hold.getMessage()));
+    more.accept(json);
+    try {
+      LocalFiles.replace(settings.runFile("state"), json + "\n", false);
+    } catch (IOException e) {
+      // fams-ops reports a state that is too old.
+    }
+  }
+
+  /** The first failure stands, because later ones follow from it. Its first line is what the supervisor reports. */
+  synchronized void recordFailure(String summary, String details) {
+    Path file = settings.runFile("failure");
+    if (Files.exists(file)) return;
+    String line = cut(secrets.redact(summary).replaceAll("\\s+", " ").trim(), MAX_SUMMARY_CHARS);
+    try {
+      LocalFiles.replace(file, line + "\n" + cut(secrets.redact(details), MAX_FAILURE_CHARS) + "\n", false);
+    } catch (IOException e) {
+      // The log has it too.
+    }
+  }
+
+  /** Takes over the exception that ended the Python driver; see templates/applications/driver.py. */
+  void recordPythonFailure() throws IOException {
+    String text = LocalFiles.read(Paths.get(System.getenv("FAMS_OPS_TRACEBACK")));
+    int end = text == null ? -1 : text.indexOf('\n');
+    if (end >= 0) recordFailure(text.substring(0, end), text.substring(end + 1));
+  }
+
+  static String rootCauseOf(Throwable failure) {
+    Throwable cause = failure;
+    for (int depth = 0; cause.getCause() != null && depth < 100; depth++) cause = cause.getCause();
+    return cause.toString();
+  }
+
+  static String stackTraceOf(Throwable failure) {
+    StringWriter trace = new StringWriter();
+    failure.printStackTrace(new PrintWriter(trace));
+    return trace.toString().trim();
+  }
+
+  private static String cut(String text, int length) {
+    return text.length() <= length ? text : text.substring(0, length) + " ...";
+  }
+}

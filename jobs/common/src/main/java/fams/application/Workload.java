@@ -1,0 +1,31 @@
+package fams.application;
+
+import fams.streaming.Json;
+import java.io.IOException;
+
+/** What is known of the application's progress. */
+interface Workload {
+  enum Phase {
+    STARTING,
+    /** It works, but has had nothing to do. */
+    READY,
+    /** It has processed records. */
+    PROVEN
+  }
+
+  Phase phase();
+
+  /** Does the periodic work that needs Kafka or the storage. */
+  default void synchronize() throws Hold, IOException {}
+
+  /** Adds its fields to the state file. */
+  default void describe(Json state) {}
+
+  /** Lets the current batch end and starts no other. Returns at the deadline at the latest. */
+  default void drain(long timeoutMs) throws InterruptedException {}
+
+  /** Why the return of the main method is a failure; null if the application has finished. */
+  default String unfinished() {
+    return null;
+  }
+}

@@ -1,0 +1,110 @@
+package fams.application;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/**
+ * The consumer group that is named after the application. Its ACL is the assignment: the application has another principal on each host,
+ * and only one of them has ACLs, so the brokers themselves reject a copy on any other host.
+ */
+final class ApplicationGroup implements Assignment {
+  private static final String TIMEOUT_MS = "8000";
+  private final String name;
+  private final Properties client;
+  private Admin admin;
+
+  ApplicationGroup(String name, Properties client) {
+    this.name = name;
+    this.client = client;
+    client.put("client.id", "fams-ops-" + name);
+    client.put("default.api.timeout.ms", TIMEOUT_MS);
+    client.put("request.timeout.ms", "4000");
+    client.put("metadata.recovery.strategy", "rebootstrap");
+  }
+
+  /** Fails while no broker's name can be resolved. */
+  private synchronized Admin admin() throws Hold {
+    try {
+      if (admin == null) admin = Admin.create(client);
+      return admin;
+    } catch (KafkaException e) {
+      throw unavailable(e);
+    }
+  }
+
+  @Override
+  public void require() throws Hold {
+    committed();
+  }
+
+  @Override
+  public long leaseMs() {
+    return Long.MAX_VALUE;
+  }
+
+  @Override
+  public String clusterId() throws Hold {
+    return await(admin().describeCluster().clusterId());
+  }
+
+  @Override
+  public boolean hasCommittedOffsets() throws Hold {
+    return !committed().isEmpty();
+  }
+
+  Map<TopicPartition, OffsetAndMetadata> committed() throws Hold {
+    return await(admin().listConsumerGroupOffsets(name).partitionsToOffsetAndMetadata());
+  }
+
+  void commit(Map<TopicPartition, OffsetAndMetadata> offsets) throws Hold {
+    await(admin().alterConsumerGroupOffsets(name, offsets).all());
+  }
+
+  /** Leaves out topics that this cluster does not show, such as those of a source that reads another cluster. */
+  Map<String, String> topicIds(Collection<String> topics) throws Hold {
+    Map<String, String> ids = new HashMap<>();
+    for (var entry : admin().describeTopics(topics).topicNameValues().entrySet()) {
+      try {
+        ids.put(entry.getKey(), entry.getValue().get().topicId().toString());
+      } catch (ExecutionException | InterruptedException e) {
+        if (!(e.getCause() instanceof UnknownTopicOrPartitionException || e.getCause() instanceof TopicAuthorizationException)) throw unavailable(e);
+      }
+    }
+    return ids;
+  }
+
+  /** The last stable offsets, because a query that reads only committed records cannot get further. */
+  Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) throws Hold {
+    var request = partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
+    var offsets = await(admin().listOffsets(request, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED)).all());
+    return offsets.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().offset()));
+  }
+
+  private static <T> T await(KafkaFuture<T> future) throws Hold {
+    try {
+      return future.get();
+    } catch (ExecutionException | InterruptedException e) {
+      if (e.getCause() instanceof GroupAuthorizationException) throw new Hold(Hold.Cause.UNASSIGNED, "the application has no ACLs on this host");
+      throw unavailable(e);
+    }
+  }
+
+  private static Hold unavailable(Exception cause) {
+    return new Hold(Hold.Cause.UNAVAILABLE, "a request to Kafka has failed: " + Status.rootCauseOf(cause));
+  }
+}

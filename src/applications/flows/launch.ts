@@ -1,0 +1,56 @@
+// Adds the applications to the plan of `launch`.
+import { AppError } from '../../errors/app-error.js';
+import { usersAndAclsSource } from '../../kafka/live.js';
+import type { Stage } from '../../model/plan/action.js';
+import { isApplication } from '../../model/queries/applications.js';
+import type { ObservationWithReadCache } from '../../run/observe.js';
+import type { LaunchParticipant } from '../../run/participants.js';
+import type { Run } from '../../run/run.js';
+import { sparkGenerationOf } from '../../streaming/index.js';
+import { readAssignedAddresses } from '../live/assignments.js';
+import type { Assignments } from '../plan/assignments.js';
+import { planApplications, type ApplicationsPlan } from '../plan/launch.js';
+import type { Environment } from '../plan/secrets.js';
+import { applicationExecutors } from './executors.js';
+
+export const applicationsParticipant = (env: Environment): LaunchParticipant => ({
+  executors: applicationExecutors(env),
+  plan: async (decision, observed, run) => {
+    const { resolved, facts } = observed;
+    if (!resolved.components.some(isApplication)) return decision;
+    const plan = planApplications(resolved, facts, await readAssignments(observed, run), env);
+    return {
+      ...decision,
+      stages: [...withSecrets(decision.stages, plan.secrets), ...plan.stages],
+      notes: [...decision.notes, ...plan.notes],
+      refusals: [...decision.refusals, ...plan.refusals],
+    };
+  },
+});
+
+/** The secrets come after the directories and before the other files, so that no version on a host names a secret that it lacks. */
+function withSecrets(stages: readonly Stage[], secrets: ApplicationsPlan['secrets']): readonly Stage[] {
+  if (secrets.length === 0) return stages;
+  if (!stages.some(({ id }) => id === 'prepare'))
+    return [{ id: 'prepare', title: 'Prepare the hosts', actions: secrets, width: 'all', after: [] }, ...stages];
+  return stages.map((stage) => {
+    const files = stage.actions.filter(({ kind }) => kind === 'file');
+    return stage.id === 'prepare'
+      ? { ...stage, actions: [...stage.actions.filter((action) => !files.includes(action)), ...secrets, ...files] }
+      : stage;
+  });
+}
+
+async function readAssignments({ resolved, reads }: ObservationWithReadCache, { connections, options }: Run): Promise<Assignments> {
+  if (sparkGenerationOf(resolved.cluster).hasLegacyClient)
+    return { kind: 'znodes', addresses: await readAssignedAddresses(resolved, { ...connections.live, signal: options.signal }) };
+  const security = await reads.read(usersAndAclsSource);
+  if (security.ok && security.value !== null) return { kind: 'acls', security: security.value };
+  throw new AppError(
+    'NOT_READY',
+    `Cannot read the ACLs of the applications: ${security.ok ? 'the brokers have no authorizer' : security.reason}.`,
+    {
+      todo: ['Run "fams-ops provision" first, or "fams-ops verify" to diagnose the cluster.'],
+    },
+  );
+}

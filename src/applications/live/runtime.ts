@@ -1,0 +1,75 @@
+import { AppError } from '../../errors/app-error.js';
+import type { HostName } from '../../model/cluster.js';
+import type { ComponentRuntime } from '../../model/component-runtime.js';
+import type { GatePollResult, ReadinessGate } from '../../model/live.js';
+import { ANY_APPLICATION, applicationNameOf, type ApplicationComponent } from '../../model/queries/applications.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
+import type { PlacedInstance } from '../../model/resolved.js';
+import { applicationChecks } from '../checks/running.js';
+import { checkpointRemedy, REASSIGN_REMEDY } from '../model/remedies.js';
+import type { Failure } from '../model/state.js';
+import { readApplicationReport, type ApplicationReport } from './report.js';
+
+/** The first batch may have a long backlog. */
+const READY_TIMEOUT_MS = 600_000;
+/** Lets every broker learn of new ACLs. */
+const ASSIGNMENT_MS = 30_000;
+const MAX_DETAIL_LINES = 30;
+
+export const applicationRuntimeOf = (component: ApplicationComponent): ComponentRuntime => ({
+  name: component,
+  ready: (resolved, hosts) =>
+    readinessGateOf(
+      applicationNameOf(component),
+      placedInstancesOf(resolved, component).find(({ instance }) => hosts.includes(instance.host.name)),
+    ),
+  stopRisks: () => Promise.resolve({ risks: [], detail: 'the application resumes from its checkpoint' }),
+  lastToStop: () => Promise.resolve(null),
+  checks: applicationChecks,
+});
+
+export const anyApplicationRuntime = applicationRuntimeOf(ANY_APPLICATION);
+
+/** @param what completes `Application NAME` */
+export function applicationFailedError(name: string, host: HostName, what: string, { summary, details }: Failure): AppError {
+  const lines = details === '' ? [] : details.split('\n');
+  // Python has the cause at the end, and Java at the start.
+  const shown = details.startsWith('Traceback') ? lines.slice(-MAX_DETAIL_LINES) : lines.slice(0, MAX_DETAIL_LINES);
+  return new AppError('SERVICE_FAILED', [`Application ${name} ${what}: ${summary}`, ...shown].join('\n'), {
+    where: { host },
+    todo: ['Fix the cause, then run "fams-ops launch".', `See the full log with "fams-ops logs ${name}".`],
+  });
+}
+
+function readinessGateOf(name: string, placed: PlacedInstance | undefined): ReadinessGate {
+  let exitsBefore: number | undefined;
+  return {
+    waitsFor: `application ${name} to work`,
+    deadlineMs: READY_TIMEOUT_MS,
+    poll: async (live, elapsedMs) => {
+      if (placed === undefined) return { done: true, detail: 'it is not on these hosts' };
+      const host = placed.instance.host.name;
+      const report = await readApplicationReport(live.session(host), placed.layout.service, live.signal);
+      exitsBefore ??= report.exits;
+      // After one failure, an earlier version may take over, or the cause may have passed.
+      const hasFailed = report.hasFallback ? report.exits - exitsBefore >= 2 : report.exits > 0;
+      const result = judge(report, { name, host, elapsedMs });
+      if (hasFailed && !result.done && report.state?.state !== 'held')
+        throw applicationFailedError(name, host, `on ${host} has failed`, report.rejection ?? report.lastFailure);
+      return result;
+    },
+  };
+}
+
+function judge(
+  { state, isFinished, rejection }: ApplicationReport,
+  { name, host, elapsedMs }: { readonly name: string; readonly host: HostName; readonly elapsedMs: number },
+): GatePollResult {
+  if (isFinished || state?.state === 'running') return { done: true, detail: isFinished ? 'it has finished' : 'it is running' };
+  if (state?.cause === 'checkpoint' || (state?.cause === 'unassigned' && elapsedMs > ASSIGNMENT_MS)) {
+    const { fix } = state.cause === 'checkpoint' ? checkpointRemedy(name) : REASSIGN_REMEDY;
+    throw new AppError('NOT_READY', `Application ${name} does not start, because ${state.reason ?? ''}.`, { where: { host }, todo: [fix] });
+  }
+  if (rejection !== null) return { done: false, detail: 'the new version has failed, and the previous one is starting' };
+  return { done: false, detail: state?.reason ?? (state?.queries.length ? 'its first batch is running' : 'it is starting') };
+}

@@ -1,0 +1,58 @@
+// The state that the launcher reports once a second; see jobs/common/src/main/java/fams/application/Status.java.
+import { z } from 'zod';
+import type { HostFacts } from '../../model/facts.js';
+import { tryParseJson } from '../../util/json.js';
+
+const querySchema = z.object({
+  name: z.string(),
+  /** The last committed batch; -1 for none. */
+  batchId: z.number(),
+  /** The trigger interval; 0 without one. */
+  intervalMs: z.number(),
+  batchMs: z.number().exactOptional(),
+  rowsPerSecond: z.number().exactOptional(),
+  committedAt: z.string().exactOptional(),
+  /** The records in Kafka that no committed batch has covered. */
+  lag: z.number().exactOptional(),
+  /** Since when the query has had work without committing a batch. */
+  waitingSince: z.string().exactOptional(),
+  hasTemporaryCheckpoint: z.boolean().exactOptional(),
+});
+
+const stateSchema = z.object({
+  /** `held`: the application must not work, for `cause`. */
+  state: z.enum(['starting', 'running', 'stopping', 'held']),
+  pid: z.number(),
+  at: z.string(),
+  /** Of the secrets file on the host when the process started. */
+  secretsSha256: z.string().exactOptional(),
+  cause: z.enum(['unavailable', 'unassigned', 'checkpoint']).exactOptional(),
+  reason: z.string().exactOptional(),
+  webUrl: z.string().exactOptional(),
+  queries: z.array(querySchema).default([]),
+});
+
+export type QueryState = Readonly<z.infer<typeof querySchema>>;
+export type ApplicationState = Readonly<z.infer<typeof stateSchema>>;
+
+export const parseApplicationState = (text: string): ApplicationState | null => stateSchema.safeParse(tryParseJson(text)).data ?? null;
+
+export function textOnHost(facts: HostFacts | undefined, path: string): string | null {
+  const file = facts?.files[path];
+  return file?.kind === 'file' ? file.text : null;
+}
+
+/** An exception of the application. */
+export interface Failure {
+  readonly summary: string;
+  /** The traceback or stack trace; may be empty. */
+  readonly details: string;
+}
+
+export function parseFailure(text: string): Failure {
+  const [summary = '', ...details] = text.trim().split('\n');
+  return { summary, details: details.join('\n') };
+}
+
+/** The first line of the file names the version. */
+export const parseRejection = (text: string): Failure => parseFailure(text.slice(text.indexOf('\n') + 1));

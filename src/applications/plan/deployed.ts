@@ -1,0 +1,54 @@
+// An application of the inventory, with what its host reports of it.
+import type { HostName } from '../../model/cluster.js';
+import type { FactsByHost, HostFacts, ServiceFacts } from '../../model/facts.js';
+import { isApplication } from '../../model/queries/applications.js';
+import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
+import { isServiceActive } from '../../service-files/actions.js';
+import { applicationPathsOf, checkpointOf } from '../model/paths.js';
+import { findApplication, type Application } from '../model/settings.js';
+import { parseApplicationState, parseRejection, textOnHost, type ApplicationState, type Failure } from '../model/state.js';
+
+export interface DeployedApplication {
+  readonly application: Application;
+  readonly placed: PlacedInstance;
+  readonly paths: ReturnType<typeof applicationPathsOf>;
+  readonly checkpoint: string;
+  /** Undefined if the host could not be read. */
+  readonly host: HostFacts | undefined;
+  readonly service: ServiceFacts | undefined;
+  /** Null unless the running process has written it. */
+  readonly state: ApplicationState | null;
+  /** Why the installed version does not run, while an earlier one does. */
+  readonly rejection: Failure | null;
+  /** The other hosts on which its service is running or starting. */
+  readonly activeElsewhere: readonly HostName[];
+}
+
+export function deployedApplicationsOf(
+  { cluster, placed: all }: Pick<ResolvedCluster, 'cluster' | 'placed'>,
+  facts: FactsByHost,
+): readonly DeployedApplication[] {
+  return all.flatMap((placed) => {
+    const { instance } = placed;
+    const application = isApplication(instance.component) ? findApplication(cluster, instance.component) : undefined;
+    if (application === undefined) return [];
+    const paths = applicationPathsOf(application.name, cluster, instance.host);
+    const host = facts.get(instance.host.name);
+    const service = host?.services[instance.component];
+    const state = parseApplicationState(textOnHost(host, paths.state) ?? '');
+    const rejected = textOnHost(host, paths.rejected);
+    return {
+      application,
+      placed,
+      paths,
+      checkpoint: checkpointOf(application, cluster, instance.host),
+      host,
+      service,
+      state: state?.pid === (service?.pid ?? service?.attemptPid) ? state : null,
+      rejection: rejected === null ? null : parseRejection(rejected),
+      activeElsewhere: [...facts].flatMap(([name, other]) =>
+        other !== host && isServiceActive(other.services[instance.component]) ? [name] : [],
+      ),
+    };
+  });
+}

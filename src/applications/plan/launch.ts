@@ -1,0 +1,134 @@
+// Plans what `launch` does with the applications, once their files are on the hosts and Spark is running.
+// Invariant: an application starts on a host only after its copies on all other hosts have been stopped or have lost their assignment.
+import type { AppError } from '../../errors/app-error.js';
+import type { FactsByHost } from '../../model/facts.js';
+import { actionHead, type Action, type Stage } from '../../model/plan/action.js';
+import { applicationNameOf, isApplication } from '../../model/queries/applications.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
+import { orphanedServices, stopOrphanAction } from '../../plan/orphans.js';
+import { requiredStep } from '../../plan/plan.js';
+import { startAction } from '../../service-files/actions.js';
+import { changedStartupFiles, restartAction } from '../../service-files/restart.js';
+import { applicationsOf, findApplication } from '../model/settings.js';
+import { textOnHost } from '../model/state.js';
+import { planAssignments, type Assignments } from './assignments.js';
+import { deployedApplicationsOf, type DeployedApplication } from './deployed.js';
+import { versionDigestIn } from './launcher-files.js';
+import { planCheckpointMove } from './moves.js';
+import { planSecrets, type Environment } from './secrets.js';
+
+export interface ApplicationsPlan {
+  /** They belong to the stage that prepares the hosts. */
+  readonly secrets: readonly Action[];
+  readonly stages: readonly Stage[];
+  readonly notes: readonly string[];
+  readonly refusals: readonly AppError[];
+}
+
+const stageOf = (id: string, title: string, actions: readonly Action[]): Stage => ({ id, title, actions, width: 'all', after: [] });
+
+export function planApplications(
+  resolved: ResolvedCluster,
+  facts: FactsByHost,
+  assignments: Assignments,
+  env: Environment,
+): ApplicationsPlan {
+  const { cluster } = resolved;
+  const all = deployedApplicationsOf(resolved, facts);
+  const plans = all
+    .filter(({ host }) => host !== undefined)
+    .map((deployed) => {
+      const secrets = planSecrets(deployed, cluster, env);
+      return { deployed, secrets, move: planCheckpointMove(deployed, cluster, facts), start: planStart(deployed, facts, secrets.sha256) };
+    });
+  const starts = plans.flatMap(({ start }) => start ?? []);
+  const starting = plans.flatMap(({ deployed, start }) => (start === null ? [] : [deployed]));
+  const orphans = orphanedServices(resolved, facts).filter(({ component }) => isApplication(component));
+  const { fences, grants } = planAssignments(resolved, facts, assignments);
+  const stages = [
+    stageOf(
+      'retire:applications',
+      'Stop the applications that were moved or removed',
+      orphans.map((orphan) => stopOrphanAction(orphan, cluster, true)),
+    ),
+    stageOf('assign-applications', 'Assign the applications to their hosts', fences),
+    stageOf('application-users', 'Apply the ACLs of the applications', grants),
+    stageOf('prepare-applications', 'Prepare the applications', [
+      ...plans.flatMap(({ move }) => move.actions),
+      ...starting.flatMap(planRetry),
+    ]),
+    stageOf('uninstall-applications', 'Uninstall the applications that were moved or removed', planUninstalls(resolved, facts)),
+    {
+      ...stageOf('start-applications', 'Start the applications', starts),
+      after: starts.map(({ component, host }) => ({ component, hosts: [host] })),
+    },
+    stageOf('confirm-applications', 'Confirm the updates', starting.flatMap(planConfirmation)),
+  ];
+  return {
+    secrets: plans.flatMap(({ secrets }) => secrets.actions),
+    stages: stages.filter(({ actions }) => actions.length > 0),
+    notes: all.length < applicationsOf(cluster).length ? [STANDBY_NOTE] : all.filter(({ host }) => host === undefined).map(unreachableNote),
+    refusals: plans.flatMap(({ secrets, move }) => [...move.refusals, ...secrets.refusals]),
+  };
+}
+
+const STANDBY_NOTE = 'A standby runs no applications. Run "fams-ops launch" here after a failover';
+
+const unreachableNote = ({ application: { name, host } }: DeployedApplication): string =>
+  `application ${name} stays on ${host}, which has its checkpoint. If that host is lost, give the application another one in the inventory`;
+
+/** Null if the application runs as declared, or has finished with this version. */
+function planStart(
+  { placed, paths, host, service, state, rejection }: DeployedApplication,
+  facts: FactsByHost,
+  secretsSha256?: string,
+): Action | null {
+  if (service?.isFinished === true) {
+    const planned = placed.layout.files.find(({ path }) => path === paths.version)?.text ?? null;
+    if (versionDigestIn(textOnHost(host, paths.lastRunVersion)) === versionDigestIn(planned)) return null;
+  }
+  const step = requiredStep(placed, facts);
+  const restart = (reason: string): Action => ({
+    ...restartAction(placed, facts),
+    summary: `restart ${placed.instance.component}: ${reason}`,
+  });
+  if (step === 'start' && service?.state !== 'starting') return startAction(placed);
+  if (step === 'restart') return restartAction(placed, facts, changedStartupFiles(placed, facts));
+  if (rejection !== null) return restart('to try its new version again');
+  // A restart also resets the count of its crashes, and ends the backoff.
+  if (step === 'start') return restart('it keeps exiting');
+  const loadedSecrets = state === null ? host?.secrets[paths.secrets] : { kind: 'there', sha256: state.secretsSha256 };
+  if ((loadedSecrets?.kind === 'there' ? loadedSecrets.sha256 : undefined) !== secretsSha256) return restart('to load its new secrets');
+  if (state?.cause === 'checkpoint') return restart('to check its checkpoint again');
+  // This changes nothing, but the launch then waits for the application.
+  return state?.state === 'running' ? null : startAction(placed);
+}
+
+function planRetry({ application, placed: { instance }, rejection }: DeployedApplication): readonly Action[] {
+  const summary = `forget that the last update of ${application.name} has failed`;
+  return rejection === null ? [] : [{ ...actionHead(instance.host.name, instance.component, 'application-retry'), summary }];
+}
+
+/** A new application has no earlier version to fall back to. */
+function planConfirmation({ application, placed: { instance }, service }: DeployedApplication): readonly Action[] {
+  const summary = `confirm that ${application.name} runs the version in the inventory`;
+  return service?.state === 'absent' ? [] : [{ ...actionHead(instance.host.name, instance.component, 'application-confirm'), summary }];
+}
+
+function planUninstalls({ cluster, placed }: ResolvedCluster, facts: FactsByHost): readonly Action[] {
+  return cluster.hosts.flatMap(({ name: host, roles }) =>
+    (facts.get(host)?.applications ?? [])
+      .filter((component) => !roles.includes(component))
+      .map((component): Action => {
+        const name = applicationNameOf(component);
+        // After a move, the new host has the stamp.
+        const keepsStamp = !placed.some(({ instance }) => instance.component === component && facts.has(instance.host.name));
+        const reason = findApplication(cluster, component) === undefined ? ', which is no longer in the inventory' : '';
+        return {
+          ...actionHead(host, component, 'application-uninstall'),
+          summary: `uninstall ${name}${reason}; its checkpoint stays`,
+          keepsStamp,
+        };
+      }),
+  );
+}

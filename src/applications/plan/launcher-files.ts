@@ -1,0 +1,151 @@
+// The settings that the launcher reads; see jobs/common/src/main/java/fams/application/LaunchSettings.java. Those of the cluster always
+// apply. Those of a version are kept with its code, so that the start script can fall back to both.
+import { quoteShellArg } from '../../errors/shell-quote.js';
+import type { Cluster } from '../../model/cluster.js';
+import type { Instance, PlannedFile, ResolvedInstances } from '../../model/component.js';
+import { formatPropertyLines } from '../../service-files/formats/properties.js';
+import { sparkDriverJvmFlags } from '../../service-files/jvm.js';
+import { hostDirsOf } from '../../service-files/paths.js';
+import { masterUrl, sparkAppPortProperties, sparkDriverUiPort, sparkGenerationOf } from '../../streaming/index.js';
+import { sha256 } from '../../util/sha256.js';
+import { mainFileNameOf } from '../model/bundles.js';
+import { applicationPathsOf, assignmentsZnodeOf, checkpointOf } from '../model/paths.js';
+import { secretVariablesOf, sharedStorageOf, usesSpark, type Application, type SparkStorage } from '../model/settings.js';
+import { zookeeperServersOf, type KafkaAccess } from './kafka-access.js';
+import type { InstalledProgram } from './software.js';
+
+type Settings = Readonly<Record<string, string>>;
+
+/** How long a stop waits for the current batch. */
+export const DRAIN_MS = 120_000;
+
+const EXECUTOR_LOG_BYTES = 10 << 20;
+
+const HEADER = '# Written by fams-ops; edits are overwritten.';
+
+const propertiesFile = (path: string, settings: Settings): PlannedFile => ({
+  path,
+  text: `${HEADER}\n${formatPropertyLines(Object.entries(settings))}\n`,
+  mode: 0o640,
+});
+
+const prefixed = (prefix: string, values: Settings | readonly string[]): Settings =>
+  Object.fromEntries(Object.entries(values).map(([key, value]) => [`${prefix}.${key}`, value]));
+
+export interface ApplicationOnHost {
+  readonly application: Application;
+  readonly instance: Instance;
+  readonly resolved: ResolvedInstances;
+  readonly program: InstalledProgram;
+  readonly access: KafkaAccess;
+}
+
+export const pythonDriverPathOf = ({ resolved, instance }: Pick<ApplicationOnHost, 'resolved' | 'instance'>): string =>
+  `${hostDirsOf(resolved.cluster, instance.host).bin}/driver.py`;
+
+export function clusterSettingsFile(subject: ApplicationOnHost): PlannedFile {
+  const { application, instance, resolved, program, access } = subject;
+  const { cluster } = resolved;
+  const { name } = application;
+  const { conf, run, log, secrets } = applicationPathsOf(name, cluster, instance.host);
+  const storage = sharedStorageOf(application, cluster);
+  const { client } = access;
+  return propertiesFile(`${conf}.properties`, {
+    name,
+    run,
+    log,
+    secrets,
+    address: instance.host.address,
+    checkpoint: checkpointOf(application, cluster, instance.host),
+    drainMs: String(DRAIN_MS),
+    sparkJars: program.sparkJars,
+    jobsJar: program.jobsJar,
+    ...(program.pyspark && { pyspark: program.pyspark.dir, pythonDriver: pythonDriverPathOf(subject) }),
+    ...(client === null && { zookeeper: zookeeperServersOf(resolved), znode: `${assignmentsZnodeOf(cluster)}/${name}` }),
+    ...(storage && { master: masterUrl(resolved) }),
+    ...(storage && client && prefixed('clientFile', [client.certificate.path, client.truststore.path])),
+    ...(storage?.kind === 'directory' && { sharedDirectory: storage.directory }),
+    ...(storage?.kind === 's3' && { s3Jars: program.s3?.dir ?? '', ...prefixed('s3', s3SettingsOf(storage)) }),
+    ...(usesSpark(application) && prefixed('cluster.conf', sparkDefaultsOf(subject, storage))),
+  });
+}
+
+/** The provider is named, because the default chain would ask the instance metadata service. */
+export const s3SettingsOf = ({ endpoint, region }: Extract<SparkStorage, { kind: 's3' }>): Settings => ({
+  ...(endpoint !== null && { endpoint, 'path.style.access': 'true' }),
+  'endpoint.region': region,
+  'aws.credentials.provider': 'org.apache.hadoop.fs.s3a.SimpleAWSCredentialsProvider',
+});
+
+function sparkDefaultsOf({ application, instance, resolved }: ApplicationOnHost, storage: SparkStorage | undefined): Settings {
+  const { cluster } = resolved;
+  const common = {
+    // The default codec, snappy, has no native library for ARM64 or Alpine.
+    'spark.io.compression.codec': 'lzf',
+    'spark.ui.showConsoleProgress': 'false',
+    'spark.ui.port': String(sparkDriverUiPort(instance, resolved)),
+    // Each partition of a stateful query writes its own files in every batch, so Spark's 200 would dominate the batch time.
+    'spark.sql.shuffle.partitions': String(2 * application.cores),
+    ...Object.fromEntries(sparkAppPortProperties(cluster)),
+  };
+  if (storage === undefined) return { ...common, ...localModeSettings(cluster) };
+  return {
+    ...common,
+    'spark.driver.host': instance.host.address,
+    'spark.sql.warehouse.dir': `${storage.url}/warehouse`,
+    'spark.executor.logs.rolling.strategy': 'size',
+    'spark.executor.logs.rolling.maxSize': String(EXECUTOR_LOG_BYTES),
+    'spark.executor.logs.rolling.size.maxBytes': String(EXECUTOR_LOG_BYTES),
+    'spark.executor.logs.rolling.maxRetainedFiles': '2',
+  };
+}
+
+/** No other process connects to the driver, so it leaves the ports of the cluster's range to those that need them. */
+const localModeSettings = (cluster: Cluster): Settings => ({
+  'spark.driver.host': '127.0.0.1',
+  ...Object.fromEntries(sparkGenerationOf(cluster).programPorts.map((key) => [key, '0'])),
+});
+
+export function versionFilesOf({ application, instance, resolved, program }: ApplicationOnHost): readonly PlannedFile[] {
+  const { cluster } = resolved;
+  const { kind, mainClass, python } = application.program;
+  const { conf, run, version } = applicationPathsOf(application.name, cluster, instance.host);
+  const secrets = Object.keys(secretVariablesOf(application, cluster)).toSorted();
+  const settings = {
+    kind,
+    main: mainFileNameOf(application.program),
+    ...(mainClass !== null && { class: mainClass }),
+    cores: String(application.cores),
+    ...prefixed('arg', application.args),
+    ...prefixed('secret', secrets),
+    ...prefixed('variable', [...Object.keys(application.env), ...Object.keys(application.secretsEnv), 'FAMS_OPS_CHECKPOINT']),
+    ...prefixed('conf', {
+      ...(kind === 'python' && { 'spark.pyspark.python': python }),
+      ...(sharedStorageOf(application, cluster) && { 'spark.executor.memory': application.executorMemory }),
+      ...application.config,
+    }),
+  };
+  const digest = sha256(JSON.stringify([settings, application.env, program.parts.map(({ bundle }) => bundle.digest)]));
+  const current = `${run}.current`;
+  const pythonPath = program.pyspark && [
+    `${current}/code`,
+    `${current}/wheels`,
+    ...['pyspark.zip', 'py4j.zip'].map((name) => `${program.pyspark?.dir ?? ''}/${name}`),
+  ];
+  const variables = { ...application.env, ...(pythonPath && { PYTHONPATH: pythonPath.join(':') }) };
+  const flags = [...sparkDriverJvmFlags(instance.java, application.memory), ...application.jvmOptions];
+  const script = [
+    HEADER,
+    `set -- ${flags.map(quoteShellArg).join(' ')}`,
+    ...Object.entries(variables).map(([name, value]) => `export ${name}=${quoteShellArg(value)}`),
+    ...(secrets.length === 0 ? [] : [`. ${quoteShellArg(`${current}/secrets`)}`]),
+  ];
+  return [propertiesFile(version, { digest, ...settings }), { path: `${conf}.version.sh`, text: `${script.join('\n')}\n`, mode: 0o640 }];
+}
+
+/** Identifies what the user has declared, whatever the cluster and its Java are. @param text a version's properties */
+export const versionDigestIn = (text: string | null): string | undefined => /^digest=(\w+)$/m.exec(text ?? '')?.[1];
+
+/** The names of a version's secret variables. */
+export const secretNamesIn = (text: string): readonly string[] =>
+  [...text.matchAll(/^secret\.\d+=(\w+)$/gm)].flatMap(([, name]) => name ?? []);

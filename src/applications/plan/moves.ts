@@ -1,0 +1,52 @@
+// Keeps an application from losing its checkpoint when the inventory gives it another host or storage.
+import { refusal, type AppError } from '../../errors/app-error.js';
+import type { Cluster, Host } from '../../model/cluster.js';
+import type { FactsByHost } from '../../model/facts.js';
+import { actionHead, type Action } from '../../model/plan/action.js';
+import { isServiceActive } from '../../service-files/actions.js';
+import { baseDirOf } from '../../service-files/paths.js';
+import { applicationPathsOf } from '../model/paths.js';
+import { resetCommandOf } from '../model/remedies.js';
+import { textOnHost } from '../model/state.js';
+import type { DeployedApplication } from './deployed.js';
+
+interface UsedCheckpoint {
+  readonly host: Host;
+  readonly location: string;
+}
+
+const placeOf = ({ host, location }: UsedCheckpoint, cluster: Cluster): string =>
+  location.startsWith(`${baseDirOf(cluster, host)}/`) ? `${location} on ${host.name}` : location;
+
+/**
+ * A running application is not moved away from its checkpoint. A stopped one is, because the operator may have copied the checkpoint; its new
+ * host then gets the stamp, so that the launcher does not start without it.
+ */
+export function planCheckpointMove(
+  { application: { name }, placed: { instance }, paths, checkpoint }: DeployedApplication,
+  cluster: Cluster,
+  facts: FactsByHost,
+): { readonly actions: readonly Action[]; readonly refusals: readonly AppError[] } {
+  const used = cluster.hosts.flatMap((host) => {
+    const location = textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host).stamp)?.trim();
+    return location === undefined ? [] : [{ host, location }];
+  });
+  const target = placeOf({ host: instance.host, location: checkpoint }, cluster);
+  const left = used.find(
+    (one) => placeOf(one, cluster) !== target && isServiceActive(facts.get(one.host.name)?.services[instance.component]),
+  );
+  if (left !== undefined) {
+    const problem = `The inventory moves the checkpoint of application ${name} from ${placeOf(left, cluster)} to ${target}, which would lose its state.`;
+    const todo = [
+      'If that is a slip, restore the host of the application and spark.storage.',
+      `To take the checkpoint along, run "fams-ops stop ${name}", copy the whole directory, and run "fams-ops launch".`,
+      `To start over without the state, run ${resetCommandOf(name).fix}, then "fams-ops launch".`,
+    ];
+    return { actions: [], refusals: refusal('DATA_REFUSED', problem, { where: { file: cluster.file }, todo }) };
+  }
+  if (used.length === 0 || used.some((one) => one.host.name === instance.host.name && one.location === checkpoint))
+    return { actions: [], refusals: [] };
+  const head = actionHead(instance.host.name, instance.component, 'file', paths.stamp);
+  const summary = `record that ${name} needs its checkpoint in ${checkpoint}`;
+  return { actions: [{ ...head, summary, path: paths.stamp, text: `${checkpoint}\n`, mode: 0o600 }], refusals: [] };
+}

@@ -1,0 +1,22 @@
+import * as Args from '@oclif/core/args';
+import type { ResetResult } from '../../applications/flows/reset.js';
+import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
+import { formatActionResults } from '../../views/actions.js';
+
+export default class ApplicationsReset extends BaseCommand<typeof ApplicationsReset, ResetResult> {
+  static override summary = 'Delete the checkpoint of an application, so that it starts over';
+  static override description =
+    'Asks first. Stops the application, and deletes its checkpoint and the offsets of its consumer group. The application loses its state and begins at its starting offsets again, so its output may repeat. No record is deleted.';
+  static override examples = [example('totals', 'Count again from the beginning')];
+  static override args = { name: Args.string({ required: true, description: 'Name of the application in the inventory.' }) };
+
+  protected override async act({ args }: CommandInput<typeof ApplicationsReset>, flow: FlowOptions): Promise<Outcome<ResetResult>> {
+    const { resetApplication } = await import('../../applications/flows/reset.js');
+    return resetApplication({ ...flow, name: args.name });
+  }
+
+  protected override show(result: ResetResult): string {
+    return formatActionResults(result);
+  }
+}
