@@ -12,7 +12,7 @@ import { sha256 } from '../util/sha256.js';
 /** Increment this whenever inspection rejects or reports more than before, to invalidate cached results. */
 const RULES_VERSION = 4;
 /** A file modified more recently is not cached: a second change within the file system's timestamp resolution would go unnoticed. */
-const MIN_FILE_AGE_MS = 2_000;
+export const MIN_FILE_AGE_MS = 2_000;
 const STALE_MS = 24 * 3_600_000;
 const WORK_DIR_PREFIX = 'work-';
 

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { createReadStream } from 'node:fs';
+import { createReadStream, type BigIntStats } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { pipeline } from 'node:stream/promises';
 import { errorMessageOf, type AppError } from '../errors/app-error.js';
@@ -44,13 +44,17 @@ export interface FileStatFingerprint {
   readonly changedMs: number;
 }
 
+export const statFingerprintOf = ({ dev, ino, size, mtimeNs, ctimeNs, ctimeMs }: BigIntStats): FileStatFingerprint => ({
+  text: [dev, ino, size, mtimeNs, ctimeNs].join(':'),
+  changedMs: Number(ctimeMs),
+});
+
 /** Throws BUNDLE_MISSING with the remedies `todo` if `path` is not a file. */
 export async function readStatFingerprint(path: string, todo: readonly string[]): Promise<FileStatFingerprint> {
   try {
     const stats = await stat(path, { bigint: true });
     if (!stats.isFile()) throw new Error('not a regular file');
-    const { dev, ino, size, mtimeNs, ctimeNs, ctimeMs } = stats;
-    return { text: [dev, ino, size, mtimeNs, ctimeNs].join(':'), changedMs: Number(ctimeMs) };
+    return statFingerprintOf(stats);
   } catch (error) {
     throw unreadableFileError(path, error, todo);
   }

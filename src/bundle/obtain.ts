@@ -48,6 +48,8 @@ export interface ObtainBundleOptions extends BundleCacheOptions {
 export interface SoftwareSource {
   readonly release: Pick<SoftwareArchiveIdentity, 'name' | 'version' | 'directory'>;
   readonly obtain: (options: ObtainBundleOptions) => Promise<Bundle>;
+  /** Built from files that the user edits at any time, so read-only commands treat an invalid one as missing. */
+  readonly isUserDefined?: boolean;
   /** The size of the jars in the release's lock file, if it has one. Needs no download. */
   readonly pinnedBytes?: (lockDir: string) => Promise<number | undefined>;
   /** Finds the digest without building the archive. If absent, read-only commands use `obtain` offline. */

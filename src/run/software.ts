@@ -15,7 +15,6 @@ import type { ResolvedCluster } from '../model/resolved.js';
 import { filterComponents, componentTierFilter } from '../plan/component-filter.js';
 import { isInstalled } from '../plan/prepare.js';
 import { resolveClusterFromInventory, declaredSoftwareVersions, type SoftwareBundleIds } from './assumed.js';
-import { withProgressMessage } from './phase.js';
 import type { FlowOptions } from './options.js';
 import { secretEnvVarNames } from './secrets.js';
 
@@ -123,9 +122,15 @@ export async function findMissingSoftware(
 
 /** Undefined if the bundle has no lock file. */
 export const pinnedBytesOfSoftware = async (name: string, cluster: Cluster): Promise<number | undefined> =>
-  softwareSourcesOf(cluster)
-    .find(({ release }) => release.name === name)
-    ?.pinnedBytes?.(dirname(cluster.file));
+  findSource(name, cluster)?.pinnedBytes?.(dirname(cluster.file));
+
+const sourcesByCluster = new WeakMap<Cluster, readonly SoftwareSource[]>();
+
+function findSource(name: string, cluster: Cluster): SoftwareSource | undefined {
+  const sources = sourcesByCluster.get(cluster) ?? softwareSourcesOf(cluster);
+  sourcesByCluster.set(cluster, sources);
+  return sources.find(({ release }) => release.name === name);
+}
 
 /** The official Spark archive lacks the Kafka connector; the assembled one includes it. */
 function requireConnector({ archive, connector, scala }: Bundle, { hosts }: Cluster): void {
@@ -139,12 +144,31 @@ function requireConnector({ archive, connector, scala }: Bundle, { hosts }: Clus
 }
 
 async function obtain<T>(load: Loader<T>, name: string, cluster: Cluster, flowOptions: FlowOptions): Promise<T> {
-  const { offline, signal, sink, env } = flowOptions;
-  const source = softwareSourcesOf(cluster).find(({ release }) => release.name === name);
+  const source = findSource(name, cluster);
   if (source === undefined)
     throw new AppError('BUG', `no fetcher is registered for the bundle "${name}"`, { todo: ['Please report this bug.'] });
-  const progress = (text: string): void => sink({ kind: 'note', text });
-  const detail = (text: string): void => sink({ kind: 'phase-detail', detail: text });
+  return loadSource(load, source, cluster, flowOptions);
+}
+
+/** For software that no layout names, such as that of a submitted job. @throws AppError BUNDLE_MISSING or BUNDLE_REFUSED */
+export const obtainFromSource = (source: SoftwareSource, cluster: Cluster, options: FlowOptions): Promise<Bundle> =>
+  loadSource(OBTAIN, source, cluster, options);
+
+async function loadSource<T>(load: Loader<T>, source: SoftwareSource, cluster: Cluster, flowOptions: FlowOptions): Promise<T> {
+  const { offline, signal, sink, env } = flowOptions;
+  const phase = { doing: `Fetching software: ${source.release.name}`, hasBegun: false };
+  const begin = (): void => {
+    if (!phase.hasBegun) sink({ kind: 'phase-begins', doing: phase.doing });
+    phase.hasBegun = true;
+  };
+  const progress = (text: string): void => {
+    begin();
+    sink({ kind: 'note', text });
+  };
+  const detail = (text: string): void => {
+    begin();
+    sink({ kind: 'phase-detail', detail: text });
+  };
   const options = {
     offline,
     lockDir: dirname(cluster.file),
@@ -154,7 +178,13 @@ async function obtain<T>(load: Loader<T>, name: string, cluster: Cluster, flowOp
     detail,
     secretVariables: secretEnvVarNames(cluster),
   };
-  return withProgressMessage(sink, `Fetching software: ${name}`, () => load(source, options));
+  // A cluster can have many user-defined bundles, which are usually cached.
+  if (source.isUserDefined !== true) begin();
+  try {
+    return await load(source, options);
+  } finally {
+    if (phase.hasBegun) sink({ kind: 'phase-ends', doing: phase.doing });
+  }
 }
 
 function softwareNames(resolved: ResolvedCluster, tier: DeploymentTier | null): readonly string[] {
@@ -175,7 +205,8 @@ export async function identifySoftwareBundles(
     try {
       return [[name, await obtain(IDENTIFY, name, cluster, fromCacheOnly(options))]];
     } catch (error) {
-      if (!(error instanceof AppError) || error.code !== 'BUNDLE_MISSING') throw error;
+      const tolerated = findSource(name, cluster)?.isUserDefined === true ? ['BUNDLE_MISSING', 'BUNDLE_REFUSED'] : ['BUNDLE_MISSING'];
+      if (!(error instanceof AppError) || !tolerated.includes(error.code)) throw error;
       const identity = declared[name];
       if (identity === undefined) return [];
       const unpackedBytes = await pinnedBytesOfSoftware(name, cluster);

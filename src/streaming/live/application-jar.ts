@@ -2,10 +2,10 @@
 import { open, type FileHandle } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { AppError, errorReasonOf } from '../../errors/app-error.js';
-import { nearestName } from '../../errors/nearest.js';
 import { parseJavaClassFile, type ClassFile } from '../../util/class-file.js';
 import { hashFile } from '../../bundle/file-hash.js';
 import { InvalidZipError, ZipReader } from '../../bundle/archive/zip-reader.js';
+import { LIBRARY_PACKAGES, similarClassIn } from '../../bundle/archive/jar-classes.js';
 
 export interface ApplicationJar {
   readonly path: string;
@@ -31,8 +31,6 @@ const STATEFUL_METHODS: readonly { readonly owner: RegExp; readonly method: RegE
   { owner: /^org\/apache\/spark\/streaming\//, method: /^(checkpoint|updateStateByKey|mapWithState)$/ },
 ];
 const SPARK_STREAMING = 'org/apache/spark/streaming/';
-/** Packages of Spark and of libraries that an application jar may include. */
-const LIBRARY_PACKAGES = /^(org\/apache\/|scala\/|kafka\/|java\/|com\/google\/)/;
 const MAX_CLASSES = 5000;
 
 /** `scala` is Spark's Scala version: `2.10`. @throws AppError USAGE if the file is not a jar or its main class is missing or cannot run */
@@ -105,12 +103,8 @@ async function reachableClasses(zip: ZipReader, first: string): Promise<readonly
   return classes;
 }
 
-function classNotFoundError({ entries }: ZipReader, mainClass: string, path: string): AppError {
-  const candidates = [...entries.keys()]
-    .filter((name) => name.endsWith('.class') && !LIBRARY_PACKAGES.test(name) && !name.includes('$'))
-    .map((name) => name.slice(0, -'.class'.length).replaceAll('/', '.'));
-  const simpleName = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
-  const guess = candidates.find((name) => simpleName(name) === simpleName(mainClass)) ?? nearestName(mainClass, candidates);
+function classNotFoundError(zip: ZipReader, mainClass: string, path: string): AppError {
+  const guess = similarClassIn(zip, mainClass);
   const todo = guess === undefined ? 'Run "jar tf" to list its classes.' : `Did you mean --class ${guess}?`;
   return invalidJarError(`Class ${mainClass} was not found in the jar.`, path, todo);
 }

@@ -1,12 +1,12 @@
 // Packs a Connect plugin as a bundle with all its jars in one directory, which gets a class loader of its own.
-import { mkdtemp, readFile, rename, writeFile } from 'node:fs/promises';
+import { mkdtemp, rename, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import { AppError, errorMessageOf } from '../../../errors/app-error.js';
-import { writeFileAtomically } from '../../../util/atomic-write.js';
+import { describeArchive, notCachedError, packedSchema, readDescription } from '../../../bundle/packed.js';
 import { shortHash, withTempDirectory } from '../../../bundle/cache.js';
 import { download, parseDownloadUrl, redactUrl } from '../../../bundle/download.js';
-import { bundleMissingError, bundleRefusedError } from '../../../bundle/errors.js';
+import { bundleRefusedError } from '../../../bundle/errors.js';
 import { hashFile, readStatFingerprint } from '../../../bundle/file-hash.js';
 import { bundleDigestOf } from '../../../bundle/identity.js';
 import type { Bundle, ObtainBundleOptions, SoftwareSource } from '../../../bundle/obtain.js';
@@ -20,12 +20,7 @@ const MODE = 0o644;
 /** Makes the worker scan for plugins; see Worker.java. */
 const UNLISTED_FILE = 'unlisted-classes';
 
-/** Stored next to the cached archive. `stamp` shows that the archive is still the one that was described. */
-const cachedSchema = z.object({
-  stamp: z.string(),
-  digest: z.string(),
-  sha256: z.string(),
-  bytes: z.number(),
+const cachedSchema = packedSchema.extend({
   classes: z.array(z.string()),
   /** Absent if fams-ops 0.6.0 packed the archive, which did not look for them. */
   unlisted: z.array(z.string()).optional(),
@@ -50,9 +45,9 @@ export async function obtainPlugin(
   const archive = join(options.cacheDir, `${release.directory}-${shortHash(JSON.stringify(sources.map(({ identity }) => identity)))}.tgz`);
   const [{ kind, location } = { kind: 'path', location: '' }] = plugin.sources;
   const source = kind === 'url' ? redactUrl(new URL(location)) : location;
-  let cached = await readCached(archive);
+  let cached = await readDescription(archive, cachedSchema);
   const canPack = !options.offline || plugin.sources.every((one) => one.kind === 'path');
-  if (cached === null && !canPack) throw offlineError(source);
+  if (cached === null && !canPack) throw notCachedError(source);
   // The archives of a known plugin family list all their classes.
   const areListed = plugin.sources.every(({ packaging }) => packaging !== undefined);
   if (canPack && !areListed && cached?.unlisted === undefined) cached = null;
@@ -66,29 +61,10 @@ export async function obtainPlugin(
       });
     });
     await rename(join(dir, 'archive.tgz'), archive);
-    const described = { ...packed, stamp: (await readStatFingerprint(archive, [])).text };
-    await writeFileAtomically(`${archive}.json`, JSON.stringify(described));
-    return described;
+    return describeArchive(archive, packed);
   });
   const { digest, sha256, bytes, classes } = cached;
   return { ...release, digest, sha256, bytes, classes, archive, source, official: false, oldLibraries: [] };
-}
-
-const offlineError = (source: string): AppError =>
-  bundleMissingError(`${source} is not in the cache, and --offline prevents downloading it`, {}, [
-    'Run "fams-ops bundle" once with network access.',
-  ]);
-
-async function readCached(archive: string): Promise<z.output<typeof cachedSchema> | null> {
-  try {
-    const cached = cachedSchema.parse(JSON.parse(await readFile(`${archive}.json`, 'utf8')));
-    // A cache that was copied from another machine has other stamps.
-    const isIntact =
-      cached.stamp === (await readStatFingerprint(archive, [])).text || cached.sha256 === (await hashFile(archive, { todo: [] })).sha256;
-    return isIntact ? cached : null;
-  } catch {
-    return null;
-  }
 }
 
 async function pin(source: PluginSource, lockDir: string, options: ObtainBundleOptions): Promise<PinnedSource> {
@@ -115,7 +91,7 @@ async function pin(source: PluginSource, lockDir: string, options: ObtainBundleO
   }
   const { fetchPlugin, lockPlugin } = await import('./maven.js');
   const lock = await lockPlugin(source, lockDir, options);
-  if (lock === null) throw offlineError(location);
+  if (lock === null) throw notCachedError(location);
   return {
     identity: JSON.stringify(lock.jars.map((jar) => [jar.file, jar.sha256])),
     files: async (dir) => (await fetchPlugin(location, lock, dir, options)).map((path) => ({ path, name: basename(path) })),
