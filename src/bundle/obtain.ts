@@ -4,6 +4,8 @@ import { join, resolve } from 'node:path';
 import type { AppError } from '../errors/app-error.js';
 import { pluralize } from '../util/text.js';
 import type { SoftwareArchiveIdentity } from '../model/component.js';
+import type { HostName } from '../model/cluster.js';
+import type { LiveCluster } from '../model/live.js';
 import { officialChecksumOf } from '../model/official-archives.js';
 import { requireMatchingRelease, inspectArchive, type ArchiveInspection } from './archive/inspection.js';
 import { assembleBundle, assembledBundleIdentity } from './assembly.js';
@@ -14,6 +16,7 @@ import { listPinnedReleases, pinnedBytesOf, type BundleLockFile } from './lock.j
 import { fetchJars } from './maven/maven.js';
 import type { SoftwareProduct, RequiredRelease } from './product.js';
 import { bundleMissingError } from './errors.js';
+import type { Library } from './sbom.js';
 import { createLockFile, findLockFile } from './project-lock.js';
 
 export interface Bundle extends Omit<ArchiveInspection, 'sha512'> {
@@ -42,6 +45,8 @@ export interface ObtainBundleOptions extends BundleCacheOptions {
   readonly lockDir?: string;
   /** Environment variables to hide from child processes. */
   readonly secretVariables?: readonly string[] | undefined;
+  /** Connects to these hosts for the duration of `work`, for software that is resolved for their platform. */
+  readonly withHosts?: <T>(hosts: readonly HostName[], work: (live: LiveCluster) => Promise<T>) => Promise<T>;
 }
 
 /** One bundle that a cluster may need. */
@@ -52,6 +57,8 @@ export interface SoftwareSource {
   readonly isUserDefined?: boolean;
   /** The size of the jars in the release's lock file, if it has one. Needs no download. */
   readonly pinnedBytes?: (lockDir: string) => Promise<number | undefined>;
+  /** What its lock file lists, for the SBOM. */
+  readonly libraries?: () => Promise<readonly Library[] | undefined>;
   /** Finds the digest without building the archive. If absent, read-only commands use `obtain` offline. */
   readonly identify?: (options: ObtainBundleOptions) => Promise<SoftwareArchiveIdentity>;
   /** The identity of the archive, computed from the lock file. Undefined if that requires the archive itself. */

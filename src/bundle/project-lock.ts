@@ -36,9 +36,13 @@ export async function readProjectLock(file: string, version: string): Promise<Bu
     const { plugin, own = '' } = await newestKafkaLock();
     return { ...lock, plugin, own };
   } catch (cause) {
-    const todo = ['Restore the file from version control, or delete it to resolve the jars again.'];
-    throw new AppError('BUNDLE_REFUSED', `The lock file is invalid: ${errorMessageOf(cause)}`, { where: { file }, todo, cause });
+    throw invalidLockError(file, cause, 'the jars');
   }
+}
+
+export function invalidLockError(file: string, cause: unknown, what: string): AppError {
+  const todo = [`Restore the file from version control, or delete it to resolve ${what} again.`];
+  return new AppError('BUNDLE_REFUSED', `The lock file is invalid: ${errorMessageOf(cause)}`, { where: { file }, todo, cause });
 }
 
 /** A product other than Kafka whose releases can be resolved. */
@@ -62,14 +66,19 @@ export async function createLockFile(
   return lock;
 }
 
-/** @param what the software's name and version @throws AppError OUTPUT_FAILED */
-export async function writeProjectLock(file: string, lock: BundleLockFile, what: string, { progress }: BundleCacheOptions): Promise<void> {
+/** @throws AppError OUTPUT_FAILED */
+export async function saveLockFile(file: string, lock: object): Promise<void> {
   try {
     await writeFileAtomically(file, `${JSON.stringify(lock, null, 2)}\n`);
   } catch (cause) {
     const todo = ["Make the inventory's directory writable, then run the same command again."];
     throw new AppError('OUTPUT_FAILED', `Could not write the lock file: ${errorMessageOf(cause)}`, { where: { file }, todo, cause });
   }
+}
+
+/** @param what the software's name and version @throws AppError OUTPUT_FAILED */
+export async function writeProjectLock(file: string, lock: BundleLockFile, what: string, { progress }: BundleCacheOptions): Promise<void> {
+  await saveLockFile(file, lock);
   const trusted = lock.jars.length === 1 ? 'it is' : `its ${lock.jars.length} jars are`;
   progress(
     `fams-ops ships no checksums for ${what}, so ${trusted} trusted on first use. Wrote ${file}: commit it with the inventory. From now on every jar is verified against it.`,

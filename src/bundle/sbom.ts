@@ -2,9 +2,19 @@
 import type { SoftwareArchiveIdentity } from '../model/component.js';
 import type { PinnedJar, BundleLockFile } from './lock.js';
 
+interface Wheel {
+  readonly name: string;
+  readonly version: string;
+  readonly sha256: string;
+}
+
+export type Library = PinnedJar | Wheel;
+
 interface InstalledBundle extends Pick<SoftwareArchiveIdentity, 'name' | 'version'> {
   /** Undefined for a user-supplied archive, whose jars are not listed. */
   readonly lock: BundleLockFile | undefined;
+  /** For a bundle with another kind of lock file. */
+  readonly libraries?: readonly Library[] | undefined;
   readonly sha256: string;
 }
 
@@ -15,12 +25,14 @@ export function renderSbom(cluster: string, installed: readonly InstalledBundle[
     specVersion: '1.5',
     version: 1,
     metadata: { component: { type: 'application', name: cluster, 'bom-ref': cluster } },
-    components: installed.map(({ name, version, lock, sha256 }) => ({
+    components: installed.map(({ name, version, lock, libraries = lock?.jars, sha256 }) => ({
       type: 'application',
       'bom-ref': name,
       name,
       version,
-      ...(lock === undefined ? { hashes: hashes(sha256) } : { components: lock.jars.map((jar) => libraryComponent(name, jar)) }),
+      ...(libraries === undefined
+        ? { hashes: hashes(sha256) }
+        : { components: libraries.map((one) => ('group' in one ? libraryComponent(name, one) : wheelComponent(name, one))) }),
     })),
   };
   return `${JSON.stringify(document, null, 2)}\n`;
@@ -31,6 +43,11 @@ function libraryComponent(bundle: string, { group, artifact, version, classifier
   const purl = `pkg:maven/${group}/${artifact}@${version}${classifier === undefined ? '' : `?classifier=${classifier}`}`;
   const licenses = license === undefined ? {} : { licenses: [{ expression: license }] };
   return { type: 'library', 'bom-ref': `${bundle}/${purl}`, group, name: artifact, version, ...licenses, purl, hashes: hashes(sha256) };
+}
+
+function wheelComponent(bundle: string, { name, version, sha256 }: Wheel): object {
+  const purl = `pkg:pypi/${name}@${encodeURIComponent(version)}`;
+  return { type: 'library', 'bom-ref': `${bundle}/${purl}`, name, version, purl, hashes: hashes(sha256) };
 }
 
 const hashes = (content: string): readonly object[] => [{ alg: 'SHA-256', content }];

@@ -13,7 +13,7 @@ import { loadInventory } from '../inventory/load.js';
 import type { Cluster } from '../model/cluster.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
 import { obtainSoftware, type SoftwareBundles } from '../run/software.js';
-import { featureLockFilesOf } from '../registry/software.js';
+import { featureLockFilesOf, softwareSourcesOf } from '../registry/software.js';
 
 export interface BundleResult {
   readonly bundles: readonly {
@@ -54,7 +54,10 @@ async function writeSbom(file: string, cluster: Cluster, bundles: SoftwareBundle
     ...(await featureLockFilesOf(cluster)),
     [JMX_EXPORTER]: await readJmxExporterLockFile(),
   };
-  const lockedBundles = Object.values(bundles).map((bundle) => ({ ...bundle, lock: locks[bundle.name] }));
+  const sources = new Map(softwareSourcesOf(cluster).map((source) => [source.release.name, source]));
+  const lockedBundles = await Promise.all(
+    Object.values(bundles).map(async (one) => ({ ...one, lock: locks[one.name], libraries: await sources.get(one.name)?.libraries?.() })),
+  );
   await writeFile(file, renderSbom(name, lockedBundles)).catch((cause: unknown) => {
     throw new AppError('USAGE', `Cannot write the SBOM: ${errorReasonOf(cause)}.`, {
       where: { file },

@@ -15,6 +15,7 @@ import type { ResolvedCluster } from '../model/resolved.js';
 import { filterComponents, componentTierFilter } from '../plan/component-filter.js';
 import { isInstalled } from '../plan/prepare.js';
 import { resolveClusterFromInventory, declaredSoftwareVersions, type SoftwareBundleIds } from './assumed.js';
+import { withConnections } from './connections.js';
 import type { FlowOptions } from './options.js';
 import { secretEnvVarNames } from './secrets.js';
 
@@ -169,7 +170,7 @@ async function loadSource<T>(load: Loader<T>, source: SoftwareSource, cluster: C
     begin();
     sink({ kind: 'phase-detail', detail: text });
   };
-  const options = {
+  const options: ObtainBundleOptions = {
     offline,
     lockDir: dirname(cluster.file),
     cacheDir: cacheDirectory(env),
@@ -177,6 +178,10 @@ async function loadSource<T>(load: Loader<T>, source: SoftwareSource, cluster: C
     progress,
     detail,
     secretVariables: secretEnvVarNames(cluster),
+    withHosts: (names, work) => {
+      const hosts = cluster.hosts.filter(({ name }) => names.includes(name));
+      return withConnections({ ...cluster, hosts }, flowOptions, ({ live }) => work(live));
+    },
   };
   // A cluster can have many user-defined bundles, which are usually cached.
   if (source.isUserDefined !== true) begin();

@@ -94,12 +94,14 @@ export const mavenPom = (content: string): string => `<project xmlns="http://mav
 </project>
 `;
 
+const fileNameXml = ({ group, file }: PinnedJar): string => (file.startsWith(`${group}.`) ? `<destFileName>${file}</destFileName>` : '');
+
 function pomOf({ plugin, jars }: BundleLockFile): string {
   const [group = '', artifact = '', version = ''] = plugin.split(':');
   return mavenPom(`<build><plugins><plugin>
     ${mavenCoordinatesXml({ group, artifact, version })}
     <configuration><artifactItems>
-${jars.map((jar) => `      <artifactItem>${mavenCoordinatesXml(jar)}</artifactItem>`).join('\n')}
+${jars.map((jar) => `      <artifactItem>${mavenCoordinatesXml(jar)}${fileNameXml(jar)}</artifactItem>`).join('\n')}
     </artifactItems></configuration>
   </plugin></plugins></build>`);
 }

@@ -21,7 +21,7 @@ export interface PipRequest {
   /** The directory that relative paths in requirements start from. Default: `tempDir`. */
   readonly cwd?: string;
   /** See templates/bundle/pip/run-pip.py. */
-  readonly settings: { readonly markers?: Readonly<Record<string, string>>; readonly saveAs?: string };
+  readonly settings: { readonly markers?: Readonly<Record<string, string>>; readonly saveAs?: string; readonly emptyWheel?: string };
 }
 
 export interface PipFailure {

@@ -3,12 +3,14 @@
 markers: the values of environment markers. pip takes them from the running interpreter, even with --platform and --python-version.
 saveAs:  pip stops once it has downloaded and verified a source archive, and saves it there. Otherwise it would download build
          tools and run the archive's setup.py, only to learn the metadata.
+emptyWheel: the path of a wheel to create, which satisfies a dependency on a package that fams-ops provides.
 """
 import json
 import os
 import runpy
 import shutil
 import sys
+import zipfile
 
 settings = json.loads(sys.argv.pop(1))
 
@@ -31,5 +33,13 @@ if "saveAs" in settings:
         os._exit(0)  # pip would report SystemExit as a crash. The caller removes its temporary files.
 
     prepare.unpack_file = save
+
+if "emptyWheel" in settings:
+    name, version = os.path.basename(settings["emptyWheel"]).split("-")[:2]
+    info = "%s-%s.dist-info/" % (name, version)
+    with zipfile.ZipFile(settings["emptyWheel"], "w") as wheel:
+        wheel.writestr(info + "METADATA", "Metadata-Version: 2.1\nName: %s\nVersion: %s\n" % (name, version))
+        wheel.writestr(info + "WHEEL", "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n")
+        wheel.writestr(info + "RECORD", "")
 
 runpy.run_module("pip", run_name="__main__", alter_sys=True)

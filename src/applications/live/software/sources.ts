@@ -1,9 +1,14 @@
 // The software of the applications: their code, their dependencies, PySpark and the S3 client.
+import type { PinnedJar } from '../../../bundle/lock.js';
 import type { SoftwareSource } from '../../../bundle/obtain.js';
 import type { Cluster, HostName } from '../../../model/cluster.js';
 import { applicationComponentOf } from '../../../model/queries/applications.js';
 import { programBundlesOf } from '../../model/bundles.js';
-import { applicationsOf, sharedStorageOf, type Program } from '../../model/settings.js';
+import { applicationsOf, sharedStorageOf, usesSpark, type Program } from '../../model/settings.js';
+import { pythonHostsOf } from './host-python.js';
+import { lockFileOf } from './lock-files.js';
+import type { PackagesRequest } from './packages.js';
+import type { WheelsRequest } from './wheels.js';
 
 type Release = SoftwareSource['release'];
 
@@ -11,23 +16,34 @@ const releaseOf = (name: string, version = 'unversioned'): Release => ({ name, v
 
 /** Bundles that applications share are listed once. */
 export function applicationSoftware(cluster: Cluster): readonly SoftwareSource[] {
-  const sources = applicationsOf(cluster).flatMap(({ name, program, host }) =>
-    programSoftware(applicationComponentOf(name), program, cluster, host),
-  );
+  const sources = applicationsOf(cluster).flatMap(({ name, program, host }) => {
+    const component = applicationComponentOf(name);
+    return programSoftware(component, program, cluster, cluster.hosts.find(({ roles }) => roles.includes(component))?.name ?? host);
+  });
   return [...new Map(sources.map((source) => [source.release.name, source])).values()];
 }
 
 /**
  * One source for each bundle of `programBundlesOf`.
  * @param prefix also names the lock files
- * @param _host is asked for its Python when the requirements are first resolved
+ * @param host the driver's, which is asked for its Python when the requirements are first resolved
  */
-export function programSoftware(prefix: string, program: Program, cluster: Cluster, _host: HostName): readonly SoftwareSource[] {
-  const { code, pyspark } = programBundlesOf(prefix, program, sharedStorageOf({ program }, cluster));
-  return [
-    codeSource(releaseOf(code), program),
-    ...(pyspark === undefined ? [] : [pysparkSource(releaseOf(pyspark, cluster.software.spark.version))]),
-  ];
+export function programSoftware(prefix: string, program: Program, cluster: Cluster, host: HostName): readonly SoftwareSource[] {
+  const { code, wheels, packages, pyspark, s3 } = programBundlesOf(prefix, program, sharedStorageOf({ program }, cluster));
+  const { version: spark } = cluster.software.spark;
+  const { requirements, python } = program;
+  const locked = (name: string): Pick<WheelsRequest, 'release' | 'lockFile'> => ({
+    release: releaseOf(name),
+    lockFile: lockFileOf(name, cluster),
+  });
+  const sources = [codeSource(releaseOf(code), program)];
+  if (wheels !== undefined && requirements !== null)
+    sources.push(wheelsSource({ ...locked(wheels), file: requirements.path, python, hosts: pythonHostsOf(program, host, cluster), spark }));
+  if (packages !== undefined)
+    sources.push(packagesSource({ ...locked(packages), packages: program.packages, spark: usesSpark({ program }) ? spark : null }));
+  if (pyspark !== undefined) sources.push(pysparkSource(releaseOf(pyspark, spark)));
+  if (s3 !== undefined) sources.push(s3Source(releaseOf(s3, spark)));
+  return sources;
 }
 
 const codeSource = (release: Release, program: Program): SoftwareSource => ({
@@ -35,6 +51,29 @@ const codeSource = (release: Release, program: Program): SoftwareSource => ({
   isUserDefined: true,
   obtain: async (options) => (await import('./code.js')).obtainCode(program, release, options),
 });
+
+const wheelsSource = (request: WheelsRequest): SoftwareSource => ({
+  release: request.release,
+  isUserDefined: true,
+  obtain: async (options) => (await import('./wheels.js')).obtainWheels(request, options),
+  pinnedIdentity: async () => (await import('./wheels.js')).wheelsIdentityOf(request),
+  libraries: async () => (await (await import('./wheel-lock.js')).readWheelLock(request.lockFile))?.wheels,
+});
+
+function packagesSource(request: PackagesRequest): SoftwareSource {
+  const { release } = request;
+  const libraries = async (): Promise<readonly PinnedJar[] | undefined> => (await import('./packages.js')).findLockedJars(request);
+  return {
+    release,
+    isUserDefined: true,
+    libraries,
+    obtain: async (options) => (await import('./packages.js')).obtainPackages(request, options),
+    pinnedIdentity: async () => {
+      const jars = await libraries();
+      return jars && (await import('./locked-jars.js')).jarsIdentityOf(jars, release);
+    },
+  };
+}
 
 const pysparkSource = (release: Release): SoftwareSource => ({
   release,
@@ -47,3 +86,13 @@ const pysparkSource = (release: Release): SoftwareSource => ({
     return pysparkIdentityOf(await readPysparkLock(release.version), release);
   },
 });
+
+function s3Source(release: Release): SoftwareSource {
+  const libraries = async (): Promise<readonly PinnedJar[]> => (await import('./s3.js')).s3JarsOf(release.version);
+  return {
+    release,
+    libraries,
+    obtain: async (options) => (await import('./locked-jars.js')).obtainJars(await libraries(), release, options),
+    pinnedIdentity: async () => (await import('./locked-jars.js')).jarsIdentityOf(await libraries(), release),
+  };
+}

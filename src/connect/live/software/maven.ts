@@ -7,7 +7,7 @@ import type { BundleLockFile } from '../../../bundle/lock.js';
 import { fetchJars, type MavenCoordinates } from '../../../bundle/maven/maven.js';
 import type { MavenOptions } from '../../../bundle/maven/process.js';
 import { newestKafkaLock } from '../../../bundle/maven/resolve-kafka.js';
-import { resolveArtifacts } from './resolve-artifacts.js';
+import { resolveArtifacts } from '../../../bundle/maven/resolve-artifacts.js';
 import type { ObtainBundleOptions } from '../../../bundle/obtain.js';
 import { readProjectLock, writeProjectLock } from '../../../bundle/project-lock.js';
 import type { PluginSource } from '../../model/settings.js';

@@ -3,7 +3,7 @@ import { withTempDirectory } from '../../../bundle/cache.js';
 import type { BundleCacheOptions } from '../../../bundle/from-cache.js';
 import type { BundleLockFile } from '../../../bundle/lock.js';
 import { newestKafkaLock } from '../../../bundle/maven/resolve-kafka.js';
-import { resolveArtifacts } from './resolve-artifacts.js';
+import { resolveArtifacts } from '../../../bundle/maven/resolve-artifacts.js';
 
 /** @throws AppError BUNDLE_MISSING if the release does not exist or Maven fails */
 export async function resolveConnectLockFile(version: string, options: BundleCacheOptions): Promise<BundleLockFile> {

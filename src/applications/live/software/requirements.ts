@@ -1,0 +1,97 @@
+// Reads a pip requirements file together with those that it includes.
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
+import { sha256 } from '../../../util/sha256.js';
+import { reading, rejectedError } from './code-files.js';
+
+export interface Requirements {
+  /** Where and how pip looks for packages. They may contain credentials. */
+  readonly options: readonly string[];
+  /** Without the packages that fams-ops provides. */
+  readonly packages: readonly string[];
+  readonly constraints: readonly string[];
+  /** The lines of `packages` that name a wheel by its path or URL, by the wheel's file name. */
+  readonly direct: ReadonlyMap<string, string>;
+  /** Changes with what is required, but not with comments, indexes or credentials. */
+  readonly fingerprint: string;
+}
+
+/** The `pyspark` bundle has these. */
+export const PROVIDED_PACKAGES: readonly string[] = ['pyspark', 'py4j'];
+
+export const canonicalNameOf = (name: string): string => name.toLowerCase().replaceAll(/[-_.]+/g, '-');
+
+interface Line {
+  readonly text: string;
+  readonly file: string;
+  readonly isConstraint: boolean;
+}
+
+const INCLUDE = /^(?:(-r|--requirement)|-c|--constraint)[\s=]*["']?(.+?)["']?$/;
+const FIND_LINKS = /^(?:-f|--find-links)[\s=]*["']?(.+?)["']?$/;
+const URL_START = /^[a-z][\w+]*:\/\//i;
+const BUILD_REMEDY = 'Build a wheel with "python3 -m pip wheel --no-deps" on a machine like the hosts, and list the path of that file.';
+
+/** @throws AppError BUNDLE_MISSING if a file is unreadable, BUNDLE_REFUSED for a line that cannot give a wheel */
+export function readRequirements(file: string): Requirements {
+  const lines = linesOf(file, false, []);
+  const named = lines.filter(({ text }) => !text.startsWith('-') && !isProvided(text));
+  const packages = named.filter(({ isConstraint }) => !isConstraint);
+  const locations = packages.flatMap((line) => wheelLocationOf(line).map((location) => ({ ...line, location })));
+  const localWheels = locations
+    .filter(({ location }) => !URL_START.test(location))
+    .map(({ location }) => resolve(dirname(file), location))
+    .map((path) => sha256(reading(path, () => readFileSync(path), `Correct its path in ${file}.`)));
+  const options = lines.filter(({ text }) => text.startsWith('-')).map(optionOf);
+  const required = named.map(({ text, isConstraint }) => `${isConstraint ? '-c ' : ''}${text.replaceAll(/(?<=\/\/)\S*@|\?\S*/g, '')}`);
+  return {
+    options,
+    packages: packages.map(({ text }) => text),
+    constraints: named.filter(({ isConstraint }) => isConstraint).map(({ text }) => text),
+    direct: new Map(locations.map(({ location, text }) => [basename(location).replaceAll(/%2B/gi, '+'), text])),
+    fingerprint: sha256(JSON.stringify([required.toSorted(), localWheels.toSorted(), options.includes('--pre')])),
+  };
+}
+
+const isProvided = (text: string): boolean => PROVIDED_PACKAGES.includes(canonicalNameOf(/^[\w.-]+(?![\w./-])/.exec(text)?.[0] ?? ''));
+
+function linesOf(file: string, isConstraint: boolean, parents: readonly string[]): readonly Line[] {
+  if (parents.includes(file) || parents.length > 20)
+    throw rejectedError('The requirements file includes itself.', file, 'Remove that line.');
+  const bytes = reading(file, () => readFileSync(file), `Correct its path in ${parents.at(-1) ?? '"requirements"'}.`);
+  // PowerShell writes the output of pip freeze as UTF-16.
+  return bytes
+    .toString(bytes[0] === 0xff ? 'utf16le' : 'utf8')
+    .replaceAll(/\r\n?/g, '\n')
+    .replaceAll(/^[ \t]*#.*/gm, '')
+    .replaceAll('\\\n', '')
+    .split('\n')
+    .map((line) => line.replace(/(^|\s)#.*/, '').trim())
+    .filter((text) => text !== '')
+    .flatMap((text) => {
+      const [, requirement, path] = INCLUDE.exec(text) ?? [];
+      if (path === undefined) return [{ text, file, isConstraint }];
+      if (URL_START.test(path))
+        throw rejectedError('The requirements file includes a URL.', file, 'Download that file, and include its path.');
+      return linesOf(resolve(dirname(file), path), requirement === undefined, [...parents, file]);
+    });
+}
+
+/** pip is given a copy of the lines, so a directory of wheels needs its absolute path. */
+function optionOf({ text, file }: Line): string {
+  if (/^(-e|--editable|--no-binary)/.test(text))
+    throw rejectedError(`${/^--[\w-]+|^-e/.exec(text)?.[0] ?? ''} is not supported, because hosts get only wheels.`, file, BUILD_REMEDY);
+  const links = FIND_LINKS.exec(text)?.[1];
+  const path = links === undefined ? undefined : resolve(dirname(file), links);
+  return path !== undefined && existsSync(path) ? `--find-links ${JSON.stringify(path)}` : text;
+}
+
+/** Empty for a package from an index. */
+function wheelLocationOf({ text, file }: Line): readonly string[] {
+  const [target = ''] = text.replace(/^[\w.-]+\s*(\[[^\]]*\])?\s*@\s*/, '').split(/;|\s--/);
+  const location = target.trim().replace(/[?#].*|\[[^\]]*\]$/, '');
+  if (location.endsWith('.whl')) return [location];
+  if (!/\/|^\.|\.(zip|tar\.gz|tgz)$/.test(location)) return [];
+  const name = basename(location).replace(/^.*:.*@/, '');
+  throw rejectedError(`The requirement ${name} is source code, but hosts get only wheels.`, file, BUILD_REMEDY);
+}
