@@ -1,5 +1,6 @@
 // All preflight checks, in the order in which an operator would troubleshoot.
 import type { Check } from '../../model/check.js';
+import { featurePreflightChecks } from '../../registry/preflight.js';
 import { hostCores } from './cores.js';
 import { hostData } from './data.js';
 import { hostDirectories } from './directories.js';
@@ -48,4 +49,5 @@ export const preflightChecks: readonly Check[] = [
   hostLogout,
   hostForwarding,
   hostReach,
+  ...featurePreflightChecks,
 ];

@@ -10,6 +10,7 @@ import type { CheckStatus, RemedyOrText } from '../../../src/model/check.js';
 import { reads, remedy } from '../../../src/model/checks/remedy.js';
 import { check, explainChecks } from '../../../src/flows/check.js';
 import { formatPreflightResult, formatPreflightExplanations } from '../../../src/views/check.js';
+import { featurePreflightChecks } from '../../../src/registry/preflight.js';
 import { preflightChecks } from '../../../src/verify/preflight/checks.js';
 import { ADDRESSES, localCluster } from './local-cluster.js';
 
@@ -27,7 +28,14 @@ it(
     const { ok, exitCode, result } = await check(options);
     expect([ok, exitCode, result.status]).toEqual([false, 1, 'crit']);
     expect(new Set(result.checks.map(({ id }) => id))).toEqual(
-      new Set(['host.ssh', ...preflightChecks.map(({ id }) => id), 'host.disk', 'host.clock', 'host.boot', 'host.public']),
+      new Set([
+        'host.ssh',
+        ...preflightChecks.filter((one) => !featurePreflightChecks.includes(one)).map(({ id }) => id),
+        'host.disk',
+        'host.clock',
+        'host.boot',
+        'host.public',
+      ]),
     );
     const crits = result.checks.filter(({ status }) => status === 'crit').map(({ id, target, message }) => `${id} ${target}: ${message}`);
     expect(crits).toEqual(

@@ -4,6 +4,7 @@ import type { Finding } from '../../../src/model/check.js';
 import type { ReadResult } from '../../../src/model/observed.js';
 import type { HostFacts } from '../../../src/model/facts.js';
 import { parseHostOsLimits, type HostOsLimits, type PortProbeResult } from '../../../src/verify/preflight/read-limits.js';
+import { featurePreflightChecks } from '../../../src/registry/preflight.js';
 import { preflightChecks } from '../../../src/verify/preflight/checks.js';
 import { hostFileLimit } from '../../../src/verify/preflight/file-limit.js';
 import { hostFileSystem } from '../../../src/verify/preflight/file-system.js';
@@ -186,7 +187,9 @@ describe('a failed read', () => {
   it('makes every check that needs it unknown, with the reason', () => {
     const all = reports(readings(failedRead, failedRead));
     const unchecked = all.filter(({ target }) => target.startsWith('10.0.0.1'));
-    expect(unchecked.map(({ id }) => id)).toEqual(preflightChecks.map(({ id }) => id));
+    expect(unchecked.map(({ id }) => id)).toEqual(
+      preflightChecks.filter((one) => !featurePreflightChecks.includes(one)).map(({ id }) => id),
+    );
     expect(new Set(unchecked.map(({ status, message }) => `${status} ${message}`))).toEqual(
       new Set(
         ['the host facts', 'the process limits', 'the connectivity to other hosts', 'the result of starting Java with jvmOptions'].map(
