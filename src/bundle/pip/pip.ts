@@ -34,7 +34,7 @@ const WORKAROUND = 'Or run "fams-ops bundle" on a machine with pip and network a
 
 /** An index URL can have a secret in its user information, its path or its query. */
 export const redactUrls = (text: string): string =>
-  text.replaceAll(/\b((?:\w+\+)?https?:\/\/)(?:\S*@)?([^\s/?#]*)\S*/gi, '$1$2/...').replaceAll(/(with url: )\S+/g, '$1...');
+  text.replaceAll(/\b((?:\w+\+)?https?:\/\/)(?:\S*@)?([^\s/?#]*)\S*/gi, '$1$2/...').replaceAll(/(with url: |': )\/\S*/g, '$1...');
 
 /** @returns null on success @throws AppError INTERRUPTED */
 export async function runPipDownload(request: PipRequest, options: ObtainBundleOptions): Promise<PipFailure | null> {

@@ -39,6 +39,8 @@ export const TIERS: Readonly<Record<Tier, readonly string[]>> = {
     'mirror-model/histories',
     'ssh/connection-pool',
     'ssh/openssh-master',
+    'unit/applications/software/packages',
+    'unit/applications/software/wheels',
     'unit/apply/executors-killed',
     'unit/apply/set-aside',
     'unit/bundle/archive/inspection',

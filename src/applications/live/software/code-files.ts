@@ -9,7 +9,7 @@ import { importsIn } from './python-imports.js';
 
 /** The files are held in memory while they are packed. */
 export const MAX_CODE_BYTES = 512 << 20;
-export const MAX_CODE_FILES = 10_000;
+const MAX_CODE_FILES = 10_000;
 
 export interface CodeFile {
   /** Relative to the bundle's directory. */
@@ -107,7 +107,10 @@ class CodeTree {
     const entry = { path, localPath, stats: statOf(localPath) };
     if (!this.claim(entry)) return;
     const { stats } = entry;
-    if (stats.isFile()) return this.addFile(entry);
+    if (stats.isFile()) {
+      this.addFile(entry);
+      return;
+    }
     if (!stats.isDirectory()) throw rejectedError('It is neither a regular file nor a directory.', localPath, 'Move it elsewhere.');
     if (ancestors.some((other) => isSameFile(other, stats)))
       throw rejectedError('A symbolic link leads to a directory that contains it.', localPath, 'Remove the link.');

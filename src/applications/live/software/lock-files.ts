@@ -17,7 +17,7 @@ export async function readLockFile<T>(file: string, schema: z.ZodType<T>): Promi
   try {
     const lock = schema.safeParse(JSON.parse((await readFile(file, 'utf8')).replace(/^\uFEFF/, '')));
     if (lock.success) return lock.data;
-    throw new Error(`${lock.error.issues[0]?.path.join('.') || 'an entry'} is missing or malformed`);
+    throw new Error('an entry is missing or malformed');
   } catch (cause) {
     if (hasErrorCode(cause, 'ENOENT')) return undefined;
     throw invalidLockError(file, cause, 'the dependencies');

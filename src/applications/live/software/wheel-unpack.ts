@@ -9,7 +9,7 @@ import { UNSUPPORTED_IN_NAME } from './code-files.js';
 import type { LockedWheel } from './wheel-lock.js';
 
 /** The files are held in memory while they are packed. */
-export const MAX_WHEELS_BYTES = 2 ** 31 - 1;
+const MAX_WHEELS_BYTES = 2 ** 31 - 1;
 const REMEDY = 'Require another version of the package.';
 
 /** Verifies each wheel first. If two have the same file, the later one wins, as with pip. @throws AppError BUNDLE_REFUSED */
