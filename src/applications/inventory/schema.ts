@@ -27,7 +27,11 @@ export const validateCoordinates = fields.patternValidator(
 const validateClass: fields.FieldValidator = (text) =>
   CLASS_NAME.test(text) ? undefined : { message: 'is not a class name', hint: 'Use the fully qualified name, such as com.example.Main.' };
 
-const localPath = (description: string) => validatedStringSchema(fields.validateLocalPath, description);
+const localPath = (description: string) =>
+  validatedStringSchema(
+    (text) => (text.trim() === '' ? { message: 'is empty', hint: 'Give a path.' } : fields.validatePlainText(text)),
+    description,
+  );
 const variable = (description: string) =>
   validatedStringSchema(fields.validateEnvVarName, description, { pattern: FIELD_PATTERNS.variable });
 const scalar = z.union([z.string(), z.number(), z.boolean()]);
