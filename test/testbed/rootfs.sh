@@ -6,10 +6,11 @@
 #   uutils        bare, with uutils in place of GNU coreutils (Debian 13)
 #   systemd       java, systemd as init with user sessions, and cron
 #   sudo          systemd, with sudo and sudo-rs (Debian 13)
+#   python        java and Python 3, for Python applications
 #   workstation   bare, systemd as init, and the packages that the manual installs on the operator's machine
 #
 # RELEASE is the Debian release, whatever this machine runs: 12 (the default, with Java 17) or 13 (with Java 21).
-# None includes Python, ps or pgrep, because fams-ops must not need them on a host.
+# No other includes Python, and none ps or pgrep, because fams-ops must not need them on a host.
 # Every JVM reads default options from /etc/jvm-options, which is empty unless the bed has a CDS archive.
 # The result is cached in $FAMS_OPS_TEST_CACHE (default ${XDG_CACHE_HOME:-~/.cache}/fams-ops-test) and rebuilt when its recipe
 # changes. The packages come from the Debian mirrors of this machine's apt, or else from mmdebstrap's default mirrors.
@@ -34,6 +35,7 @@ packages=openssh-server,libfaketime
 case $name in
   bare) ;;
   java) packages+=,default-jre-headless ;;
+  python) packages+=,default-jre-headless,python3 ;;
   uutils) packages+=,rust-coreutils ;;
   systemd) packages+=,default-jre-headless,systemd-sysv,libpam-systemd,dbus-user-session,cron ;;
   sudo) packages+=,default-jre-headless,systemd-sysv,libpam-systemd,dbus-user-session,cron,sudo,sudo-rs ;;

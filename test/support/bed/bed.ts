@@ -17,10 +17,10 @@ const rootfsScript = join(testbed, 'rootfs.sh');
 const cdsScript = join(testbed, 'cds.sh');
 
 /**
- * `java` has the release's default Java, and `systemd` is `java` with systemd as init. The others have no Java: `bare`, `uutils` (in place
- * of GNU coreutils; Debian 13 only) and `workstation`, which has systemd. `sudo` is `systemd` with sudo and sudo-rs (Debian 13 only).
+ * `java` has the release's default Java. `python` adds Python 3, and `systemd` has systemd as init. The others have no Java: `bare`, `uutils`
+ * (in place of GNU coreutils; Debian 13 only) and `workstation`, which has systemd. `sudo` is `systemd` with sudo and sudo-rs (Debian 13 only).
  */
-export type Rootfs = 'java' | 'bare' | 'uutils' | 'systemd' | 'sudo' | 'workstation';
+export type Rootfs = 'java' | 'python' | 'bare' | 'uutils' | 'systemd' | 'sudo' | 'workstation';
 
 /** The software of a host. */
 export interface HostSystem {
@@ -106,7 +106,7 @@ async function systemSettings({ rootfs, debian = 12, jdk }: HostSystem, jvm: Bed
   const build = async (script: string, ...args: readonly string[]): Promise<string> =>
     (await execa(script, args, { stderr: 'inherit' })).stdout;
   const dir = await build(rootfsScript, rootfs, String(debian));
-  const isTuned = ['java', 'systemd', 'sudo'].includes(rootfs) && jvm !== 'untuned';
+  const isTuned = ['java', 'python', 'systemd', 'sudo'].includes(rootfs) && jvm !== 'untuned';
   return {
     ROOTFS: dir,
     INIT: ['systemd', 'sudo', 'workstation'].includes(rootfs) ? 'systemd' : 'bash',
