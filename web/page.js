@@ -1,6 +1,7 @@
 // Dashboard entry point: renders the state from the event stream and marks it as stale over time.
 import { hashOf, LANGUAGES, languageOf, parseHash, searchWith } from './address.js';
 import { serverTime } from './clock.js';
+import { applicationsTable } from './applications.js';
 import { connectorsTable } from './connectors.js';
 import { byId, element, link, setText } from './elements.js';
 import { Format } from './format.js';
@@ -20,7 +21,7 @@ import { wordsOf } from './words.js';
 
 /** Rows per section in the overview. */
 const OVERVIEW_ROWS = 5;
-const SECTIONS = ['hosts', 'topics', 'groups', 'connectors', 'hot', 'history'];
+const SECTIONS = ['hosts', 'topics', 'groups', 'connectors', 'applications', 'hot', 'history'];
 
 const language = languageOf(location.search, navigator.languages);
 const words = wordsOf(language);
@@ -33,6 +34,7 @@ const topics = new Topics(byId('topics-table'), words, format, show);
 const writeRateChart = new Lines(byId('topics-chart'), { title: words.written, words, format });
 const groups = new Groups(byId('groups-table'), words, format, show);
 const connectors = connectorsTable(byId('connectors-table'), words, format, show);
+const applications = applicationsTable(byId('applications-table'), words, format, show);
 const timeline = new Timeline(words, format);
 const hot = new Hot(words, format);
 
@@ -71,6 +73,9 @@ function show() {
   if (noGroups) setText(byId('groups-more'), words.noGroups);
   part('connectors', shown.connectors, failures, ({ rows }, read) =>
     hiddenRows(connectors.show(rows, maxRows('connectors')), current && read),
+  );
+  part('applications', shown.applications, failures, ({ rows }, read) =>
+    hiddenRows(applications.show(rows, maxRows('applications')), current && read),
   );
   part('history', shown.history, failures, (seen) => {
     const left = timeline.show(seen, maxRows('history'), now, section === '');
@@ -171,6 +176,7 @@ for (const [id, text] of Object.entries({
   'topics-title': words.topics,
   'groups-title': words.groups,
   'connectors-title': words.connectors,
+  'applications-title': words.applications,
   'history-title': words.history,
   'hot-title': words.hot,
   'hot-page': words.page,

@@ -68,7 +68,8 @@ export async function status(options: FlowOptions): Promise<Outcome<StatusResult
         return { ...head, state: 'unknown', pid: null, startedAt: null, supervisor: null, bootedBy: null, restarts: 0, reason };
       }
       const { state, pid, startedAt, restarts } = service;
-      return { ...head, state, pid, startedAt, ...supervisionOf(service), restarts, reason: failureCauseOf(placed, facts.get(host.name)) };
+      const reason = service.isFinished === true ? 'finished' : failureCauseOf(placed, facts.get(host.name));
+      return { ...head, state, pid, startedAt, ...supervisionOf(service), restarts, reason };
     });
     const orphans = orphanedServices(resolved, facts).map((orphan) => orphanStatus(orphan, facts));
     const job = jobOf(HOT_LIST_JOB, observed);

@@ -1,4 +1,10 @@
 // Registry of the features' parts in other commands. See "Add a feature" in CONTRIBUTING.md.
+import {
+  applicationHealthOf,
+  summarizeApplications,
+  type ApplicationHealth,
+  type ApplicationSummary,
+} from '../applications/checks/summary.js';
 import { applicationsParticipant } from '../applications/flows/launch.js';
 import type { BackupFeatures } from '../backup/flows/participants.js';
 import { connectHealthOf, type ConnectHealth } from '../connect/checks/overview.js';
@@ -34,15 +40,20 @@ export const supplyFeatureEvidence = supplyMirrorStatus;
 export interface FeatureStatus {
   /** Null unless the cluster is a primary or a standby. */
   readonly mirror: MirrorSummary | null;
+  readonly applications: readonly ApplicationSummary[];
 }
 
 export const readFeatureStatus = async (...args: Parameters<typeof readMirrorSummary>): Promise<FeatureStatus> => ({
   mirror: await readMirrorSummary(...args),
+  applications: summarizeApplications(args[0].resolved, args[0].facts),
 });
 
 /** The dashboard data that comes from the evidence of the checks. */
-export type FeatureHealth = ConnectHealth;
-export const featureHealthOf = connectHealthOf;
+export type FeatureHealth = ConnectHealth & ApplicationHealth;
+export const featureHealthOf = (outcome: Parameters<typeof connectHealthOf>[0]): FeatureHealth => ({
+  ...connectHealthOf(outcome),
+  ...applicationHealthOf(outcome),
+});
 
 /** Notes of `destroy` on what stays outside the hosts. */
 export const featureLeftoversOf = abandonedByConnectors;

@@ -1,4 +1,9 @@
 // Registry of what the features add to the output of other commands. See "Add a feature" in CONTRIBUTING.md.
+import { toApplicationsSection } from '../applications/views/dashboard.js';
+import { applicationMetricFamilies } from '../applications/views/metrics.js';
+import { applicationStatusLines } from '../applications/views/status.js';
+import type { VerifyOutcome } from '../flows/verify.js';
+import type { MetricFamily } from '../views/exposition.js';
 import { connectorRowOfFinding, toConnectorsSection } from '../connect/views/dashboard.js';
 import { connectMetricFamilies } from '../connect/views/metrics.js';
 import type { DashboardOverview } from '../flows/web/overview.js';
@@ -13,11 +18,18 @@ export const FEATURE_ACTION_LABELS = { 'connector-secret': 'secrets of connector
 /** The first lines of `status`. */
 export const featureStatusLines = ({ mirror }: FeatureStatus): readonly string[] => (mirror === null ? [] : [formatMirrorSummary(mirror)]);
 
-export const featureMetricFamilies = connectMetricFamilies;
+/** They follow the table of services in `status`. */
+export const featureStatusTables = ({ applications }: FeatureStatus): readonly string[] => applicationStatusLines(applications);
+
+export const featureMetricFamilies = (outcome: VerifyOutcome): readonly MetricFamily[] => [
+  ...connectMetricFamilies(outcome),
+  ...applicationMetricFamilies(outcome),
+];
 
 export function createFeatureSections(): (overview: DashboardOverview) => Omit<DashboardState, 'about'> {
   const [mirror, connectors] = [memoizeLast(toMirrorSection), memoizeLast(toConnectorsSection)];
-  return ({ features, look }) => ({ mirror: mirror(features), connectors: connectors(look) });
+  const applications = memoizeLast(toApplicationsSection);
+  return ({ features, look }) => ({ mirror: mirror(features), connectors: connectors(look), applications: applications(look) });
 }
 
 /** The row in a feature's dashboard table that a finding refers to. */

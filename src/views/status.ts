@@ -7,7 +7,7 @@ import { toSingleLine } from './terminal/sanitize.js';
 import { terminalWidthOf } from './terminal/terminal.js';
 import { wrapWithHangingIndent } from './terminal/wrap.js';
 import { webUiLines } from './web-uis.js';
-import { featureStatusLines } from '../registry/views.js';
+import { featureStatusLines, featureStatusTables } from '../registry/views.js';
 import { durationText } from './duration.js';
 import { sum } from '../util/collections.js';
 
@@ -29,9 +29,14 @@ export function formatClusterStatus(result: StatusResult, columns = terminalWidt
   const serviceLines = lines.map((line, i) => withNote(line, noteOf(services[i]), columns));
   const webUis = webUiLines(consoles);
   const features = featureStatusLines(result).flatMap((line) => [wrapWithHangingIndent('', line, columns), '']);
-  return [...features, title, ...serviceLines, ...formatStreamingStatus(result), ...(webUis.length === 0 ? [] : ['', ...webUis])].join(
-    '\n',
-  );
+  return [
+    ...features,
+    title,
+    ...serviceLines,
+    ...featureStatusTables(result),
+    ...formatStreamingStatus(result),
+    ...(webUis.length === 0 ? [] : ['', ...webUis]),
+  ].join('\n');
 }
 
 /** A service's restart count and the reason for its state. Most services have neither, so they get no table column. */

@@ -71,7 +71,10 @@ describe('the dashboard in a browser', () => {
     look: { seen: healthOverview(reports, new Map([['host.service n2/kafka', Date.now() - 60_000]])), at: Date.now(), failure: null },
   });
   const mirrorSection = (change: Partial<MirrorSummary>, at = Date.now()): DashboardOverview['features'] => ({
-    seen: { mirror: { role: 'standby', peer: 'east', epoch: 1, lag: { records: 1200, seconds: 3 }, reason: null, ...change } },
+    seen: {
+      mirror: { role: 'standby', peer: 'east', epoch: 1, lag: { records: 1200, seconds: 3 }, reason: null, ...change },
+      applications: [],
+    },
     at,
     failure: null,
   });
@@ -141,7 +144,7 @@ describe('the dashboard in a browser', () => {
       dashboard.publish({ ...overviewWith([ok]), features: mirror });
       await tab.locator('#mirror', { hasText }).waitFor();
     }
-    dashboard.publish({ ...overviewWith([ok]), features: { seen: { mirror: null }, at: Date.now(), failure: null } });
+    dashboard.publish({ ...overviewWith([ok]), features: { seen: { mirror: null, applications: [] }, at: Date.now(), failure: null } });
     await tab.locator('#mirror').waitFor({ state: 'hidden' });
     expect(await tab.locator('#state').innerText()).not.toContain('east');
   });

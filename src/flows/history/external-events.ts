@@ -115,6 +115,7 @@ function describeIncident(incident: Incident): string {
   const exits = incident.filter(({ kind }) => kind === 'ended');
   const last = incident.at(-1)?.kind;
   if (failed !== undefined && last === 'failed') return `failed: ${failed.how}`;
+  if (last === 'finished') return 'finished';
   const how = exits.at(-1)?.how ?? '';
   if (exits.length > 0) {
     const exitText = exits.length === 1 ? `exited ${how}` : `exited ${exits.length} times, most recently ${how}`;

@@ -19,8 +19,8 @@ export interface ServiceLifecycleEvent {
   readonly host: HostName;
   readonly component: ComponentName;
   readonly at: number;
-  /** `ended`: exited or was killed. `stopped`: stopped through its supervisor. `failed`: will not be restarted. */
-  readonly kind: 'started' | 'stopped' | 'ended' | 'failed';
+  /** `ended`: exited or was killed. `stopped`: stopped through its supervisor. `failed`: will not be restarted. `finished`: an application has exited with 0. */
+  readonly kind: 'started' | 'stopped' | 'ended' | 'failed' | 'finished';
   /** Exit status or failure reason, for example `with status 137 (signal KILL)`. */
   readonly how: string;
   /** Source file of the event, relative to the base directory. */
@@ -75,7 +75,7 @@ type EventSource = Pick<ServiceLifecycleEvent, 'host' | 'component' | 'file'>;
 
 /** Parses a supervisor event such as `1798085471 ended with status 137 (signal KILL) after 300 s`. */
 function parseEvent(line: string, source: EventSource): readonly ServiceLifecycleEvent[] {
-  const [, seconds, kind, how = ''] = /^(\d{1,12}) (started|stopped|ended|failed)(?: (.*))?$/.exec(line) ?? [];
+  const [, seconds, kind, how = ''] = /^(\d{1,12}) (started|stopped|ended|failed|finished)(?: (.*))?$/.exec(line) ?? [];
   return seconds === undefined ? [] : [{ ...source, at: Number(seconds) * 1000, kind: kind as ServiceLifecycleEvent['kind'], how }];
 }
 

@@ -21,7 +21,8 @@ export function scriptedJavaOf(file: FileFacts | undefined): ScriptedJava | null
   const command = /^exec ([^]*)/m.exec(script)?.[1];
   const [program = '', ...args] = splitShellWords(command ?? '');
   if (!program.includes(JAVA_PROGRAM)) return null;
-  const options = args.slice(0, Math.max(0, args.indexOf('-cp')));
+  // The script of an application has the user's options in its arguments.
+  const options = args.slice(0, Math.max(0, args.indexOf('-cp'))).filter((option) => !option.includes('$@'));
   const [, home, major] = splitShellWords(JAVA_HOME_LINE.exec(script)?.[1] ?? '');
   if (home !== undefined && major !== undefined) return { home, major: Number(major), options };
   return { home: program.slice(0, -JAVA_PROGRAM.length), major: null, options };

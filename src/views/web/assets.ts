@@ -9,6 +9,7 @@ const STYLES = ['theme', 'page', 'state', 'parts'];
 const SCRIPTS = [
   ...[
     'address',
+    'applications',
     'clock',
     'command',
     'connectors',

@@ -163,6 +163,20 @@ export interface ConnectorsView {
   readonly rows: RowsByName<ConnectorView>;
 }
 
+export interface ApplicationView {
+  readonly status: DisplayStatus;
+  readonly message: string;
+  readonly host: string;
+  readonly webUrl?: string;
+  readonly recordsPerSecond?: number;
+  readonly batchMs?: number;
+  readonly lag?: number;
+}
+
+export interface ApplicationsView {
+  readonly rows: RowsByName<ApplicationView>;
+}
+
 export interface HistoryEventView {
   readonly at: number;
   /** Who made the change; omitted for changes made outside fams-ops. */
@@ -214,6 +228,7 @@ export interface DashboardState {
   readonly topics?: DashboardSectionData<TopicsView>;
   readonly groups?: DashboardSectionData<GroupsView>;
   readonly connectors?: DashboardSectionData<ConnectorsView>;
+  readonly applications?: DashboardSectionData<ApplicationsView>;
   readonly history?: DashboardSectionData<HistoryView>;
   readonly hot?: DashboardSectionData<HotListView>;
   readonly hotLines?: TimeSeriesByName;

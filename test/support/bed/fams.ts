@@ -2,6 +2,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { execa } from 'execa';
 import type { JsonErrorOutput } from '../../../src/errors/app-error.js';
 import type { CheckReport } from '../../../src/model/check.js';
 import type { Bed, Exit } from './bed.js';
@@ -117,6 +118,11 @@ export class Fams {
     const run: PartialCliRun = await this.exitWith(exitCode, ...args);
     if (run.error?.code !== errorCode) throw unexpected(args, errorCode, run);
     return run.error;
+  }
+
+  /** Fetches the inventory's software into the cache. It runs outside the test bed, whose network reaches no registry. */
+  async bundle(): Promise<void> {
+    await execa(this.node, [this.program, 'bundle', '-i', this.inventory], { timeout: 3 * DEADLINE_MS });
   }
 
   /** One line per service, which changes when the service restarts. */

@@ -1,5 +1,7 @@
 // Inventories of test clusters, typed by the product's schema.
 import { stringify } from 'yaml';
+import type { z } from 'zod';
+import type { storageSchema } from '../../../src/applications/inventory/schema.js';
 import type { ConnectSection } from '../../../src/connect/inventory/schema.js';
 import type { HostEntryObject, Inventory, InventorySection } from '../../../src/inventory/schema/schema.js';
 import type { KafkaSection, SparkSection } from '../../../src/inventory/schema/section.js';
@@ -11,7 +13,7 @@ interface Sections {
   controller?: InventorySection;
   zookeeper?: InventorySection & { dataDir?: string };
   connect?: (InventorySection & ConnectSection) | undefined;
-  spark?: InventorySection & SparkSection;
+  spark?: InventorySection & SparkSection & { storage?: z.input<typeof storageSchema> };
 }
 
 export type TestHost = Omit<HostEntryObject, 'address'> & Sections & { address: number | string; brokerId?: number };

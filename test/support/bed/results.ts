@@ -26,6 +26,7 @@ import type { TopicDetails } from '../../../src/flows/topics/show.js';
 import type { VerifyResult } from '../../../src/flows/verify.js';
 import type { WhatifResult } from '../../../src/flows/whatif.js';
 import type { ConnectorSummary } from '../../../src/connect/checks/health/summary.js';
+import type { ResetResult } from '../../../src/applications/flows/reset.js';
 
 interface Results {
   backup: BackupResult;
@@ -38,6 +39,7 @@ interface Results {
   failover: FailoverResult;
   feed: FeedResult;
   firewall: FirewallResult;
+  'applications reset': ResetResult;
   connectors: ConnectorsResult;
   'connectors show': ConnectorDetails;
   'connectors restart': ConnectorSummary;

@@ -5,7 +5,8 @@ import type { Bed, Exit } from '../bed/bed.js';
 import { DEFAULT_GENERATION, type StreamingGeneration } from '../bed/streaming-generations.js';
 import { waitUntil } from '../runner/wait-until.js';
 
-export type Component = 'kafka' | 'zookeeper' | 'controller' | 'spark-master' | 'spark-worker' | 'calculator' | 'producer';
+export type Component =
+  'kafka' | 'zookeeper' | 'controller' | 'spark-master' | 'spark-worker' | 'calculator' | 'producer' | `app-${string}`;
 
 const HOME = '/home/fams';
 export const BASE = `${HOME}/.fams-ops/fams`;

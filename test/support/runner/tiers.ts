@@ -8,6 +8,7 @@ export const TIERS: Readonly<Record<Tier, readonly string[]>> = {
   quick: ['cluster/main-job'],
   ci: [
     // The test bed, and other real servers.
+    'cluster/applications',
     'cluster/commands-kraft',
     'cluster/commands-zookeeper',
     'cluster/kraft-settings',

@@ -38,7 +38,7 @@ it.each([
   ['primary', null, 'no route', 'Primary (epoch 2). Its standby east has an unknown lag: no route.'],
 ] as const)('starts with the role of a %s, and the lag %o', (role, lag, reason, expected) => {
   const mirror = { role, peer: 'east', epoch: 2, lag, reason };
-  const text = formatClusterStatus({ mirror, services: [], consoles: [], job: null, producer: null, spark: null }, 80);
+  const text = formatClusterStatus({ mirror, applications: [], services: [], consoles: [], job: null, producer: null, spark: null }, 80);
   expect(text.split('\n')).toEqual([expected, '', expect.stringMatching(/^HOST/)]);
 });
 
@@ -59,7 +59,7 @@ it('fits each service in 80 columns, and wraps a long note below it', () => {
   const reason = 'waiting for ZooKeeper to respond; the service will start as soon as it does';
   const worker = { ...kafka, component: 'spark-worker', id: null, pid: null, startedAt: null, restarts: 2, reason, bootedBy: null };
   const nothing = { job: null, producer: null, spark: null, consoles: [] };
-  const text = formatClusterStatus({ mirror: null, services: [kafka, worker], ...nothing }, 80);
+  const text = formatClusterStatus({ mirror: null, applications: [], services: [kafka, worker], ...nothing }, 80);
   expect(text.split('\n')).toEqual([
     'HOST         COMPONENT     ID  STATE    VERSION  PID      SINCE (UTC)       BOOT',
     '192.168.1.1  kafka         0   running  4.4.0    1234567  2026-12-23 22:17  systemd',

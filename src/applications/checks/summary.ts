@@ -1,0 +1,71 @@
+// The applications as `status`, the metrics and the dashboard show them.
+import type { CheckEvidence } from '../../model/check.js';
+import { facts as factsSource } from '../../model/checks/check.js';
+import type { HostName } from '../../model/cluster.js';
+import type { FactsByHost, ServiceFacts } from '../../model/facts.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
+import { sum } from '../../util/collections.js';
+import type { ApplicationState, QueryState } from '../model/state.js';
+import { deployedApplicationsOf, type DeployedApplication } from '../plan/deployed.js';
+
+export interface ApplicationSummary {
+  readonly name: string;
+  readonly host: HostName;
+  /** `held`: it must not work, for `reason`. `finished`: it has exited with 0. `unknown`: its host could not be queried. */
+  readonly state: ApplicationState['state'] | ServiceFacts['state'] | 'finished' | 'unknown';
+  readonly reason: string | null;
+  /** The exception of the last update, while an earlier version runs in its place. */
+  readonly failedUpdate: string | null;
+  readonly restarts: number;
+  readonly checkpoint: string;
+  readonly webUrl: string | null;
+  /** The input rate of all structured queries. This and the next two are null without one. */
+  readonly recordsPerSecond: number | null;
+  /** The duration of the slowest query's last batch. */
+  readonly batchMs: number | null;
+  readonly lag: number | null;
+  readonly queries: readonly QueryState[];
+}
+
+export const summarizeApplications = (resolved: ResolvedCluster, facts: FactsByHost): readonly ApplicationSummary[] =>
+  deployedApplicationsOf(resolved, facts).map(summarize);
+
+function summarize({ application, placed, service, state, rejection, checkpoint }: DeployedApplication): ApplicationSummary {
+  const queries = state?.queries ?? [];
+  const total = (key: 'rowsPerSecond' | 'batchMs' | 'lag', combine: (values: readonly number[]) => number): number | null => {
+    const values = queries.flatMap((query) => query[key] ?? []);
+    return values.length === 0 ? null : combine(values);
+  };
+  const ofService = service?.state === 'running' ? 'starting' : (service?.state ?? 'unknown');
+  return {
+    name: application.name,
+    host: placed.instance.host.name,
+    state: service?.isFinished === true ? 'finished' : (state?.state ?? ofService),
+    reason: state?.reason ?? service?.failure ?? null,
+    failedUpdate: rejection?.summary ?? null,
+    restarts: service?.restarts ?? 0,
+    checkpoint,
+    webUrl: state?.webUrl ?? null,
+    recordsPerSecond: total('rowsPerSecond', sum),
+    batchMs: total('batchMs', (values) => Math.max(...values)),
+    lag: total('lag', sum),
+    queries,
+  };
+}
+
+export interface ApplicationHealth {
+  /** Absent if none has been launched. */
+  readonly applications?: readonly ApplicationSummary[];
+}
+
+export function applicationHealthOf({
+  evidence,
+  resolved,
+}: {
+  readonly evidence: CheckEvidence;
+  readonly resolved: ResolvedCluster;
+}): ApplicationHealth {
+  const facts = new Map([...evidence.hosts(factsSource)].flatMap(([host, read]) => (read.ok ? [[host, read.value] as const] : [])));
+  const applications = summarizeApplications(resolved, facts);
+  return applications.length === 0 ? {} : { applications };
+}
