@@ -126,14 +126,14 @@ describeGenerations(
         ...edited(KEPT),
         topics: [
           { name: 'orders', partitions, config: KEPT },
+          { name: 'state', partitions: 1, config: { 'cleanup.policy': 'compact' } },
           { name: 'payments', partitions, config: { 'retention.ms': '604800' } },
         ],
       });
       await fams.writeInventory(inventory(1));
-      expect((await fams.succeed('provision')).result).toMatchObject({
-        actions: [{ summary: expect.stringContaining('retention 10 min') as unknown }],
-        warnings: [{ text: 'payments: each record will be kept for only 10 min', needsConfirmation: false }],
-      });
+      const { actions, warnings } = (await fams.succeed('provision')).result;
+      expect(actions.map(({ summary }) => summary)).toEqual([expect.stringContaining('retention 10 min')]);
+      expect(warnings).toMatchObject([{ text: 'payments: each record will be kept for only 10 min', needsConfirmation: false }]);
       await fams.writeInventory(inventory(2));
       expect((await fams.succeed('plan')).result.warnings?.map(({ text }) => text)).toEqual([
         expect.stringMatching(/^orders: .* keys move/),

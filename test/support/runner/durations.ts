@@ -32,6 +32,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/commands-zookeeper': 450,
   'cluster/credentials': 900,
   'cluster/credentials-moves': 400,
+  'cluster/removed-user': 300,
   'cluster/retired-access': 500,
   'cluster/demo': 90,
   'cluster/disaster-recovery': 180,
