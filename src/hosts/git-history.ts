@@ -24,6 +24,8 @@ export interface FileHistory {
   readonly isShallow: boolean;
   /** Newest first. */
   readonly commits: readonly FileCommit[];
+  /** The ids of the file's commits that a remote branch has and HEAD lacks. */
+  readonly behind: readonly string[];
 }
 
 async function git(cwd: string, args: readonly string[], input = ''): Promise<Buffer> {
@@ -60,8 +62,10 @@ async function historyOf(path: string, companion: string | undefined): Promise<F
   const followed = String(await git(top, ['log', '--follow', limit, '--name-only', '-z', '--format=', 'HEAD', '--', name]));
   const names = [...new Set([name, ...followed.split('\0').filter((one) => one !== '' && !one.includes('\n'))])];
   const paths = [...names, ...companions];
-  const listed = String(await git(top, ['rev-list', '--full-history', '--date-order', limit, 'HEAD', '--', ...paths]));
-  const ids = listed.split('\n').filter((id) => id !== '');
+  const list = async (...revisions: readonly string[]): Promise<readonly string[]> =>
+    String(await git(top, ['rev-list', '--full-history', '--date-order', limit, ...revisions, '--', ...paths])).match(/\w+/g) ?? [];
+  const ids = await list('HEAD');
+  const behind = (await list('--remotes', '^HEAD')).map((id) => id.slice(0, ID_LENGTH));
   const objects = ids.flatMap((id) => paths.map((one) => `${id}:${one}\n`));
   const texts = parseBatchOutput(await git(top, ['cat-file', '--batch'], objects.join('')));
   const commits = ids.map((id, i): FileCommit => {
@@ -70,7 +74,13 @@ async function historyOf(path: string, companion: string | undefined): Promise<F
     return { id: id.slice(0, ID_LENGTH), text, companionText: own[names.length] ?? null };
   });
   const { ino, birthtimeMs } = await stat(gitDir);
-  return { clone: `${ino}-${Math.round(birthtimeMs)}`, branch: branch === 'HEAD' ? null : branch, isShallow: shallow === 'true', commits };
+  return {
+    clone: `${ino}-${Math.round(birthtimeMs)}`,
+    branch: branch === 'HEAD' ? null : branch,
+    isShallow: shallow === 'true',
+    commits,
+    behind,
+  };
 }
 
 /** Each object is a line `ID TYPE SIZE` followed by its content and a line break, or the line `NAME missing`. */

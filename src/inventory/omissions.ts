@@ -28,10 +28,10 @@ export function completionsOf(value: unknown): readonly Completion[] {
   const kafka = value['kafka'] ?? {};
   const completions: Completion[] = [];
   if (cluster === undefined) completions.push({ line: 'cluster', value: { ...value, cluster: 'unnamed' } });
-  if (isObject(kafka) && kafka['version'] === undefined) {
-    const version = newestKafkaReleases().at(-1)?.version;
+  // A version of the other generation has the same effect as none.
+  const version = newestKafkaReleases().at(-1)?.version;
+  if (isObject(kafka) && kafka['version'] !== version)
     completions.push({ line: 'kafka.version', value: { ...value, kafka: { ...kafka, version } } });
-  }
   if (Array.isArray(hosts) && hosts.length > 0) {
     const entries: readonly unknown[] = hosts;
     completions.push({ line: 'host', value: { ...value, hosts: [...entries, { address: PLACEHOLDER_HOST, roles: ['kafka'] }] } });

@@ -180,7 +180,7 @@ const affectsHostsOrRoles = ({ path }: SchemaIssue): boolean =>
 /** Part of the headline, because the hints of the problems would remove users or replicas from a deployed cluster. */
 const OMISSION_HINTS: Readonly<Record<OmittedLine, string>> = {
   cluster: '',
-  'kafka.version': 'It has no kafka.version, and is valid with Kafka 4. If the cluster runs that, add its version first. ',
+  'kafka.version': 'It is valid with a kafka.version of Kafka 4. If the cluster runs that, set its version first. ',
   host: "It is valid with one more broker. If a host's line was lost, put it back first. ",
 };
 

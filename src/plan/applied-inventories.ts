@@ -36,6 +36,8 @@ export interface InventoryOrigin {
     readonly isCommitted: boolean;
     /** The commits that had been followed by another inventory; absent for a shallow clone. */
     readonly earlier?: readonly string[];
+    /** See `InventoryVersion.parts`; separated by spaces. */
+    readonly parts?: string;
   };
 }
 
@@ -52,9 +54,12 @@ function hasValidOrigin({ origin }: { readonly origin?: unknown }): boolean {
   if (!isObject(origin) || !isString(origin['id'])) return false;
   const { git } = origin;
   if (!isObject(git)) return git === undefined;
-  const { clone, branch, commit, isCommitted, earlier = [] } = git;
+  const { clone, branch, commit, isCommitted, earlier = [], parts = '' } = git;
   return (
-    [clone, branch ?? '', commit].every(isString) && typeof isCommitted === 'boolean' && Array.isArray(earlier) && earlier.every(isString)
+    [clone, branch ?? '', commit, parts].every(isString) &&
+    typeof isCommitted === 'boolean' &&
+    Array.isArray(earlier) &&
+    earlier.every(isString)
   );
 }
 

@@ -1,5 +1,6 @@
 // Identifies an inventory by what it asks of the cluster, so that its text, its path and the operator's way in make no difference.
 import { basename } from 'node:path';
+import type { Cluster } from '../model/cluster.js';
 import type { DeploymentTier } from '../model/component.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { isObject } from '../util/json.js';
@@ -41,11 +42,11 @@ function canonical(value: unknown, isLocalPath = false, isConfig = false): strin
  * Covers only what the tier's command applies, so that an edit for `launch` does not make a new inventory for `provision`.
  * @param clientCas the content of tls.clientCa, to which a colleague may have added a CA; undefined if no user has a certificate
  */
-export function inventoryDigestOf(
+function tierSettingsOf(
   tier: DeploymentTier,
   { cluster, specs }: Pick<ResolvedCluster, 'cluster' | 'specs'>,
   clientCas?: string,
-): string {
+): Readonly<Record<string, unknown>> {
   const { software, spark, streaming, hosts, ...storage } = cluster;
   const isOfTier = componentTierFilter(specs, tier);
   const ofTier = <T>(byComponent: Readonly<Record<string, T>>): readonly (readonly [string, T])[] =>
@@ -60,5 +61,29 @@ export function inventoryDigestOf(
     }));
   const trustedCas = clientCas?.replaceAll(/\s/g, '');
   const own = tier === 'storage' ? { ...storage, software: software.kafka, trustedCas } : { software: software.spark, spark, streaming };
-  return sha256(canonical({ ...own, hosts: tierHosts }));
+  return { ...own, hosts: tierHosts };
+}
+
+export const inventoryDigestOf = (...args: Parameters<typeof tierSettingsOf>): string => sha256(canonical(tierSettingsOf(...args)));
+
+export interface InventoryVersion {
+  readonly cluster: Cluster;
+  readonly digest: string;
+  /** A short hash of each host, topic, user and other section, with which a change can be found again in a merged inventory. */
+  parts(): readonly string[];
+}
+
+const PART_HASH_LENGTH = 8;
+
+export function inventoryVersionOf(...args: Parameters<typeof tierSettingsOf>): InventoryVersion {
+  const settings = tierSettingsOf(...args);
+  const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [value]);
+  return {
+    cluster: args[1].cluster,
+    digest: sha256(canonical(settings)),
+    parts: () =>
+      Object.entries(settings).flatMap(([key, value]) =>
+        itemsOf(value).map((item) => sha256(canonical({ [key]: item })).slice(0, PART_HASH_LENGTH)),
+      ),
+  };
 }

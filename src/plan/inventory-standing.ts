@@ -2,11 +2,7 @@
 import type { Cluster } from '../model/cluster.js';
 import type { DeploymentTier } from '../model/component.js';
 import type { AppliedInventory, InventoryOrigin } from './applied-inventories.js';
-
-export interface InventoryVersion {
-  readonly cluster: Cluster;
-  readonly digest: string;
-}
+import type { InventoryVersion } from './inventory-digest.js';
 
 export interface InventoryCommit {
   /** Abbreviated. */
@@ -21,6 +17,8 @@ export interface GitCheckout {
   /** Null unless a person has chosen the branch. A CI job points its branch at any commit, such as that of a repeated old run. */
   readonly branch: string | null;
   readonly isShallow: boolean;
+  /** The ids of the inventory's commits that a remote branch has and this checkout lacks. */
+  readonly behind: readonly string[];
   /** Those that have changed the inventory, newest first. */
   readonly commits: readonly [InventoryCommit, ...InventoryCommit[]];
 }
@@ -52,19 +50,20 @@ export function standingOf(own: InventoryVersion, applied: readonly AppliedInven
   if (hasApplied(checkout, latest.origin)) return { kind: 'new' };
   const superseded = new Set(applied.slice(0, -1).map(({ digest }) => digest));
   const { git } = checkout;
-  if (git !== null && containsLatest(git, latest, superseded)) return { kind: 'new' };
+  if (git !== null && (containsLatest(git, latest, superseded) || hasMergedLatest(git, latest))) return { kind: 'new' };
   // Every commit is invalid if git stores the file encrypted.
   const hasHistory = git !== null && !git.isShallow && git.commits.some((commit) => commit.version(latest.tier) !== null);
   if (hasHistory) return { kind: 'stale', by: latest, byHistory: true, base: (baseOf(own, git, latest, superseded) ?? own).cluster };
   return superseded.has(own.digest) ? { kind: 'stale', by: latest, byHistory: false, base: own.cluster } : { kind: 'new' };
 }
 
-/** A switch to another branch makes it another checkout, whereas an amended or reset branch stays the same. */
+/** A switch to another branch makes it another checkout, whereas an amended branch stays the same. So does one that was reset, unless the commit had been pushed. */
 function hasApplied({ id, git }: Checkout, origin: InventoryOrigin | undefined): boolean {
   if (origin?.id !== id) return false;
   const then = origin.git;
   if (then === undefined || git === null) return true;
-  const isSameBranch = git.branch !== null && git.branch === then.branch;
+  const hasFallenBehind = git.behind.includes(then.commit) && then.earlier?.includes(git.commits[0].id) !== false;
+  const isSameBranch = git.branch !== null && git.branch === then.branch && !hasFallenBehind;
   return git.clone === then.clone && (isSameBranch || git.commits.some((commit) => commit.id === then.commit));
 }
 
@@ -88,6 +87,24 @@ function containsLatest({ commits }: GitCheckout, { tier, digest, origin }: Appl
   return repeated.every((one) => commits.slice(at).some((commit) => digestOf(commit) === one));
 }
 
+/**
+ * A squash merge or a rebase onto other changes makes an inventory that was never applied. It has the last one if it has all that the last
+ * one had changed since the newest commit that the two checkouts share.
+ */
+function hasMergedLatest({ commits }: GitCheckout, { tier, origin }: AppliedInventory): boolean {
+  const { earlier = [], parts } = origin?.git ?? {};
+  const at = commits.findIndex(({ id }) => earlier.includes(id));
+  const base = commits[at]?.version(tier);
+  if (parts === undefined || base === undefined || base === null) return false;
+  const before = new Set(base.parts());
+  const after = new Set(parts.split(' '));
+  const changed = [...before, ...after].filter((part) => before.has(part) !== after.has(part));
+  return commits.slice(0, at).some((commit) => {
+    const merged = new Set(commit.version(tier)?.parts());
+    return merged.size > 0 && changed.every((part) => merged.has(part) === after.has(part));
+  });
+}
+
 /** The newest inventory that this checkout shares with the cluster, or with the checkout that has applied the last one. */
 function baseOf(
   own: InventoryVersion,
@@ -102,12 +119,17 @@ function baseOf(
   return shared?.version(latest.tier) ?? null;
 }
 
-export function originOf({ id, git }: Checkout, tier: DeploymentTier, digest: string): InventoryOrigin {
+/** Every command reads the record, and a host reports only small files. */
+const MAX_PARTS = 1500;
+
+export function originOf({ id, git }: Checkout, tier: DeploymentTier, own: InventoryVersion): InventoryOrigin {
   if (git === null) return { id };
   const { clone, branch, commits, isShallow } = git;
-  const other = commits.findIndex((commit) => commit.version(tier)?.digest !== digest);
+  const other = commits.findIndex((commit) => commit.version(tier)?.digest !== own.digest);
   const earlier = (other === -1 ? [] : commits.slice(other)).map((commit) => commit.id);
-  return { id, git: { clone, branch, commit: commits[0].id, isCommitted: other !== 0, ...(!isShallow && { earlier }) } };
+  const parts = own.parts();
+  const history = !isShallow && { earlier, ...(parts.length <= MAX_PARTS && { parts: parts.join(' ') }) };
+  return { id, git: { clone, branch, commit: commits[0].id, isCommitted: other !== 0, ...history } };
 }
 
 export const describeStale = ({ by: { by, at }, byHistory }: StaleInventory): string =>

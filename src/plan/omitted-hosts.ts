@@ -63,8 +63,8 @@ export function restoreHostsRemedy(hosts: readonly OmittedHost[], { cluster }: P
   return `Unless the removal is intended, put ${edit}: ${entries.join(' and ')}`;
 }
 
-/** The errors that the changes of a plan can cause. */
-const SYMPTOMS: ReadonlySet<AppError['code']> = new Set(['DATA_REFUSED', 'RISK_REFUSED', 'QUESTION_UNANSWERED']);
+/** The errors that a lost or mistyped line of a host can cause. */
+const SYMPTOMS: ReadonlySet<AppError['code']> = new Set(['DATA_REFUSED', 'RISK_REFUSED', 'QUESTION_UNANSWERED', 'HOST_UNREACHABLE']);
 
 /** Puts the omitted hosts, if there are any, before the error's own message and remedies. */
 export function withOmittedHosts(error: AppError, observed: ObservedCluster): AppError {

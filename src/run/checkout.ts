@@ -6,11 +6,13 @@ import type { FileCommit } from '../hosts/git-history.js';
 import { parseInventory } from '../inventory/parse.js';
 import type { Cluster } from '../model/cluster.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import { inventoryDigestOf } from '../plan/inventory-digest.js';
+import { inventoryVersionOf } from '../plan/inventory-digest.js';
 import type { Checkout, InventoryCommit } from '../plan/inventory-standing.js';
 import { componentSpecs, componentSpecsFor } from '../registry/specs.js';
 import { sha256 } from '../util/sha256.js';
 import { hasCertificateUsers } from '../model/queries/users.js';
+
+const CI_VARIABLES = ['CI', 'GITHUB_ACTIONS', 'JENKINS_URL', 'TF_BUILD'];
 
 const cache = new WeakMap<Cluster, Promise<Checkout>>();
 
@@ -30,9 +32,8 @@ async function checkoutOf(resolved: ResolvedCluster, env: NodeJS.ProcessEnv): Pr
   const history = await readFileHistory(file, clientCa);
   const [newest, ...older] = (history?.commits ?? []).filter(({ text }) => text !== null).map((one) => inventoryCommitOf(one, resolved));
   if (history === null || newest === undefined) return { id, git: null };
-  // Other CI systems check out a detached HEAD.
-  const branch = env['GITHUB_ACTIONS'] === undefined ? history.branch : null;
-  return { id, git: { clone: history.clone, branch, isShallow: history.isShallow, commits: [newest, ...older] } };
+  const branch = CI_VARIABLES.some((name) => env[name] !== undefined) ? null : history.branch;
+  return { id, git: { clone: history.clone, branch, isShallow: history.isShallow, behind: history.behind, commits: [newest, ...older] } };
 }
 
 function inventoryCommitOf({ id, text, companionText }: FileCommit, { cluster: current, trust }: ResolvedCluster): InventoryCommit {
@@ -46,10 +47,7 @@ function inventoryCommitOf({ id, text, companionText }: FileCommit, { cluster: c
       const committedCas = companionText === null ? null : canonicalCas(companionText);
       const cas = parsed.clientCa === undefined ? '' : (committedCas ?? trust?.clients?.otherCas ?? '');
       const specs = componentSpecsFor(parsed.software);
-      return {
-        cluster: parsed,
-        digest: inventoryDigestOf(tier, { cluster: parsed, specs }, hasCertificateUsers(parsed) ? cas : undefined),
-      };
+      return inventoryVersionOf(tier, { cluster: parsed, specs }, hasCertificateUsers(parsed) ? cas : undefined);
     },
   };
 }

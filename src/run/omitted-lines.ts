@@ -7,7 +7,8 @@ import type { Cluster } from '../model/cluster.js';
 import { facts as factsSource } from '../model/checks/check.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { Prompter } from '../model/prompter.js';
-import { describeOmittedHosts, omittedHostsOf, restoreHostsRemedy } from '../plan/omitted-hosts.js';
+import type { ObservedCluster } from '../model/resolved.js';
+import { describeOmittedHosts, omittedHostsOf, restoreHostsRemedy, withOmittedHosts } from '../plan/omitted-hosts.js';
 import { checkDataMatchesKafkaVersion, deployedBrokersOf } from '../plan/refusals/generation.js';
 import { deployedClusterName } from '../plan/resolve/cluster-name.js';
 import { resolveCluster } from '../plan/resolve/resolve.js';
@@ -82,17 +83,39 @@ function findOmittedLine(
       const broker = deployedBrokersOf(assumed, facts).find(({ generation }) => generation === wanted);
       if (broker === undefined || broker.version === null) return null;
       return {
-        problem: `The inventory has no kafka.version, but the broker on ${broker.host} is Kafka ${broker.version}.`,
-        todo: [`Add "version: ${broker.version}" under kafka, and keep the keys above.`],
+        problem: `The inventory's kafka.version is missing or wrong: the broker on ${broker.host} is Kafka ${broker.version}.`,
+        todo: [`Set "version: ${broker.version}" under kafka, and keep the keys above.`],
       };
     }
     case 'host': {
-      const resolved = resolveCluster(draft, assumed.bundles, facts);
-      const hosts = omittedHostsOf({ resolved, facts, metadata: { ok: false, reason: 'not read' } });
+      const observed = observedWithoutKafka(draft, facts);
+      const { resolved } = observed;
+      const hosts = omittedHostsOf(observed);
       if (hosts.length === 0) return null;
       const otherwise = 'If it is intended, lower the values above to the number of remaining brokers.';
       return { problem: describeOmittedHosts(hosts), todo: [restoreHostsRemedy(hosts, resolved), otherwise] };
     }
+  }
+}
+
+const observedWithoutKafka = (cluster: Cluster, facts: FactsByHost): ObservedCluster => ({
+  resolved: resolveCluster(cluster, resolveClusterFromInventory(cluster).bundles, facts),
+  facts,
+  metadata: { ok: false, reason: 'not read' },
+});
+
+/** A typo in an address makes one host unreachable and another one missing. Returns `error` itself if no host is missing. */
+export async function explainUnreachableHost(
+  error: unknown,
+  cluster: Cluster,
+  connections: HostConnections,
+  options: FlowOptions,
+): Promise<unknown> {
+  if (!(error instanceof AppError) || connections.sessions.size === 0) return error;
+  try {
+    return withOmittedHosts(error, observedWithoutKafka(cluster, await readFacts(cluster, connections, options)));
+  } catch {
+    return error;
   }
 }
 

@@ -14,7 +14,7 @@ import { packageVersion } from '../util/package-files.js';
 import { requireReachableHosts, withConnections, type HostConnections, type UnreachableHostPolicy } from './connections.js';
 import { AppError } from '../errors/app-error.js';
 import { withOmittedHosts } from '../plan/omitted-hosts.js';
-import { explainInvalidInventory, requireDeployedGeneration } from './omitted-lines.js';
+import { explainInvalidInventory, explainUnreachableHost, requireDeployedGeneration } from './omitted-lines.js';
 import { withProgressMessage } from './phase.js';
 import { observeCluster, type ObservationWithReadCache, type ReadAhead } from './observe.js';
 import type { FlowOptions } from './options.js';
@@ -88,7 +88,11 @@ export async function withCommandRun<R>(
   requireHostsInInventory(cluster, [...options.limit, ...(hostPolicy.skippable === 'any' ? [] : hostPolicy.skippable)]);
   await validate?.(cluster);
   return withConnections(cluster, options, async (connections) => {
-    requireReachableHosts(connections, options.limit, hostPolicy);
+    try {
+      requireReachableHosts(connections, options.limit, hostPolicy);
+    } catch (error) {
+      throw appliesInventory ? await explainUnreachableHost(error, cluster, connections, options) : error;
+    }
     const explainFetchFailure = async (error: unknown): Promise<never> => {
       await requireDeployedGeneration(cluster, connections, options);
       throw error;

@@ -7,7 +7,7 @@ import { usersAndAclsSource } from '../../src/kafka/live.js';
 import type { Cluster } from '../../src/model/cluster.js';
 import { describeAcls } from '../../src/model/queries/acls.js';
 import { recordRevocation } from '../../src/model/queries/issued-certificates.js';
-import { inventoryDigestOf } from '../../src/plan/inventory-digest.js';
+import { inventoryVersionOf } from '../../src/plan/inventory-digest.js';
 import type { Checkout, InventoryCommit } from '../../src/plan/inventory-standing.js';
 import { planUsers } from '../../src/plan/users.js';
 import { componentSpecs } from '../../src/registry/specs.js';
@@ -168,13 +168,13 @@ describe('checkouts', () => {
   let commits = 0;
   function commitOf(inventory: Inventory): Commit {
     const cluster = clusterOf(inventory);
-    const digest = inventoryDigestOf('storage', resolveClusterFromInventory(cluster));
+    const version = inventoryVersionOf('storage', resolveClusterFromInventory(cluster));
     commits += 1;
-    return { id: `commit ${commits}`, inventory, version: () => ({ cluster, digest }) };
+    return { id: `commit ${commits}`, inventory, version: () => version };
   }
   const checkoutOf = (id: string, branch: Branch): Checkout => ({
     id,
-    git: { clone: id, branch: 'main', isShallow: false, commits: branch },
+    git: { clone: id, branch: 'main', isShallow: false, behind: [], commits: branch },
   });
 
   it.each(SEEDS)('are asked exactly if they are stale and change access, with reverts and squash merges (seed %i)', async (seed) => {

@@ -1,5 +1,5 @@
 // Invariants: no run deletes a record unless the operator has confirmed it; a run that deletes nothing asks nothing; and an inventory is
-// called an old one exactly if a later run has applied another.
+// called an old one exactly if a colleague has applied another one since. The two have a file each, without git.
 import { describe, expect, it } from 'vitest';
 import { DAY_MS } from '../../src/util/units.js';
 import { generatePki } from './pki.js';
@@ -27,18 +27,23 @@ describe('random histories', () => {
     const { sim, team } = await provisioned(seed);
     const { random } = sim.world;
     const applied: Edit[] = [SAFE];
+    let lastName = 'alice';
     const isSame = (a: Edit, b: Edit | undefined): boolean => JSON.stringify(a) === JSON.stringify(b);
     for (let step = 0; step < 5; step += 1) {
       const fresh = { topicMs: random.pick(TOPIC_RETENTIONS), brokerHours: random.pick(BROKER_RETENTIONS) };
       const edit = random.chance(0.4) ? random.pick([SAFE, ...applied]) : fresh;
       const yes = random.chance(0.3);
       const wouldDelete = team.wouldDelete(edit);
-      const { ending, isRefused, notes } = await team.provision(edit, { name: random.pick(['alice', 'bob']), yes });
+      const name = random.pick(['alice', 'bob']);
+      const { ending, isRefused, notes } = await team.provision(edit, { name, yes });
       expect(isRefused, describeEnd(ending)).toBe(wouldDelete && !yes);
       if (isRefused) expect(describeEnd(ending)).toContain('Nothing was changed');
-      const isOld = !isSame(edit, applied.at(-1)) && applied.some((one) => isSame(edit, one));
+      const isOld = name !== lastName && !isSame(edit, applied.at(-1)) && applied.some((one) => isSame(edit, one));
       expect(notes.some((note) => note.includes(OLD))).toBe(isOld);
-      if (describeEnd(ending).startsWith('changed')) applied.push(edit);
+      if (describeEnd(ending).startsWith('changed') && !isSame(edit, applied.at(-1))) {
+        applied.push(edit);
+        lastName = name;
+      }
       team.fill();
     }
   });

@@ -52,7 +52,7 @@ const appliesTo = ({ before, after }: SettingsChange, key: string, applies: Sett
 };
 
 /** Topics with the same change share one warning. */
-export function settingWarnings(changes: readonly SettingsChange[]): readonly Consequence[] {
+export function settingWarnings(changes: readonly SettingsChange[], areNew = false): readonly Consequence[] {
   const found = changes
     .filter(({ topic }) => !KAFKA_INTERNAL_TOPICS.has(topic))
     .flatMap((change) =>
@@ -61,7 +61,7 @@ export function settingWarnings(changes: readonly SettingsChange[]): readonly Co
         .map(([key, { kind, effect }]) => ({
           topic: change.topic,
           kind,
-          text: `with ${key} ${readableSetting(change.before, key)} -> ${readableSetting(change.after, key)}, ${effect}`,
+          text: `with ${key} ${areNew ? '' : `${readableSetting(change.before, key)} -> `}${readableSetting(change.after, key)}, ${effect}`,
         })),
     );
   return [...groupBy(found, ({ text }) => text)].map(([text, same]) => ({

@@ -24,5 +24,5 @@ export function newTopicWarnings(created: readonly Topic[], resolved: ResolvedCl
       ...(replicationFactor === 1 && brokers.length > 1 ? ['with replication factor 1, it survives the loss of no disk'] : []),
     ].map((text): Consequence => ({ kind: 'weakens-durability', text: `${topic}: ${text}` })),
   );
-  return [...settingWarnings(changes), ...durability];
+  return [...settingWarnings(changes, true), ...durability];
 }

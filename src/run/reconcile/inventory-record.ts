@@ -10,7 +10,7 @@ import {
   formatAppliedInventories,
   type AppliedInventory,
 } from '../../plan/applied-inventories.js';
-import { inventoryDigestOf } from '../../plan/inventory-digest.js';
+import { inventoryVersionOf, type InventoryVersion } from '../../plan/inventory-digest.js';
 import { baseDirOf } from '../../service-files/paths.js';
 import type { ClusterObservation } from '../observe.js';
 import type { Run } from '../run.js';
@@ -28,11 +28,11 @@ interface InventoryPlan {
   readonly stages: readonly Stage[];
 }
 
-const digestOf = (tier: DeploymentTier, resolved: ResolvedCluster): string =>
-  inventoryDigestOf(tier, resolved, resolved.trust?.clients?.otherCas);
+const versionOf = (tier: DeploymentTier, resolved: ResolvedCluster): InventoryVersion =>
+  inventoryVersionOf(tier, resolved, resolved.trust?.clients?.otherCas);
 
 async function readStanding(tier: DeploymentTier, { resolved, facts }: ClusterObservation, run: Run): Promise<InventoryStanding> {
-  const own = { cluster: resolved.cluster, digest: digestOf(tier, resolved) };
+  const own = versionOf(tier, resolved);
   const applied = appliedInventoriesOf(resolved.cluster, facts).filter((entry) => entry.tier === tier);
   // Spares a run without changes the calls to git.
   if (applied.at(-1)?.digest === own.digest) return { kind: 'applied' };
@@ -63,7 +63,8 @@ export function overtakenBy(first: InventoryPlan, { observation: { resolved, fac
   const latestIn = (some: FactsByHost): AppliedInventory | undefined =>
     appliedInventoriesOf(resolved.cluster, some).findLast((entry) => entry.tier === tier);
   const latest = latestIn(facts);
-  if (latest === undefined || [latestIn(observation.facts)?.digest, digestOf(tier, resolved)].includes(latest.digest)) return undefined;
+  if (latest === undefined || [latestIn(observation.facts)?.digest, versionOf(tier, resolved).digest].includes(latest.digest))
+    return undefined;
   const warning = `${latest.by} has applied another inventory since this run made its first plan, and this run would undo that.`;
   return { warning, returning: returningAccess(stages, resolved, resolved) };
 }
@@ -83,11 +84,11 @@ export async function withInventoryRecorded<T>(
   const { resolved, facts } = observation;
   const { cluster } = resolved;
   const applied = appliedInventoriesOf(cluster, facts);
-  const digest = digestOf(tier, resolved);
+  const own = versionOf(tier, resolved);
   const { kind } = stale === undefined ? await readStanding(tier, observation, run) : ({ kind: 'stale' } as const);
-  const origin = originOf(await run.dependencies.readCheckout(resolved, run.options.env), tier, digest);
+  const origin = originOf(await run.dependencies.readCheckout(resolved, run.options.env), tier, own);
   const { user, machine } = await run.dependencies.holder(run.command);
-  const entry = { tier, digest, at: new Date(medianHostTime(facts)).toISOString(), by: `${user}@${machine}`, origin };
+  const entry = { tier, digest: own.digest, at: new Date(medianHostTime(facts)).toISOString(), by: `${user}@${machine}`, origin };
   const text = formatAppliedInventories(applied, kind === 'applied' ? (applied.findLast((one) => one.tier === tier) ?? entry) : entry);
   const write = (hosts: readonly Host[]): Promise<void> =>
     writeUnplannedFiles(hosts, (host) => ({ path: appliedInventoriesPath(cluster, host), text }), context);

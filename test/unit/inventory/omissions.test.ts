@@ -36,9 +36,14 @@ it.each([
   expect(problems.flatMap(({ hint }) => hint ?? [])).toEqual([]);
 });
 
+it('names the deployed release if the version is of the other generation', () => {
+  const { message, todo } = errorOf(KAFKA_4.replace(/version: [\d.]+/, 'version: 0.8.2.1'), running('4.2.0'));
+  expect([message, todo[0]]).toEqual([expect.stringContaining('is Kafka 4.2.0'), expect.stringContaining('"version: 4.2.0"')]);
+});
+
 it('suggests the lost line, and keeps the hints, if the hosts do not confirm it', () => {
   const { message, problems } = errorOf(without(KAFKA_4, 'version:'), new Map());
-  expect(message).toContain('It has no kafka.version, and is valid with Kafka 4');
+  expect(message).toContain('It is valid with a kafka.version of Kafka 4');
   expect(problems.every(({ hint }) => hint !== undefined)).toBe(true);
   expect(errorOf(without(KAFKA_08, '10.0.0.3'), new Map()).message).toContain('valid with one more broker');
   expect(errorOf(`${KAFKA_08}users: [{ name: shop }]\n`, running('0.8.2.1')).todo.join()).not.toContain('version:');

@@ -77,7 +77,7 @@ describe('the list of applied inventories', () => {
       seen.add(digest);
       const asked = String(random.between(1, 40));
       const expected = asked === digest ? { kind: 'applied' } : seen.has(asked) ? { kind: 'stale', by: entry } : { kind: 'new' };
-      expect(standingOf({ cluster, digest: asked }, applied, { id: 'desk', git: null })).toMatchObject(expected);
+      expect(standingOf({ cluster, digest: asked, parts: () => [] }, applied, { id: 'desk', git: null })).toMatchObject(expected);
     }
   });
 

@@ -38,6 +38,12 @@ describe.each(['0.8.2.1', '4.4.0'])('Kafka %s', (kafka) => {
     expect(todo).toEqual([expect.stringMatching(new RegExp(`back under hosts.*${lost}`)), 'Add --allow quorum.']);
   });
 
+  it('names the host whose address was mistyped', () => {
+    const unreachable = new AppError('HOST_UNREACHABLE', '10.0.0.33 cannot be reached.', { todo: [] });
+    const mistyped = observe(HOSTS.with(2, '10.0.0.33'), UNREAD);
+    expect(withOmittedHosts(unreachable, mistyped).message).toContain('lacks a host of this cluster: 10.0.0.3 ');
+  });
+
   it('leaves other errors alone', () => {
     const locked = new AppError('LOCK_HELD', 'Locked.', { todo: [] });
     expect(withOmittedHosts(locked, observe(HOSTS.slice(1), UNREAD))).toBe(locked);

@@ -2,14 +2,14 @@
 // @module-tag openssl
 // The standing of real git checkouts, and the access that a stale one would give back.
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { loadClientCas } from '../../../src/certificates/client-ca.js';
 import { loadInventory } from '../../../src/inventory/load.js';
 import { formatAppliedInventories, parseAppliedInventories, type AppliedInventory } from '../../../src/plan/applied-inventories.js';
-import { inventoryDigestOf } from '../../../src/plan/inventory-digest.js';
+import { inventoryVersionOf } from '../../../src/plan/inventory-digest.js';
 import { originOf, standingOf } from '../../../src/plan/inventory-standing.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { readCheckout } from '../../../src/run/checkout.js';
@@ -40,13 +40,15 @@ async function read(dir: string, env: NodeJS.ProcessEnv = {}, file = 'fams.yaml'
   const { cluster } = await loadInventory(join(root, dir, file));
   const resolved = resolveClusterFromInventory(cluster);
   const cas = cluster.clientCa === undefined ? undefined : await loadClientCas(cluster.clientCa, '', Date.now());
-  const digest = inventoryDigestOf('storage', resolved, typeof cas === 'string' ? cas : undefined);
-  return { own: { cluster, digest }, checkout: await readCheckout(resolved, env) };
+  return {
+    own: inventoryVersionOf('storage', resolved, typeof cas === 'string' ? cas : undefined),
+    checkout: await readCheckout(resolved, env),
+  };
 }
 
 async function apply(dir: string, { isEarlierRelease = false, env = {} } = {}): Promise<void> {
   const { own, checkout } = await read(dir, env);
-  const origin = !isEarlierRelease && { origin: originOf(checkout, 'storage', own.digest) };
+  const origin = !isEarlierRelease && { origin: originOf(checkout, 'storage', own) };
   applied = parseAppliedInventories(formatAppliedInventories(applied, { tier: 'storage', digest: own.digest, at: '', by: dir, ...origin }));
 }
 
@@ -124,20 +126,42 @@ it('the checkout that has applied uncommitted changes stays current, and others 
   expect([await standing('main'), await standing('other')]).toEqual(['new', 'stale, from a']);
 });
 
-it('a reset is deliberate, but not another branch, a repeated CI job or a new clone in the same directory', async () => {
+it('a reset of an unpushed commit is deliberate, but not another branch, a repeated CI job or a new clone in the same directory', async () => {
   git('main', 'branch', 'old');
-  commit('main', 'a, b');
   clone('desk');
+  commit('desk', 'a, b');
   await apply('desk');
   git('desk', 'checkout', 'old');
   expect(await standing('desk')).toBe('stale, from a');
   git('desk', 'checkout', 'main');
   git('desk', 'reset', '--hard', 'HEAD~');
   expect([await standing('desk'), await standing('desk', { GITHUB_ACTIONS: 'true' })]).toEqual(['new', 'stale, from a']);
-  git('main', 'reset', '--hard', 'HEAD~');
   execFileSync('mv', [join(root, 'desk'), join(root, 'moved')]);
   clone('desk');
   expect(await standing('desk')).toBe('stale, from a');
+});
+
+it('a branch that was reset to before a pushed commit is stale', async () => {
+  commit('main', 'a, b');
+  clone('runner');
+  await apply('runner');
+  git('runner', 'checkout', '--force', '-B', 'main', 'HEAD~');
+  expect(await standing('runner')).toBe('stale, from a');
+});
+
+it('a squash merge onto another change has the last inventory, but that change alone has not', async () => {
+  const addTopic = (dir: string): void => {
+    appendFileSync(join(root, dir, 'fams.yaml'), 'topics: [{ name: ledger }]\n');
+    git(dir, 'commit', '--all', '-m', 'topic');
+  };
+  clone('feature');
+  commit('feature', 'a, b');
+  await apply('feature');
+  addTopic('main');
+  expect(await standing('main')).toBe('stale, from a');
+  edit('main', 'a, b');
+  addTopic('main');
+  expect(await standing('main')).toBe('new');
 });
 
 it('without git, the file that was applied last may go back, and a copy may not', async () => {

@@ -34,7 +34,7 @@ describe.each(['0.8.2.1', '4.4.0'])('a new topic on Kafka %s', (version) => {
     ['config: { retention.ms: 604800 }', '', 'kept for only 10 min'],
     ['', 'log.retention.hours: 2', 'kept for only 2 h'],
     ['config: { retention.bytes: 1000 }', '', 'will keep only 1 kB'],
-    ['config: { min.insync.replicas: 1 }', '', 'min.insync.replicas 2 -> 1'],
+    ['config: { min.insync.replicas: 1 }', '', 'with min.insync.replicas 1,'],
     ['config: { max.message.bytes: 100 }', '', 'brokers reject a larger record'],
     ['replicationFactor: 1', '', 'loss of no disk'],
   ])('warns of {%s} {%s}', (topic, broker, text) => expect(warnings(topic, broker)).toEqual([expect.stringContaining(text)]));
