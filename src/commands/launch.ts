@@ -18,9 +18,9 @@ import {
 } from '../cli/flags.js';
 
 export default class Launch extends BaseCommand<typeof Launch, DeployResult | ServiceControlResult> {
-  static override summary = 'Start Spark, the producer and the popularity calculator';
+  static override summary = 'Start Spark, your applications and the example job';
   static override description =
-    'Requires a provisioned cluster. Uploads Spark and the jobs, starts the master, the workers, the producer and the calculator, and waits for the first batch. Run it again after editing the inventory: affected services are restarted, and the calculator resumes from its snapshot.';
+    'Requires a provisioned cluster. Uploads Spark and the jobs, starts the master, the workers, the producer, the calculator and the applications of the inventory, and waits for their first batch. Run it again after editing the inventory or an application: affected services are restarted, and resume from their snapshot or checkpoint. If the update of an application fails, its previous version runs again.';
   static override examples = [
     example('', 'Start the streaming services on their hosts'),
     example('--plan', 'Preview the changes'),
@@ -57,7 +57,8 @@ export default class Launch extends BaseCommand<typeof Launch, DeployResult | Se
     const [extra] = argv;
     if (extra !== undefined) this.error(`Unexpected argument: ${extra}. Component names are only valid with --stop.`, { exit: 2 });
     const { 'new-secret': newSecret, plan: planOnly, without = [] } = flags;
-    return launch({ ...options, newSecret, planOnly, without, ...rollingRestartOptionsOf(flags) });
+    const { launchParticipantOf } = await import('../registry/flows.js');
+    return launch({ ...options, newSecret, planOnly, without, ...rollingRestartOptionsOf(flags) }, launchParticipantOf(flow.env));
   }
 
   protected override readonly errors = deployErrorLines;

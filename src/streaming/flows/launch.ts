@@ -17,13 +17,11 @@ import { addPreflightResults } from '../../flows/provision/preflight.js';
 import type { Outcome } from '../../run/options.js';
 import { reconcile, type ReconcileDecision } from '../../run/reconcile/reconcile.js';
 import { withParticipants, type LaunchParticipant } from '../../run/participants.js';
-import { launchParticipantOf } from '../../registry/flows.js';
 import { isApplication } from '../../model/queries/applications.js';
 import { withCommandRun, type Run } from '../../run/run.js';
 import { controlServices, type ServiceControlOptions, type ServiceControlResult } from '../../flows/services.js';
 
-export function launch(options: DeployOptions): Promise<Outcome<DeployResult>> {
-  const participant = launchParticipantOf(options.env);
+export function launch(options: DeployOptions, participant: LaunchParticipant): Promise<Outcome<DeployResult>> {
   const reconciler = { decide: decideWith(participant), finish: verifyDeployedTier('streaming') };
   return withCommandRun({ command: 'launch', installs: 'streaming', hostPolicy: deployUnreachablePolicy(options) }, options, (run) =>
     withParticipants(run, [participant], (current) => reconcile(current, reconciler, options)),
