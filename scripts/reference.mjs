@@ -53,7 +53,7 @@ export async function referencePages({ schema, generations, specsFor }) {
 }
 
 function inventoryPage(schema, generations) {
-  const { hosts, topics, users, streaming, ...rest } = schema.properties;
+  const { hosts, topics, users, applications, streaming, ...rest } = schema.properties;
   const sections = [...new Set(['kafka', 'controller', 'zookeeper', ...generations.flatMap(sectionKeys)])];
   const general = Object.entries(rest).filter(([key]) => !sections.includes(key));
   const host = hosts.items.anyOf.find(({ type }) => type === 'object');
@@ -76,6 +76,8 @@ function inventoryPage(schema, generations) {
     ...listSection('topics', topics),
     ...listSection('users', users),
     'In each list, a trailing `*` matches a prefix. See [acls.md](acls.md).',
+    ...listSection('applications', applications),
+    'See [applications.md](applications.md).',
     ...sections.flatMap((name) => componentSection(name, rest[name], generations)),
     '## streaming',
     'Settings for the producer and the calculator; see [streaming.md](streaming.md). `streaming: false` runs Kafka alone, without Spark roles and the example topics.',

@@ -7,6 +7,7 @@ export const TOOLS = {
   busybox: 'busybox',
   chromium: 'chromium',
   curl: 'curl',
+  flake8: 'flake8',
   git: 'git',
   ip: 'iproute2',
   iptables: 'iptables',

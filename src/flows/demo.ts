@@ -17,6 +17,7 @@ import type { DeployResult } from './provision/result.js';
 import { launch } from '../streaming/flows/launch.js';
 import { provision } from './provision.js';
 import { validateHostPath, quoteForMessage } from '../inventory/schema/fields.js';
+import { launchParticipantOf } from '../registry/flows.js';
 
 const CLUSTER = 'demo';
 
@@ -59,7 +60,7 @@ export async function demo(options: DemoOptions): Promise<Outcome<DemoResult>> {
   await requireDemoCanRun(cluster, provisionOptions);
   const provisioned = await provision(provisionOptions);
   if (provisioned.exitCode !== 0) return resultOf(provisioned, inventory, []);
-  return resultOf(await launch(provisionOptions), inventory, provisioned.result.actions);
+  return resultOf(await launch(provisionOptions, launchParticipantOf(provisionOptions.env)), inventory, provisioned.result.actions);
 }
 
 const inventoryIn = ({ root }: DemoDirectory): string => join(root, 'inventory.yaml');

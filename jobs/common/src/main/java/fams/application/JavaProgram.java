@@ -19,7 +19,7 @@ final class JavaProgram implements Workload {
   private static final long PROVEN_MS = 60_000;
   /** The Kafka clients of both generations, with their codecs and logging. */
   private static final Pattern CLIENT_JARS = Pattern.compile(
-      "(kafka-clients|kafka_2.10|zkclient|zookeeper|scala-library|metrics-core|lz4|snappy-java|zstd-jni|slf4j-(api|log4j12)|log4j)-.*");
+      "(kafka-clients|kafka_2.10|zkclient|zookeeper|scala-library|metrics-core|lz4|snappy-java|zstd-jni|slf4j-(api|log4j12)|log4j|reload4j)-.*");
 
   @Override
   public Phase phase() {

@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest';
+import { applicationChecks } from '../../../src/applications/checks/running.js';
+import { facts as factsSource } from '../../../src/model/checks/check.js';
+import { buildCheckEvidence, perHostEvidenceEntry } from '../../../src/model/checks/evidence.js';
+import type { ServiceFacts } from '../../../src/model/facts.js';
+import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
+import { clusterWith, HOSTS, totalsOf } from '../../support/applications/fixtures.js';
+import { fileOf, freshHost, runningService } from '../../support/fixtures/facts.js';
+
+const NOW = Date.parse('2027-01-01T12:00:00Z');
+const ago = (seconds: number): string => new Date(NOW - seconds * 1000).toISOString();
+const resolved = resolveClusterFromInventory(clusterWith({}));
+const { paths, placed } = totalsOf(resolved);
+
+function problems(service: Partial<ServiceFacts>, state: object, query: object = {}): readonly string[] {
+  const queries = [{ name: 'query', batchId: 4, intervalMs: 0, batchMs: 1000, lag: 70, ...query }];
+  const host = freshHost(HOSTS[0], {
+    clockMs: NOW,
+    services: { 'app-totals': runningService('', { startedAt: ago(600), ...service }) },
+    files: { [paths.state]: fileOf(JSON.stringify({ state: 'running', pid: 101, at: ago(1), queries, ...state }), 0o600) },
+  });
+  const evidence = buildCheckEvidence([perHostEvidenceEntry(factsSource, new Map([[HOSTS[0], { ok: true, value: host }]]))]);
+  const findings = applicationChecks.flatMap((check) => check.judge({ evidence, resolved, hosts: [HOSTS[0]], placed: [placed] }));
+  return findings.flatMap(({ status, message }) => (status === 'ok' ? [] : [`${status}: ${message}`]));
+}
+
+it.each<[string, Parameters<typeof problems>]>([
+  ['a running one', [{}, {}]],
+  ['a finished one', [{ state: 'stopped', pid: null, stoppedOnPurpose: true, isFinished: true }, {}]],
+  ['one that waits for its trigger', [{}, {}, { intervalMs: 600_000, waitingSince: ago(500) }]],
+  ['one that has recovered from crashes', [{ restarts: 5 }, {}]],
+])('accepts %s', (_, situation) => expect(problems(...situation)).toEqual([]));
+
+it.each<[RegExp, Parameters<typeof problems>]>([
+  [/^crit: query has committed no batch .* 70 records waiting/, [{}, {}, { waitingSince: ago(200) }]],
+  [/^crit: keeps crashing \(3 restarts\): KeyError/, [{ restarts: 3, startedAt: ago(5), lastExit: 'KeyError' }, { state: 'starting' }]],
+  [/^crit: has not reported its state/, [{}, { at: ago(90) }]],
+  [/^crit: has not reported its state/, [{}, { pid: 7 }]],
+  [/^crit: is held back, because it is missing/, [{}, { state: 'held', cause: 'checkpoint', reason: 'it is missing' }]],
+  [/^crit: is not running/, [{ state: 'stopped', pid: null }, {}]],
+  [/^warn: query has a temporary checkpoint/, [{}, {}, { hasTemporaryCheckpoint: true }]],
+])('reports %s', (message, situation) => expect(problems(...situation)).toEqual([expect.stringMatching(message)]));

@@ -1,0 +1,176 @@
+// Random histories of one application: moves, removals, changes of the storage, lost hosts that return, and runs that are killed.
+// Invariants: two copies never work at once; no copy begins a new checkpoint after one has had content; and a complete run leaves nothing
+// to do. The plan is the real one; the hosts, the launcher and the assignments are modelled here.
+import { describe, expect, it } from 'vitest';
+import { applicationPathsOf } from '../../src/applications/model/paths.js';
+import { relocateApplications } from '../../src/applications/model/placement.js';
+import { certificateNameOf } from '../../src/applications/model/principals.js';
+import type { Assignments } from '../../src/applications/plan/assignments.js';
+import { deployedApplicationsOf } from '../../src/applications/plan/deployed.js';
+import { planApplications } from '../../src/applications/plan/launch.js';
+import type { CredentialsAndAcls } from '../../src/model/acls.js';
+import type { Cluster, Host } from '../../src/model/cluster.js';
+import type { HostFacts } from '../../src/model/facts.js';
+import type { Action } from '../../src/model/plan/action.js';
+import { EMPTY_SECURITY_STATE, subtractAcls } from '../../src/model/queries/acls.js';
+import { resolveCluster } from '../../src/plan/resolve/resolve.js';
+import { declaredSoftwareVersions } from '../../src/run/assumed.js';
+import { clusterWith, HOSTS } from '../support/applications/fixtures.js';
+import { fileOf, freshHost, runningService } from '../support/fixtures/facts.js';
+import { Random } from './random.js';
+
+const SEEDS = Array.from({ length: process.env['FAMS_OPS_FULL'] === '1' ? 400 : 20 }, (_, i) => i + 1);
+const COMPONENT = 'app-totals';
+
+interface Machine {
+  readonly host: Host;
+  isReachable: boolean;
+  isInstalled: boolean;
+  /** The files that its process has loaded; null if it is stopped. */
+  process: { readonly fingerprint: string; readonly checkpoint: string } | null;
+  /** A copy that has lost its assignment on an unreachable host works until its lease has ended. */
+  isWorking: boolean;
+  stamp: string | null;
+}
+
+class History {
+  readonly machines: readonly Machine[];
+  /** Whether a run has been planned without a host that has a stamp. */
+  isStampLost = false;
+  private readonly kafka: '4.4.0' | '0.8.2.1';
+  private cluster: Cluster;
+  private security: CredentialsAndAcls = EMPTY_SECURITY_STATE;
+  private znode: string | null = null;
+  /** The place of the checkpoint that has content. */
+  private state: string | null = null;
+
+  constructor(kafka: History['kafka']) {
+    this.kafka = kafka;
+    this.cluster = clusterWith(null, { kafka });
+    this.machines = this.cluster.hosts.map((host) => ({
+      host,
+      isReachable: true,
+      isInstalled: false,
+      process: null,
+      isWorking: false,
+      stamp: null,
+    }));
+  }
+
+  declare(host: string | null, storage: string | undefined): void {
+    this.cluster = clusterWith(host === null ? null : { host }, { kafka: this.kafka, storage });
+  }
+
+  /** @returns the actions, of which it applies the first `steps`; null if the plan is refused */
+  launch(steps: number): readonly Action[] | null {
+    const reachable = this.machines.filter(({ isReachable }) => isReachable);
+    const facts = new Map(reachable.map((machine) => [machine.host.name, this.factsOf(machine)]));
+    const cluster = relocateApplications(this.cluster, (host) => facts.has(host));
+    const resolved = resolveCluster(cluster, declaredSoftwareVersions(cluster), facts);
+    const assignments: Assignments =
+      this.kafka === '4.4.0'
+        ? { kind: 'acls', security: this.security }
+        : { kind: 'znodes', addresses: new Map(this.znode === null ? [] : [['totals', this.znode]]) };
+    const { stages, refusals } = planApplications(resolved, facts, assignments, {});
+    if (refusals.length > 0) return null;
+    const [deployed] = deployedApplicationsOf(resolved, facts);
+    for (const machine of reachable) machine.isInstalled ||= machine.host.name === deployed?.host?.host;
+    const actions = stages.flatMap((stage) => stage.actions);
+    for (const action of actions.slice(0, steps)) {
+      for (const machine of reachable.filter(({ host }) => host.name === action.host))
+        this.apply(action, machine, deployed?.checkpoint ?? '');
+      this.work();
+    }
+    return actions;
+  }
+
+  private apply(action: Action, machine: Machine, checkpoint: string): void {
+    if (action.kind === 'service-start' || action.kind === 'service-restart')
+      machine.process = { fingerprint: action.service.fingerprint, checkpoint };
+    if (action.kind === 'service-stop') machine.process = null;
+    if (action.kind.startsWith('service-')) machine.isWorking = false;
+    if (action.kind === 'file') machine.stamp = action.text.trim();
+    if (action.kind === 'application-uninstall') {
+      expect(machine.process).toBeNull();
+      machine.isInstalled = false;
+      if (!action.keepsStamp) machine.stamp = null;
+    }
+    const { acls, managedUsers } = this.security;
+    if (action.kind === 'user-rights') {
+      const { user, toCreate, toDelete } = action.change;
+      this.security = {
+        ...this.security,
+        acls: [...subtractAcls(acls, toDelete), ...toCreate],
+        managedUsers: [...new Set([...managedUsers, user])],
+      };
+    }
+    if (action.kind === 'application-assign') {
+      const isKept = (user: string): boolean => !action.fenced.includes(user);
+      this.security = { ...this.security, acls: acls.filter(({ user }) => isKept(user)), managedUsers: managedUsers.filter(isKept) };
+      this.znode = action.address;
+      if (action.awaitsLostCopy) this.passTime();
+    }
+  }
+
+  private isAssigned({ host }: Machine): boolean {
+    return this.kafka === '4.4.0'
+      ? this.security.acls.some(({ user }) => user === `CN=${certificateNameOf('totals', host)}`)
+      : this.znode === host.address;
+  }
+
+  /** Ends the leases. */
+  passTime(): void {
+    for (const machine of this.machines) machine.isWorking &&= this.isAssigned(machine);
+  }
+
+  /** Every process that its launcher would not hold back starts to work. */
+  work(): void {
+    for (const machine of this.machines) {
+      if (machine.process === null || !this.isAssigned(machine)) continue;
+      const { checkpoint } = machine.process;
+      const place = checkpoint.startsWith('/home/') ? `${machine.host.name}:${checkpoint}` : checkpoint;
+      if (place !== this.state && machine.stamp !== null) continue;
+      // A host that cannot be reached takes its stamp with it. Only the consumer group's offsets then hold a structured query back.
+      if (place !== this.state && this.isStampLost) continue;
+      expect(this.state ?? place).toBe(place);
+      this.state = place;
+      machine.stamp = checkpoint;
+      machine.isWorking = true;
+    }
+    expect(this.machines.filter(({ isWorking }) => isWorking).length).toBeLessThanOrEqual(1);
+  }
+
+  private factsOf({ host, isInstalled, process, stamp }: Machine): HostFacts {
+    const paths = applicationPathsOf('totals', this.cluster, host);
+    const state = JSON.stringify({ state: 'running', pid: 101, at: '' });
+    const stopped = runningService('', { state: isInstalled ? 'stopped' : 'absent', pid: null, supervisorPid: null });
+    return freshHost(host.name, {
+      ...(isInstalled && { applications: [COMPONENT] }),
+      services: { [COMPONENT]: process === null ? stopped : runningService(process.fingerprint) },
+      files: { [paths.state]: fileOf(state, 0o600), ...(stamp !== null && { [paths.stamp]: fileOf(stamp, 0o600) }) },
+    });
+  }
+}
+
+describe.each(['4.4.0', '0.8.2.1'] as const)('on Kafka %s', (kafka) => {
+  it.each(SEEDS)('an application has one working copy and one checkpoint (seed %i)', (seed) => {
+    const random = new Random(seed);
+    const history = new History(kafka);
+    let storage = random.pick([undefined, '/mnt/shared']);
+    history.declare(HOSTS[1], storage);
+    expect(history.launch(Infinity)).not.toBeNull();
+    expect(history.machines.map(({ isWorking }) => isWorking)).toEqual([false, true, false]);
+    for (let step = 0; step < 12; step += 1) {
+      if (random.chance(0.1)) storage = random.pick([undefined, '/mnt/shared', '/mnt/other']);
+      if (random.chance(0.4)) history.declare(random.chance(0.2) ? null : random.pick(HOSTS), storage);
+      for (const machine of history.machines.slice(1)) if (random.chance(0.25)) machine.isReachable = !machine.isReachable;
+      for (const machine of history.machines.filter(({ isReachable }) => isReachable && random.chance(0.15)))
+        Object.assign(machine, { process: null, isWorking: false });
+      history.isStampLost ||= history.machines.some(({ stamp, isReachable }) => stamp !== null && !isReachable);
+      const isKilled = random.chance(0.4);
+      if (history.launch(isKilled ? random.between(0, 4) : Infinity) !== null && !isKilled) expect(history.launch(0)).toEqual([]);
+      // The next run starts seconds later at the earliest, which is enough only on Kafka 4.
+      if (kafka === '4.4.0' || random.chance(0.5)) history.passTime();
+    }
+  });
+});
