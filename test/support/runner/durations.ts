@@ -19,6 +19,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'world/world': 150,
   'cluster/add-broker': 80,
   'cluster/applications': 150,
+  'cluster/applications-faults': 600,
   'cluster/applications-shared': 700,
   'cluster/applications-state': 600,
   'cluster/applications-zookeeper': 200,
