@@ -10,6 +10,7 @@ import type { FlowOptions, Outcome } from '../run/options.js';
 import { componentNamed, requireKnownComponents, requireHostsInInventory, hostAndComponentFilter } from '../run/scope.js';
 import { resolveClusterFromInventory } from '../run/assumed.js';
 import { maskSparkSecrets } from '../util/spark-secret.js';
+import { relocateFeatureRoles } from '../registry/plan.js';
 
 export interface LogLine {
   readonly host: HostName;
@@ -38,11 +39,14 @@ const MAX_TOTAL_LENGTH = 64 << 20;
 export async function logs(options: LogsOptions): Promise<Outcome<LogsResult>> {
   const { cluster } = await loadInventory(options.inventory);
   requireHostsInInventory(cluster, options.limit);
-  const resolved = resolveClusterFromInventory(cluster);
-  requireKnownComponents(resolved, [options.component]);
-  const chosen = hostAndComponentFilter(options.limit, [componentNamed(options.component, cluster)]);
-  const placed = resolved.placed.filter(({ instance }) => chosen(instance));
-  const wanted = new Set(placed.map(({ instance }) => instance.host.name));
+  requireKnownComponents(resolveClusterFromInventory(cluster), [options.component]);
+  const component = componentNamed(options.component, cluster);
+  const chosen = hostAndComponentFilter(options.limit, [component]);
+  const placedWith = (isReachable: (host: HostName) => boolean): readonly PlacedInstance[] =>
+    resolveClusterFromInventory(relocateFeatureRoles(cluster, isReachable)).placed.filter(({ instance }) => chosen(instance));
+  const declared = placedWith(() => true).map(({ instance }) => instance.host.name);
+  // An application may have moved to another host, because its own is lost.
+  const wanted = new Set([...declared, ...placedWith((host) => !declared.includes(host)).map(({ instance }) => instance.host.name)]);
   const lines: LogLine[] = [];
   let remaining = options.follow ? 0 : MAX_TOTAL_LENGTH;
   let truncated = false;
@@ -54,7 +58,7 @@ export async function logs(options: LogsOptions): Promise<Outcome<LogsResult>> {
   };
   return withConnections({ ...cluster, hosts: cluster.hosts.filter((host) => wanted.has(host.name)) }, options, async (connections) => {
     const hosts = await Promise.all(
-      placed.map(async (placement) => {
+      placedWith((host) => !connections.failures.has(host)).map(async (placement) => {
         const host = placement.instance.host.name;
         const session = connections.sessions.get(host);
         if (session === undefined) return { host, lines: 0, error: connections.failures.get(host)?.message ?? 'not connected' };

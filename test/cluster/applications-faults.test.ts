@@ -37,7 +37,7 @@ describeCluster(
       },
       'exec --rolling': () => fams.succeedDespite(CRASHES, 'exec', '--rolling', ...ONE_BROKER, '--', 'true'),
       'the CA is rotated': async () => {
-        await fams.run('provision', '--new-ca', '--yes', ...ONE_BROKER);
+        await fams.run('provision', '--new-certificates', '--yes', ...ONE_BROKER);
         await clientCertificate(bed);
         await expectExactTotals(kcat);
         await fams.succeedDespite([...CRASHES, 'kafka.certificates'], 'launch');

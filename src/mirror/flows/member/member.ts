@@ -17,6 +17,10 @@ import { PartitionFaults, type PairMember, type PartitionFault, type Pause, type
 import { createConnectAdmin } from '../../../connect/live/admin.js';
 import { instancesOf, placedInstancesOf, KAFKA_COMPONENT } from '../../../model/queries/instances.js';
 import { isServiceActive } from '../../../service-files/actions.js';
+import type { FactsByHost } from '../../../model/facts.js';
+import type { GroupWithOffsets } from '../../../model/observed.js';
+import { applicationComponentOf } from '../../../model/queries/applications.js';
+import { isServiceActive } from '../../../service-files/actions.js';
 
 /** A fetch of several megabytes over a slow link takes longer than an admin request. */
 const REQUEST_MS = 30_000;
@@ -113,9 +117,16 @@ function readerOf(name: string, admin: Admin, context: MemberContext): Reader {
       const failed = groups.flatMap((group) => group.partitions.flatMap(({ reason }) => (reason === '' ? [] : `${group.name}: ${reason}`)));
       const [problem] = [...missing, ...failed];
       if (problem !== undefined) throw new AppError('WIRE_FAILED', `${name}: could not read all groups: ${problem}`, { todo });
-      return groups;
+      return groups.map((group) => withApplicationsAsMembers(group, context.facts));
     },
   };
+}
+
+/** A structured query commits to the group of its application without joining it. */
+export function withApplicationsAsMembers(group: GroupWithOffsets, facts: FactsByHost): GroupWithOffsets {
+  const id = applicationComponentOf(group.name);
+  const running = [...facts].flatMap(([host, { services }]) => (isServiceActive(services[id]) ? [{ id, host, topics: null }] : []));
+  return running.length === 0 ? group : { ...group, members: [...(group.members ?? []), ...running] };
 }
 
 export function createPairMember(name: string, context: MemberContext): PairMember {
