@@ -114,7 +114,7 @@ describeCluster(
         }));
         await fams.writeInventory({ applications });
         await fams.succeed('launch');
-        const run = async (): Promise<undefined> => void (await fams.succeed('launch'));
+        const run = (): Promise<undefined> => fams.succeed('launch').then(() => undefined);
         return runInterleaved([{ name: `${count} running`, run }], ROUNDS * SHORT_RUN_FACTOR);
       };
       printFigures('launch without changes', [...(await timeWith(1)), ...(await timeWith(10))]);

@@ -96,9 +96,7 @@ export function planStreamingUsers(resolved: ResolvedCluster, security: Credenti
 
 /** Plans the ACLs and the quota of a principal that no client outside the cluster has, so that there is nothing to warn of. */
 export const planPrincipalAccess = (host: HostName, user: KafkaUser, security: CredentialsAndAcls): readonly Action[] =>
-  [...diffUser(host, user, security).actions, ...quotaActions(host, user, security)].map(
-    ({ consequences: _consequences, ...action }) => action,
-  );
+  [...diffUser(host, user, security).actions, ...quotaActions(host, user, security)].map((action) => ({ ...action, consequences: [] }));
 
 /** A running application has the ACLs of its user, so it follows their changes without a `launch`. */
 function planApplicationAccess(host: HostName, { cluster, specs }: ResolvedCluster, security: CredentialsAndAcls): UserPlan {

@@ -76,7 +76,9 @@ async function provision({ world }: Simulation, inventory: Inventory, options: P
     options: {
       ...simulated.options,
       questions: { ...simulated.options.questions, confirm: () => Promise.resolve(yes) },
-      sink: (event) => void (event.kind === 'note' && notes.push(event.text)),
+      sink: (event) => {
+        if (event.kind === 'note') notes.push(event.text);
+      },
     },
     dependencies: { ...simulated.dependencies, readCheckout: () => Promise.resolve(checkout) },
   };

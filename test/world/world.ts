@@ -289,15 +289,11 @@ export class World {
   }
 
   storeLogs(): void {
-    for (const [host, machine] of this.machines) this.store(host, machine);
-  }
-
-  private store(host: HostName, machine: Machine): void {
-    const id = this.ids.get(`${host} kafka`);
-    const instance = this.cluster.hosts.find(({ name }) => name === host)?.settings.kafka;
-    if (id === undefined || instance === undefined || machine.processOf('kafka') === null) return;
-    const [logDir] = instance.dirs['log.dirs'] ?? [];
-    if (logDir === undefined) return;
-    for (const partition of this.brokers.partitionsOf(id)) machine.stored.add(`${logDir}/${partition}`);
+    for (const [host, machine] of this.machines) {
+      const id = this.ids.get(`${host} kafka`);
+      const [logDir] = this.cluster.hosts.find(({ name }) => name === host)?.settings.kafka?.dirs['log.dirs'] ?? [];
+      if (id === undefined || logDir === undefined || machine.processOf('kafka') === null) continue;
+      for (const partition of this.brokers.partitionsOf(id)) machine.stored.add(`${logDir}/${partition}`);
+    }
   }
 }

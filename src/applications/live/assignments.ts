@@ -24,7 +24,7 @@ export const writeAssignedAddress = (name: string, address: string | null, resol
     const path = `${assignmentsZnodeOf(resolved.cluster)}/${name}`;
     const existing = await client.exists(path);
     if (address === null) return existing === null ? undefined : client.delete(path, existing.version);
-    if (existing !== null) return void (await client.setData(path, Buffer.from(address), existing.version));
+    if (existing !== null) return client.setData(path, Buffer.from(address), existing.version).then(() => undefined);
     for (const { index } of [...path.matchAll(/\//g)].slice(1))
       if ((await client.exists(path.slice(0, index))) === null) await client.create(path.slice(0, index), Buffer.alloc(0), 'persistent');
     return client.create(path, Buffer.from(address), 'persistent');

@@ -16,10 +16,12 @@ export const applicationOfPrincipal = (principal: string): string | undefined =>
 const OPEN_ACCESS = { read: [], write: [], manage: ['*'], groups: ['*'], transactions: ['*'] } as const;
 
 export function principalOf({ name, user }: Application, { users }: Cluster, host: Host): KafkaUser {
-  const { credential: _credential, ...access }: KafkaUser = users.find((one) => one.name === user) ?? { name, ...OPEN_ACCESS };
+  const access: KafkaUser = users.find((one) => one.name === user) ?? { name, ...OPEN_ACCESS };
   return {
     ...access,
     name: `${SUBJECT_PREFIX}${certificateNameOf(name, host)}`,
+    // With this kind, the name is the principal.
+    credential: { kind: 'generated-password' },
     groups: [...new Set([...access.groups, name])],
   };
 }

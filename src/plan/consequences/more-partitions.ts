@@ -21,7 +21,7 @@ export async function morePartitionsWarnings(
   });
   if (growing.length === 0) return [];
   const all = growing.flatMap(({ partitions }) => partitions);
-  const [first, end] = await Promise.all([logs.offsets(all, 'first'), logs.offsets(all, 'end')]).catch(() => []);
+  const [first, end] = await Promise.all([logs.offsets(all, 'first'), logs.offsets(all, 'end')]).catch(() => [undefined, undefined]);
   const isEmpty = (name: string): boolean => {
     const from = first?.get(name);
     const to = end?.get(name);

@@ -20,7 +20,10 @@ export async function setPassword(store: ScramStore, login: PasswordLogin): Prom
 export async function removePassword(store: ScramStore, user: string): Promise<void> {
   await store.upsertPlaceholders([SCRAM_ANCHOR]);
   // No password belongs to a certificate, but one that somebody has set under its name must not outlive it.
-  if (user.startsWith(CERTIFICATE_PRINCIPAL_PREFIX)) return void (await store.delete(user));
+  if (user.startsWith(CERTIFICATE_PRINCIPAL_PREFIX)) {
+    await store.delete(user);
+    return;
+  }
   if (mayPrecedeAnchor(user)) return store.upsertPlaceholders([user]);
   if (await store.delete(user)) return;
   // A controller that has lost the credential writes no record, so the brokers would keep theirs.

@@ -16,7 +16,6 @@ import { aclsWithout } from '../../model/acls.js';
 import { PartitionFaults, type PairMember, type PartitionFault, type Pause, type StoppedMember, type Wait } from '../../model/member.js';
 import { createConnectAdmin } from '../../../connect/live/admin.js';
 import { instancesOf, placedInstancesOf, KAFKA_COMPONENT } from '../../../model/queries/instances.js';
-import { isServiceActive } from '../../../service-files/actions.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { GroupWithOffsets } from '../../../model/observed.js';
 import { applicationComponentOf } from '../../../model/queries/applications.js';
