@@ -94,8 +94,8 @@ function sparkDefaultsOf({ application, instance, resolved }: ApplicationOnHost,
     'spark.driver.host': instance.host.address,
     'spark.sql.warehouse.dir': `${storage.url}/warehouse`,
     'spark.executor.logs.rolling.strategy': 'size',
-    'spark.executor.logs.rolling.maxSize': String(EXECUTOR_LOG_BYTES),
-    'spark.executor.logs.rolling.size.maxBytes': String(EXECUTOR_LOG_BYTES),
+    [`spark.executor.logs.rolling.${sparkGenerationOf(cluster).hasStructuredStreaming ? 'maxSize' : 'size.maxBytes'}`]:
+      String(EXECUTOR_LOG_BYTES),
     'spark.executor.logs.rolling.maxRetainedFiles': '2',
   };
 }

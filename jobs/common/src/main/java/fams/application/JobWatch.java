@@ -1,10 +1,15 @@
 package fams.application;
 
 import fams.streaming.SparkListenerBase;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.spark.scheduler.JobSucceeded$;
 import org.apache.spark.scheduler.SparkListenerApplicationStart;
+import org.apache.spark.scheduler.SparkListenerExecutorAdded;
+import org.apache.spark.scheduler.SparkListenerExecutorRemoved;
 import org.apache.spark.scheduler.SparkListenerJobEnd;
+import org.apache.spark.scheduler.SparkListenerJobStart;
 
 /** Judges a Spark application without structured queries by its jobs. Spark instantiates it from spark.extraListeners. */
 public final class JobWatch extends SparkListenerBase {
@@ -14,6 +19,9 @@ public final class JobWatch extends SparkListenerBase {
   private static final long SILENCE_MS = 90_000;
   private static final long PROVEN_MS = 60_000;
   private static final AtomicInteger SUCCEEDED = new AtomicInteger();
+  private static final Set<String> EXECUTORS = ConcurrentHashMap.newKeySet();
+  private static final AtomicInteger ACTIVE_JOBS = new AtomicInteger();
+  private static volatile boolean hasLostExecutor;
   private static volatile long firstSuccessMs;
   private static volatile boolean hasContext;
   private static volatile String appId;
@@ -34,7 +42,28 @@ public final class JobWatch extends SparkListenerBase {
   }
 
   @Override
+  public void onExecutorAdded(SparkListenerExecutorAdded added) {
+    if (!added.executorId().contains("driver")) EXECUTORS.add(added.executorId());
+  }
+
+  @Override
+  public void onExecutorRemoved(SparkListenerExecutorRemoved removed) {
+    hasLostExecutor |= EXECUTORS.remove(removed.executorId());
+  }
+
+  /** Whether a job is waiting, and all the executors that the application has had are gone. */
+  static boolean isStarved() {
+    return hasLostExecutor && EXECUTORS.isEmpty() && ACTIVE_JOBS.get() > 0;
+  }
+
+  @Override
+  public void onJobStart(SparkListenerJobStart start) {
+    ACTIVE_JOBS.incrementAndGet();
+  }
+
+  @Override
   public void onJobEnd(SparkListenerJobEnd end) {
+    ACTIVE_JOBS.decrementAndGet();
     if (end.jobResult() == JobSucceeded$.MODULE$ && SUCCEEDED.incrementAndGet() == 1) firstSuccessMs = Launcher.workingMs();
   }
 

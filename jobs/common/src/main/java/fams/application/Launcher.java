@@ -27,6 +27,8 @@ public final class Launcher {
   private static final long STARTING_REPORT_MS = 200;
   /** The host that had the checkpoint notices its loss within a poll, unless its storage is slow. */
   private static final long TAKEOVER_MS = 5 * POLL_MS;
+  /** A master that has restarted can count cores as granted that no executor has. Only a new registration corrects that. */
+  private static final long STARVED_MS = 60_000;
   private static final long SHUTDOWN_HOOKS_MS = 20_000;
   /** service.sh takes an earlier exit for a JVM that could not start. */
   private static final long MIN_UPTIME_MS = 4000;
@@ -147,9 +149,12 @@ public final class Launcher {
   private void watch() throws InterruptedException {
     Assignment assignment = generation.assignment();
     long confirmedMs = workingMs();
+    long fedMs = workingMs();
     while (hold == null || hold.cause != Hold.Cause.CHECKPOINT) {
       wakeUp.tryAcquire(POLL_MS, TimeUnit.MILLISECONDS);
       wakeUp.drainPermits();
+      if (!settings.runsOnCluster() || isStopping || !JobWatch.isStarved()) fedMs = workingMs();
+      else if (workingMs() - fedMs > STARVED_MS) abandon("the Spark master has not replaced the lost executors");
       Hold problem = null;
       // Each check also runs if the other gets no answer: a host may be cut off from Kafka alone, or from the storage alone.
       if (workingMs() - confirmedMs >= POLL_MS) {
