@@ -3,8 +3,9 @@ export { activeCalculators, totalCalculatorLag } from './calculator/active-calcu
 export { ageByHostClockMs, jobStateOf } from './job-state.js';
 export { countedRangesOf, withCountedRanges, type CountedRange } from './snapshot-text.js';
 export { driverUiPortRange, sparkAppPortProperties, sparkAppPortRange, sparkDriverUiPort } from './spark/application-ports.js';
-export { sparkSecretFileOf, uiAllowListFile } from './spark/authentication.js';
-export { masterUrl, sparkEnvironment, sparkScratchDir } from './spark/paths.js';
+export { sparkAuthJavaAgentFlag, sparkSecretFileOf, uiAllowListFile } from './spark/authentication.js';
+export { UTF8_JVM_OPTIONS } from './spark/encoding.js';
+export { masterUrl, sparkBaseEnvironment, sparkEnvironment, sparkScratchDir } from './spark/paths.js';
 export { JOBS_JAR, sparkBundle, sparkInstallDirs, sparkJarsClasspath, streamingJobsBundle } from './spark/software.js';
 export { sparkGenerationOf, supportedSparkVersions } from './spark/generations.js';
 export { streamingSpecsFor } from './specs.js';

@@ -18,7 +18,7 @@ import type { ReassignResult } from '../../../src/flows/reassign/reassignment.js
 import type { RestoreResult } from '../../../src/backup/flows/restore.js';
 import type { ServiceControlResult } from '../../../src/flows/services.js';
 import type { StatusResult } from '../../../src/flows/status.js';
-import type { SubmitResult } from '../../../src/streaming/flows/submit.js';
+import type { SubmitResult } from '../../../src/applications/flows/submit.js';
 import type { TopicsResult } from '../../../src/flows/topics.js';
 import type { TopicTrimResult } from '../../../src/flows/topics/trim.js';
 import type { TopicDeleteResult } from '../../../src/flows/topics/delete.js';

@@ -1,17 +1,17 @@
 // Choice of the driver host and cores for a submitted Spark application.
 import { describe, expect, it } from 'vitest';
-import { AppError } from '../../../../../src/errors/app-error.js';
+import { AppError } from '../../../../src/errors/app-error.js';
 import {
   chooseSparkCoreCount,
   chooseDriverHost,
   requireDriverMemory,
   requireJavaVersion,
-} from '../../../../../src/streaming/flows/submit/placement.js';
-import { OutputTail } from '../../../../../src/run/output-tail.js';
-import type { ResolvedCluster } from '../../../../../src/model/resolved.js';
-import type { SparkMasterStatus, SparkWorkerInfo } from '../../../../../src/model/streaming.js';
-import { JAVA_8 } from '../../../../support/fixtures/cluster.js';
-import { clusterFor, fresh, freshHost, provisioned } from '../../../../support/fixtures/facts.js';
+} from '../../../../src/applications/flows/submit/placement.js';
+import { OutputTail } from '../../../../src/run/output-tail.js';
+import type { ResolvedCluster } from '../../../../src/model/resolved.js';
+import type { SparkMasterStatus, SparkWorkerInfo } from '../../../../src/model/streaming.js';
+import { JAVA_8 } from '../../../support/fixtures/cluster.js';
+import { clusterFor, fresh, freshHost, provisioned } from '../../../support/fixtures/facts.js';
 
 const refusal = (act: () => unknown): AppError => {
   try {

@@ -1,12 +1,19 @@
-import type { Instance, ResolvedInstances } from '../../model/component.js';
-import { sparkDriverJvmFlags, tmpDirFlag } from '../../service-files/jvm.js';
-import { hostDirsOf } from '../../service-files/paths.js';
-import { sparkAuthJavaAgentFlag } from './authentication.js';
-import { sparkGenerationOf } from './generations.js';
-import { UTF8_JVM_OPTIONS } from './encoding.js';
-import { sparkAppPortProperties, sparkDriverUiPort } from './application-ports.js';
-import { masterUrl, sparkBaseEnvironment } from './paths.js';
-import { JOBS_JAR, streamingJobsBundle, sparkJarsClasspath, sparkBundle } from './software.js';
+import type { Instance, ResolvedInstances } from '../../../model/component.js';
+import { sparkDriverJvmFlags, tmpDirFlag } from '../../../service-files/jvm.js';
+import { hostDirsOf } from '../../../service-files/paths.js';
+import {
+  JOBS_JAR,
+  masterUrl,
+  sparkAppPortProperties,
+  sparkAuthJavaAgentFlag,
+  sparkBaseEnvironment,
+  sparkBundle,
+  sparkDriverUiPort,
+  sparkGenerationOf,
+  sparkJarsClasspath,
+  streamingJobsBundle,
+  UTF8_JVM_OPTIONS,
+} from '../../../streaming/index.js';
 
 export interface SubmittedApp {
   /** Path of the application jar on the driver's host. */

@@ -1,11 +1,11 @@
 // Validates the jar of a user's Spark application locally, before anything is uploaded.
 import { open, type FileHandle } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { AppError, errorReasonOf } from '../../errors/app-error.js';
-import { parseJavaClassFile, type ClassFile } from '../../util/class-file.js';
-import { hashFile } from '../../bundle/file-hash.js';
-import { InvalidZipError, ZipReader } from '../../bundle/archive/zip-reader.js';
-import { LIBRARY_PACKAGES, similarClassIn } from '../../bundle/archive/jar-classes.js';
+import { AppError, errorReasonOf } from '../../../errors/app-error.js';
+import { parseJavaClassFile, type ClassFile } from '../../../util/class-file.js';
+import { hashFile } from '../../../bundle/file-hash.js';
+import { InvalidZipError, ZipReader } from '../../../bundle/archive/zip-reader.js';
+import { LIBRARY_PACKAGES, similarClassIn } from '../../../bundle/archive/jar-classes.js';
 
 export interface ApplicationJar {
   readonly path: string;

@@ -1,11 +1,11 @@
 // submit: runs a user's Spark application, attached to its driver. Takes no lock: it may run for days and leaves the cluster unchanged.
 import { randomUUID } from 'node:crypto';
-import { inspectApplicationJar, type ApplicationJar } from '../live/application-jar.js';
+import { inspectApplicationJar, type ApplicationJar } from '../live/submit/application-jar.js';
 import { javaReleaseOf } from '../../util/class-file.js';
 import { pluralize } from '../../util/text.js';
-import { RESERVED_SPARK_CONF, sparkDriverCommand, submittedAppsDir } from '../spark/driver-command.js';
-import { sparkGenerationOf } from '../spark/generations.js';
-import { querySparkMasters, summarizeSparkMasters } from '../live/spark-masters.js';
+import { RESERVED_SPARK_CONF, sparkDriverCommand, submittedAppsDir } from './submit/driver-command.js';
+import { sparkGenerationOf } from '../../streaming/index.js';
+import { querySparkMasters, summarizeSparkMasters } from '../../streaming/live.js';
 import { AppError } from '../../errors/app-error.js';
 import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import { loadInventory } from '../../inventory/load.js';
